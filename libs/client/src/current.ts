@@ -143,7 +143,7 @@ export { openItems, type InheritedItem, type OpenedItems, type OpenItemsInput } 
 export { restoreBackups, type RestoreBackupsInput, type RestoredBackups } from './claimant/restore-backups.js';
 export { takeOverWills } from './claimant/wills/take-over-wills.js';
 export type { ClaimedWill } from './claimant/wills/will-status.js';
-export type { RestoreItem } from './claimant/claim/restore-progress.js';
+export type { RestoreItem, RestoreProgress } from './claimant/claim/restore-progress.js';
 export type { Ownership } from './claimant/recovery/take-over.js';
 export { sendEvidence } from './claimant/send-evidence.js';
 export { withdrawClaim, type ClaimWithdrawn } from './claimant/withdraw-claim.js';

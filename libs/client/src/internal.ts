@@ -11,6 +11,7 @@ export { haveSameOwner, isSamePerson, itemsOfPerson, nameChangesOf } from './own
 export { checkText, needsWordLists } from './secret-check/check-text.js';
 export { loadWordLists } from './secret-check/word-lists.js';
 export { checkSeedPhrase, isSeed, mayBeForeign, type SeedPhraseCheck } from './secret-check/seed-phrase.js';
+export { recoverReviewed } from './claimant/recover.js';
 export { distinctLabel } from './owner/secret-label.js';
 export { dayOf } from './owner/calendar-day.js';
 export { canonicalPhrase } from './secret-phrase.js';

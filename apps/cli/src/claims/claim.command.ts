@@ -7,7 +7,6 @@ import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js
 import { defineJoin } from '../inheritance/join-claim.command.js';
 import { runRecover } from '../release/recover.js';
 import { statusAndSend, waitForRelease } from '../release/wait-for-release.js';
-import { restoreLines } from '../release/restore-lines.js';
 import { claimStatusLines, isReleasable } from './claim.view.js';
 import { defineAddEvidence } from './evidence.command.js';
 import { defineOpen } from './open.command.js';
@@ -44,7 +43,7 @@ export function addClaimCommands(program: Command, session: Session): void {
       );
       return {
         json: { ...report, releasable: isReleasable(report) },
-        text: words ? [report.words.join(' ')] : [...claimStatusLines(report), ...restoreLines(report.items ?? [])],
+        text: words ? [report.words.join(' ')] : claimStatusLines(report),
       };
     },
   });
@@ -57,6 +56,8 @@ export function addClaimCommands(program: Command, session: Session): void {
       'Several secrets are written to FILE, FILE.2 and so on. If --out is a folder, each file is named after its label.',
       'Heirs enter the phrase that the owner gave them. No phrase is needed if the guardians alone can unlock the backup.',
       'After a recovery, this device becomes the owner of each opened backup, the lost device loses its rights over it and every guardian gets new keys. Heirs do not become the owner.',
+      'The conditions are printed before they are signed again. On a terminal you confirm those for heirs.',
+      'Your wills are not opened. After their waiting period, claim status takes them over.',
     ].join('\n'),
     options: {
       ...STATE_OPTION,

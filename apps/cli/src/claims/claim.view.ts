@@ -1,7 +1,8 @@
 import type { ClaimedBackupStatus, ClaimStatusReport, EvidenceReport } from '@wardkeep/client/internal';
 import type { VoteReason } from '@wardkeep/protocol/internal';
-import { versionLine, UNAVAILABLE_ADVICE } from '../command/advice.js';
+import { versionLine } from '../command/advice.js';
 import { heirsLines } from '../inheritance/claim.view.js';
+import { restoreLines, unavailableLines } from '../release/restore-lines.js';
 import { formatTime } from '../terminal/time.js';
 
 const REASONS: Readonly<Record<VoteReason['kind'], string>> = Object.freeze({
@@ -42,10 +43,9 @@ export function claimStatusLines(report: ClaimStatusReport): string[] {
     ...(delayEndsAt === null ? [] : [`The waiting time ends ${formatTime(delayEndsAt)}.`]),
     ...(status === 'open' ? [`It expires ${formatTime(expiresAt)}.`] : []),
     ...(report.heirs === null ? backups.map(backupLine) : heirsLines(report.heirs)),
-    ...(report.unavailable ?? []).map(
-      ({ backupId, reason }) => `Backup ${backupId} cannot be opened (${reason}). ${UNAVAILABLE_ADVICE[reason]}`,
-    ),
     ...unconfirmedLines(report),
+    ...unavailableLines(report.progress?.unavailable ?? report.unavailable),
+    ...restoreLines(report),
     ...versionLines(backups),
     ...evidenceLines(report.evidence),
     ...culprits.map(({ index, reason }) => `Guardian ${String(index)} sent an invalid response: ${reason}.`),
@@ -106,10 +106,14 @@ export function evidenceLines({ documents, admittedBy }: EvidenceReport): string
 }
 
 function nextStep(report: ClaimStatusReport): string {
-  const hasToChoose = !report.backups.some(({ isMeant }) => isMeant);
+  const { items = [], wills = [], progress } = report;
+  const left = items.filter(({ isFinished, isOfOtherKey }) => !isFinished && !isOfOtherKey);
+  if (left.length === 0 && items.length + wills.length > 0 && ['approved', 'released'].includes(report.status))
+    return progress?.isLockedOut === true ? 'Next: wardkeep check-up' : 'Next: follow the advice above.';
+  const hasToChoose = !report.backups.some(({ isMeant }) => isMeant) || new Set(left.map(({ madeBy }) => madeBy)).size > 1;
   if (isReleasable(report)) {
     if (report.heirs !== null) return `Next: wardkeep claim recover${hasToChoose ? ' --backup ID' : ''} --out F`;
-    return `Next: wardkeep claim recover${hasToChoose ? ' --backup ID' : ''} --memorable-file F --out F`;
+    return `Next: wardkeep claim recover${hasToChoose ? ' --backup ID' : ''} --memorable-file F ${items.length > 1 ? '--all --out FOLDER' : '--out F'}`;
   }
   if (isWaitingFutile(report)) return 'Next: follow the advice above. This claim can open nothing now.';
   if (report.heirs?.some(({ missing }) => missing === 'JOINS_TOO_FEW') === true)

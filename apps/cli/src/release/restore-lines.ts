@@ -1,19 +1,50 @@
-import type { RestoreItem } from '@wardkeep/client/internal';
+import type { ClaimedWill, ClaimStatusReport, RestoreItem } from '@wardkeep/client/internal';
+import { UNAVAILABLE_ADVICE } from '../command/advice.js';
+import { formatTime } from '../terminal/time.js';
 
-function nextStep({ status, backupId, releasableAt }: RestoreItem): string {
-  const how = `wardkeep claim recover --backup=${backupId} --out FILE`;
+function backupStep({ status, backupId, releasableAt }: RestoreItem): string {
+  const how = `run: wardkeep claim recover --backup=${backupId} --out FILE`;
   if (status === 'vetoed') return 'vetoed. If it is yours, ask your guardians for an override.';
   if (status === 'locked') return 'no guesses are left. Ask your guardians.';
-  if (status !== 'waiting') return `if it is yours, run: ${how}`;
-  return `${releasableAt === null ? 'after more approvals' : `from ${new Date(releasableAt).toISOString()}`}, run: ${how}`;
+  if (status === 'expired') return 'it needs a new claim.';
+  if (status !== 'waiting') return how;
+  return `${releasableAt === null ? 'after more approvals' : `from ${formatTime(releasableAt)}`}, ${how}`;
 }
 
-/** Says how many backups are restored, and the way to each of the others. */
-export function restoreLines(items: readonly RestoreItem[]): string[] {
-  if (items.length < 2) return [];
-  const left = items.filter(({ status }) => status !== 'restored');
+function willStep({ status, readyAt, approvalsNeeded }: ClaimedWill): string {
+  const until = readyAt === null ? '' : ` until ${formatTime(readyAt)}`;
+  const steps: Record<ClaimedWill['status'], string> = {
+    'taken-over': 'this device now owns it, unopened. Rotate it before you loosen its conditions or add a beneficiary.',
+    ready: 'its wait is over. To take it over, run: wardkeep claim status',
+    waiting: `waiting${until}. Keep this state folder, and within 30 days after that run: wardkeep claim status`,
+    'needs-approvals': `it needs ${String(approvalsNeeded)} approvals. Meet more guardians.`,
+    'needs-backup': 'its wait starts once you have restored a backup from the same device.',
+    'needs-meeting': 'if it is yours, ask your guardians to meet you again and match it. It then waits at least 90 days.',
+    unsupported: 'it cannot be taken over until every guardian has upgraded. Ask them to.',
+    vetoed: 'its owner key stopped the take-over. If that was not you, ask your guardians for an override.',
+    deleted: 'deleted. If that was not you, ask your guardians for an override now.',
+    expired: 'it needs a new claim.',
+  };
+  return steps[status];
+}
+
+export const unavailableLines = (backups: ClaimStatusReport['unavailable'] = []): string[] =>
+  backups.map(({ backupId, reason }) => `Backup ${backupId} cannot be opened (${reason}). ${UNAVAILABLE_ADVICE[reason]}`);
+
+/** Says how many items are restored, the way to each of the others, and whether the lost device is locked out. */
+export function restoreLines({ items = [], wills = [], progress }: Pick<ClaimStatusReport, 'items' | 'wills' | 'progress'>): string[] {
+  const willLines = wills.map((will) => `Will ${will.backupId} of ${formatTime(will.committedAt)}: ${willStep(will)}`);
+  if (progress === undefined || (progress.restored === 0 && items.length < 2)) return willLines;
+  const backupLine = (item: RestoreItem): string => {
+    const note = item.isOfOtherKey ? " (another device's, so not counted; ignore it unless it is yours)" : '';
+    return `Backup of ${formatTime(item.committedAt)}${note}: ${backupStep(item)}`;
+  };
   return [
-    `${String(items.length - left.length)} of ${String(items.length)} restored.`,
-    ...left.map((item) => `Backup of ${new Date(item.committedAt).toISOString()}: ${nextStep(item)}`),
+    `${String(progress.restored)} of ${String(progress.total)} restored.`,
+    ...items.filter(({ status }) => status !== 'restored').map(backupLine),
+    ...willLines,
+    progress.isLockedOut
+      ? 'The lost device is locked out of everything under this name.'
+      : 'The lost device can still change or delete any backup or will of yours that is not restored.',
   ];
 }

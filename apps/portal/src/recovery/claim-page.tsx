@@ -3,9 +3,10 @@ import type { ClaimStatusReport } from '@wardkeep/client/internal';
 import type { ClaimOverview, FederationView } from '@wardkeep/client/browser';
 import { parseClaimContact } from '@wardkeep/protocol/internal';
 import { Countdown, Hint, Icon, Page, useFormat } from '@wardkeep/ui';
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, Navigate, useParams } from 'react-router';
+import { findEnrolledIdentity, keepEnrolledIdentity } from '../backups/enrolment/enrolled-identity.js';
 import { GuardianContacts } from '../backups/enrolment/federation-check.js';
 import { useOverview } from '../device/use-overview.js';
 import { Facts } from '../shell/facts.js';
@@ -17,11 +18,13 @@ import { claimStage, type ClaimStage, lastKnownStage, waitEndsAt } from './claim
 import { type ClaimStep, claimTimeline } from './claim-timeline.js';
 import { EndClaim } from './end-claim.js';
 import type { ChosenDocument } from './evidence-field.js';
-import { GuessForm } from './guess-form.js';
+import { GuessForm, NextGuess } from './guess-form.js';
 import { InheritanceHint } from './inheritance-hint.js';
 import { isOfHeirs } from './of-heirs.js';
 import { Reason } from './reason.js';
-import { type Opened, RecoveredPage } from './recovered-page.js';
+import type { Opened } from './open-backups.js';
+import { RecoveredPage } from './recovered-page.js';
+import { RestoreList } from './restore-list.js';
 import { ReplacedNotice } from './replaced-notice.js';
 import { StaleStatusNotice } from './stale-status-notice.js';
 import { UnavailableNotice } from './unavailable-notice.js';
@@ -106,37 +109,54 @@ function SentClaim({ claim, mayCorrect }: SentClaimProps): React.JSX.Element | n
   );
 }
 
+/** A check-up may take a will over later, and its letters need the owner's name. */
+function useWillIdentities(claim: ClaimOverview | undefined, wills: ClaimStatusReport['wills']): void {
+  const identity = claim?.sent?.identity;
+  useEffect(() => {
+    if (identity === undefined) return;
+    for (const { backupId } of wills ?? []) if (findEnrolledIdentity(backupId) === null) keepEnrolledIdentity(backupId, identity);
+  }, [identity, wills]);
+}
+
 export default function ClaimPage(): React.JSX.Element {
   const { t } = useTranslation(['app', 'later']);
   const { claimId = '' } = useParams();
   const overview = useOverview();
-  const [opened, setOpened] = useState<Opened | null>(null);
+  // With its claim and federation, so that the secrets stay if another tab removes those.
+  const [opened, setOpened] = useState<{ first: Opened; claim: ClaimOverview; federation: FederationView } | null>(null);
   // Held here because the page below remounts at each stage.
   const [documents, setDocuments] = useState<readonly ChosenDocument[]>([]);
   const claim = overview.data?.claims.find((each) => each.claimId === claimId);
-  const { status, refresh } = useClaimStatus(claimId, claim !== undefined && !isOfHeirs(claim) && opened === null);
+  const { status, refresh } = useClaimStatus(claimId, claim !== undefined && !isOfHeirs(claim) && claim.isFinished !== true && opened === null);
+  useWillIdentities(claim, opened?.first.report?.wills ?? status.data?.wills);
   if (overview.data === undefined) return overview.error === null ? <Waiting /> : <Problem error={overview.error} />;
-  const openNext = (): void => void Promise.all([overview.refetch(), status.refetch()]).then(() => setOpened(null));
-  if (opened !== null)
-    return <RecoveredPage opened={opened} federationId={claim?.federationId ?? null} onNext={openNext} />;
+  const owned = overview.data.backups;
+  if (opened !== null) return <RecoveredPage {...opened} owned={owned} />;
   const federation = overview.data.federations.find((each) => each.federationId === claim?.federationId);
   if (claim === undefined || federation === undefined) return <Navigate replace to="/" />;
   if (isOfHeirs(claim)) return <Navigate replace to={`/heirs/${claimId}`} />;
-  if (claim.isFinished === true) return <Navigate replace to="/backups" />;
   const report = status.data;
+  // The query that takes over the last will also finishes the claim, and its report is the news.
+  if (claim.isFinished === true && !status.isFetching && report?.wills?.every((will) => will.status === 'taken-over') !== true) return <Navigate replace to="/backups" />;
+  const form = { claim, owned, federation, onOpened: (first: Opened) => setOpened({ first, claim, federation }), onCounted: refresh };
   const stage =
     report === undefined
       ? lastKnownStage(claim.status)
       : claimStage(report, status.dataUpdatedAt, federation.size.approvalThreshold);
   const endsAt = report === undefined ? null : waitEndsAt(report);
+  const { wills = [], progress } = report ?? {};
+  const unavailable = progress?.unavailable ?? report?.unavailable;
+  const hasRestored = (progress?.restored ?? 0) > 0;
   const needsNewClaim =
-    report?.unavailable?.some(({ reason }) => ['after-release', 'expired'].includes(reason)) === true;
-  const isLive = !ENDED.has(stage) && claim.guesses.every((guess) => guess.status !== 'right');
+    unavailable?.some(({ reason }) => ['after-release', 'expired'].includes(reason)) === true ||
+    wills.some((will) => will.status === 'expired');
+  const isLive = !ENDED.has(stage) && !hasRestored && claim.guesses.every((guess) => guess.status !== 'right');
+  const awaitsWill = !ENDED.has(stage) && wills.some((will) => !['taken-over', 'expired'].includes(will.status));
   return (
     <Page key={stage} title={t(`claim.titles.${stage}`)} text={t(`claim.texts.${stage}`)}>
       <ReplacedNotice claims={overview.data.claims} />
       <StaleStatusNotice status={status} onRetry={refresh} />
-      <UnavailableNotice backups={report?.unavailable} />
+      <UnavailableNotice backups={unavailable} />
       {stage === 'votes' ? (
         <VoteProgress claimId={claimId} words={claim.words} federation={federation} report={report} />
       ) : null}
@@ -154,23 +174,24 @@ export default function ClaimPage(): React.JSX.Element {
           </Stack>
         </section>
       ) : null}
-      {stage === 'memorable' && report !== undefined ? (
-        <GuessForm
-          claim={claim}
-          owned={overview.data.backups}
-          federation={federation}
-          report={report}
-          onOpened={setOpened}
-          onCounted={refresh}
-        />
+      {stage === 'memorable' && report !== undefined ? <GuessForm {...form} report={report} /> : null}
+      {report !== undefined && (hasRestored || (wills.length > 0 && stage !== 'memorable')) ? <RestoreList report={report} /> : null}
+      {stage === 'items' && report !== undefined ? <NextGuess {...form} report={report} /> : null}
+      {stage === 'items' && hasRestored ? (
+        <Button size="lg" component={Link} to="/backups">
+          {t('backups.title')}
+        </Button>
       ) : null}
-      {stage === 'nothing-found' ? <InheritanceHint /> : null}
+      {(stage === 'items' && wills.some((will) => will.status === 'needs-meeting' || will.status === 'needs-approvals')) ? (
+        <Facts facts={[[t('votes.wordsTitle'), <span key="words" translate="no">{claim.words.join(' ')}</span>]]} />
+      ) : null}
+      {stage === 'nothing-found' || (stage === 'items' && !hasRestored) ? <InheritanceHint /> : null}
       {ENDED.has(stage) || needsNewClaim ? (
         <Button size="lg" component={Link} to="/recover">
           {t('claim.openAnother')}
         </Button>
       ) : null}
-      {isLive ? <StorageWarning /> : null}
+      {isLive || awaitsWill ? <StorageWarning /> : null}
       <div>
         {stage === 'votes' && report !== undefined ? (
           <SentClaim claim={claim} mayCorrect={report.decisions.length === 0} />
@@ -192,7 +213,7 @@ export default function ClaimPage(): React.JSX.Element {
           </details>
         )}
         {report === undefined ? null : <StoryDetails claim={claim} federation={federation} report={report} />}
-        <EndClaim claimId={claimId} federation={federation} isLive={isLive} />
+        <EndClaim claimId={claimId} federation={federation} isLive={isLive} warning={awaitsWill ? t('restoring.keepClaim') : undefined} />
       </div>
     </Page>
   );

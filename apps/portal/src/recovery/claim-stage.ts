@@ -2,8 +2,11 @@ import type { ClaimedBackupStatus, ClaimStatusReport } from '@wardkeep/client/in
 import type { DeviceOverview } from '@wardkeep/client/browser';
 import { type ClaimStatus, type ClosedStatus, isClosedStatus } from '@wardkeep/protocol/internal';
 
-/** `unknown`: the claim was approved, and the guardians have not yet said where it stands now. */
-export type ClaimStage = 'unknown' | 'votes' | 'delay' | 'memorable' | 'nothing-found' | 'unavailable' | ClosedStatus;
+/**
+ * `unknown`: the claim was approved, and the guardians have not yet said where it stands now.
+ * `items`: nothing of hers is to be opened now, but there are wills or restored backups to report on.
+ */
+export type ClaimStage = 'unknown' | 'votes' | 'delay' | 'memorable' | 'items' | 'nothing-found' | 'unavailable' | ClosedStatus;
 
 const isOpen = ({ status }: ClaimedBackupStatus): boolean => status === 'releasable' || status === 'released';
 
@@ -23,6 +26,8 @@ function isKnownEmpty({ backups, delayEndsAt, guardians }: ClaimStatusReport, no
 export function claimStage(report: ClaimStatusReport, now: number, quorum = report.approvalsNeeded): ClaimStage {
   const { status, backups } = report;
   if (isClosedStatus(status)) return status;
+  if (hasOwnToOpen(report)) return 'memorable';
+  if ((report.progress?.restored ?? 0) > 0 || (backups.length === 0 && report.wills !== undefined)) return 'items';
   if (backups.some(isOpen)) return 'memorable';
   if (backups.length > 0 && backups.every((backup) => backup.status === 'vetoed')) return 'vetoed';
   if (status === 'open') return 'votes';
@@ -43,6 +48,18 @@ export function lastKnownStage(status: ClaimStatus): ClaimStage {
 export function openBackups({ backups }: Pick<ClaimStatusReport, 'backups'>): readonly ClaimedBackupStatus[] {
   return backups.filter(isOpen).sort((a, b) => b.committedAt - a.committedAt);
 }
+
+/** The {@link openBackups} that are neither finished nor among the ids in `except`. */
+export function backupsToOpen(report: ClaimStatusReport, except: readonly string[] = []): readonly ClaimedBackupStatus[] {
+  const finished = (report.items ?? []).filter(({ isFinished }) => isFinished).map(({ backupId }) => backupId);
+  return openBackups(report).filter(({ backupId }) => ![...finished, ...except].includes(backupId));
+}
+
+/** Whether one of {@link backupsToOpen} is not known to be of another owner key. */
+export const hasOwnToOpen = (report: ClaimStatusReport, except: readonly string[] = []): boolean =>
+  backupsToOpen(report, except).some(
+    ({ backupId }) => report.items?.find((item) => item.backupId === backupId)?.isOfOtherKey !== true,
+  );
 
 /** Whether guardians have restored other versions of the same backup. */
 export function hasVersions({ backupId }: ClaimedBackupStatus, backups: readonly ClaimedBackupStatus[]): boolean {

@@ -14,10 +14,12 @@ interface EndClaimProps {
   readonly isLive: boolean;
   /** Explains the effect of withdrawing. */
   readonly text?: string;
+  /** What else is lost by removing the claim from the device. */
+  readonly warning?: string | undefined;
 }
 
 /** Withdraws a claim. If it has ended or the withdrawal fails, offers to delete it from this device. */
-export function EndClaim({ claimId, federation, isLive, text }: EndClaimProps): React.JSX.Element {
+export function EndClaim({ claimId, federation, isLive, text, warning }: EndClaimProps): React.JSX.Element {
   const { t } = useTranslation();
   const navigate = useNavigate();
   const task = useTask();
@@ -53,7 +55,7 @@ export function EndClaim({ claimId, federation, isLive, text }: EndClaimProps): 
         <details className="ward-details">
           <summary>{t('claim.forget')}</summary>
           <Stack gap="sm">
-            <Text size="sm">{t('claim.forgetText')}</Text>
+            <Text size="sm">{t('claim.forgetText')} {warning}</Text>
             <ConfirmByHold
               color="red"
               label={t('claim.forget')}

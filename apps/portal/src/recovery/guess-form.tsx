@@ -1,19 +1,17 @@
 import { Checkbox, Radio, Stack, Text } from '@mantine/core';
 import type { ClaimedBackupStatus, ClaimStatusReport } from '@wardkeep/client/internal';
-import { restoreBackups, type DeviceOverview, type FederationView } from '@wardkeep/client/browser';
+import type { DeviceOverview, FederationView } from '@wardkeep/client/browser';
 import { errorCode, Form, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { keepEnrolledIdentity } from '../backups/enrolment/enrolled-identity.js';
 import { GuardianProgress } from '../device/guardian-progress.js';
 import { useTask } from '../device/use-task.js';
 import { BackAndNext } from '../shell/back-and-next.js';
 import { SecretInput } from '../shell/secret-input.js';
-import { guessesLeft, hasVersions, likelyBackup, openBackups, openedBefore } from './claim-stage.js';
+import { guessesLeft, hasVersions, likelyBackup, backupsToOpen, hasOwnToOpen, openedBefore } from './claim-stage.js';
 import { GuessRefused } from './guess-refused.js';
 import { KeptConditions } from './kept-conditions.js';
-import type { Opened } from './recovered-page.js';
-import { RestoreList } from './restore-list.js';
+import { hasRenewed, isShownBeforehand, type Opened, openWithText } from './open-backups.js';
 import { useTries } from './use-tries.js';
 
 interface BackupChoiceProps {
@@ -63,6 +61,8 @@ interface GuessFormProps {
   readonly owned: DeviceOverview['backups'];
   readonly federation: FederationView;
   readonly report: ClaimStatusReport;
+  /** Ids of the backups that the page shows already. */
+  readonly except?: readonly string[];
   readonly onOpened: (opened: Opened) => void;
   /** Called after a failed attempt, which may have used up a guess. */
   readonly onCounted: () => void;
@@ -72,8 +72,8 @@ interface GuessFormProps {
 export function GuessForm(props: GuessFormProps): React.JSX.Element {
   const { t } = useTranslation();
   const task = useTask();
-  const { claim, owned, federation, report, onOpened, onCounted } = props;
-  const backups = openBackups(report);
+  const { claim, owned, federation, report, except = [], onOpened, onCounted } = props;
+  const backups = backupsToOpen(report, except);
   const [chosen, setChosen] = useState<string | null>(null);
   const [memorable, setMemorable] = useState('');
   const tries = useTries();
@@ -83,22 +83,19 @@ export function GuessForm(props: GuessFormProps): React.JSX.Element {
   // It may be a thief's version, so the choice stays open.
   const before = hasOlderVersion(opened, backups) ? undefined : opened;
   const { items = [] } = report;
-  const restored = new Set(items.filter(({ status }) => status === 'restored').map(({ backupId }) => backupId));
-  const rest = backups.filter(({ backupId }) => !restored.has(backupId));
+  const offered = items.filter((item) => backups.some(({ backupId }) => backupId === item.backupId));
+  const own = offered.filter(({ isOfOtherKey }) => !isOfOtherKey);
   // Anyone can enrol under her name, so among backups of several keys only she can choose.
-  const mustChoose = backups.length > 1 && new Set(items.map(({ madeBy }) => madeBy)).size > 1;
-  const likely = mustChoose ? undefined : likelyBackup(rest.length > 0 ? rest : backups);
+  const mustChoose = new Set(own.map(({ madeBy }) => madeBy)).size !== 1;
+  const likely = mustChoose ? undefined : likelyBackup(backups.filter((each) => own.some(({ backupId }) => backupId === each.backupId)));
   const backup = before ?? backups.find(({ manifestId }) => manifestId === chosen) ?? likely;
-  // True once guardians have signed receipts for a version made by this device.
-  const hasRenewed = (id?: string): boolean =>
-    owned.some(({ backupId, holders }) => backupId === id && holders.length > 0);
-  const isRenewed = hasRenewed(backup?.backupId);
+  const isRenewed = hasRenewed(owned, backup?.backupId);
   if (task.isRunning || backups.length === 0) {
     return <GuardianProgress progress={task.progress} federation={federation} />;
   }
   const left = backup === undefined ? null : guessesLeft(backup, task.error);
   const maker = items.find(({ backupId }) => backupId === backup?.backupId)?.madeBy;
-  const atStake = items.filter(({ status, madeBy }) => status === 'ready' && madeBy === maker);
+  const atStake = offered.filter((item) => item.madeBy === maker && isShownBeforehand(item) && !hasRenewed(owned, item.backupId));
   const choose = (manifestId: string): void => {
     // The last error does not apply to another backup.
     task.reset();
@@ -109,32 +106,8 @@ export function GuessForm(props: GuessFormProps): React.JSX.Element {
     if (backup === undefined) return;
     void task.run(async (client, options) => {
       try {
-        const { claimId, sent } = claim;
-        const open = async (id: string) => {
-          const isChosen = id === backup.manifestId;
-          const afterwards = renews && !hasRenewed(isChosen ? backup.backupId : id) ? 'rotate' : 'nothing';
-          const recovered = await client.recover(
-            { claimId, memorable, backup: id, isOwnVersion: isChosen && isOwnVersion, afterwards },
-            options,
-          );
-          if (sent !== null && recovered.ownership.status !== 'unchanged')
-            keepEnrolledIdentity(recovered.backupId, sent.identity);
-          return recovered;
-        };
-        const result = await restoreBackups({ items, backup: backup.manifestId, open });
-        // The page reports the take-over that got least far.
-        const changes = result.opened.filter(({ backupId }) => !hasRenewed(backupId)).map(({ ownership }) => ownership);
-        const [least] = ['unchanged', 'installed', 'rotated'].flatMap((each) =>
-          changes.filter(({ status }) => status === each),
-        );
-        onOpened({
-          sources: result.opened.map(({ backupId, manifestId }) => ({ claimId, backupId, manifestId })),
-          secrets: result.opened.flatMap(({ secrets }) => secrets),
-          items: result.items,
-          stoppedBy: result.stopped?.error ?? null,
-          ownership: least?.status ?? 'owned',
-          ownershipError: least?.error,
-        });
+        const typed = { claim, owned, shown: atStake, except, backup, memorable, renews, isOwnVersion };
+        onOpened(await openWithText(client, typed, options));
       } catch (error) {
         // The input stays in the field, so that the user can correct it.
         if (errorCode(error) === 'WRONG_MEMORABLE') tries.noteWrong(backup.manifestId, memorable);
@@ -146,8 +119,7 @@ export function GuessForm(props: GuessFormProps): React.JSX.Element {
   return (
     <Form onSubmit={guess}>
       <Stack gap="lg">
-        {restored.size > 0 ? <RestoreList items={items} /> : null}
-        {backups.length < 2 || before !== undefined ? null : (
+        {(backups.length < 2 && !mustChoose) || before !== undefined ? null : (
           <BackupChoice backups={backups} chosen={backup?.manifestId ?? null} onChoose={choose} />
         )}
         {hasOlderVersion(backup, report.backups) ? (
@@ -194,5 +166,17 @@ export function GuessForm(props: GuessFormProps): React.JSX.Element {
         )}
       </Stack>
     </Form>
+  );
+}
+
+/** The form for the backups that are left. It is folded if they may all be a stranger's. */
+export function NextGuess(props: GuessFormProps): React.JSX.Element | null {
+  const { t } = useTranslation();
+  if (backupsToOpen(props.report, props.except).length === 0) return null;
+  return (
+    <details className="ward-details" open={hasOwnToOpen(props.report, props.except)}>
+      <summary>{t('restoring.next')}</summary>
+      <GuessForm {...props} />
+    </details>
   );
 }

@@ -1,34 +1,62 @@
 import { Stack, Text } from '@mantine/core';
-import type { RestoreItem } from '@wardkeep/client/internal';
+import { dayOf, type OwnPolicy, type RestoreItem } from '@wardkeep/client/internal';
 import { useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
+import { startOf } from '../inheritance/plan/days.js';
+import { fullName } from '../inheritance/plan/family-draft.js';
+import { Facts } from '../shell/facts.js';
 
-/** The owner's conditions that a take-over will sign again. Beneficiaries' names are sealed until the backup opens. */
-export function KeptConditions({ items }: { readonly items: readonly RestoreItem[] }): React.JSX.Element | null {
+/** Every condition that the owner has set, and what her plan tells guardians. */
+export function Conditions({ paths, plan }: Pick<OwnPolicy, 'paths' | 'plan'>): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
+  const { recovery, inheritance: heirs } = paths;
   const period = (seconds?: number) => (seconds === undefined ? undefined : format.duration(seconds * 1000));
-  const rows = items.flatMap(({ backupId, committedAt, conditions }) => {
-    const { recovery, inheritance: heirs } = conditions ?? {};
-    const facts = Object.entries({
-      delay: period(recovery?.delaySeconds),
-      approvals: recovery?.approvals,
-      noHeirs: recovery?.heirs === false && heirs === undefined ? '' : undefined,
-      named: heirs?.executors.length,
-      waiting: period(heirs?.waitingSeconds),
-      silence: period(heirs?.silenceSeconds),
-    }).flatMap(([name, value]) => (value === undefined ? [] : [t(`restoring.conditions.${name}`, { value })]));
-    return facts.length === 0 ? [] : [{ backupId, committedAt, facts }];
+  const yesOrNo = (value?: boolean) => (value === undefined ? undefined : t(value ? 'restoring.yes' : 'restoring.no'));
+  const names = (heirs?.executors ?? []).map(({ digest }) => {
+    const identity = plan?.executors.find((each) => each.digest === digest)?.identity;
+    return identity === undefined ? t('restoring.unreadable') : `${fullName(identity)} (${identity.dateOfBirth})`;
   });
-  if (rows.length === 0) return null;
+  const values = {
+    ...(heirs && {
+      named: names.length === 0 ? t('restoring.anyone') : format.list(names),
+      together: names.length > 1 ? heirs.together : undefined,
+      standIn: names.length > 0 ? yesOrNo(heirs.standIn) : undefined,
+      waiting: period(heirs.waitingSeconds) ?? t('restoring.usual'),
+      heirsApprovals: heirs.approvals,
+      papers: format.list(heirs.papers.map((paper) => t(`family.conditions.paper.${paper}`))),
+      notBefore: heirs.notBefore === null ? undefined : format.date(startOf(dayOf(heirs.notBefore))),
+      silence: heirs.silenceSeconds === 0 ? undefined : period(heirs.silenceSeconds),
+    }),
+    delay: period(recovery?.delaySeconds),
+    approvals: recovery?.approvals,
+    heirs: heirs === undefined ? yesOrNo(recovery?.heirs) : undefined,
+    ...(plan && {
+      mail: plan.owner.mail,
+      contact: plan.owner.contact,
+      informed: format.list(plan.informed.map(({ name }) => name)),
+      facts: plan.facts,
+      instruction: plan.instruction,
+    }),
+  };
+  const given = Object.entries(values).filter(([, value]) => (value ?? '') !== '');
+  return <Facts facts={given.map(([name, value]) => [t(`restoring.conditions.${name}`), value])} />;
+}
+
+/** The conditions of backups without beneficiaries, which are renewed as soon as they open. */
+export function KeptConditions({ items }: { readonly items: readonly RestoreItem[] }): React.JSX.Element {
+  const { t } = useTranslation();
+  const format = useFormat();
   return (
-    <Stack gap="xs">
-      <Text fw={600}>{t('restoring.kept')}</Text>
-      {rows.map(({ backupId, committedAt, facts }) => (
-        <Text key={backupId} size="sm">
-          {t('guess.backupOf', { when: format.time(committedAt) })}. {facts.join(' ')}
-        </Text>
-      ))}
-    </Stack>
+    <>
+      {items.map(({ backupId, committedAt, conditions }) =>
+        conditions === null || Object.keys(conditions.recovery ?? {}).length === 0 ? null : (
+          <Stack key={backupId} gap="xs">
+            <Text fw={600}>{t('restoring.kept', { when: format.time(committedAt) })}</Text>
+            <Conditions paths={conditions} plan={null} />
+          </Stack>
+        ),
+      )}
+    </>
   );
 }

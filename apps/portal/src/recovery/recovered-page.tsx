@@ -1,95 +1,148 @@
 import { Alert, Button, Stack, Text } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
-import type { FinishRecoveryInput, Ownership, RestoreItem } from '@wardkeep/client/internal';
-import type { BackupSecret } from '@wardkeep/protocol/internal';
+import type { ClaimOverview, DeviceOverview, FederationView } from '@wardkeep/client/browser';
 import { ErrorNotice, Icon, LeaveQuestion, Page, errorCode } from '@wardkeep/ui';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { portalClient } from '../device/client.js';
 import { StorageWarning } from '../shell/storage-warning.js';
+import { ConfirmConditions } from './confirm-conditions.js';
+import { NextGuess } from './guess-form.js';
+import type { Opened, OpenedBackup } from './open-backups.js';
 import { RestoreList } from './restore-list.js';
 import { SecretCard, useWipeOnUnmount } from './secret-card.js';
+import { UnavailableNotice } from './unavailable-notice.js';
 
-/** Result of a correct guess. It is never stored. */
-export interface Opened {
-  readonly sources: readonly FinishRecoveryInput[];
-  readonly items: readonly RestoreItem[];
-  /** Why a further backup did not open, or null. */
-  readonly stoppedBy: unknown;
-  readonly secrets: readonly BackupSecret[];
-  /** `owned` if this device managed the backup already, so that the recovery changed nothing. */
-  readonly ownership: Ownership['status'] | 'owned';
-  readonly ownershipError: unknown;
-}
+const keysOf = ({ backupId, secrets }: OpenedBackup): string[] => secrets.map((_, at) => `${backupId}/${String(at)}`);
 
-/** The recovered secrets, hidden until requested. Leaving the page asks for confirmation and then wipes them. */
-export function RecoveredPage(props: {
-  readonly opened: Opened;
-  readonly federationId: string | null;
-  /** Returns to the claim, to open a backup that is left. */
-  readonly onNext: () => void;
+function BackupSecrets(props: {
+  readonly backup: OpenedBackup;
+  readonly isOneOfSeveral: boolean;
+  readonly onTaken: (key: string) => void;
+  readonly onKept: (key: string) => void;
 }): React.JSX.Element {
-  const { t } = useTranslation();
-  const { sources, items, stoppedBy, secrets, ownership: status, ownershipError } = props.opened;
+  const { secrets, label = '' } = props.backup;
   useWipeOnUnmount(secrets);
-  const [taken, setTaken] = useState<ReadonlySet<number>>(new Set());
-  const [kept, setKept] = useState<ReadonlySet<number>>(new Set());
-  const isKept = kept.size === secrets.length;
-  const isSeen = secrets.every((_, at) => taken.has(at) || kept.has(at));
-  // It outlives this page. If it fails, the start page keeps offering the recovery.
-  const { mutate: finish, error } = useMutation({
-    mutationFn: async () => {
-      for (const source of sources) await portalClient().finishRecovery(source);
-    },
-    networkMode: 'always',
-  });
-  useEffect(() => {
-    if (isKept) finish();
-  }, [isKept, finish]);
-  const hasNext = items.some(
-    (item) => item.status === 'ready' && sources.every(({ backupId }) => backupId !== item.backupId),
-  );
-  const isSettled = status === 'rotated' || status === 'owned';
+  const keys = keysOf(props.backup);
   return (
-    <Page title={t('recovered.title')} text={t('recovered.text')}>
+    <>
       {secrets.map((secret, at) => (
         <SecretCard
-          key={`${String(at)}-${secret.label}`}
+          key={keys[at]}
           secret={secret}
-          onTaken={() => setTaken((before) => new Set(before).add(at))}
-          onKept={() => setKept((before) => new Set(before).add(at))}
+          // Two seeds can each have a passphrase.
+          title={props.isOneOfSeveral && !secret.label.startsWith(label) ? `${label}: ${secret.label}` : secret.label}
+          onTaken={() => props.onTaken(keys[at] ?? '')}
+          onKept={() => props.onKept(keys[at] ?? '')}
         />
       ))}
-      {errorCode(ownershipError) === 'CONDITIONS_UNCONFIRMED' ? (
-        <ErrorNotice error={ownershipError} />
-      ) : (
-        <Alert
-          variant="light"
-          color={isSettled ? 'ward' : 'yellow'}
-          icon={<Icon name={isSettled ? 'check' : 'info'} />}
-          title={t(`recovered.ownership.${status}.title`)}
-        >
-          {t(`recovered.ownership.${status}.text`)}
-        </Alert>
-      )}
-      <RestoreList items={items} />
+    </>
+  );
+}
+
+/** Reports the take-over that got least far. */
+function OwnershipNotice({ backups }: { readonly backups: readonly OpenedBackup[] }): React.JSX.Element | null {
+  const { t } = useTranslation();
+  const changes = backups.filter((each) => !each.wasRenewed && each.memorable === null).map((each) => each.ownership);
+  const [least] = ['unchanged', 'installed', 'rotated'].flatMap((each) => changes.filter(({ status }) => status === each));
+  if (errorCode(least?.error) === 'CONDITIONS_UNCONFIRMED') return <ErrorNotice error={least?.error} />;
+  const status = least?.status ?? 'owned';
+  const isSettled = status === 'rotated' || status === 'owned';
+  if (isSettled && backups.some(({ memorable }) => memorable !== null)) return null;
+  return (
+    <Alert
+      variant="light"
+      color={isSettled ? 'ward' : 'yellow'}
+      icon={<Icon name={isSettled ? 'check' : 'info'} />}
+      title={t(`recovered.ownership.${status}.title`)}
+    >
+      {t(`recovered.ownership.${status}.text`)}
+    </Alert>
+  );
+}
+
+/**
+ * The recovered secrets, hidden until requested, and a form for the backups that are left. Leaving the page asks for
+ * confirmation and then wipes them.
+ */
+export function RecoveredPage(props: {
+  readonly first: Opened;
+  readonly claim: ClaimOverview;
+  readonly federation: FederationView;
+  readonly owned: DeviceOverview['backups'];
+}): React.JSX.Element {
+  const { t } = useTranslation();
+  const { claim, federation, owned } = props;
+  const { claimId } = claim;
+  const [{ backups, report, stoppedBy }, setOpened] = useState(props.first);
+  const [taken, setTaken] = useState<ReadonlySet<string>>(new Set());
+  const [kept, setKept] = useState<ReadonlySet<string>>(new Set());
+  const isKept = backups.flatMap(keysOf).every((key) => kept.has(key));
+  const isSeen = backups.flatMap(keysOf).every((key) => taken.has(key) || kept.has(key));
+  // It outlives this page. If it fails, the start page keeps offering the recovery.
+  const { mutate: finish, error } = useMutation({
+    mutationFn: async (saved: readonly OpenedBackup[]) => {
+      for (const { backupId, manifestId } of saved) await portalClient().finishRecovery({ claimId, backupId, manifestId });
+    },
+    networkMode: 'always',
+    gcTime: 0,
+  });
+  useEffect(() => {
+    if (isKept) finish(backups);
+  }, [isKept, backups, finish]);
+  const { mutate: refresh, error: refreshError } = useMutation({
+    mutationFn: () => portalClient().claimStatus(claimId),
+    onSuccess: (latest) => setOpened((before) => ({ ...before, report: latest })),
+    networkMode: 'always',
+    gcTime: 0,
+  });
+  // The failed try may have used a guess.
+  useEffect(() => {
+    if (stoppedBy !== null) refresh();
+  }, [stoppedBy, refresh]);
+  const add = (more: Opened): void => setOpened((before) => ({ ...more, backups: [...before.backups, ...more.backups] }));
+  const replace = (renewed: OpenedBackup): void =>
+    setOpened((before) => ({
+      ...before,
+      backups: before.backups.map((each) => (each.backupId === renewed.backupId ? renewed : each)),
+    }));
+  const unconfirmed = backups.filter(({ memorable }) => memorable !== null);
+  const ownsNone = backups.every(({ wasRenewed, ownership }) => !wasRenewed && ownership.status === 'unchanged');
+  return (
+    <Page title={t('recovered.title')} text={t('recovered.text')}>
+      {backups.map((backup) => (
+        <BackupSecrets
+          key={backup.backupId}
+          backup={backup}
+          isOneOfSeveral={backups.length > 1}
+          onTaken={(key) => setTaken((before) => new Set(before).add(key))}
+          onKept={(key) => setKept((before) => new Set(before).add(key))}
+        />
+      ))}
+      {unconfirmed.length === 0 ? null : <ConfirmConditions claim={claim} backups={unconfirmed} onRenewed={replace} />}
+      <OwnershipNotice backups={backups} />
+      {report === null ? <Text size="sm">{t('restoring.oldDevice')}</Text> : <RestoreList report={report} />}
+      <UnavailableNotice backups={report?.progress?.unavailable} />
       {errorCode(stoppedBy) === 'WRONG_MEMORABLE' ? (
         <Text size="sm">{t('restoring.otherText')}</Text>
       ) : (
-        <ErrorNotice error={stoppedBy} />
+        <ErrorNotice error={stoppedBy ?? refreshError} />
       )}
-      {hasNext ? (
-        <Button size="lg" disabled={!isSeen} onClick={() => finish(undefined, { onSuccess: props.onNext })}>
-          {t(isSeen ? 'restoring.next' : 'restoring.saveFirst')}
-        </Button>
-      ) : null}
-      <Text size="sm">{t('restoring.oldDevice')}</Text>
+      {report === null ? null : (
+        <NextGuess
+          key={backups.length}
+          {...{ claim, federation, owned, report }}
+          except={backups.map(({ backupId }) => backupId)}
+          onOpened={add}
+          onCounted={refresh}
+        />
+      )}
       <ErrorNotice error={error} />
       <StorageWarning />
       <Stack gap="sm">
-        {status === 'unchanged' || props.federationId === null ? null : (
-          <Button size="lg" variant="default" component={Link} to={`/kit/${props.federationId}`}>
+        {ownsNone ? null : (
+          <Button size="lg" variant="default" component={Link} to={`/kit/${federation.federationId}`}>
             {t('recovered.kit')}
           </Button>
         )}
@@ -101,7 +154,7 @@ export function RecoveredPage(props: {
           to="/backups"
           data-sure={isSeen}
           onClick={() => {
-            if (isSeen) finish();
+            if (isSeen) finish(backups);
           }}
         >
           {t('recovered.done')}

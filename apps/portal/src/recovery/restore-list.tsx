@@ -1,24 +1,41 @@
 import { Text } from '@mantine/core';
-import type { RestoreItem } from '@wardkeep/client/internal';
+import type { ClaimStatusReport } from '@wardkeep/client/internal';
 import { SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 
-/** How many of several backups are restored, and what each of the others needs. */
-export function RestoreList({ items }: { readonly items: readonly RestoreItem[] }): React.JSX.Element | null {
+/** How many items are restored, the way to each of the others, and whether the old device is locked out. */
+export function RestoreList({ report }: { readonly report: ClaimStatusReport }): React.JSX.Element | null {
   const { t } = useTranslation();
   const format = useFormat();
-  if (items.length < 2) return null;
+  const { items = [], wills = [], progress } = report;
+  if (progress === undefined) return null;
+  const oldDevice = (
+    <Text size="sm" fw={600}>
+      {t(progress.isLockedOut ? 'restoring.lockedOut' : 'restoring.oldDevice')}
+    </Text>
+  );
+  if (wills.length === 0 && Math.max(items.length, progress.total) < 2) return progress.restored > 0 ? oldDevice : null;
   const left = items.filter(({ status }) => status !== 'restored');
   return (
-    <SectionCard title={t('restoring.count', { done: items.length - left.length, all: items.length })}>
-      {left.map(({ backupId, committedAt, status, releasableAt }) => (
+    <SectionCard title={t('restoring.count', { done: progress.restored, all: Math.max(1, progress.total) })}>
+      {left.map(({ backupId, committedAt, status, releasableAt, isOfOtherKey }) => (
         <Text key={backupId} size="sm">
           <strong>{t('guess.backupOf', { when: format.time(committedAt) })}: </strong>
+          {isOfOtherKey ? `${t('restoring.otherKey')} ` : null}
           {status === 'waiting' && releasableAt !== null
             ? t('restoring.from', { when: format.time(releasableAt) })
             : t(`restoring.left.${status}`)}
         </Text>
       ))}
+      {wills.map(({ backupId, committedAt, status, readyAt, approvalsNeeded }) => (
+        <Text key={backupId} size="sm">
+          <strong>{t('restoring.willOf', { when: format.time(committedAt) })}: </strong>
+          {status === 'waiting' && readyAt !== null
+            ? t('restoring.willFrom', { when: format.time(readyAt) })
+            : t(`restoring.will.${status}`, { needed: approvalsNeeded })}
+        </Text>
+      ))}
+      {oldDevice}
     </SectionCard>
   );
 }

@@ -22,6 +22,8 @@ export function useWipeOnUnmount(secrets: readonly BackupSecret[]): void {
 
 interface SecretCardProps {
   readonly secret: BackupSecret;
+  /** Defaults to the secret's label. */
+  readonly title?: string;
   /** Called when the secret is shown or copied, which does not prove that the user has stored it. */
   readonly onTaken: () => void;
   /** Called when the secret is saved to a file. */
@@ -91,7 +93,7 @@ function HiddenCard(props: SecretCardProps): React.JSX.Element {
     onKept();
   };
   return (
-    <SectionCard title={secret.label} text={isText ? undefined : format.bytes(secret.bytes.length)}>
+    <SectionCard title={props.title ?? secret.label} text={isText ? undefined : format.bytes(secret.bytes.length)}>
       {EXPLAINED.has(secret.kind) ? <Text size="sm">{t(`recovered.kinds.${secret.kind}`)}</Text> : null}
       {shown === null ? null : (
         <>

@@ -45,7 +45,7 @@ export function nextSteps(
     return { kind: 'joined', to: `/heirs/joined/${claimId}`, label: words.join(' '), since: joinedAt };
   });
   const own = claims
-    .filter((claim) => !isOfHeirs(claim))
+    .filter((claim) => !isOfHeirs(claim) && claim.isFinished !== true)
     .filter(
       ({ guesses, unsaved = [], isPartlyRestored, status }) =>
         unsaved.length > 0 ||

@@ -22,14 +22,13 @@ import {
   SeveralVersionsError,
   WrongMemorableError,
   quorumError,
-  readState,
   type ClientContext,
   type Outcome,
 } from '../internal/index.js';
 import { acrossEpochs } from '../internal/across-epochs.js';
 import { textsToTry } from '../secret-phrase.js';
 import { loadClaim, type OpenedClaim } from './claim/claim-session.js';
-import { restoredIds } from './claim/restore-progress.js';
+import { preferOwn } from './claim/restore-progress.js';
 import { isCausedByDamage, unavailableError } from './claim/unavailable.js';
 import { collectParts, type OpenedBackup } from './recovery/collect-parts.js';
 import { collectTickets } from './recovery/collect-tickets.js';
@@ -38,7 +37,7 @@ import { prepareGuess, stretchText, type Guess } from './recovery/guess.js';
 import { describeVersion, selectBackup, withoutExpired } from './claim/select-backup.js';
 import { heirsIn } from './claim/heirs-status.js';
 import { agreedBackups, queryClaim, type AgreedBackup, type QueriedClaim } from './claim/query-claim.js';
-import { settleOwnership, type Ownership } from './recovery/take-over.js';
+import { settleOwnership, type Ownership, type ReviewConditions } from './recovery/take-over.js';
 
 /** Input to {@link recover}. */
 export interface RecoverInput {
@@ -47,7 +46,9 @@ export interface RecoverInput {
   /** Defaults to the newest claim of this device. */
   readonly claimId?: string;
   /**
-   * A manifest id or backup id. Defaults to the newest backup of the identity that is not vetoed. If an override has
+   * A manifest id or backup id. Defaults to the newest backup of the identity that is not vetoed, and once the claim
+   * has opened one, of the same owner key. Anyone can enrol under a name, so let the user choose if the `items` of
+   * `claimStatus` were made by several keys. If an override has
    * reinstated older versions, the genuine one is chosen where that is unambiguous.
    */
   readonly backup?: string;
@@ -73,6 +74,8 @@ export interface Recovered {
   readonly manifestId: StatementId;
   readonly backupId: string;
   readonly backupVersion: number;
+  /** The owner's name for the backup. */
+  readonly label?: string;
   /** The owner key that made this version. */
   readonly madeBy?: string;
   readonly secrets: readonly BackupSecret[];
@@ -80,8 +83,6 @@ export interface Recovered {
   readonly createdAt: number;
   readonly culprits: readonly Culprit[];
   readonly ownership: Ownership;
-  /** Ids of the other listed backups that this claim has not taken over. Empty for heirs. */
-  readonly others?: readonly string[];
 }
 
 /**
@@ -111,20 +112,24 @@ export interface Recovered {
  * @throws SeveralVersionsError if only the owner can choose the version; no guess is spent
  * @throws TooFewGuardiansError; RefusedError if guardians agree on a rejection
  */
-export async function recover(context: ClientContext, input: RecoverInput): Promise<Recovered> {
+export function recover(context: ClientContext, input: RecoverInput): Promise<Recovered> {
+  return recoverReviewed(context, input);
+}
+
+/** As {@link recover}, with a pause between the take-over and the rotation. */
+export async function recoverReviewed(context: ClientContext, input: RecoverInput, review?: ReviewConditions): Promise<Recovered> {
   await cryptoReady();
   const memorable = input.memorable ?? null;
   // Unusable text fails before any request.
   if (memorable !== null) normalizeMemorableText(memorable);
   const loaded = await loadClaim(context, input.claimId);
-  const restored = restoredIds(await readState(context), loaded.stored);
   try {
     const { opened, correct, listed, outcomes } = await acrossEpochs(context, loaded.federation, async (federation) => {
       // Reload after an epoch transition, to reuse the guess that the previous round stored.
       const claim = federation === loaded.federation ? loaded : await loadClaim(context, loaded.claimId);
       return openInEpoch(context, { ...claim, federation }, input.backup, memorable);
     });
-    const { secrets, createdAt, planKey, executorPhrase } = opened.bundle;
+    const { secrets, createdAt, planKey, executorPhrase, label = secrets[0]?.label ?? '' } = opened.bundle;
     await input.onSecrets?.(secrets);
     const { id: manifestId, body } = correct.guess.backup.manifest;
     const { backupId, backupVersion, ownerKey: madeBy } = body.header;
@@ -134,6 +139,8 @@ export async function recover(context: ClientContext, input: RecoverInput): Prom
     const afterwards = claimRules(kind).isForHeirs ? 'nothing' : (input.afterwards ?? 'rotate');
     const wanted = {
       afterwards,
+      label,
+      review,
       isOwnVersion: input.isOwnVersion === true,
       releases: opened.releases,
       listed,
@@ -145,9 +152,7 @@ export async function recover(context: ClientContext, input: RecoverInput): Prom
     const ownership = await settleOwnership(context, correct, wanted);
     planKey.wipe();
     executorPhrase?.wipe();
-    const ids = claimRules(kind).isForHeirs ? [] : listed.map(({ manifest }) => manifest.body.header.backupId);
-    const others = [...new Set(ids)].filter((id) => id !== backupId && !restored.has(id));
-    return { manifestId, backupId, backupVersion, madeBy, secrets, createdAt, culprits, ownership, others };
+    return { manifestId, backupId, backupVersion, label, madeBy, secrets, createdAt, culprits, ownership };
   } catch (error) {
     throw error instanceof RefusedError ? toClaimError(error) : error;
   }
@@ -222,7 +227,7 @@ function chooseBackup(
   const { responses, outcomes } = queried;
   const backups =
     wanted === undefined
-      ? withoutExpired(queried.backups, heirsIn(responses, claim.federation.config))
+      ? withoutExpired(preferOwn(claim.stored, queried.backups), heirsIn(responses, claim.federation.config))
       : queried.backups;
   const selected = selectBackup(backups, wanted, claim.federation.config.size);
   if (selected.length > 1) throw new SeveralVersionsError(selected.map((version) => describeVersion(version, backups)));

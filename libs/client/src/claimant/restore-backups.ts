@@ -1,58 +1,64 @@
 /** Restores all of an owner's backups with one claim. It has no runtime imports, so that a page can run it too. */
-import type { RestoreItem } from './claim/restore-progress.js';
+import type { ClaimStatusReport } from './claim-status.js';
 import type { Recovered } from './recover.js';
 
 /** Input to {@link restoreBackups}. */
 export interface RestoreBackupsInput {
-  /** The `items` of a recent `claimStatus`. */
-  readonly items: readonly RestoreItem[];
   /** The manifest id or backup id for which the user typed her text. */
   readonly backup: string;
   /** Calls `recover` with that text. Pass `isOwnVersion` only for the backup that she chose. */
   readonly open: (backup: string) => Promise<Recovered>;
+  /** Calls `claimStatus`. */
+  readonly status: () => Promise<ClaimStatusReport>;
+  /** Ids of backups not to try, such as those that another text has opened and that are not saved yet. */
+  readonly except?: readonly string[];
 }
 
 /** Result of {@link restoreBackups}. */
 export interface RestoredBackups {
   /** The chosen backup comes first. The caller wipes the secrets, and calls `finishRecovery` for each. */
   readonly opened: readonly [Recovered, ...Recovered[]];
-  /** All backups, with their status afterwards. */
-  readonly items: readonly RestoreItem[];
-  /** The further backup that did not open. None was tried after it. */
-  readonly stopped: { readonly backupId: string; readonly error: unknown } | null;
+  /** The status after the last backup that opened; null if it could not be fetched. */
+  readonly report: ClaimStatusReport | null;
+  /** The failure after which nothing was tried. `backupId` is null if `status` failed. */
+  readonly stopped: { readonly backupId: string | null; readonly error: unknown } | null;
 }
 
 /**
  * Opens the chosen backup, then the others of the same owner key. It never spends another backup's last guess, and stops
- * at the first that fails. Call it again to resume, or with the text of a backup that is left.
+ * at the first failure. Call it again to resume, or with the text of a backup that is left.
  *
  * @example
  * ```ts
- * const { items = [] } = await claimStatus(context);
- * const open = (backup: string) => recover(context, { backup, memorable, onSecrets: saveToWallet });
- * const { opened } = await restoreBackups({ items, backup: backupId, open });
+ * const { opened, report } = await restoreBackups({
+ *   backup: backupId,
+ *   open: (backup) => recover(context, { backup, memorable, onSecrets: saveToWallet }),
+ *   status: () => claimStatus(context),
+ * });
  * for (const each of opened) await finishRecovery(context, each);
+ * console.log(report?.progress);
  * ```
  * @throws as `recover`, for the chosen backup only
  */
-export async function restoreBackups({ items, backup, open }: RestoreBackupsInput): Promise<RestoredBackups> {
-  const first = await open(backup);
+export async function restoreBackups(input: RestoreBackupsInput): Promise<RestoredBackups> {
+  const first = await input.open(input.backup);
   const opened: [Recovered, ...Recovered[]] = [first];
-  let stopped: RestoredBackups['stopped'] = null;
-  for (const { backupId, madeBy, mayTryUnasked } of items) {
-    if (backupId === first.backupId || madeBy !== first.madeBy || !mayTryUnasked) continue;
+  const tried = new Set([first.backupId, ...(input.except ?? [])]);
+  for (;;) {
+    let report: ClaimStatusReport | null = null;
+    let next: string | undefined;
     try {
-      opened.push(await open(backupId));
+      // Asked before each guess, because other claims spend the same guesses.
+      report = await input.status();
+      next = report.items?.find(
+        ({ backupId, madeBy, mayTryUnasked }) => mayTryUnasked && madeBy === first.madeBy && !tried.has(backupId),
+      )?.backupId;
+      if (next === undefined) return { opened, report, stopped: null };
+      tried.add(next);
+      opened.push(await input.open(next));
     } catch (error) {
       // An interrupted guess may have been a wrong one too.
-      stopped = { backupId, error };
-      break;
+      return { opened, report, stopped: { backupId: next ?? null, error } };
     }
   }
-  const after = (item: RestoreItem): RestoreItem => {
-    if (item.backupId === stopped?.backupId) return { ...item, mayTryUnasked: false };
-    const status = opened.find(({ backupId }) => backupId === item.backupId)?.ownership.status ?? 'unchanged';
-    return status === 'unchanged' ? item : { ...item, status: 'restored', mayTryUnasked: false };
-  };
-  return { opened, items: items.map(after), stopped };
 }

@@ -45,6 +45,8 @@ export interface BackupToSeal {
   readonly lookupId: LookupId | Promise<LookupId>;
   readonly paths: Readonly<Partial<Record<Path, PathToSeal>>>;
   readonly secrets: readonly BackupSecret[];
+  /** The backup's own label, which a recovery restores; at most 80 characters. */
+  readonly label?: string | undefined;
   readonly policy: PolicyToSign;
   /** Milliseconds since 1970. */
   readonly issuedAt: number;
@@ -128,7 +130,7 @@ function headerOf(
 }
 
 /** Returns the padded plaintext; the caller wipes it. */
-function paddedBundle({ ownerKey, origin, paths, secrets, issuedAt, membership }: BackupToSeal): Uint8Array {
+function paddedBundle({ ownerKey, origin, paths, secrets, label, issuedAt, membership }: BackupToSeal): Uint8Array {
   const maxBytes = membership.policies.payloadBytes;
   const size = secrets.reduce((sum, { bytes }) => sum + bytes.length, 0);
   const tooLarge = (): ProtocolError =>
@@ -140,7 +142,7 @@ function paddedBundle({ ownerKey, origin, paths, secrets, issuedAt, membership }
   const planKey = planKeyOf(ownerKey, backupIdOf(origin));
   const { inheritance } = paths;
   const executorPhrase = inheritance?.unlock === 'phrase' ? inheritance.memorable : null;
-  const bundle = encodeBundle({ secrets, planKey, executorPhrase, createdAt: issuedAt });
+  const bundle = encodeBundle({ secrets, label, planKey, executorPhrase, createdAt: issuedAt });
   planKey.wipe();
   const padded = padPadme(bundle);
   bundle.fill(0);

@@ -27,6 +27,8 @@ export interface BackupSecret {
 /** The plaintext of the payload C. */
 export interface Bundle {
   readonly secrets: readonly BackupSecret[];
+  /** The backup's own label. It is stored only if it differs from the first secret's. */
+  readonly label?: string | undefined;
   /** The 32-byte key that opens the backup's plans. The owner key is left out, because heirs read the bundle too. */
   readonly planKey: SecretBytes;
   /** The inheritance path's normalised phrase, so that a recovered backup can be enrolled again; null if none. */
@@ -35,8 +37,13 @@ export interface Bundle {
   readonly createdAt: number;
 }
 
-/** Bound on the JSON around one secret: an 80-character label, the plan key, the longest phrase and escapes. */
+/** Bound on the JSON around one secret: two 80-character labels, the plan key, the longest phrase and escapes. */
 const BUNDLE_OVERHEAD_BYTES = 1024 + Math.ceil((MEMORABLE_MAXIMUM_BYTES * 4) / 3);
+
+/** Earlier releases reject a new member, so the backup's label is a last entry, which they take for a secret. */
+const LABEL_ENTRY = { label: 'Backup name', kind: 'wardkeep-label' };
+const MAX_ENTRIES = 64;
+const labelField = lineField(80);
 
 const KIND = /^[a-z][a-z0-9-]{0,31}$/;
 const bundleSchema = z.strictObject({
@@ -44,13 +51,13 @@ const bundleSchema = z.strictObject({
   secrets: z
     .array(
       z.strictObject({
-        label: lineField(80),
+        label: labelField,
         kind: z.string().regex(KIND, { error: 'must be 1 to 32 characters a-z, 0-9 and -' }),
         bytes: base64urlUpTo(LIMITS.payloadBytes),
       }),
     )
     .min(1)
-    .max(64),
+    .max(MAX_ENTRIES),
   planKey: base64urlOf(32),
   executorPhrase: base64urlUpTo(MEMORABLE_MAXIMUM_BYTES).nullable(),
   createdAt: timestampField,
@@ -76,12 +83,30 @@ export function maxSecretBytes(payloadBytes: number): number {
 export function encodeBundle(bundle: Bundle): Bytes {
   const value = {
     version: 1,
-    secrets: bundle.secrets.map(({ label, kind, bytes }) => ({ label, kind, bytes: encodeBase64url(bytes.reveal()) })),
+    secrets: [...bundle.secrets.map(({ label, kind, bytes }) => ({ label, kind, bytes: encodeBase64url(bytes.reveal()) })), ...labelEntries(bundle)],
     planKey: encodeBase64url(bundle.planKey.reveal()),
     executorPhrase: bundle.executorPhrase === null ? null : encodeBase64url(bundle.executorPhrase.reveal()),
     createdAt: bundle.createdAt,
   };
   return utf8(JSON.stringify(check(value)));
+}
+
+function labelEntries({ label = '', secrets }: Bundle) {
+  const [first] = secrets;
+  if (first === undefined || label === '' || label === first.label || secrets.length >= MAX_ENTRIES) return [];
+  if (!labelField.safeParse(label).success) throw new ProtocolError('BUNDLE_INVALID', 'bundle.label is malformed');
+  return [{ ...LABEL_ENTRY, bytes: encodeBase64url(utf8(label)) }];
+}
+
+/** An entry that holds no valid label stays a secret. */
+function findLabel(entries: z.infer<typeof bundleSchema>['secrets']): string | undefined {
+  const last = entries.at(-1);
+  if (entries.length < 2 || last?.kind !== LABEL_ENTRY.kind) return undefined;
+  try {
+    return labelField.parse(fromUtf8(decodeBase64url(last.bytes)));
+  } catch {
+    return undefined;
+  }
 }
 
 /**
@@ -96,8 +121,11 @@ export function parseBundle(bytes: Uint8Array): Bundle {
   } catch {
     throw new ProtocolError('BUNDLE_INVALID', 'bundle is not json in utf-8');
   }
-  const { secrets, planKey, executorPhrase, createdAt } = check(raw);
+  const { secrets: entries, planKey, executorPhrase, createdAt } = check(raw);
+  const label = findLabel(entries);
+  const secrets = label === undefined ? entries : entries.slice(0, -1);
   return {
+    ...(label !== undefined && { label }),
     secrets: secrets.map((secret) => ({ ...secret, bytes: SecretBytes.from(decodeBase64url(secret.bytes)) })),
     planKey: SecretBytes.from(decodeBase64url(planKey)),
     executorPhrase: executorPhrase === null ? null : SecretBytes.from(decodeBase64url(executorPhrase)),

@@ -1,23 +1,40 @@
 /** Lists which backups of a recovery claim this device has taken over, and what the others need. */
-import type { ParsedStatement } from '@wardkeep/protocol/internal';
+import { isClosedStatus, type FederationSize, type ParsedStatement } from '@wardkeep/protocol/internal';
 import type { DeviceState, StoredClaim } from '../../internal/index.js';
-import { isSaved, takeOversOf, uninstalledKeys } from './erased-secrets.js';
-import type { AgreedBackup } from './query-claim.js';
+import type { ClaimedWill } from '../wills/will-status.js';
+import type { ClaimSummary } from './claim-summary.js';
+import { isRecovery, isSaved, takeOversOf, uninstalledKeys } from './erased-secrets.js';
+import type { AgreedBackup, QueriedClaim } from './query-claim.js';
 
 /** One backup under the claimed identity, however many of its versions are listed. */
 export interface RestoreItem {
   readonly backupId: string;
   /** The key that made its newest listed version. A backup of another key may be a stranger's. */
   readonly madeBy: string;
+  /** The claim has opened backups, but none of this key. It is a stranger's, or from another device of hers. */
+  readonly isOfOtherKey: boolean;
   /** In milliseconds since 1970. */
   readonly committedAt: number;
   /** `restored`: this device has taken it over. `locked`: no guesses are left. */
-  readonly status: 'restored' | 'ready' | 'waiting' | 'vetoed' | 'locked';
+  readonly status: 'restored' | 'ready' | 'waiting' | 'vetoed' | 'locked' | 'expired';
+  /** Whether it is restored, rotated and saved, so that there is no reason to open it again. */
+  readonly isFinished: boolean;
   readonly releasableAt: number | null;
   /** Whether a text that opened another backup of the same key may be tried on it without asking. */
   readonly mayTryUnasked: boolean;
   /** What a take-over signs again. Null if that depends on the version, or if t guardians do not agree. */
   readonly conditions: ParsedStatement<'policy'>['body']['paths'] | null;
+}
+
+/** How far a recovery has got with all of the owner's items, wills included. */
+export interface RestoreProgress {
+  readonly restored: number;
+  /** Leaves out deleted items, and those known to be of another owner key. */
+  readonly total: number;
+  /** Whether q guardians confirm that no item under the claimed identity is left with another device. */
+  readonly isLockedOut: boolean;
+  /** The report's `unavailable`, without the backups that are restored. */
+  readonly unavailable: NonNullable<ClaimSummary['unavailable']>;
 }
 
 interface VersionStatus {
@@ -33,11 +50,29 @@ function statusOf({ status, guessesLeft }: VersionStatus): RestoreItem['status']
   return guessesLeft === 0 ? 'locked' : 'ready';
 }
 
+/** The parts of a status report from which progress follows. */
+interface Listing extends Pick<ClaimSummary, 'unavailable'> {
+  readonly backups: readonly VersionStatus[];
+  readonly wills?: readonly ClaimedWill[];
+}
+
 /** The backups whose take-over by this claim guardians have confirmed. */
-export function restoredIds(state: DeviceState, claim: StoredClaim): ReadonlySet<string> {
+function restoredIds(state: DeviceState, claim: StoredClaim): Set<string> {
   const restored = new Set<string>(takeOversOf(claim).map(({ backupId }) => backupId));
   for (const { backupId } of uninstalledKeys(state, claim)) restored.delete(backupId);
   return restored;
+}
+
+const makerOf = ({ manifest }: AgreedBackup): string => manifest.body.header.ownerKey;
+const idOf = ({ manifest }: Pick<AgreedBackup, 'manifest'>): string => manifest.body.header.backupId;
+
+/** Once a recovery has opened a listed version, leaves out the backups of which its key made no version. */
+export function preferOwn(claim: StoredClaim, listed: readonly AgreedBackup[]): readonly AgreedBackup[] {
+  const opened = new Set(claim.attempts.filter(({ status }) => status === 'right').map(({ manifestId }) => manifestId));
+  const keys = new Set(listed.filter(({ manifest }) => opened.has(manifest.id)).map(makerOf));
+  if (keys.size === 0 || !isRecovery(claim)) return listed;
+  const own = new Set(listed.filter((each) => keys.has(makerOf(each))).map(idOf));
+  return listed.filter((each) => own.has(idOf(each)));
 }
 
 /** @param listed - newest first */
@@ -45,26 +80,80 @@ export function restoreItems(
   state: DeviceState,
   claim: StoredClaim,
   listed: readonly AgreedBackup[],
-  statuses: readonly VersionStatus[],
+  { backups, unavailable = [] }: Listing,
 ): RestoreItem[] {
   const restored = restoredIds(state, claim);
+  const own = new Set(preferOwn(claim, listed).map(idOf));
   return listed.flatMap(({ manifest, committedAt, policy }) => {
     const { backupId, ownerKey: madeBy } = manifest.body.header;
-    const [newest, ...older] = statuses.filter((each) => each.backupId === backupId);
+    const versions = backups.filter((each) => each.backupId === backupId);
+    const [newest, ...older] = versions;
     if (newest?.manifestId !== manifest.id) return [];
-    const guesses = claim.attempts.filter(({ manifestId }) => manifestId === manifest.id);
-    const isRestored = restored.has(backupId);
-    const isWanted = !isRestored || !guesses.some(isSaved);
+    const taken = takeOversOf(claim).find((each) => each.backupId === backupId);
+    const ids = new Set([taken?.manifestId, ...versions.map(({ manifestId }) => manifestId)]);
+    const guesses = claim.attempts.filter(({ manifestId }) => ids.has(manifestId));
+    const isRotated = state.backups.every((each) => each.backupId !== backupId || each.receipts.length > 0);
+    const isFinished = restored.has(backupId) && isRotated && guesses.some(isSaved);
+    const isExpired = unavailable.some((each) => each.backupId === backupId && each.reason === 'expired');
+    const status = isExpired ? 'expired' : versions.some((each) => statusOf(each) === 'ready') ? 'ready' : statusOf(newest);
     const canSpareGuess = newest.guessesLeft > 1 && guesses.at(-1)?.status !== 'wrong';
     const item: RestoreItem = {
       backupId,
       madeBy,
+      isOfOtherKey: !own.has(backupId) && !restored.has(backupId),
       committedAt,
-      status: isRestored ? 'restored' : statusOf(newest),
+      status: restored.has(backupId) ? 'restored' : status,
+      isFinished,
       releasableAt: newest.releasableAt,
-      mayTryUnasked: isWanted && canSpareGuess && older.length === 0 && statusOf(newest) === 'ready',
+      mayTryUnasked: !isFinished && canSpareGuess && older.length === 0 && status === 'ready',
       conditions: older.length === 0 ? (policy?.body.paths ?? null) : null,
     };
     return [item];
   });
+}
+
+/** The guardians' responses to a query that was sent at `askedAt`. */
+interface Responses extends Pick<QueriedClaim, 'responses'> {
+  readonly size: FederationSize;
+  readonly askedAt: number;
+}
+
+export function restoreProgress(
+  state: DeviceState,
+  claim: StoredClaim,
+  { items, wills = [], unavailable = [] }: Listing & { readonly items: readonly RestoreItem[] },
+  asked: Responses,
+): RestoreProgress {
+  const restored = restoredIds(state, claim);
+  // Taking over a backup starts the wait of every will of its key, so a will that still needs proof has another key.
+  const uncounted = restored.size > 0 ? ['deleted', 'needs-backup', 'needs-meeting'] : ['deleted'];
+  for (const { backupId, status } of wills) if (status === 'taken-over') restored.add(backupId);
+  const newKey = takeOversOf(claim)[0]?.newOwnerKey;
+  const ofNewKey = state.backups.filter(({ ownerKey }) => ownerKey === newKey).map(({ backupId }) => backupId);
+  const held = new Set([...restored, ...ofNewKey]);
+  const isLeft = ({ backupId }: { readonly backupId: string }): boolean => !held.has(backupId);
+  const left = [
+    ...items.filter(({ isOfOtherKey }) => !isOfOtherKey),
+    ...wills.filter(({ status }) => !uncounted.includes(status)),
+    ...unavailable.filter(({ reason }) => reason === 'damaged' || reason === 'after-release'),
+  ].filter(isLeft);
+  return {
+    restored: restored.size,
+    total: restored.size + new Set(left.map(({ backupId }) => backupId)).size,
+    isLockedOut: restored.size > 0 && left.length === 0 && isNothingLeft(held, asked),
+    unavailable: unavailable.filter(isLeft),
+  };
+}
+
+/**
+ * Items of other keys count too, because the lost device may hold several. A guardian lists every item only after the
+ * federation's delay, and one of an earlier release lists no wills.
+ */
+function isNothingLeft(held: ReadonlySet<string>, { responses, size, askedAt }: Responses): boolean {
+  const confirming = [...responses].filter(([, { status, delayEndsAt, backups, wills, unavailable = [] }]) => {
+    if (wills === undefined || (delayEndsAt ?? Infinity) > askedAt || isClosedStatus(status)) return false;
+    const others = [...wills, ...unavailable.filter(({ reason }) => reason !== 'left-behind')];
+    return [...backups.map(idOf), ...others.map(({ backupId }) => backupId)].every((id) => held.has(id));
+  });
+  return size.hasApprovalQuorum(confirming.map(([index]) => index));
 }

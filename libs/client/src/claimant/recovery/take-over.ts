@@ -30,6 +30,8 @@ import {
 import { contentsOf } from '../../owner/changes/contents.js';
 import { isSealedFor, type EnrolmentResult } from '../../owner/enrolment/stage-and-commit.js';
 import { openOwnBackup } from '../../owner/owner-statement.js';
+import { readPolicy, type OwnPolicy } from '../../owner/read-policy.js';
+import { distinctLabel } from '../../owner/secret-label.js';
 import { reaffirmPolicy } from '../../owner/reaffirm-policy.js';
 import { resumeEnrolment } from '../../owner/resume-enrolment.js';
 import { changeClaim } from '../claim/claim-session.js';
@@ -64,7 +66,12 @@ interface InstalledOwnerKey {
   readonly guardians: readonly GuardianOutcome[];
 }
 
+/** Shows the conditions that a rotation is about to sign again. If it returns false, the backup stays `installed`. */
+export type ReviewConditions = (backupId: BackupId, policy: OwnPolicy) => Promise<boolean>;
+
 interface TakeOverInput {
+  readonly label: string;
+  readonly review: ReviewConditions | undefined;
   readonly afterwards: 'rotate' | 'install' | 'nothing';
   readonly isOwnVersion: boolean;
   /** Release statements, as proof for guardians that did not release. */
@@ -98,13 +105,24 @@ export async function settleOwnership(
     const { stored } = await openOwnBackup(context, installed.backupId, claim.federation.federationId);
     // Rotating again would replace what the owner has stored since with the secrets of the released version.
     if (isRenewed(stored)) return { status: 'rotated', installed };
-    if (wanted.afterwards === 'rotate')
+    if (wanted.afterwards === 'rotate' && (await isAccepted(context, stored, wanted)))
       return { status: 'rotated', installed, rotation: await renew(context, correct, stored, wanted) };
     await reaffirmPolicy(context, stored);
     return { status: 'installed', installed };
   } catch (error) {
     return installed === undefined ? { status: 'unchanged', error } : { status: 'installed', installed, error };
   }
+}
+
+async function isAccepted(context: ClientContext, stored: StoredBackup, { review }: TakeOverInput): Promise<boolean> {
+  const { backupId, federationId } = stored;
+  return review === undefined || review(backupId, await readPolicy(context, backupId, federationId));
+}
+
+/** Backups of earlier releases may share a label. */
+async function freeLabel(context: ClientContext, backupId: BackupId, label: string): Promise<string> {
+  const others = (await readState(context)).backups.filter((each) => each.backupId !== backupId);
+  return distinctLabel(label, others.map((each) => each.label));
 }
 
 /** @throws InputError CONDITIONS_UNCONFIRMED, unless this version's take-over has already begun */
@@ -134,7 +152,7 @@ async function renew(
   context: ClientContext,
   { guess: { claim } }: CorrectGuess,
   { federationId, backupId, policy, manifest }: StoredBackup,
-  { memorable, secrets, executorPhrase: phrase }: TakeOverInput,
+  { memorable, secrets, label, executorPhrase: phrase }: TakeOverInput,
 ): Promise<EnrolmentResult> {
   // Guardians may be offline during a recovery. They get their parcels from the others.
   const minReceipts = 'fewest';
@@ -155,7 +173,7 @@ async function renew(
     inheritance: hasHeirs ? { phrase, policy: inheritance } : null,
     // The backup already holds these shares, so its owner has accepted any conflict.
     despite: ['VAULT_SHARES_TOGETHER', 'VAULT_SHARE_REPLACED'],
-    label: secrets[0]?.label,
+    label: await freeLabel(context, backupId, label),
     minReceipts,
   };
   return rotateFrom(context, request, 'stored');
@@ -202,7 +220,7 @@ async function installOwnerKey(
   await storeTakeOver(
     context,
     federation,
-    { key, seed, planKey, version },
+    { key, seed, planKey, version: { ...version, label: await freeLabel(context, backupId, wanted.label) } },
     await blindEraser(context, correct, wanted),
   );
   return { backupId, ownerKey: key, guardians: summarizeOutcomes(outcomes) };

@@ -42,6 +42,7 @@ import type { NamedSecrets, SecretToEnrol, VaultShareConflict } from '../inspect
 import { hasName, storedIdentityOf } from '../life-events/stored-identity.js';
 import { findOwnerKey, makeOwnerKey, type DeviceOwnerKey, getOwnerKey } from '../owner-key.js';
 import { buildCheckedSalt } from '../phrase-check.js';
+import { toLabel } from '../secret-label.js';
 import { prepareForHeirs } from './policy-for-heirs.js';
 import { highestPolicyNumber, withStagedPolicies } from './staged-policies.js';
 
@@ -162,6 +163,7 @@ export async function sealVersion(
         lookupId,
         paths: await withPhraseCheck(context, paths, owner, backupId),
         secrets,
+        label: toLabel(version.label ?? ''),
         policy: policyOf(version, forHeirs, numbers.policyNumber),
         issuedAt: now,
       },

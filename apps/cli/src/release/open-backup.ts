@@ -1,0 +1,81 @@
+import { recoverReviewed, type OwnPolicy, type Ownership, type Recovered, type RecoverInput } from '@wardkeep/client/internal';
+import { policyLines } from '../backups/policy.view.js';
+import type { Call } from '../command/define-command.js';
+import { withDevice } from '../command/device-state.js';
+import { failureOf } from '../command/failure.js';
+import { joinLines } from '../terminal/safe-terminal.js';
+import type { Terminal } from '../terminal/terminal.js';
+import { type SecretFiles, writeSecrets, writtenLines, type WrittenSecret } from './secret-files.js';
+
+export interface RecoverOptions {
+  readonly state?: string | undefined;
+  readonly claim?: string | undefined;
+  readonly backup?: string | undefined;
+  readonly memorableFile?: string | undefined;
+  readonly out: string;
+  readonly keepKeys: boolean;
+  readonly ownVersion?: boolean;
+  readonly all: boolean;
+}
+
+/** Prints the conditions that a recovery signs again, unless the owner set none. On a terminal she confirms her heirs. */
+export async function reviewConditions(terminal: Terminal, backupId: string, policy: OwnPolicy): Promise<boolean> {
+  const { recovery = {}, inheritance } = policy.paths;
+  if (policy.plan === null && inheritance === undefined && Object.keys(recovery).length === 0) return true;
+  terminal.err(joinLines(['The renewal signs these conditions again:', ...policyLines(backupId, policy, null)]));
+  if (inheritance === undefined || !terminal.isInteractive) return true;
+  return (await terminal.ask('Type yes if they are yours: ')).toLowerCase() === 'yes';
+}
+
+/** Recovers one backup into files. The secrets are on disk before the owner key or the backup changes. */
+export async function openBackup(memorable: string | null, outputs: SecretFiles, call: Call<RecoverOptions>) {
+  const { state, claim, backup, keepKeys, ownVersion = false } = call.options;
+  let written: readonly WrittenSecret[] = [];
+  const input: RecoverInput = {
+    ...(memorable === null ? {} : { memorable }),
+    afterwards: keepKeys ? 'nothing' : 'rotate',
+    isOwnVersion: ownVersion,
+    onSecrets: async (secrets) => {
+      written = await writeSecrets(secrets, outputs);
+    },
+    ...(claim === undefined ? {} : { claimId: claim }),
+    ...(backup === undefined ? {} : { backup }),
+  };
+  const recovered = await withDevice(call, state, (context) =>
+    recoverReviewed(context, input, (backupId, policy) => reviewConditions(call.terminal, backupId, policy)),
+  );
+  for (const { bytes } of recovered.secrets) bytes.wipe();
+  return { recovered, ...outcome(recovered, written) };
+}
+
+function outcome(
+  { backupId, backupVersion, createdAt, culprits, ownership }: Recovered,
+  secrets: readonly WrittenSecret[],
+) {
+  const { status, error } = ownership;
+  const code = error === undefined ? null : failureOf(error).code;
+  return {
+    json: { backupId, backupVersion, createdAt, secrets, ownership: status, ownershipError: code, culprits },
+    text: [
+      ...writtenLines(secrets),
+      ...culprits.map(({ index, reason }) => `Guardian ${String(index)} sent an invalid response: ${reason}.`),
+      ...ownershipLines(status, code),
+    ],
+  };
+}
+
+function ownershipLines(status: Ownership['status'], code: string | null): string[] {
+  const owner = 'This device is now the owner of this backup; the lost device has no rights over it.';
+  const later =
+    code === null
+      ? 'It is not renewed, and its conditions still apply. Correct them with "wardkeep policy set", then run: wardkeep rotate'
+      : `Some guardians do not have new keys yet (${code}). When all are online, run: wardkeep rotate --resume`;
+  if (status === 'rotated') return [owner, 'Every guardian has new keys for it.'];
+  if (status === 'installed') return [owner, later];
+  if (code === 'CONDITIONS_UNCONFIRMED')
+    return [
+      'The backup was not renewed, because a thief may have made this version and set its conditions.',
+      'Recover the version from before the theft (--backup), or this one with --own-version if you made it.',
+    ];
+  return code === null ? [] : [`The lost device's key is still valid (${code}): recover again, into another file.`];
+}

@@ -1,0 +1,104 @@
+import { claimStatus, ClientError, finishRecovery, restoreBackups, type ClaimStatusReport, type Recovered } from '@wardkeep/client/internal';
+import { CliError } from '../command/cli-error.js';
+import type { Call, CommandOutcome } from '../command/define-command.js';
+import { withDevice } from '../command/device-state.js';
+import { failureOf } from '../command/failure.js';
+import { joinLines } from '../terminal/safe-terminal.js';
+import { openBackup, type RecoverOptions } from './open-backup.js';
+import { restoreLines, unavailableLines } from './restore-lines.js';
+import type { SecretFiles } from './secret-files.js';
+
+type RecoverCall = Call<RecoverOptions>;
+
+const SEVERAL_KEYS = 'several devices made backups under this name: add --backup with one of yours from "wardkeep claim status"';
+
+const fetchStatus = (call: RecoverCall): Promise<ClaimStatusReport> =>
+  withDevice(call, call.options.state, (context) => claimStatus(context, call.options.claim));
+
+/** For a status that only adds to a result or an error, and so must not replace it. */
+async function findStatus(call: RecoverCall): Promise<ClaimStatusReport | null> {
+  try {
+    return await fetchStatus(call);
+  } catch (error) {
+    if (error instanceof ClientError || call.signal.aborted) return null;
+    throw error;
+  }
+}
+
+const openable = ({ items = [] }: ClaimStatusReport) =>
+  items.filter(({ status, isFinished, isOfOtherKey }) => !isOfOtherKey && !isFinished && ['ready', 'restored'].includes(status));
+
+/** Anyone can enrol under a name, so among backups of several keys only the owner can say where to start. */
+const hasSeveralKeys = (report: ClaimStatusReport): boolean => new Set(openable(report).map(({ madeBy }) => madeBy)).size > 1;
+
+/** Opens one of an owner's backups, or with `--all` the others too, and lists what is left. */
+export async function restoreWith(ask: () => Promise<string>, outputs: SecretFiles, call: RecoverCall): Promise<CommandOutcome> {
+  const { all } = call.options;
+  let { backup } = call.options;
+  // A script that names no backup gets the newest, as in earlier releases.
+  if (backup === undefined && (all || call.terminal.isInteractive)) {
+    const report = await fetchStatus(call);
+    if (hasSeveralKeys(report)) throw new CliError('USAGE', SEVERAL_KEYS);
+    backup = openable(report)[0]?.backupId;
+    const hasOnlyWills = report.backups.length === 0 && report.wills !== undefined;
+    if (hasOnlyWills || (all && backup === undefined && (report.progress?.restored ?? 0) > 0))
+      return withProgress({ opened: 0, backups: [], closed: [] }, ['There is no backup to open now.'], report);
+  }
+  const chosen = { ...call, options: { ...call.options, backup } };
+  return all && backup !== undefined ? restoreAll(await ask(), backup, outputs, call) : restoreOne(await ask(), outputs, chosen);
+}
+
+async function restoreOne(memorable: string, outputs: SecretFiles, call: RecoverCall): Promise<CommandOutcome> {
+  const { recovered, json, text } = await openBackup(memorable, outputs, call).catch(async (error: unknown) => {
+    const isUnchosen = call.options.backup === undefined && ['WRONG_MEMORABLE', 'BACKUP_NOT_FOUND'].includes(failureOf(error).code);
+    const report = isUnchosen ? await findStatus(call) : null;
+    const hints = report === null ? [] : [...(hasSeveralKeys(report) ? [`Warning: ${SEVERAL_KEYS}`] : []), ...restoreLines(report)];
+    if (hints.length > 0) call.terminal.err(joinLines(hints));
+    throw error;
+  });
+  // Finishing may erase the key that asks for the status.
+  const report = await findStatus(call);
+  await finish([recovered], call);
+  return withProgress(json, text, report);
+}
+
+async function restoreAll(memorable: string, chosen: string, outputs: SecretFiles, call: RecoverCall): Promise<CommandOutcome> {
+  const outcomes: Awaited<ReturnType<typeof openBackup>>[] = [];
+  const open = async (backup: string): Promise<Recovered> => {
+    const options = { ...call.options, backup, ownVersion: call.options.ownVersion === true && backup === chosen };
+    const outcome = await openBackup(memorable, outputs, { ...call, options });
+    outcomes.push(outcome);
+    return outcome.recovered;
+  };
+  const { opened, report, stopped } = await restoreBackups({ backup: chosen, open, status: () => fetchStatus(call) });
+  const text = outcomes.flatMap((each) => each.text);
+  if (call.signal.aborted) {
+    call.terminal.err(joinLines(text));
+    throw new CliError('INTERRUPTED', 'interrupted: run the same command again for the other backups');
+  }
+  await finish(opened, call);
+  const closed = stopped === null ? [] : [{ backupId: stopped.backupId, reason: failureOf(stopped.error).code }];
+  const stops = closed.map(({ backupId, reason }) => `Stopped${backupId === null ? '' : ` at backup ${backupId}`} (${reason}).`);
+  return withProgress({ opened: opened.length, backups: outcomes.map(({ json }) => json), closed }, [...text, ...stops], report);
+}
+
+async function finish(opened: readonly Recovered[], call: RecoverCall): Promise<void> {
+  if (call.signal.aborted) return;
+  await withDevice(call, call.options.state, async (context) => {
+    for (const each of opened) await finishRecovery(context, { ...each, claimId: call.options.claim });
+  });
+}
+
+function withProgress(json: object, text: readonly string[], report: ClaimStatusReport | null): CommandOutcome {
+  if (report === null)
+    return {
+      json: { ...json, left: null, wills: null, progress: null },
+      text: [...text, 'The guardians did not say whether anything is left. Run: wardkeep claim status'],
+    };
+  const { items = [], wills = [], progress = null } = report;
+  const left = items.filter(({ status }) => status !== 'restored').map(({ backupId }) => backupId);
+  return {
+    json: { ...json, left, wills, progress },
+    text: [...text, ...unavailableLines(progress?.unavailable), ...restoreLines(report)],
+  };
+}

@@ -1,0 +1,62 @@
+import { restoreBackups, type BrowserClient, type CallOptions, type ClaimOverview, type DeviceOverview } from '@wardkeep/client/browser';
+import type { ClaimedBackupStatus, ClaimStatusReport, Recovered, RestoreItem } from '@wardkeep/client/internal';
+import { keepEnrolledIdentity } from '../backups/enrolment/enrolled-identity.js';
+
+/** Result of a correct guess. It is never stored. */
+export interface OpenedBackup extends Recovered {
+  /** True if this device had renewed the backup already, so that opening it changed nothing. */
+  readonly wasRenewed: boolean;
+  /** The text that opened it, kept only while its renewal waits for the owner to confirm the conditions. */
+  readonly memorable: string | null;
+}
+
+export interface Opened {
+  readonly backups: readonly OpenedBackup[];
+  /** Null if guardians did not say what is left. */
+  readonly report: ClaimStatusReport | null;
+  /** Why no further backup was tried, or null. */
+  readonly stoppedBy: unknown;
+}
+
+interface Guess {
+  readonly claim: ClaimOverview;
+  readonly owned: DeviceOverview['backups'];
+  /** The backups whose conditions the form has shown. */
+  readonly shown: readonly RestoreItem[];
+  readonly except: readonly string[];
+  readonly backup: ClaimedBackupStatus;
+  readonly memorable: string;
+  readonly renews: boolean;
+  readonly isOwnVersion: boolean;
+}
+
+/** True once guardians have signed receipts for a version made by this device. */
+export const hasRenewed = (owned: DeviceOverview['backups'], id: string | undefined): boolean =>
+  owned.some(({ backupId, holders }) => backupId === id && holders.length > 0);
+
+/** Whether the form can show a backup's conditions. Beneficiaries' names are sealed until it opens. */
+export const isShownBeforehand = ({ conditions }: RestoreItem): boolean =>
+  conditions !== null && conditions.inheritance === undefined;
+
+/** Opens and takes over the backups that share a text. It renews only those whose conditions the owner has seen. */
+export async function openWithText(client: BrowserClient, guess: Guess, options: CallOptions): Promise<Opened> {
+  const { claim, owned, shown, except, backup, memorable } = guess;
+  const { claimId, sent } = claim;
+  const backups: OpenedBackup[] = [];
+  const open = async (id: string): Promise<Recovered> => {
+    const isChosen = id === backup.manifestId;
+    const backupId = isChosen ? backup.backupId : id;
+    const wasRenewed = hasRenewed(owned, backupId);
+    const isShown = shown.some((item) => item.backupId === backupId);
+    const afterwards = !guess.renews || wasRenewed ? 'nothing' : isShown ? 'rotate' : 'install';
+    const isOwnVersion = isChosen && guess.isOwnVersion;
+    const recovered = await client.recover({ claimId, memorable, backup: id, isOwnVersion, afterwards }, options);
+    const { status } = recovered.ownership;
+    backups.push({ ...recovered, wasRenewed, memorable: status === 'installed' && !isShown ? memorable : null });
+    if (sent !== null && status !== 'unchanged') keepEnrolledIdentity(backupId, sent.identity);
+    return recovered;
+  };
+  const status = () => client.claimStatus(claimId, options);
+  const { report, stopped } = await restoreBackups({ backup: backup.manifestId, open, status, except });
+  return { backups, report, stoppedBy: stopped?.error ?? null };
+}
