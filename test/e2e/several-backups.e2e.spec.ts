@@ -2,7 +2,9 @@ import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import {
   claimStatus,
   deleteBackup,
+  enrol,
   finishRecovery,
+  recoverReviewed,
   readState,
   recover,
   RefusedError,
@@ -10,7 +12,8 @@ import {
   type ClientContext,
 } from '@wardkeep/client/internal';
 import { fileStore } from '@wardkeep/client/node';
-import { dropResponse, withFaults } from '@wardkeep/testing';
+import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
+import { drop, dropResponse, withFaults, type Fault } from '@wardkeep/testing';
 import { mkdir, readdir } from 'node:fs/promises';
 import { claimAs, enrolPerson, joinedDevice, textOf, untilApproved, type Person } from './claims/index.js';
 import { RunningFederation } from './harness/index.js';
@@ -29,13 +32,12 @@ async function newDevice({ identity }: Person): Promise<ClientContext> {
 }
 
 async function restore(device: ClientContext, { backupId, memorable }: Person) {
-  const { items = [] } = await claimStatus(device);
   const tried: string[] = [];
   const open = (backup: string) => {
     tried.push(backup);
     return recover(device, { backup, memorable });
   };
-  return { ...(await restoreBackups({ items, backup: backupId, open })), tried };
+  return { ...(await restoreBackups({ backup: backupId, open, status: () => claimStatus(device) })), tried };
 }
 
 it('restores three backups under one key, with one wrong guess and none at a planted backup', async () => {
@@ -52,12 +54,15 @@ it('restores three backups under one key, with one wrong guess and none at a pla
   expect(again.tried).toEqual([first.backupId, second.backupId]);
   expect(again.opened.map(({ secrets }) => textOf(secrets))).toEqual([first.seed, 'second']);
   for (const each of again.opened) await finishRecovery(device, each);
-  const { tried, items } = await restore(device, other);
+  const { tried, report } = await restore(device, other);
   expect(tried).toEqual([other.backupId]);
-  expect(items.filter(({ status }) => status !== 'restored')).toMatchObject([{ backupId: planted.backupId }]);
+  expect(report?.items?.filter(({ status }) => status !== 'restored')).toMatchObject([{ backupId: planted.backupId, isOfOtherKey: true }]);
+  expect(report?.progress).toMatchObject({ restored: 3, total: 3, isLockedOut: false });
+  expect(report?.backups.find(({ isMeant }) => isMeant)?.backupId).toBe(other.backupId);
   const { owners, backups } = await readState(device);
   expect(owners).toHaveLength(1);
-  expect(backups).toMatchObject(Array(3).fill({ ownerKey: owners[0]!.key, backupVersion: 2, label: 'wallet' }));
+  expect(backups).toMatchObject(Array(3).fill({ ownerKey: owners[0]!.key, backupVersion: 2 }));
+  expect(backups.map(({ label }) => label).sort()).toEqual(['wallet', 'wallet 2', 'wallet 3']);
   for (const { backupId } of backups)
     await expect(deleteBackup(first.device, backupId)).rejects.toBeInstanceOf(RefusedError);
 });
@@ -75,22 +80,97 @@ it('completes the take-over of a second backup whose responses were lost', async
   expect((await readState(device)).owners).toHaveLength(1);
 });
 
+it("leaves another backup's last guess to the owner, although another claim spent the rest", async () => {
+  const first = await enrolPerson(federation);
+  const second = await enrolPerson(federation, { ...first, seed: 'second' });
+  const [device, earlier] = [await newDevice(first), await newDevice(first)];
+  for (let guessesLeft = 9; guessesLeft > 0; guessesLeft--) {
+    const guess = recover(earlier, { backup: second.backupId, memorable: `wrong ${guessesLeft}` });
+    await expect(guess).rejects.toMatchObject({ guessesLeft });
+  }
+  expect(await restore(device, first)).toMatchObject({
+    tried: [first.backupId],
+    report: { progress: { restored: 1, total: 2, isLockedOut: false } },
+  });
+  expect((await restore(device, second)).report?.progress).toMatchObject({ restored: 2, isLockedOut: true });
+});
+
+it('keeps what it has opened when the network fails between two backups, and resumes under the same key', async () => {
+  const first = await enrolPerson(federation);
+  const { memorable, backupId } = await enrolPerson(federation, { ...first, seed: 'second' });
+  const device = await newDevice(first);
+  const offline = { ...device, transport: withFaults(device.transport, drop(() => true)) };
+  const open = (backup: string) => recover(device, { backup, memorable });
+  const cut = await restoreBackups({ backup: first.backupId, open, status: () => claimStatus(offline) });
+  expect(cut).toMatchObject({ report: null, stopped: { backupId: null, error: { code: 'TOO_FEW_GUARDIANS' } } });
+  expect(textOf(cut.opened[0].secrets)).toBe(first.seed);
+  expect(await finishRecovery(device, cut.opened[0])).toBe(false);
+  const { tried, opened } = await restore(device, { ...first, backupId });
+  expect(tried).toEqual([backupId]);
+  expect(await finishRecovery(device, opened[0])).toBe(true);
+  expect((await readState(device)).owners).toHaveLength(1);
+});
+
+const secrets = () => [{ label: 'words', kind: 'note', bytes: SecretBytes.from(utf8('under the third stone')) }];
+
+it('takes over under the former label, but renews only once the conditions are accepted', async () => {
+  const person = await enrolPerson(federation);
+  const { device: lost, identity, memorable } = person;
+  const { backupId } = await enrol(lost, { identity, memorable, secrets: secrets(), label: 'Savings', mail: 'ada@example.org' });
+  const device = await newDevice(person);
+  const shown: unknown[] = [];
+  for (const [isAccepted, status, backupVersion] of [[false, 'installed', 1], [true, 'rotated', 2]] as const) {
+    const recovered = await recoverReviewed(device, { backup: backupId, memorable }, (_, { plan }) => {
+      shown.push(plan?.owner.mail);
+      return Promise.resolve(isAccepted);
+    });
+    expect(recovered).toMatchObject({ ownership: { status }, secrets: [{ label: 'words' }] });
+    expect((await readState(device)).backups).toMatchObject([{ label: 'Savings', backupVersion }]);
+  }
+  expect(shown).toEqual(['ada@example.org', 'ada@example.org']);
+});
+
+it('does not call the lost device locked out if guardians are too old to list wills', async () => {
+  const person = await enrolPerson(federation);
+  const device = await newDevice(person);
+  expect((await restore(device, person)).report?.progress?.isLockedOut).toBe(true);
+  const withoutWills: Fault = async (sent, next) => {
+    const answer = await next(sent);
+    return { ...answer, body: { ...(answer.body as object), wills: undefined } };
+  };
+  const { progress } = await claimStatus({ ...device, transport: withFaults(device.transport, withoutWills) });
+  expect(progress).toMatchObject({ restored: 1, total: 1, isLockedOut: false });
+});
+
+async function newLaptop({ identity }: Person, name: string) {
+  const folder = federation.world.path(name);
+  const store = await fileStore(folder);
+  const device = await joinedDevice(federation, { store });
+  await untilApproved(federation, await claimAs(federation, identity, { device, approvedBy: [1, 2] }), [1, 2, 3], 2);
+  await store.release();
+  await mkdir(`${folder}-out`);
+  return { folder, command: ['claim', 'recover', '--state', folder, '--memorable-file', '-', '--out', `${folder}-out`] };
+}
+
+it("makes `claim recover --all` ask where to start among a stranger's backups, and counts the will", async () => {
+  const person = await enrolPerson(federation);
+  const { device, identity, memorable, backupId } = person;
+  await enrol(device, { identity, memorable: null, secrets: secrets(), inheritance: { phrase: 'a grey cloud over the lake' } });
+  await enrolPerson(federation, { identity, memorable: 'of a stranger' });
+  const { command } = await newLaptop(person, 'laptop-with-will');
+  expect(JSON.stringify(await wardkeep([...command, '--all'], memorable))).toContain('add --backup');
+  expect((await wardkeep([...command, '--all', `--backup=${backupId}`], memorable)).json).toMatchObject({
+    closed: [],
+    wills: [{ status: 'waiting' }],
+    progress: { restored: 1, total: 2, isLockedOut: false },
+  });
+});
+
 it('names the other backups in `claim recover`, and restores them with --all', async () => {
   const first = await enrolPerson(federation);
   for (const seed of ['second', 'third']) await enrolPerson(federation, { ...first, seed });
-  const folder = federation.world.path('new-laptop');
-  const store = await fileStore(folder);
-  const device = await joinedDevice(federation, { store });
-  await untilApproved(
-    federation,
-    await claimAs(federation, first.identity, { device, approvedBy: [1, 2] }),
-    [1, 2, 3],
-    2,
-  );
-  await store.release();
-  await mkdir(`${folder}-out`);
-  const command = ['claim', 'recover', '--state', folder, '--memorable-file', '-', '--out', `${folder}-out`];
+  const { command, folder } = await newLaptop(first, 'new-laptop');
   expect((await wardkeep(command, first.memorable)).json).toMatchObject({ left: [expect.any(String), first.backupId] });
-  expect((await wardkeep([...command, '--all'], first.memorable)).json).toMatchObject({ opened: 2, left: [] });
+  expect((await wardkeep([...command, '--all'], first.memorable)).json).toMatchObject({ opened: 2, left: [], progress: { restored: 3, total: 3, isLockedOut: true } });
   expect(await readdir(`${folder}-out`)).toHaveLength(3);
 });

@@ -9,6 +9,7 @@ export { EXECUTOR_PHRASE, ownerWithHeirs } from './owner-with-heirs.js';
 export * from './portal-steps.js';
 export { useRealArgon2 } from './real-argon2.js';
 export { rehearseInPortal } from './rehearsal.js';
+export * from './restore-steps.js';
 export { findAxeViolations } from './screens.js';
 export { dismissNotifications, findUntranslated } from './spanish.js';
 export { Reviewer } from './page-reviewer.js';

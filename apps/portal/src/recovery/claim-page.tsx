@@ -127,7 +127,7 @@ export default function ClaimPage(): React.JSX.Element {
   // Held here because the page below remounts at each stage.
   const [documents, setDocuments] = useState<readonly ChosenDocument[]>([]);
   const claim = overview.data?.claims.find((each) => each.claimId === claimId);
-  const { status, refresh } = useClaimStatus(claimId, claim !== undefined && !isOfHeirs(claim) && claim.isFinished !== true && opened === null);
+  const { status, refresh } = useClaimStatus(claimId, claim !== undefined && !isOfHeirs(claim) && opened === null);
   useWillIdentities(claim, opened?.first.report?.wills ?? status.data?.wills);
   if (overview.data === undefined) return overview.error === null ? <Waiting /> : <Problem error={overview.error} />;
   const owned = overview.data.backups;
@@ -136,8 +136,7 @@ export default function ClaimPage(): React.JSX.Element {
   if (claim === undefined || federation === undefined) return <Navigate replace to="/" />;
   if (isOfHeirs(claim)) return <Navigate replace to={`/heirs/${claimId}`} />;
   const report = status.data;
-  // The query that takes over the last will also finishes the claim, and its report is the news.
-  if (claim.isFinished === true && !status.isFetching && report?.wills?.every((will) => will.status === 'taken-over') !== true) return <Navigate replace to="/backups" />;
+  if (claim.isFinished === true) return <Navigate replace to="/backups" />;
   const form = { claim, owned, federation, onOpened: (first: Opened) => setOpened({ first, claim, federation }), onCounted: refresh };
   const stage =
     report === undefined

@@ -1,8 +1,8 @@
 import { Stack, Text } from '@mantine/core';
-import { dayOf, type OwnPolicy, type RestoreItem } from '@wardkeep/client/internal';
+import type { OwnPolicy, RestoreItem } from '@wardkeep/client/internal';
 import { useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
-import { startOf } from '../inheritance/plan/days.js';
+import { dayOf, startOf } from '../inheritance/plan/days.js';
 import { fullName } from '../inheritance/plan/family-draft.js';
 import { Facts } from '../shell/facts.js';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { aeadOverhead, padmeLength, SecretBytes } from '@wardkeep/crypto/internal';
 import fc from 'fast-check';
-import { encodeBundle, maxSecretBytes } from './bundle.js';
+import { encodeBundle, maxSecretBytes, parseBundle } from './bundle.js';
 import { backupOf, federationOf } from '../backups/enrolment.fixture.js';
 import { sealBackup } from '../backups/seal-backup.js';
 
@@ -14,9 +14,33 @@ function payloadOf(bytes: number): number {
     planKey: SecretBytes.from(new Uint8Array(32)),
     executorPhrase: SecretBytes.from(new Uint8Array(1024)),
   };
-  const bundle = encodeBundle({ secrets: [secret], ...keys, createdAt: Number.MAX_SAFE_INTEGER });
+  const bundle = encodeBundle({ secrets: [secret], label: '語'.repeat(80), ...keys, createdAt: Number.MAX_SAFE_INTEGER });
   return padmeLength(bundle.length + 1) + aeadOverhead;
 }
+
+describe("a backup's label", () => {
+  const seed = { label: 'seed', kind: 'bip39', bytes: SecretBytes.from(Uint8Array.of(255)) };
+  const encode = (label?: string, secrets = [seed]) =>
+    encodeBundle({ secrets, label, planKey: SecretBytes.from(new Uint8Array(32)), executorPhrase: null, createdAt: 1 });
+
+  it('is stored as a last entry, and is not returned as a secret', () => {
+    const stored = JSON.parse(new TextDecoder().decode(encode('Savings'))) as { secrets: unknown[] };
+    expect(Object.keys(stored)).toEqual(['version', 'secrets', 'planKey', 'executorPhrase', 'createdAt']);
+    expect(stored.secrets[1]).toEqual({ label: 'Backup name', kind: 'wardkeep-label', bytes: 'U2F2aW5ncw' });
+    expect(parseBundle(encode('Savings'))).toMatchObject({ label: 'Savings', secrets: [{ label: 'seed' }] });
+  });
+
+  it("is left out if it is the first secret's, or the bundle is full", () => {
+    expect(encode('seed')).toEqual(encode());
+    const full = Array.from({ length: 64 }, () => seed);
+    expect(encode('Savings', full)).toEqual(encode(undefined, full));
+  });
+
+  it('is rejected if too long, and does not hide a secret of its kind that is no label', () => {
+    expect(() => encode('a'.repeat(81))).toThrow('bundle.label is malformed');
+    expect(parseBundle(encode(undefined, [seed, { ...seed, kind: 'wardkeep-label' }])).secrets).toHaveLength(2);
+  });
+});
 
 describe('the maximum secret size', () => {
   it('fits into the payload that a federation allows', () => {
