@@ -1,49 +1,148 @@
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
-import type { Browser } from 'playwright-core';
-import { approve, enrolPerson, untilKnown } from '../e2e/claims/index.js';
+import { deleteBackup, enrol, nameExecutors, RefusedError, type ClientContext } from '@wardkeep/client/internal';
+import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
+import { DEFAULT_INHERITANCE, EMPTY_PLAN, type IdentityInput } from '@wardkeep/protocol/internal';
+import type { Browser, Page } from 'playwright-core';
+import { claimAs, enrolPerson, newIdentity, untilApproved } from '../e2e/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
-import { goHome, launchChromium, openClaim, Person } from './harness/index.js';
+import { BrowserTime, EXECUTOR_PHRASE, finishRestoring, goHome, goToPath, importDeviceState, Journey, keepConditions, launchChromium, openBackups, Person, Reviewer } from './harness/index.js';
 
-const identity = { surname: 'Lind', givenNames: 'Ada', dateOfBirth: '1984-02-29' };
+const DAY = 86_400_000;
+const TEXT = 'the blue boat at Arosa';
+const LOCKED_OUT = 'Your old device is locked out';
+const reviewer = new Reviewer();
 let browser: Browser;
 let federation: RunningFederation;
+let time: BrowserTime;
 beforeAll(async () => {
-  [browser, federation] = await Promise.all([
-    launchChromium(),
-    RunningFederation.found({ inProcess: true, guardians: 3 }),
-  ]);
+  [browser, federation] = await Promise.all([launchChromium(), RunningFederation.found({ inProcess: true, guardians: 3 })]);
+  time = new BrowserTime(federation);
 });
 afterAll(async () => {
   await browser?.close();
   await federation?.close();
 }, 30_000);
 
-it('opens two backups with one text, again after a reload, and leads to the third', async () => {
-  const { device } = await enrolPerson(federation, { identity, memorable: 'seven herons' });
-  await enrolPerson(federation, { identity, device });
-  const { memorable } = await enrolPerson(federation, { identity, device, policy: { approvals: 2 } });
+const continueRecovery = (page: Page) => page.getByRole('link', { name: /Continue your recovery/ }).click();
+
+/** Opens the page of an approved claim. */
+async function newPhone(identity: IdentityInput) {
+  const claim = await claimAs(federation, identity, { device: await time.device(), approvedBy: [1, 2] });
+  await untilApproved(federation, claim, [1, 2, 3], 2);
   const owner = await Person.with(browser);
-  let page = await owner.open(federation.at(1).url);
-  const claimId = await openClaim(page, federation.at(1).url, identity);
-  await untilKnown(federation, claimId, [1, 2]);
-  for (const index of [1, 2]) await approve(federation, index, claimId, identity);
-  const open = async (text: string, progress: string) => {
-    await page.getByLabel('Memorable information', { exact: true }).fill(text);
-    await page.getByRole('button', { name: 'Open backup' }).click();
-    await page.getByRole('heading', { name: 'Backup recovered' }).waitFor({ timeout: 90_000 });
-    await expect(page.getByText(progress)).toBeVisible();
+  await time.follow(owner);
+  const page = await importDeviceState(owner, federation.at(1).url, claim.device);
+  await continueRecovery(page);
+  return { owner, page, claimId: claim.claimId };
+}
+
+/** Without memorable information, the item is a will. */
+async function leaveToEva(device: ClientContext, identity: IdentityInput, memorable: string | null) {
+  const { named, told } = await nameExecutors(device, [{ identity: { surname: 'Lind', givenNames: 'Eva', dateOfBirth: '2004-05-06' } }]);
+  return enrol(device, {
+    identity,
+    memorable,
+    label: 'Savings',
+    secrets: [{ label: 'words', kind: 'note', bytes: SecretBytes.from(utf8('under the third stone')) }],
+    inheritance: { phrase: EXECUTOR_PHRASE, policy: { ...DEFAULT_INHERITANCE, executors: named, waitingSeconds: 40 * 86_400 } },
+    plan: { ...EMPTY_PLAN, executors: told },
+  });
+}
+
+it('recovers three backups with three texts in at most one screen more than one backup', async () => {
+  const screensFor = async (texts: readonly string[]): Promise<number> => {
+    const [identity, device] = [newIdentity(), await time.device()];
+    for (const memorable of texts) await enrolPerson(federation, { identity, device, memorable });
+    const { page } = await newPhone(identity);
+    const journey = await Journey.start(page);
+    for (const text of texts.toReversed()) {
+      expect(await page.getByText(LOCKED_OUT).count()).toBe(0);
+      await openBackups(page, text);
+    }
+    await expect(page.getByText(LOCKED_OUT)).toBeVisible();
+    await finishRestoring(page);
+    const { screens } = await journey.end(page);
+    await page.close();
+    return screens;
   };
-  page = await owner.reopen(page);
-  await expect(page.getByText('Approvals needed: 2.')).toBeVisible();
-  await open(memorable, '2 of 3 restored');
-  page = await owner.reopen(page);
-  await open(memorable, '2 of 3 restored');
-  const show = page.getByRole('button', { name: 'Show', exact: true });
-  await show.nth(1).click();
-  await show.click();
-  await page.getByRole('button', { name: 'Open the next backup' }).click();
-  await expect(page.getByRole('heading', { name: 'Open your backup' })).toBeVisible();
-  await goHome(page);
-  await page.getByRole('link', { name: /Continue your recovery/ }).click();
-  await open('seven herons', '3 of 3 restored');
+  const one = await screensFor([TEXT]);
+  expect(one).toBe(3);
+  expect(await screensFor([TEXT, 'seven herons', 'a green door'])).toBeLessThanOrEqual(one + 1);
 }, 240_000);
+
+it("opens two backups with one text, again after a reload, and counts the third but not a stranger's", async () => {
+  const { device, identity } = await enrolPerson(federation, { device: await time.device(), memorable: 'seven herons' });
+  await enrolPerson(federation, { identity, device });
+  await enrolPerson(federation, { identity, device, policy: { approvals: 2 } });
+  await enrolPerson(federation, { identity, device: await time.device() });
+  const { owner, page: first } = await newPhone(identity);
+  await first.getByLabel('Memorable information', { exact: true }).fill(TEXT);
+  expect(await first.getByRole('button', { name: 'Open backup' }).isDisabled()).toBe(true);
+  await first.getByRole('radio').nth(1).check();
+  await expect(first.getByText('Approvals for a recovery')).toBeVisible();
+  await reviewer.look(first, 'restore-choice');
+  await openBackups(first, TEXT);
+  await expect(first.getByText('9 attempts left')).toBeVisible();
+  await reviewer.look(first, 'restore-partly');
+  const page = await owner.reopen(first);
+  await openBackups(page, TEXT);
+  expect(await page.getByRole('button', { name: 'Save as file' }).count()).toBe(2);
+  await expect(page.getByText('2 of 3 restored')).toBeVisible();
+  await finishRestoring(page);
+  await goHome(page);
+  await continueRecovery(page);
+  await expect(page.getByText('9 attempts left')).toBeVisible();
+  await openBackups(page, 'seven herons');
+  await expect(page.getByText('3 of 3 restored')).toBeVisible();
+  await page.close();
+}, 240_000);
+
+it('shows the beneficiary before renewing, and says that the old device is locked out only once the will has moved', async () => {
+  const [identity, lost] = [newIdentity(), await time.device()];
+  await leaveToEva(lost, identity, TEXT);
+  const will = await leaveToEva(lost, identity, null);
+  const { owner, page: first } = await newPhone(identity);
+  await openBackups(first, TEXT);
+  await expect(first.getByText('Eva Lind (2004-05-06)')).toBeVisible();
+  expect(await first.getByText('Backup renewed').count()).toBe(0);
+  await reviewer.look(first, 'restore-conditions');
+  await keepConditions(first);
+  await finishRestoring(first);
+  await goHome(first);
+  await continueRecovery(first);
+  await expect(first.getByRole('heading', { name: 'Your recovery' })).toBeVisible();
+  await expect(first.getByText('It can move to this device on')).toBeVisible();
+  await expect(first.getByText('1 of 2 restored')).toBeVisible();
+  expect(await first.getByText(LOCKED_OUT).count()).toBe(0);
+  await reviewer.look(first, 'restore-will-waits');
+  await time.pass(41 * DAY);
+  const page = await owner.reopen(first);
+  await expect(page.getByText('2 of 2 restored')).toBeVisible();
+  await expect(page.getByText(LOCKED_OUT)).toBeVisible();
+  await reviewer.look(page, 'restore-will-moved');
+  await expect(deleteBackup(lost, will.backupId)).rejects.toBeInstanceOf(RefusedError);
+  await goToPath(page, '/inheritance');
+  await expect(page.getByRole('heading', { name: /Eva Lind/ })).toBeVisible();
+  await expect(page.getByText('Savings', { exact: true })).toBeVisible();
+  await expect(page.getByText('Recovered backup')).toBeVisible();
+  await reviewer.look(page, 'restore-plan');
+  await page.close();
+}, 240_000);
+
+it('leads an owner with only a will through a second meeting and 90 days', async () => {
+  const identity = newIdentity();
+  const { backupId } = await leaveToEva(await time.device(), identity, null);
+  const { owner, page: first, claimId } = await newPhone(identity);
+  await expect(first.getByText('ask your guardians to meet you again')).toBeVisible();
+  await reviewer.look(first, 'restore-only-will');
+  for (const index of [1, 2])
+    await federation.at(index).post(`/admin/v1/cases/${claimId}/will-match`, { backupId, identity, method: 'in-person', documents: ['passport'] });
+  await expect(first.getByText('It can move to this device on')).toBeVisible();
+  await time.pass(91 * DAY);
+  const page = await owner.reopen(first);
+  await expect(page.getByText(LOCKED_OUT)).toBeVisible();
+}, 240_000);
+
+it('found no overflow and no serious axe violation', () => {
+  expect(reviewer.faults).toEqual([]);
+});

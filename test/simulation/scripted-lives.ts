@@ -1,6 +1,7 @@
 // Short lives that each reproduce one fault of an earlier release. They use the same commands and the same oracle as random lives.
 import { changePlanChecked, renewChecked } from './commands/checked-changes.js';
 import * as the from './commands/index.js';
+import { restoreAll } from './commands/restore-all.js';
 import { checkClaimantMail, checkExtendedWait } from './invariants/cases.js';
 import { checkConditions } from './invariants/conditions.js';
 import { LIFE_EVENT_SCRIPTS } from './life-event-scripts.js';
@@ -430,6 +431,22 @@ export const SCRIPTS: Readonly<Record<string, Script>> = {
     on('Ada', the.addHeirs, terms()),
     wait(130),
     replace(2),
+    on('Ada', the.die),
+    inherit('Ada'),
+    concludeClaims,
+  ),
+  'three-backups-restored-across-reshare': script(
+    '2-of-3',
+    enrolWill('Ada'),
+    addWill('Ada', { memorable: 'seven herons by the mill' }),
+    addWill('Ada', { memorable: 'seven herons by the mill' }),
+    on('Ada', the.loseDevice),
+    on('Ada', the.claimAsOwner, QUORUM),
+    wait(8),
+    on('Ada', restoreAll, { opens: 2 }),
+    replace(1),
+    wait(8),
+    on('Ada', restoreAll, { opens: 1 }),
     on('Ada', the.die),
     inherit('Ada'),
     concludeClaims,

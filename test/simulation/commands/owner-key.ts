@@ -28,7 +28,10 @@ export const TERMS = fc.record({
   lockYears: fc.constantFrom<number>(0, 0, 0, 0, 0, 0, 0, 0, 1, 5),
   clause: fc.constantFrom('none', 'none', 'none', 'together', 'together', 'no-stand-in', 'guardian'),
 });
-export type Terms = typeof TERMS extends fc.Arbitrary<infer T> ? T : never;
+export type Terms = (typeof TERMS extends fc.Arbitrary<infer T> ? T : never) & {
+  /** Memorable information that several items share. By default each version has its own. */
+  readonly memorable?: string;
+};
 
 export const NO_CONDITIONS: Will = {
   executors: [],
@@ -130,7 +133,7 @@ const nextName = ({ name, versions }: RealItem): string => `${name} version ${ve
 /** Prepares the first or the next version, with a new secret and new phrases. */
 export async function draftVersion(life: Life, item: RealItem, terms: Terms, withWill: boolean) {
   const name = nextName(item);
-  const phrases = { recovery: `the blue boat of ${name}`, inheritance: `a red kite over ${name}` };
+  const phrases = { recovery: terms.memorable ?? `the blue boat of ${name}`, inheritance: `a red kite over ${name}` };
   const phrase = item.form === 'no-phrase' ? null : phrases.inheritance;
   const secret = `the secret of ${name}`;
   const { policy, paths, plan } = await draftPolicy(life, item, terms, withWill);

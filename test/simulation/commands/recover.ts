@@ -1,4 +1,4 @@
-import { ClientError, fetchPolicy, recover as runRecovery, type Recovered } from '@wardkeep/client/internal';
+import { ClientError, fetchPolicy, readState, recover as runRecovery, type Recovered } from '@wardkeep/client/internal';
 import { fromUtf8 } from '@wardkeep/crypto/internal';
 import { type CaseView, parseEnvelopeOf } from '@wardkeep/protocol/internal';
 import { isDeepStrictEqual } from 'node:util';
@@ -16,7 +16,7 @@ import { command, NO_ARGS } from './command.js';
 import { actOf, addVersion, canRenew, NO_CONDITIONS } from './owner-key.js';
 
 /** Heirs want whatever they have not opened. An owner wants what she has not recovered since she claimed. */
-function wantedBy(claim: RealClaim): RealVersion[] {
+export function wantedBy(claim: RealClaim): RealVersion[] {
   const { kind, claimant, owner, device, releases, openedAt } = claim;
   if (kind === 'inheritance')
     return targetsOf(claim).filter(
@@ -70,7 +70,7 @@ export const recover = command({
   },
 });
 
-async function takeOver(life: Life, claim: RealClaim, version: RealVersion, { ownership }: Recovered): Promise<void> {
+export async function takeOver(life: Life, claim: RealClaim, version: RealVersion, { ownership }: Recovered): Promise<void> {
   const { item } = version;
   const { owner, device } = claim;
   if (ownership.status === 'unchanged' || ownership.error !== undefined)
@@ -79,6 +79,9 @@ async function takeOver(life: Life, claim: RealClaim, version: RealVersion, { ow
   item.takeOvers.push({ at: Date.now(), from: item.device.key, to: device.key });
   owner.contacts.push(Date.now());
   item.device = owner.device = device;
+  const { backups } = await life.onDevice(device, readState);
+  const taken = backups.filter(({ backupId }) => claim.releases.some((each) => each.item.backupId === backupId));
+  if (new Set(taken.map(({ ownerKey }) => ownerKey)).size !== 1) life.fail('defaults', `${claim.name} installed several keys`);
   if (ownership.rotation === undefined) return;
   const policy = await readSignedPolicy(life, item);
   checkKeptConditions(life, claim, item, policy);

@@ -3,10 +3,9 @@ import type { ClaimStatusReport } from '@wardkeep/client/internal';
 import type { ClaimOverview, FederationView } from '@wardkeep/client/browser';
 import { parseClaimContact } from '@wardkeep/protocol/internal';
 import { Countdown, Hint, Icon, Page, useFormat } from '@wardkeep/ui';
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, Navigate, useParams } from 'react-router';
-import { findEnrolledIdentity, keepEnrolledIdentity } from '../backups/enrolment/enrolled-identity.js';
 import { GuardianContacts } from '../backups/enrolment/federation-check.js';
 import { useOverview } from '../device/use-overview.js';
 import { Facts } from '../shell/facts.js';
@@ -109,15 +108,6 @@ function SentClaim({ claim, mayCorrect }: SentClaimProps): React.JSX.Element | n
   );
 }
 
-/** A check-up may take a will over later, and its letters need the owner's name. */
-function useWillIdentities(claim: ClaimOverview | undefined, wills: ClaimStatusReport['wills']): void {
-  const identity = claim?.sent?.identity;
-  useEffect(() => {
-    if (identity === undefined) return;
-    for (const { backupId } of wills ?? []) if (findEnrolledIdentity(backupId) === null) keepEnrolledIdentity(backupId, identity);
-  }, [identity, wills]);
-}
-
 export default function ClaimPage(): React.JSX.Element {
   const { t } = useTranslation(['app', 'later']);
   const { claimId = '' } = useParams();
@@ -128,7 +118,6 @@ export default function ClaimPage(): React.JSX.Element {
   const [documents, setDocuments] = useState<readonly ChosenDocument[]>([]);
   const claim = overview.data?.claims.find((each) => each.claimId === claimId);
   const { status, refresh } = useClaimStatus(claimId, claim !== undefined && !isOfHeirs(claim) && opened === null);
-  useWillIdentities(claim, opened?.first.report?.wills ?? status.data?.wills);
   if (overview.data === undefined) return overview.error === null ? <Waiting /> : <Problem error={overview.error} />;
   const owned = overview.data.backups;
   if (opened !== null) return <RecoveredPage {...opened} owned={owned} />;

@@ -1,6 +1,5 @@
 import { restoreBackups, type BrowserClient, type CallOptions, type ClaimOverview, type DeviceOverview } from '@wardkeep/client/browser';
 import type { ClaimedBackupStatus, ClaimStatusReport, Recovered, RestoreItem } from '@wardkeep/client/internal';
-import { keepEnrolledIdentity } from '../backups/enrolment/enrolled-identity.js';
 
 /** Result of a correct guess. It is never stored. */
 export interface OpenedBackup extends Recovered {
@@ -41,7 +40,7 @@ export const isShownBeforehand = ({ conditions }: RestoreItem): boolean =>
 /** Opens and takes over the backups that share a text. It renews only those whose conditions the owner has seen. */
 export async function openWithText(client: BrowserClient, guess: Guess, options: CallOptions): Promise<Opened> {
   const { claim, owned, shown, except, backup, memorable } = guess;
-  const { claimId, sent } = claim;
+  const { claimId } = claim;
   const backups: OpenedBackup[] = [];
   const open = async (id: string): Promise<Recovered> => {
     const isChosen = id === backup.manifestId;
@@ -53,7 +52,6 @@ export async function openWithText(client: BrowserClient, guess: Guess, options:
     const recovered = await client.recover({ claimId, memorable, backup: id, isOwnVersion, afterwards }, options);
     const { status } = recovered.ownership;
     backups.push({ ...recovered, wasRenewed, memorable: status === 'installed' && !isShown ? memorable : null });
-    if (sent !== null && status !== 'unchanged') keepEnrolledIdentity(backupId, sent.identity);
     return recovered;
   };
   const status = () => client.claimStatus(claimId, options);

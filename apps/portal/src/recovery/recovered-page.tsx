@@ -1,5 +1,5 @@
 import { Alert, Button, Stack, Text } from '@mantine/core';
-import { useMutation } from '@tanstack/react-query';
+import { useMutation, useQueryClient } from '@tanstack/react-query';
 import type { ClaimOverview, DeviceOverview, FederationView } from '@wardkeep/client/browser';
 import { ErrorNotice, Icon, LeaveQuestion, Page, errorCode } from '@wardkeep/ui';
 import { useEffect, useState } from 'react';
@@ -80,11 +80,15 @@ export function RecoveredPage(props: {
   const [kept, setKept] = useState<ReadonlySet<string>>(new Set());
   const isKept = backups.flatMap(keysOf).every((key) => kept.has(key));
   const isSeen = backups.flatMap(keysOf).every((key) => taken.has(key) || kept.has(key));
+  const queries = useQueryClient();
+  // The cached status is from before the guess.
+  useEffect(() => () => queries.removeQueries({ queryKey: ['claim', claimId] }), [queries, claimId]);
   // It outlives this page. If it fails, the start page keeps offering the recovery.
   const { mutate: finish, error } = useMutation({
     mutationFn: async (saved: readonly OpenedBackup[]) => {
       for (const { backupId, manifestId } of saved) await portalClient().finishRecovery({ claimId, backupId, manifestId });
     },
+    onSuccess: () => queries.invalidateQueries({ queryKey: ['claim', claimId] }),
     networkMode: 'always',
     gcTime: 0,
   });
