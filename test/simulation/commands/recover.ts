@@ -80,7 +80,8 @@ export async function takeOver(life: Life, claim: RealClaim, version: RealVersio
   owner.contacts.push(Date.now());
   item.device = owner.device = device;
   const { backups } = await life.onDevice(device, readState);
-  const taken = backups.filter(({ backupId }) => claim.releases.some((each) => each.item.backupId === backupId));
+  const released = owner.items.filter((each) => claim.releases.some((release) => release.item === each));
+  const taken = backups.filter(({ backupId }) => released.some((each) => each.backupId === backupId));
   if (new Set(taken.map(({ ownerKey }) => ownerKey)).size !== 1) life.fail('defaults', `${claim.name} installed several keys`);
   if (ownership.rotation === undefined) return;
   const policy = await readSignedPolicy(life, item);

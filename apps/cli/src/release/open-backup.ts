@@ -27,8 +27,14 @@ export async function reviewConditions(terminal: Terminal, backupId: string, pol
   return (await terminal.ask('Type yes if they are yours: ')).toLowerCase() === 'yes';
 }
 
+export interface BackupOutcome {
+  readonly recovered: Recovered;
+  readonly json: Record<string, unknown>;
+  readonly text: readonly string[];
+}
+
 /** Recovers one backup into files. The secrets are on disk before the owner key or the backup changes. */
-export async function openBackup(memorable: string | null, outputs: SecretFiles, call: Call<RecoverOptions>) {
+export async function openBackup(memorable: string | null, outputs: SecretFiles, call: Call<RecoverOptions>): Promise<BackupOutcome> {
   const { state, claim, backup, keepKeys, ownVersion = false } = call.options;
   let written: readonly WrittenSecret[] = [];
   const input: RecoverInput = {

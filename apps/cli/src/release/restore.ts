@@ -4,7 +4,7 @@ import type { Call, CommandOutcome } from '../command/define-command.js';
 import { withDevice } from '../command/device-state.js';
 import { failureOf } from '../command/failure.js';
 import { joinLines } from '../terminal/safe-terminal.js';
-import { openBackup, type RecoverOptions } from './open-backup.js';
+import { openBackup, type BackupOutcome, type RecoverOptions } from './open-backup.js';
 import { restoreLines, unavailableLines } from './restore-lines.js';
 import type { SecretFiles } from './secret-files.js';
 
@@ -63,7 +63,7 @@ async function restoreOne(memorable: string, outputs: SecretFiles, call: Recover
 }
 
 async function restoreAll(memorable: string, chosen: string, outputs: SecretFiles, call: RecoverCall): Promise<CommandOutcome> {
-  const outcomes: Awaited<ReturnType<typeof openBackup>>[] = [];
+  const outcomes: BackupOutcome[] = [];
   const open = async (backup: string): Promise<Recovered> => {
     const options = { ...call.options, backup, ownVersion: call.options.ownVersion === true && backup === chosen };
     const outcome = await openBackup(memorable, outputs, { ...call, options });

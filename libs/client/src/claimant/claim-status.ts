@@ -24,7 +24,7 @@ import { summarizeClaim, type ClaimSummary } from './claim/claim-summary.js';
 import { evidenceReport, type EvidenceReport } from './claim/documents.js';
 import { isFinished, isRecovery } from './claim/erased-secrets.js';
 import { queryClaim, type AgreedBackup, type QueriedClaim } from './claim/query-claim.js';
-import { restoreItems, type RestoreItem } from './claim/restore-progress.js';
+import { preferOwn, restoreItems, restoreProgress, type RestoreItem, type RestoreProgress } from './claim/restore-progress.js';
 import { describeVersion, selectBackup, withoutExpired } from './claim/select-backup.js';
 import { sentDetailsOf, type SentDetails } from './claim/sent-details.js';
 import { confirmTakeOvers } from './recovery/confirm-take-overs.js';
@@ -53,8 +53,10 @@ export interface ClaimStatusReport extends ClaimSummary {
   /** Time at which the delay ends on enough nodes, in milliseconds since 1970; null before the quorum certificate. */
   readonly delayEndsAt: number | null;
   readonly backups: readonly ClaimedBackupStatus[];
-  /** What a recovery has restored and what is left. Absent for heirs, and while no backup is listed. */
+  /** What a recovery has restored and what is left. Absent for heirs, and while nothing is listed or restored. */
   readonly items?: readonly RestoreItem[];
+  /** The totals of `items` and `wills`. Present whenever `items` is. */
+  readonly progress?: RestoreProgress;
   /** The wills that a recovery can take over; absent if there are none. Keep the claim until each is `taken-over`. */
   readonly wills?: readonly ClaimedWill[];
   readonly evidence: EvidenceReport;
@@ -82,6 +84,7 @@ export async function claimStatus(context: ClientContext, claimId?: string): Pro
   if (isFinished(known)) return finishedReport(context, known);
   const claim = await loadClaim(context, known.claimId);
   await confirmTakeOvers(context, claim.federation);
+  const askedAt = context.clock.now();
   const ask = async (federation: OpenedClaim['federation']) => {
     const current = { ...claim, federation };
     return { current, queried: await withProgress(context, 'query-claim', () => queryClaim(context, current)) };
@@ -94,9 +97,11 @@ export async function claimStatus(context: ClientContext, claimId?: string): Pro
   const { status } = report;
   // Cached, so that an app can show the last known status before its first request.
   if (status !== claim.stored.status) await changeClaim(context, claim.claimId, (stored) => ({ ...stored, status }));
-  if (!isRecovery(known) || report.backups.length === 0) return report;
-  const latest = await getStoredClaim(context, claim.claimId);
-  return { ...report, items: restoreItems(await readState(context), latest, queried.backups, report.backups) };
+  if (!isRecovery(known) || report.backups.length + wills.length + known.takeOvers.length === 0) return report;
+  const [state, latest] = [await readState(context), await getStoredClaim(context, claim.claimId)];
+  const listed = { ...report, items: restoreItems(state, latest, queried.backups, report) };
+  const asked = { responses: queried.responses, size: current.federation.config.size, askedAt };
+  return { ...listed, progress: restoreProgress(state, latest, listed, asked) };
 }
 
 /** @throws TooFewGuardiansError if there is no response; RefusedError if guardians agree on a rejection */
@@ -105,7 +110,7 @@ export function buildStatusReport(claim: OpenedClaim, queried: QueriedClaim): Cl
   const summary = summarizeClaim(claim, queried);
   const ends = [...queried.responses.values()].map((response) => response.delayEndsAt);
   const backups = withoutExpired(queried.backups, summary.heirs);
-  const [selected, ...others] = selectBackup(backups, undefined, size);
+  const [selected, ...others] = selectBackup(preferOwn(claim.stored, backups), undefined, size);
   const { kind } = parseEnvelopeOf(claim.stored.claim, 'claim').body;
   return {
     ...summary,

@@ -79,6 +79,7 @@ export async function storeWill(
   const will: StoredBackup = {
     ...{ federationId, backupId, backupVersion, ownerKey, manifest, epochPart, policy, committedAt },
     label: '',
+    identity: claim.stored.sent?.identity,
     receipts: [],
     ...(formerContentKey !== null && { formerContentKey }),
   };
