@@ -5,7 +5,20 @@ import { DEFAULT_INHERITANCE, EMPTY_PLAN, type IdentityInput } from '@wardkeep/p
 import type { Browser, Page } from 'playwright-core';
 import { claimAs, enrolPerson, newIdentity, untilApproved } from '../e2e/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
-import { BrowserTime, EXECUTOR_PHRASE, finishRestoring, goHome, goToPath, importDeviceState, Journey, keepConditions, launchChromium, openBackups, Person, Reviewer } from './harness/index.js';
+import {
+  BrowserTime,
+  EXECUTOR_PHRASE,
+  finishRestoring,
+  goHome,
+  goToPath,
+  importDeviceState,
+  Journey,
+  keepConditions,
+  launchChromium,
+  openBackups,
+  Person,
+  Reviewer,
+} from './harness/index.js';
 
 const DAY = 86_400_000;
 const TEXT = 'the blue boat at Arosa';
@@ -15,7 +28,10 @@ let browser: Browser;
 let federation: RunningFederation;
 let time: BrowserTime;
 beforeAll(async () => {
-  [browser, federation] = await Promise.all([launchChromium(), RunningFederation.found({ inProcess: true, guardians: 3 })]);
+  [browser, federation] = await Promise.all([
+    launchChromium(),
+    RunningFederation.found({ inProcess: true, guardians: 3 }),
+  ]);
   time = new BrowserTime(federation);
 });
 afterAll(async () => {
@@ -38,13 +54,18 @@ async function newPhone(identity: IdentityInput) {
 
 /** Without memorable information, the item is a will. */
 async function leaveToEva(device: ClientContext, identity: IdentityInput, memorable: string | null) {
-  const { named, told } = await nameExecutors(device, [{ identity: { surname: 'Lind', givenNames: 'Eva', dateOfBirth: '2004-05-06' } }]);
+  const { named, told } = await nameExecutors(device, [
+    { identity: { surname: 'Lind', givenNames: 'Eva', dateOfBirth: '2004-05-06' } },
+  ]);
   return enrol(device, {
     identity,
     memorable,
     label: 'Savings',
     secrets: [{ label: 'words', kind: 'note', bytes: SecretBytes.from(utf8('under the third stone')) }],
-    inheritance: { phrase: EXECUTOR_PHRASE, policy: { ...DEFAULT_INHERITANCE, executors: named, waitingSeconds: 40 * 86_400 } },
+    inheritance: {
+      phrase: EXECUTOR_PHRASE,
+      policy: { ...DEFAULT_INHERITANCE, executors: named, waitingSeconds: 40 * 86_400 },
+    },
     plan: { ...EMPTY_PLAN, executors: told },
   });
 }
@@ -71,7 +92,10 @@ it('recovers three backups with three texts in at most one screen more than one 
 }, 240_000);
 
 it("opens two backups with one text, again after a reload, and counts the third but not a stranger's", async () => {
-  const { device, identity } = await enrolPerson(federation, { device: await time.device(), memorable: 'seven herons' });
+  const { device, identity } = await enrolPerson(federation, {
+    device: await time.device(),
+    memorable: 'seven herons',
+  });
   await enrolPerson(federation, { identity, device });
   await enrolPerson(federation, { identity, device, policy: { approvals: 2 } });
   await enrolPerson(federation, { identity, device: await time.device() });
@@ -136,7 +160,14 @@ it('leads an owner with only a will through a second meeting and 90 days', async
   await expect(first.getByText('ask your guardians to meet you again')).toBeVisible();
   await reviewer.look(first, 'restore-only-will');
   for (const index of [1, 2])
-    await federation.at(index).post(`/admin/v1/cases/${claimId}/will-match`, { backupId, identity, method: 'in-person', documents: ['passport'] });
+    await federation
+      .at(index)
+      .post(`/admin/v1/cases/${claimId}/will-match`, {
+        backupId,
+        identity,
+        method: 'in-person',
+        documents: ['passport'],
+      });
   await expect(first.getByText('It can move to this device on')).toBeVisible();
   await time.pass(91 * DAY);
   const page = await owner.reopen(first);

@@ -56,7 +56,9 @@ it('restores three backups under one key, with one wrong guess and none at a pla
   for (const each of again.opened) await finishRecovery(device, each);
   const { tried, report } = await restore(device, other);
   expect(tried).toEqual([other.backupId]);
-  expect(report?.items?.filter(({ status }) => status !== 'restored')).toMatchObject([{ backupId: planted.backupId, isOfOtherKey: true }]);
+  expect(report?.items?.filter(({ status }) => status !== 'restored')).toMatchObject([
+    { backupId: planted.backupId, isOfOtherKey: true },
+  ]);
   expect(report?.progress).toMatchObject({ restored: 3, total: 3, isLockedOut: false });
   expect(report?.backups.find(({ isMeant }) => isMeant)?.backupId).toBe(other.backupId);
   const { owners, backups } = await readState(device);
@@ -99,7 +101,13 @@ it('keeps what it has opened when the network fails between two backups, and res
   const first = await enrolPerson(federation);
   const { memorable, backupId } = await enrolPerson(federation, { ...first, seed: 'second' });
   const device = await newDevice(first);
-  const offline = { ...device, transport: withFaults(device.transport, drop(() => true)) };
+  const offline = {
+    ...device,
+    transport: withFaults(
+      device.transport,
+      drop(() => true),
+    ),
+  };
   const open = (backup: string) => recover(device, { backup, memorable });
   const cut = await restoreBackups({ backup: first.backupId, open, status: () => claimStatus(offline) });
   expect(cut).toMatchObject({ report: null, stopped: { backupId: null, error: { code: 'TOO_FEW_GUARDIANS' } } });
@@ -116,10 +124,19 @@ const secrets = () => [{ label: 'words', kind: 'note', bytes: SecretBytes.from(u
 it('takes over under the former label, but renews only once the conditions are accepted', async () => {
   const person = await enrolPerson(federation);
   const { device: lost, identity, memorable } = person;
-  const { backupId } = await enrol(lost, { identity, memorable, secrets: secrets(), label: 'Savings', mail: 'ada@example.org' });
+  const { backupId } = await enrol(lost, {
+    identity,
+    memorable,
+    secrets: secrets(),
+    label: 'Savings',
+    mail: 'ada@example.org',
+  });
   const device = await newDevice(person);
   const shown: unknown[] = [];
-  for (const [isAccepted, status, backupVersion] of [[false, 'installed', 1], [true, 'rotated', 2]] as const) {
+  for (const [isAccepted, status, backupVersion] of [
+    [false, 'installed', 1],
+    [true, 'rotated', 2],
+  ] as const) {
     const recovered = await recoverReviewed(device, { backup: backupId, memorable }, (_, { plan }) => {
       shown.push(plan?.owner.mail);
       return Promise.resolve(isAccepted);
@@ -149,13 +166,21 @@ async function newLaptop({ identity }: Person, name: string) {
   await untilApproved(federation, await claimAs(federation, identity, { device, approvedBy: [1, 2] }), [1, 2, 3], 2);
   await store.release();
   await mkdir(`${folder}-out`);
-  return { folder, command: ['claim', 'recover', '--state', folder, '--memorable-file', '-', '--out', `${folder}-out`] };
+  return {
+    folder,
+    command: ['claim', 'recover', '--state', folder, '--memorable-file', '-', '--out', `${folder}-out`],
+  };
 }
 
 it("makes `claim recover --all` ask where to start among a stranger's backups, and counts the will", async () => {
   const person = await enrolPerson(federation);
   const { device, identity, memorable, backupId } = person;
-  await enrol(device, { identity, memorable: null, secrets: secrets(), inheritance: { phrase: 'a grey cloud over the lake' } });
+  await enrol(device, {
+    identity,
+    memorable: null,
+    secrets: secrets(),
+    inheritance: { phrase: 'a grey cloud over the lake' },
+  });
   await enrolPerson(federation, { identity, memorable: 'of a stranger' });
   const { command } = await newLaptop(person, 'laptop-with-will');
   expect(JSON.stringify(await wardkeep([...command, '--all'], memorable))).toContain('add --backup');
@@ -171,6 +196,10 @@ it('names the other backups in `claim recover`, and restores them with --all', a
   for (const seed of ['second', 'third']) await enrolPerson(federation, { ...first, seed });
   const { command, folder } = await newLaptop(first, 'new-laptop');
   expect((await wardkeep(command, first.memorable)).json).toMatchObject({ left: [expect.any(String), first.backupId] });
-  expect((await wardkeep([...command, '--all'], first.memorable)).json).toMatchObject({ opened: 2, left: [], progress: { restored: 3, total: 3, isLockedOut: true } });
+  expect((await wardkeep([...command, '--all'], first.memorable)).json).toMatchObject({
+    opened: 2,
+    left: [],
+    progress: { restored: 3, total: 3, isLockedOut: true },
+  });
   expect(await readdir(`${folder}-out`)).toHaveLength(3);
 });

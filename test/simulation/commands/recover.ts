@@ -70,7 +70,12 @@ export const recover = command({
   },
 });
 
-export async function takeOver(life: Life, claim: RealClaim, version: RealVersion, { ownership }: Recovered): Promise<void> {
+export async function takeOver(
+  life: Life,
+  claim: RealClaim,
+  version: RealVersion,
+  { ownership }: Recovered,
+): Promise<void> {
   const { item } = version;
   const { owner, device } = claim;
   if (ownership.status === 'unchanged' || ownership.error !== undefined)
@@ -82,7 +87,8 @@ export async function takeOver(life: Life, claim: RealClaim, version: RealVersio
   const { backups } = await life.onDevice(device, readState);
   const released = owner.items.filter((each) => claim.releases.some((release) => release.item === each));
   const taken = backups.filter(({ backupId }) => released.some((each) => each.backupId === backupId));
-  if (new Set(taken.map(({ ownerKey }) => ownerKey)).size !== 1) life.fail('defaults', `${claim.name} installed several keys`);
+  if (new Set(taken.map(({ ownerKey }) => ownerKey)).size !== 1)
+    life.fail('defaults', `${claim.name} installed several keys`);
   if (ownership.rotation === undefined) return;
   const policy = await readSignedPolicy(life, item);
   checkKeptConditions(life, claim, item, policy);

@@ -17,7 +17,9 @@ export const restoreAll = command({
     const open = async (backup: string) => {
       const [at, version] = [Date.now(), versionOf(backup)];
       const { verdict } = life.expect(claim, version);
-      const recovered = await life.onDevice(claim.device, (device) => recover(device, { backup, memorable: phrases.recovery }));
+      const recovered = await life.onDevice(claim.device, (device) =>
+        recover(device, { backup, memorable: phrases.recovery }),
+      );
       if (verdict === 'never' || fromUtf8(recovered.secrets[0]!.bytes.reveal()) !== version.secret)
         life.fail('safety', `${claim.name} got ${version.name} wrongly`);
       claim.releases.push({ at, item: version.item, version });

@@ -1,4 +1,10 @@
-import { recoverReviewed, type OwnPolicy, type Ownership, type Recovered, type RecoverInput } from '@wardkeep/client/internal';
+import {
+  recoverReviewed,
+  type OwnPolicy,
+  type Ownership,
+  type Recovered,
+  type RecoverInput,
+} from '@wardkeep/client/internal';
 import { policyLines } from '../backups/policy.view.js';
 import type { Call } from '../command/define-command.js';
 import { withDevice } from '../command/device-state.js';
@@ -34,7 +40,11 @@ export interface BackupOutcome {
 }
 
 /** Recovers one backup into files. The secrets are on disk before the owner key or the backup changes. */
-export async function openBackup(memorable: string | null, outputs: SecretFiles, call: Call<RecoverOptions>): Promise<BackupOutcome> {
+export async function openBackup(
+  memorable: string | null,
+  outputs: SecretFiles,
+  call: Call<RecoverOptions>,
+): Promise<BackupOutcome> {
   const { state, claim, backup, keepKeys, ownVersion = false } = call.options;
   let written: readonly WrittenSecret[] = [];
   const input: RecoverInput = {

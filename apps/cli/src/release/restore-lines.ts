@@ -19,7 +19,8 @@ function willStep({ status, readyAt, approvalsNeeded }: ClaimedWill): string {
     waiting: `waiting${until}. Keep this state folder, and within 30 days after that run: wardkeep claim status`,
     'needs-approvals': `it needs ${String(approvalsNeeded)} approvals. Meet more guardians.`,
     'needs-backup': 'its wait starts once you have restored a backup from the same device.',
-    'needs-meeting': 'if it is yours, ask your guardians to meet you again and match it. It then waits at least 90 days.',
+    'needs-meeting':
+      'if it is yours, ask your guardians to meet you again and match it. It then waits at least 90 days.',
     unsupported: 'it cannot be taken over until every guardian has upgraded. Ask them to.',
     vetoed: 'its owner key stopped the take-over. If that was not you, ask your guardians for an override.',
     deleted: 'deleted. If that was not you, ask your guardians for an override now.',
@@ -29,10 +30,16 @@ function willStep({ status, readyAt, approvalsNeeded }: ClaimedWill): string {
 }
 
 export const unavailableLines = (backups: ClaimStatusReport['unavailable'] = []): string[] =>
-  backups.map(({ backupId, reason }) => `Backup ${backupId} cannot be opened (${reason}). ${UNAVAILABLE_ADVICE[reason]}`);
+  backups.map(
+    ({ backupId, reason }) => `Backup ${backupId} cannot be opened (${reason}). ${UNAVAILABLE_ADVICE[reason]}`,
+  );
 
 /** Says how many items are restored, the way to each of the others, and whether the lost device is locked out. */
-export function restoreLines({ items = [], wills = [], progress }: Pick<ClaimStatusReport, 'items' | 'wills' | 'progress'>): string[] {
+export function restoreLines({
+  items = [],
+  wills = [],
+  progress,
+}: Pick<ClaimStatusReport, 'items' | 'wills' | 'progress'>): string[] {
   const willLines = wills.map((will) => `Will ${will.backupId} of ${formatTime(will.committedAt)}: ${willStep(will)}`);
   if (progress === undefined || (progress.restored === 0 && items.length < 2)) return willLines;
   const backupLine = (item: RestoreItem): string => {

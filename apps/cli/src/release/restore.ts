@@ -1,4 +1,11 @@
-import { claimStatus, ClientError, finishRecovery, restoreBackups, type ClaimStatusReport, type Recovered } from '@wardkeep/client/internal';
+import {
+  claimStatus,
+  ClientError,
+  finishRecovery,
+  restoreBackups,
+  type ClaimStatusReport,
+  type Recovered,
+} from '@wardkeep/client/internal';
 import { CliError } from '../command/cli-error.js';
 import type { Call, CommandOutcome } from '../command/define-command.js';
 import { withDevice } from '../command/device-state.js';
@@ -10,7 +17,8 @@ import type { SecretFiles } from './secret-files.js';
 
 type RecoverCall = Call<RecoverOptions>;
 
-const SEVERAL_KEYS = 'several devices made backups under this name: add --backup with one of yours from "wardkeep claim status"';
+const SEVERAL_KEYS =
+  'several devices made backups under this name: add --backup with one of yours from "wardkeep claim status"';
 
 const fetchStatus = (call: RecoverCall): Promise<ClaimStatusReport> =>
   withDevice(call, call.options.state, (context) => claimStatus(context, call.options.claim));
@@ -26,13 +34,20 @@ async function findStatus(call: RecoverCall): Promise<ClaimStatusReport | null> 
 }
 
 const openable = ({ items = [] }: ClaimStatusReport) =>
-  items.filter(({ status, isFinished, isOfOtherKey }) => !isOfOtherKey && !isFinished && ['ready', 'restored'].includes(status));
+  items.filter(
+    ({ status, isFinished, isOfOtherKey }) => !isOfOtherKey && !isFinished && ['ready', 'restored'].includes(status),
+  );
 
 /** Anyone can enrol under a name, so among backups of several keys only the owner can say where to start. */
-const hasSeveralKeys = (report: ClaimStatusReport): boolean => new Set(openable(report).map(({ madeBy }) => madeBy)).size > 1;
+const hasSeveralKeys = (report: ClaimStatusReport): boolean =>
+  new Set(openable(report).map(({ madeBy }) => madeBy)).size > 1;
 
 /** Opens one of an owner's backups, or with `--all` the others too, and lists what is left. */
-export async function restoreWith(ask: () => Promise<string>, outputs: SecretFiles, call: RecoverCall): Promise<CommandOutcome> {
+export async function restoreWith(
+  ask: () => Promise<string>,
+  outputs: SecretFiles,
+  call: RecoverCall,
+): Promise<CommandOutcome> {
   const { all } = call.options;
   let { backup } = call.options;
   // A script that names no backup gets the newest, as in earlier releases.
@@ -45,14 +60,18 @@ export async function restoreWith(ask: () => Promise<string>, outputs: SecretFil
       return withProgress({ opened: 0, backups: [], closed: [] }, ['There is no backup to open now.'], report);
   }
   const chosen = { ...call, options: { ...call.options, backup } };
-  return all && backup !== undefined ? restoreAll(await ask(), backup, outputs, call) : restoreOne(await ask(), outputs, chosen);
+  return all && backup !== undefined
+    ? restoreAll(await ask(), backup, outputs, call)
+    : restoreOne(await ask(), outputs, chosen);
 }
 
 async function restoreOne(memorable: string, outputs: SecretFiles, call: RecoverCall): Promise<CommandOutcome> {
   const { recovered, json, text } = await openBackup(memorable, outputs, call).catch(async (error: unknown) => {
-    const isUnchosen = call.options.backup === undefined && ['WRONG_MEMORABLE', 'BACKUP_NOT_FOUND'].includes(failureOf(error).code);
+    const isUnchosen =
+      call.options.backup === undefined && ['WRONG_MEMORABLE', 'BACKUP_NOT_FOUND'].includes(failureOf(error).code);
     const report = isUnchosen ? await findStatus(call) : null;
-    const hints = report === null ? [] : [...(hasSeveralKeys(report) ? [`Warning: ${SEVERAL_KEYS}`] : []), ...restoreLines(report)];
+    const hints =
+      report === null ? [] : [...(hasSeveralKeys(report) ? [`Warning: ${SEVERAL_KEYS}`] : []), ...restoreLines(report)];
     if (hints.length > 0) call.terminal.err(joinLines(hints));
     throw error;
   });
@@ -62,7 +81,12 @@ async function restoreOne(memorable: string, outputs: SecretFiles, call: Recover
   return withProgress(json, text, report);
 }
 
-async function restoreAll(memorable: string, chosen: string, outputs: SecretFiles, call: RecoverCall): Promise<CommandOutcome> {
+async function restoreAll(
+  memorable: string,
+  chosen: string,
+  outputs: SecretFiles,
+  call: RecoverCall,
+): Promise<CommandOutcome> {
   const outcomes: BackupOutcome[] = [];
   const open = async (backup: string): Promise<Recovered> => {
     const options = { ...call.options, backup, ownVersion: call.options.ownVersion === true && backup === chosen };
@@ -78,8 +102,14 @@ async function restoreAll(memorable: string, chosen: string, outputs: SecretFile
   }
   await finish(opened, call);
   const closed = stopped === null ? [] : [{ backupId: stopped.backupId, reason: failureOf(stopped.error).code }];
-  const stops = closed.map(({ backupId, reason }) => `Stopped${backupId === null ? '' : ` at backup ${backupId}`} (${reason}).`);
-  return withProgress({ opened: opened.length, backups: outcomes.map(({ json }) => json), closed }, [...text, ...stops], report);
+  const stops = closed.map(
+    ({ backupId, reason }) => `Stopped${backupId === null ? '' : ` at backup ${backupId}`} (${reason}).`,
+  );
+  return withProgress(
+    { opened: opened.length, backups: outcomes.map(({ json }) => json), closed },
+    [...text, ...stops],
+    report,
+  );
 }
 
 async function finish(opened: readonly Recovered[], call: RecoverCall): Promise<void> {

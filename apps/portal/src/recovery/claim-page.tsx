@@ -113,7 +113,9 @@ export default function ClaimPage(): React.JSX.Element {
   const { claimId = '' } = useParams();
   const overview = useOverview();
   // With its claim and federation, so that the secrets stay if another tab removes those.
-  const [opened, setOpened] = useState<{ first: Opened; claim: ClaimOverview; federation: FederationView } | null>(null);
+  const [opened, setOpened] = useState<{ first: Opened; claim: ClaimOverview; federation: FederationView } | null>(
+    null,
+  );
   // Held here because the page below remounts at each stage.
   const [documents, setDocuments] = useState<readonly ChosenDocument[]>([]);
   const claim = overview.data?.claims.find((each) => each.claimId === claimId);
@@ -126,7 +128,13 @@ export default function ClaimPage(): React.JSX.Element {
   if (isOfHeirs(claim)) return <Navigate replace to={`/heirs/${claimId}`} />;
   const report = status.data;
   if (claim.isFinished === true) return <Navigate replace to="/backups" />;
-  const form = { claim, owned, federation, onOpened: (first: Opened) => setOpened({ first, claim, federation }), onCounted: refresh };
+  const form = {
+    claim,
+    owned,
+    federation,
+    onOpened: (first: Opened) => setOpened({ first, claim, federation }),
+    onCounted: refresh,
+  };
   const stage =
     report === undefined
       ? lastKnownStage(claim.status)
@@ -163,15 +171,27 @@ export default function ClaimPage(): React.JSX.Element {
         </section>
       ) : null}
       {stage === 'memorable' && report !== undefined ? <GuessForm {...form} report={report} /> : null}
-      {report !== undefined && (hasRestored || (wills.length > 0 && stage !== 'memorable')) ? <RestoreList report={report} /> : null}
+      {report !== undefined && (hasRestored || (wills.length > 0 && stage !== 'memorable')) ? (
+        <RestoreList report={report} />
+      ) : null}
       {stage === 'items' && report !== undefined ? <NextGuess {...form} report={report} /> : null}
       {stage === 'items' && hasRestored ? (
         <Button size="lg" component={Link} to="/backups">
           {t('backups.title')}
         </Button>
       ) : null}
-      {(stage === 'items' && wills.some((will) => will.status === 'needs-meeting' || will.status === 'needs-approvals')) ? (
-        <Facts facts={[[t('votes.wordsTitle'), <span key="words" translate="no">{claim.words.join(' ')}</span>]]} />
+      {stage === 'items' &&
+      wills.some((will) => will.status === 'needs-meeting' || will.status === 'needs-approvals') ? (
+        <Facts
+          facts={[
+            [
+              t('votes.wordsTitle'),
+              <span key="words" translate="no">
+                {claim.words.join(' ')}
+              </span>,
+            ],
+          ]}
+        />
       ) : null}
       {stage === 'nothing-found' || (stage === 'items' && !hasRestored) ? <InheritanceHint /> : null}
       {ENDED.has(stage) || needsNewClaim ? (
@@ -201,7 +221,12 @@ export default function ClaimPage(): React.JSX.Element {
           </details>
         )}
         {report === undefined ? null : <StoryDetails claim={claim} federation={federation} report={report} />}
-        <EndClaim claimId={claimId} federation={federation} isLive={isLive} warning={awaitsWill ? t('restoring.keepClaim') : undefined} />
+        <EndClaim
+          claimId={claimId}
+          federation={federation}
+          isLive={isLive}
+          warning={awaitsWill ? t('restoring.keepClaim') : undefined}
+        />
       </div>
     </Page>
   );

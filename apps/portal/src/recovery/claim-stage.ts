@@ -6,7 +6,15 @@ import { type ClaimStatus, type ClosedStatus, isClosedStatus } from '@wardkeep/p
  * `unknown`: the claim was approved, and the guardians have not yet said where it stands now.
  * `items`: nothing of hers is to be opened now, but there are wills or restored backups to report on.
  */
-export type ClaimStage = 'unknown' | 'votes' | 'delay' | 'memorable' | 'items' | 'nothing-found' | 'unavailable' | ClosedStatus;
+export type ClaimStage =
+  | 'unknown'
+  | 'votes'
+  | 'delay'
+  | 'memorable'
+  | 'items'
+  | 'nothing-found'
+  | 'unavailable'
+  | ClosedStatus;
 
 const isOpen = ({ status }: ClaimedBackupStatus): boolean => status === 'releasable' || status === 'released';
 
@@ -50,7 +58,10 @@ export function openBackups({ backups }: Pick<ClaimStatusReport, 'backups'>): re
 }
 
 /** The {@link openBackups} that are neither finished nor among the ids in `except`. */
-export function backupsToOpen(report: ClaimStatusReport, except: readonly string[] = []): readonly ClaimedBackupStatus[] {
+export function backupsToOpen(
+  report: ClaimStatusReport,
+  except: readonly string[] = [],
+): readonly ClaimedBackupStatus[] {
   const finished = (report.items ?? []).filter(({ isFinished }) => isFinished).map(({ backupId }) => backupId);
   return openBackups(report).filter(({ backupId }) => ![...finished, ...except].includes(backupId));
 }

@@ -55,7 +55,9 @@ export function EndClaim({ claimId, federation, isLive, text, warning }: EndClai
         <details className="ward-details">
           <summary>{t('claim.forget')}</summary>
           <Stack gap="sm">
-            <Text size="sm">{t('claim.forgetText')} {warning}</Text>
+            <Text size="sm">
+              {t('claim.forgetText')} {warning}
+            </Text>
             <ConfirmByHold
               color="red"
               label={t('claim.forget')}

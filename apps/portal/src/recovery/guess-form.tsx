@@ -87,7 +87,9 @@ export function GuessForm(props: GuessFormProps): React.JSX.Element {
   const own = offered.filter(({ isOfOtherKey }) => !isOfOtherKey);
   // Anyone can enrol under her name, so among backups of several keys only she can choose.
   const mustChoose = new Set(own.map(({ madeBy }) => madeBy)).size !== 1;
-  const likely = mustChoose ? undefined : likelyBackup(backups.filter((each) => own.some(({ backupId }) => backupId === each.backupId)));
+  const likely = mustChoose
+    ? undefined
+    : likelyBackup(backups.filter((each) => own.some(({ backupId }) => backupId === each.backupId)));
   const backup = before ?? backups.find(({ manifestId }) => manifestId === chosen) ?? likely;
   const isRenewed = hasRenewed(owned, backup?.backupId);
   if (task.isRunning || backups.length === 0) {
@@ -95,7 +97,9 @@ export function GuessForm(props: GuessFormProps): React.JSX.Element {
   }
   const left = backup === undefined ? null : guessesLeft(backup, task.error);
   const maker = items.find(({ backupId }) => backupId === backup?.backupId)?.madeBy;
-  const atStake = offered.filter((item) => item.madeBy === maker && isShownBeforehand(item) && !hasRenewed(owned, item.backupId));
+  const atStake = offered.filter(
+    (item) => item.madeBy === maker && isShownBeforehand(item) && !hasRenewed(owned, item.backupId),
+  );
   const choose = (manifestId: string): void => {
     // The last error does not apply to another backup.
     task.reset();

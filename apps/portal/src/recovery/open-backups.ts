@@ -1,4 +1,10 @@
-import { restoreBackups, type BrowserClient, type CallOptions, type ClaimOverview, type DeviceOverview } from '@wardkeep/client/browser';
+import {
+  restoreBackups,
+  type BrowserClient,
+  type CallOptions,
+  type ClaimOverview,
+  type DeviceOverview,
+} from '@wardkeep/client/browser';
 import type { ClaimedBackupStatus, ClaimStatusReport, Recovered, RestoreItem } from '@wardkeep/client/internal';
 
 /** Result of a correct guess. It is never stored. */

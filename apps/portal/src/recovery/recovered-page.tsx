@@ -45,7 +45,9 @@ function BackupSecrets(props: {
 function OwnershipNotice({ backups }: { readonly backups: readonly OpenedBackup[] }): React.JSX.Element | null {
   const { t } = useTranslation();
   const changes = backups.filter((each) => !each.wasRenewed && each.memorable === null).map((each) => each.ownership);
-  const [least] = ['unchanged', 'installed', 'rotated'].flatMap((each) => changes.filter(({ status }) => status === each));
+  const [least] = ['unchanged', 'installed', 'rotated'].flatMap((each) =>
+    changes.filter(({ status }) => status === each),
+  );
   if (errorCode(least?.error) === 'CONDITIONS_UNCONFIRMED') return <ErrorNotice error={least?.error} />;
   const status = least?.status ?? 'owned';
   const isSettled = status === 'rotated' || status === 'owned';
@@ -86,7 +88,8 @@ export function RecoveredPage(props: {
   // It outlives this page. If it fails, the start page keeps offering the recovery.
   const { mutate: finish, error } = useMutation({
     mutationFn: async (saved: readonly OpenedBackup[]) => {
-      for (const { backupId, manifestId } of saved) await portalClient().finishRecovery({ claimId, backupId, manifestId });
+      for (const { backupId, manifestId } of saved)
+        await portalClient().finishRecovery({ claimId, backupId, manifestId });
     },
     onSuccess: () => queries.invalidateQueries({ queryKey: ['claim', claimId] }),
     networkMode: 'always',
@@ -105,7 +108,8 @@ export function RecoveredPage(props: {
   useEffect(() => {
     if (stoppedBy !== null) refresh();
   }, [stoppedBy, refresh]);
-  const add = (more: Opened): void => setOpened((before) => ({ ...more, backups: [...before.backups, ...more.backups] }));
+  const add = (more: Opened): void =>
+    setOpened((before) => ({ ...more, backups: [...before.backups, ...more.backups] }));
   const replace = (renewed: OpenedBackup): void =>
     setOpened((before) => ({
       ...before,

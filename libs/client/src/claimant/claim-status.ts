@@ -24,7 +24,13 @@ import { summarizeClaim, type ClaimSummary } from './claim/claim-summary.js';
 import { evidenceReport, type EvidenceReport } from './claim/documents.js';
 import { isFinished, isRecovery } from './claim/erased-secrets.js';
 import { queryClaim, type AgreedBackup, type QueriedClaim } from './claim/query-claim.js';
-import { preferOwn, restoreItems, restoreProgress, type RestoreItem, type RestoreProgress } from './claim/restore-progress.js';
+import {
+  preferOwn,
+  restoreItems,
+  restoreProgress,
+  type RestoreItem,
+  type RestoreProgress,
+} from './claim/restore-progress.js';
 import { describeVersion, selectBackup, withoutExpired } from './claim/select-backup.js';
 import { sentDetailsOf, type SentDetails } from './claim/sent-details.js';
 import { confirmTakeOvers } from './recovery/confirm-take-overs.js';

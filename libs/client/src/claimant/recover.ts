@@ -30,6 +30,7 @@ import { textsToTry } from '../secret-phrase.js';
 import { loadClaim, type OpenedClaim } from './claim/claim-session.js';
 import { preferOwn } from './claim/restore-progress.js';
 import { isCausedByDamage, unavailableError } from './claim/unavailable.js';
+import { toClaimError } from './recovery/claim-error.js';
 import { collectParts, type OpenedBackup } from './recovery/collect-parts.js';
 import { collectTickets } from './recovery/collect-tickets.js';
 import { evaluateGuess, type CorrectGuess } from './recovery/evaluate-guess.js';
@@ -117,7 +118,11 @@ export function recover(context: ClientContext, input: RecoverInput): Promise<Re
 }
 
 /** As {@link recover}, with a pause between the take-over and the rotation. */
-export async function recoverReviewed(context: ClientContext, input: RecoverInput, review?: ReviewConditions): Promise<Recovered> {
+export async function recoverReviewed(
+  context: ClientContext,
+  input: RecoverInput,
+  review?: ReviewConditions,
+): Promise<Recovered> {
   await cryptoReady();
   const memorable = input.memorable ?? null;
   // Unusable text fails before any request.
@@ -280,21 +285,4 @@ async function makeGuess(
     if (other === undefined || !(error instanceof WrongMemorableError)) throw error;
     return { guess: await prepare(other), hasOtherForm: false };
   }
-}
-
-/** Maps an agreed rejection to a more specific error class, if there is one. */
-function toClaimError(error: RefusedError): Error {
-  const { code, extras } = error;
-  if (code === 'CLAIM_REJECTED') return new ClaimClosedError('rejected');
-  if (code === 'CLAIM_VETOED') return new ClaimClosedError('vetoed');
-  if (code === 'CLAIM_WITHDRAWN') return new ClaimClosedError('withdrawn');
-  if (code === 'CLAIM_EXPIRED') return new ClaimClosedError('expired');
-  if (code !== 'NOT_APPROVED' && code !== 'DELAY_NOT_OVER') return error;
-  const numberOf = (name: string): number => (typeof extras[name] === 'number' ? extras[name] : 0);
-  const delayEndsAt = code === 'DELAY_NOT_OVER' ? numberOf('releasableAt') : null;
-  return new NotApprovedError({
-    approvals: numberOf('approvals'),
-    approvalsNeeded: numberOf('approvalsNeeded'),
-    delayEndsAt,
-  });
 }

@@ -14,7 +14,12 @@ function payloadOf(bytes: number): number {
     planKey: SecretBytes.from(new Uint8Array(32)),
     executorPhrase: SecretBytes.from(new Uint8Array(1024)),
   };
-  const bundle = encodeBundle({ secrets: [secret], label: '語'.repeat(80), ...keys, createdAt: Number.MAX_SAFE_INTEGER });
+  const bundle = encodeBundle({
+    secrets: [secret],
+    label: '語'.repeat(80),
+    ...keys,
+    createdAt: Number.MAX_SAFE_INTEGER,
+  });
   return padmeLength(bundle.length + 1) + aeadOverhead;
 }
 

@@ -83,7 +83,10 @@ export function maxSecretBytes(payloadBytes: number): number {
 export function encodeBundle(bundle: Bundle): Bytes {
   const value = {
     version: 1,
-    secrets: [...bundle.secrets.map(({ label, kind, bytes }) => ({ label, kind, bytes: encodeBase64url(bytes.reveal()) })), ...labelEntries(bundle)],
+    secrets: [
+      ...bundle.secrets.map(({ label, kind, bytes }) => ({ label, kind, bytes: encodeBase64url(bytes.reveal()) })),
+      ...labelEntries(bundle),
+    ],
     planKey: encodeBase64url(bundle.planKey.reveal()),
     executorPhrase: bundle.executorPhrase === null ? null : encodeBase64url(bundle.executorPhrase.reveal()),
     createdAt: bundle.createdAt,

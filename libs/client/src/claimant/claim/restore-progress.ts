@@ -95,7 +95,11 @@ export function restoreItems(
     const isRotated = state.backups.every((each) => each.backupId !== backupId || each.receipts.length > 0);
     const isFinished = restored.has(backupId) && isRotated && guesses.some(isSaved);
     const isExpired = unavailable.some((each) => each.backupId === backupId && each.reason === 'expired');
-    const status = isExpired ? 'expired' : versions.some((each) => statusOf(each) === 'ready') ? 'ready' : statusOf(newest);
+    const status = isExpired
+      ? 'expired'
+      : versions.some((each) => statusOf(each) === 'ready')
+        ? 'ready'
+        : statusOf(newest);
     const canSpareGuess = newest.guessesLeft > 1 && guesses.at(-1)?.status !== 'wrong';
     const item: RestoreItem = {
       backupId,

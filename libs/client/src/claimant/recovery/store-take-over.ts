@@ -17,7 +17,9 @@ interface AcceptedTakeOver {
   readonly seed: SecretBytes;
   /** Missing if an earlier release began the take-over. */
   readonly planKey: SecretBytes | undefined;
-  readonly version: Pick<StoredBackup, 'manifest' | 'epochPart' | 'policy' | 'committedAt' | 'contents'> & { readonly label?: string };
+  readonly version: Pick<StoredBackup, 'manifest' | 'epochPart' | 'policy' | 'committedAt' | 'contents'> & {
+    readonly label?: string;
+  };
 }
 
 const claimedName = ({ claims }: DeviceState, backupId: string): StoredBackup['identity'] =>

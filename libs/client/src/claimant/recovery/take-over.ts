@@ -116,13 +116,17 @@ export async function settleOwnership(
 
 async function isAccepted(context: ClientContext, stored: StoredBackup, { review }: TakeOverInput): Promise<boolean> {
   const { backupId, federationId } = stored;
-  return review === undefined || review(backupId, await readPolicy(context, backupId, federationId));
+  if (review === undefined) return true;
+  return review(backupId, await readPolicy(context, backupId, federationId));
 }
 
 /** Backups of earlier releases may share a label. */
 async function freeLabel(context: ClientContext, backupId: BackupId, label: string): Promise<string> {
   const others = (await readState(context)).backups.filter((each) => each.backupId !== backupId);
-  return distinctLabel(label, others.map((each) => each.label));
+  return distinctLabel(
+    label,
+    others.map((each) => each.label),
+  );
 }
 
 /** @throws InputError CONDITIONS_UNCONFIRMED, unless this version's take-over has already begun */
