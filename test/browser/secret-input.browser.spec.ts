@@ -102,15 +102,11 @@ afterAll(async () => {
 describe('when a seed is typed', () => {
   const words = () => page.getByRole('list', { name: 'Your seed words' }).getByRole('listitem');
 
-  it('names a misspelt word by its position, and lets the owner continue anyway', async () => {
+  it('names a misspelt word by its position', async () => {
     await start('Seed');
     await field('Wallet seed').fill(SEED.replace('sausage', 'sausge'));
     await expectText('word 6 “sausge”');
     await reviewer.look(page, 'seed-misspelt');
-    await page.getByRole('button', { name: 'Continue anyway' }).click();
-    await heading('About you');
-    await page.getByRole('button', { name: 'Back', exact: true }).click();
-    expect(await field('Wallet seed').inputValue()).toBe(SEED.replace('sausage', 'sausge'));
   });
 
   it('asks for the wallet app when two formats fit', async () => {
@@ -175,6 +171,14 @@ describe('when a seed is typed', () => {
       ['bip39', 'Wallet seed', SEED],
       ['bip39-passphrase', 'Seed passphrase', '73059184#! Ñu '],
     ]);
+  });
+
+  it('saves a seed with a warning exactly as typed if the owner continues anyway', async () => {
+    const typed = SEED.replace('sausage', 'Sausge');
+    await start('Seed');
+    await field('Wallet seed').fill(typed);
+    await page.getByRole('button', { name: 'Continue anyway' }).click();
+    expect(await roundTrip()).toEqual([['seed', 'Wallet seed', typed]]);
   });
 
   it('checks a SLIP-39 share, and recovers it with the name of its wallet app', async () => {

@@ -204,6 +204,7 @@ describe('checkSecret', () => {
     ['a key cut short', 'file', NSEC.slice(0, 25), ['wrong-character']],
     ['a BIP-39 seed', 'electrum', SEED, ['other-format']],
     ['an extended key', 'nsec', XPRV, ['other-format']],
+    ['a seed and a Chinese passphrase', 'bip39', `${SEED} 水獭`, ['extra-text']],
     ['program code', 'file', 'label = tr(message_text)', []],
     ['Chinese prose', 'note', '我的房子和所有的钱都给我的两个孩子', []],
     ['a sentence', 'note', 'The key to the safe is under the blue flower pot in the garden.', []],

@@ -55,7 +55,7 @@ function findingOf(check: SeedPhraseCheck, text: string): Finding[] {
   if (status === 'recognised') return [check];
   if (status === 'ambiguous') return [{ format: null, warnings: ['two-formats'] }];
   // The Chinese lists hold the commonest characters, so only the spaces tell a mistyped seed from prose.
-  if (CHINESE_PROSE.test(text)) return [];
+  if (CHINESE_PROSE.test(text) && words.filter((word) => word.length > 1).length < NEARLY_SEED) return [];
   if (status === 'maybe-monero') return [{ format: 'monero', warnings: ['weak-checksum'] }];
   if (status === 'extra' || status === 'stray') return [{ format: null, warnings: ['extra-text'] }];
   const isNearlySeed = words.length >= NEARLY_SEED && unknownIn(check) <= words.length * MAX_UNKNOWN_SHARE;

@@ -89,6 +89,9 @@ export const mayBeMonero = (words: readonly string[]): boolean =>
 
 export const ENGLISH = bip39List(ENGLISH_MNEMONICS);
 
+/** Indexing takes longer than any check, so it is done once. */
+let indexed: readonly WordList[] | undefined;
+
 /** Loads all other lists together, so that the server does not learn which one is needed. */
 export async function loadWordLists(): Promise<readonly WordList[]> {
   const [languages, { SLIP39_WORDS }, { MONERO_WORDS }] = await Promise.all([
@@ -96,5 +99,6 @@ export async function loadWordLists(): Promise<readonly WordList[]> {
     import('./slip39-words.js'),
     import('./monero-words.js'),
   ]);
-  return [...languages.map(bip39List), slip39List(new MnemonicList(SLIP39_WORDS)), moneroList(MONERO_WORDS)];
+  indexed ??= [...languages.map(bip39List), slip39List(new MnemonicList(SLIP39_WORDS)), moneroList(MONERO_WORDS)];
+  return indexed;
 }

@@ -208,7 +208,7 @@ export function SecretStep(props: SecretStepProps): React.JSX.Element {
           </Stack>
         </details>
         {children}
-        {isDoubtful ? <Text size="sm">{t('seed.asTyped')}</Text> : null}
+        {isDoubtful ? <Text fw={600}>{t('seed.asTyped')}</Text> : null}
         {wasSent && fault !== null ? <ErrorText>{fault}</ErrorText> : null}
         <BackAndNext
           onBack={onBack}
