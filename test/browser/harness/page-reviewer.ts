@@ -44,15 +44,16 @@ export class Reviewer {
     }
   }
 
-  /** Does nothing on a page that is not in English or shows no language selector. */
+  /** Does nothing on a page that is not in English or has no language selector. */
   async #pictureInSpanish(page: Page, folder: string, name: string): Promise<void> {
-    const selector = page.locator('select[aria-label="Language"]');
-    if (!(await selector.isVisible())) return;
-    await selector.selectOption('es');
+    // On a phone, the admin app's selectors are hidden in its header and its menu.
+    const selector = page.locator('select[aria-label="Language"]').first();
+    if ((await selector.count()) === 0) return;
+    await selector.selectOption('es', { force: true });
     await page.locator('html[lang=es]').waitFor();
     await this.#picture(page, folder, `${name}-phone-es`);
-    await page.locator('select[aria-label="Idioma"]').selectOption('en');
-    await selector.waitFor();
+    await page.locator('select[aria-label="Idioma"]').first().selectOption('en', { force: true });
+    await selector.waitFor({ state: 'attached' });
   }
 
   async #picture(page: Page, folder: string, name: string): Promise<void> {
