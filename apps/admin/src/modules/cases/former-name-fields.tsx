@@ -51,7 +51,7 @@ export function FormerNameFields({ present, value, onChange }: Props): React.JSX
         </Button>
       </div>
       {value === null ? null : (
-        <Fieldset variant="unstyled" legend={t('formerName.title')}>
+        <Fieldset variant="unstyled" legend={<strong>{t('formerName.title')}</strong>}>
           <Stack>
             <Hint>{t('formerName.text')}</Hint>
             <IdentityFields value={value.identity} onChange={(identity) => onChange({ ...value, identity })} />

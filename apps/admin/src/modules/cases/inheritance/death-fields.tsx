@@ -43,7 +43,7 @@ export function DeathFields({ claimedNames, value, onChange }: Props): React.JSX
     <Stack>
       <Hint>{t('death.text')}</Hint>
       {claimedNames > 1 ? (
-        <Alert color="yellow" role="note" icon={<Icon name="info" />}>
+        <Alert color="yellow" role="note">
           {t('death.severalNames', { number: claimedNames })}
         </Alert>
       ) : null}
@@ -51,7 +51,7 @@ export function DeathFields({ claimedNames, value, onChange }: Props): React.JSX
         <Fieldset
           key={at}
           variant="unstyled"
-          legend={t(at === 0 ? 'death.name' : 'death.otherName', { number: at + 1 })}
+          legend={<strong>{t(at === 0 ? 'death.name' : 'death.otherName', { number: at + 1 })}</strong>}
         >
           <IdentityFields
             value={name}
