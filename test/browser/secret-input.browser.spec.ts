@@ -178,7 +178,7 @@ describe('when a seed is typed', () => {
     await start('Seed');
     await field('Wallet seed').fill(typed);
     await page.getByRole('button', { name: 'Continue anyway' }).click();
-    expect(await roundTrip()).toEqual([['seed', 'Wallet seed', typed]]);
+    expect(await roundTrip()).toEqual([['seed', 'Wallet seed 2', typed]]);
   });
 
   it('checks a SLIP-39 share, and recovers it with the name of its wallet app', async () => {
@@ -194,7 +194,7 @@ describe('when a seed is typed', () => {
     await reviewer.look(page, 'seed-share');
     await clickContinue(page);
     expect(await roundTrip()).toEqual([
-      ['seed', 'Wallet seed', share],
+      ['seed', 'Wallet seed 3', share],
       ['wallet-app', 'Wallet app', 'Trezor Suite'],
     ]);
   });
@@ -226,7 +226,6 @@ describe('when a file is chosen', () => {
   });
 
   it('rejects an oversized file and a damaged vault share', async () => {
-    await start('File');
     await choose('film.mp4', new Uint8Array(20 * 1024 * 1024));
     await expectText('This file is too large');
     await choose('Savings.vult', Buffer.from('not a share'));
