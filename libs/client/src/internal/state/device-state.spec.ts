@@ -36,6 +36,29 @@ describe('when a device state is stored', () => {
     expect(parseDeviceState(text).owners[0]?.seed.equals(secret)).toBe(true);
   });
 
+  it.each([
+    [1, {}],
+    [2, { contents: { identity: 'AAAAAAAAAAA' } }],
+    [2, { newIdentity: { surname: 'Berg', givenNames: 'Anna', dateOfBirth: '1970-02-03' } }],
+  ])('writes version %i for a backup with %j, and reads it back', (version, members) => {
+    const { ownerKey } = samples.manifest.body.header;
+    const texts = { manifest: samples.manifest.text, epochPart: samples.manifest.text, policy: samples.policy.text };
+    const backup = {
+      federationId,
+      backupId: samples.policy.body.backupId,
+      backupVersion: 1,
+      ownerKey,
+      label: '',
+      ...texts,
+      receipts: [],
+      committedAt: 4,
+      ...members,
+    };
+    const text = encodeDeviceState({ ...full, backups: [backup] });
+    expect(JSON.parse(text).version).toBe(version);
+    expect(parseDeviceState(text).backups).toEqual([backup]);
+  });
+
   it('hides secrets from JSON.stringify, but includes them in the encoded state', () => {
     expect(JSON.stringify(full)).not.toContain(secretText);
     expect(encodeDeviceState(full)).toContain(secretText);
@@ -45,7 +68,7 @@ describe('when a device state is stored', () => {
     ['no json', '{"version":1', 'STATE_MALFORMED'],
     ['a missing list', JSON.stringify({ ...EMPTY_STATE, claims: undefined }), 'STATE_MALFORMED'],
     ['an unknown member', JSON.stringify({ ...EMPTY_STATE, more: 1 }), 'STATE_MALFORMED'],
-    ['a later version', JSON.stringify({ version: 2 }), 'STATE_UNSUPPORTED'],
+    ['a later version', JSON.stringify({ version: 3 }), 'STATE_UNSUPPORTED'],
   ])('throws for %s', (_name, text, code) => {
     expect(() => parseDeviceState(text)).toThrowCode(code, 'InputError');
   });

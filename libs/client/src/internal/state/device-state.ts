@@ -13,8 +13,10 @@ import { claimState, joinState } from './claim-state.js';
 import { backupState, enrolmentState, ownerState } from './enrolment-state.js';
 import { secretField } from './secret-field.js';
 
-/** Version of the stored format. A new version needs a conversion from every earlier one. */
-const STATE_VERSION = 1;
+/** Version of the stored format. Version 2 only adds optional members, so version 1 needs no conversion. */
+const STATE_VERSION = 2;
+/** `DeviceState.version`, which released programs compile against. It does not follow the stored format. */
+const IN_MEMORY = 1;
 
 const federationState = z.strictObject({
   federationId: federationIdField,
@@ -47,7 +49,7 @@ const mailState = z.strictObject({
 
 /** Everything that a device stores. Secrets are `SecretBytes` in memory. */
 const deviceState = z.strictObject({
-  version: z.literal(STATE_VERSION),
+  version: z.literal(IN_MEMORY),
   federations: z.array(federationState),
   owners: z.array(ownerState),
   backups: z.array(backupState),
@@ -62,7 +64,7 @@ export type DeviceState = z.output<typeof deviceState>;
 
 /** The state of a new device. */
 export const EMPTY_STATE: DeviceState = Object.freeze({
-  version: STATE_VERSION,
+  version: IN_MEMORY,
   federations: [],
   owners: [],
   backups: [],
@@ -91,7 +93,9 @@ export function parseDeviceState(text: string): DeviceState {
     const todo = `ask the guardians for exports and open the backups by emergency recovery (${EARLY_FORMAT_GUIDE})`;
     throw new InputError('STATE_EARLY_FORMAT', `device state is in the early format: ${todo}`);
   }
-  const parsed = deviceState.safeParse(raw);
+  const parsed = deviceState.safeParse(
+    version.data?.version === STATE_VERSION ? { ...version.data, version: IN_MEMORY } : raw,
+  );
   if (!parsed.success) {
     const where = parsed.error.issues[0]?.path.map(String).join('.') ?? '';
     throw new InputError('STATE_MALFORMED', `device state is malformed at "${where}"`);
@@ -101,5 +105,15 @@ export function parseDeviceState(text: string): DeviceState {
 
 /** Serialises a state. The text contains private keys and belongs only in a `DeviceStore`. */
 export function encodeDeviceState(state: DeviceState): string {
-  return JSON.stringify(deviceState.encode(state));
+  return JSON.stringify({ ...deviceState.encode(state), version: lowestVersionOf(state) });
+}
+
+/** A state stays readable by earlier releases, as after a guardian's rollback, until it has a member that they reject. */
+function lowestVersionOf({ backups, enrolments, claims }: DeviceState): number {
+  const added = [
+    ...backups.flatMap((each) => [each.contents, each.identity, each.newIdentity, each.formerContentKey]),
+    ...enrolments.flatMap((each) => [each.contents, each.identity, each.isWaiting]),
+    ...claims.flatMap(({ wills, takeOvers }) => [wills, ...takeOvers.map(({ contents }) => contents)]),
+  ];
+  return added.some((member) => member !== undefined) ? STATE_VERSION : 1;
 }
