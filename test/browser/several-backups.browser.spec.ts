@@ -148,7 +148,7 @@ it('shows the beneficiary before renewing, and says that the old device is locke
   await goToPath(page, '/inheritance');
   await expect(page.getByRole('heading', { name: /Eva Lind/ })).toBeVisible();
   await expect(page.getByText('Savings', { exact: true })).toBeVisible();
-  await expect(page.getByText('Recovered backup')).toBeVisible();
+  await expect(page.getByText('Will', { exact: true })).toBeVisible();
   await reviewer.look(page, 'restore-plan');
   await page.close();
 }, 240_000);
@@ -160,14 +160,12 @@ it('leads an owner with only a will through a second meeting and 90 days', async
   await expect(first.getByText('ask your guardians to meet you again')).toBeVisible();
   await reviewer.look(first, 'restore-only-will');
   for (const index of [1, 2])
-    await federation
-      .at(index)
-      .post(`/admin/v1/cases/${claimId}/will-match`, {
-        backupId,
-        identity,
-        method: 'in-person',
-        documents: ['passport'],
-      });
+    await federation.at(index).post(`/admin/v1/cases/${claimId}/will-match`, {
+      backupId,
+      identity,
+      method: 'in-person',
+      documents: ['passport'],
+    });
   await expect(first.getByText('It can move to this device on')).toBeVisible();
   await time.pass(91 * DAY);
   const page = await owner.reopen(first);

@@ -26,7 +26,7 @@ export function CheckIns({ backups, federation, found }: CheckInsProps): React.J
   return (
     <>
       {groups.map((group) => {
-        const labels = format.list(group.map(({ label }) => (label === '' ? t('backups.unnamed') : label)));
+        const labels = format.list(group.map(({ label }) => label));
         const text = groups.length === 1 ? t('alive.all') : t('alive.some', { labels });
         return (
           <SectionCard key={group[0]?.backupId} title={t('alive.title')} text={text}>

@@ -192,7 +192,7 @@ export function FederationBackups({ federation, overview }: FederationBackupsPro
         return (
           <SectionCard
             key={backupId}
-            title={label === '' ? t('backups.unnamed') : label}
+            title={label}
             text={t('backups.of', {
               federation: federation.name,
               when: format.date(committedAt),

@@ -53,7 +53,7 @@ function NameForm({ backups }: { readonly backups: readonly BackupOverview[] }):
               <Checkbox
                 key={id}
                 value={id}
-                label={label || t('backups.unnamed')}
+                label={label}
                 description={under === null ? t('newName.unknown') : fullName(under)}
               />
             ))}

@@ -16,7 +16,7 @@ export function RenewalLinks(props: {
       {props.backups.map(({ backupId, label }) => (
         <li key={backupId}>
           <Text component="span" id={`${id}${backupId}`}>
-            {label || t('backups.unnamed')}
+            {label}
           </Text>
           <Button
             aria-describedby={`${id}${backupId}`}

@@ -36,7 +36,7 @@ function WarningsForm({ backup, federation, policy }: Own): React.JSX.Element {
     });
   };
   return (
-    <Page title={t('warnings.title')} text={t('warnings.text', { label: label || t('app:backups.unnamed') })}>
+    <Page title={t('warnings.title')} text={t('warnings.text', { label })}>
       <Form noValidate onSubmit={save}>
         <Stack gap="lg">
           <ReachFields reach={reach} onChange={setReach} />

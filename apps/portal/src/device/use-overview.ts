@@ -1,19 +1,40 @@
 import { useQuery, useQueryClient, type UseQueryResult } from '@tanstack/react-query';
 import type { DeviceOverview } from '@wardkeep/client/browser';
-import { useEffect } from 'react';
+import { distinctLabel } from '@wardkeep/client/internal';
+import { useCallback, useEffect } from 'react';
+import { useTranslation } from 'react-i18next';
 import { portalClient } from './client.js';
 
 const KEY = ['overview'] as const;
+
+/** Names the items without a label, such as a recovered will, whose label is encrypted with its content. */
+function useNaming(): (overview: DeviceOverview) => DeviceOverview {
+  const { t } = useTranslation('app');
+  return useCallback(
+    (overview) => {
+      const taken = overview.backups.map(({ label }) => label);
+      const backups = overview.backups.map((backup) => {
+        const label =
+          backup.label || distinctLabel(t(backup.isWill ? 'backups.unnamedWill' : 'backups.unnamed'), taken);
+        taken.push(label);
+        return { ...backup, label };
+      });
+      return { ...overview, backups };
+    },
+    [t],
+  );
+}
 
 /** The device's stored federations, backups and unfinished operations. Follows changes made in other tabs. */
 export function useOverview(): UseQueryResult<DeviceOverview> {
   const queries = useQueryClient();
   useEffect(() => portalClient().onStateChange(() => void queries.invalidateQueries({ queryKey: KEY })), [queries]);
-  return useQuery({ queryKey: KEY, queryFn: () => portalClient().overview(), staleTime: 0 });
+  return useQuery({ queryKey: KEY, queryFn: () => portalClient().overview(), staleTime: 0, select: useNaming() });
 }
 
 /** Returns a function that refetches the overview, for callers that must wait for it. */
 export function useFreshOverview(): () => Promise<DeviceOverview> {
   const queries = useQueryClient();
-  return () => queries.query({ queryKey: KEY, queryFn: () => portalClient().overview(), staleTime: 0 });
+  const withNames = useNaming();
+  return () => queries.query({ queryKey: KEY, queryFn: () => portalClient().overview(), staleTime: 0 }).then(withNames);
 }

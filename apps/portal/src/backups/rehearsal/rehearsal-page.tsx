@@ -49,7 +49,7 @@ export default function RehearsalPage(): React.JSX.Element {
       </Page>
     );
   return (
-    <Page title={t('memoryTest.title')} text={t('memoryTest.text', { label: backup.label || t('backups.unnamed') })}>
+    <Page title={t('memoryTest.title')} text={t('memoryTest.text', { label: backup.label })}>
       {result === null ? null : (
         <Alert color="yellow" variant="light" icon={<Icon name="warning" />}>
           {t(`memoryTest.outcomes.${result.outcome}`, { left: result.guessesLeft })}

@@ -76,7 +76,7 @@ function ItemsCard({ items, excluded, onChange }: ItemsCardProps): React.JSX.Ele
       {items.map(({ backup: { backupId, label } }) => (
         <Checkbox
           key={backupId}
-          label={label || t('backups.unnamed')}
+          label={label}
           checked={!excluded.includes(backupId)}
           onChange={({ currentTarget: { checked } }) =>
             onChange(checked ? excluded.filter((id) => id !== backupId) : [...excluded, backupId])

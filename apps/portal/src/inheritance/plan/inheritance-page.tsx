@@ -39,7 +39,7 @@ function PlanCard({ plan }: { readonly plan: InheritancePlan }): React.JSX.Eleme
         {items.map(({ backup }) => (
           <li key={backup.backupId}>
             <Text component="span" fw={600}>
-              {backup.label || t('backups.unnamed')}
+              {backup.label}
             </Text>
             {backup.heirsSince !== null || backup.isWill ? (
               <Text component="span" size="sm" c="dimmed">
@@ -98,7 +98,7 @@ function OutsideCard({ backups }: { readonly backups: readonly BackupOverview[] 
         {backups.map(({ backupId, label }) => (
           <li key={backupId}>
             <Text component="span" fw={600} id={`label-${backupId}`}>
-              {label || t('backups.unnamed')}
+              {label}
             </Text>
             <Button
               variant="light"

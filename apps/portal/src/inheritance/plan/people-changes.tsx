@@ -43,7 +43,7 @@ export function PeopleChanges({
   if (removed.length + added.length === 0) return null;
   const namesOf = (people: readonly IdentityInput[]) => ({ names: format.list(people.map(fullName)) });
   const labelsOf = (labels: readonly string[]) => ({
-    labels: format.list(labels.map((label) => label || t('backups.unnamed'))),
+    labels: format.list(labels),
   });
   return (
     <Stack gap="xs">

@@ -24,9 +24,7 @@ function TestPhrase({ plan }: { readonly plan: InheritancePlan }): React.JSX.Ele
     void task.run(async (client, options) => setResults(await testOnItems(client, plan.items, phrase, options)));
   };
   const itemsWith = (result: SecretPhraseMatch) =>
-    plan.items
-      .filter((_, at) => results[at] === result)
-      .map(({ backup }) => ({ backupId: backup.backupId, label: backup.label || t('backups.unnamed') }));
+    plan.items.filter((_, at) => results[at] === result).map(({ backup }) => backup);
   return (
     <Page title={t('phrase.test.title')} text={t('phrase.test.text', { name })}>
       <form onSubmit={submit}>
