@@ -71,14 +71,18 @@ export async function approveHeirs(
   federation: RunningFederation,
   index: number,
   claimId: string,
-  { dead, heir }: { readonly dead: IdentityInput; readonly heir: IdentityInput },
+  {
+    dead,
+    heir,
+    date = '2026-11-02',
+  }: { readonly dead: IdentityInput; readonly heir: IdentityInput; readonly date?: string },
 ): Promise<void> {
   await federation.at(index).post(`/admin/v1/cases/${claimId}/vote`, {
     decision: 'approve',
     identity: heir,
     method: 'in-person',
     documents: ['passport'],
-    death: { names: [dead], date: '2026-11-02', check: 'register', independent: true },
+    death: { names: [dead], date, check: 'register', independent: true },
   });
 }
 
