@@ -101,8 +101,9 @@ async function restoreAll(
     throw new CliError('INTERRUPTED', 'interrupted: run the same command again for the other backups');
   }
   await finish(opened, call);
-  const closed = stopped === null ? [] : [{ backupId: stopped.backupId, reason: failureOf(stopped.error).code }];
-  const stops = closed.map(
+  const failures = stopped === null ? [] : [{ backupId: stopped.backupId, reason: failureOf(stopped.error).code }];
+  const closed = failures.filter(({ backupId }) => backupId !== null);
+  const stops = failures.map(
     ({ backupId, reason }) => `Stopped${backupId === null ? '' : ` at backup ${backupId}`} (${reason}).`,
   );
   return withProgress(
