@@ -5,6 +5,7 @@ import { claimable, heirsOf, open } from './commands/claim.js';
 import { type Command, perform, toArbitrary, command, NO_ARGS } from './commands/command.js';
 import * as the from './commands/index.js';
 import { audit } from './invariants/audit.js';
+import { willsLeftTo } from './invariants/wills.js';
 import { hasWill, STRANGER } from './people.js';
 import { concludeClaims } from './random-life.js';
 import type { Script } from './run-life.js';
@@ -124,6 +125,15 @@ const SLOW_CLAIM = fc.tuple(
 );
 const SOMETIMES_SLOW = fc.tuple(fc.nat(5), SLOW_CLAIM).map(([draw, steps]) => (draw === 5 ? steps : null));
 
+/** Events during and after the wait of a will, if a recovery has one to take over. */
+const WILL_TAKE_OVER = fc.tuple(
+  oneOf({ 1: [the.matchWills] }),
+  oneOf(DURING, 70),
+  oneOf({ 1: [the.takeOverWills] }),
+  oneOf({ 1: [the.takeOverWills] }),
+  oneOf({ 1: [the.changePlan, the.useReplacedKey, the.checkUp, the.renew] }),
+);
+
 const SIZE = fc.nat(19).map((draw): Size => (draw < 17 ? '2-of-3' : draw < 19 ? '3-of-4' : '3-of-5'));
 
 /** Most faults need several events around one claim, which are rare in a long life. */
@@ -137,8 +147,9 @@ export const SHORT_LIFE: fc.Arbitrary<Script> = fc
     oneOf(AFTER, 60),
     oneOf({ 1: [SHORTEN_DEFAULTS] }, 40),
     SOMETIMES_SLOW,
+    WILL_TAKE_OVER,
   )
-  .map(([size, item, before, claim, during, last, terms, slowClaim]) => ({
+  .map(([size, item, before, claim, during, last, terms, slowClaim, wills]) => ({
     size,
     async play(life) {
       const take = async (drawn: typeof last) => drawn.find((each) => each.check(life))?.run(life, life);
@@ -147,6 +158,7 @@ export const SHORT_LIFE: fc.Arbitrary<Script> = fc
       await audit(life);
       await concludeClaims(life);
       await take(last);
+      if (life.liveClaims.some((each) => willsLeftTo(each).length > 0)) for (const step of wills) await take(step);
       await audit(life);
     },
   }));
