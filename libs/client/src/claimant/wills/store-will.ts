@@ -21,6 +21,7 @@ import {
   type ClientContext,
   type StoredBackup,
 } from '../../internal/index.js';
+import { identityCheckOf } from '../../owner/changes/contents.js';
 import { recoveredNames } from '../../owner/life-events/stored-identity.js';
 import { changeClaim, type OpenedClaim } from '../claim/claim-session.js';
 import { newOwnerSeedOf } from '../claim/erased-secrets.js';
@@ -80,6 +81,7 @@ export async function storeWill(
     ...{ federationId, backupId, backupVersion, ownerKey, manifest, epochPart, policy, committedAt },
     label: '',
     identity: claim.stored.sent?.identity,
+    contents: { identity: identityCheckOf(backupId, claim.stored.lookupId.reveal()) },
     receipts: [],
     ...(formerContentKey !== null && { formerContentKey }),
   };
