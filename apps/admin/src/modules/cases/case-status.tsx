@@ -16,10 +16,12 @@ export function CaseStatus({ one }: { readonly one: CaseView }): React.JSX.Eleme
     one.approvalsNeeded,
     ...one.backups.map((each) => (each.isSuperseded ? 0 : each.approvalsNeeded)),
   );
+  const isAboutWills = one.wills !== undefined && (stage === 'approved' || stage === 'matching');
+  const meaning = isAboutWills ? 'wills.meaning' : `case.meaning.${stage}`;
   const vetoedAt = one.vetoes.at(-1)?.issuedAt;
   return (
     <SectionCard title={t('case.standing')} aside={<StatusBadges one={one} />}>
-      <Text>{t(one.practice && stage === 'approved' ? 'case.practiceOver' : `case.meaning.${stage}`)}</Text>
+      <Text>{t(one.practice && stage === 'approved' ? 'case.practiceOver' : meaning)}</Text>
       <dl className="admin-facts">
         <Fact label={t('case.approvals')} value={t('case.of', { count: one.approvals, needed })} isLarge />
         <Fact

@@ -67,7 +67,7 @@ export const claimantEn = {
   'will-waiting':
     'Your will has a waiting period of its own, which ends on {date}. Until it has moved, your old device can still change or delete it. You will get another email when the wait is over.',
   'will-ready':
-    'The wait for your will is over. Open Wardkeep on your new device now, and the will moves there unopened. If you wait for more than three weeks, you may need to start again.',
+    'The wait for your will is over. Open Wardkeep on your new device now: it takes the will over unopened, or says what is still missing. If you wait for more than three weeks, you may need to start again.',
   'will-stopped':
     'The device that holds your will has deleted it, replaced it or stopped your recovery. If that was not you, contact your guardians today: they can overrule it.',
   stopped:

@@ -70,7 +70,7 @@ export const claimantEs: ClaimantMessages = {
   'will-waiting':
     'Su testamento tiene su propio plazo de espera, que termina el {date}. Hasta que se traslade, su dispositivo anterior aún puede cambiarlo o eliminarlo. Recibirá otro correo cuando termine la espera.',
   'will-ready':
-    'La espera de su testamento ha terminado. Abra ahora Wardkeep en su nuevo dispositivo y el testamento pasará a él sin abrirse. Si tarda más de tres semanas, quizá tenga que empezar de nuevo.',
+    'La espera de su testamento ha terminado. Abra ahora Wardkeep en su nuevo dispositivo: recibirá el testamento sin abrirlo, o verá qué falta. Si tarda más de tres semanas, quizá tenga que empezar de nuevo.',
   'will-stopped':
     'El dispositivo que tiene su testamento lo ha eliminado, lo ha sustituido o ha detenido su recuperación. Si no fue usted, contacte hoy con sus guardianes: pueden anularlo.',
   stopped:
