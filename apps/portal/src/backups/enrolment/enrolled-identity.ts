@@ -11,7 +11,7 @@ export function keepEnrolledIdentity(backupId: string, identity: IdentityInput):
   localStorage.setItem(`${PREFIX}${backupId}`, JSON.stringify(plainIdentity(identity)));
 }
 
-export function findEnrolledIdentity(backupId: string): IdentityInput | null {
+function findEnrolledIdentity(backupId: string): IdentityInput | null {
   const kept = typedIdentity.safeParse(JSON.parse(localStorage.getItem(`${PREFIX}${backupId}`) ?? 'null'));
   return kept.success ? identityInputOf(kept.data) : null;
 }

@@ -10,6 +10,7 @@ import {
   type StoredBackup,
 } from '../../internal/index.js';
 import { buildKeyRecord } from '../../owner/bundle-plan-key.js';
+import { recoveredNames } from '../../owner/life-events/stored-identity.js';
 import { isPlanKeyFor, isUnconfirmed } from '../claim/erased-secrets.js';
 
 interface AcceptedTakeOver {
@@ -22,8 +23,8 @@ interface AcceptedTakeOver {
   };
 }
 
-const claimedName = ({ claims }: DeviceState, backupId: string): StoredBackup['identity'] =>
-  claims.findLast(({ takeOvers }) => takeOvers.some((each) => each.backupId === backupId))?.sent?.identity;
+const claimOf = ({ claims }: DeviceState, backupId: string) =>
+  claims.findLast(({ takeOvers }) => takeOvers.some((each) => each.backupId === backupId));
 
 /**
  * Stores the key and the backup, which has no receipts until it is rotated.
@@ -63,7 +64,7 @@ export async function storeTakeOver(
           owners: state.owners.some((old) => old.key === key) ? state.owners : [...state.owners, owner],
           backups: withEntry(
             state.backups,
-            { ...taken, identity: claimedName(state, backupId) },
+            { ...taken, ...recoveredNames(state, claimOf(state, backupId), owner.createdAt) },
             (old) => old.backupId === backupId,
           ),
           // A renewal by the replaced key can no longer be committed.
