@@ -3,6 +3,8 @@ import type { BackupOverview } from '@wardkeep/client/browser';
 import { Icon, Page, SectionCard, useFormat, useNow } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link, Navigate, useLocation } from 'react-router';
+import { NameChanges } from '../../backups/name-changes.js';
+import { useOverview } from '../../device/use-overview.js';
 import { StorageWarning } from '../../shell/storage-warning.js';
 import { WindingDownNotice } from '../../shell/winding-down-notice.js';
 import { draftOf } from './family-draft.js';
@@ -120,6 +122,7 @@ function Inheritance({ overview, plans }: Plans): React.JSX.Element {
   const format = useFormat();
   const { backupId, missing = 0, others = [] } = (useLocation().state ?? {}) as Arrival;
   const added = overview.backups.find((backup) => backup.backupId === backupId);
+  const current = useOverview().data;
   const outside = overview.backups.filter(({ heirs, endsAt }) => heirs === null && endsAt === null);
   if (plans.length === 0 && outside.length === 0) return <Navigate replace to="/inheritance/new" />;
   return (
@@ -136,6 +139,9 @@ function Inheritance({ overview, plans }: Plans): React.JSX.Element {
         <Alert color="yellow" variant="light" icon={<Icon name="warning" />}>
           {t('plan.otherPhrase', { labels: format.list(others) })}
         </Alert>
+      )}
+      {added?.newIdentity === undefined ? null : (
+        <NameChanges backups={current?.backups ?? []} federationId={added.federationId} />
       )}
       {plans.map((plan) => (
         <PlanCard key={idOf(plan)} plan={plan} />
