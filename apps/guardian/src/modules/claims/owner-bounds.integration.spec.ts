@@ -5,6 +5,7 @@ import { describeOnBothEngines, epochsOn } from '../../testing/databases.js';
 import { codeOf, EPOCHS, keyOf, textOf } from '../../testing/claimants.fixture.js';
 import { startClaimed, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 import { findRow } from '../../testing/tables.js';
+import { StatementBoundsService } from '../statements/statement-bounds.service.js';
 
 const WEEK = 7 * 86_400_000;
 
@@ -108,6 +109,19 @@ describeOnBothEngines('when an owner floods a node with statements', (databases)
       expect(await veto(backupId)).toBe('STATEMENTS_TOO_MANY');
       const { manifest } = await node.enrol('ada', undefined, { origin: originOf(keyOf('ada'), 'second') });
       expect(await veto(manifest.body.header.backupId)).toBe('ok');
+    });
+
+    it('accepts a check-in whose copy arrives just before its bound is checked', async () => {
+      const checkIn = () => codeOf(() => node.sayAs('ada', 'check-in', { backupId, nonce: built.claim.id }));
+      const bounds = node.get(StatementBoundsService);
+      const original = bounds.require.bind(bounds);
+      bounds.require = async (...args) => {
+        bounds.require = original;
+        await checkIn();
+        return original(...args);
+      };
+      expect(await checkIn()).toBe('ok');
+      expect(await node.count('statements', "type = 'check-in'")).toBe(1);
     });
 
     it('limits check-ins to one a minute and 64 a month, and deletions to 16', async () => {

@@ -7,6 +7,7 @@ import {
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database, type Tx } from '../../platform/database/index.js';
+import { ProblemError } from '../../platform/problem/index.js';
 import type { Acceptance, Accepted, StatementOrigin } from './statement-handler.js';
 import { StatementBoundsService } from './statement-bounds.service.js';
 import { statementProblem } from './statement-problems.js';
@@ -103,8 +104,14 @@ export class StatementService {
     origin: StatementOrigin,
     notBefore?: number,
   ): Promise<Acceptance> {
-    if ((await this.statements.findText(this.db, parsed.id)) !== null) return { id: parsed.id, outcome: 'known' };
-    return this.acceptParsed(parsed, wire, origin, { notBefore });
+    const isKnown = async (): Promise<boolean> => (await this.statements.findText(this.db, parsed.id)) !== null;
+    try {
+      if (!(await isKnown())) return await this.acceptParsed(parsed, wire, origin, { notBefore });
+    } catch (error) {
+      // A peer's copy may have arrived meanwhile, and then counts against the statement's own bounds.
+      if (!(error instanceof ProblemError) || !(await isKnown())) throw error;
+    }
+    return { id: parsed.id, outcome: 'known' };
   }
 
   private async acceptParsed(
