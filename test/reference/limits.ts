@@ -2,7 +2,8 @@
 import { posix } from 'node:path';
 import { runInNewContext } from 'node:vm';
 import type { StatementBound } from '@wardkeep/guardian/dist/modules/statements/statement-handler.js';
-import * as protocol from '@wardkeep/protocol';
+import { aeadOverhead } from '@wardkeep/crypto/internal';
+import * as protocol from '@wardkeep/protocol/internal';
 import ts from 'typescript';
 import { findNodes } from '../compatibility/surface/compiler.js';
 import { code, page, sourceLink, table } from './markdown.js';
@@ -37,7 +38,10 @@ function evaluate<T = number>(expression: string, file: ts.SourceFile): T {
       return [name, valueOf(initializer!)];
     },
   );
-  return runInNewContext(`(${expression.replace(/ as const$/, '')})`, Object.fromEntries(constants) as object) as T;
+  return runInNewContext(`(${expression.replace(/ as const$/, '')})`, {
+    aeadOverhead,
+    ...(Object.fromEntries(constants) as object),
+  }) as T;
 }
 
 const valueOf = <T = number>(node: ts.Node): T => evaluate<T>(node.getText(), node.getSourceFile());

@@ -34,7 +34,9 @@ export const rehearsalTicket = defineStatement('rehearsal-ticket', 'guardian', {
 /** A guardian's partial evaluation of the threshold OPRF for a rehearsal, with a DLEQ proof. */
 export const rehearsalEvaluation = defineStatement('rehearsal-evaluation', 'guardian', {
   ...attemptShape,
+  /** The blinded element α, multiplied by the guardian's share of the OPRF key. */
   beta: pointField,
+  /** Shows that β was made with that share. */
   proof: base64urlOf(64),
 });
 
