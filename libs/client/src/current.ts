@@ -113,6 +113,7 @@ export { nameExecutors, type ExecutorInput, type NamedExecutors } from './owner/
 export { rehearse, type RehearsalRequest, type RehearsalResult } from './owner/rehearse.js';
 export { testSecretPhrase, type SecretPhraseMatch, type SecretPhraseTest } from './owner/test-secret-phrase.js';
 export { readPolicy, type OwnPolicy } from './owner/read-policy.js';
+export type { RenewalObstacle } from './owner/enrolment/stored-enrolment.js';
 export { finishEnrolments, type EnrolmentAttempt } from './owner/finish-enrolments.js';
 export { resumeEnrolment } from './owner/resume-enrolment.js';
 export { changePolicyChecked, previewPolicyChange } from './owner/changes/checked-policy.js';

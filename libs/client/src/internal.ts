@@ -12,6 +12,7 @@ export { checkText, needsWordLists } from './secret-check/check-text.js';
 export { loadWordLists } from './secret-check/word-lists.js';
 export { checkSeedPhrase, isSeed, mayBeForeign, type SeedPhraseCheck } from './secret-check/seed-phrase.js';
 export { recoverReviewed } from './claimant/recover.js';
+export { findObstacle, findRenewalAtStake } from './owner/enrolment/stored-enrolment.js';
 export { distinctLabel } from './owner/secret-label.js';
 export { dayOf } from './owner/calendar-day.js';
 export { canonicalPhrase } from './secret-phrase.js';

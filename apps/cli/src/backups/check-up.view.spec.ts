@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import { checkUpLines, claimViews } from './check-up.view.js';
+import type { BackupId } from '@wardkeep/protocol/internal';
+import { checkUpLines, claimViews, enrolmentLines } from './check-up.view.js';
 
 /** A check-up that reached enough guardians and has no findings. */
 const NO_FINDINGS: Parameters<typeof checkUpLines>[0] = {
@@ -139,4 +140,23 @@ it.each([true, false])('says whether a claim is for an item of the former device
       .join()
       .includes('former device'),
   ).toBe(isForOtherItem);
+});
+
+it.each([
+  [{}, true],
+  [{ obstacle: 'outdated' }, false],
+  [{ obstacle: 'deleted' }, false],
+  [{ code: 'ENROLMENT_OUTDATED' }, false],
+] as const)('advises --resume for a pending renewal with %j: %s', (given, isAdvised) => {
+  const [line] = enrolmentLines([
+    { backupId: 'b' as BackupId, label: '', status: 'needs-owner', code: null, ...given },
+  ]);
+  expect(line?.includes('--resume')).toBe(isAdvised);
+});
+
+it.each([
+  ['recovery', 'taken over this will unopened'],
+  ['inheritance', 'has opened'],
+] as const)('says what a released %s did to a will', (kind, text) => {
+  expect(checkUpLines({ ...NO_FINDINGS, claims: [{ ...claim('released'), kind }] }, ['b']).join()).toContain(text);
 });

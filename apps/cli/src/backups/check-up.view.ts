@@ -7,15 +7,10 @@ import { formatTime } from '../terminal/time.js';
 const isOver = (status: string): boolean => isClosedStatus(status) || status === 'released';
 
 /** The findings of a check-up, with advice. */
-export function checkUpLines({
-  backups,
-  claims,
-  deaths,
-  moved,
-  attended,
-  claimsKnown,
-  clockAheadMs,
-}: Omit<CheckUpView, 'guardians'>): string[] {
+export function checkUpLines(
+  { backups, claims, deaths, moved, attended, claimsKnown, clockAheadMs }: Omit<CheckUpView, 'guardians'>,
+  willIds: readonly string[] = [],
+): string[] {
   // Rejections caused by a wrong clock say nothing about what the guardians hold.
   const checked = clockAheadMs === null ? backups : [];
   // A notice is reported once per backup, and a check-in on any of them answers it.
@@ -30,7 +25,10 @@ export function checkUpLines({
     ...(claims.length === 0 && claimsKnown ? ['No claims.'] : []),
     ...(claimsKnown ? [] : ['UNKNOWN whether there are claims.']),
     ...[...new Set(claims.map(({ claimId }) => claimId))].flatMap((id) =>
-      claimLines(claims.filter(({ claimId }) => claimId === id)),
+      claimLines(
+        claims.filter(({ claimId }) => claimId === id),
+        willIds,
+      ),
     ),
   ];
 }
@@ -39,14 +37,24 @@ const ENROLMENT_TEXTS = {
   finished: 'finished now; the guardians are back.',
   waiting: 'NOT FINISHED; too few guardians respond. The next check-up tries again.',
   'needs-owner': 'NOT FINISHED. To continue: wardkeep rotate --resume --backup ID',
+  outdated:
+    'CANNOT BE FINISHED; the conditions or guardians have changed since. Repeat wardkeep rotate, or wardkeep enrol for a new backup.',
+  deleted: 'not renewed, because you deleted the backup. Finishing the renewal would undo that.',
 } as const;
 
 /** What became of each pending enrolment or renewal. */
 export const enrolmentLines = (attempts: readonly EnrolmentAttempt[]): string[] =>
-  attempts.map(({ label, backupId, status }) => `${label} (${backupId}): ${ENROLMENT_TEXTS[status]}`);
+  attempts.map(({ label, backupId, status, code, obstacle }) => {
+    const state = code === 'ENROLMENT_OUTDATED' ? 'outdated' : (obstacle ?? status);
+    return `${label} (${backupId}): ${ENROLMENT_TEXTS[state]}`;
+  });
+
+const OPENED = '  It has opened this backup. If that was not you, move your funds and call your guardians.';
+const WILL_MOVED =
+  '  It has taken over this will unopened, unless you could recover it yourself then. If that was not you, call your guardians.';
 
 /** One alarm for a claim, with each backup that it concerns. */
-function claimLines(items: readonly OwnerClaimView[]): string[] {
+function claimLines(items: readonly OwnerClaimView[], willIds: readonly string[]): string[] {
   const leading = items.find(({ status }) => !isOver(status)) ?? items[0];
   if (leading === undefined) return [];
   const { words, claimId, kind, openedAt, approvals } = leading;
@@ -59,9 +67,7 @@ function claimLines(items: readonly OwnerClaimView[]): string[] {
         ? ['  it would open not this backup, but an item that your former device holds']
         : []),
       ...(releasableAt === null || isOver(status) ? [] : [`  released after ${formatTime(releasableAt)}`]),
-      ...(status === 'released'
-        ? ['  It has opened this backup. If that was not you, move your funds and call your guardians.']
-        : []),
+      ...(status === 'released' ? [kind === 'recovery' && willIds.includes(backupId) ? WILL_MOVED : OPENED] : []),
     ]),
     ...(isOver(leading.status) ? [] : [`  If you did not open it: wardkeep veto "${words.join(' ')}"`]),
   ];

@@ -14,11 +14,7 @@ export const OWN_BACKUP_OPTION = {
  */
 export async function chooseOwnBackup(context: ClientContext, named: string | undefined): Promise<StoredBackup> {
   const { backups } = await readState(context);
-  const matches =
-    named === undefined
-      ? backups
-      : backups.filter(({ backupId, label }) => backupId === named || (label !== '' && label === named));
-  const [one, ...others] = matches;
+  const [one, ...others] = matching(backups, named);
   if (one === undefined) throw new CliError('USAGE', 'this folder has no such backup: see wardkeep check-up');
   if (others.length > 0) throw new CliError('AMBIGUOUS', 'this folder has several backups: select one with --backup');
   return one;
@@ -36,6 +32,30 @@ export async function chooseOwner(context: ClientContext, named: string | undefi
   if (others.every((each) => each.federationId === one.federationId && haveSameOwner(one, each, now))) return one;
   throw new CliError('AMBIGUOUS', 'this folder may have several owners: select any one of your backups with --backup');
 }
+
+type Named = Pick<StoredBackup, 'backupId' | 'label'>;
+
+/**
+ * Selects the named pending enrolment, or the only one. A renewal also answers to its backup's present label.
+ *
+ * @returns undefined if none is pending
+ * @throws CliError USAGE, AMBIGUOUS
+ */
+export function choosePending<Pending extends Named>(
+  { backups, enrolments }: { readonly backups: readonly Named[]; readonly enrolments: readonly Pending[] },
+  named: string | undefined,
+): Pending | undefined {
+  if (enrolments.length === 0) return undefined;
+  const ids = matching([...backups, ...enrolments], named).map(({ backupId }) => backupId);
+  const [one, ...others] = enrolments.filter(({ backupId }) => ids.includes(backupId));
+  if (one === undefined) throw new CliError('USAGE', 'nothing is pending for that backup: see wardkeep check-up');
+  if (others.length > 0)
+    throw new CliError('AMBIGUOUS', 'several are pending: select one with wardkeep rotate --resume --backup ID');
+  return one;
+}
+
+const matching = <Item extends Named>(items: readonly Item[], named: string | undefined): Item[] =>
+  items.filter(({ backupId, label }) => named === undefined || backupId === named || (label !== '' && label === named));
 
 /** Reads a backup's paths and unlock method from its manifest. */
 export function pathsOf(manifest: string): KnownPaths {

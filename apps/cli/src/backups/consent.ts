@@ -10,6 +10,7 @@ export const REFUSE_LOSS_OPTION = {
 
 const SUBJECTS: Readonly<Record<Difference['subject'], string>> = {
   contents: 'the secrets of the current version',
+  renewal: 'the unfinished renewal (to keep it, first run wardkeep rotate --resume)',
   secret: 'secret',
   identity: 'name and date of birth',
   memorable: 'memorable information',
@@ -79,7 +80,19 @@ export async function askConsent(
   if (!needsConsent) return consent;
   const extras = { differences };
   if (refusesLoss) throw new CliError('NOT_CONFIRMED', 'nothing was changed, because of --refuse-loss', { extras });
-  if (terminal.isInteractive && (await terminal.ask('Type yes to sign: ')).trim().toLowerCase() !== 'yes')
-    throw new CliError('NOT_CONFIRMED', 'nothing was changed', { extras });
+  if (await declines(terminal)) throw new CliError('NOT_CONFIRMED', 'nothing was changed', { extras });
   return consent;
 }
+
+/**
+ * Warns of a side effect, and asks for consent on a terminal.
+ *
+ * @throws CliError NOT_CONFIRMED
+ */
+export async function confirmSideEffect(warning: string, terminal: Terminal): Promise<void> {
+  terminal.err(joinLines([`Warning: ${warning}`]));
+  if (await declines(terminal)) throw new CliError('NOT_CONFIRMED', 'nothing was changed');
+}
+
+const declines = async (terminal: Terminal): Promise<boolean> =>
+  terminal.isInteractive && (await terminal.ask('Type yes to sign: ')).trim().toLowerCase() !== 'yes';

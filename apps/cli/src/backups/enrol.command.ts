@@ -5,6 +5,7 @@ import {
   type EnrolmentResult,
   type EnrolRequest,
   fetchPolicy,
+  findObstacle,
   inspectVaultShares,
   type OwnPolicy,
   readState,
@@ -23,8 +24,8 @@ import { defineCommand, type Call, type Session, type CommandOutcome } from '../
 import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js';
 import { IDENTITY_HELP } from '../input/identity.js';
 import { mailLines } from '../notifications/mail.command.js';
-import { chooseOwnBackup, OWN_BACKUP_OPTION, pathsOf } from './choose-backup.js';
-import { askConsent, REFUSE_LOSS_OPTION } from './consent.js';
+import { chooseOwnBackup, choosePending, OWN_BACKUP_OPTION, pathsOf } from './choose-backup.js';
+import { askConsent, confirmSideEffect, REFUSE_LOSS_OPTION } from './consent.js';
 import { BACKUP_OPTIONS, backupFields, readBackup, wipeBackup, type BackupInput } from './enrol-options.js';
 import { LEAVE_TO_OPTION, leavingOptions, readBeneficiaries, withBeneficiaries } from './leave-to.js';
 import { nameChangeLines } from './name.command.js';
@@ -55,6 +56,7 @@ export function vaultShareLines({
   ];
 }
 
+const UNDELETES = 'you deleted this backup, and a renewal undoes that. To delete it again: wardkeep delete';
 const RESUME_OPTION = { '--resume': 'resume an interrupted operation from the state folder' } as const;
 const RESUME_HELP =
   'If the command is interrupted or too few guardians are reachable, nothing is lost: run it again with --resume. Once the guardians are back, check-up also finishes it.';
@@ -114,7 +116,8 @@ export function addEnrolCommands(program: Command, session: Session): void {
       if (call.options.resume) return resume(call, 'Rotated.', backup);
       const files = filesOf(call.options);
       const known = await withDevice(call, state, async (context) => {
-        const { federationId, backupId } = await chooseOwnBackup(context, backup);
+        const { federationId, backupId, endsAt } = await chooseOwnBackup(context, backup);
+        if (endsAt !== undefined) call.terminal.err(`Warning: ${UNDELETES}\n`);
         const { manifest, ...before } = await fetchPolicy(context, backupId, federationId);
         return { federationId, backupId, before, paths: pathsOf(manifest) };
       });
@@ -148,12 +151,15 @@ export function addEnrolCommands(program: Command, session: Session): void {
 async function resume(
   call: Call<{ readonly state?: string | undefined; readonly minReceipts?: number | undefined }>,
   done: string,
-  backupId?: string,
+  named?: string,
 ): Promise<CommandOutcome> {
   const { state, minReceipts } = call.options;
   const result = await withDevice(call, state, async (context) => {
-    const named = (await readState(context)).enrolments.find((each) => each.backupId === backupId);
-    return withMail(context, await resumeEnrolment(context, named?.backupId, { minReceipts }));
+    const device = await readState(context);
+    const pending = choosePending(device, named);
+    if (pending !== undefined && findObstacle(device, pending) === 'deleted')
+      await confirmSideEffect(UNDELETES, call.terminal);
+    return withMail(context, await resumeEnrolment(context, pending?.backupId, { minReceipts }));
   });
   return outcome(result, done);
 }

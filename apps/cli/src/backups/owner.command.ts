@@ -7,7 +7,7 @@ import { defineCommand, type Session } from '../command/define-command.js';
 import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js';
 import { formatDuration, formatTime } from '../terminal/time.js';
 import { checkUpLines, findUnknownClaimsError, checkUpView, enrolmentLines } from './check-up.view.js';
-import { chooseOwnBackup, chooseOwner, OWN_BACKUP_OPTION } from './choose-backup.js';
+import { chooseOwnBackup, chooseOwner, OWN_BACKUP_OPTION, pathsOf } from './choose-backup.js';
 import { addRehearseCommand } from './rehearse.command.js';
 import { addTestPhraseCommand } from './test-phrase.command.js';
 import { chooseClaim, MIN_ID_PREFIX, vetoEach, vetoLines } from './veto-claim.js';
@@ -21,15 +21,18 @@ export function addOwnBackupCommands(program: Command, session: Session): void {
     options: { ...STATE_OPTION },
     schema: z.strictObject({ state: stateField }),
     async run(call) {
-      const { enrolments, found } = await withDevice(call, call.options.state, async (context) => {
+      const { enrolments, found, backups } = await withDevice(call, call.options.state, async (context) => {
         const attempts = await finishEnrolments(context);
         // The check-up is about to fail for lack of a backup, and would not say why there is none.
         if ((await readState(context)).backups.length === 0)
           for (const line of enrolmentLines(attempts)) call.terminal.err(`${line}\n`);
-        return { enrolments: attempts, found: await checkUp(context) };
+        return { enrolments: attempts, found: await checkUp(context), backups: (await readState(context)).backups };
       });
       const view = { ...checkUpView(found), ...(enrolments.length > 0 && { enrolments }) };
-      const text = [...enrolmentLines(enrolments), ...checkUpLines(view)];
+      const willIds = backups
+        .filter(({ manifest }) => pathsOf(manifest).openers === 'inheritance')
+        .map(({ backupId }) => backupId);
+      const text = [...enrolmentLines(enrolments), ...checkUpLines(view, willIds)];
       const unknownClaims = findUnknownClaimsError(found);
       if (unknownClaims === null) return { json: view, text };
       const { code, message } = unknownClaims;
@@ -81,7 +84,8 @@ export function addOwnBackupCommands(program: Command, session: Session): void {
         const unknownClaims = findUnknownClaimsError(found);
         if (found.claims.length === 0 && unknownClaims !== null) throw unknownClaims;
         const { claims } = checkUpView(found);
-        const chosen = chooseClaim(claims, call.args[0], backup);
+        const only = backup === undefined ? undefined : await chooseOwnBackup(context, backup);
+        const chosen = chooseClaim(claims, call.args[0], only?.backupId);
         const submit = (backupId: string) => veto(context, { claimId: chosen.claimId, backupId });
         const [first = []] = await vetoEach(chosen.backupIds, submit, call.terminal);
         return { ...chosen, guardians: first, text: vetoLines(claims, chosen) };

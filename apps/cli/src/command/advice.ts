@@ -87,7 +87,7 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   BACKUP_AMBIGUOUS:
     'No guess was used. Select the backup from before the device was lost: wardkeep claim recover --backup ID',
   NOT_JOINED: 'Join a federation first: wardkeep join INVITE',
-  NOT_ENROLLED: 'This folder has no backup yet: wardkeep enrol',
+  NOT_ENROLLED: 'To list the backups in this folder: wardkeep check-up. To make one: wardkeep enrol',
   ENROLMENT_OUTDATED: 'The interrupted enrolment cannot be resumed. Start it again: wardkeep enrol, or wardkeep rotate',
   CLAIMS_UNKNOWN:
     'There may be a claim that you cannot see. Check your connection or call a guardian, then run: wardkeep check-up',

@@ -1,6 +1,7 @@
 import {
   changeOwnerContact,
   checkUp,
+  findRenewalAtStake,
   type ClientContext,
   confirmMail,
   type MailCodeSent,
@@ -14,6 +15,7 @@ import { LIMITS, type BackupId } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { chooseOwnBackup, OWN_BACKUP_OPTION } from '../backups/choose-backup.js';
+import { confirmSideEffect } from '../backups/consent.js';
 import { LANGUAGE_OPTION, languageField, mailField } from '../backups/enrol-options.js';
 import { CliError } from '../command/cli-error.js';
 import { defineCommand, type Session, type CommandOutcome } from '../command/define-command.js';
@@ -77,6 +79,11 @@ export function addMailCommands(program: Command, session: Session): void {
       withDevice(call, call.options.state, async (context) => {
         const { backup, mail, language } = call.options;
         const { backupId, federationId } = await chooseOwnBackup(context, backup);
+        if (findRenewalAtStake(await readState(context), backupId) !== null)
+          await confirmSideEffect(
+            'this ends the unfinished renewal; you will have to run wardkeep rotate again.',
+            call.terminal,
+          );
         await changeOwnerContact(context, { backupId, federationId, mail, language });
         return describeMail(context, await chooseOwnBackup(context, backupId));
       }),

@@ -57,11 +57,15 @@ export default function BackupsPage(): React.JSX.Element {
     <Page title={t('backups.title')} {...(backups.length === 0 ? {} : { text: t('backups.text') })}>
       {canVeto ? <MoveKeysLink federations={withBackups} /> : findKeys}
       <FinishedEnrolments overview={overview.data} />
-      {enrolments.map(({ backupId, label }) => (
-        <SectionCard key={backupId} title={label} text={t('backups.cutOff')}>
+      {enrolments.map(({ backupId, label, obstacle }) => (
+        <SectionCard
+          key={backupId}
+          title={label}
+          text={t(obstacle === undefined ? 'backups.cutOff' : `enrolment.${obstacle}`)}
+        >
           <Group>
             <Button component={Link} to={`/enrolments/${backupId}`}>
-              {t('enrolment.resume')}
+              {t(obstacle === 'outdated' ? 'enrolment.drop' : 'enrolment.resume')}
             </Button>
           </Group>
         </SectionCard>

@@ -5,13 +5,16 @@ import type { BackupOverview, FederationView } from '@wardkeep/client/browser';
 import { Hint, Icon, useFormat, useNow } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useOverview } from '../device/use-overview.js';
 import { useTask } from '../device/use-task.js';
 import { silenceOver } from '../inheritance/plan/silence.js';
+import { withOwnerName } from './enrolment/enrolled-identity.js';
+import { lastActivity } from './group-by-owner.js';
 import { TooFewNotice } from './too-few-notice.js';
 
 interface CheckInButtonProps {
   /** One person's, and at least one. */
-  readonly backups: readonly Pick<BackupOverview, 'backupId' | 'heirs' | 'signedAt'>[];
+  readonly backups: readonly BackupOverview[];
   readonly federation: FederationView;
   /** Death notices that guardians have received about the owner. */
   readonly deaths?: CheckUpResult['deaths'];
@@ -23,6 +26,7 @@ export function CheckInButton({ backups, federation, deaths = [] }: CheckInButto
   const now = useNow(60_000);
   const format = useFormat();
   const queries = useQueryClient();
+  const all = useOverview().data?.backups ?? [];
   const task = useTask();
   const [at, setAt] = useState<number | null>(null);
   const ids = backups.map(({ backupId }) => backupId);
@@ -35,7 +39,7 @@ export function CheckInButton({ backups, federation, deaths = [] }: CheckInButto
   const [mostUrgent] = backups.toSorted((a, b) => (silenceOver(b, now) ?? 0) - (silenceOver(a, now) ?? 0));
   const over = mostUrgent === undefined ? null : silenceOver(mostUrgent, now);
   const asked = format.duration((mostUrgent?.heirs?.silenceSeconds ?? 0) * 1000);
-  const signedAt = Math.max(...backups.map((backup) => backup.signedAt));
+  const signedAt = lastActivity(backups.map(withOwnerName), all.map(withOwnerName), now);
   const death = deaths.find(({ backupId, isAnswered }) => ids.some((id) => id === backupId) && !isAnswered);
   return (
     <Stack gap="sm" align="flex-start">

@@ -1,5 +1,5 @@
 import { expect, it } from '@jest/globals';
-import { groupByOwner } from './group-by-owner.js';
+import { groupByOwner, lastActivity } from './group-by-owner.js';
 
 const ada = { surname: 'Example', givenNames: 'Ada', dateOfBirth: '1984-02-29' };
 const items = [
@@ -23,4 +23,13 @@ it.each([
   const deaths = ids.map((backupId) => ({ backupId, heardAt: 1, answerBy: 2, isAnswered: false }));
   const groups = groupByOwner(items, deaths, Date.UTC(2026, 0));
   expect(groups.map((group) => group.map(({ backupId }) => backupId).join(' '))).toEqual(expected);
+});
+
+it("dates her last activity from any of her items, but not from her husband's", () => {
+  const signed = (givenNames: string, signedAt: number) => ({
+    federationId: 'f',
+    identity: { surname: 'Müller', givenNames, dateOfBirth: '1980-02-03' },
+    signedAt,
+  });
+  expect(lastActivity([signed('Anna', 1)], [signed('Anna', 2), signed('Bo', 3)], Date.now())).toBe(2);
 });

@@ -20,3 +20,13 @@ export function groupByOwner<Each extends Item>(
   }
   return groups;
 }
+
+type Signed = Omit<Item, 'backupId'> & { readonly federationId: string; readonly signedAt: number };
+
+/** When one person last signed anything on this device, even for an item that another device has since taken over. */
+export function lastActivity(hers: readonly Signed[], all: readonly Signed[], now: number): number {
+  const others = all.filter((each) =>
+    hers.some((one) => one.federationId === each.federationId && haveSameOwner(one, each, now)),
+  );
+  return Math.max(...[...hers, ...others].map(({ signedAt }) => signedAt));
+}

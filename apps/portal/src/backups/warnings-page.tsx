@@ -1,10 +1,10 @@
-import { Stack, Text } from '@mantine/core';
+import { Alert, Stack, Text } from '@mantine/core';
 import { findMailAddress } from '@wardkeep/protocol/internal';
 import { Form, Page } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useNavigate } from 'react-router';
-import { useFreshOverview } from '../device/use-overview.js';
+import { useFreshOverview, useOverview } from '../device/use-overview.js';
 import { useTask } from '../device/use-task.js';
 import { isMailFit } from '../inheritance/plan/draft-fault.js';
 import type { ReachDraft } from '../inheritance/plan/family-draft.js';
@@ -19,6 +19,8 @@ function WarningsForm({ backup, federation, policy }: Own): React.JSX.Element {
   const freshOverview = useFreshOverview();
   const task = useTask();
   const { backupId, federationId, label } = backup;
+  const renewal = useOverview().data?.enrolments.find((each) => each.backupId === backupId);
+  const endsRenewal = renewal?.isCommitted === false && renewal.obstacle !== 'outdated';
   const owner = policy.plan?.owner;
   const [reach, setReach] = useState<ReachDraft>({
     contact: owner?.contact ?? '',
@@ -42,6 +44,11 @@ function WarningsForm({ backup, federation, policy }: Own): React.JSX.Element {
           <ReachFields reach={reach} onChange={setReach} />
           {mail === null ? <Text size="sm">{t('warnings.noAddress.text')}</Text> : null}
           {backup.mail === null ? null : <Text size="sm">{t('warnings.previous')}</Text>}
+          {endsRenewal ? (
+            <Alert color="yellow" variant="light">
+              {t('enrolment.endedBySaving')}
+            </Alert>
+          ) : null}
           {task.error === null ? null : <TooFewNotice error={task.error} federation={federation} />}
           <BackAndNext onBack={() => void navigate('/backups')} next={t('warnings.save')} loading={task.isRunning} />
         </Stack>

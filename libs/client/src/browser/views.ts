@@ -18,10 +18,12 @@ import {
   type ClientContext,
   type DeviceState,
 } from '../internal/index.js';
+import { isPolicyRecord } from '../owner/bundle-plan-key.js';
 import { mailOf, type OwnMail } from '../owner/confirm-mail.js';
 import { membershipView, type FederationView } from './federation-view.js';
 import { isFinished, isSaved } from '../claimant/claim/erased-secrets.js';
 import { sentDetailsOf, type SentDetails } from '../claimant/claim/sent-details.js';
+import { findObstacle, type RenewalObstacle } from '../owner/enrolment/stored-enrolment.js';
 import { finishesByItself } from '../owner/finish-enrolments.js';
 import { hasLaterRound } from '../owner/inspect-vault-shares.js';
 import { isUnopenedWill } from '../owner/unopened-will.js';
@@ -58,7 +60,7 @@ export interface BackupOverview extends Readonly<Pick<StoredBackup, 'identity' |
   readonly isWill: boolean;
   /** Set if a recovery took over this will. It must be renewed before its conditions can be loosened. */
   readonly isUnopenedWill?: true;
-  /** The owner's last sign of life from this device (commit, policy or check-in), in milliseconds since 1970. */
+  /** The owner's last sign of life from this device (any statement, or the take-over), in milliseconds since 1970. */
   readonly signedAt: number;
   /** Time at which this device learned that the backup was released to heirs; null if it was not. */
   readonly heirsSince: number | null;
@@ -87,6 +89,7 @@ export interface EnrolmentOverview {
   readonly isCommitted: boolean;
   /** Set if `finishEnrolments` will finish it once the guardians respond. */
   readonly isWaiting?: true;
+  readonly obstacle?: RenewalObstacle | undefined;
 }
 
 export interface ClaimOverview {
@@ -135,6 +138,7 @@ export async function deviceOverview(context: ClientContext): Promise<DeviceOver
     backups: await Promise.all(
       state.backups.map(async (backup) => ({
         ...backupOverview(backup, guardiansOf(backup)),
+        signedAt: lastSignedAt(backup, state),
         hasLaterRound: hasLaterRound(backup, state.backups),
         mail: await mailOf(state, backup),
       })),
@@ -147,6 +151,7 @@ export async function deviceOverview(context: ClientContext): Promise<DeviceOver
       startedAt: enrolment.startedAt,
       receipts: enrolment.receipts.map(({ index }) => index),
       isCommitted: enrolment.commit !== null,
+      obstacle: findObstacle(state, enrolment) ?? undefined,
       ...(finishesByItself(enrolment, state, context.clock.now()) && { isWaiting: true as const }),
     })),
     claims: state.claims.map(claimOverview),
@@ -178,7 +183,10 @@ function guardianCountAtEnrolment({ receipts: [first] }: StoredBackup, membershi
   return (then ?? membership.current).size.guardians;
 }
 
-function backupOverview(backup: StoredBackup, guardians: number): Omit<BackupOverview, 'mail' | 'hasLaterRound'> {
+function backupOverview(
+  backup: StoredBackup,
+  guardians: number,
+): Omit<BackupOverview, 'mail' | 'hasLaterRound' | 'signedAt'> {
   const { federationId, backupId, backupVersion, label, committedAt, receipts } = backup;
   const holders = receipts.map(({ index }) => index);
   const { recovery, inheritance } = parseEnvelopeOf(backup.manifest, 'manifest').body.header.paths;
@@ -200,13 +208,13 @@ function backupOverview(backup: StoredBackup, guardians: number): Omit<BackupOve
     heirs: inheritance === undefined ? null : { unlock: inheritance.unlock, silenceSeconds },
     isWill: recovery === undefined,
     ...(isUnopenedWill(backup) && { isUnopenedWill: true }),
-    signedAt: Math.max(committedAt, policy.issuedAt, ...checkInsOf(backup)),
     heirsSince: backup.heirsSince ?? null,
   };
 }
 
-const checkInsOf = ({ words = [] }: StoredBackup): readonly number[] =>
-  words
-    .map((text) => parseEnvelope(text).body)
-    .filter(({ type }) => type === 'check-in')
-    .map(({ issuedAt }) => issuedAt);
+/** A take-over dates from its key. The policies among `words` are records that were never sent. */
+function lastSignedAt({ committedAt, ownerKey, policy, words = [] }: StoredBackup, { owners }: DeviceState): number {
+  const sent = [policy, ...words.filter((text) => !isPolicyRecord(text))];
+  const heldSince = owners.find(({ key }) => key === ownerKey)?.createdAt ?? 0;
+  return Math.max(committedAt, heldSince, ...sent.map((text) => parseEnvelope(text).body.issuedAt));
+}

@@ -2,12 +2,14 @@ import { beforeEach, expect, it } from '@jest/globals';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import type { BackupId } from '@wardkeep/protocol/internal';
 import { buildFederation, drop, type Fault, inMemoryNodes } from '@wardkeep/testing';
+import { deviceOverview } from '../browser/views.js';
 import { deviceOf } from '../epoch-transition.fixture.js';
-import { type ClientContext, memoryStore } from '../internal/index.js';
+import { changeState, type ClientContext, memoryStore } from '../internal/index.js';
 import { checkInForOwner } from './check-in-for-owner.js';
 import { deleteBackup } from './delete-backup.js';
 import { enrol } from './enrol.js';
 import { enrolledOwner } from './enrolled-owner.fixture.js';
+import { rotate } from './rotate.js';
 
 const federation = buildFederation({ guardians: 3 });
 let device: (...faults: Fault[]) => ClientContext;
@@ -42,4 +44,19 @@ it('fails if guardians miss the check-in for one item', async () => {
 
 it('needs an item', async () => {
   await expect(checkInForOwner(device(), [])).rejects.toMatchObject({ code: 'INPUT_INVALID' });
+});
+
+it('resends a check-in from just before a renewal, but signs a deletion afresh', async () => {
+  const before = { ...(await checkInForOwner(device(), [first])), ...(await deleteBackup(device(), first)) };
+  const identity = { surname: 'Müller', givenNames: 'Anna', dateOfBirth: '1980-02-03' };
+  const secrets = [{ label: 'note', kind: 'note', bytes: SecretBytes.from(utf8('another note')) }];
+  await rotate(device(), { backupId: first, identity, memorable: 'third oven', secrets });
+  expect((await checkInForOwner(device(), [first])).at).toBe(before.at);
+  expect((await deleteBackup(device(), first)).effectiveAt).toBeGreaterThan(before.effectiveAt);
+});
+
+it('dates the last sign of life from a key that is newer than the version, as after a take-over', async () => {
+  const createdAt = Date.now() + 86_400_000;
+  await changeState(device(), (state) => ({ ...state, owners: state.owners.map((each) => ({ ...each, createdAt })) }));
+  expect((await deviceOverview(device())).backups.at(-1)?.signedAt).toBe(createdAt);
 });

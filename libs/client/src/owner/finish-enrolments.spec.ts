@@ -1,14 +1,17 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
-import type { BackupId } from '@wardkeep/protocol/internal';
+import { EMPTY_PLAN, type BackupId } from '@wardkeep/protocol/internal';
 import { buildFederation, drop, type Fault, inMemoryNodes } from '@wardkeep/testing';
+import { deviceOverview } from '../browser/views.js';
 import { deviceOf } from '../epoch-transition.fixture.js';
 import { type ClientContext, memoryStore, readState } from '../internal/index.js';
 import { listUnreachableGuardians } from '../list-unreachable-guardians.js';
 import { changeOwnerContact } from './change-owner-contact.js';
+import { changePolicyChecked, previewPolicyChange } from './changes/checked-policy.js';
 import { deleteBackup } from './delete-backup.js';
 import { enrol } from './enrol.js';
 import { enrolledOwner } from './enrolled-owner.fixture.js';
+import { fetchPolicy } from './fetch-policy.js';
 import { finishEnrolments } from './finish-enrolments.js';
 import { rotate } from './rotate.js';
 
@@ -66,12 +69,25 @@ describe('when a renewal and a new backup wait for a guardian', () => {
   });
 
   it.each([
-    ['deletion', () => deleteBackup(device(), backupId)],
-    ['change of address', () => changeOwnerContact(device(), { backupId, mail: 'new@example.org' })],
-  ])('does not undo a later %s, and finishes the other', async (_name, change) => {
+    ['deletion', 'deleted', () => deleteBackup(device(), backupId)],
+    ['change of address', 'outdated', () => changeOwnerContact(device(), { backupId, mail: 'new@example.org' })],
+  ])('does not undo a later %s, and finishes the other', async (_name, obstacle, change) => {
     await change();
     expect(await statuses()).toEqual(['needs-owner', 'finished']);
     expect(await versions()).toEqual([1, 1]);
+    expect(await finishEnrolments(device())).toMatchObject([{ obstacle }]);
+    const [shown] = (await deviceOverview(device())).enrolments;
+    expect([shown?.obstacle, shown?.isWaiting]).toEqual([obstacle, undefined]);
+  });
+
+  it('ends the renewal by a checked policy change only with consent, and asks once', async () => {
+    const { paths, plan } = await fetchPolicy(device(), backupId);
+    const change = { backupId, paths, plan: plan ?? EMPTY_PLAN };
+    await expect(changePolicyChecked(device(), change)).rejects.toMatchObject({ code: 'CHANGE_NOT_CONFIRMED' });
+    const { differences, consent } = await previewPolicyChange(device(), change);
+    expect(differences).toEqual([{ change: 'dropped', subject: 'renewal' }]);
+    await changePolicyChecked(device(), { ...change, consent });
+    expect((await previewPolicyChange(device(), change)).differences).toEqual([]);
   });
 
   it('signs nothing unasked after four weeks', async () => {

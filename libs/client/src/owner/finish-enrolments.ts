@@ -7,7 +7,7 @@ import {
   type DeviceState,
   type StoredEnrolment,
 } from '../internal/index.js';
-import { isSameBackup } from './enrolment/seal-version.js';
+import { findObstacle, type RenewalObstacle } from './enrolment/stored-enrolment.js';
 import { resumeEnrolment } from './resume-enrolment.js';
 
 /** Four weeks, which leaves two days before guardians discard the staged parts. */
@@ -21,12 +21,13 @@ export interface EnrolmentAttempt {
   readonly status: 'finished' | 'waiting' | 'needs-owner';
   /** The error's code, if it was tried and failed. */
   readonly code: string | null;
+  /** Set if that is why it needs the owner. */
+  readonly obstacle?: RenewalObstacle;
 }
 
 /** A commit is a sign of life and undoes a deletion, so it is signed unasked only while it is plainly still wanted. */
-export function finishesByItself(pending: StoredEnrolment, { backups }: DeviceState, now: number): boolean {
-  const isDeleted = backups.some((backup) => isSameBackup(backup, pending) && backup.endsAt !== undefined);
-  return pending.isWaiting === true && now - pending.startedAt < MAX_AGE_MS && !isDeleted;
+export function finishesByItself(pending: StoredEnrolment, state: DeviceState, now: number): boolean {
+  return pending.isWaiting === true && now - pending.startedAt < MAX_AGE_MS && findObstacle(state, pending) === null;
 }
 
 /**
@@ -45,9 +46,16 @@ export async function finishEnrolments(context: ClientContext): Promise<readonly
   for (const pending of state.enrolments) {
     const { backupId, label } = pending;
     const isDue = finishesByItself(pending, state, context.clock.now());
+    const obstacle = findObstacle(state, pending);
     try {
       if (isDue) await resumeEnrolment(context, backupId);
-      attempts.push({ backupId, label, status: isDue ? 'finished' : 'needs-owner', code: null });
+      attempts.push({
+        backupId,
+        label,
+        status: isDue ? 'finished' : 'needs-owner',
+        code: null,
+        ...(obstacle && { obstacle }),
+      });
     } catch (error) {
       if (!(error instanceof ClientError)) throw error;
       const { code } = error as ClientError;

@@ -14,7 +14,7 @@ import {
 import { getPending, requireNewestPolicy } from './enrolment/stored-enrolment.js';
 
 /**
- * Continues an interrupted enrolment.
+ * Continues an interrupted enrolment. Like any renewal, it undoes a deletion of the backup.
  *
  * @example
  * ```ts

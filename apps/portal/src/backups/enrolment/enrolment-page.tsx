@@ -56,6 +56,16 @@ export default function EnrolmentPage(): React.JSX.Element {
       await navigate('/');
     });
   };
+  if (enrolment.obstacle === 'outdated') {
+    return (
+      <Page title={t('enrolment.title')} text={t('enrolment.outdated')}>
+        <ErrorNotice error={task.error} />
+        <Button size="lg" loading={task.isRunning} onClick={() => drop(enrolment.backupId)}>
+          {t('enrolment.drop')}
+        </Button>
+      </Page>
+    );
+  }
   // This page already explains that too few guardians were reached.
   const error = task.error ?? (refusal?.code === 'TOO_FEW_GUARDIANS' ? null : refusal);
   const isWaiting =
@@ -88,6 +98,11 @@ export default function EnrolmentPage(): React.JSX.Element {
               })}
             </ul>
           </SectionCard>
+          {enrolment.obstacle === 'deleted' ? (
+            <Alert color="yellow" variant="light" icon={<Icon name="warning" />}>
+              {t('enrolment.deleted')}
+            </Alert>
+          ) : null}
           <Button size="lg" onClick={() => resume()}>
             {t('enrolment.resume')}
           </Button>

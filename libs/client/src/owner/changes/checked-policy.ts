@@ -1,9 +1,10 @@
 /** Changes a policy only with the owner's consent to what it loosens, replaces or drops. */
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import { parseEnvelopeOf } from '@wardkeep/protocol/internal';
-import type { ClientContext, GuardianOutcome } from '../../internal/index.js';
+import { readState, type ClientContext, type GuardianOutcome } from '../../internal/index.js';
 import { amendPolicy, type PolicyChange } from '../change-policy.js';
 import { fetchLatestVersion, withNewest } from '../enrolment/latest-version.js';
+import { findRenewalAtStake } from '../enrolment/stored-enrolment.js';
 import { openOwnBackup } from '../owner-statement.js';
 import { readPlan } from '../read-policy.js';
 import { comparePolicies } from './compare-policies.js';
@@ -26,7 +27,11 @@ export async function previewPolicyChange(context: ClientContext, change: Policy
   const newest = withNewest(stored, await fetchLatestVersion(context, federation, owner, backupId));
   const { body } = parseEnvelopeOf(newest.policy, 'policy');
   const differences = comparePolicies(body, await readPlan(newest, owner), change, federation);
-  return previewOf(differences, consentTo(context, { replaces: body, paths, plan }));
+  const ends = findRenewalAtStake(await readState(context), backupId)?.manifest ?? null;
+  return previewOf(
+    ends === null ? differences : [{ change: 'dropped', subject: 'renewal' }, ...differences],
+    consentTo(context, { replaces: body, ends, paths, plan }),
+  );
 }
 
 /**
@@ -48,11 +53,12 @@ export async function changePolicyChecked(
   await cryptoReady();
   const { federation } = await openOwnBackup(context, change.backupId, change.federationId);
   const { consent, paths, plan } = change;
+  const ends = findRenewalAtStake(await readState(context), change.backupId)?.manifest ?? null;
   return amendPolicy(context, change, (newest, oldPlan) => {
     const isAgreed =
       consent === undefined
-        ? !needsConsent(comparePolicies(newest, oldPlan, change, federation))
-        : consent === consentTo(context, { replaces: newest, paths, plan });
+        ? ends === null && !needsConsent(comparePolicies(newest, oldPlan, change, federation))
+        : consent === consentTo(context, { replaces: newest, ends, paths, plan });
     if (!isAgreed) throw notConfirmed();
     return change;
   });

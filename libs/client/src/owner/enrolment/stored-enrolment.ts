@@ -1,5 +1,6 @@
 /** Persists the progress of an enrolment. */
 import {
+  parseEnvelope,
   parseEnvelopeOf,
   signCommit,
   verifyManifest,
@@ -15,6 +16,7 @@ import {
   withEntry,
   type ClientContext,
   type DeviceState,
+  type StoredBackup,
   type StoredEnrolment,
   type JoinedFederation,
 } from '../../internal/index.js';
@@ -22,10 +24,25 @@ import { getOwnerKey } from '../owner-key.js';
 import { isSameBackup } from './seal-version.js';
 import { policyNumberOf } from './staged-policies.js';
 
-/** @throws InputError ENROLMENT_OUTDATED if the version would be committed under a policy that was made for its predecessor */
-export function requireNewestPolicy({ backups }: DeviceState, pending: StoredEnrolment): void {
+/** What stands against finishing a renewal: a later policy has ended it, or it could undo its backup's deletion. */
+export type RenewalObstacle = 'outdated' | 'deleted';
+
+export function findObstacle({ backups }: DeviceState, pending: StoredEnrolment): RenewalObstacle | null {
   const replaced = backups.find((backup) => isSameBackup(backup, pending));
-  if (pending.commit === null && replaced !== undefined && policyNumberOf(replaced) >= policyNumberOf(pending))
+  if (replaced === undefined) return null;
+  if (pending.commit === null && policyNumberOf(replaced) >= policyNumberOf(pending)) return 'outdated';
+  return replaced.endsAt === undefined ? null : 'deleted';
+}
+
+/** The pending renewal that a new policy for this backup would end. */
+export function findRenewalAtStake(state: DeviceState, backupId: BackupId): StoredEnrolment | null {
+  const pending = state.enrolments.find((each) => each.backupId === backupId);
+  return pending?.commit === null && findObstacle(state, pending) !== 'outdated' ? pending : null;
+}
+
+/** @throws InputError ENROLMENT_OUTDATED if the version would be committed under a policy that was made for its predecessor */
+export function requireNewestPolicy(state: DeviceState, pending: StoredEnrolment): void {
+  if (findObstacle(state, pending) === 'outdated')
     throw new InputError('ENROLMENT_OUTDATED', 'a policy was signed after this renewal began: drop it and renew again');
 }
 
@@ -73,13 +90,16 @@ export async function saveBackup(context: ClientContext, entry: StoredEnrolment)
   const backup = { ...version, committedAt };
   await changeState(context, (state) => ({
     ...state,
-    backups: withEntry(
-      state.backups,
-      { ...backup, newIdentity: state.backups.find((old) => isSameBackup(old, backup))?.newIdentity },
-      (old) => isSameBackup(old, backup),
-    ),
+    backups: withEntry(state.backups, { ...backup, ...carriedOver(state, entry) }, (old) => isSameBackup(old, backup)),
     enrolments: state.enrolments.filter((old) => !isSameBackup(old, backup) || old.backupVersion > entry.backupVersion),
   }));
+}
+
+/** Guardians accept one check-in a minute, so the last one, such as the rehearsal's, must remain to be resent. */
+function carriedOver({ backups }: DeviceState, entry: StoredEnrolment): Pick<StoredBackup, 'newIdentity' | 'words'> {
+  const replaced = backups.find((old) => isSameBackup(old, entry));
+  const checkIn = replaced?.words?.findLast((text) => parseEnvelope(text).body.type === 'check-in');
+  return { newIdentity: replaced?.newIdentity, ...(checkIn !== undefined && { words: [checkIn] }) };
 }
 
 async function replace(context: ClientContext, entry: StoredEnrolment): Promise<void> {
@@ -108,7 +128,8 @@ export function versionOf(
 export async function getPending(context: ClientContext, backupId?: BackupId): Promise<StoredEnrolment> {
   const { enrolments } = await readState(context);
   const [only, ...others] = enrolments.filter((entry) => backupId === undefined || entry.backupId === backupId);
-  if (only === undefined || others.length > 0) {
+  if (only === undefined) throw new InputError('NOT_ENROLLED', 'no such enrolment is pending; it may have finished');
+  if (others.length > 0) {
     throw new InputError('NOT_ENROLLED', `specify the backup: ${String(enrolments.length)} enrolments are pending`);
   }
   return only;
