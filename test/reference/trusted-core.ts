@@ -12,7 +12,7 @@ const PARTS: readonly (readonly [title: string, roots: RegExp])[] = [
   ],
   [
     'Storing and erasing the facts',
-    /\.handler\.ts$|\/(staging|commit|vote|override|match|unlock|delivery-result)\.service\.ts$|\/(retirement|record|claim-expiry)\.worker\.ts$/,
+    /\.handler\.ts$|\/(staging|commit|vote|override|match|will|unlock|delivery-result)\.service\.ts$|\/(retirement|record|claim-expiry)\.worker\.ts$/,
   ],
   ['Reshare, repair and share files', /\/modules\/(reshare|repair|share-files)\/.*\.(worker|controller)\.ts$/],
 ];
