@@ -102,6 +102,7 @@ export const WILL_SCRIPTS: Readonly<Record<string, Script>> = {
   'will-taken-over-in-an-outage': script(
     '3-of-4',
     on('Ada', the.enrol, will()),
+    wait(1),
     on('G4', the.goOffline),
     on('Ada', the.claimAsOwner, QUORUM),
     on('Ada', the.matchWills),
