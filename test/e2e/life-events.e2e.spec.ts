@@ -1,7 +1,10 @@
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import {
   changePolicyChecked,
+  claimOverview,
+  claimStatus,
   listNameChanges,
+  listUnrestored,
   previewBeneficiaryChange,
   readPolicy,
   recover,
@@ -96,4 +99,20 @@ it('recovers a half-renamed owner with one claim per name, and lets the new phon
   });
   await changePolicyChecked(device, { ...change, consent });
   expect((await readPolicy(device, backupId)).plan?.executors).toMatchObject([{ identity: PEOPLE.eva }]);
+});
+
+it('reports an item that a recovery has yet to restore, and adds it to the change of name when it arrives', async () => {
+  await mustSucceed('enrol', ...under('ben'));
+  await mustSucceed('enrol', ...under('ben'));
+  const device = await joinedDevice(federation);
+  await untilApproved(federation, await claimAs(federation, PEOPLE.ben, { approvedBy: [1, 2], device }), [1, 2, 3], 2);
+  const [first, second] = (await claimStatus(device)).backups;
+  const unrestored = async () =>
+    listUnrestored((await readState(device)).claims.map(claimOverview), (claimId) => claimStatus(device, claimId));
+  await recover(device, { backup: first!.backupId, memorable: TEXTS.memorable });
+  await startNameChange(device, { identity: person('Ben', 'Berg') });
+  expect(await unrestored()).toMatchObject([{ count: 1 }]);
+  await recover(device, { backup: second!.backupId, memorable: TEXTS.memorable });
+  expect(await unrestored()).toEqual([]);
+  expect((await listNameChanges(device))[0]?.remaining).toHaveLength(2);
 });

@@ -11,6 +11,7 @@ import { formatTime } from '../terminal/time.js';
 import { chooseOwnBackup, OWN_BACKUP_OPTION } from './choose-backup.js';
 import { askConsent, REFUSE_LOSS_OPTION } from './consent.js';
 import { nameOf } from './policy.view.js';
+import { fetchUnrestored, unrestoredLines } from './unrestored.js';
 
 function effectLines(effects: BeneficiaryEffects): string[] {
   const { removed, added, addedFrom, hasGap, suggestsNewPhrase, stillNamedIn, otherPhraseIn } = effects;
@@ -56,6 +57,7 @@ export function addBeneficiaryCommand(program: Command, session: Session): void 
       const remove = await read(options.remove, 'the person to remove');
       return withDevice(call, options.state, async (context) => {
         const { backupId, federationId } = await chooseOwnBackup(context, options.backup);
+        const unrestored = await fetchUnrestored(context);
         const preview = await previewBeneficiaryChange(context, { backupId, federationId, add, remove });
         const { change, effects, differences } = preview;
         if (preview.needsRenewal)
@@ -71,7 +73,7 @@ export function addBeneficiaryCommand(program: Command, session: Session): void 
           terminal,
         );
         const guardians = await changePolicyChecked(context, { ...change, consent });
-        return { json: { backupId, ...effects, differences, guardians }, text: ['Beneficiaries changed.'] };
+        return { json: { backupId, ...effects, differences, guardians, unrestored }, text: ['Beneficiaries changed.', ...unrestoredLines(unrestored)] };
       });
     },
   });

@@ -27,8 +27,8 @@ import { mailLines } from '../notifications/mail.command.js';
 import { chooseOwnBackup, choosePending, OWN_BACKUP_OPTION, pathsOf } from './choose-backup.js';
 import { askConsent, confirmSideEffect, REFUSE_LOSS_OPTION } from './consent.js';
 import { BACKUP_OPTIONS, backupFields, readBackup, wipeBackup, type BackupInput } from './enrol-options.js';
-import { LEAVE_TO_OPTION, leavingOptions, readBeneficiaries, withBeneficiaries } from './leave-to.js';
-import { nameChangeLines } from './name.command.js';
+import { LEAVE_TO_OPTION, leavingOptions, readBeneficiaries, withBeneficiaries, withUntestedPhrase } from './leave-to.js';
+import { showNameChanges } from './name.command.js';
 import { resolvePolicy } from './policy-conversion.js';
 import { POLICY_HELP } from './policy-file.js';
 import { warnOfUnreachable } from './warn-of-unreachable.js';
@@ -129,15 +129,14 @@ export function addEnrolCommands(program: Command, session: Session): void {
         return await withDevice(call, state, async (context) => {
           const label = await labelOf(context, backupId, input);
           const given = { ...(await requestOf(context, input, before, federationId)), federationId, backupId, label };
-          const request = {
-            ...(await withBeneficiaries(context, given, beneficiaries, input)),
-            isNewMemorable: call.options.newMemorable,
+          const { isPhraseUntested, ...left } = await withBeneficiaries(context, given, beneficiaries, input);
+          const request = { ...left,            isNewMemorable: call.options.newMemorable,
           };
           const shares = await inspectVaultShares(context, request);
-          const preview = await previewRotation(context, request);
+          const preview = withUntestedPhrase(await previewRotation(context, request), isPhraseUntested);
           const consent = await askConsent(preview, call.options.refuseLoss, call.terminal);
           const result = await withMail(context, await rotateChecked(context, { ...request, consent }));
-          const names = (await listNameChanges(context)).flatMap(nameChangeLines);
+          const names = (await listNameChanges(context)).length === 0 ? [] : (await showNameChanges(context)).text;
           const { json, text } = outcome(result, 'Rotated.', input, shares);
           return { json: { ...json, differences: preview.differences }, text: [...text, ...names] };
         });

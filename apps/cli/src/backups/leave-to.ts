@@ -1,4 +1,5 @@
 import {
+  type ChangePreview,
   type ClientContext,
   type ExecutorInput,
   prepareInheritance,
@@ -46,8 +47,15 @@ export async function withBeneficiaries(
   request: RotateRequest,
   beneficiaries: readonly ExecutorInput[],
   { heirs, contact }: BackupInput,
-): Promise<RotateRequest> {
+): Promise<RotateRequest & { readonly isPhraseUntested?: boolean }> {
   if (beneficiaries.length === 0 || heirs === null) return request;
-  const { inheritance, plan } = await prepareInheritance(context, { ...request, beneficiaries, phrase: heirs.phrase });
-  return { ...request, inheritance, plan: contact === undefined ? plan : withOwnerContact(plan, { contact }) };
+  const { plan, ...left } = await prepareInheritance(context, { ...request, beneficiaries, phrase: heirs.phrase });
+  return { ...request, ...left, plan: contact === undefined ? plan : withOwnerContact(plan, { contact }) };
+}
+
+/** A phrase that may not be the one on the beneficiaries' paper needs consent, as in any renewal. */
+export function withUntestedPhrase(preview: ChangePreview, isUntested = false): ChangePreview {
+  if (!isUntested) return preview;
+  const untested = { change: 'unknown', subject: 'phrase', reason: 'not-recorded' } as const;
+  return { ...preview, needsConsent: true, differences: [...preview.differences, untested] };
 }

@@ -1,4 +1,5 @@
 import {
+  type ClientContext,
   endNameChange,
   isSamePerson,
   listNameChanges,
@@ -13,21 +14,28 @@ import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js
 import { IDENTITY_HELP, readIdentity } from '../input/identity.js';
 import { chooseOwnBackup } from './choose-backup.js';
 import { nameOf } from './policy.view.js';
+import { fetchUnrestored, unrestoredLines } from './unrestored.js';
 
-export function nameChangeLines({ identity, renewed, remaining }: NameChange): string[] {
+function nameChangeLines({ identity, renewed, remaining }: NameChange, isRecovering: boolean): string[] {
+  const next = isRecovering ? 'Your heirs need both names for now.' : 'Tell your heirs, then run wardkeep name end.';
   return [
     `${String(renewed.length)} of ${String(renewed.length + remaining.length)} backups are under the name ${nameOf(identity)}.`,
-    ...remaining.map(({ backupId, label }) => `  Still under your former name: “${label}” (${backupId})`),
+    ...remaining.map(({ backupId, label }) => `  Still under your former name: “${label || 'Backup'}” (${backupId})`),
     remaining.length === 0
-      ? 'A claim under your former name no longer finds them. Tell your heirs, then run wardkeep name end.'
+      ? `A claim under your former name no longer finds them. ${next}`
       : 'Renew each with wardkeep rotate and the new name. Until then, a recovery needs one claim for each name.',
   ];
 }
 
-const outcomeOf = (nameChanges: readonly NameChange[]): CommandOutcome => ({
-  json: { nameChanges },
-  text: nameChanges.length === 0 ? ['No change of name is under way.'] : nameChanges.flatMap(nameChangeLines),
-});
+export async function showNameChanges(context: ClientContext): Promise<CommandOutcome> {
+  const unrestored = await fetchUnrestored(context);
+  const nameChanges = await listNameChanges(context);
+  const lines = nameChanges.flatMap((change) => nameChangeLines(change, unrestored.length > 0));
+  return {
+    json: { nameChanges, unrestored },
+    text: lines.length === 0 ? ['No change of name is under way.'] : [...lines, ...unrestoredLines(unrestored)],
+  };
+}
 
 export function addNameCommands(program: Command, session: Session): void {
   const group = program.command('name').description('move your backups to a new name');
@@ -52,7 +60,7 @@ export function addNameCommands(program: Command, session: Session): void {
       return withDevice(call, state, async (context) => {
         const chosen = backup && (await Promise.all(backup.map((named) => chooseOwnBackup(context, named))));
         await startNameChange(context, { identity, backupIds: chosen?.map(({ backupId }) => backupId) });
-        return outcomeOf(await listNameChanges(context));
+        return showNameChanges(context);
       });
     },
   });
@@ -62,7 +70,7 @@ export function addNameCommands(program: Command, session: Session): void {
     summary: 'list the backups that are still under a former name',
     options: STATE_OPTION,
     schema: z.strictObject({ state: stateField }),
-    run: async (call) => outcomeOf(await withDevice(call, call.options.state, listNameChanges)),
+    run: (call) => withDevice(call, call.options.state, showNameChanges),
   });
 
   defineCommand(group, session, {
@@ -74,6 +82,7 @@ export function addNameCommands(program: Command, session: Session): void {
       const { state, identityFile } = call.options;
       const wanted = identityFile === undefined ? null : (await readIdentity(identityFile, call.terminal)).input;
       return withDevice(call, state, async (context) => {
+        const unrestored = await fetchUnrestored(context);
         const [ended, ...others] = (await listNameChanges(context)).filter(
           ({ identity }) => wanted === null || isSamePerson(identity, wanted, context.clock.now()),
         );
@@ -81,8 +90,8 @@ export function addNameCommands(program: Command, session: Session): void {
         if (others.length > 0)
           throw new CliError('AMBIGUOUS', 'several names are changing: select one with --identity-file');
         await endNameChange(context, ended.identity);
-        const left = ended.remaining.map(({ label }) => `“${label}” stays under your former name.`);
-        return { json: { ended }, text: ['The change of name has ended.', ...left] };
+        const left = ended.remaining.map(({ label, backupId }) => `“${label || backupId}” stays under your former name.`);
+        return { json: { ended, unrestored }, text: ['The change of name has ended.', ...left, ...unrestoredLines(unrestored)] };
       });
     },
   });

@@ -31,7 +31,7 @@ describe('when a case is printed', () => {
   it.each([true, false])('shows the first enrolment and a deletion (in effect: %s)', (isSuperseded) => {
     const history = { enrolledAt: FEDERATIONS, deletedAt: OWNERS, unclaimable: isSuperseded ? 'deleted' : null };
     const text = shown(caseOf(null, { backups: [{ ...BACKUP, ...history, isSuperseded }] }));
-    expect(text).toContain(`first enrolled ${formatTime(FEDERATIONS)}`);
+    expect(text).toContain(`first enrolled under this name ${formatTime(FEDERATIONS)}`);
     expect(text).toContain(`DELETED with the owner key ${formatTime(OWNERS)}`);
     expect(text).not.toContain('replaced');
   });

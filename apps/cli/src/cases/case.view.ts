@@ -92,7 +92,7 @@ const UNCLAIMABLE = Object.freeze({
 function historyLines({ enrolledAt, deletedAt = null, isSuperseded }: CaseBackup): string[] {
   const effect = isSuperseded ? 'only an override can undo that' : 'this claim can still open it';
   return [
-    ...(enrolledAt === undefined ? [] : [`    first enrolled ${formatTime(enrolledAt)}`]),
+    ...(enrolledAt === undefined ? [] : [`    first enrolled under this name ${formatTime(enrolledAt)}`]),
     ...(deletedAt === null ? [] : [`    DELETED with the owner key ${formatTime(deletedAt)}; ${effect}`]),
   ];
 }

@@ -19,7 +19,7 @@ export function willLines(will: CaseWill): string[] {
   const { backupId, status, readyAt, deletedAt, changedAt, overriddenAt, named, matchedBy } = will;
   const until = status === 'waiting' && readyAt !== null ? ` until ${formatTime(readyAt)}` : '';
   const details = [
-    `first enrolled ${formatTime(will.enrolledAt)}; needs ${String(will.approvalsNeeded)} guardians`,
+    `first enrolled under this name ${formatTime(will.enrolledAt)}; needs ${String(will.approvalsNeeded)} guardians`,
     deletedAt !== null &&
       `DELETED with the owner key ${formatTime(deletedAt)}; override only if the claimant did not delete it`,
     changedAt !== null && `its conditions were loosened ${formatTime(changedAt)}`,

@@ -17,6 +17,7 @@ import { FederationBackups } from './federation-backups.js';
 import { FindKeys } from './key-address/find-keys.js';
 import { MoveKeysLink } from './key-address/move-keys-link.js';
 import { hasKeysInUse } from './key-address/search.js';
+import { UnrestoredNotice } from './unrestored-notice.js';
 import { useTakenOver } from './use-check-up.js';
 
 /** Guardians' contacts, for an owner who was warned of a claim but has no device that can veto it. */
@@ -56,6 +57,7 @@ export default function BackupsPage(): React.JSX.Element {
   return (
     <Page title={t('backups.title')} {...(backups.length === 0 ? {} : { text: t('backups.text') })}>
       {canVeto ? <MoveKeysLink federations={withBackups} /> : findKeys}
+<UnrestoredNotice />
       <FinishedEnrolments overview={overview.data} />
       {enrolments.map(({ backupId, label, obstacle }) => (
         <SectionCard

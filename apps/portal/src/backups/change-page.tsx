@@ -6,6 +6,7 @@ import type { HeirsChoice } from '../inheritance/plan/heirs-choice.js';
 import { HeirsStep } from '../inheritance/plan/heirs-step.js';
 import { OwnPlans, type Plans } from '../inheritance/plan/own-plans.js';
 import { usePlace } from '../shell/use-place.js';
+import { withOwnerName } from './enrolment/enrolled-identity.js';
 import { ProtectSteps } from './enrolment/protect-steps.js';
 import { useSessionState } from './enrolment/session-state.js';
 
@@ -48,6 +49,7 @@ function Change({ own, forPlan = false }: ChangePageProps & { readonly own: Plan
           federation={federation}
           plans={own.plans.filter((plan) => plan.federation === federation)}
           backupId={backupId}
+          owner={withOwnerName(backup)}
           initial={chosen}
           allowsNobody={false}
           onBack={() => void navigate(-1)}

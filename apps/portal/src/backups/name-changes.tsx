@@ -1,4 +1,5 @@
 import { Button, Group, Text } from '@mantine/core';
+import { useQuery } from '@tanstack/react-query';
 import type { BackupOverview } from '@wardkeep/client/browser';
 import { type NameChange, nameChangesOf } from '@wardkeep/client/internal';
 import { ErrorNotice, SectionCard, useNow } from '@wardkeep/ui';
@@ -8,18 +9,20 @@ import { useTask } from '../device/use-task.js';
 import { fullName } from '../inheritance/plan/family-draft.js';
 import { withOwnerName } from './enrolment/enrolled-identity.js';
 import { RenewalLinks } from './renewal-links.js';
+import { unrestoredQuery } from './unrestored-notice.js';
 
 function NameChangeCard({ identity, renewed, remaining }: NameChange<BackupOverview>): React.JSX.Element {
   const { t } = useTranslation('later');
   const task = useTask();
-  const isDone = remaining.length === 0;
+  const unrestored = useQuery(unrestoredQuery).data;
+  const isDone = remaining.length === 0 && unrestored?.length === 0;
   const kits = new Set(renewed.filter(({ isWill }) => !isWill).map(({ federationId }) => federationId));
   return (
     <SectionCard
       title={t('newName.title', { name: fullName(identity) })}
       text={t('newName.progress', { done: renewed.length, total: renewed.length + remaining.length })}
     >
-      {isDone ? null : (
+      {remaining.length === 0 ? null : (
         <>
           <Text fw={600}>{t('newName.remaining')}</Text>
           <RenewalLinks backups={remaining} action={t('newName.use')} />

@@ -14,6 +14,7 @@ import { NOBODY } from './enrolment/draft.js';
 import { ownerNameOf, withOwnerName } from './enrolment/enrolled-identity.js';
 import { IdentityForm } from './enrolment/identity-form.js';
 import { presentNameOf } from './enrolment/same-owner.js';
+import { UnrestoredNotice } from './unrestored-notice.js';
 
 function NameForm({ backups }: { readonly backups: readonly BackupOverview[] }): React.JSX.Element {
   const { t } = useTranslation(['app', 'later']);
@@ -29,6 +30,7 @@ function NameForm({ backups }: { readonly backups: readonly BackupOverview[] }):
   const [isUnchanged, setUnchanged] = useState(false);
   return (
     <Page title={t('backups.rename')} text={t('newName.text')}>
+<UnrestoredNotice />
       <IdentityForm
         whose="own"
         initial={{ ...NOBODY, identity: former ?? NOBODY.identity }}

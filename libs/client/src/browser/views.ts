@@ -164,7 +164,7 @@ export async function deviceOverview(context: ClientContext): Promise<DeviceOver
   };
 }
 
-function claimOverview(claim: DeviceState['claims'][number]): ClaimOverview {
+export function claimOverview(claim: DeviceState['claims'][number]): ClaimOverview {
   const { federationId, claimId, openedAt, status = 'open', attempts } = claim;
   return {
     ...{ federationId, claimId, openedAt, status },

@@ -21,6 +21,7 @@ import { BackAndNext } from '../../shell/back-and-next.js';
 import { usePlace } from '../../shell/use-place.js';
 import { RenewalDifferences } from './differences.js';
 import { type DraftSecret, NOBODY, sizeOf, wipeSecret } from './draft.js';
+import { withOwnerName } from './enrolled-identity.js';
 import { Folded } from './folded.js';
 import { MessageField } from './message-field.js';
 import { type OwnerDraft, OwnerStep, type RecoveryDraft, recoveryFault } from './owner-step.js';
@@ -79,10 +80,12 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
   const [wanted, goTo] = usePlace<Step>('step', 'secret');
   const [secret, setSecret] = useState<DraftSecret | null>(null);
   const [choice, setChoice] = useState(props.choice);
-  const heirs = heirsOf(choice, { plans, backupId, now });
-  const [known] = useState(() => knownOwner(props, heirs));
+  const replaced = replaces && withOwnerName(replaces);
+  const [known] = useState(() => knownOwner(props, heirsOf(choice, { plans, backupId, owner: replaced ?? {}, now })));
   const isOneScreen = props.isWill === true && known.identity !== NOBODY.identity;
   const [typed, keepOwner, forgetOwner] = useSessionState(`wardkeep-owner${backupId ?? ''}`, known);
+  const place = { plans, backupId, owner: replaced ?? { identity: (isOneScreen ? known : typed).identity }, now };
+  const heirs = heirsOf(choice, place);
   const [recovery, setRecovery] = useState<RecoveryDraft>({
     isWill: props.isWill ?? replaces?.isWill ?? false,
     memorable: '',
@@ -131,8 +134,14 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
     replaces !== undefined || known.identity === NOBODY.identity || isSamePerson(known.identity, identity, now)
       ? known.mail
       : warningAddressOf(others, identity);
-  const changeOwner = (next: OwnerDraft): void =>
+  const resetPhraseFor = (next: Heirs | null): void => {
+    const isSame = next?.plan === heirs?.plan && (next?.person === null) === (heirs?.person === null);
+    if (!isSame) changePhrase(firstPhraseDraft(next?.plan ?? null, phrase.generated));
+  };
+  const changeOwner = (next: OwnerDraft): void => {
+    resetPhraseFor(heirsOf(choice, { ...place, owner: replaced ?? next }));
     keepOwner(next.mail === addressOf(typed) ? { ...next, mail: addressOf(next) } : next);
+  };
   const mail = typed.mail.trim() || (findMailAddress(contact) ?? addressOf(typed));
   const owner = isOneScreen ? known : { identity: typed.identity, contact: contact || known.contact, mail };
   const start = (chosen: DraftSecret): void =>
@@ -227,13 +236,12 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
         {shown === 'family' ? (
           <HeirsStep
             {...{ federation, plans, backupId }}
+owner={place.owner}
             initial={choice}
             allowsNobody={!isWill}
             onBack={back}
             onDone={(done) => {
-              const next = heirsOf(done, { plans, backupId, now });
-              const isSame = next?.plan === heirs?.plan && (next?.person === null) === (heirs?.person === null);
-              if (!isSame) changePhrase(firstPhraseDraft(next?.plan ?? null, phrase.generated));
+resetPhraseFor(heirsOf(done, place));
               setChoice(done);
               back();
             }}

@@ -8,6 +8,7 @@ import { Link, useNavigate } from 'react-router';
 import { useSessionState } from '../../backups/enrolment/session-state.js';
 import { RenewalLinks } from '../../backups/renewal-links.js';
 import { TooFewNotice } from '../../backups/too-few-notice.js';
+import { UnrestoredNotice } from '../../backups/unrestored-notice.js';
 import { GuardianProgress } from '../../device/guardian-progress.js';
 import { useTask } from '../../device/use-task.js';
 import { usePlace } from '../../shell/use-place.js';
@@ -199,6 +200,7 @@ export function FamilyPlan({ plans, plan, shown, isPeopleOnly }: FamilyPlanProps
               {t(hasPhrase ? 'family.rules' : 'family.rulesOpen', { needed: federation.size.approvalThreshold })}
             </Alert>
           )}
+<UnrestoredNotice />
           <StillWaits policy={policy} />
           <PeopleCard {...part} unreadableCount={unreadableCount} hasPhrase={hasPhrase} onPerson={goTo} />
           {fault === 'nobody' ? null : <PeopleChanges effects={effects} />}

@@ -1,20 +1,20 @@
 import { describe, expect, it } from '@jest/globals';
 import type { BackupId, IdentityInput } from '@wardkeep/protocol/internal';
 import { forHeirs, type HeirsChoice, heirsOf } from './heirs-choice.js';
-import { BEN, EVA, FEDERATION, itemOf, nameExecutors, NOW, plansWith } from './plans.fixture.js';
+import { ANNA, BEN, EVA, FEDERATION, itemOf, nameExecutors, NOW, ownedBy, plansWith, TOM } from './plans.fixture.js';
 
 const items = [
   itemOf('seed', [BEN], { waitingSeconds: 99 }),
   itemOf('will', [BEN]),
   itemOf('house', [BEN, EVA], { together: 2 }),
-];
+].map((item) => ownedBy({ identity: ANNA }, item));
 const plans = plansWith(...items);
 const person = (identity: IdentityInput): HeirsChoice => ({
   to: 'person',
   person: { identity, digest: null, guardianIndex: null, contact: '', mail: '', language: 'en' },
 });
 
-async function enrolled(choice: HeirsChoice, id?: string) {
+async function enrolled(choice: HeirsChoice, id?: string, identity = ANNA) {
   const own = items.find(({ backup }) => backup.backupId === id);
   const client = { nameExecutors, fetchPolicy: async () => ({ ...own!.policy, manifest: '' }) };
   const about = {
@@ -24,7 +24,7 @@ async function enrolled(choice: HeirsChoice, id?: string) {
     contact: '',
     language: 'en',
   };
-  const { inheritance, plan } = await forHeirs(client, heirsOf(choice, { plans, backupId: id, now: NOW }), about, {});
+  const { inheritance, plan } = await forHeirs(client, heirsOf(choice, { plans, backupId: id, owner: { identity }, now: NOW }), about, {});
   return { ...inheritance?.policy, digests: plan?.executors.map(({ digest }) => digest), mail: plan?.owner.mail };
 }
 
@@ -39,6 +39,12 @@ describe('when an owner chooses who inherits', () => {
   it('gives a new item the people, conditions and warning address of its plan', async () => {
     const expected = { waitingSeconds: 99, digests: ['new Ben Otto'], mail: 'seed@example.org' };
     expect(await enrolled({ to: 'plan', plan: 'will' })).toMatchObject(expected);
+  });
+
+  it('gives a spouse a plan of his own, and never her warning address', async () => {
+    expect(await enrolled(person(BEN), undefined, TOM)).not.toHaveProperty('waitingSeconds');
+    for (const choice of [person(BEN), { to: 'plan', plan: 'seed' } as const])
+      expect((await enrolled(choice, undefined, TOM)).mail).toBeNull();
   });
 
   it('keeps the conditions and digests of a renewed item', async () => {

@@ -12,7 +12,7 @@ import {
   type Plan,
 } from '@wardkeep/protocol/internal';
 import { type ExecutorDraft, executorsIn } from './family-draft.js';
-import { backupIdsOf, canGrow, findPlan, type InheritancePlan, personKey } from './plans.js';
+import { backupIdsOf, canGrow, findPlan, type InheritancePlan, mayBelongTo, type OwnerNames, personKey } from './plans.js';
 
 /** The owner's answer, as plain data for session storage. `plan` is the id of any backup in the plan. */
 export type HeirsChoice =
@@ -27,6 +27,8 @@ export interface Heirs {
   readonly person: ExecutorDraft | null;
   /** The policy of the version that is replaced, if it has an inheritance path. */
   readonly previous: OwnPolicy | null;
+  /** The plan is under another name, so its owner's contact details are not copied. */
+  readonly isOfOtherOwner?: boolean;
 }
 
 interface Known {
@@ -34,22 +36,24 @@ interface Known {
   readonly plans: readonly InheritancePlan[];
   /** The backup that gets a new version, if any. */
   readonly backupId: string | undefined;
+  /** Whose backup it is, if that is known yet. */
+  readonly owner?: OwnerNames;
   readonly now: number;
 }
 
 /** A person who already has a plan gets no second one, and so no second secret phrase. */
-export function heirsOf(choice: HeirsChoice, { plans, backupId, now }: Known): Heirs | null {
+export function heirsOf(choice: HeirsChoice, { plans, backupId, owner = {}, now }: Known): Heirs | null {
   if (choice.to === 'nobody') return null;
   const previous =
     plans.flatMap(({ items }) => items).find(({ backup }) => backup.backupId === backupId)?.policy ?? null;
   if (choice.to === 'plan') {
     const plan = findPlan(plans, choice.plan);
-    return plan === null ? null : { plan, person: null, previous };
+    return plan === null ? null : { plan, person: null, previous, isOfOtherOwner: !mayBelongTo(plan, owner, now) };
   }
   if (choice.to !== 'person') return { plan: null, person: null, previous };
   const key = personKey(choice.person.identity, now);
   const plan = plans.find(
-    (each) => canGrow(each) && each.people.every(({ identity }) => personKey(identity, now) === key),
+    (each) => canGrow(each) && mayBelongTo(each, owner, now) && each.people.every(({ identity }) => personKey(identity, now) === key),
   );
   return plan === undefined ? { plan: null, person: choice.person, previous } : { plan, person: null, previous };
 }
@@ -98,8 +102,9 @@ export async function forHeirs(
   }
   const stays = heirs.plan !== null && backupId !== undefined && backupIdsOf(heirs.plan).includes(backupId);
   const template = heirs.plan === null || stays ? own : heirs.plan.items[0].policy;
-  const copied = template?.plan ?? { ...EMPTY_PLAN, owner: { ...EMPTY_PLAN.owner, language } };
-  const plan = reached({ ...copied, owner: (before ?? copied).owner });
+  const empty = { ...EMPTY_PLAN, owner: { ...EMPTY_PLAN.owner, language } };
+  const copied = template?.plan ?? empty;
+  const plan = reached({ ...copied, owner: (before ?? (heirs.isOfOtherOwner === true ? empty : copied)).owner });
   const asked = template?.paths.inheritance ?? DEFAULT_INHERITANCE;
   const policy = phrase === null ? longEnough(asked, federation) : asked;
   if (stays) return { inheritance: { phrase, policy }, plan };

@@ -3,13 +3,15 @@ import type { BackupOverview } from '@wardkeep/client/browser';
 import { Icon, Page, SectionCard, useFormat, useNow } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link, Navigate, useLocation } from 'react-router';
+import { presentNameOf } from '../../backups/enrolment/same-owner.js';
 import { NameChanges } from '../../backups/name-changes.js';
+import { UnrestoredNotice } from '../../backups/unrestored-notice.js';
 import { useOverview } from '../../device/use-overview.js';
 import { StorageWarning } from '../../shell/storage-warning.js';
 import { WindingDownNotice } from '../../shell/winding-down-notice.js';
-import { draftOf } from './family-draft.js';
+import { draftOf, fullName } from './family-draft.js';
 import { OwnPlans, type Plans } from './own-plans.js';
-import { canGrow, idOf, type InheritancePlan, waitingSecondsOf } from './plans.js';
+import { canGrow, idOf, type InheritancePlan, mayBelongTo, waitingSecondsOf } from './plans.js';
 import { changesOf } from './save-plan.js';
 import { usePlanName } from './use-plan-name.js';
 
@@ -22,7 +24,7 @@ interface Arrival {
   readonly others?: readonly string[];
 }
 
-function PlanCard({ plan }: { readonly plan: InheritancePlan }): React.JSX.Element {
+function PlanCard({ plan, plans }: Pick<Plans, 'plans'> & { readonly plan: InheritancePlan }): React.JSX.Element {
   const { t } = useTranslation(['app', 'later']);
   const format = useFormat();
   const now = useNow(60_000);
@@ -30,12 +32,15 @@ function PlanCard({ plan }: { readonly plan: InheritancePlan }): React.JSX.Eleme
   const { federation, unlock, items } = plan;
   const [{ policy }] = items;
   const id = idOf(plan);
+  const owner = presentNameOf(items.map(({ backup }) => backup));
+  const isShared = plans.some((other) => items.some(({ backup }) => !mayBelongTo(other, backup, now)));
   const saved = draftOf(policy);
   const isUniform = changesOf(items, { draft: saved, saved, now }).length === 0;
   const seconds = waitingSecondsOf(policy, federation, unlock);
   const waiting = seconds === 0 ? t('plan.noWaiting') : t('plan.waiting', { span: format.duration(seconds * 1000) });
   return (
     <SectionCard title={name} text={`${t(`plan.opens.${unlock}`)} ${isUniform ? waiting : t('plan.mixed')}`}>
+{isShared && owner !== null ? <Text size="sm">{t('plan.owner', { name: fullName(owner) })}</Text> : null}
       <WindingDownNotice federation={federation} />
       <ul className="portal-rows">
         {items.map(({ backup }) => (
@@ -140,11 +145,12 @@ function Inheritance({ overview, plans }: Plans): React.JSX.Element {
           {t('plan.otherPhrase', { labels: format.list(others) })}
         </Alert>
       )}
+<UnrestoredNotice />
       {added?.newIdentity === undefined ? null : (
         <NameChanges backups={current?.backups ?? []} federationId={added.federationId} />
       )}
       {plans.map((plan) => (
-        <PlanCard key={idOf(plan)} plan={plan} />
+        <PlanCard key={idOf(plan)} plan={plan} plans={plans} />
       ))}
       {outside.length === 0 ? null : <OutsideCard backups={outside} />}
       <Button size="lg" variant="light" leftSection={<Icon name="people" />} component={Link} to="/inheritance/new">

@@ -1,7 +1,9 @@
-import { useQuery } from '@tanstack/react-query';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
 import type { DeviceOverview } from '@wardkeep/client/browser';
 import { useId } from 'react';
 import { useLocation } from 'react-router';
+import { withOwnerName } from '../../backups/enrolment/enrolled-identity.js';
+import { unrestoredQuery } from '../../backups/unrestored-notice.js';
 import { portalClient } from '../../device/client.js';
 import { useFreshOverview } from '../../device/use-overview.js';
 import { Problem } from '../../shell/problem.js';
@@ -24,18 +26,21 @@ interface OwnPlansProps {
 /** Loads the device's plans once per visit. They stay fixed meanwhile, so that a save cannot reset the page's form. */
 export function OwnPlans({ source = 'guardians', including, children }: OwnPlansProps): React.JSX.Element {
   const freshOverview = useFreshOverview();
+  const queries = useQueryClient();
   const visit = useId();
   const { pathname } = useLocation();
   const { data, error } = useQuery({
     queryKey: ['plans', visit, pathname],
     queryFn: async (): Promise<Plans> => {
+      // This may take over a will, which the plans must then include.
+      if (source === 'guardians') await queries.query(unrestoredQuery);
       const overview = await freshOverview();
       const read = source === 'device' ? 'readPolicy' : 'fetchPolicy';
       const items = await Promise.all(
         overview.backups
           .filter((backup) => isInherited(backup) || (backup.heirs !== null && backup.backupId === including))
           .map(async (backup) => ({
-            backup,
+            backup: withOwnerName(backup),
             policy: await portalClient()[read](backup.backupId, backup.federationId),
           })),
       );

@@ -5,6 +5,7 @@ import { Icon, Page, SectionCard } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { RenewalLinks } from '../../backups/renewal-links.js';
+import { UnrestoredNotice } from '../../backups/unrestored-notice.js';
 import { PeopleChanges } from './people-changes.js';
 
 /** Leads from a change of beneficiaries to a new phrase and new letters. */
@@ -20,6 +21,7 @@ export function PeopleSaved({
   return (
     <Page title={t('family.changed.title')}>
       <PeopleChanges effects={effects} isSaved />
+<UnrestoredNotice />
       {effects.suggestsNewPhrase || hasOwnPhrase ? (
         <SectionCard
           title={t('family.changed.phrase')}

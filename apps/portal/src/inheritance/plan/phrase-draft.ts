@@ -61,7 +61,7 @@ export async function testOnItems(
 }
 
 /**
- * A plan's phrase must open one of its items. If earlier releases made them all, it cannot be tested and is typed twice.
+ * A plan's phrase must open one of its items. If it can be tested on none, it is typed twice.
  *
  * @param backupId - the backup that gets a new version, if any
  */

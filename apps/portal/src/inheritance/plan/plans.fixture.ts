@@ -7,7 +7,7 @@ import {
   type IdentityInput,
   type InheritancePolicy,
 } from '@wardkeep/protocol/internal';
-import { type InheritancePlan, type PlanItem, plansOf } from './plans.js';
+import { type InheritancePlan, type OwnerNames, type PlanItem, plansOf } from './plans.js';
 
 export const NOW = Date.UTC(2026, 0, 1);
 export const BEN = { surname: 'Sample', givenNames: 'Ben Otto', dateOfBirth: '1990-01-02' };
@@ -28,6 +28,10 @@ export function itemOf(id: string, people: readonly IdentityInput[], asked: Part
   const plan = { ...EMPTY_PLAN, owner: { ...EMPTY_PLAN.owner, mail: `${id}@example.org` }, executors };
   return { backup: backup as BackupOverview, policy: { number: 1, issuedAt: 0, paths: { inheritance }, plan } };
 }
+
+export const ANNA = { surname: 'Sample', givenNames: 'Anna', dateOfBirth: '1960-05-06' };
+export const TOM = { ...ANNA, givenNames: 'Tom' };
+export const ownedBy = (names: OwnerNames, item: PlanItem): PlanItem => ({ ...item, backup: { ...item.backup, ...names } });
 
 export const plansWith = (...items: readonly PlanItem[]): readonly InheritancePlan[] =>
   plansOf(items, [FEDERATION], NOW);

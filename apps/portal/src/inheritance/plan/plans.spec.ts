@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { BEN, EVA, itemOf, plansWith } from './plans.fixture.js';
+import { ANNA, BEN, EVA, itemOf, ownedBy, plansWith, TOM } from './plans.fixture.js';
 import { backupIdsOf, canGrow } from './plans.js';
 
 describe('when plans are derived from policies', () => {
@@ -13,6 +13,13 @@ describe('when plans are derived from policies', () => {
       itemOf('e', [BEN, EVA]),
     ];
     expect(plansWith(...items).map(backupIdsOf)).toEqual([['a', 'c'], ['b'], ['d', 'e']]);
+  });
+
+  it('separates spouses who name the same child, but not the two names of one owner', () => {
+    const married = { ...ANNA, surname: 'Berg' };
+    const owners = [{}, { identity: ANNA, newIdentity: married }, { identity: TOM }, { identity: married }];
+    const items = owners.map((names, at) => ownedBy(names, itemOf(String(at), [EVA])));
+    expect(plansWith(...items).map(backupIdsOf)).toEqual([['0', '1', '3'], ['2']]);
   });
 
   it('does not group backups that name nobody, because their phrases are unrelated', () => {

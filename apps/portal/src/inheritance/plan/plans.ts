@@ -1,5 +1,5 @@
 /** Derives inheritance plans from the policies of the owner's backups (ADR 40). */
-import type { OwnPolicy } from '@wardkeep/client/internal';
+import { mayHaveSameOwner, type OwnPolicy } from '@wardkeep/client/internal';
 import type { BackupOverview, FederationView } from '@wardkeep/client/browser';
 import { LIMITS, normalizeIdentity, type IdentityInput } from '@wardkeep/protocol/internal';
 import { draftOf, type ExecutorDraft, unreadableExecutors } from './family-draft.js';
@@ -9,7 +9,7 @@ export interface PlanItem {
   readonly policy: OwnPolicy;
 }
 
-/** The backups that go to the same people through the same guardians, and so share a secret phrase. */
+/** One owner's backups that go to the same people through the same guardians, and so share a secret phrase. */
 export interface InheritancePlan {
   readonly federation: FederationView;
   readonly unlock: 'phrase' | 'quorum';
@@ -38,18 +38,26 @@ function planKey(item: PlanItem, now: number): string {
 /** Whether a backup belongs in a plan: it has an inheritance path, and the owner has not deleted it. */
 export const isInherited = ({ heirs, endsAt }: BackupOverview): boolean => heirs !== null && endsAt === null;
 
+export type OwnerNames = Pick<BackupOverview, 'identity' | 'newIdentity'>;
+
+/** False for the plan of someone else who shares the device. */
+export const mayBelongTo = ({ items }: Pick<InheritancePlan, 'items'>, owner: OwnerNames, now: number): boolean =>
+  items.every(({ backup }) => backup.identity === undefined) ||
+  items.some(({ backup }) => backup.identity !== undefined && mayHaveSameOwner(backup, owner, now));
+
 export function plansOf(
   items: readonly PlanItem[],
   federations: readonly FederationView[],
   now: number,
 ): readonly InheritancePlan[] {
-  const groups = new Map<string, InheritancePlan['items']>();
+  const groups: { key: string; items: [PlanItem, ...PlanItem[]] }[] = [];
   for (const item of [...items].sort((a, b) => a.backup.committedAt - b.backup.committedAt)) {
     const key = planKey(item, now);
-    const group = groups.get(key);
-    groups.set(key, group === undefined ? [item] : [...group, item]);
+    const group = groups.find((each) => each.key === key && mayBelongTo(each, item.backup, now));
+    if (group === undefined) groups.push({ key, items: [item] });
+    else group.items.push(item);
   }
-  return [...groups.values()].flatMap((group) => {
+  return groups.flatMap(({ items: group }) => {
     const [first] = group;
     const federation = federations.find(({ federationId }) => federationId === first.backup.federationId);
     if (federation === undefined) return [];

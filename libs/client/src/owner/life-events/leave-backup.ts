@@ -32,6 +32,8 @@ export interface InheritanceRequest {
 export interface PreparedInheritance {
   readonly inheritance: InheritanceToEnrol;
   readonly plan: Plan;
+  /** These people inherit other items, but the phrase could be tested on none. Warn the owner that it may differ. */
+  readonly isPhraseUntested: boolean;
 }
 
 /**
@@ -85,6 +87,7 @@ export async function prepareInheritance(
   const copied = template?.plan ?? EMPTY_PLAN;
   const { owner, informed, facts, instruction } = own.plan ?? copied;
   return {
+    isPhraseUntested: results.length > 0 && !results.includes('match'),
     inheritance: { phrase, policy: { ...(template?.paths.inheritance ?? DEFAULT_INHERITANCE), executors: named } },
     plan: {
       owner,

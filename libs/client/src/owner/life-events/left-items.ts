@@ -3,7 +3,7 @@ import { parseEnvelopeOf, type BackupId } from '@wardkeep/protocol/internal';
 import { readState, type ClientContext, type StoredBackup } from '../../internal/index.js';
 import { fetchPolicy, type FetchedPolicy } from '../fetch-policy.js';
 import type { LeftItem } from './beneficiary-effects.js';
-import { haveSameOwner } from './same-person.js';
+import { mayHaveSameOwner } from './same-person.js';
 
 interface FetchedItem extends LeftItem {
   readonly backupId: BackupId;
@@ -14,7 +14,7 @@ export async function fetchItem(context: ClientContext, stored: StoredBackup): P
   const { backupId, federationId, label, committedAt } = stored;
   const policy = await fetchPolicy(context, backupId, federationId);
   const { inheritance } = parseEnvelopeOf(policy.manifest, 'manifest').body.header.paths;
-  return { backupId, label, committedAt, policy, hasPhrase: inheritance?.unlock === 'phrase' };
+  return { backupId, label: label || backupId, committedAt, policy, hasPhrase: inheritance?.unlock === 'phrase' };
 }
 
 /** The other items with the same guardians, oldest first, except those known to be someone else's. */
@@ -23,7 +23,7 @@ export async function fetchOtherItems(context: ClientContext, own: StoredBackup)
     .filter(
       (item) => item.federationId === own.federationId && item.backupId !== own.backupId && item.endsAt === undefined,
     )
-    .filter((item) => !item.identity || !own.identity || haveSameOwner(item, own, context.clock.now()))
+    .filter((item) => mayHaveSameOwner(item, own, context.clock.now()))
     .sort((a, b) => a.committedAt - b.committedAt);
   return Promise.all(others.map((item) => fetchItem(context, item)));
 }

@@ -1,17 +1,19 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
-import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
+import { encodeBase64url, generateSigningKeyPair, SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import {
   DEFAULT_INHERITANCE,
   EMPTY_PLAN,
   heirsTermsOn,
   parseEnvelopeOf,
   PUBLIC_ROUTES,
+  signingKeyField,
   type BackupId,
   type InheritancePolicy,
 } from '@wardkeep/protocol/internal';
 import { buildFederation, drop, inMemoryNodes, type InMemoryNodes } from '@wardkeep/testing';
 import * as client from '../../current.js';
 import { deviceOf, inviteTo } from '../../epoch-transition.fixture.js';
+import { changeState } from '../../internal/index.js';
 
 const DAY = 86_400_000;
 const PHRASE = 'under the old oak';
@@ -131,6 +133,22 @@ describe('leaving an existing backup to someone', () => {
       plan: { owner: { mail: 'work@example.org' }, executors: [{ identity: person('Ben'), contact: '555' }] },
     });
     await expect(prepare('Eva', PHRASE)).rejects.toThrow('already has heirs');
+  });
+
+  it('reports an untested phrase if their only item is a will that a recovery moved', async () => {
+    const { named: executors, told } = await client.nameExecutors(device, named('Eva'));
+    const inheritance = { phrase: PHRASE, policy: { ...DEFAULT_INHERITANCE, executors } };
+    await enrol('will', { memorable: null, inheritance, plan: { ...EMPTY_PLAN, executors: told } });
+    const request = { backupId: await enrol('savings'), beneficiaries: named('Eva'), phrase: PHRASE };
+    expect(await client.prepareInheritance(device, request)).toMatchObject({ isPhraseUntested: false });
+    // The will now belongs to a key other than the one in its manifest.
+    const key = signingKeyField.parse(encodeBase64url(generateSigningKeyPair(device.rng).publicKey));
+    await changeState(device, (state) => ({
+      ...state,
+      owners: state.owners.map((owner) => ({ ...owner, key })),
+      backups: state.backups.map((item) => ({ ...item, ownerKey: key })),
+    }));
+    expect(await client.prepareInheritance(device, request)).toMatchObject({ isPhraseUntested: true });
   });
 });
 

@@ -26,6 +26,10 @@ export const haveSameOwner = (a: ItemNames, b: ItemNames, now: number): boolean 
     (name) => isSamePerson(name, b.identity, now) || isSamePerson(name, b.newIdentity, now),
   );
 
+/** False only if the device knows that two items belong to different people. */
+export const mayHaveSameOwner = (a: ItemNames, b: ItemNames, now: number): boolean =>
+  !a.identity || !b.identity || haveSameOwner(a, b, now);
+
 /** One person's items, newest first. */
 export const itemsOfPerson = <Item extends ItemNames & { readonly committedAt: number }>(
   items: readonly Item[],

@@ -6,16 +6,20 @@ import { isSamePerson, type ItemNames } from './same-person.js';
 
 /** The names of an item that a claim takes over. A will arrives weeks later, when its owner may have changed hers. */
 export function recoveredNames(
-  { backups }: DeviceState,
+  { backups, claims }: DeviceState,
   claim: DeviceState['claims'][number] | undefined,
   now: number,
 ): ItemNames {
   const identity = claim?.sent?.identity;
   if (claim === undefined || identity === undefined) return {};
-  const earlier = [...claim.takeOvers.map(({ backupId }) => backupId), ...(claim.wills?.stored ?? [])];
+  // It may take her several claims to recover everything.
+  const earlier = claims
+    .filter((each) => isSamePerson(each.sent?.identity, identity, now))
+    .flatMap(({ takeOvers, wills }) => [...takeOvers.map(({ backupId }) => backupId), ...(wills?.stored ?? [])]);
   const newIdentity = backups
-    .flatMap((item) => (earlier.includes(item.backupId) ? (item.newIdentity ?? item.identity ?? []) : []))
-    .find((name) => !isSamePerson(name, identity, now));
+    .filter((item) => earlier.includes(item.backupId) || isSamePerson(item.identity, identity, now))
+    .map((item) => item.newIdentity ?? item.identity)
+    .find((name) => name !== undefined && !isSamePerson(name, identity, now));
   return { identity, newIdentity };
 }
 
