@@ -44,6 +44,7 @@ let federation: RunningFederation;
 let device: ClientContext;
 let owner: Person;
 let page: Page;
+let time: BrowserTime;
 const reviewer = new Reviewer();
 
 const expectText = (text: string | RegExp): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
@@ -148,7 +149,7 @@ it('asks for new papers after the last item', async () => {
 
 it('asks to renew a will that a recovery brought back after her marriage, before it can name someone new', async () => {
   await page.close();
-  const time = new BrowserTime(federation);
+  time = new BrowserTime(federation);
   const identity = keller('Cleo');
   device = await time.device();
   await leave('savings', 'Eva', 30, { identity });
@@ -182,6 +183,35 @@ it('asks to renew a will that a recovery brought back after her marriage, before
   expect(await page.getByLabel('Your surname').inputValue()).toBe('Berg');
   await clickContinue(page);
   await expect(page.getByRole('button', { name: 'Change beneficiary' })).toBeVisible();
+});
+
+it('says on both phones’ plans which items a recovery has moved, and which it has not', async () => {
+  await page.close();
+  const identity = keller('Dora');
+  device = await time.device();
+  await leave('savings', 'Eva', 30, { identity, inheritance: null, plan: EMPTY_PLAN });
+  await leave('will', 'Ben', 30, { identity, memorable: null });
+  const next = await time.device();
+  await untilApproved(
+    federation,
+    await claimAs(federation, identity, { device: next, approvedBy: [1, 2] }),
+    [1, 2, 3],
+    2,
+  );
+  await recover(next, { memorable: MEMORABLE });
+  for (const [state, text, offers] of [
+    [device, 'Recovered on another device', 0],
+    [next, 'not on this device yet: 1', 1],
+  ] as const) {
+    const phone = await Person.with(browser);
+    await time.follow(phone);
+    page = await importDeviceState(phone, federation.at(1).url, state);
+    await goToPath(page, '/inheritance');
+    await expectText('Add a beneficiary');
+    await expectText(text);
+    expect(await page.getByRole('link', { name: 'Add to a plan' }).count()).toBe(offers);
+  }
+  await look('unrestored');
 });
 
 it('found no overflow, axe violation or browser error', () => {

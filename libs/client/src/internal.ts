@@ -7,7 +7,13 @@
 export * from './current.js';
 export { renewedLabel } from './owner/changes/renewed-label.js';
 export { beneficiaryEffects, type LeftItem } from './owner/life-events/beneficiary-effects.js';
-export { haveSameOwner, isSamePerson, itemsOfPerson, mayHaveSameOwner, nameChangesOf } from './owner/life-events/same-person.js';
+export {
+  haveSameOwner,
+  isSamePerson,
+  itemsOfPerson,
+  mayHaveSameOwner,
+  nameChangesOf,
+} from './owner/life-events/same-person.js';
 export { claimOverview } from './browser/views.js';
 export { listUnrestored, type Unrestored } from './browser/unrestored.js';
 export { checkText, needsWordLists } from './secret-check/check-text.js';

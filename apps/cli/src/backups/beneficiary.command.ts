@@ -73,7 +73,10 @@ export function addBeneficiaryCommand(program: Command, session: Session): void 
           terminal,
         );
         const guardians = await changePolicyChecked(context, { ...change, consent });
-        return { json: { backupId, ...effects, differences, guardians, unrestored }, text: ['Beneficiaries changed.', ...unrestoredLines(unrestored)] };
+        return {
+          json: { backupId, ...effects, differences, guardians, unrestored },
+          text: ['Beneficiaries changed.', ...unrestoredLines(unrestored)],
+        };
       });
     },
   });

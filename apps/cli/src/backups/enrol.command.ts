@@ -27,7 +27,13 @@ import { mailLines } from '../notifications/mail.command.js';
 import { chooseOwnBackup, choosePending, OWN_BACKUP_OPTION, pathsOf } from './choose-backup.js';
 import { askConsent, confirmSideEffect, REFUSE_LOSS_OPTION } from './consent.js';
 import { BACKUP_OPTIONS, backupFields, readBackup, wipeBackup, type BackupInput } from './enrol-options.js';
-import { LEAVE_TO_OPTION, leavingOptions, readBeneficiaries, withBeneficiaries, withUntestedPhrase } from './leave-to.js';
+import {
+  LEAVE_TO_OPTION,
+  leavingOptions,
+  readBeneficiaries,
+  withBeneficiaries,
+  withUntestedPhrase,
+} from './leave-to.js';
 import { showNameChanges } from './name.command.js';
 import { resolvePolicy } from './policy-conversion.js';
 import { POLICY_HELP } from './policy-file.js';
@@ -130,8 +136,7 @@ export function addEnrolCommands(program: Command, session: Session): void {
           const label = await labelOf(context, backupId, input);
           const given = { ...(await requestOf(context, input, before, federationId)), federationId, backupId, label };
           const { isPhraseUntested, ...left } = await withBeneficiaries(context, given, beneficiaries, input);
-          const request = { ...left,            isNewMemorable: call.options.newMemorable,
-          };
+          const request = { ...left, isNewMemorable: call.options.newMemorable };
           const shares = await inspectVaultShares(context, request);
           const preview = withUntestedPhrase(await previewRotation(context, request), isPhraseUntested);
           const consent = await askConsent(preview, call.options.refuseLoss, call.terminal);

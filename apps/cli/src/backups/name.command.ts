@@ -90,8 +90,13 @@ export function addNameCommands(program: Command, session: Session): void {
         if (others.length > 0)
           throw new CliError('AMBIGUOUS', 'several names are changing: select one with --identity-file');
         await endNameChange(context, ended.identity);
-        const left = ended.remaining.map(({ label, backupId }) => `“${label || backupId}” stays under your former name.`);
-        return { json: { ended, unrestored }, text: ['The change of name has ended.', ...left, ...unrestoredLines(unrestored)] };
+        const left = ended.remaining.map(
+          ({ label, backupId }) => `“${label || backupId}” stays under your former name.`,
+        );
+        return {
+          json: { ended, unrestored },
+          text: ['The change of name has ended.', ...left, ...unrestoredLines(unrestored)],
+        };
       });
     },
   });

@@ -1,4 +1,11 @@
-import { claimOverview, claimStatus, type ClientContext, listUnrestored, readState, type Unrestored } from '@wardkeep/client/internal';
+import {
+  claimOverview,
+  claimStatus,
+  type ClientContext,
+  listUnrestored,
+  readState,
+  type Unrestored,
+} from '@wardkeep/client/internal';
 
 export const fetchUnrestored = async (context: ClientContext): Promise<Unrestored[]> =>
   listUnrestored((await readState(context)).claims.map(claimOverview), (claimId) => claimStatus(context, claimId));

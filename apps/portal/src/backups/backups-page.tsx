@@ -57,7 +57,7 @@ export default function BackupsPage(): React.JSX.Element {
   return (
     <Page title={t('backups.title')} {...(backups.length === 0 ? {} : { text: t('backups.text') })}>
       {canVeto ? <MoveKeysLink federations={withBackups} /> : findKeys}
-<UnrestoredNotice />
+      <UnrestoredNotice />
       <FinishedEnrolments overview={overview.data} />
       {enrolments.map(({ backupId, label, obstacle }) => (
         <SectionCard

@@ -30,7 +30,7 @@ function NameForm({ backups }: { readonly backups: readonly BackupOverview[] }):
   const [isUnchanged, setUnchanged] = useState(false);
   return (
     <Page title={t('backups.rename')} text={t('newName.text')}>
-<UnrestoredNotice />
+      <UnrestoredNotice />
       <IdentityForm
         whose="own"
         initial={{ ...NOBODY, identity: former ?? NOBODY.identity }}

@@ -1,7 +1,6 @@
 import { Button, Text } from '@mantine/core';
 import type { BackupOverview } from '@wardkeep/client/browser';
 import { useId } from 'react';
-import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 
 /** Items that need a renewal, each with a link to its first step. */
@@ -9,7 +8,6 @@ export function RenewalLinks(props: {
   readonly backups: readonly BackupOverview[];
   readonly action: string;
 }): React.JSX.Element {
-  const { t } = useTranslation();
   const id = useId();
   return (
     <ul className="portal-rows">

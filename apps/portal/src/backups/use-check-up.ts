@@ -39,14 +39,14 @@ const checkUpQuery = (queries: QueryClient, federationId: FederationView['federa
     refetchInterval: FRESH_MS,
   });
 
-/** The backups that this page's check-ups have found to be taken over. Makes no request of its own. */
-export function useTakenOver(federations: readonly FederationView[]): readonly string[] {
+/** The backups that this page's check-ups have found to be taken over. Makes no request of its own unless `asks`. */
+export function useTakenOver(federations: readonly FederationView[], { asks = false } = {}): readonly string[] {
   const queries = useQueryClient();
   const { pathname } = useLocation();
   return useQueries({
     queries: federations.map(({ federationId }) => ({
       ...checkUpQuery(queries, federationId, pathname),
-      enabled: false,
+      enabled: asks,
     })),
   })
     .flatMap(({ data }) => data?.backups ?? [])

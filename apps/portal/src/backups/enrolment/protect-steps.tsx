@@ -236,12 +236,12 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
         {shown === 'family' ? (
           <HeirsStep
             {...{ federation, plans, backupId }}
-owner={place.owner}
+            owner={place.owner}
             initial={choice}
             allowsNobody={!isWill}
             onBack={back}
             onDone={(done) => {
-resetPhraseFor(heirsOf(done, place));
+              resetPhraseFor(heirsOf(done, place));
               setChoice(done);
               back();
             }}

@@ -200,7 +200,7 @@ export function FamilyPlan({ plans, plan, shown, isPeopleOnly }: FamilyPlanProps
               {t(hasPhrase ? 'family.rules' : 'family.rulesOpen', { needed: federation.size.approvalThreshold })}
             </Alert>
           )}
-<UnrestoredNotice />
+          <UnrestoredNotice />
           <StillWaits policy={policy} />
           <PeopleCard {...part} unreadableCount={unreadableCount} hasPhrase={hasPhrase} onPerson={goTo} />
           {fault === 'nobody' ? null : <PeopleChanges effects={effects} />}

@@ -24,7 +24,12 @@ async function enrolled(choice: HeirsChoice, id?: string, identity = ANNA) {
     contact: '',
     language: 'en',
   };
-  const { inheritance, plan } = await forHeirs(client, heirsOf(choice, { plans, backupId: id, owner: { identity }, now: NOW }), about, {});
+  const { inheritance, plan } = await forHeirs(
+    client,
+    heirsOf(choice, { plans, backupId: id, owner: { identity }, now: NOW }),
+    about,
+    {},
+  );
   return { ...inheritance?.policy, digests: plan?.executors.map(({ digest }) => digest), mail: plan?.owner.mail };
 }
 

@@ -12,7 +12,15 @@ import {
   type Plan,
 } from '@wardkeep/protocol/internal';
 import { type ExecutorDraft, executorsIn } from './family-draft.js';
-import { backupIdsOf, canGrow, findPlan, type InheritancePlan, mayBelongTo, type OwnerNames, personKey } from './plans.js';
+import {
+  backupIdsOf,
+  canGrow,
+  findPlan,
+  type InheritancePlan,
+  mayBelongTo,
+  type OwnerNames,
+  personKey,
+} from './plans.js';
 
 /** The owner's answer, as plain data for session storage. `plan` is the id of any backup in the plan. */
 export type HeirsChoice =
@@ -53,7 +61,10 @@ export function heirsOf(choice: HeirsChoice, { plans, backupId, owner = {}, now 
   if (choice.to !== 'person') return { plan: null, person: null, previous };
   const key = personKey(choice.person.identity, now);
   const plan = plans.find(
-    (each) => canGrow(each) && mayBelongTo(each, owner, now) && each.people.every(({ identity }) => personKey(identity, now) === key),
+    (each) =>
+      canGrow(each) &&
+      mayBelongTo(each, owner, now) &&
+      each.people.every(({ identity }) => personKey(identity, now) === key),
   );
   return plan === undefined ? { plan: null, person: choice.person, previous } : { plan, person: null, previous };
 }

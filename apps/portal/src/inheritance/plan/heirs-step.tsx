@@ -31,7 +31,9 @@ export function HeirsStep(props: HeirsStepProps): React.JSX.Element {
   const own = findPlan(plans, backupId);
   const now = useNow(60_000);
   const chosen = initial.to === 'plan' ? findPlan(plans, initial.plan) : null;
-  const offered = plans.filter((plan) => plan === own || plan === chosen || (canGrow(plan) && mayBelongTo(plan, owner, now)));
+  const offered = plans.filter(
+    (plan) => plan === own || plan === chosen || (canGrow(plan) && mayBelongTo(plan, owner, now)),
+  );
   const [value, setValue] = useState((): string => {
     if (initial.to === 'person' || initial.to === 'anyone') return initial.to;
     const plan = initial.to === 'plan' ? chosen : offered[0];

@@ -6,6 +6,7 @@ import { Link, Navigate, useLocation } from 'react-router';
 import { presentNameOf } from '../../backups/enrolment/same-owner.js';
 import { NameChanges } from '../../backups/name-changes.js';
 import { UnrestoredNotice } from '../../backups/unrestored-notice.js';
+import { useTakenOver } from '../../backups/use-check-up.js';
 import { useOverview } from '../../device/use-overview.js';
 import { StorageWarning } from '../../shell/storage-warning.js';
 import { WindingDownNotice } from '../../shell/winding-down-notice.js';
@@ -40,7 +41,7 @@ function PlanCard({ plan, plans }: Pick<Plans, 'plans'> & { readonly plan: Inher
   const waiting = seconds === 0 ? t('plan.noWaiting') : t('plan.waiting', { span: format.duration(seconds * 1000) });
   return (
     <SectionCard title={name} text={`${t(`plan.opens.${unlock}`)} ${isUniform ? waiting : t('plan.mixed')}`}>
-{isShared && owner !== null ? <Text size="sm">{t('plan.owner', { name: fullName(owner) })}</Text> : null}
+      {isShared && owner !== null ? <Text size="sm">{t('plan.owner', { name: fullName(owner) })}</Text> : null}
       <WindingDownNotice federation={federation} />
       <ul className="portal-rows">
         {items.map(({ backup }) => (
@@ -129,6 +130,12 @@ function Inheritance({ overview, plans }: Plans): React.JSX.Element {
   const added = overview.backups.find((backup) => backup.backupId === backupId);
   const current = useOverview().data;
   const outside = overview.backups.filter(({ heirs, endsAt }) => heirs === null && endsAt === null);
+  const inUse = overview.federations.filter(({ federationId }) =>
+    overview.backups.some((each) => each.federationId === federationId),
+  );
+  const takenOver = useTakenOver(inUse, { asks: true });
+  const isOwn = (backup: BackupOverview): boolean => !takenOver.includes(backup.backupId);
+  const lost = overview.backups.filter((backup) => !isOwn(backup)).map(({ label }) => label);
   if (plans.length === 0 && outside.length === 0) return <Navigate replace to="/inheritance/new" />;
   return (
     <Page title={t('plan.title')} {...(plans.length === 0 ? { text: t('plan.empty') } : {})}>
@@ -145,14 +152,17 @@ function Inheritance({ overview, plans }: Plans): React.JSX.Element {
           {t('plan.otherPhrase', { labels: format.list(others) })}
         </Alert>
       )}
-<UnrestoredNotice />
+      <UnrestoredNotice />
       {added?.newIdentity === undefined ? null : (
         <NameChanges backups={current?.backups ?? []} federationId={added.federationId} />
       )}
-      {plans.map((plan) => (
-        <PlanCard key={idOf(plan)} plan={plan} plans={plans} />
-      ))}
-      {outside.length === 0 ? null : <OutsideCard backups={outside} />}
+      {lost.length === 0 ? null : <SectionCard title={t('takenOver.title')} text={format.list(lost)} />}
+      {plans
+        .filter(({ items }) => items.some(({ backup }) => isOwn(backup)))
+        .map((plan) => (
+          <PlanCard key={idOf(plan)} plan={plan} plans={plans} />
+        ))}
+      {outside.some(isOwn) ? <OutsideCard backups={outside.filter(isOwn)} /> : null}
       <Button size="lg" variant="light" leftSection={<Icon name="people" />} component={Link} to="/inheritance/new">
         {t('plan.add')}
       </Button>

@@ -1,5 +1,10 @@
 import { Stack, Text } from '@mantine/core';
-import { type BeneficiaryEffects, beneficiaryEffects, type LeftItem } from '@wardkeep/client/internal';
+import {
+  type BeneficiaryEffects,
+  beneficiaryEffects,
+  type LeftItem,
+  mayHaveSameOwner,
+} from '@wardkeep/client/internal';
 import type { IdentityInput } from '@wardkeep/protocol/internal';
 import { useFormat, useNow } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
@@ -20,11 +25,13 @@ export function effectsOf(
     hasPhrase: backup.heirs?.unlock !== 'quorum',
   });
   const all = plans.flatMap(({ items }) => items);
+  const changed = all.filter(isChanged);
+  const isHers = ({ backup }: PlanItem): boolean => changed.some((each) => mayHaveSameOwner(each.backup, backup, now));
   const wanted = { people: executors.map(({ identity }) => identity), together };
   return beneficiaryEffects(
-    all.filter(isChanged).map(left),
+    changed.map(left),
     wanted,
-    all.filter((item) => !isChanged(item)).map(left),
+    all.filter((item) => !isChanged(item) && isHers(item)).map(left),
     now,
   );
 }

@@ -21,7 +21,7 @@ export function PeopleSaved({
   return (
     <Page title={t('family.changed.title')}>
       <PeopleChanges effects={effects} isSaved />
-<UnrestoredNotice />
+      <UnrestoredNotice />
       {effects.suggestsNewPhrase || hasOwnPhrase ? (
         <SectionCard
           title={t('family.changed.phrase')}

@@ -31,7 +31,10 @@ export function itemOf(id: string, people: readonly IdentityInput[], asked: Part
 
 export const ANNA = { surname: 'Sample', givenNames: 'Anna', dateOfBirth: '1960-05-06' };
 export const TOM = { ...ANNA, givenNames: 'Tom' };
-export const ownedBy = (names: OwnerNames, item: PlanItem): PlanItem => ({ ...item, backup: { ...item.backup, ...names } });
+export const ownedBy = (names: OwnerNames, item: PlanItem): PlanItem => ({
+  ...item,
+  backup: { ...item.backup, ...names },
+});
 
 export const plansWith = (...items: readonly PlanItem[]): readonly InheritancePlan[] =>
   plansOf(items, [FEDERATION], NOW);
