@@ -1,8 +1,15 @@
 import { expect, it } from '@jest/globals';
-import type { StatementId } from '@wardkeep/protocol/internal';
+import type { FederationId, StatementId } from '@wardkeep/protocol/internal';
+import type { SentDetails } from '../claimant/claim/sent-details.js';
 import { listUnrestored } from './unrestored.js';
 
-const claim = { claimId: 'claim' as StatementId, status: 'released', sent: null, isPartlyRestored: true } as const;
+const claim = {
+  federationId: 'valley' as FederationId,
+  claimId: 'claim' as StatementId,
+  status: 'released',
+  sent: { display: 'KELLER, ANNA' } as SentDetails,
+  isPartlyRestored: true,
+} as const;
 const offline = () => Promise.reject(new Error('offline'));
 
 it.each([
@@ -11,6 +18,13 @@ it.each([
 ])('counts what a recovery has left after %i of 3 items', async (restored, counts) => {
   const progress = { restored, total: 3, isLockedOut: false, unavailable: [] };
   expect((await listUnrestored([claim], async () => ({ progress }))).map(({ count }) => count)).toEqual(counts);
+});
+
+it('counts what an expired claim left behind, until a later one has finished', async () => {
+  const expired = { ...claim, status: 'expired' } as const;
+  const statusOf = async () => ({ progress: { restored: 1, total: 2, isLockedOut: false, unavailable: [] } });
+  expect(await listUnrestored([expired], statusOf)).toMatchObject([{ count: 1 }]);
+  expect(await listUnrestored([expired, { ...claim, isFinished: true }], statusOf)).toEqual([]);
 });
 
 it('reports an unknown count without the guardians, unless the recovery is finished', async () => {

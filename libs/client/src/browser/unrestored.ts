@@ -9,12 +9,12 @@ export interface Unrestored {
   readonly count: number | null;
 }
 
-type Claim = Pick<ClaimOverview, 'claimId' | 'status' | 'sent' | 'isFinished' | 'isPartlyRestored'>;
+type Claim = Pick<ClaimOverview, 'federationId' | 'claimId' | 'status' | 'sent' | 'isFinished' | 'isPartlyRestored'>;
 
 const mayBeHalfway = ({ status, sent, isFinished, isPartlyRestored }: Claim): boolean =>
   isFinished !== true &&
   !sent?.heir &&
-  !['expired', 'rejected', 'withdrawn'].includes(status) &&
+  !['rejected', 'withdrawn'].includes(status) &&
   (isPartlyRestored === true || status !== 'open');
 
 /** Call this before listing the device's items, because `statusOf` takes over each will whose wait is over. */
@@ -23,11 +23,19 @@ export async function listUnrestored(
   statusOf: (claimId: string) => Promise<Pick<ClaimStatusReport, 'progress'>>,
 ): Promise<Unrestored[]> {
   const found: Unrestored[] = [];
-  for (const { claimId, isPartlyRestored } of claims.filter(mayBeHalfway)) {
+  const answered = new Set<string>();
+  // Newest first: an earlier claim under the same name does not know what a later one has restored.
+  for (const claim of [...claims].reverse()) {
+    const { claimId, isPartlyRestored } = claim;
+    const name = `${claim.federationId}/${claim.sent?.display ?? claimId}`;
+    if (claim.isFinished === true) answered.add(name);
+    if (answered.has(name) || !mayBeHalfway(claim)) continue;
     // A failure must not block the change. The apps point to the claim's status, which shows the cause.
     const report = await statusOf(claimId).catch(() => null);
     const { restored = 0, total = 0 } = report?.progress ?? {};
-    if (report === null && isPartlyRestored === true) found.push({ claimId, count: null });
+    if (report === null && isPartlyRestored === true && claim.status !== 'expired')
+      found.push({ claimId, count: null });
+    if (restored > 0) answered.add(name);
     if (restored > 0 && total > restored) found.push({ claimId, count: total - restored });
   }
   return found;
