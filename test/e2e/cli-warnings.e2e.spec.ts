@@ -37,6 +37,11 @@ it('finishes an enrolment at the first check-up after a guardian is back', async
   });
 });
 
+it('checks in right after a renewal, whose rehearsal has just checked in', async () => {
+  await mustSucceed('rotate', ...enrol().slice(1));
+  expect((await mustSucceed('check-in', ...state())).backupIds).toHaveLength(1);
+});
+
 it.each(['enrol', 'rotate'])('names a guardian that is down before %s asks anything', async (command) => {
   await federation.stopAll([3]);
   const said = await wardkeepPrompts([command, ...state(), ...file('secret', 'a note')]);
@@ -68,4 +73,9 @@ it('checks in for all three, and asks who it is once a spouse shares the folder'
   await mustSucceed(...enrol(newIdentity()));
   expect((await wardkeep(['check-in', ...state()])).json.code).toBe('AMBIGUOUS');
   expect((await mustSucceed('check-in', `--backup=${String(backupId)}`, ...state())).backupIds).toEqual(backupIds);
+});
+
+it('vetoes a claim on a backup that is named by its label', async () => {
+  const [{ label, backupId }] = (await mustSucceed('check-up', ...state())).backups;
+  expect(await mustSucceed('veto', `--backup=${String(label)}`, ...state())).toMatchObject({ backupId });
 });
