@@ -109,6 +109,9 @@ it("opens two backups with one text, again after a reload, and counts the third 
   await expect(first.getByText('9 attempts left')).toBeVisible();
   await reviewer.look(first, 'restore-partly');
   const page = await owner.reopen(first);
+  await expect(page.getByText('Already on this device').first()).toBeVisible();
+  expect(await page.getByRole('radio', { checked: true }).count()).toBe(0);
+  await page.getByRole('radio').nth(1).check();
   await openBackups(page, TEXT);
   expect(await page.getByRole('button', { name: 'Save as file' }).count()).toBe(2);
   await expect(page.getByText('2 of 3 restored')).toBeVisible();

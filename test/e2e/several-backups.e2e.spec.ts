@@ -9,6 +9,7 @@ import {
   recover,
   RefusedError,
   restoreBackups,
+  rotate,
   type ClientContext,
 } from '@wardkeep/client/internal';
 import { fileStore } from '@wardkeep/client/node';
@@ -202,4 +203,61 @@ it('names the other backups in `claim recover`, and restores them with --all', a
     progress: { restored: 3, total: 3, isLockedOut: true },
   });
   expect(await readdir(`${folder}-out`)).toHaveLength(3);
+});
+
+it('names the backup on which a text failed in `claim recover --all`, and tries the next on a repeat', async () => {
+  const older = await enrolPerson(federation);
+  const newer = await enrolPerson(federation, { ...older, memorable: 'seven herons' });
+  const { command } = await newLaptop(older, 'laptop-with-two-texts');
+  const run = () => wardkeep([...command, '--all'], older.memorable);
+  expect(JSON.stringify(await run())).toContain(`tried only on backup ${newer.backupId}`);
+  expect((await run()).json).toMatchObject({ opened: 1, left: [newer.backupId] });
+});
+
+it('restores a deleted backup only when it is chosen, and reports the deletion', async () => {
+  const kept = await enrolPerson(federation);
+  const { backupId, memorable } = await enrolPerson(federation, { ...kept, seed: 'second' });
+  await deleteBackup(kept.device, backupId);
+  const { command } = await newLaptop(kept, 'laptop-after-deletion');
+  expect((await wardkeep([...command, '--all'], memorable)).json).toMatchObject({
+    left: [backupId],
+    progress: { restored: 1, total: 1, isLockedOut: false },
+  });
+  expect((await wardkeep([...command, `--backup=${backupId}`], memorable)).json).toMatchObject({
+    deletedAt: expect.any(Number),
+    ownership: 'rotated',
+    progress: { restored: 2, isLockedOut: true },
+  });
+});
+
+it('counts in a second claim what the same device restored with the first', async () => {
+  const first = await enrolPerson(federation);
+  const device = await newDevice(first);
+  await finishRecovery(device, (await restore(device, first)).opened[0]);
+  const later = await enrolPerson(federation, { identity: first.identity });
+  await untilApproved(
+    federation,
+    await claimAs(federation, first.identity, { device, approvedBy: [1, 2] }),
+    [1, 2, 3],
+    2,
+  );
+  // She may be claiming because a copy of this device was stolen.
+  expect((await claimStatus(device)).progress).toMatchObject({ restored: 0 });
+  expect((await restore(device, later)).report).toMatchObject({
+    items: Array(2).fill({ status: 'restored', isOfOtherKey: false }),
+    progress: { restored: 2, total: 2, isLockedOut: true },
+  });
+});
+
+it('keeps a recovery unfinished while the lost device holds a backup that needs a new claim', async () => {
+  const first = await enrolPerson(federation);
+  const device = await newDevice(first);
+  const { backupId, identity, memorable } = await enrolPerson(federation, { ...first, seed: 'second' });
+  const opened = await recover(device, { backup: first.backupId, memorable });
+  await rotate(first.device, { backupId, identity, memorable, secrets: secrets() });
+  expect(await finishRecovery(device, opened)).toBe(false);
+  expect((await claimStatus(device)).progress).toMatchObject({
+    total: 2,
+    unavailable: [{ backupId, reason: 'after-release' }],
+  });
 });

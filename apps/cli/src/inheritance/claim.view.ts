@@ -35,3 +35,12 @@ export function heirsLines(heirs: readonly HeirsBackupStatus[]): string[] {
     return `${which}: ${describeMissing(missing, claimAgainAt)}${people}${at === null ? '.' : `; until ${formatTime(at)}.`}`;
   });
 }
+
+/** How many items are opened. The total includes those that still wait, but not those that are someone else's. */
+export function openedLines(opened: number, ready: number, blocked: readonly HeirsBackupStatus[]): string[] {
+  const hers = blocked.filter(
+    ({ missing, claimAgainAt }) =>
+      missing !== 'NOT_MATCHED' && (missing !== 'EXECUTOR_NOT_NAMED' || claimAgainAt !== undefined),
+  );
+  return [`${String(opened)} of ${String(ready + hers.length)} opened.`, ...heirsLines(blocked)];
+}

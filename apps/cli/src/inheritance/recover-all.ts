@@ -12,6 +12,7 @@ import type { Call, CommandOutcome } from '../command/define-command.js';
 import { withDevice } from '../command/device-state.js';
 import { failureOf } from '../command/failure.js';
 import { writeSecrets, writtenLines, type SecretFiles, type WrittenSecret } from '../release/secret-files.js';
+import { openedLines } from './claim.view.js';
 
 function reasonOf({ manifestId, guessesLeft }: ClaimedBackupStatus, result: OpenedItems): string {
   const failure = result.failed.find((each) => each.manifestId === manifestId);
@@ -33,7 +34,7 @@ export async function recoverAll(
   ask: () => Promise<string>,
 ): Promise<CommandOutcome | null> {
   const { state, claim } = call.options;
-  const { claimId, backups } = await withDevice(call, state, (context) => claimStatus(context, claim));
+  const { claimId, backups, heirs } = await withDevice(call, state, (context) => claimStatus(context, claim));
   const ready = backups.filter(({ status }) => status === 'releasable' || status === 'released');
   const needed = (['phrase', 'memorable'] as const).find((kind) => ready.some(({ unlock }) => unlock === kind));
   const items = ready.filter(({ unlock }) => unlock === needed || unlock === 'quorum');
@@ -63,11 +64,12 @@ export async function recoverAll(
   const closed = ready
     .filter(({ manifestId }) => !result.opened.includes(manifestId))
     .map((backup) => ({ backupId: backup.backupId, reason: reasonOf(backup, result) }));
+  const blocked = (heirs ?? []).filter(({ backupId }) => ready.every((each) => each.backupId !== backupId));
   return {
-    json: { opened: result.opened.length, secrets, closed },
+    json: { opened: result.opened.length, secrets, closed, blocked },
     text: [
       ...writtenLines(secrets),
-      `${String(result.opened.length)} of ${String(ready.length)} opened.`,
+      ...openedLines(result.opened.length, ready.length, blocked),
       ...closed.map(({ backupId, reason }) => `Not opened (${reason}); to try it alone, pass --backup ${backupId}`),
     ],
   };

@@ -11,6 +11,7 @@ import { withDevice } from '../command/device-state.js';
 import { failureOf } from '../command/failure.js';
 import { joinLines } from '../terminal/safe-terminal.js';
 import type { Terminal } from '../terminal/terminal.js';
+import { formatTime } from '../terminal/time.js';
 import { type SecretFiles, writeSecrets, writtenLines, type WrittenSecret } from './secret-files.js';
 
 export interface RecoverOptions {
@@ -65,17 +66,22 @@ export async function openBackup(
 }
 
 function outcome(
-  { backupId, backupVersion, createdAt, culprits, ownership }: Recovered,
+  { backupId, backupVersion, createdAt, deletedAt, culprits, ownership }: Recovered,
   secrets: readonly WrittenSecret[],
 ) {
   const { status, error } = ownership;
   const code = error === undefined ? null : failureOf(error).code;
   return {
-    json: { backupId, backupVersion, createdAt, secrets, ownership: status, ownershipError: code, culprits },
+    json: { backupId, backupVersion, createdAt, deletedAt, secrets, ownership: status, ownershipError: code, culprits },
     text: [
       ...writtenLines(secrets),
       ...culprits.map(({ index, reason }) => `Guardian ${String(index)} sent an invalid response: ${reason}.`),
       ...ownershipLines(status, code),
+      ...(deletedAt === undefined || status === 'unchanged'
+        ? []
+        : [
+            `Its deletion of ${formatTime(deletedAt)} is CANCELLED, also for heirs. To delete it again: wardkeep delete --backup=${backupId}`,
+          ]),
     ],
   };
 }

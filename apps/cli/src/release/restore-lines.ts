@@ -41,13 +41,18 @@ export function restoreLines({
   progress,
 }: Pick<ClaimStatusReport, 'items' | 'wills' | 'progress'>): string[] {
   const willLines = wills.map((will) => `Will ${will.backupId} of ${formatTime(will.committedAt)}: ${willStep(will)}`);
-  if (progress === undefined || (progress.restored === 0 && items.length < 2)) return willLines;
+  const isPlain = items.length < 2 && items[0]?.deletedAt === undefined;
+  if (progress === undefined || (progress.restored === 0 && isPlain)) return willLines;
   const backupLine = (item: RestoreItem): string => {
     const note = item.isOfOtherKey ? " (another device's, so not counted; ignore it unless it is yours)" : '';
-    return `Backup of ${formatTime(item.committedAt)}${note}: ${backupStep(item)}`;
+    const deleted =
+      item.deletedAt === undefined
+        ? ''
+        : `DELETED ${formatTime(item.deletedAt)}. If you meant that, leave it. Restoring it cancels the deletion, also for heirs; `;
+    return `Backup of ${formatTime(item.committedAt)}${note}: ${deleted}${backupStep(item)}`;
   };
   return [
-    `${String(progress.restored)} of ${String(progress.total)} restored.`,
+    `${String(progress.restored)} of ${String(Math.max(1, progress.total))} restored.`,
     ...items.filter(({ status }) => status !== 'restored').map(backupLine),
     ...willLines,
     progress.isLockedOut

@@ -2,6 +2,7 @@ import {
   claimStatus,
   ClientError,
   finishRecovery,
+  recallGuess,
   restoreBackups,
   type ClaimStatusReport,
   type Recovered,
@@ -33,10 +34,41 @@ async function findStatus(call: RecoverCall): Promise<ClaimStatusReport | null> 
   }
 }
 
+/** The backups that may be opened without being named. A new text is likelier to be for one that is not restored. */
 const openable = ({ items = [] }: ClaimStatusReport) =>
-  items.filter(
-    ({ status, isFinished, isOfOtherKey }) => !isOfOtherKey && !isFinished && ['ready', 'restored'].includes(status),
+  ['ready', 'restored']
+    .flatMap((wanted) => items.filter(({ status }) => status === wanted))
+    .filter(({ isFinished, isOfOtherKey, deletedAt }) => !isOfOtherKey && !isFinished && deletedAt === undefined);
+
+/** Passes over the backups on which this text has failed, but not to another's last guess. */
+async function chooseFor(memorable: string, report: ClaimStatusReport, call: RecoverCall): Promise<string | undefined> {
+  const ids = openable(report).map(({ backupId }) => backupId);
+  if (ids.length < 2) return ids[0];
+  const { claimId, backups } = report;
+  const known = await withDevice(call, call.options.state, (context) => recallGuess(context, { claimId, memorable }));
+  const wrong = new Set<string>(known.filter(({ status }) => status === 'wrong').map(({ manifestId }) => manifestId));
+  const untried = backups.filter(({ manifestId }) => !wrong.has(manifestId));
+  return (
+    ids.find((id, at) => untried.some((each) => each.backupId === id && (at === 0 || each.guessesLeft > 1))) ?? ids[0]
   );
+}
+
+/** Says which backup the command chose for a text that failed, and how to reach the others. */
+async function explainFailure(error: unknown, tried: string | undefined, call: RecoverCall): Promise<void> {
+  const { code } = failureOf(error);
+  const report = ['WRONG_MEMORABLE', 'BACKUP_NOT_FOUND'].includes(code) ? await findStatus(call) : null;
+  if (report === null) return;
+  const id = tried ?? report.backups.find(({ isMeant }) => isMeant)?.backupId;
+  const isOneOfSeveral = code === 'WRONG_MEMORABLE' && id !== undefined && (report.items ?? []).length > 1;
+  const hints = [
+    ...(isOneOfSeveral
+      ? [`The text was tried only on backup ${id}. If it is for another, name that with --backup.`]
+      : []),
+    ...(hasSeveralKeys(report) ? [`Warning: ${SEVERAL_KEYS}`] : []),
+    ...restoreLines(report),
+  ];
+  if (hints.length > 0) call.terminal.err(joinLines(hints));
+}
 
 /** Anyone can enrol under a name, so among backups of several keys only the owner can say where to start. */
 const hasSeveralKeys = (report: ClaimStatusReport): boolean =>
@@ -58,23 +90,25 @@ export async function restoreWith(
     const hasOnlyWills = report.backups.length === 0 && report.wills !== undefined;
     if (hasOnlyWills || (all && backup === undefined && (report.progress?.restored ?? 0) > 0))
       return withProgress({ opened: 0, backups: [], closed: [] }, ['There is no backup to open now.'], report);
+    if (backup !== undefined) backup = await chooseFor(await ask(), report, call);
+    else if (report.items?.some(({ deletedAt }) => deletedAt !== undefined) === true) {
+      call.terminal.err(joinLines(restoreLines(report)));
+      throw new CliError('USAGE', 'to restore a deleted backup, name it with --backup');
+    }
   }
   const chosen = { ...call, options: { ...call.options, backup } };
-  return all && backup !== undefined
-    ? restoreAll(await ask(), backup, outputs, call)
-    : restoreOne(await ask(), outputs, chosen);
+  try {
+    return all && backup !== undefined
+      ? await restoreAll(await ask(), backup, outputs, call)
+      : await restoreOne(await ask(), outputs, chosen);
+  } catch (error) {
+    if (call.options.backup === undefined) await explainFailure(error, backup, call);
+    throw error;
+  }
 }
 
 async function restoreOne(memorable: string, outputs: SecretFiles, call: RecoverCall): Promise<CommandOutcome> {
-  const { recovered, json, text } = await openBackup(memorable, outputs, call).catch(async (error: unknown) => {
-    const isUnchosen =
-      call.options.backup === undefined && ['WRONG_MEMORABLE', 'BACKUP_NOT_FOUND'].includes(failureOf(error).code);
-    const report = isUnchosen ? await findStatus(call) : null;
-    const hints =
-      report === null ? [] : [...(hasSeveralKeys(report) ? [`Warning: ${SEVERAL_KEYS}`] : []), ...restoreLines(report)];
-    if (hints.length > 0) call.terminal.err(joinLines(hints));
-    throw error;
-  });
+  const { recovered, json, text } = await openBackup(memorable, outputs, call);
   // Finishing may erase the key that asks for the status.
   const report = await findStatus(call);
   await finish([recovered], call);

@@ -52,6 +52,8 @@ describe('when a check-up reports claims', () => {
     const madeAt = (committedAt: number) => [{ backupId: 'b', committedAt }] as unknown as DeviceOverview['backups'];
     expect(liveClaims(recovery, [], SIZE)).toEqual([]);
     expect(recoveredElsewhere(recovery, { claims: [], backups: madeAt(1) }, SIZE)).toEqual(['b']);
+    const wills = madeAt(1).map((each) => ({ ...each, isWill: true }));
+    expect(recoveredElsewhere(recovery, { claims: [], backups: wills }, SIZE)).toEqual([]);
     expect(recoveredElsewhere(recovery, { claims: [], backups: madeAt(9) }, SIZE)).toEqual([]);
     expect(recoveredElsewhere(recovery, { claims: [opened(1, 'right')], backups: madeAt(1) }, SIZE)).toEqual([]);
   });

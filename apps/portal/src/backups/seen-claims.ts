@@ -71,7 +71,7 @@ export function liveClaims(
 
 /**
  * The backups that another device's recovery has opened. Without a take-over, nothing else tells the owner. A backup
- * renewed since is omitted: she has reacted, or the recovery was hers.
+ * renewed since is omitted: she has reacted, or the recovery was hers. A recovery never opens a will.
  */
 export function recoveredElsewhere(
   claims: CheckUpResult['claims'],
@@ -85,6 +85,7 @@ export function recoveredElsewhere(
   return claims
     .filter((each) => each.kind === 'recovery' && isReleased(each, size) && !isRenewed(each))
     .filter((each) => device.claims.every(({ claimId }) => claimId !== each.claimId))
+    .filter((each) => !device.backups.some(({ backupId, isWill }) => isWill && backupId === each.backupId))
     .map(({ backupId }) => backupId);
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import type { ClaimedBackupStatus, ClaimStatusReport } from '@wardkeep/client/internal';
+import type { ClaimedBackupStatus, ClaimStatusReport, RestoreItem } from '@wardkeep/client/internal';
 import {
   claimStage,
   guessesLeft,
@@ -7,6 +7,7 @@ import {
   likelyBackup,
   openBackups,
   openedBefore,
+  preselectedBackup,
   waitEndsAt,
 } from './claim-stage.js';
 
@@ -88,5 +89,25 @@ describe('when a guess was wrong', () => {
     expect(openedBefore(listed, guessed('b1', 'right'), [])).toBeUndefined();
     expect(openedBefore(listed, { ...guessed('a2', 'right'), unsaved: [] }, owned)).toBeUndefined();
     expect(openedBefore(listed, guessed('a2', 'wrong'), owned)).toBeUndefined();
+  });
+});
+
+describe('when a text could be for either of two backups', () => {
+  const listed = ['a', 'b'].map((backupId) => ({ ...backup('releasable'), backupId }));
+  const preselected = (changes: Partial<RestoreItem>[], before?: ClaimedBackupStatus) => {
+    const items = listed.map(({ backupId }, at) => ({ backupId, madeBy: 'key', status: 'ready', ...changes[at] }));
+    return preselectedBackup(listed, items as RestoreItem[], before)?.backupId;
+  };
+
+  it('does not assume the one that is open already while another of hers is left', () => {
+    expect(preselected([{ status: 'restored' }], listed[0])).toBeUndefined();
+    expect(preselected([{ status: 'restored' }])).toBe('b');
+    expect(preselected([{ status: 'restored' }, { isOfOtherKey: true }], listed[0])).toBe('a');
+  });
+
+  it('never assumes a deleted one, or one among several keys', () => {
+    expect(preselected([{ deletedAt: 1 }])).toBe('b');
+    expect(preselected([{ deletedAt: 1 }, { deletedAt: 1 }])).toBeUndefined();
+    expect(preselected([{ madeBy: 'other' }])).toBeUndefined();
   });
 });

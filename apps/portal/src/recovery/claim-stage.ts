@@ -66,10 +66,11 @@ export function backupsToOpen(
   return openBackups(report).filter(({ backupId }) => ![...finished, ...except].includes(backupId));
 }
 
-/** Whether one of {@link backupsToOpen} is not known to be of another owner key. */
+/** Whether one of {@link backupsToOpen} is neither deleted nor known to be of another owner key. */
 export const hasOwnToOpen = (report: ClaimStatusReport, except: readonly string[] = []): boolean =>
   backupsToOpen(report, except).some(
-    ({ backupId }) => report.items?.find((item) => item.backupId === backupId)?.isOfOtherKey !== true,
+    ({ backupId, deletedAt }) =>
+      deletedAt === undefined && report.items?.find((item) => item.backupId === backupId)?.isOfOtherKey !== true,
   );
 
 /** Whether guardians have restored other versions of the same backup. */
@@ -98,6 +99,28 @@ export function openedBefore(
     backups.find(({ manifestId }) => right.some((guess) => guess.manifestId === manifestId)) ??
     backups.find(({ backupId }) => owned.some((backup) => backup.backupId === backupId))
   );
+}
+
+/**
+ * The backup on which a text is tried unless the user chooses. Undefined if only she can tell: among several keys, between
+ * one that she has opened and one that is left, or if it is deleted.
+ *
+ * @param before - from {@link openedBefore}
+ */
+export function preselectedBackup(
+  backups: readonly ClaimedBackupStatus[],
+  items: NonNullable<ClaimStatusReport['items']>,
+  before: ClaimedBackupStatus | undefined,
+): ClaimedBackupStatus | undefined {
+  const own = items.filter(
+    (item) =>
+      !item.isOfOtherKey && item.deletedAt === undefined && backups.some(({ backupId }) => backupId === item.backupId),
+  );
+  const left = own.filter(({ status, backupId }) => status !== 'restored' && backupId !== before?.backupId);
+  if (before !== undefined) return left.length === 0 && before.deletedAt === undefined ? before : undefined;
+  if (new Set(own.map(({ madeBy }) => madeBy)).size !== 1) return undefined;
+  const wanted = left.length > 0 ? left : own;
+  return likelyBackup(backups.filter((each) => wanted.some(({ backupId }) => backupId === each.backupId)));
 }
 
 /** End of the waiting period in milliseconds since 1970, or null if unknown. */

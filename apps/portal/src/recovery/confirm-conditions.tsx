@@ -1,4 +1,4 @@
-import { Button, Stack, Text } from '@mantine/core';
+import { Button, Paper, Title } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import type { ClaimOverview } from '@wardkeep/client/browser';
 import { backupIdField } from '@wardkeep/protocol/internal';
@@ -43,10 +43,12 @@ export function ConfirmConditions({ claim, backups, onRenewed }: ConfirmConditio
   return (
     <SectionCard title={t('restoring.confirm.title')} text={t('restoring.confirm.text')}>
       {policies.data?.map((policy, at) => (
-        <Stack key={ids[at]} gap="xs">
-          <Text fw={600}>{backups[at]?.label}</Text>
+        <Paper key={ids[at]} withBorder p="md">
+          <Title order={3} size="h4" mb="sm" style={{ overflowWrap: 'anywhere' }}>
+            {backups[at]?.label}
+          </Title>
           <Conditions paths={policy.paths} plan={policy.plan} />
-        </Stack>
+        </Paper>
       ))}
       <ErrorNotice error={task.error ?? policies.error} />
       <Button size="lg" loading={task.isRunning} disabled={policies.data === undefined} onClick={renew}>

@@ -8,7 +8,14 @@ import { GuardianProgress } from '../device/guardian-progress.js';
 import { useTask } from '../device/use-task.js';
 import { BackAndNext } from '../shell/back-and-next.js';
 import { SecretInput } from '../shell/secret-input.js';
-import { guessesLeft, hasVersions, likelyBackup, backupsToOpen, hasOwnToOpen, openedBefore } from './claim-stage.js';
+import {
+  guessesLeft,
+  hasVersions,
+  preselectedBackup,
+  backupsToOpen,
+  hasOwnToOpen,
+  openedBefore,
+} from './claim-stage.js';
 import { GuessRefused } from './guess-refused.js';
 import { KeptConditions } from './kept-conditions.js';
 import { hasRenewed, isShownBeforehand, type Opened, openWithText } from './open-backups.js';
@@ -16,13 +23,14 @@ import { useTries } from './use-tries.js';
 
 interface BackupChoiceProps {
   readonly backups: readonly ClaimedBackupStatus[];
+  readonly owned: DeviceOverview['backups'];
   /** Null if the user has to choose. */
   readonly chosen: string | null;
   readonly onChoose: (manifestId: string) => void;
 }
 
 /** Asks which backup to open, by date. Restored older versions also show the device that made them. */
-function BackupChoice({ backups, chosen, onChoose }: BackupChoiceProps): React.JSX.Element {
+function BackupChoice({ backups, owned, chosen, onChoose }: BackupChoiceProps): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
   const isOfVersions = backups.some((backup) => hasVersions(backup, backups));
@@ -35,13 +43,19 @@ function BackupChoice({ backups, chosen, onChoose }: BackupChoiceProps): React.J
     >
       <Stack gap="xs" mt="xs">
         {backups.map((backup) => {
-          const { manifestId, committedAt, device } = backup;
+          const { manifestId, committedAt, device, deletedAt } = backup;
+          const held = owned.find(({ backupId }) => backupId === backup.backupId);
           const when = format.time(committedAt);
           return (
             <Radio
               key={manifestId}
               size="md"
               value={manifestId}
+              description={
+                deletedAt === undefined
+                  ? held && t('guess.held', { label: held.label })
+                  : t('guess.deleted', { when: format.time(deletedAt) })
+              }
               label={
                 hasVersions(backup, backups) ? t('guess.versionOf', { when, device }) : t('guess.backupOf', { when })
               }
@@ -84,13 +98,8 @@ export function GuessForm(props: GuessFormProps): React.JSX.Element {
   const before = hasOlderVersion(opened, backups) ? undefined : opened;
   const { items = [] } = report;
   const offered = items.filter((item) => backups.some(({ backupId }) => backupId === item.backupId));
-  const own = offered.filter(({ isOfOtherKey }) => !isOfOtherKey);
-  // Anyone can enrol under her name, so among backups of several keys only she can choose.
-  const mustChoose = new Set(own.map(({ madeBy }) => madeBy)).size !== 1;
-  const likely = mustChoose
-    ? undefined
-    : likelyBackup(backups.filter((each) => own.some(({ backupId }) => backupId === each.backupId)));
-  const backup = before ?? backups.find(({ manifestId }) => manifestId === chosen) ?? likely;
+  const likely = preselectedBackup(backups, items, before);
+  const backup = backups.find(({ manifestId }) => manifestId === chosen) ?? likely;
   const isRenewed = hasRenewed(owned, backup?.backupId);
   if (task.isRunning || backups.length === 0) {
     return <GuardianProgress progress={task.progress} federation={federation} />;
@@ -123,8 +132,8 @@ export function GuessForm(props: GuessFormProps): React.JSX.Element {
   return (
     <Form onSubmit={guess}>
       <Stack gap="lg">
-        {(backups.length < 2 && !mustChoose) || before !== undefined ? null : (
-          <BackupChoice backups={backups} chosen={backup?.manifestId ?? null} onChoose={choose} />
+        {backups.length < 2 && likely !== undefined ? null : (
+          <BackupChoice backups={backups} owned={owned} chosen={backup?.manifestId ?? null} onChoose={choose} />
         )}
         {hasOlderVersion(backup, report.backups) ? (
           <Checkbox
@@ -173,7 +182,7 @@ export function GuessForm(props: GuessFormProps): React.JSX.Element {
   );
 }
 
-/** The form for the backups that are left. It is folded if they may all be a stranger's. */
+/** The form for the backups that are left. It is folded if they are all deleted or may be a stranger's. */
 export function NextGuess(props: GuessFormProps): React.JSX.Element | null {
   const { t } = useTranslation();
   if (backupsToOpen(props.report, props.except).length === 0) return null;

@@ -18,13 +18,14 @@ export function RestoreList({ report }: { readonly report: ClaimStatusReport }):
   const left = items.filter(({ status }) => status !== 'restored');
   return (
     <SectionCard title={t('restoring.count', { done: progress.restored, all: Math.max(1, progress.total) })}>
-      {left.map(({ backupId, committedAt, status, releasableAt, isOfOtherKey }) => (
+      {left.map(({ backupId, committedAt, status, releasableAt, isOfOtherKey, deletedAt }) => (
         <Text key={backupId} size="sm">
           <strong>{t('guess.backupOf', { when: format.time(committedAt) })}: </strong>
           {isOfOtherKey ? `${t('restoring.otherKey')} ` : null}
+          {deletedAt === undefined ? null : `${t('guess.deleted', { when: format.time(deletedAt) })} `}
           {status === 'waiting' && releasableAt !== null
             ? t('restoring.from', { when: format.time(releasableAt) })
-            : t(`restoring.left.${status}`)}
+            : (status !== 'ready' || deletedAt === undefined) && t(`restoring.left.${status}`)}
         </Text>
       ))}
       {wills.map(({ backupId, committedAt, status, readyAt, approvalsNeeded }) => (

@@ -42,6 +42,12 @@ describe('when the start page suggests next steps', () => {
     expect(steps.map(({ to }) => to)).toEqual(['/claims/a']);
   });
 
+  it('lists a partial recovery that has expired, until a later one is complete', () => {
+    const partial: ClaimOverview = { ...claim('a', 1, 'right'), isPartlyRestored: true, status: 'expired' };
+    expect(nextSteps(overview({ claims: [partial] }), 0)).toMatchObject([{ kind: 'expired', to: '/claims/a' }]);
+    expect(nextSteps(overview({ claims: [partial, { ...claim('b', 2, 'right'), isFinished: true }] }), 0)).toEqual([]);
+  });
+
   it('links heirs to their claims, even after they have opened an item', () => {
     const ofHeirs = { ...claim('a', 1, 'right'), sent: { heir: {} } } as unknown as ClaimOverview;
     const joins = [{ claimId: 'b', joinedAt: 2, words: ['three'] }] as unknown as DeviceOverview['joins'];

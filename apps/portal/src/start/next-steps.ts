@@ -44,13 +44,22 @@ export function nextSteps(
   const joined = joins.map(({ claimId, words, joinedAt }): NextStep => {
     return { kind: 'joined', to: `/heirs/joined/${claimId}`, label: words.join(' '), since: joinedAt };
   });
+  // A partial recovery stays listed even after it has ended, because the lost device may still hold an item.
+  const isCompletedLater = ({ federationId, sent, openedAt }: (typeof claims)[number]): boolean =>
+    claims.some(
+      (later) =>
+        later.isFinished === true &&
+        later.openedAt > openedAt &&
+        later.federationId === federationId &&
+        later.sent?.display === sent?.display,
+    );
   const own = claims
     .filter((claim) => !isOfHeirs(claim) && claim.isFinished !== true)
     .filter(
-      ({ guesses, unsaved = [], isPartlyRestored, status }) =>
-        unsaved.length > 0 ||
-        (isPartlyRestored === true && !isClosedStatus(status)) ||
-        !guesses.some((guess) => guess.status === 'right'),
+      (claim) =>
+        (claim.unsaved ?? []).length > 0 ||
+        (claim.isPartlyRestored === true && !isCompletedLater(claim)) ||
+        !claim.guesses.some((guess) => guess.status === 'right'),
     )
     .map(({ claimId, words, openedAt, status }): NextStep => {
       const kind = isClosedStatus(status) ? status : 'claim';

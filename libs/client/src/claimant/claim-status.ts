@@ -31,7 +31,7 @@ import {
   type RestoreItem,
   type RestoreProgress,
 } from './claim/restore-progress.js';
-import { describeVersion, selectBackup, withoutExpired } from './claim/select-backup.js';
+import { deletionOf, describeVersion, selectBackup, withoutExpired } from './claim/select-backup.js';
 import { sentDetailsOf, type SentDetails } from './claim/sent-details.js';
 import { confirmTakeOvers } from './recovery/confirm-take-overs.js';
 import { settleWills } from './wills/take-over-wills.js';
@@ -46,6 +46,8 @@ export interface ClaimedBackupStatus extends ClaimableVersion {
   /** Time from which enough guardians may release it, in milliseconds since 1970. */
   readonly releasableAt: number | null;
   readonly guessesLeft: number;
+  /** When the owner key deleted it. A take-over cancels the deletion, so ask the user before opening it. */
+  readonly deletedAt?: number;
   /** The unlock method of the claimed path; `quorum` needs no input. Null if the backup lacks that path. */
   readonly unlock: PathHeader['unlock'] | null;
 }
@@ -126,6 +128,7 @@ export function buildStatusReport(claim: OpenedClaim, queried: QueriedClaim): Cl
     backups: backups.map((backup) => ({
       ...describeVersion(backup, backups),
       ...statusOf(backup, size.approvalThreshold),
+      ...deletionOf(backup, size),
       unlock: unlockOf(kind, backup),
       isMeant: backup === selected && others.length === 0,
     })),

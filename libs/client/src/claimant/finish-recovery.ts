@@ -1,6 +1,6 @@
 /** Erases what a recovery has left on the device. */
 import { cryptoReady } from '@wardkeep/crypto/internal';
-import { changeState, type ClientContext, type DeviceState, type StoredClaim } from '../internal/index.js';
+import { changeState, readState, type ClientContext, type DeviceState, type StoredClaim } from '../internal/index.js';
 import { getStoredClaim, loadClaim, type OpenedClaim } from './claim/claim-session.js';
 import { eraseBlinds, isFinished, isRecovery, isSaved, marker, takeOversOf } from './claim/erased-secrets.js';
 import { queryClaim } from './claim/query-claim.js';
@@ -58,17 +58,25 @@ export async function eraseSessionKeys(context: ClientContext, claim: OpenedClai
   return claims.some((each) => each.claimId === stored.claimId && isFinished(each));
 }
 
-/** Guardians list all backups only once the federation's delay is over, and a damaged one once it is repaired. */
+/**
+ * Guardians list all backups only once the federation's delay is over, and a damaged one once it is repaired. One that
+ * the lost device has renewed since needs a new claim, which only this claim's status tells her.
+ */
 async function mayOpenMore(context: ClientContext, claim: OpenedClaim): Promise<boolean> {
   const { size } = claim.federation.config;
   const askedAt = context.clock.now();
   const { responses } = await queryClaim(context, claim, (found) => size.hasApprovalQuorum(found.keys()));
   const taken = new Set(claim.stored.takeOvers.map(({ backupId }) => backupId));
+  const newKey = takeOversOf(claim.stored)[0]?.newOwnerKey;
+  const own = (await readState(context)).backups.filter(({ ownerKey }) => ownerKey === newKey);
+  const held = new Set<string>([...taken, ...own.map(({ backupId }) => backupId)]);
   const complete = [...responses].filter(
     ([, { delayEndsAt, backups, unavailable = [], wills = [] }]) =>
       (delayEndsAt ?? Infinity) <= askedAt &&
       wills.every(({ backupId }) => claim.stored.wills?.stored.some((id) => id === backupId)) &&
-      unavailable.every(({ reason }) => reason !== 'damaged') &&
+      unavailable.every(
+        ({ reason, backupId }) => reason !== 'damaged' && (reason !== 'after-release' || held.has(backupId)),
+      ) &&
       backups.every(({ manifest }) => taken.has(manifest.body.header.backupId)),
   );
   return !size.hasApprovalQuorum(complete.map(([index]) => index));

@@ -35,7 +35,7 @@ import { collectParts, type OpenedBackup } from './recovery/collect-parts.js';
 import { collectTickets } from './recovery/collect-tickets.js';
 import { evaluateGuess, type CorrectGuess } from './recovery/evaluate-guess.js';
 import { prepareGuess, stretchText, type Guess } from './recovery/guess.js';
-import { describeVersion, selectBackup, withoutExpired } from './claim/select-backup.js';
+import { deletionOf, describeVersion, selectBackup, withoutExpired } from './claim/select-backup.js';
 import { heirsIn } from './claim/heirs-status.js';
 import { agreedBackups, queryClaim, type AgreedBackup, type QueriedClaim } from './claim/query-claim.js';
 import { settleOwnership, type Ownership, type ReviewConditions } from './recovery/take-over.js';
@@ -82,6 +82,8 @@ export interface Recovered {
   readonly secrets: readonly BackupSecret[];
   /** Time at which the owner made this version, in milliseconds since 1970. */
   readonly createdAt: number;
+  /** When the former owner key deleted it. A take-over has cancelled that deletion: tell the user. */
+  readonly deletedAt?: number;
   readonly culprits: readonly Culprit[];
   readonly ownership: Ownership;
 }
@@ -157,7 +159,8 @@ export async function recoverReviewed(
     const ownership = await settleOwnership(context, correct, wanted);
     planKey.wipe();
     executorPhrase?.wipe();
-    return { manifestId, backupId, backupVersion, label, madeBy, secrets, createdAt, culprits, ownership };
+    const deletion = deletionOf(correct.guess.backup, correct.guess.claim.federation.config.size);
+    return { manifestId, backupId, backupVersion, label, madeBy, secrets, createdAt, ...deletion, culprits, ownership };
   } catch (error) {
     throw error instanceof RefusedError ? toClaimError(error) : error;
   }

@@ -25,8 +25,8 @@ export interface RestoredBackups {
 }
 
 /**
- * Opens the chosen backup, then the others of the same owner key. It never spends another backup's last guess, and stops
- * at the first failure. Call it again to resume, or with the text of a backup that is left.
+ * Opens the chosen backup, then the others of the same owner key. It skips deleted ones, never spends another's last guess,
+ * and stops at the first failure. Call it again to resume, or with the text of a backup that is left.
  *
  * @example
  * ```ts

@@ -1,6 +1,23 @@
-/** The items in a claim query's response that the claim does not open. */
+/** The items in a claim query's response. */
 import * as z from 'zod';
 import { base64urlOf, base64urlUpTo, envelopeTextField, timestampField } from '../statements/fields.js';
+
+export const claimedBackup = z.object({
+  manifest: envelopeTextField,
+  epochPart: envelopeTextField,
+  /** The standing policy, which a claimant keeps when taking the backup over. */
+  policy: envelopeTextField,
+  status: z.enum(['waiting', 'releasable', 'vetoed', 'released']),
+  /** Approvals that this backup's policy asks for. */
+  approvalsNeeded: z.int().min(1),
+  releasableAt: timestampField.nullable(),
+  committedAt: timestampField,
+  /** For a recovery: when the owner key deleted it. A take-over cancels the deletion. Older nodes leave it out. */
+  deletedAt: timestampField.optional(),
+  /** Highest attempt number counted here and the limit in force (successful attempts already added). */
+  lastAttempt: z.int().min(0),
+  limit: z.int().min(0),
+});
 
 /** A will of the claimed identity, as a recovery's claimant sees it. */
 export const claimedWill = z.object({

@@ -16,7 +16,7 @@ import {
   statementIdField,
   timestampField,
 } from '../statements/fields.js';
-import { claimedWill, unavailableBackup } from './claimed-items.js';
+import { claimedBackup, claimedWill, unavailableBackup } from './claimed-items.js';
 
 /** A message sealed by HPKE, base64url. */
 export const sealedField = base64urlUpTo(4096);
@@ -183,20 +183,6 @@ export type EvidenceRequest = z.infer<typeof evidenceHead> & { readonly payload:
 export const evidenceResponse = z.object({ stored: z.literal(true) });
 
 /** A backup of the claimed identity, as an approved claimant sees it. */
-const claimedBackup = z.object({
-  manifest: envelopeTextField,
-  epochPart: envelopeTextField,
-  /** The standing policy, which a claimant keeps when taking the backup over. */
-  policy: envelopeTextField,
-  status: z.enum(['waiting', 'releasable', 'vetoed', 'released']),
-  /** Approvals that this backup's policy asks for. */
-  approvalsNeeded: z.int().min(1),
-  releasableAt: timestampField.nullable(),
-  committedAt: timestampField,
-  /** Highest attempt number counted here and the limit in force (successful attempts already added). */
-  lastAttempt: z.int().min(0),
-  limit: z.int().min(0),
-});
 export type ClaimedBackup = z.infer<typeof claimedBackup>;
 
 /** Maximum number of joins per response, so that a corrupt guardian's fake joins cannot make it too large to read. */

@@ -34,8 +34,8 @@ export class ClaimedItemsService {
   ) {}
 
   /** Omits a backup whose epoch part has not reached this node, since the client could not use it. */
-  async describeBackup(backup: BackupSnapshot, { membership }: ClaimSnapshot): Promise<ClaimedBackup[]> {
-    const { row, on, state } = backup;
+  async describeBackup(backup: BackupSnapshot, { membership, claim }: ClaimSnapshot): Promise<ClaimedBackup[]> {
+    const { row, on, state, deletedAt } = backup;
     const contents = await this.commitments.find(this.db, row, on, membership);
     if (contents === null) return [];
     const counter = await this.counters.readOf(this.db, backup);
@@ -48,6 +48,7 @@ export class ClaimedItemsService {
         approvalsNeeded: state.approvalsNeeded,
         releasableAt: state.releasableAt,
         committedAt: row.committed_at ?? 0,
+        ...(claim.kind === 'recovery' && deletedAt !== null && { deletedAt }),
         lastAttempt: counter.last,
         limit: highestAttempt(counter),
       },

@@ -15,6 +15,8 @@ export interface RestoreItem {
   readonly isOfOtherKey: boolean;
   /** In milliseconds since 1970. */
   readonly committedAt: number;
+  /** When the owner key deleted it. Restoring it cancels the deletion, so only the user may choose it. */
+  readonly deletedAt?: number;
   /** `restored`: this device has taken it over. `locked`: no guesses are left. */
   readonly status: 'restored' | 'ready' | 'waiting' | 'vetoed' | 'locked' | 'expired';
   /** Whether it is restored, rotated and saved, so that there is no reason to open it again. */
@@ -43,6 +45,7 @@ interface VersionStatus {
   readonly status: 'waiting' | 'releasable' | 'vetoed' | 'released';
   readonly releasableAt: number | null;
   readonly guessesLeft: number;
+  readonly deletedAt?: number;
 }
 
 function statusOf({ status, guessesLeft }: VersionStatus): RestoreItem['status'] {
@@ -75,6 +78,27 @@ export function preferOwn(claim: StoredClaim, listed: readonly AgreedBackup[]): 
   return listed.filter((each) => own.has(idOf(each)));
 }
 
+/**
+ * The backups that this device holds under a key from an earlier recovery. None if it also holds a key that this claim
+ * replaces, because the lost device is then a copy of this one and may have all its keys.
+ */
+function restoredEarlier(
+  { owners, backups, claims }: DeviceState,
+  claim: StoredClaim,
+  listed: readonly AgreedBackup[],
+) {
+  const replaced = new Set(preferOwn(claim, listed).map(makerOf));
+  if (owners.some(({ key }) => replaced.has(key))) return new Set<string>();
+  const since = Math.min(...claims.filter(isRecovery).map(({ openedAt }) => openedAt));
+  const keys = new Set(owners.filter(({ createdAt }) => createdAt >= since).map(({ key }) => key));
+  const isHeld = (version: AgreedBackup): boolean =>
+    backups.some(
+      ({ manifest, ownerKey }) =>
+        manifest === version.manifest.text && ownerKey === makerOf(version) && keys.has(ownerKey),
+    );
+  return new Set(listed.filter(isHeld).map(idOf));
+}
+
 /** @param listed - newest first */
 export function restoreItems(
   state: DeviceState,
@@ -82,7 +106,8 @@ export function restoreItems(
   listed: readonly AgreedBackup[],
   { backups, unavailable = [] }: Listing,
 ): RestoreItem[] {
-  const restored = restoredIds(state, claim);
+  const earlier = restoredEarlier(state, claim, listed);
+  const restored = new Set([...restoredIds(state, claim), ...earlier]);
   const own = new Set(preferOwn(claim, listed).map(idOf));
   return listed.flatMap(({ manifest, committedAt, policy }) => {
     const { backupId, ownerKey: madeBy } = manifest.body.header;
@@ -93,7 +118,9 @@ export function restoreItems(
     const ids = new Set([taken?.manifestId, ...versions.map(({ manifestId }) => manifestId)]);
     const guesses = claim.attempts.filter(({ manifestId }) => ids.has(manifestId));
     const isRotated = state.backups.every((each) => each.backupId !== backupId || each.receipts.length > 0);
-    const isFinished = restored.has(backupId) && isRotated && guesses.some(isSaved);
+    const isFinished =
+      taken === undefined ? earlier.has(backupId) : restored.has(backupId) && isRotated && guesses.some(isSaved);
+    const { deletedAt } = newest;
     const isExpired = unavailable.some((each) => each.backupId === backupId && each.reason === 'expired');
     const status = isExpired
       ? 'expired'
@@ -107,9 +134,11 @@ export function restoreItems(
       isOfOtherKey: !own.has(backupId) && !restored.has(backupId),
       committedAt,
       status: restored.has(backupId) ? 'restored' : status,
+      ...(deletedAt !== undefined && { deletedAt }),
       isFinished,
       releasableAt: newest.releasableAt,
-      mayTryUnasked: !isFinished && canSpareGuess && older.length === 0 && status === 'ready',
+      mayTryUnasked:
+        !isFinished && canSpareGuess && older.length === 0 && status === 'ready' && deletedAt === undefined,
       conditions: older.length === 0 ? (policy?.body.paths ?? null) : null,
     };
     return [item];
@@ -132,12 +161,13 @@ export function restoreProgress(
   // Taking over a backup starts the wait of every will of its key, so a will that still needs proof has another key.
   const uncounted = restored.size > 0 ? ['deleted', 'needs-backup', 'needs-meeting'] : ['deleted'];
   for (const { backupId, status } of wills) if (status === 'taken-over') restored.add(backupId);
+  for (const { backupId, status } of items) if (status === 'restored') restored.add(backupId);
   const newKey = takeOversOf(claim)[0]?.newOwnerKey;
   const ofNewKey = state.backups.filter(({ ownerKey }) => ownerKey === newKey).map(({ backupId }) => backupId);
   const held = new Set([...restored, ...ofNewKey]);
   const isLeft = ({ backupId }: { readonly backupId: string }): boolean => !held.has(backupId);
   const left = [
-    ...items.filter(({ isOfOtherKey }) => !isOfOtherKey),
+    ...items.filter(({ isOfOtherKey, deletedAt }) => !isOfOtherKey && deletedAt === undefined),
     ...wills.filter(({ status }) => !uncounted.includes(status)),
     ...unavailable.filter(({ reason }) => reason === 'damaged' || reason === 'after-release'),
   ].filter(isLeft);

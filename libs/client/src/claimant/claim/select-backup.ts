@@ -1,6 +1,6 @@
 /** Selects the backup to recover when guardians list several. */
 import type { FederationSize } from '@wardkeep/protocol/internal';
-import type { ClaimableVersion } from '../../internal/index.js';
+import { median, type ClaimableVersion } from '../../internal/index.js';
 import type { HeirsBackupStatus } from './heirs-status.js';
 import type { AgreedBackup } from './query-claim.js';
 
@@ -20,6 +20,12 @@ export function describeVersion(backup: AgreedBackup, backups: readonly AgreedBa
   const makers = versionsOf(backup, backups).map((each) => headerOf(each).ownerKey);
   const device = [...new Set(makers.reverse())].indexOf(ownerKey) + 1;
   return { manifestId: backup.manifest.id, backupVersion, committedAt: backup.committedAt, device };
+}
+
+/** When the owner key deleted a version, if t guardians say so. */
+export function deletionOf({ views }: AgreedBackup, size: FederationSize): { readonly deletedAt?: number } {
+  const times = [...views.values()].flatMap(({ deletedAt }) => deletedAt ?? []);
+  return times.length < size.recoverThreshold ? {} : { deletedAt: median(times) };
 }
 
 /** Omits the unopened backups for which heirs are too late. Guardians list them as waiting while another keeps the claim alive. */
