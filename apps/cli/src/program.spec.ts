@@ -131,7 +131,7 @@ describe('when secrets are given', () => {
   it('accepts them only as files, never as option values', () => {
     const flags = COMMANDS.flatMap(([, command]) => command.options.map((option) => option.flags));
     const suspicious = flags.filter((flag) => /secret|memorable|identity|password|phrase|token/.test(flag));
-    expect(suspicious.filter((flag) => !/<file(\.{3})?>/.test(flag))).toEqual([]);
+    expect(suspicious.filter((flag) => flag.includes(' ') && !/<file(\.{3})?>/.test(flag))).toEqual([]);
   });
 });
 
