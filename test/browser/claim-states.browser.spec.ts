@@ -263,7 +263,7 @@ describe('when a claimant follows a claim in the portal', () => {
     await time.pass(25 * HOUR);
     await showInNewTab(unknown);
     await heading('No backup was found');
-    await expectText('start again with that name.');
+    await expectText('start again with that name,');
     await look('claim-nothing-found');
   });
 
