@@ -45,7 +45,12 @@ function watch(binding: string): void {
   const changed = new Set<unknown>();
   const onChange = ({ target }: Event): void => {
     const field = target instanceof HTMLInputElement && target.type === 'radio' ? target.name : target;
-    if (changed.has(field)) return;
+    // A review switches the language to take its pictures.
+    const isLanguage =
+      target instanceof HTMLSelectElement &&
+      target.querySelector('[value=es]') !== null &&
+      target.closest('header') !== null;
+    if (isLanguage || changed.has(field)) return;
     changed.add(field);
     void report(true);
   };

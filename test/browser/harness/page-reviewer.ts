@@ -32,7 +32,8 @@ export class Reviewer {
     for (const [size, colorScheme] of LOOKS) {
       await setDisplay(page, size, colorScheme);
       if (this.folder !== undefined) await this.#picture(page, this.folder, `${name}-${size}`);
-      if (this.folder !== undefined && size === 'phone') await this.#pictureInSpanish(page, this.folder, name);
+      if (this.folder !== undefined && this.isWhole && size === 'phone')
+        await this.#pictureInSpanish(page, this.folder, name);
       let overflow = await overflowOf(page);
       // What floats, such as an open menu, finds its new place a moment after the window has changed.
       for (let tries = 0; overflow > 0 && tries < 20; tries += 1) {
