@@ -123,6 +123,7 @@ export const LISTED = Object.freeze({
     `),
     'test/interruptions/every-operation.',
     'test/models/',
+    'test/simulation/owner-lives.',
     'test/simulation/random-lives.',
     // Screens and their states
     ...browser(`

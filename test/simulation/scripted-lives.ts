@@ -59,10 +59,7 @@ const misreported = (lie: 'omits' | 'backdates' | 'postdates') =>
     concludeClaims,
   );
 
-export const SCRIPTS: Readonly<Record<string, Script>> = {
-  ...WILL_SCRIPTS,
-  ...REHEARSAL_LIVES,
-  ...NAME_LIVES,
+const FAULTS: Readonly<Record<string, Script>> = {
   'renewal-dropped': script(
     '2-of-3',
     enrolWill('Ada'),
@@ -310,7 +307,6 @@ export const SCRIPTS: Readonly<Record<string, Script>> = {
     inherit('Ada'),
     concludeClaims,
   ),
-  ...LIFE_EVENT_SCRIPTS,
   'replaced-plan': script(
     '2-of-3',
     enrol('Ada'),
@@ -492,3 +488,12 @@ export const SCRIPTS: Readonly<Record<string, Script>> = {
     concludeClaims,
   ),
 };
+
+const OWNERS = { ...WILL_SCRIPTS, ...REHEARSAL_LIVES, ...NAME_LIVES, ...LIFE_EVENT_SCRIPTS };
+
+export const SCRIPTS: typeof FAULTS = { ...FAULTS, ...OWNERS };
+
+/** The names that `--script` takes for several lives. */
+export const GROUPS = new Map(
+  Object.entries({ all: SCRIPTS, faults: FAULTS, owners: OWNERS }).map(([name, lives]) => [name, Object.keys(lives)]),
+);
