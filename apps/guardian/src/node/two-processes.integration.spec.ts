@@ -42,7 +42,7 @@ const COVERED = {
   ],
   shareFiles: ['makeShareFile', 'recordShareFile', 'scheduleShareFiles'],
   cases: ['createAdmissionCode', 'practise', 'tellDeath', 'admit', 'assign', 'addNote', 'removeNote'],
-  decisions: ['vote', 'unlock', 'override', 'confirmName', 'hold', 'match', 'bounce'],
+  decisions: ['vote', 'unlock', 'override', 'confirmName', 'hold', 'match', 'bounce', 'matchWill'],
   health: ['scrub', 'setAutomaticRepair', 'repair'],
   rollback: ['claimInstance'],
   reshare: [
@@ -317,6 +317,10 @@ describeOnPostgres('when requests alternate between two processes of one guardia
       });
       await ada.act('bounce', { backupId }, { params: [heirs] });
       expect((await ada.read(`/cases/${heirs}`)).backups[0].heirs.bouncedAt).toEqual(expect.any(Number));
+
+      const will = await enrolOn([ada.other, second, third], { isWill: true });
+      await ada.act('matchWill', { backupId: will.manifest.body.header.backupId, ...met }, { params: [claimId] });
+      expect((await ada.read(`/cases/${claimId}`)).wills).toMatchObject([{ matchedBy: ['Ada & Co'] }]);
     }),
   );
 

@@ -9,6 +9,7 @@ import {
   utf8,
 } from '@wardkeep/crypto/internal';
 import {
+  DEFAULT_INHERITANCE,
   EMPTY_PLAN,
   lookupId,
   newOrigin,
@@ -36,6 +37,7 @@ interface VersionChoices {
   readonly isCommitted?: boolean;
   /** The owner's address for notifications. */
   readonly mail?: string;
+  readonly isWill?: boolean;
 }
 
 /** A version with the key that signs what its owner says later. */
@@ -49,7 +51,7 @@ export interface Enrolled extends SealedBackup {
 /** Enrols a secret with these guardians. */
 export async function enrolOn(
   nodes: readonly FederationNode[],
-  { after, isCommitted = true, mail }: VersionChoices = {},
+  { after, isCommitted = true, mail, isWill = false }: VersionChoices = {},
 ): Promise<Enrolled> {
   const [first] = nodes as [FederationNode];
   const membership = await first.get(FederationService).current();
@@ -66,11 +68,13 @@ export async function enrolOn(
       origin: former?.origin ?? newOrigin(encodeBase64url(ownerKey.publicKey) as SigningKeyText, systemRng),
       backupVersion: number,
       lookupId: await lookupId(canonical, decodeBase64url(config.federationId)),
-      paths: { recovery: { unlock: 'memorable', memorable: normalizeMemorable('the blue boat at Arosa') } },
+      paths: isWill
+        ? { inheritance: { unlock: 'phrase', memorable: normalizeMemorable('for heirs') } }
+        : { recovery: { unlock: 'memorable', memorable: normalizeMemorable('the blue boat at Arosa') } },
       secrets: [{ label: 'wallet', kind: 'bip39', bytes: SecretBytes.from(utf8('legal winner')) }],
       policy: {
         number,
-        paths: { recovery: {} },
+        paths: isWill ? { inheritance: DEFAULT_INHERITANCE } : { recovery: {} },
         ...(mail !== undefined && { plan: { ...EMPTY_PLAN, owner: { contact: '', mail, language: 'en' } } }),
       },
       issuedAt: now,
