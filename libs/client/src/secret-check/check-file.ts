@@ -29,7 +29,7 @@ const LINK_CONTENTS = [
   /^https?:\/\/\S+$/i,
 ];
 /** The byte of SQLite's header that is 2 if changes go to a write-ahead log first. */
-const SQLITE_WRITE_VERSION = 18;
+const SQLITE_WAL_OFFSET = 18;
 
 interface FileToCheck {
   readonly bytes: Uint8Array;
@@ -46,5 +46,5 @@ export function findFileWarning({ bytes, fileName = '', hasJournal }: FileToChec
   if (isLink) return 'link-file';
   // An encrypted database has a journal too, but no readable header.
   if (hasJournal !== undefined) return hasJournal ? 'database-in-use' : null;
-  return text.startsWith('SQLite format 3\0') && bytes[SQLITE_WRITE_VERSION] === 2 ? 'database-may-be-in-use' : null;
+  return text.startsWith('SQLite format 3\0') && bytes[SQLITE_WAL_OFFSET] === 2 ? 'database-may-be-in-use' : null;
 }
