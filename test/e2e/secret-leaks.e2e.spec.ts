@@ -144,7 +144,7 @@ describe("when nodes log at debug level through a backup's whole lifecycle", () 
     expect([count('socket'), count('folder') >= folders().length, count('file') > 12]).toEqual([3, true, true]);
   });
 
-  it("leaks no secret into the CLI's arguments, environment, state or output", async () => {
+  it("leaks no secret into the CLI's arguments, environment or output, and stores only the owner's name", async () => {
     const folder = federation.world.path('cli');
     mkdirSync(folder, { mode: 0o700 });
     const file = (name: string, content: string): string => {
@@ -171,12 +171,14 @@ describe("when nodes log at debug level through a backup's whole lifecycle", () 
     expect(seen[0]?.bytes.toString()).toContain('--memorable-file');
     const kept = await readFolder(`${folder}/state`);
     const places = [...seen, ...kept, { name: 'output', bytes: Buffer.from(said) }];
-    expect(
-      findSecrets(
-        places,
-        life.secrets.filter(({ name }) => !name.startsWith('lookup')),
-      ),
-    ).toEqual([]);
+    const found = findSecrets(
+      places,
+      life.secrets.filter(({ name }) => !name.startsWith('lookup')),
+    );
+    // The device state remembers whose item it is (ADR 64).
+    expect([...new Set(found.map(({ secret, place }) => `${secret} in ${place}`))]).toEqual([
+      `identity in ${folder}/state/state.json`,
+    ]);
   });
 
   it('restricts the console socket to its own user (mode 0600)', async () => {
