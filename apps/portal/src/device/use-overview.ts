@@ -1,6 +1,5 @@
 import { useQuery, useQueryClient, type UseQueryResult } from '@tanstack/react-query';
 import type { DeviceOverview } from '@wardkeep/client/browser';
-import { distinctLabel } from '@wardkeep/client/internal';
 import { useCallback, useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { portalClient } from './client.js';
@@ -14,8 +13,11 @@ function useNaming(): (overview: DeviceOverview) => DeviceOverview {
     (overview) => {
       const taken = overview.backups.map(({ label }) => label);
       const backups = overview.backups.map((backup) => {
-        const label =
-          backup.label || distinctLabel(t(backup.isWill ? 'backups.unnamedWill' : 'backups.unnamed'), taken);
+        if (backup.label !== '') return backup;
+        const name = t(backup.isWill ? 'backups.unnamedWill' : 'backups.unnamed');
+        // Not `distinctLabel`, which would add the protocol's schemas to the first load.
+        let label: string = name;
+        for (let number = 2; taken.includes(label); number++) label = `${name} ${String(number)}`;
         taken.push(label);
         return { ...backup, label };
       });
