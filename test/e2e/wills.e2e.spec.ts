@@ -88,3 +88,20 @@ it('lets operators override a deletion and match an only will on the command lin
   await untilWillIs(claimId, 'deleted');
   expect(await run('override', 1)).toMatch(/the owner key is compromised.*DELETED/s);
 });
+
+it('keeps the claim after the will has moved, while a backup that the lost device renewed needs a new one', async () => {
+  const ada = await enrolPerson(federation);
+  const { identity, memorable } = ada;
+  const other = await enrolPerson(federation, { identity, device: ada.device });
+  await client.enrol(ada.device, willOf(ada));
+  const { device, claimId } = await approvedClaim(ada);
+  await client.finishRecovery(device, await client.recover(device, { backup: ada.backupId, memorable }));
+  await client.rotate(ada.device, { backupId: other.backupId, identity, memorable, secrets: willOf(ada).secrets });
+  await untilWillIs(claimId, 'ready');
+  expect((await client.checkUp(device)).backups).toHaveLength(2);
+  expect((await client.claimStatus(device)).progress).toMatchObject({
+    restored: 2,
+    isLockedOut: false,
+    unavailable: [{ backupId: other.backupId, reason: 'after-release' }],
+  });
+});
