@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { checkUp, deleteBackup, recover, sendEvidence, type ClientContext } from '@wardkeep/client/internal';
+import { checkUp, deleteBackup, recover, rehearse, sendEvidence, type ClientContext } from '@wardkeep/client/internal';
 import { utf8 } from '@wardkeep/crypto/internal';
 import {
   parseEnvelope,
@@ -64,6 +64,7 @@ describe('when nodes receive malformed requests', () => {
     person = await enrolPerson(federation, { identity, device: await deviceOf() });
     const other = await enrolPerson(federation, { identity: newIdentity(), device: person.device });
     await checkUp(person.device);
+    expect(await rehearse(person.device, person)).toMatchObject({ outcome: 'right' });
     await deleteBackup(person.device, other.backupId);
     const device = await deviceOf();
     const pdf = new Uint8Array([...utf8('%PDF-1.7 '), ...new Uint8Array(500)]);

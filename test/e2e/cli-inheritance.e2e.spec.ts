@@ -110,7 +110,10 @@ describe('when an owner sets an inheritance policy', () => {
     await mustSucceed('check-in', ...state('phone'));
     const { events } = await mustSucceed('activity', ...state('phone'));
     expect(events.map(({ what }: Answer) => what)).toEqual(expect.arrayContaining(['enrolled', 'policy', 'check-in']));
-    expect(events.at(-1)).toMatchObject({ what: 'check-in' });
+    // Within a minute of the renewal's rehearsal, a check-in repeats that one, so it need not be last.
+    const times = events.map(({ at }: Answer) => at);
+    expect(times.at(-1)).toBeGreaterThan(times[0]);
+    expect(times).toEqual(times.toSorted((a: number, b: number) => a - b));
   });
 });
 
