@@ -1,7 +1,9 @@
-// Lives in which an owner's family changes.
+// Lives in which an owner's family, device or plans change.
 import * as the from './commands/index.js';
 import { changeName } from './commands/change-name.js';
+import { changePlanChecked, renewChecked } from './commands/checked-changes.js';
 import { replaceBeneficiary } from './commands/replace-beneficiary.js';
+import { restoreAll } from './commands/restore-all.js';
 import type { Life } from './life.js';
 import { concludeClaims } from './random-life.js';
 import type { Script } from './run-life.js';
@@ -56,5 +58,37 @@ export const LIFE_EVENT_SCRIPTS: Readonly<Record<string, Script>> = {
     inherit('Ada'),
     concludeClaims,
     opened([], [1]),
+  ),
+  'checked-changes': script(
+    '2-of-3',
+    enrolWill('Ada'),
+    on('Ada', changePlanChecked, terms({ silenceDays: 180 })),
+    wait(8),
+    replace(1),
+    on('Ada', changePlanChecked, terms()),
+    on('Ada', renewChecked, { terms: terms(), isSameSecret: false }),
+    on('Ada', the.claimAsOwner, QUORUM),
+    wait(2),
+    on("Ada's claim 1", the.recover, { isDefault: true, isAll: false }),
+    on('Ada', renewChecked, { terms: terms(), isSameSecret: true }),
+    on('Ada', the.die),
+    inherit('Ada'),
+    concludeClaims,
+  ),
+  'three-backups-restored-across-reshare': script(
+    '2-of-3',
+    enrolWill('Ada'),
+    addWill('Ada', { memorable: 'seven herons by the mill' }),
+    addWill('Ada', { memorable: 'seven herons by the mill' }),
+    on('Ada', the.loseDevice),
+    on('Ada', the.claimAsOwner, QUORUM),
+    wait(8),
+    on('Ada', restoreAll, { opens: 2 }),
+    replace(1),
+    wait(8),
+    on('Ada', restoreAll, { opens: 1 }),
+    on('Ada', the.die),
+    inherit('Ada'),
+    concludeClaims,
   ),
 };

@@ -1,7 +1,5 @@
 // Short lives that each reproduce one fault of an earlier release. They use the same commands and the same oracle as random lives.
-import { changePlanChecked, renewChecked } from './commands/checked-changes.js';
 import * as the from './commands/index.js';
-import { restoreAll } from './commands/restore-all.js';
 import { checkClaimantMail, checkExtendedWait } from './invariants/cases.js';
 import { checkConditions } from './invariants/conditions.js';
 import { LIFE_EVENT_SCRIPTS } from './life-event-scripts.js';
@@ -68,22 +66,6 @@ const FAULTS: Readonly<Record<string, Script>> = {
     on('Ada', the.die),
     inherit('Ada', 'Stranger'),
     wait(70),
-  ),
-  'checked-changes': script(
-    '2-of-3',
-    enrolWill('Ada'),
-    on('Ada', changePlanChecked, terms({ silenceDays: 180 })),
-    wait(8),
-    replace(1),
-    on('Ada', changePlanChecked, terms()),
-    on('Ada', renewChecked, { terms: terms(), isSameSecret: false }),
-    on('Ada', the.claimAsOwner, QUORUM),
-    wait(2),
-    on("Ada's claim 1", the.recover, { isDefault: true, isAll: false }),
-    on('Ada', renewChecked, { terms: terms(), isSameSecret: true }),
-    on('Ada', the.die),
-    inherit('Ada'),
-    concludeClaims,
   ),
   'renewed-after-drop': script(
     '2-of-3',
@@ -427,22 +409,6 @@ const FAULTS: Readonly<Record<string, Script>> = {
     on('Ada', the.addHeirs, terms()),
     wait(130),
     replace(2),
-    on('Ada', the.die),
-    inherit('Ada'),
-    concludeClaims,
-  ),
-  'three-backups-restored-across-reshare': script(
-    '2-of-3',
-    enrolWill('Ada'),
-    addWill('Ada', { memorable: 'seven herons by the mill' }),
-    addWill('Ada', { memorable: 'seven herons by the mill' }),
-    on('Ada', the.loseDevice),
-    on('Ada', the.claimAsOwner, QUORUM),
-    wait(8),
-    on('Ada', restoreAll, { opens: 2 }),
-    replace(1),
-    wait(8),
-    on('Ada', restoreAll, { opens: 1 }),
     on('Ada', the.die),
     inherit('Ada'),
     concludeClaims,
