@@ -13,7 +13,7 @@ export function sinceOpened<T extends { readonly at: number }>(reading: Reading,
   );
 }
 
-/** Whoever got a will unopened may be an impostor, so the conditions before that bind until its content is replaced. */
+/** A will taken over unopened may be an impostor's, so its earlier conditions bind until its content is replaced. */
 export function bindingPolicies(reading: Reading): Policy[] {
   const { form, policies, versions, takeOvers } = reading.item;
   const standing = policies.filter((each) => !isVoid(reading, each));

@@ -51,7 +51,7 @@ export class ExecutorNameService {
     return null;
   }
 
-  /** Whoever first named a digest was free to choose the person, so that name needs no comparison. */
+  /** The first policy with a digest was free to choose its person, so that name needs no comparison. */
   private async findOriginal(digest: string, { row, policies }: BackupSnapshot): Promise<Executor | undefined> {
     const [first] = policies
       .filter(({ body }) => body.paths.inheritance?.executors.some((each) => each.digest === digest))
