@@ -21,9 +21,9 @@ afterAll(async () => {
   await federation?.close();
 }, 30_000);
 
-it('shows whom the will names, and starts its wait with the second match', async () => {
+it('shows whom the will names and that it was renamed, and starts its wait with the second match', async () => {
   const reviewer = new Reviewer();
-  const { backupId } = await enrolEstate(federation);
+  const { backupId } = await enrolEstate(federation, { ...ADA, surname: 'Muster' });
   const claim = await claimAs(federation, ADA, { approvedBy: [1, 2] });
   await untilApproved(federation, claim, [1, 2, 3], 2);
   const met = { backupId, identity: ADA, method: 'in-person', documents: ['passport'] };
@@ -32,6 +32,8 @@ it('shows whom the will names, and starts its wait with the second match', async
   const panel = admin.locator('[data-panel=match-will]');
   await expect(admin.getByText('Another guardian has confirmed that a will')).toBeVisible();
   await expect(panel.getByText('Bruno')).toBeVisible();
+  await expect(panel.getByText('First enrolled, under another name')).toBeVisible();
+  await expect(panel.getByText('Under this name since')).toBeVisible();
   await panel.getByRole('button', { name: 'Match this will' }).click();
   await panel.getByLabel('Surname').fill(ADA.surname);
   await panel.getByLabel('Given names').fill(ADA.givenNames);

@@ -81,7 +81,6 @@ export interface Owner extends OwnerHistory {
   readonly name: string;
   /** Set once she has moved her items to a new name. */
   surname?: string;
-  renamedAt?: number;
   readonly items: RealItem[];
   readonly claims: RealClaim[];
   /** The device that she used last. */

@@ -4,6 +4,7 @@ import {
   enrol,
   joinClaim,
   nameExecutors,
+  rotate,
   sendEvidence,
   type ClientContext,
 } from '@wardkeep/client/internal';
@@ -24,14 +25,15 @@ PNG.bytes.set([0x89, 0x50, 0x4e, 0x47]);
 /** Ada leaves something to Bruno and Clara, who must come together, and tells guardians whom to ask. */
 export async function enrolEstate(
   federation: RunningFederation,
+  formerName?: IdentityInput,
 ): Promise<{ readonly device: ClientContext; readonly backupId: BackupId }> {
   const device = await joinedDevice(federation);
   const { named, told } = await nameExecutors(device, [
     { identity: HEIR, contact: '+41 44 000 00 01' },
     { identity: NIECE, contact: '+41 44 000 00 02' },
   ]);
-  const { backupId } = await enrol(device, {
-    identity: DEAD,
+  const estate = (identity: IdentityInput): Parameters<typeof enrol>[1] => ({
+    identity,
     memorable: null,
     secrets: [{ label: 'wallet', kind: 'note', bytes: SecretBytes.from(utf8('under the third stone')) }],
     inheritance: {
@@ -47,6 +49,8 @@ export async function enrolEstate(
       instruction: 'Call my sister first',
     },
   });
+  const { backupId } = await enrol(device, estate(formerName ?? DEAD));
+  if (formerName !== undefined) await rotate(device, { ...estate(DEAD), backupId });
   return { device, backupId };
 }
 

@@ -14,7 +14,6 @@ export const changeName = command({
     ),
   async run(life, owner, terms) {
     owner.surname = `${enrolledNameOf(owner).surname} Berg`;
-    owner.renamedAt = Date.now();
     const identity = enrolledNameOf(owner);
     const backupIds = owner.items.map(({ backupId }) => backupId!);
     await life.onDevice(owner.device, (device) => startNameChange(device, { identity, backupIds }));

@@ -30,14 +30,12 @@ export async function checkCases(life: Life, claim: RealClaim): Promise<void> {
       if (shown === undefined) continue;
       const opensAt = shown.heirs?.waitsUntil ?? shown.releasableAt;
       checkDeadlines(life, claim, newestOf(item), { where: guardian.name, guardians: [guardian], opensAt, expiresAt });
-      const { enrolledAt = 0 } = shown;
+      const { firstEnrolledAt = 0 } = shown;
       const { at } = item.versions[0]!;
-      // Tolerance: an item dates from its first version under the claimed name, which a newcomer cannot tell (ADR 64).
-      const renamedAt = item.versions.find((each) => each.at >= (claim.owner.renamedAt ?? 0))?.at ?? at;
-      if (enrolledAt < dateOf(situation, at, 'earliest') || enrolledAt > dateOf(situation, renamedAt, 'latest'))
+      if (firstEnrolledAt < dateOf(situation, at, 'earliest') || firstEnrolledAt > dateOf(situation, at, 'latest'))
         life.fail(
           'status',
-          `${guardian.name} dates ${item.name} ${dayOf(enrolledAt)}, but it was enrolled on ${dayOf(at)}`,
+          `${guardian.name} dates ${item.name} ${dayOf(firstEnrolledAt)}, but it was enrolled on ${dayOf(at)}`,
         );
     }
   }

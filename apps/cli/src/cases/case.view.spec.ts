@@ -31,9 +31,16 @@ describe('when a case is printed', () => {
   it.each([true, false])('shows the first enrolment and a deletion (in effect: %s)', (isSuperseded) => {
     const history = { enrolledAt: FEDERATIONS, deletedAt: OWNERS, unclaimable: isSuperseded ? 'deleted' : null };
     const text = shown(caseOf(null, { backups: [{ ...BACKUP, ...history, isSuperseded }] }));
-    expect(text).toContain(`first enrolled under this name ${formatTime(FEDERATIONS)}`);
+    expect(text).toContain(`first enrolled ${formatTime(FEDERATIONS)}\n`);
     expect(text).toContain(`DELETED with the owner key ${formatTime(OWNERS)}`);
     expect(text).not.toContain('replaced');
+  });
+
+  it('shows both dates of a renamed backup', () => {
+    const text = shown(caseOf(null, { backups: [{ ...BACKUP, firstEnrolledAt: FEDERATIONS, enrolledAt: OWNERS }] }));
+    expect(text).toContain(
+      `first enrolled ${formatTime(FEDERATIONS)} under ANOTHER NAME; renamed ${formatTime(OWNERS)}`,
+    );
   });
 
   it('gives no date for a claim that has ended', () => {

@@ -11,6 +11,7 @@ import { executorsOf } from '../inheritance/case-people.js';
 import { heirsBackupLines, heirsCaseLines } from '../inheritance/case.view.js';
 import { formatTime } from '../terminal/time.js';
 import { nextStepLines, stageLines, statusOf } from './case-progress.view.js';
+import { enrolmentLines } from './enrolment.view.js';
 import { willLines } from './will.view.js';
 
 export function caseListLines(cases: readonly CaseSummary[]): string[] {
@@ -89,10 +90,11 @@ const UNCLAIMABLE = Object.freeze({
   'after-release': 'made after a release to this claim, so it needs a new claim',
 });
 
-function historyLines({ enrolledAt, deletedAt = null, isSuperseded }: CaseBackup): string[] {
+function historyLines(backup: CaseBackup): string[] {
+  const { deletedAt = null, isSuperseded } = backup;
   const effect = isSuperseded ? 'only an override can undo that' : 'this claim can still open it';
   return [
-    ...(enrolledAt === undefined ? [] : [`    first enrolled under this name ${formatTime(enrolledAt)}`]),
+    ...enrolmentLines(backup).map((line) => `    ${line}`),
     ...(deletedAt === null ? [] : [`    DELETED with the owner key ${formatTime(deletedAt)}; ${effect}`]),
   ];
 }

@@ -1,5 +1,6 @@
 import type { CaseWill } from '@wardkeep/protocol/internal';
 import { formatTime } from '../terminal/time.js';
+import { enrolmentLines } from './enrolment.view.js';
 
 const STATUSES: Readonly<Record<CaseWill['status'], string>> = {
   'taken-over': 'taken over by the claimant, unopened',
@@ -19,7 +20,8 @@ export function willLines(will: CaseWill): string[] {
   const { backupId, status, readyAt, deletedAt, changedAt, overriddenAt, named, matchedBy } = will;
   const until = status === 'waiting' && readyAt !== null ? ` until ${formatTime(readyAt)}` : '';
   const details = [
-    `first enrolled under this name ${formatTime(will.enrolledAt)}; needs ${String(will.approvalsNeeded)} guardians`,
+    ...enrolmentLines(will),
+    `needs ${String(will.approvalsNeeded)} guardians`,
     deletedAt !== null &&
       `DELETED with the owner key ${formatTime(deletedAt)}; override only if the claimant did not delete it`,
     changedAt !== null && `its conditions were loosened ${formatTime(changedAt)}`,

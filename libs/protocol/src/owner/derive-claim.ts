@@ -27,6 +27,7 @@ export interface ClaimedVersion
   readonly ownerId: string;
   /** When the item's first version under this identity was committed. */
   readonly enrolledAt: number;
+  readonly firstEnrolledAt: number;
   readonly state: BackupState;
   /** The conditions for heirs; null for a recovery. */
   readonly terms: HeirsTerms | null;
@@ -207,6 +208,7 @@ function describe(
     backupId: item.record.backupId,
     ownerId: item.ownerId,
     enrolledAt: item.enrolledAt,
+    firstEnrolledAt: item.firstEnrolledAt,
     overriddenAt: overrideFor(item, claim),
     isClaimable: unclaimable === null,
     alongside: item.versions.filter((each) => each.isCurrent && each !== version).map((each) => each.manifestId),

@@ -10,6 +10,8 @@ export interface ItemState {
   readonly ownerId: string;
   /** When its first version under this identity was committed. */
   readonly enrolledAt: number;
+  /** The same under any identity. It is only shown, and starts no wait. */
+  readonly firstEnrolledAt: number;
   readonly versions: readonly VersionState[];
   /** Selects the statements that count for this item and that no override on it has voided. */
   standing(acts: readonly OwnerAct[]): readonly OwnerAct[];
@@ -32,16 +34,12 @@ function itemStateOf(record: ItemRecord, chain: KeyChain, now: number): ItemStat
   // An override on another item leaves a thief's versions and conditions on this one, so it must not open it.
   const standing = (acts: readonly OwnerAct[]): OwnerAct[] =>
     acts.filter((act) => chain.countsFor(act, record) && !isVoid(record, act.by, act.notBefore, now));
-  const isUnderName = ({ backupVersion }: { readonly backupVersion: number }) =>
-    backupVersion > (record.renamedAfter ?? 0);
   let signs: readonly number[] | undefined;
   return {
     record,
     ownerId: chain.id,
-    enrolledAt: Math.min(
-      ...record.commits.filter(isUnderName).map(({ receivedAt }) => receivedAt),
-      ...record.versions.filter(isUnderName).map(({ committedAt }) => committedAt),
-    ),
+    enrolledAt: firstCommitAfter(record, record.renamedAfter ?? 0),
+    firstEnrolledAt: firstCommitAfter(record, 0),
     versions: versionsOf(record, now),
     standing,
     history: (named) => historyOf(record, chain, named, now),
@@ -51,6 +49,12 @@ function itemStateOf(record: ItemRecord, chain: KeyChain, now: number): ItemStat
         .sort((a, b) => a - b)),
   };
 }
+
+const firstCommitAfter = ({ commits, versions }: ItemRecord, version: number): number =>
+  Math.min(
+    ...commits.filter(({ backupVersion }) => backupVersion > version).map(({ receivedAt }) => receivedAt),
+    ...versions.filter(({ backupVersion }) => backupVersion > version).map(({ committedAt }) => committedAt),
+  );
 
 function historyOf(
   { backupId: own }: ItemRecord,

@@ -19,8 +19,9 @@ export interface ClaimedWill extends Pick<
   readonly backupId: string;
   readonly ownerId: string;
   readonly enrolledAt: number;
+  readonly firstEnrolledAt: number;
   readonly state: BackupState;
-  /** What shows that it is the claimant's: a backup that the claim took over, or at least one guardian's match. */
+  /** The evidence that it is the claimant's: a backup that the claim took over, or at least one guardian's match. */
   readonly link: 'backup' | 'match' | null;
   /** Whether the claim covers a backup whose take-over would prove it. */
   readonly hasBackup: boolean;
@@ -111,6 +112,7 @@ function describe(will: Will, claim: ClaimRecord, now: number): ClaimedWill {
     ...{ backupId, manifestId, backupVersion, policies, lacksPolicy, deletedAt, state, hasBackup, takenBy },
     ownerId: item.ownerId,
     enrolledAt: item.enrolledAt,
+    firstEnrolledAt: item.firstEnrolledAt,
     link: provenAt < Infinity ? 'backup' : linkedAt < Infinity ? 'match' : null,
     matchedBy: [...new Set(approvals.map(({ vote }) => vote.by.index))],
     vetoedBy: [...new Set(objections.map(({ by }) => by))].sort(),

@@ -5,6 +5,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Fact } from '../../shell/facts.js';
 import { backupsWithTask, hasReleaseDate, isGuessed, isUnderWay, noonOf } from './case-state.js';
+import { EnrolmentDates } from './enrolment-dates.js';
 import { OverrideForm } from './override-form.js';
 import { OwnerChanges } from './owner-changes.js';
 import { UnlockForm } from './unlock-form.js';
@@ -73,7 +74,7 @@ function BackupRow({ one, backup, mayDecide }: Props): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
   const [opened, setOpened] = useState<'unlock' | 'override' | null>(null);
-  const { guesses, enrolledAt } = backup;
+  const { guesses } = backup;
   const why = backup.unclaimable ?? 'replaced';
   const now = useNow(60_000);
   // A task's form is at the top of the page already.
@@ -110,7 +111,7 @@ function BackupRow({ one, backup, mayDecide }: Props): React.JSX.Element {
             />
           ) : null}
           <Fact label={t('backup.approvals')} value={backup.approvalsNeeded} />
-          {enrolledAt === undefined ? null : <Fact label={t('match.made')} value={format.date(enrolledAt)} />}
+          <EnrolmentDates item={backup} />
           <Fact
             label={t('backup.committed')}
             value={backup.committedAt === null ? t('backup.notCommitted') : format.date(backup.committedAt)}

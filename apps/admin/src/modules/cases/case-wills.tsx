@@ -4,6 +4,7 @@ import { Icon, SectionCard, useFormat, useNow } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Fact } from '../../shell/facts.js';
+import { EnrolmentDates } from './enrolment-dates.js';
 import { type WillAction, WillForm } from './will-form.js';
 
 interface Props {
@@ -18,7 +19,6 @@ function WillFacts({ one, will }: { readonly one: CaseView; readonly will: CaseW
   const { deletedAt, changedAt, overriddenAt } = will;
   const overriders = one.overrides.filter(({ backupId }) => backupId === will.backupId).map(({ name }) => name);
   const facts = [
-    [t('match.made'), format.date(will.enrolledAt)],
     [t('backup.approvals'), String(will.approvalsNeeded)],
     [t('changes.named'), will.named.join('; ')],
     [t('wills.facts'), will.facts ?? ''],
@@ -40,6 +40,7 @@ function WillFacts({ one, will }: { readonly one: CaseView; readonly will: CaseW
         </Alert>
       )}
       <dl className="admin-facts">
+        <EnrolmentDates item={will} />
         {facts.map(([label, value]) => (value === '' ? null : <Fact key={label} label={label} value={value} />))}
       </dl>
       {overriddenAt === null ? null : (

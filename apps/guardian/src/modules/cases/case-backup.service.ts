@@ -53,6 +53,7 @@ export class CaseBackupService {
       path: on,
       committedAt: row.committed_at,
       enrolledAt: backup.enrolledAt,
+      firstEnrolledAt: backup.firstEnrolledAt,
       deletedAt: backup.deletedAt,
       unclaimable: backup.unclaimable,
       contact: await this.contactOf(backup, snapshot),

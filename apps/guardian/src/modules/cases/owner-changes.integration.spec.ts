@@ -48,6 +48,15 @@ describeOnBothEngines('what guardians and claimants are told', (databases) => {
     expect(await shown(await node.openClaim())).toMatchObject({ enrolledAt: START, backupVersion: 3 });
   });
 
+  it('dates both the enrolment of a backup and its move to the claimed name', async () => {
+    await node.enrol('ada', undefined, { lookup: 'maiden name' });
+    for (const number of [2, 3]) {
+      node.clock.time += DAY;
+      await node.enrol('ada', undefined, { number, backupVersion: number });
+    }
+    expect(await shown(await node.openClaim())).toMatchObject({ firstEnrolledAt: START, enrolledAt: START + DAY });
+  });
+
   it.each([
     ['a new beneficiary', FRIEND, 'EXECUTOR_NOT_NAMED'],
     ['the same beneficiary', NOTARY, 'EVIDENCE_MISSING'],

@@ -19,6 +19,8 @@ export const caseWill = z.object({
   toOverride: z.object({ ownerKey: z.string(), backupIds: z.array(idText) }).nullable(),
   status: z.enum(WILL_STATUSES),
   enrolledAt: timestampField,
+  /** Earlier than `enrolledAt` if it was first enrolled under another name. */
+  firstEnrolledAt: timestampField.optional(),
   readyAt: timestampField.nullable(),
   /** The names of the guardians whose matches count. */
   matchedBy: z.array(z.string()),

@@ -123,8 +123,10 @@ const caseBackup = z.object({
   backupVersion: z.int(),
   path: pathField,
   committedAt: timestampField.nullable(),
-  /** When the backup's first version was committed. Renewals and recoveries do not change it. */
+  /** When the backup's first version was committed, or its renewal under the claimed name if this node saw one. */
   enrolledAt: timestampField.optional(),
+  /** Earlier than `enrolledAt` if it was first enrolled under another name. */
+  firstEnrolledAt: timestampField.optional(),
   /** When the owner key deleted this version; null if no deletion stands. */
   deletedAt: timestampField.nullable().optional(),
   /** Why `isSuperseded` is set. `after-release`: the version was committed after a release to this claim. */

@@ -1,20 +1,12 @@
 import { Alert, Checkbox, Fieldset, List, NativeSelect, Stack, Text } from '@mantine/core';
 import { type CaseView, EVIDENCE_KINDS } from '@wardkeep/protocol/internal';
-import {
-  ConfirmByHold,
-  ErrorNotice,
-  Hint,
-  Icon,
-  SectionCard,
-  UnsavedInputGuard,
-  useFormat,
-  useNow,
-} from '@wardkeep/ui';
+import { ConfirmByHold, ErrorNotice, Hint, Icon, SectionCard, UnsavedInputGuard, useFormat } from '@wardkeep/ui';
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useFederation } from '../../../api/queries.js';
 import { nothing } from '../../../api/request.js';
 import { useAction } from '../../../api/use-action.js';
+import { EnrolmentDates } from '../enrolment-dates.js';
 import { OwnerChanges } from '../owner-changes.js';
 import {
   type BackupDraft,
@@ -33,18 +25,10 @@ type Heirs = NonNullable<CaseView['heirs']>;
 function OwnerWords({ backup }: { readonly backup: BackupToMatch }): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
-  const now = useNow();
   const { heirs } = backup;
-  const enrolledAt = backup.enrolledAt ?? backup.committedAt;
   const named = heirs.named.filter(({ change }) => change === undefined);
   const papers = ['death', 'identity', ...heirs.papers].map((kind) => t(`evidence.kinds.${kind}`));
   const facts: readonly (readonly [label: string, value: ReactNode])[] = [
-    [
-      t('match.made'),
-      enrolledAt === null
-        ? t('backup.notCommitted')
-        : `${format.date(enrolledAt)} (${format.relative(Math.min(enrolledAt, now), now)})`,
-    ],
     [
       t('backup.committed'),
       backup.backupVersion === 1 || backup.committedAt === null ? null : format.date(backup.committedAt),
@@ -60,6 +44,7 @@ function OwnerWords({ backup }: { readonly backup: BackupToMatch }): React.JSX.E
   return (
     <>
       <dl className="admin-facts">
+        <EnrolmentDates item={backup} />
         {facts.map(([label, value]) =>
           value === null || value === '' ? null : (
             <div key={label}>

@@ -1,0 +1,26 @@
+import type { CaseBackup } from '@wardkeep/protocol/internal';
+import { useFormat, useNow } from '@wardkeep/ui';
+import { useTranslation } from 'react-i18next';
+import { Fact } from '../../shell/facts.js';
+
+interface Props {
+  readonly item: Pick<CaseBackup, 'enrolledAt' | 'firstEnrolledAt'>;
+}
+
+/** A renamed item gets both dates, because anyone can move an old backup to another person's name. */
+export function EnrolmentDates({
+  item: { enrolledAt, firstEnrolledAt = enrolledAt },
+}: Props): React.JSX.Element | null {
+  const { t } = useTranslation();
+  const format = useFormat();
+  const now = useNow(60_000);
+  if (enrolledAt === undefined || firstEnrolledAt === undefined) return null;
+  const dated = (at: number): string => `${format.date(at)} (${format.relative(Math.min(at, now), now)})`;
+  const isRenamed = firstEnrolledAt < enrolledAt;
+  return (
+    <>
+      <Fact label={t(isRenamed ? 'match.madeAsOther' : 'match.made')} value={dated(firstEnrolledAt)} />
+      {isRenamed ? <Fact label={t('match.renamed')} value={dated(enrolledAt)} /> : null}
+    </>
+  );
+}

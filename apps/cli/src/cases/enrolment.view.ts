@@ -1,0 +1,11 @@
+import type { CaseView } from '@wardkeep/protocol/internal';
+import { formatTime } from '../terminal/time.js';
+
+type Item = Pick<CaseView['backups'][number], 'enrolledAt' | 'firstEnrolledAt'>;
+
+/** A renamed item gets both dates, because anyone can move an old backup to another person's name. */
+export function enrolmentLines({ enrolledAt, firstEnrolledAt = enrolledAt }: Item): string[] {
+  if (enrolledAt === undefined || firstEnrolledAt === undefined) return [];
+  const renamed = firstEnrolledAt < enrolledAt ? ` under ANOTHER NAME; renamed ${formatTime(enrolledAt)}` : '';
+  return [`first enrolled ${formatTime(firstEnrolledAt)}${renamed}`];
+}
