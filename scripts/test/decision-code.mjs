@@ -22,6 +22,7 @@ export const DECISION_CODE = Object.freeze(
     'membership/terms.ts',
     'recovery/policy-in-force.ts',
     'recovery/veto.ts',
+    'recovery/will-take-over.ts',
     'release/attempt.ts',
     'release/claimable-versions.ts',
     'release/guess-limit.ts',
