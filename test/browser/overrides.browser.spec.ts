@@ -8,6 +8,7 @@ import { RunningFederation } from '../e2e/harness/index.js';
 import {
   addOperator,
   BrowserTime,
+  fillFormerName,
   goToPath,
   hold,
   importDeviceState,
@@ -58,7 +59,7 @@ afterAll(async () => {
   await federation?.close();
 }, 30_000);
 
-it('offers a second guardian one form for both backups, and none once it has signed', async () => {
+it('offers a second guardian one form for both backups, under a new name too, and none once it has signed', async () => {
   const { identity, backupId } = replaced;
   const body = { backupId, identity, method: 'in-person', documents: ['passport'] };
   await federation.at(2).post(`/admin/v1/cases/${claim.claimId}/override`, body);
@@ -66,12 +67,13 @@ it('offers a second guardian one form for both backups, and none once it has sig
   page = await signIn(await newPerson(), federation.at(1), `/cases/${claim.claimId}`, 'paul');
   await expectText('This also overrides the key on backup');
   await expectText('You approved this claim.');
-  await page.getByLabel('Surname').fill(identity.surname);
+  await page.getByLabel('Surname').fill('Okafor');
   await page.getByLabel('Given names').fill(identity.givenNames);
   await page.getByLabel('Date of birth').fill(identity.dateOfBirth);
   await page.getByLabel('Met in person').check();
   await page.getByLabel('Passport').check();
-  await reviewer.look(page, 'override-two-backups');
+  await fillFormerName(page, identity);
+  await reviewer.look(page, 'override-former-name');
   await hold(page, 'Hold to sign override');
   await stepUp(page);
   await expectText('Enough guardians have signed the override.');

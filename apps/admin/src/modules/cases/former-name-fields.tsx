@@ -1,4 +1,4 @@
-import { Button, Fieldset, Radio, Stack } from '@mantine/core';
+import { Button, Fieldset, Radio, Stack, Text } from '@mantine/core';
 import { NAME_PROOFS } from '@wardkeep/protocol/internal';
 import { Hint } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
@@ -51,7 +51,14 @@ export function FormerNameFields({ present, value, onChange }: Props): React.JSX
         </Button>
       </div>
       {value === null ? null : (
-        <Fieldset variant="unstyled" legend={<strong>{t('formerName.title')}</strong>}>
+        <Fieldset
+          variant="unstyled"
+          legend={
+            <Text span size="lg" fw={700}>
+              {t('formerName.title')}
+            </Text>
+          }
+        >
           <Stack>
             <Hint>{t('formerName.text')}</Hint>
             <IdentityFields value={value.identity} onChange={(identity) => onChange({ ...value, identity })} />
