@@ -111,6 +111,8 @@ it("opens two backups with one text, again after a reload, and counts the third 
   const page = await owner.reopen(first);
   await expect(page.getByText('Already on this device').first()).toBeVisible();
   expect(await page.getByRole('radio', { checked: true }).count()).toBe(0);
+  await expect(page.getByText('It may not be yours')).toBeVisible();
+  await reviewer.look(page, 'restore-choice-reloaded');
   await page.getByRole('radio').nth(1).check();
   await openBackups(page, TEXT);
   expect(await page.getByRole('button', { name: 'Save as file' }).count()).toBe(2);
@@ -123,6 +125,17 @@ it("opens two backups with one text, again after a reload, and counts the third 
   await expect(page.getByText('3 of 3 restored')).toBeVisible();
   await page.close();
 }, 240_000);
+
+it('warns before restoring a deleted backup', async () => {
+  const { device, identity, backupId } = await enrolPerson(federation, { device: await time.device() });
+  await deleteBackup(device, backupId);
+  const { page } = await newPhone(identity);
+  await expect(page.getByText('Deleted on').first()).toBeVisible();
+  await page.getByRole('radio').check();
+  await expect(page.getByRole('alert').getByText('cancels the deletion')).toBeVisible();
+  await reviewer.look(page, 'restore-deleted');
+  await page.close();
+});
 
 it('shows the beneficiary before renewing, and says that the old device is locked out only once the will has moved', async () => {
   const [identity, lost] = [newIdentity(), await time.device()];

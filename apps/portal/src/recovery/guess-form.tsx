@@ -1,7 +1,7 @@
-import { Checkbox, Radio, Stack, Text } from '@mantine/core';
+import { Alert, Checkbox, Radio, Stack, Text } from '@mantine/core';
 import type { ClaimedBackupStatus, ClaimStatusReport } from '@wardkeep/client/internal';
 import type { DeviceOverview, FederationView } from '@wardkeep/client/browser';
-import { errorCode, Form, useFormat } from '@wardkeep/ui';
+import { errorCode, Form, Icon, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { GuardianProgress } from '../device/guardian-progress.js';
@@ -24,38 +24,41 @@ import { useTries } from './use-tries.js';
 interface BackupChoiceProps {
   readonly backups: readonly ClaimedBackupStatus[];
   readonly owned: DeviceOverview['backups'];
+  readonly items: NonNullable<ClaimStatusReport['items']>;
   /** Null if the user has to choose. */
   readonly chosen: string | null;
   readonly onChoose: (manifestId: string) => void;
 }
 
 /** Asks which backup to open, by date. Restored older versions also show the device that made them. */
-function BackupChoice({ backups, owned, chosen, onChoose }: BackupChoiceProps): React.JSX.Element {
+function BackupChoice({ backups, owned, items, chosen, onChoose }: BackupChoiceProps): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
   const isOfVersions = backups.some((backup) => hasVersions(backup, backups));
+  const noteOn = ({ backupId, deletedAt }: ClaimedBackupStatus): string | null => {
+    if (deletedAt !== undefined) return t('guess.deletedOn', { when: format.time(deletedAt) });
+    const held = owned.find((each) => each.backupId === backupId);
+    if (held !== undefined) return t('guess.held', { label: held.label });
+    return items.some((item) => item.backupId === backupId && item.isOfOtherKey) ? t('guess.otherKey') : null;
+  };
   return (
     <Radio.Group
+      size="md"
       label={t('guess.choose')}
-      description={t(isOfVersions ? 'guess.versionsHint' : 'guess.chooseHint')}
+      description={backups.length > 1 && t(isOfVersions ? 'guess.versionsHint' : 'guess.chooseHint')}
       value={chosen}
       onChange={onChoose}
     >
-      <Stack gap="xs" mt="xs">
+      <Stack gap="md" mt="sm">
         {backups.map((backup) => {
-          const { manifestId, committedAt, device, deletedAt } = backup;
-          const held = owned.find(({ backupId }) => backupId === backup.backupId);
+          const { manifestId, committedAt, device } = backup;
           const when = format.time(committedAt);
           return (
             <Radio
               key={manifestId}
               size="md"
               value={manifestId}
-              description={
-                deletedAt === undefined
-                  ? held && t('guess.held', { label: held.label })
-                  : t('guess.deleted', { when: format.time(deletedAt) })
-              }
+              description={noteOn(backup)}
               label={
                 hasVersions(backup, backups) ? t('guess.versionOf', { when, device }) : t('guess.backupOf', { when })
               }
@@ -133,7 +136,18 @@ export function GuessForm(props: GuessFormProps): React.JSX.Element {
     <Form onSubmit={guess}>
       <Stack gap="lg">
         {backups.length < 2 && likely !== undefined ? null : (
-          <BackupChoice backups={backups} owned={owned} chosen={backup?.manifestId ?? null} onChoose={choose} />
+          <BackupChoice
+            backups={backups}
+            owned={owned}
+            items={items}
+            chosen={backup?.manifestId ?? null}
+            onChoose={choose}
+          />
+        )}
+        {backup?.deletedAt === undefined ? null : (
+          <Alert color="yellow" variant="light" icon={<Icon name="warning" />}>
+            {t('guess.deleted')}
+          </Alert>
         )}
         {hasOlderVersion(backup, report.backups) ? (
           <Checkbox

@@ -22,7 +22,9 @@ export function RestoreList({ report }: { readonly report: ClaimStatusReport }):
         <Text key={backupId} size="sm">
           <strong>{t('guess.backupOf', { when: format.time(committedAt) })}: </strong>
           {isOfOtherKey ? `${t('restoring.otherKey')} ` : null}
-          {deletedAt === undefined ? null : `${t('guess.deleted', { when: format.time(deletedAt) })} `}
+          {deletedAt === undefined
+            ? null
+            : `${t('guess.deletedOn', { when: format.time(deletedAt) })}. ${t('guess.deleted')} `}
           {status === 'waiting' && releasableAt !== null
             ? t('restoring.from', { when: format.time(releasableAt) })
             : (status !== 'ready' || deletedAt === undefined) && t(`restoring.left.${status}`)}
