@@ -150,6 +150,8 @@ describe('when an owner edits an inheritance plan', () => {
     await expectText('can claim, including Eva Sample');
     await press('Save changes');
     await expectText('Beneficiary: Eva Sample');
+    await expectText('These changes are not saved yet. They apply to:');
+    await expectText('Anyone with the secret phrase can claim');
     await look('family-consent');
     await press('Make these changes');
     await expectText('Plan saved.');

@@ -277,7 +277,7 @@ describe('when the owner has further backups', () => {
     await expectText('Nobody can claim this backup after your death.');
     await look('no-inheritance');
     await press('Allow an appointed person to claim');
-    await expectText('Whether heirs may use your memorable information');
+    await expectText('Heirs can claim with your memorable information');
     await press('Make these changes');
     await expectText('Someone appointed by a court or registry can claim this backup');
   });

@@ -8,6 +8,7 @@ import {
   confirmRenewal,
   enterInvite,
   goToPath,
+  hold,
   launchChromium,
   Person,
   reviewRenewal,
@@ -37,12 +38,30 @@ async function typeSeed(passphrase?: string): Promise<void> {
   await clickContinue(page);
 }
 
-async function startRenewal(query = ''): Promise<void> {
-  rehearsals.clear();
+async function openBackupPage(name: string): Promise<void> {
   await goToPath(page, '/backups');
   const link = await page.getByRole('link', { name: 'Change or renew' }).getAttribute('href');
-  await goToPath(page, `${link!.split('#')[1]}${query}`);
+  await goToPath(page, link!.split('#')[1]!.replace(/change$/, name));
+}
+
+async function startRenewal(query = ''): Promise<void> {
+  rehearsals.clear();
+  await openBackupPage(`change${query}`);
   await press('Start');
+}
+
+async function interruptRenewal(): Promise<void> {
+  await page.context().route(`${federation.at(3).url}${PUBLIC_ROUTES.stage.path}`, (route) => route.abort());
+  await startRenewal();
+  await typeSeed();
+  await typeMemorable(page, 'seven herons over the weir');
+  await press('Protect it now');
+  await expect(page.getByRole('button', { name: 'Finish now' })).toBeVisible();
+}
+
+async function lookAt(text: string, name: string): Promise<void> {
+  await expect(page.getByText(text)).toBeVisible();
+  await reviewer.look(page, name);
 }
 
 beforeAll(async () => {
@@ -103,6 +122,38 @@ it('names a dropped passphrase and a typo, and compares again after a correction
   await typeMemorable(page, 'seven herons over the weir');
   expect(await confirmRenewal(page)).toEqual(['Removed: “Seed passphrase”']);
   await expectProtected();
+});
+
+it('warns that a change ends an unfinished renewal', async () => {
+  await interruptRenewal();
+  await openBackupPage('warnings');
+  await lookAt('Saving ends your unfinished renewal', 'renewal-at-stake');
+  await openBackupPage('family');
+  await press('Block all claims after my death');
+  await lookAt('Your unfinished renewal of this backup', 'renewal-consent');
+  await expect(page.getByText('Heirs can no longer claim')).toBeVisible();
+  await press('Make these changes');
+  await expect(page.getByText('Nobody can claim this backup')).toBeVisible();
+});
+
+it('offers only to discard the ended renewal', async () => {
+  await goToPath(page, '/backups');
+  await lookAt('ended its unfinished renewal', 'renewal-ended-list');
+  await goToPath(page, '/');
+  await page.getByRole('link', { name: /Review an unfinished renewal/ }).click();
+  await lookAt('This renewal can’t be finished', 'renewal-ended');
+  await press('Discard this attempt');
+  await expect(page.getByRole('heading', { name: 'What do you want to do?' })).toBeVisible();
+});
+
+it('says that finishing a renewal cancels a later deletion', async () => {
+  await interruptRenewal();
+  await openBackupPage('delete');
+  await hold(page, 'Delete this backup');
+  await page.getByRole('link', { name: 'Continue' }).click();
+  await lookAt('Finishing its renewal', 'renewal-deleted-list');
+  await page.getByRole('link', { name: 'Review this renewal' }).click();
+  await lookAt('This device forgets the unfinished backup', 'renewal-deleted');
 });
 
 it('found no overflow and no serious axe violation', () => {

@@ -67,7 +67,7 @@ export default function BackupsPage(): React.JSX.Element {
         >
           <Group>
             <Button component={Link} to={`/enrolments/${backupId}`}>
-              {t(obstacle === 'outdated' ? 'enrolment.drop' : 'enrolment.resume')}
+              {t(obstacle === undefined ? 'enrolment.resume' : 'enrolment.review')}
             </Button>
           </Group>
         </SectionCard>

@@ -1,6 +1,6 @@
 import { Alert, Stack, Text } from '@mantine/core';
 import { findMailAddress } from '@wardkeep/protocol/internal';
-import { Form, Page } from '@wardkeep/ui';
+import { Form, Icon, Page } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useNavigate } from 'react-router';
@@ -45,7 +45,7 @@ function WarningsForm({ backup, federation, policy }: Own): React.JSX.Element {
           {mail === null ? <Text size="sm">{t('warnings.noAddress.text')}</Text> : null}
           {backup.mail === null ? null : <Text size="sm">{t('warnings.previous')}</Text>}
           {endsRenewal ? (
-            <Alert color="yellow" variant="light">
+            <Alert color="yellow" variant="light" icon={<Icon name="warning" />}>
               {t('enrolment.endedBySaving')}
             </Alert>
           ) : null}

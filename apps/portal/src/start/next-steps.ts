@@ -17,6 +17,7 @@ interface NextStep {
     | 'heirsEnded'
     | 'joined'
     | 'enrolment'
+    | 'renewal'
     | 'checkUp'
     | 'review'
     | 'handed'
@@ -66,8 +67,9 @@ export function nextSteps(
       return { kind, to: `/claims/${claimId}`, label: words.join(' '), since: openedAt };
     })
     .sort(newest);
-  const cutOff = enrolments.map(({ backupId, label, startedAt }): NextStep => {
-    return { kind: 'enrolment', to: `/enrolments/${backupId}`, label, since: startedAt };
+  const cutOff = enrolments.map(({ backupId, label, startedAt, obstacle }): NextStep => {
+    const kind = obstacle === undefined ? 'enrolment' : 'renewal';
+    return { kind, to: `/enrolments/${backupId}`, label, since: startedAt };
   });
   const cared = new Set(backups.filter(({ endsAt }) => endsAt === null).map(({ federationId }) => federationId));
   const forgotten = federations.flatMap(({ federationId, name, checkedAt }): NextStep[] =>

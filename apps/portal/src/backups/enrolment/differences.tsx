@@ -25,9 +25,12 @@ export function Differences({ differences, order = 2 }: DifferencesProps): React
     if (subject === 'notBefore') return format.date(Date.parse(`${dayOf(value)}T12:00`));
     return ['recoveryDelay', 'waiting', 'silence'].includes(subject) ? format.duration(value * 1000) : String(value);
   };
-  const lineOf = ({ subject, name = '', values }: Difference): string => {
+  const lineOf = ({ change, subject, name = '', values }: Difference): string => {
     const paper = PAPERS.find((each) => subject === 'papers' && each === name);
-    const what = t(`differences.subjects.${subject}`, { name: paper ? t(`family.conditions.paper.${paper}`) : name });
+    // A yes-or-no rule has no values, so its text states the outcome.
+    const what = t([`differences.rules.${subject}.${change}`, `differences.subjects.${subject}`], {
+      name: paper ? t(`family.conditions.paper.${paper}`) : name,
+    });
     return values === undefined ? what : `${what}: ${values.map((value) => show(subject, value)).join(' → ')}`;
   };
   const notesOf = ({ change, subject, reason }: Difference): string[] => [

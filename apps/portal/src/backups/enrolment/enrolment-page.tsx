@@ -58,7 +58,8 @@ export default function EnrolmentPage(): React.JSX.Element {
   };
   if (enrolment.obstacle === 'outdated') {
     return (
-      <Page title={t('enrolment.title')} text={t('enrolment.outdated')}>
+      <Page title={t('enrolment.outdatedTitle')}>
+        <SectionCard title={enrolment.label} text={t('enrolment.outdated')} />
         <ErrorNotice error={task.error} />
         <Button size="lg" loading={task.isRunning} onClick={() => drop(enrolment.backupId)}>
           {t('enrolment.drop')}
@@ -121,7 +122,7 @@ export default function EnrolmentPage(): React.JSX.Element {
             </Alert>
           )}
           {enrolment.isCommitted ? null : (
-            <details className="ward-details">
+            <details className="ward-details" open={enrolment.obstacle === 'deleted'}>
               <summary>{t('enrolment.drop')}</summary>
               <Stack gap="sm">
                 <Text size="sm">{t('enrolment.dropText')}</Text>

@@ -18,7 +18,7 @@ export function ConsentStep({ labels, differences, onBack, onAgree }: ConsentSte
   const format = useFormat();
   const distinct = new Map(differences.map((each) => [JSON.stringify(each), each]));
   return (
-    <Page title={t('differences.title')} text={format.list(labels)}>
+    <Page title={t('differences.title')} text={t('differences.appliesTo', { labels: format.list(labels) })}>
       <Differences differences={[...distinct.values()]} />
       <BackAndNext onBack={onBack} onNext={onAgree} next={t('differences.go')} />
     </Page>
