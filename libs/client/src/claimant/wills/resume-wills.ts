@@ -13,7 +13,7 @@ const isRunning = (claim: StoredClaim): boolean =>
 
 /** Makes no request without an unfinished recovery. If guardians are unreachable or refuse, the next check-up tries again. */
 export async function resumeWills(context: ClientContext, federationId: FederationId): Promise<void> {
-  const { claims, backups } = await readState(context);
+  const { claims } = await readState(context);
   for (const { claimId } of claims.filter((each) => each.federationId === federationId && isRunning(each))) {
     const { claim, responses } = await queryCurrent(context, await loadClaim(context, claimId));
     const { wills, failure } = await settleWills(context, claim, responses);
@@ -21,12 +21,7 @@ export async function resumeWills(context: ClientContext, federationId: Federati
       [...responses].flatMap(([index, each]) => (each.status === status ? [index] : []));
     const status = ENDED.find((each) => claim.federation.config.size.hasApprovalQuorum(reporters(each)));
     if (status !== undefined && failure === null) await changeClaim(context, claimId, (old) => ({ ...old, status }));
-    const held = new Set<string>(backups.map(({ backupId }) => backupId));
-    // Only the claim can tell her that a backup needs a new one.
-    const isAnyLeft = [...responses.values()].some(({ unavailable = [] }) =>
-      unavailable.some(({ backupId, reason }) => reason === 'after-release' && !held.has(backupId)),
-    );
-    if (!isAnyLeft && wills.length > 0 && wills.every((will) => will.status === 'taken-over'))
+    if (wills.some((will) => will.status === 'taken-over'))
       await eraseSessionKeys(context, await loadClaim(context, claimId));
   }
 }
