@@ -89,7 +89,7 @@ it('lets operators override a deletion and match an only will on the command lin
   expect(await run('override', 1)).toMatch(/the owner key is compromised.*DELETED/s);
 });
 
-it('keeps the claim after the will has moved, while a backup that the lost device renewed needs a new one', async () => {
+it('keeps the claim while a backup that the lost device renewed needs a second, which counts the moved will', async () => {
   const ada = await enrolPerson(federation);
   const { identity, memorable } = ada;
   const other = await enrolPerson(federation, { identity, device: ada.device });
@@ -103,5 +103,14 @@ it('keeps the claim after the will has moved, while a backup that the lost devic
     restored: 2,
     isLockedOut: false,
     unavailable: [{ backupId: other.backupId, reason: 'after-release' }],
+  });
+
+  await untilApproved(federation, await claimAs(federation, identity, { device, approvedBy: [1, 2] }), [1, 2, 3], 2);
+  // She may be claiming because a copy of this device was stolen.
+  expect((await client.claimStatus(device)).wills).toMatchObject([{ status: 'needs-backup' }]);
+  await client.recover(device, { backup: other.backupId, memorable });
+  expect(await client.claimStatus(device)).toMatchObject({
+    wills: [{ status: 'taken-over' }],
+    progress: { restored: 3, total: 3, isLockedOut: true },
   });
 });

@@ -28,6 +28,7 @@ import {
   preferOwn,
   restoreItems,
   restoreProgress,
+  withEarlierWills,
   type RestoreItem,
   type RestoreProgress,
 } from './claim/restore-progress.js';
@@ -107,7 +108,11 @@ export async function claimStatus(context: ClientContext, claimId?: string): Pro
   if (status !== claim.stored.status) await changeClaim(context, claim.claimId, (stored) => ({ ...stored, status }));
   if (!isRecovery(known) || report.backups.length + wills.length + known.takeOvers.length === 0) return report;
   const [state, latest] = [await readState(context), await getStoredClaim(context, claim.claimId)];
-  const listed = { ...report, items: restoreItems(state, latest, queried.backups, report) };
+  const listed = {
+    ...report,
+    ...(wills.length > 0 && { wills: withEarlierWills(state, latest, queried.backups, wills) }),
+    items: restoreItems(state, latest, queried.backups, report),
+  };
   const asked = { responses: queried.responses, size: current.federation.config.size, askedAt };
   return { ...listed, progress: restoreProgress(state, latest, listed, asked) };
 }

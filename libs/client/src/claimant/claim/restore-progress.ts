@@ -1,5 +1,10 @@
 /** Lists which backups of a recovery claim this device has taken over, and what the others need. */
-import { isClosedStatus, type FederationSize, type ParsedStatement } from '@wardkeep/protocol/internal';
+import {
+  isClosedStatus,
+  parseEnvelopeOf,
+  type FederationSize,
+  type ParsedStatement,
+} from '@wardkeep/protocol/internal';
 import type { DeviceState, StoredClaim } from '../../internal/index.js';
 import type { ClaimedWill } from '../wills/will-status.js';
 import type { ClaimSummary } from './claim-summary.js';
@@ -88,7 +93,7 @@ function restoredEarlier(
   listed: readonly AgreedBackup[],
 ) {
   const replaced = new Set(preferOwn(claim, listed).map(makerOf));
-  if (owners.some(({ key }) => replaced.has(key))) return new Set<string>();
+  if (owners.some(({ key }) => replaced.has(key))) return [];
   const since = Math.min(...claims.filter(isRecovery).map(({ openedAt }) => openedAt));
   const keys = new Set(owners.filter(({ createdAt }) => createdAt >= since).map(({ key }) => key));
   const isHeld = (version: AgreedBackup): boolean =>
@@ -96,7 +101,25 @@ function restoredEarlier(
       ({ manifest, ownerKey }) =>
         manifest === version.manifest.text && ownerKey === makerOf(version) && keys.has(ownerKey),
     );
-  return new Set(listed.filter(isHeld).map(idOf));
+  return listed.filter(isHeld);
+}
+
+/**
+ * Marks the wills that an earlier recovery moved to this device together with a backup. Guardians do not report a will's
+ * key, but `needs-backup` says that it made a listed backup. With any other status, someone else may hold the will by now.
+ */
+export function withEarlierWills(
+  state: DeviceState,
+  claim: StoredClaim,
+  listed: readonly AgreedBackup[],
+  wills: readonly ClaimedWill[],
+): ClaimedWill[] {
+  const keys = new Set(restoredEarlier(state, claim, listed).map(makerOf));
+  const held = state.backups.filter(({ ownerKey }) => keys.has(ownerKey));
+  const versions = new Set<string>(held.map(({ manifest }) => parseEnvelopeOf(manifest, 'manifest').id));
+  return wills.map((will) =>
+    will.status === 'needs-backup' && versions.has(will.manifestId) ? { ...will, status: 'taken-over' } : will,
+  );
 }
 
 /** @param listed - newest first */
@@ -106,7 +129,7 @@ export function restoreItems(
   listed: readonly AgreedBackup[],
   { backups, unavailable = [] }: Listing,
 ): RestoreItem[] {
-  const earlier = restoredEarlier(state, claim, listed);
+  const earlier = new Set(restoredEarlier(state, claim, listed).map(idOf));
   const restored = new Set([...restoredIds(state, claim), ...earlier]);
   const own = new Set(preferOwn(claim, listed).map(idOf));
   return listed.flatMap(({ manifest, committedAt, policy }) => {
