@@ -9,6 +9,7 @@ import {
   type Bytes,
 } from '@wardkeep/crypto/internal';
 import { ProtocolError } from '../../errors.js';
+import { foldLookalikes } from '../../input/lookalikes.js';
 import { findCode, notAnInvite } from './find-code.js';
 import { INVITE_LIMITS, requireInvite, type Invite } from './invite.js';
 
@@ -97,7 +98,7 @@ export function parseInvite(text: string): Invite {
 /** Like {@link parseInvite}, but also returns every field, including those that an invite does not use. */
 export function parseInviteParts(text: string): { readonly invite: Invite; readonly parts: readonly TaggedPart[] } {
   if (text.length > TEXT_CHARACTERS) throw tooLong();
-  const code = foldLookalikes(findCode(text, `${INVITE_PREFIX}1`, (start) => charactersOf(foldLookalikes(start))));
+  const code = foldAfterPrefix(findCode(text, `${INVITE_PREFIX}1`, (start) => charactersOf(foldAfterPrefix(start))));
   if (!code.startsWith(`${INVITE_PREFIX}1`)) throw notAnInvite(text);
   if (code.length > INVITE_LIMITS.codeCharacters) throw tooLong();
   const bytes = decodeChecked(code);
@@ -110,10 +111,9 @@ export function parseInviteParts(text: string): { readonly invite: Invite; reado
   return { invite, parts };
 }
 
-/** Bech32 has no `o`, `i` or `1` after its prefix, so they stand for the characters that they resemble on paper. */
-function foldLookalikes(code: string): string {
+function foldAfterPrefix(code: string): string {
   const start = INVITE_PREFIX.length + 1;
-  return code.slice(0, start) + code.slice(start).replaceAll('o', '0').replace(/[i1]/g, 'l');
+  return code.slice(0, start) + foldLookalikes(code.slice(start));
 }
 
 function tooLong(): ProtocolError {

@@ -3,6 +3,7 @@
  * prefix is not printed. It encodes the set, sheet and line, so a misplaced line fails its checksum too.
  */
 import { CryptoError, decodeBech32m, encodeBech32m, encodeHex, type Bytes } from '@wardkeep/crypto/internal';
+import { foldLookalikes } from '../../input/lookalikes.js';
 
 /** Bytes of a full line. */
 export const LINE_BYTES = 16;
@@ -35,11 +36,7 @@ export function writeLine(place: LinePlace, bytes: Uint8Array): string {
  * @returns null if it is not a valid line for this position
  */
 export function readLine(place: LinePlace, typed: string, length = LINE_BYTES): Bytes | null {
-  const letters = typed
-    .toLowerCase()
-    .replace(/[^a-z0-9]/g, '')
-    .replaceAll('o', '0')
-    .replace(/[i1]/g, 'l');
+  const letters = foldLookalikes(typed.toLowerCase().replace(/[^a-z0-9]/g, ''));
   const data = letters.slice(-(Math.ceil((length * 8) / 5) + CHECKSUM_CHARACTERS));
   const prefix = prefixOf(place);
   try {
