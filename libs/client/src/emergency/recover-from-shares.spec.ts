@@ -9,6 +9,7 @@ import {
   sealFor,
   sealWithMismatchedManifest,
 } from '../claimant/recovery/releasing-nodes.fixture.js';
+import { BARE, NUMBERED, sealWill } from '../executor/earlier-will.fixture.js';
 import type { ShareToRead } from './read-share.js';
 import { recoverFromShares } from './recover-from-shares.js';
 import { heldBy, shareFileOf } from './share-files.fixture.js';
@@ -222,5 +223,18 @@ describe('when a restored guardian has voted for the epoch of the files', () => 
     const versions = moved.backups.map((backup) => ({ ...held, ...backup }));
     const shares = [2, 3].map((index, at) => share(shareFileOf(moved.federation, index, { versions }), at));
     expect((await recover(shares)).backups).toHaveLength(1);
+  });
+});
+
+describe('when heirs type the secret phrase with its numbers', () => {
+  it.each([
+    ['with its numbers, by an earlier release', NUMBERED],
+    ['as bare words', BARE],
+  ])('opens a will whose phrase was enrolled %s', async (_name, enrolled) => {
+    const versions = [await heldBy(federation, await sealWill(federation, enrolled), 0)];
+    const shares = [1, 2].map((index, at) => share(shareFileOf(federation, index, { versions }), at));
+    const input = { shares, identity: IDENTITY, memorable: NUMBERED, isOfHeirs: true };
+    const { backups } = await recoverFromShares(input, federation.now);
+    expect(backups.map(({ secrets }) => fromUtf8(secrets[0]!.bytes.reveal()))).toEqual([SECRET]);
   });
 });

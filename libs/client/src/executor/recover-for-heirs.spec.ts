@@ -1,25 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
-import {
-  cryptoReady,
-  decodeBase64url,
-  encodeBase64url,
-  fromUtf8,
-  generateSigningKeyPair,
-  SecretBytes,
-  systemRng,
-  utf8,
-} from '@wardkeep/crypto/internal';
-import {
-  DEFAULT_INHERITANCE,
-  encodeInvite,
-  lookupId,
-  newOrigin,
-  normalizeIdentity,
-  normalizeMemorable,
-  sealBackup,
-  type SigningKeyText,
-} from '@wardkeep/protocol/internal';
-import { EPOCHS, type TestFederation } from '@wardkeep/testing';
+import { cryptoReady, decodeBase64url, fromUtf8 } from '@wardkeep/crypto/internal';
+import { encodeInvite } from '@wardkeep/protocol/internal';
+import { EPOCHS } from '@wardkeep/testing';
 import { claimStatus } from '../claimant/claim-status.js';
 import { clientContext, memoryStore } from '../internal/index.js';
 import { join } from '../join.js';
@@ -27,31 +9,9 @@ import { openClaim } from '../claimant/open-claim.js';
 import { recallGuess } from '../claimant/recall-guess.js';
 import { recover } from '../claimant/recover.js';
 import { IDENTITY, MEMORABLE, releasingNodes, SECRET, sealFor } from '../claimant/recovery/releasing-nodes.fixture.js';
+import { BARE, NUMBERED, sealWill } from './earlier-will.fixture.js';
 
 const HEIR = { surname: 'Löwe', givenNames: 'Bruno', dateOfBirth: '1980-05-01' };
-const BARE = 'acquire edit melt solve basket first option tragic';
-const NUMBERED = BARE.split(' ')
-  .map((word, at) => `${at + 1}. ${word}\n`)
-  .join('');
-
-/** Seals a will with exactly this phrase, as releases before 0.5.1 did. */
-async function sealWill({ membership, config, now }: TestFederation, phrase: string) {
-  const ownerKey = generateSigningKeyPair(systemRng);
-  return sealBackup(
-    {
-      membership,
-      ownerKey,
-      origin: newOrigin(encodeBase64url(ownerKey.publicKey) as SigningKeyText, systemRng),
-      backupVersion: 1,
-      lookupId: await lookupId(normalizeIdentity(IDENTITY, now).canonical, decodeBase64url(config.federationId)),
-      paths: { inheritance: { unlock: 'phrase', memorable: normalizeMemorable(phrase) } },
-      secrets: [{ label: 'will', kind: 'will', bytes: SecretBytes.from(utf8(SECRET)) }],
-      policy: { number: 1, paths: { inheritance: DEFAULT_INHERITANCE } },
-      issuedAt: now,
-    },
-    systemRng,
-  );
-}
 
 describe.each(EPOCHS)('when heirs recover in %s', (_name, build) => {
   async function claimAsHeir(phrase?: string) {
