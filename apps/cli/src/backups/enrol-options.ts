@@ -134,20 +134,13 @@ export async function readBackup(
   if (strength !== null && terminal.showsProgress) terminal.err(`${memorableLines(strength).join('\n')}\n`);
   const unlock = said?.heirs?.unlock ?? before?.unlock ?? 'phrase';
   const heirs = openers === 'recovery' ? null : { phrase: await readPhrase(phraseFile, unlock, terminal) };
-  const passwords = await readVaultPasswords(vaultPasswordFile, files.length, terminal);
-  const secrets: SecretToEnrol[] = [];
-  for (const [at, file] of files.entries()) {
-    const names = namesOf(file, options.label[at], options.kind[at]);
-    const password = passwords[at] ?? passwords[0];
-    secrets.push({ ...names, bytes: await readSecret(file, terminal), password });
-  }
   const { contact, mail, language, minReceipts } = options;
   return {
     identity,
     memorable: text,
     heirs,
     said,
-    ...(await reviewSecrets(secrets, files, options.walletApp, terminal)),
+    ...(await readSecrets(options, files, terminal)),
     despite: [
       ...(options.vaultSharesTogether ? (['VAULT_SHARES_TOGETHER'] as const) : []),
       ...(options.replaceVaultShare ? (['VAULT_SHARE_REPLACED'] as const) : []),
@@ -159,6 +152,26 @@ export async function readBackup(
     minReceipts,
     strength,
   };
+}
+
+async function readSecrets(
+  options: BackupOptions,
+  files: readonly string[],
+  terminal: Terminal,
+): Promise<Pick<BackupInput, 'secrets' | 'secretWarnings'>> {
+  const passwords = await readVaultPasswords(options.vaultPasswordFile, files.length, terminal);
+  const secrets: SecretToEnrol[] = [];
+  try {
+    for (const [at, file] of files.entries()) {
+      const names = namesOf(file, options.label[at], options.kind[at]);
+      const password = passwords[at] ?? passwords[0];
+      secrets.push({ ...names, bytes: await readSecret(file, terminal), password });
+    }
+    return await reviewSecrets(secrets, files, options.walletApp, terminal);
+  } catch (error) {
+    wipeBackup({ secrets });
+    throw error;
+  }
 }
 
 function namesOf(file: string, label: string | undefined, kind = 'file'): Omit<SecretToEnrol, 'bytes'> {
@@ -222,6 +235,6 @@ function policyOf({ delay, approvals }: BackupOptions): RecoveryPolicy | undefin
   };
 }
 
-export function wipeBackup({ secrets }: BackupInput): void {
+export function wipeBackup({ secrets }: Pick<BackupInput, 'secrets'>): void {
   for (const { bytes } of secrets) bytes.wipe();
 }

@@ -1,7 +1,8 @@
 import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, describe, expect, it } from '@jest/globals';
+import { afterAll, describe, expect, it, jest } from '@jest/globals';
+import { SecretBytes } from '@wardkeep/crypto/internal';
 import { z } from 'zod';
 import { SecretFiles, writeSecrets, writtenLines } from '../release/secret-files.js';
 import { fakeTerminal } from '../terminal/fake-terminal.fixture.js';
@@ -74,4 +75,14 @@ describe('when two formats fit a seed', () => {
     expect(written.map(({ walletApp }) => walletApp)).toEqual([undefined, 'Sparrow']);
     expect(writtenLines(written)).toContain('Restore the wallet in this app: Sparrow');
   });
+});
+
+it('wipes the secrets that it has read if a later step fails', async () => {
+  const options = z.object(backupFields).parse({ identityFile, memorableFile });
+  const from = jest.spyOn(SecretBytes, 'from');
+  const reading = readBackup(options, [write('pin', '1234'), write('nothing', '')], fakeTerminal());
+  await expect(reading).rejects.toMatchObject({ code: 'FILE_INVALID' });
+  const pin = from.mock.results.at(-1)?.value as SecretBytes;
+  from.mockRestore();
+  expect([...pin.reveal()]).toEqual([0, 0, 0, 0]);
 });

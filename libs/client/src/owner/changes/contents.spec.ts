@@ -1,4 +1,4 @@
-import { describe, expect, it } from '@jest/globals';
+import { describe, expect, it, jest } from '@jest/globals';
 import { cryptoReady, SecretBytes, signingKeyPairFromSeed, utf8 } from '@wardkeep/crypto/internal';
 import type { BackupId } from '@wardkeep/protocol/internal';
 import { contentsOf } from './contents.js';
@@ -18,5 +18,16 @@ describe('when a device describes a version', () => {
         { label: 'pin', kind: 'file', keyedCheck: 'H6AnhDc0b5w' },
       ],
     });
+  });
+
+  it('wipes its copy of the seed', async () => {
+    await cryptoReady();
+    const seed = `${'abandon '.repeat(11)}about`;
+    const secrets = [secret('seed', seed)];
+    const encode = jest.spyOn(TextEncoder.prototype, 'encode');
+    await contentsOf('A'.repeat(22) as BackupId, new Uint8Array(32), secrets, null);
+    const copy = encode.mock.results[encode.mock.calls.findLastIndex(([text]) => text === seed)]?.value as Uint8Array;
+    encode.mockRestore();
+    expect([...new Set(copy)]).toEqual([0]);
   });
 });

@@ -1,4 +1,4 @@
-/** What a device remembers of a version's contents (ADR 63). Nothing here tests a guessable secret offline. */
+/** Derives the stored check values of a version's contents (ADR 63). Nothing here tests a guessable secret offline. */
 import { encodeBase64url, hkdfSha512, sha256, utf8, type SigningKey } from '@wardkeep/crypto/internal';
 import type { BackupId, BackupSecret } from '@wardkeep/protocol/internal';
 import type { StoredContents, StoredSecret } from '../../internal/state/contents-state.js';
@@ -12,8 +12,12 @@ export const identityCheckOf = (backupId: BackupId, lookupId: Uint8Array): strin
   encodeBase64url(hkdfSha512(lookupId, utf8(backupId), utf8('wardkeep/1/identity-check'), CHECK_BYTES));
 
 /** Derives the value by which a device recognises a retyped seed or private key. */
-const plainCheckOf = (backupId: BackupId, canonical: string): string =>
-  encodeBase64url(hkdfSha512(utf8(canonical), utf8(backupId), utf8('wardkeep/1/secret-check'), CHECK_BYTES));
+function plainCheckOf(backupId: BackupId, canonical: string): string {
+  const secret = utf8(canonical);
+  const check = hkdfSha512(secret, utf8(backupId), utf8('wardkeep/1/secret-check'), CHECK_BYTES);
+  secret.fill(0);
+  return encodeBase64url(check);
+}
 
 /** Derives the value by which a device recognises any secret, once a rehearsal has given it the claim key. */
 function keyedCheckOf(claimKey: SigningKey, { bytes }: BackupSecret): string {
