@@ -83,6 +83,8 @@ export function addNameCommands(program: Command, session: Session): void {
       const wanted = identityFile === undefined ? null : (await readIdentity(identityFile, call.terminal)).input;
       return withDevice(call, state, async (context) => {
         const unrestored = await fetchUnrestored(context);
+        // That call tolerates any failure, including an interrupt.
+        call.signal.throwIfAborted();
         const [ended, ...others] = (await listNameChanges(context)).filter(
           ({ identity }) => wanted === null || isSamePerson(identity, wanted, context.clock.now()),
         );
