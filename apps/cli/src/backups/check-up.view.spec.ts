@@ -154,6 +154,11 @@ it.each([
   expect(line?.includes('--resume')).toBe(isAdvised);
 });
 
+it('names the refusal that stopped a pending enrolment', () => {
+  const attempt = { backupId: 'b' as BackupId, label: '', status: 'needs-owner', code: 'OWNER_KEY_REPLACED' } as const;
+  expect(enrolmentLines([attempt])).toEqual([expect.stringContaining('OWNER_KEY_REPLACED')]);
+});
+
 it.each([
   ['recovery', 'taken over this will unopened'],
   ['inheritance', 'has opened'],

@@ -42,11 +42,12 @@ const ENROLMENT_TEXTS = {
   deleted: 'not renewed, because you deleted the backup. Finishing the renewal would undo that.',
 } as const;
 
-/** What became of each pending enrolment or renewal. */
+/** The outcome of each pending enrolment or renewal. */
 export const enrolmentLines = (attempts: readonly EnrolmentAttempt[]): string[] =>
   attempts.map(({ label, backupId, status, code, obstacle }) => {
     const state = code === 'ENROLMENT_OUTDATED' ? 'outdated' : (obstacle ?? status);
-    return `${label} (${backupId}): ${ENROLMENT_TEXTS[state]}`;
+    const cause = state === 'needs-owner' && code !== null ? `failed with ${code}. ` : '';
+    return `${label} (${backupId}): ${cause}${ENROLMENT_TEXTS[state]}`;
   });
 
 const OPENED = '  It has opened this backup. If that was not you, move your funds and call your guardians.';
