@@ -33,8 +33,11 @@ export async function listUnreachableGuardians(
 }
 
 async function listSilent(context: ClientContext, { guardians }: JoinedFederation): Promise<readonly number[]> {
-  const signal = AbortSignal.timeout(TIMEOUT_MS);
+  const timeout = new AbortController();
+  const timer = setTimeout(() => timeout.abort(), TIMEOUT_MS);
+  const signal = context.signal === undefined ? timeout.signal : AbortSignal.any([timeout.signal, context.signal]);
   const responses = await Promise.allSettled(guardians.map((guardian) => guardian.federation({ signal })));
+  clearTimeout(timer);
   context.signal?.throwIfAborted();
   return guardians.filter((_, at) => responses[at]?.status === 'rejected').map(({ index }) => index);
 }

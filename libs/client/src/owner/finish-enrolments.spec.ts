@@ -13,6 +13,7 @@ import { enrol } from './enrol.js';
 import { enrolledOwner } from './enrolled-owner.fixture.js';
 import { fetchPolicy } from './fetch-policy.js';
 import { finishEnrolments } from './finish-enrolments.js';
+import { ownerDefaults } from './life-events/owner-defaults.js';
 import { rotate } from './rotate.js';
 
 const federation = buildFederation({ guardians: 3 });
@@ -39,6 +40,24 @@ beforeEach(async () => {
 
 it('lists the guardians that are down', async () => {
   expect([await listUnreachableGuardians(device(down)), await listUnreachableGuardians(device())]).toEqual([[3], []]);
+});
+
+it('aborts the requests for that list when the caller cancels', async () => {
+  const controller = new AbortController();
+  const aborted = new Set<boolean | undefined>();
+  const cancel: Fault = (sent, next) => {
+    controller.abort(new Error('cancelled'));
+    aborted.add(sent.signal?.aborted);
+    return next(sent);
+  };
+  await expect(listUnreachableGuardians({ ...device(cancel), signal: controller.signal })).rejects.toThrow('cancelled');
+  expect([...aborted]).toEqual([true]);
+});
+
+it('does not give a new item the label of one that waits for a guardian', async () => {
+  const waiting = { ...request(), label: 'diary' };
+  await expect(enrol(device(down), waiting)).rejects.toMatchObject(TOO_FEW);
+  expect(await ownerDefaults(device(), waiting)).toMatchObject({ label: 'diary 2' });
 });
 
 it('finishes an enrolment whose commit reached nobody', async () => {

@@ -1,9 +1,10 @@
-/** What a further item takes from its owner's earlier ones. */
+/** Derives a new item's label and warning address from the earlier items. */
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import { findMailAddress, findOwnerMail } from '@wardkeep/protocol/internal';
 import { openFederation, readState, type ClientContext } from '../../internal/index.js';
 import type { EnrolRequest } from '../enrol.js';
 import { fetchPolicy } from '../fetch-policy.js';
+import { finishesByItself } from '../finish-enrolments.js';
 import { distinctLabel } from '../secret-label.js';
 import { itemsOfPerson } from './same-person.js';
 import { storedIdentityOf } from './stored-identity.js';
@@ -36,14 +37,18 @@ export async function ownerDefaults(context: ClientContext, request: OwnerDefaul
   const { federationId } = await openFederation(context, request.federationId);
   const state = await readState(context);
   const items = state.backups.filter((item) => item.federationId === federationId);
+  const now = context.clock.now();
+  const waiting = state.enrolments.filter(
+    (item) => item.federationId === federationId && finishesByItself(item, state, now),
+  );
   const label = distinctLabel(
     request.label,
-    items.map((item) => item.label),
+    [...items, ...waiting].map((item) => item.label),
   );
   const always = { label, remembersName: true };
   const given = request.mail ?? (request.plan ? findOwnerMail(request.plan) : findMailAddress(request.contact ?? ''));
   if (given !== null) return always;
-  for (const { backupId } of itemsOfPerson(items, storedIdentityOf(state, request.identity), context.clock.now())) {
+  for (const { backupId } of itemsOfPerson(items, storedIdentityOf(state, request.identity), now)) {
     const { plan } = await fetchPolicy(context, backupId, federationId);
     const mail = plan === null ? null : findOwnerMail(plan);
     if (mail !== null) return { ...always, mail, language: request.language ?? plan?.owner.language };
