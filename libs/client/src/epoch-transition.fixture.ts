@@ -1,4 +1,4 @@
-/** What specs of moves have in common: an invite, a device, and a federation that moves when somebody asks for something. */
+/** Fixtures for epoch transitions: an invite, a device, and a federation that changes epoch on a request. */
 import { decodeBase64url } from '@wardkeep/crypto/internal';
 import { encodeInvite, type FederationResponse } from '@wardkeep/protocol/internal';
 import {

@@ -30,10 +30,10 @@ export async function heldBy(federation: TestFederation, sealed: SealedBackup, d
   return { ...(await openParcels(federation, sealed)), payload: sealed.payload, committedAt };
 }
 
-/** What a test may choose about a share file. */
+/** Options of {@link shareFileOf}. */
 interface ShareFileChoices {
   readonly versions?: readonly HeldVersion[];
-  /** What its header says otherwise; null for a guardian in no federation. */
+  /** Overrides fields of the header; null for a guardian in no federation. */
   readonly place?: Partial<ShareFileHeader['place']>;
   /** Manifest id of a version whose parts are damaged. */
   readonly damaged?: string;

@@ -1,4 +1,4 @@
-/** What specs of an owner's words begin with: a device that has joined and enrolled a backup. */
+/** Fixture for an owner's statements: a device that has joined and enrolled a backup. */
 import { cryptoReady, SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import type { BackupId } from '@wardkeep/protocol/internal';
 import type { InMemoryNodes, TestFederation } from '@wardkeep/testing';

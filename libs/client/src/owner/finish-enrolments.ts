@@ -13,7 +13,7 @@ import { resumeEnrolment } from './resume-enrolment.js';
 /** Four weeks, which leaves two days before guardians discard the staged parts. */
 const MAX_AGE_MS = (LIMITS.receiptedStagingSeconds - 2 * 86_400) * 1000;
 
-/** What {@link finishEnrolments} did with one pending enrolment. */
+/** Result of {@link finishEnrolments} for one pending enrolment. */
 export interface EnrolmentAttempt {
   readonly backupId: BackupId;
   readonly label: string;

@@ -1,4 +1,4 @@
-/** What the checker can say about a secret. Later releases may add values. */
+/** The warnings of `checkSecret`. Later releases may add values. */
 export type SecretWarning =
   /** A seed or share has a wrong, missing or misplaced word. */
   | 'wrong-word'

@@ -38,7 +38,7 @@ const takeOverState = z.strictObject({
   backupId: backupIdField,
   seed: secretField(32),
   statement: envelopeTextField,
-  /** What the opened version holds, kept with the plan key until the take-over is confirmed. */
+  /** The opened version's labels and check values, kept with the plan key until the take-over is confirmed. */
   contents: contentsState.optional(),
 });
 

@@ -49,7 +49,7 @@ const signedVersion = {
   manifest: envelopeTextField,
   epochPart: envelopeTextField,
   policy: envelopeTextField,
-  /** What the version holds (ADR 63). Missing if an earlier release or another device made it. */
+  /** Labels and check values of the version's contents (ADR 63). Missing if an earlier release or another device made it. */
   contents: contentsState.optional(),
   /** Missing if the backup has none. */
   vaultShares: z.array(vaultShareState).optional(),

@@ -58,7 +58,7 @@ export interface Difference {
   readonly values?: readonly [before: string | number, after: string | number];
 }
 
-/** What a change would do. */
+/** The differences that a change would make, and the token that consents to them. */
 export interface ChangePreview {
   readonly differences: readonly Difference[];
   /** Whether anything is replaced, dropped or loosened, or cannot be compared. */

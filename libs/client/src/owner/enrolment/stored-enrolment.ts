@@ -24,7 +24,7 @@ import { getOwnerKey } from '../owner-key.js';
 import { isSameBackup } from './seal-version.js';
 import { policyNumberOf } from './staged-policies.js';
 
-/** What stands against finishing a renewal: a later policy has ended it, or it could undo its backup's deletion. */
+/** A reason not to finish a renewal: a later policy has ended it, or it could undo its backup's deletion. */
 export type RenewalObstacle = 'outdated' | 'deleted';
 
 export function findObstacle({ backups }: DeviceState, pending: StoredEnrolment): RenewalObstacle | null {

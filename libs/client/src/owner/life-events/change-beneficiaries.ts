@@ -27,7 +27,7 @@ export interface BeneficiaryChange {
   readonly federationId?: FederationId | undefined;
 }
 
-/** What a change of beneficiaries would do. */
+/** Result of {@link previewBeneficiaryChange}. */
 export interface BeneficiaryPreview extends ChangePreview {
   /** Pass this to `changePolicyChecked`, with the consent. */
   readonly change: PolicyChange;

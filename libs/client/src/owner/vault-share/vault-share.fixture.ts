@@ -3,7 +3,7 @@ import { BinaryWriter, WireType } from '@bufbuild/protobuf/wire';
 import { encodeBase64url, encodeHex, SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import type { SecretToEnrol } from '../inspect-vault-shares.js';
 
-/** What tells one share from another. */
+/** The fields in which shares differ. */
 export interface ShareFacts {
   readonly vault?: string;
   readonly device?: string;
