@@ -68,12 +68,12 @@ export class RehearsalMailService {
     return this.nonces.isUsed(SENT, this.#markOf(digest));
   }
 
-  /** Uses the addresses that a claim would warn, so that a thief gains nothing by changing the address first. */
+  /** Uses the addresses that a claim would have warned then, so that a thief gains nothing by changing the address first. */
   async #send({ payload, signal }: Delivery): Promise<void> {
     if (!(await this.queues.hasServer())) return;
     const { digest, backupId, at } = Message.parse(JSON.parse(fromUtf8(payload)));
     const rows = (await this.backups.listLive(this.db, backupId)).filter(({ status }) => status === 'committed');
-    const people = await this.people.list({ kind: 'recovery', opened_at: at }, rows);
+    const people = await this.people.list({ kind: 'recovery', opened_at: at, until: at }, rows);
     // An address that fails neither holds up the others nor repeats their mail.
     const results = await Promise.allSettled(
       people

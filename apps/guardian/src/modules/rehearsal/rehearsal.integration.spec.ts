@@ -194,6 +194,18 @@ describeOnBothEngines('when an owner key rehearses', (databases) => {
     expect([sent.length, sent.filter(Boolean).length]).toEqual([2, 1]);
   });
 
+  it('does not mail an address that was set after the rehearsal', async () => {
+    const { node } = mailing;
+    jest.spyOn(node.get(PeerClient), 'post').mockResolvedValue({ isSent: false });
+    await guess(1).evaluate();
+    await mailing.deliverDue();
+    node.clock.time += 1;
+    const plan = { owner: { contact: '', mail: 'new@example.org', language: 'en' } };
+    await node.enrol('ada', undefined, { ...RENEWAL, plan });
+    await mailing.start();
+    expect(await mailing.read()).toEqual([expect.stringMatching(/^ada@/)]);
+  });
+
   it('mails only the owner, once, unless a peer has', async () => {
     await mailing.start();
     const post = jest.spyOn(mailing.node.get(PeerClient), 'post').mockResolvedValue({ isSent: false });

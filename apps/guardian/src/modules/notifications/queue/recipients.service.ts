@@ -46,9 +46,13 @@ export class RecipientsService {
     private readonly plans: PlanService,
   ) {}
 
-  /** Lists everyone with an address in these backups' plans, recently replaced ones included, for `asked`. */
+  /**
+   * Lists everyone with an address in these backups' plans, recently replaced ones included, for `asked`.
+   *
+   * @param asked - With `until`, plans that arrived after that time are left out.
+   */
   async list(
-    asked: Pick<ClaimRow, 'kind' | 'opened_at'>,
+    asked: Pick<ClaimRow, 'kind' | 'opened_at'> & { readonly until?: number },
     rows: readonly BackupRow[],
     derived: readonly ClaimedVersion[] = [],
   ): Promise<readonly Recipient[]> {
@@ -59,7 +63,8 @@ export class RecipientsService {
     for (const row of rows) {
       const { backup_id: backupId } = row;
       const { policies = [] } = versions.find((each) => each.manifestId === row.manifest_id) ?? {};
-      for (const { id } of policiesForHeirs(policies, asked.opened_at).toReversed()) {
+      const known = policies.filter(({ receivedAt }) => receivedAt <= (asked.until ?? Infinity));
+      for (const { id } of policiesForHeirs(known, asked.opened_at).toReversed()) {
         const plan = await this.plans.find(id);
         for (const { place, mail } of peopleIn(id, plan)) {
           const recipient = this.recipientOf(place.role, mail);
