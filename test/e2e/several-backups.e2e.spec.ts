@@ -70,6 +70,19 @@ it('restores three backups under one key, with one wrong guess and none at a pla
     await expect(deleteBackup(first.device, backupId)).rejects.toBeInstanceOf(RefusedError);
 });
 
+it.each([0, 1])('counts the backups of two lost phones as hers, starting with backup %i', async (start) => {
+  const first = await enrolPerson(federation);
+  const own = [first, await enrolPerson(federation, { ...first, seed: 'second' })];
+  const planted = await enrolPerson(federation, { identity: first.identity });
+  await recover(await newDevice(first), { backup: first.backupId, memorable: first.memorable });
+  const device = await newDevice(first);
+  const { tried, report } = await restore(device, own[start]!);
+  expect(tried).toEqual([own[start]!.backupId]);
+  expect(report?.progress).toMatchObject({ restored: 1, total: 2 });
+  expect(report?.items?.filter(({ isOfOtherKey }) => isOfOtherKey)).toMatchObject([{ backupId: planted.backupId }]);
+  expect((await restore(device, own[1 - start]!)).report?.progress).toMatchObject({ restored: 2, total: 2 });
+});
+
 it('completes the take-over of a second backup whose responses were lost', async () => {
   const first = await enrolPerson(federation);
   const { backupId: backup, memorable } = await enrolPerson(federation, { ...first, seed: 'second' });

@@ -16,7 +16,7 @@ export interface RestoreItem {
   readonly backupId: string;
   /** The key that made its newest listed version. A backup of another key may be a stranger's. */
   readonly madeBy: string;
-  /** The claim has opened backups, but none of this key. It is a stranger's, or from another device of hers. */
+  /** The claim has opened backups, but none of this key or of one that a recovery links to it. It is a stranger's, or from another device of hers. */
   readonly isOfOtherKey: boolean;
   /** In milliseconds since 1970. */
   readonly committedAt: number;
@@ -83,6 +83,14 @@ export function preferOwn(claim: StoredClaim, listed: readonly AgreedBackup[]): 
   return listed.filter((each) => own.has(idOf(each)));
 }
 
+/** Adds the backups of her earlier and later devices. A version that a recovery renewed names its first key and its new one. */
+function linkedIds(own: readonly AgreedBackup[], listed: readonly AgreedBackup[]): Set<string> {
+  const keysOf = (each: AgreedBackup): string[] => [makerOf(each), each.manifest.body.header.origin.ownerKey];
+  const keys = new Set(own.flatMap(keysOf));
+  const linked = listed.filter((each) => keysOf(each).some((key) => keys.has(key)));
+  return linked.length > own.length ? linkedIds(linked, listed) : new Set(linked.map(idOf));
+}
+
 /**
  * The backups that this device holds under a key from an earlier recovery. None if it also holds a key that this claim
  * replaces, because the lost device is then a copy of this one and may have all its keys.
@@ -131,7 +139,7 @@ export function restoreItems(
 ): RestoreItem[] {
   const earlier = new Set(restoredEarlier(state, claim, listed).map(idOf));
   const restored = new Set([...restoredIds(state, claim), ...earlier]);
-  const own = new Set(preferOwn(claim, listed).map(idOf));
+  const own = linkedIds(preferOwn(claim, listed), listed);
   return listed.flatMap(({ manifest, committedAt, policy }) => {
     const { backupId, ownerKey: madeBy } = manifest.body.header;
     const versions = backups.filter((each) => each.backupId === backupId);
