@@ -55,6 +55,7 @@ export type {
   VersionRecord,
   WillsRecord,
 } from './owner/records.js';
+export { recoveryDeadline } from './claims/claim-state.js';
 export { isWillAtStake, willPathOf, type ClaimedWill } from './owner/wills.js';
 export { isCoveredBy, newestPolicyOf, versionsOf, type StandingPolicy } from './owner/versions.js';
 export { joinHistories, ownerHistory, unlessEmpty, type OwnerHistory } from './replication/owner-history.js';

@@ -107,9 +107,12 @@ export function claimState(facts: ClaimFacts): ClaimState {
 export function hasExpiredFor(state: ClaimState, { heirs, releasableAt }: BackupState, now: number): boolean {
   if (now > state.expiresAt) return true;
   if (heirs !== undefined) return heirs.refusal?.code === 'CLAIM_EXPIRED';
-  const lifetime = claimRules('recovery').readySeconds * 1000;
-  return releasableAt !== null && now > Math.max(state.delayEndsAt ?? 0, releasableAt) + lifetime;
+  return releasableAt !== null && now > recoveryDeadline(state, releasableAt);
 }
+
+/** The last moment at which a recovery can open or take over an item, in milliseconds since 1970. */
+export const recoveryDeadline = ({ delayEndsAt }: ClaimState, releasableAt: number): number =>
+  Math.max(delayEndsAt ?? 0, releasableAt) + claimRules('recovery').readySeconds * 1000;
 
 /** Whether enough guardians of one config have rejected a claim to make a certificate impossible. */
 export function isClosedByRejections(ballots: readonly Ballot<KnownVote>[], claimId: string): boolean {

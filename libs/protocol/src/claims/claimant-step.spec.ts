@@ -35,6 +35,31 @@ const lacking = (missing: string) => ({ ...APPROVED, items: [item({ missing, ope
 const keyOf = (changes: Partial<ClaimantFacts>, day = 0) =>
   findClaimantStep({ ...OPEN, ...changes }, day * DAY)?.key ?? null;
 
+describe('the deadline of wills', () => {
+  const released = { ...APPROVED, kind: 'recovery', status: 'released' } as const;
+  const will = (status: 'ready' | 'expired' | 'taken-over', day: number) => ({
+    status,
+    readyAt: null,
+    isLinked: true,
+    expiresAt: day * DAY,
+  });
+
+  it.each([
+    ['will-ready/0', 20, [will('taken-over', 50), will('ready', 44)]],
+    ['will-ready/1', 60, [will('taken-over', 50), will('ready', 90)]],
+    ['will-expiring/0', 45, [will('expired', 44), will('ready', 46)]],
+    ['will-expired/0', 47, [will('expired', 44), will('expired', 46)]],
+    ['will-expired/0', 45, [will('taken-over', 50), will('expired', 44)]],
+    [null, 52, [will('expired', 44)]],
+  ])('is %s on day %d', (key, day, wills) => {
+    expect(keyOf({ ...released, wills }, day)).toBe(key);
+  });
+
+  it('is not followed by a reminder of an unopened backup once the claim has expired', () => {
+    expect(keyOf({ ...released, items: [item()], wills: [will('expired', 180)] }, 188)).toBeNull();
+  });
+});
+
 describe('the step that is mailed to a claimant', () => {
   const recovery = { ...APPROVED, kind: 'recovery', delayEndsAt: DAY } as const;
   const two = [item(), item({ backupId: 'b', opensAt: 60 * DAY })];

@@ -35,6 +35,9 @@ export const CLAIMANT_EVENTS = [
   'will-waiting',
   'will-ready',
   'will-stopped',
+  /** The time to take over a will ends within a week, or has ended. */
+  'will-expiring',
+  'will-expired',
   ...ENDINGS,
 ] as const;
 export type ClaimantEvent = (typeof CLAIMANT_EVENTS)[number];
@@ -72,6 +75,8 @@ export interface ClaimantFacts {
     readonly status: WillStatus;
     readonly readyAt: number | null;
     readonly isLinked: boolean;
+    /** The deadline for its take-over, or for fetching it afterwards. Absent if its wait has not started or was stopped. */
+    readonly expiresAt?: number | undefined;
   }[];
 }
 
@@ -120,14 +125,37 @@ export function findClaimantStep(facts: ClaimantFacts, now: number): ClaimantSte
   const hasOpened = status === 'released' || items.some(({ isOpened }) => isOpened);
   if (status === 'rejected' || status === 'withdrawn' || status === 'expired') return hasOpened ? null : step(status);
   if (!facts.isApproved) return findUndecidedStep(facts, now) ?? approvalStep(facts);
-  const ofWills = findWillStep(facts);
-  const ofBackups = findCertifiedStep(facts, now);
-  // A backup that she cannot open, or a stranger's, must not hide the one mail that tells her to fetch her will.
-  const certified = ofWills?.event === 'will-ready' ? ofWills : (ofBackups ?? ofWills);
+  // A backup that she cannot open, or a stranger's, must not hide the mail that tells her to fetch her will.
+  const deadline = findWillDeadlineStep(facts, now);
+  // A released recovery keeps its status when it expires.
+  if (deadline !== null || (facts.kind === 'recovery' && now > facts.expiresAt)) return deadline;
+  return findApprovedStep(facts, hasOpened, now);
+}
+
+function findApprovedStep(facts: ClaimantFacts, hasOpened: boolean, now: number): ClaimantStep | null {
+  const { status, items } = facts;
+  const certified = findCertifiedStep(facts, now) ?? findWillStep(facts);
   if (certified !== null || hasOpened) return certified;
   if (status === 'vetoed' || items.some(({ missing }) => missing === 'CLAIM_VETOED')) return step('stopped');
   if (items.some(({ missing }) => missing === 'CLAIM_EXPIRED')) return step('expired');
   return findUndecidedStep(facts, now) ?? uncertifiedStep(facts, now);
+}
+
+/** Wills that are ready together share each mail. An expiry is the current step for a week, since other items may follow. */
+function findWillDeadlineStep(
+  { wills = [], expiresAt: claimExpiresAt }: ClaimantFacts,
+  now: number,
+): ClaimantStep | null {
+  const withStatus = (wanted: WillStatus) => wills.filter(({ isLinked, status }) => isLinked && status === wanted);
+  const ready = withStatus('ready').map(({ expiresAt }) => expiresAt ?? claimExpiresAt);
+  const expired = withStatus('expired').flatMap(({ expiresAt }) => expiresAt ?? []);
+  const date = ready.length > 0 ? Math.min(...ready) : Math.max(...expired);
+  if (now > date + LAST_WEEK_MS) return null;
+  // Only a will that moved before this one was ready, or expired before its last week, calls for another mail.
+  const moved = withStatus('taken-over').filter(({ expiresAt = 0 }) => expiresAt < date);
+  const repeat = moved.length + expired.filter((at) => at < date - LAST_WEEK_MS).length;
+  if (ready.length === 0) return step('will-expired', { repeat, date });
+  return step(now < date - LAST_WEEK_MS ? 'will-ready' : 'will-expiring', { repeat, date });
 }
 
 function findWillStep({ wills = [], items }: ClaimantFacts): ClaimantStep | null {
@@ -135,7 +163,6 @@ function findWillStep({ wills = [], items }: ClaimantFacts): ClaimantStep | null
   const withStatus = (...statuses: WillStatus[]) => linked.filter(({ status }) => statuses.includes(status));
   const repeat = withStatus('taken-over', 'expired').length;
   const ends = withStatus('waiting').flatMap(({ readyAt }) => readyAt ?? []);
-  if (withStatus('ready').length > 0) return step('will-ready', { repeat });
   if (ends.length > 0) return step('will-waiting', { repeat, date: Math.min(...ends) });
   // If she has backups, a will that nothing ties to her may well be a stranger's.
   const hers = items.length === 0 && linked.length === 0 ? wills : linked;

@@ -139,6 +139,13 @@ export class ClaimRepository {
     return (await reader.all(query.limit(MAX_DUE))).map((row) => row.claim_id);
   }
 
+  /** Released recoveries that expired between two times. */
+  async listExpiredRecoveries(reader: Reads, from: number, before: number): Promise<string[]> {
+    const released = claimIds.where('status', '=', 'released').where('kind', '=', 'recovery');
+    const query = released.where('expires_at', '>=', from).where('expires_at', '<', before);
+    return (await reader.all(query)).map((row) => row.claim_id);
+  }
+
   /** Admitted claims that still lack a quorum of approvals, and expire before a time. */
   async listUndecided(reader: Reads, before: number): Promise<string[]> {
     const query = claimIds.where('status', '=', 'open').where('expires_at', '<=', before);

@@ -7,7 +7,7 @@ import { NotificationQueueModule } from '../queue/notification-queue.module.js';
 import { ClaimMailController } from './claimant/claim-mail.controller.js';
 import { ClaimantMailService } from './claimant/claimant-mail.service.js';
 import { ClaimantTurnService } from './claimant/claimant-turn.service.js';
-import { UndecidedClaimsService } from './claimant/undecided-claims.service.js';
+import { ClaimDeadlinesService } from './claimant/claim-deadlines.service.js';
 import { DroppedMailService } from './dropped-mail.service.js';
 import { GuardianChangeMailService } from './guardian-change-mail.service.js';
 import { GuardianChangeController } from './guardian-change.controller.js';
@@ -29,7 +29,7 @@ import { SmtpClient } from './smtp.client.js';
   providers: [
     ClaimantMailService,
     ClaimantTurnService,
-    UndecidedClaimsService,
+    ClaimDeadlinesService,
     DroppedMailService,
     GuardianChangeMailService,
     MailFailureRepository,

@@ -1,9 +1,12 @@
 import {
   type ClaimantFacts,
   type ClaimantItem,
+  type ClaimedWill,
+  type ClaimState,
   effectiveHolds,
   isFinalClaimStatus,
   LIMITS,
+  recoveryDeadline,
   visibleWills,
   willStatusOf,
 } from '@wardkeep/protocol/internal';
@@ -36,10 +39,16 @@ export function claimantFactsOf(snapshot: ClaimSnapshot, now: number): ClaimantF
       status: willStatusOf(state, will, now),
       readyAt: will.readyAt,
       isLinked: will.link !== null || will.takenBy !== null,
+      expiresAt: deadlineOf(state, will),
     })),
     hasOverride: facts.overrides.length > 0,
     items: [...items.values()].slice(0, LIMITS.backupsPerClaim),
   };
+}
+
+function deadlineOf(claim: ClaimState, { state, vetoedBy }: ClaimedWill): number | undefined {
+  const isStopped = claim.isWithdrawn || vetoedBy.length > 0;
+  return isStopped || state.releasableAt === null ? undefined : recoveryDeadline(claim, state.releasableAt);
 }
 
 function shownBackups(snapshot: ClaimSnapshot, now: number): readonly BackupSnapshot[] {

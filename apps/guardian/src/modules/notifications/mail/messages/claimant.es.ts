@@ -21,6 +21,8 @@ export const claimantEs: ClaimantMessages = {
   'subject.will-meeting': 'Sus guardianes deben confirmar su testamento',
   'subject.will-waiting': 'Su testamento podrá pasar a su nuevo dispositivo el {date}',
   'subject.will-ready': 'Abra Wardkeep para recuperar su testamento',
+  'subject.will-expiring': 'Queda menos de una semana para recuperar su testamento',
+  'subject.will-expired': 'Su testamento no ha pasado a su nuevo dispositivo',
   'subject.will-stopped': 'Su testamento no puede pasar a su nuevo dispositivo',
   'subject.stopped': 'Se ha detenido su solicitud',
   'subject.rejected': 'Los guardianes han rechazado su solicitud',
@@ -70,7 +72,11 @@ export const claimantEs: ClaimantMessages = {
   'will-waiting':
     'Su testamento tiene su propio plazo de espera, que termina el {date}. Hasta que se traslade, su dispositivo anterior aún puede cambiarlo o eliminarlo. Recibirá otro correo cuando termine la espera.',
   'will-ready':
-    'La espera de su testamento ha terminado. Abra ahora Wardkeep en su nuevo dispositivo: recibirá el testamento sin abrirlo, o verá qué falta. Si tarda más de tres semanas, quizá tenga que empezar de nuevo.',
+    'La espera de su testamento ha terminado. Abra ahora Wardkeep en su nuevo dispositivo: recibirá el testamento sin abrirlo, o verá qué falta. Hágalo antes del {date}, o tendrá que empezar de nuevo.',
+  'will-expiring':
+    'Un testamento suyo aún no se ha trasladado. Abra Wardkeep en su nuevo dispositivo antes del {date}. Después, el testamento se quedará en su dispositivo anterior, y tendría que iniciar otra recuperación y volver a esperar.',
+  'will-expired':
+    'Un testamento suyo no se trasladó antes del {date}, y esta recuperación ya no puede trasladarlo. Su dispositivo anterior aún puede cambiarlo o eliminarlo. Para recuperarlo, inicie ahora otra recuperación y contacte con sus guardianes. Tendrán que aprobarla, y el plazo de espera empezará de nuevo.',
   'will-stopped':
     'El dispositivo que tiene su testamento lo ha eliminado, lo ha sustituido o ha detenido su recuperación. Si no fue usted, contacte hoy con sus guardianes: pueden anularlo.',
   stopped:
@@ -81,6 +87,8 @@ export const claimantEs: ClaimantMessages = {
   withdrawn:
     'Su solicitud se ha retirado o se ha sustituido por otra más reciente. Si no lo esperaba, contacte con un guardián.',
   expired: 'Su solicitud ha caducado. Puede presentar otra, que los guardianes tendrán que aprobar de nuevo.',
+  'recovery.expired':
+    'Su recuperación no se terminó a tiempo y ha caducado. Su dispositivo anterior aún puede cambiar o eliminar cualquier copia o testamento que tenga. Ya puede iniciar otra recuperación, que los guardianes tendrán que aprobar de nuevo.',
 
   page: 'Para ver su solicitud, abra Wardkeep en la misma dirección web, el mismo dispositivo y el mismo navegador con los que la inició.',
   guardians: 'Los guardianes:',

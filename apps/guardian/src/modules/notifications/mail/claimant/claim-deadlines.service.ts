@@ -7,9 +7,12 @@ import { ClaimExpiryWorker } from '../../../claims/retention/claim-expiry.worker
 import { ClaimStatusService } from '../../../claims/status/claim-status.service.js';
 import { ClaimantQueueService } from '../../queue/claimant-queue.service.js';
 
-/** Warns claimants in the last week of a claim that lacks approvals. The sweep itself evaluates only approved claims. */
+/**
+ * Evaluates the claims that the sweep skips but whose claimant may need a mail: those that lack approvals in their last
+ * week, and released recoveries in the week after their expiry, which may have left a will behind.
+ */
 @Injectable()
-export class UndecidedClaimsService implements OnModuleInit {
+export class ClaimDeadlinesService implements OnModuleInit {
   constructor(
     private readonly database: Database,
     private readonly clock: Clock,
@@ -24,8 +27,10 @@ export class UndecidedClaimsService implements OnModuleInit {
   }
 
   async #notifyDue(): Promise<void> {
-    const before = this.clock.now() + LIMITS.lastNoticeSeconds * 1000;
-    for (const claimId of await this.claims.listUndecided(this.database, before))
+    const [now, week] = [this.clock.now(), LIMITS.lastNoticeSeconds * 1000];
+    const undecided = await this.claims.listUndecided(this.database, now + week);
+    const expired = await this.claims.listExpiredRecoveries(this.database, now - week, now);
+    for (const claimId of [...undecided, ...expired])
       await this.database.write(async (tx) => this.queue.notifyDue(tx, await this.status.get(tx, claimId)));
   }
 }
