@@ -22,6 +22,7 @@ export { checkSeedPhrase, isSeed, mayBeForeign, type SeedPhraseCheck } from './s
 export { recoverReviewed } from './claimant/recover.js';
 export { findObstacle, findRenewalAtStake } from './owner/enrolment/stored-enrolment.js';
 export { distinctLabel } from './owner/secret-label.js';
+export { numberedLabel } from './owner/numbered-label.js';
 export { dayOf } from './owner/calendar-day.js';
 export { canonicalPhrase } from './secret-phrase.js';
 export { isUnopenedWill } from './owner/unopened-will.js';

@@ -1,5 +1,6 @@
 import { useQuery, useQueryClient, type UseQueryResult } from '@tanstack/react-query';
 import type { DeviceOverview } from '@wardkeep/client/browser';
+import { numberedLabel } from '@wardkeep/client/internal';
 import { useCallback, useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { portalClient } from './client.js';
@@ -14,10 +15,7 @@ function useNaming(): (overview: DeviceOverview) => DeviceOverview {
       const taken = overview.backups.map(({ label }) => label);
       const backups = overview.backups.map((backup) => {
         if (backup.label !== '') return backup;
-        const name = t(backup.isWill ? 'backups.unnamedWill' : 'backups.unnamed');
-        // Not `distinctLabel`, which would add the protocol's schemas to the first load.
-        let label: string = name;
-        for (let number = 2; taken.includes(label); number++) label = `${name} ${String(number)}`;
+        const label = numberedLabel(t(backup.isWill ? 'backups.unnamedWill' : 'backups.unnamed'), taken);
         taken.push(label);
         return { ...backup, label };
       });

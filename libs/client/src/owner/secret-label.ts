@@ -1,14 +1,12 @@
 /** Labels of secrets. A file is recovered under its label, so the label keeps the file's extension. */
 import { lineField } from '@wardkeep/protocol/internal';
+import { extensionOf, numberedLabel } from './numbered-label.js';
 
 /** Maximum length of a secret's label, in characters. */
 export const MAX_LABEL_LENGTH = 80;
 
 const UNSEEN = /[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}]/gu;
-/** Includes the inner extension of a compressed or encrypted file, as in `.tar.gz` and `.pdf.gpg`. */
-const EXTENSION = /(?:\.[a-z][a-z\d]{1,4}(?=\.(?:gz|bz2|xz|zst|gpg|asc|age)$))?\.[a-z\d][\w-]{0,15}$/i;
 
-const extensionOf = (name: string): string => EXTENSION.exec(name)?.[0] ?? '';
 const isLabel = (text: string): boolean => lineField(MAX_LABEL_LENGTH).safeParse(text).success;
 
 /**
@@ -41,15 +39,7 @@ export function withExtension(label: string, fileName: string): string {
   return label.toLowerCase().endsWith(extension.toLowerCase()) ? label : toLabel(`${label}${extension}`, extension);
 }
 
-/** Numbers a label that another item has, whatever the case: `will.pdf` becomes `will 2.pdf`. */
+/** Numbers a label that another item has, and shortens it if the number does not fit. */
 export function distinctLabel(label: string, others: readonly string[]): string {
-  const taken = new Set(others.map((other) => other.toLowerCase()));
-  const extension = extensionOf(label);
-  const stem = label.slice(0, label.length - extension.length);
-  let distinct = label;
-  for (let number = 2; taken.has(distinct.toLowerCase()); number++) {
-    const ending = ` ${String(number)}${extension}`;
-    distinct = toLabel(`${stem}${ending}`, ending);
-  }
-  return distinct;
+  return numberedLabel(label, others, toLabel);
 }
