@@ -116,3 +116,26 @@ it('reports an item that a recovery has yet to restore, and adds it to the chang
   expect(await unrestored()).toEqual([]);
   expect((await listNameChanges(device))[0]?.remaining).toHaveLength(2);
 });
+
+it('warns that a backup is deleted when its beneficiaries or conditions change', async () => {
+  await mustSucceed('enrol', ...under('eva'), '--label', 'gone');
+  const backup = ['--backup', 'gone'];
+  await mustSucceed(
+    'rotate',
+    ...backup,
+    ...under('eva'),
+    '--label',
+    'gone',
+    '--leave-to',
+    file('ben'),
+    '--phrase-file',
+    file('phrase'),
+  );
+  await mustSucceed('delete', ...backup, ...phone());
+  writeFileSync(file('policy'), '{}');
+  for (const change of [
+    ['beneficiary', '--add', file('anna')],
+    ['policy', 'set', '--policy-file', file('policy')],
+  ])
+    expect((await wardkeepText([...change, ...backup, ...phone()])).stderr).toContain('DELETED');
+});

@@ -80,7 +80,10 @@ it('rehearses from the command line', async () => {
   );
   expect(await mustSucceed('rehearse', ...memorable, ...state)).toMatchObject({ outcome: 'right', guessesLeft: 3 });
   const wrong = () => wardkeep(['rehearse', '--memorable-file', '-', ...state], 'a red boat');
-  for (const guessesLeft of [2, 1, 0]) expect(await wrong()).toMatchObject({ code: 3, json: { guessesLeft } });
+  for (const left of ['2 guesses', '1 guess', '0 guesses']) {
+    const json = { outcome: 'wrong', guessesLeft: Number(left[0]), message: expect.stringContaining(`${left} left`) };
+    expect(await wrong()).toMatchObject({ code: 3, json });
+  }
   expect(await wrong()).toMatchObject({ code: 5, json: { code: 'REHEARSALS_USED_UP' } });
 });
 

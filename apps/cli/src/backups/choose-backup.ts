@@ -1,6 +1,8 @@
 import { haveSameOwner, readState, type StoredBackup, type ClientContext } from '@wardkeep/client/internal';
 import { parseEnvelopeOf } from '@wardkeep/protocol/internal';
 import { CliError } from '../command/cli-error.js';
+import type { Terminal } from '../terminal/terminal.js';
+import { formatTime } from '../terminal/time.js';
 import type { KnownPaths } from './enrol-options.js';
 
 export const OWN_BACKUP_OPTION = {
@@ -62,4 +64,12 @@ export function pathsOf(manifest: string): KnownPaths {
   const { recovery, inheritance } = parseEnvelopeOf(manifest, 'manifest').body.header.paths;
   const openers = inheritance === undefined ? 'recovery' : recovery === undefined ? 'inheritance' : 'both';
   return { openers, unlock: inheritance?.unlock ?? null };
+}
+
+/** A change of conditions does not cancel a deletion. */
+export function warnIfDeleted(endsAt: number | undefined, terminal: Pick<Terminal, 'err'>): void {
+  if (endsAt === undefined) return;
+  terminal.err(
+    `Warning: this backup is DELETED from ${formatTime(endsAt)}, also for heirs, even with this change. To keep it: wardkeep rotate\n`,
+  );
 }

@@ -10,7 +10,7 @@ import { checkUpLines, findUnknownClaimsError, checkUpView, enrolmentLines } fro
 import { chooseOwnBackup, chooseOwner, OWN_BACKUP_OPTION, pathsOf } from './choose-backup.js';
 import { addRehearseCommand } from './rehearse.command.js';
 import { addTestPhraseCommand } from './test-phrase.command.js';
-import { chooseClaim, MIN_ID_PREFIX, vetoEach, vetoLines } from './veto-claim.js';
+import { chooseClaim, MIN_ID_PREFIX, releasedElsewhereLines, vetoEach, vetoLines } from './veto-claim.js';
 
 /** `check-up`, `check-in`, `rehearse`, `veto` and `delete`. */
 export function addOwnBackupCommands(program: Command, session: Session): void {
@@ -21,18 +21,22 @@ export function addOwnBackupCommands(program: Command, session: Session): void {
     options: { ...STATE_OPTION },
     schema: z.strictObject({ state: stateField }),
     async run(call) {
-      const { enrolments, found, backups } = await withDevice(call, call.options.state, async (context) => {
+      const { enrolments, found, state } = await withDevice(call, call.options.state, async (context) => {
         const attempts = await finishEnrolments(context);
         // The check-up is about to fail for lack of a backup, and would not say why there is none.
         if ((await readState(context)).backups.length === 0)
           for (const line of enrolmentLines(attempts)) call.terminal.err(`${line}\n`);
-        return { enrolments: attempts, found: await checkUp(context), backups: (await readState(context)).backups };
+        return { enrolments: attempts, found: await checkUp(context), state: await readState(context) };
       });
       const view = { ...checkUpView(found), ...(enrolments.length > 0 && { enrolments }) };
-      const willIds = backups
+      const willIds = state.backups
         .filter(({ manifest }) => pathsOf(manifest).openers === 'inheritance')
         .map(({ backupId }) => backupId);
-      const text = [...enrolmentLines(enrolments), ...checkUpLines(view, willIds)];
+      const text = [
+        ...enrolmentLines(enrolments),
+        ...checkUpLines(view, willIds),
+        ...releasedElsewhereLines(view.claims, state.claims),
+      ];
       const unknownClaims = findUnknownClaimsError(found);
       if (unknownClaims === null) return { json: view, text };
       const { code, message } = unknownClaims;

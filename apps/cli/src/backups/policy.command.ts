@@ -13,7 +13,7 @@ import { defineCommand, type Session } from '../command/define-command.js';
 import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js';
 import { mailLines } from '../notifications/mail.command.js';
 import { formatDuration } from '../terminal/time.js';
-import { chooseOwnBackup, OWN_BACKUP_OPTION, pathsOf } from './choose-backup.js';
+import { chooseOwnBackup, OWN_BACKUP_OPTION, pathsOf, warnIfDeleted } from './choose-backup.js';
 import { askConsent, REFUSE_LOSS_OPTION } from './consent.js';
 import type { KnownPaths } from './enrol-options.js';
 import { policyFileOf, resolvePolicy } from './policy-conversion.js';
@@ -71,7 +71,8 @@ export function addPolicyCommands(program: Command, session: Session): void {
       const { state, backup, policyFile } = call.options;
       const file = await readPolicyFile(policyFile, call.terminal);
       const done = await withDevice(call, state, async (context) => {
-        const { backupId, federationId } = await chooseOwnBackup(context, backup);
+        const { backupId, federationId, endsAt } = await chooseOwnBackup(context, backup);
+        warnIfDeleted(endsAt, call.terminal);
         const { manifest, ...before } = await fetchPolicy(context, backupId, federationId);
         requireSamePaths(file, pathsOf(manifest));
         const {

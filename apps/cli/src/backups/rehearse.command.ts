@@ -1,7 +1,6 @@
 import { rehearse, WrongMemorableError, type RehearsalResult } from '@wardkeep/client/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
-import { RENEWAL_ADVICE } from '../command/advice.js';
 import { CliError } from '../command/cli-error.js';
 import { defineCommand, type Session } from '../command/define-command.js';
 import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js';
@@ -10,7 +9,7 @@ import { chooseOwnBackup, OWN_BACKUP_OPTION } from './choose-backup.js';
 
 /** Scripts rely on the exit code, so only a right answer succeeds. */
 function requireRight({ outcome, guessesLeft }: RehearsalResult): void {
-  if (outcome === 'wrong') throw new WrongMemorableError(guessesLeft);
+  if (outcome === 'wrong') throw Object.assign(new WrongMemorableError(guessesLeft), { extras: { outcome } });
   if (outcome === 'used-up')
     throw new CliError('REHEARSALS_USED_UP', 'not tested: the rehearsals of this version are used up');
   if (outcome === 'unsupported')
@@ -37,7 +36,6 @@ export function addRehearseCommand(program: Command, session: Session): void {
         const memorable = await readMemorable(memorableFile, call.terminal, { isNew: false });
         return { backupId, ...(await rehearse(context, { backupId, federationId, memorable })) };
       });
-      if (result.outcome === 'wrong') call.terminal.err(`${RENEWAL_ADVICE}\n`);
       requireRight(result);
       return { json: result, text: ['That is the right memorable information.'] };
     },

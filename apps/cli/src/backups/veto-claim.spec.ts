@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { chooseClaim, vetoEach, vetoLines } from './veto-claim.js';
+import { chooseClaim, releasedElsewhereLines, vetoEach, vetoLines } from './veto-claim.js';
 
 const THIEF = { claimId: 'FSfY_LBpZ', words: ['one', 'two', 'three', 'four', 'five', 'six'] };
 const ON_BOTH = ['seed', 'will'].map((backupId) => ({ ...THIEF, backupId }));
@@ -45,4 +45,15 @@ describe('when a vetoed claim has already opened one backup', () => {
     expect(opened).toContain('has already opened backup released');
     expect(waiting).toContain('cannot open backup waiting');
   });
+});
+
+it.each([
+  [['released', 'released'], 'other', 1],
+  [['released'], 'c', 0],
+  [['released', 'vetoed'], 'other', 0],
+  [['released', 'waiting'], 'other', 0],
+])('for claim c with %j, on the device that opened %s, adds %i veto commands', (statuses, claimId, count) => {
+  const items = statuses.map((status) => ({ claimId: 'c', words: ['six', 'words'], status }));
+  const lines = releasedElsewhereLines(items, [{ claimId }]);
+  expect(lines.filter((line) => line.endsWith('wardkeep veto "six words"'))).toHaveLength(count);
 });

@@ -75,3 +75,20 @@ export function vetoLines(
     'If you made backups on another device with its own keys, veto the claim there too.',
   ];
 }
+
+/** Suggests a veto for another device's claim that is released here, because it may reach items that this device lacks. */
+export function releasedElsewhereLines(
+  claims: readonly Pick<OwnerClaimView, 'claimId' | 'words' | 'status'>[],
+  opened: readonly { readonly claimId: string }[],
+): string[] {
+  const skipped = new Set(
+    [...opened, ...claims.filter(({ status }) => status !== 'released')].map(({ claimId }) => claimId),
+  );
+  const others = new Map(
+    claims.filter(({ claimId }) => !skipped.has(claimId)).map(({ claimId, words }) => [claimId, words]),
+  );
+  return [...others].flatMap(([claimId, words]) => [
+    `Claim ${claimId} is from another device. Unless vetoed, it may still open other backups of yours.`,
+    `  If that device is lost or not yours: wardkeep veto "${words.join(' ')}"`,
+  ]);
+}

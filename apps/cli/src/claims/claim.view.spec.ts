@@ -146,6 +146,19 @@ describe('when an approved claim can open nothing', () => {
     expect(adviceOn(code, extras)).toEqual([expect.stringContaining(advice)]);
   });
 
+  it.each([
+    [{ status: 'ready' }, true],
+    [{ status: 'restored' }, true],
+    [{ status: 'vetoed' }, false],
+    [{ status: 'locked' }, false],
+    [{ status: 'waiting' }, false],
+    [{ status: 'ready', deletedAt: 1 }, false],
+  ])('suggests `claim recover` if the last unfinished item is %j: %s', (item, isSuggested) => {
+    const items = [{ status: 'restored', isFinished: true }, item];
+    const text = textOf({ status: 'released', backups: [version(1, 1, true)], items });
+    expect(text).toContain(isSuggested ? 'Next: wardkeep claim recover' : 'Next: follow the advice above.');
+  });
+
   it('tells a new beneficiary when to claim again', () => {
     const item = { backupId: 'b', committedAt: 0, missing: 'EXECUTOR_NOT_NAMED', at: null, joined: null };
     const text = textOf({ heirs: [{ ...item, claimAgainAt: Date.UTC(2031, 5, 1) }] });

@@ -2,7 +2,7 @@ import type { ClaimedBackupStatus, ClaimStatusReport, EvidenceReport } from '@wa
 import type { VoteReason } from '@wardkeep/protocol/internal';
 import { versionLine } from '../command/advice.js';
 import { heirsLines } from '../inheritance/claim.view.js';
-import { restoreLines, unavailableLines } from '../release/restore-lines.js';
+import { openable, restoreLines, unavailableLines } from '../release/restore-lines.js';
 import { formatTime } from '../terminal/time.js';
 
 const REASONS: Readonly<Record<VoteReason['kind'], string>> = Object.freeze({
@@ -80,7 +80,7 @@ function rejectionLine(guardian: number, { decisions }: ClaimStatusReport): stri
 }
 
 function backupLine({ backupId, committedAt, status, guessesLeft }: ClaimedBackupStatus): string {
-  return `Backup ${backupId} of ${formatTime(committedAt)}: ${status}, ${String(guessesLeft)} guesses left.`;
+  return `Backup ${backupId} of ${formatTime(committedAt)}: ${status}, ${String(guessesLeft)} ${guessesLeft === 1 ? 'guess' : 'guesses'} left.`;
 }
 
 /** Several versions of a backup are claimable only after an override. */
@@ -113,6 +113,7 @@ function nextStep(report: ClaimStatusReport): string {
   const hasToChoose =
     !report.backups.some(({ isMeant }) => isMeant) || new Set(left.map(({ madeBy }) => madeBy)).size > 1;
   if (isReleasable(report)) {
+    if (items.length > 0 && openable(report).length === 0) return 'Next: follow the advice above.';
     if (report.heirs !== null) return `Next: wardkeep claim recover${hasToChoose ? ' --backup ID' : ''} --out F`;
     return `Next: wardkeep claim recover${hasToChoose ? ' --backup ID' : ''} --memorable-file F ${items.length > 1 ? '--all --out FOLDER' : '--out F'}`;
   }

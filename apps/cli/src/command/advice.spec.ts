@@ -93,3 +93,19 @@ describe('when a command fails', () => {
     expect(adviceOn('CLOCK_SKEW', {}).join()).toContain('date and time to automatic');
   });
 });
+
+it.each([1, 0])('advises a renewal after a wrong rehearsal that leaves %i', (guessesLeft) => {
+  const text = adviceOn('WRONG_MEMORABLE', { guessesLeft, outcome: 'wrong' }).join();
+  expect(text).toContain('wardkeep rotate');
+  expect(text).not.toContain('guardians');
+  expect(text.includes('another spelling')).toBe(guessesLeft > 0);
+});
+
+it.each([
+  { delayEndsAt: Date.UTC(2031, 5, 5) },
+  { delayEndsAt: 1, heirs: [{ missing: 'DELAY_NOT_OVER', at: Date.UTC(2031, 5, 5) }] },
+])('gives the end of the wait instead of asking for approvals: %j', (standing) => {
+  const text = adviceOn('NOT_APPROVED', { standing }).join();
+  expect(text).toMatch(/Not before .*2031/);
+  expect(text).not.toContain('six words');
+});

@@ -4,8 +4,10 @@ import type { UnavailableBackup } from '@wardkeep/protocol/internal';
 import { describeMissing } from '../inheritance/claim.view.js';
 import { formatTime } from '../terminal/time.js';
 
-export const RENEWAL_ADVICE =
+const RENEWAL_ADVICE =
   'A recovery keeps all its guesses. If you are unsure, set new memorable information while you have the secret: wardkeep rotate';
+const SPELLING_ADVICE = 'Try another spelling or another phrase. If it was saved with numbers or commas, include them.';
+const WAIT_ADVICE = 'wardkeep claim status --wait returns when you can recover.';
 
 const REPAIR_ADVICE =
   'Ask the guardians to repair the backup (wardkeep guardian scrub), then try again. If they cannot, their share files may still open it.';
@@ -145,7 +147,7 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   SHARES_OF_EPOCHS:
     'Use files from one epoch only. Each file name includes the epoch; guardians may have kept files from other epochs.',
   SHARE_UNFIT: "Replace that file with another guardian's.",
-  WRONG_MEMORABLE: 'Try another spelling or another phrase. If it was saved with numbers or commas, include them.',
+  WRONG_MEMORABLE: SPELLING_ADVICE,
   MEMORABLE_MISSING: 'Enter it at the prompt, or pass a file with --memorable-file.',
   BACKUP_NOT_FOUND: 'Check that the name and date of birth are those under which the backup was made.',
   BACKUP_INCOMPLETE:
@@ -184,6 +186,8 @@ export function adviceOn(
   const { guessesLeft, releasableAt, versions, incomplete, standing } = extras;
   const lost = Object.entries(UNAVAILABLE_ADVICE).find(([reason]) => reason === extras.unavailable);
   if (lost !== undefined) return [lost[1]];
+  // Only a rehearsal has an outcome. Guardians cannot raise its limit.
+  if (extras.outcome === 'wrong') return guessesLeft === 0 ? [RENEWAL_ADVICE] : [SPELLING_ADVICE, RENEWAL_ADVICE];
   const lines: string[] = [];
   if (typeof guessesLeft === 'number') {
     lines.push('Guesses are limited, and only the guardians can allow more. Think before you try again.');
@@ -191,11 +195,14 @@ export function adviceOn(
   if (typeof releasableAt === 'number') lines.push(`Not before ${formatTime(releasableAt)}.`);
   if (Array.isArray(versions)) lines.push(...(versions as ClaimableVersion[]).map((each) => `  ${versionLine(each)}`));
   if (Array.isArray(incomplete)) lines.push(...(incomplete as IncompleteVersion[]).map(incompleteLine));
-  const { heirs, approvals, approvalsNeeded } = (standing ?? {}) as NotApprovedError['standing'];
+  const { heirs, approvals, approvalsNeeded, delayEndsAt } = (standing ?? {}) as NotApprovedError['standing'];
   if (heirs?.length === 0 && approvals >= approvalsNeeded) return [NOTHING_FOUND];
   for (const { missing, claimAgainAt } of heirs ?? []) {
     if (missing !== null) lines.push(`Missing: ${describeMissing(missing, claimAgainAt)}.`);
   }
+  const ends = heirs?.map(({ missing, at }) => (missing === 'DELAY_NOT_OVER' ? at : null)) ?? [delayEndsAt];
+  if (ends.length > 0 && ends.every((end) => typeof end === 'number'))
+    return [...lines, `Not before ${formatTime(Math.min(...ends))}. ${WAIT_ADVICE}`];
   const general = heirs?.some(({ claimAgainAt }) => claimAgainAt !== undefined) === true ? undefined : ADVICE[code];
   if (general !== undefined) lines.push(general);
   if (lines.length === 0 && !includesAdvice) {

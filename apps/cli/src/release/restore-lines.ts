@@ -2,6 +2,12 @@ import type { ClaimedWill, ClaimStatusReport, RestoreItem } from '@wardkeep/clie
 import { UNAVAILABLE_ADVICE } from '../command/advice.js';
 import { formatTime } from '../terminal/time.js';
 
+/** The backups that may be opened without being named. A new text is likelier to be for one that is not restored. */
+export const openable = ({ items = [] }: ClaimStatusReport) =>
+  ['ready', 'restored']
+    .flatMap((wanted) => items.filter(({ status }) => status === wanted))
+    .filter(({ isFinished, isOfOtherKey, deletedAt }) => !isOfOtherKey && !isFinished && deletedAt === undefined);
+
 function backupStep({ status, backupId, releasableAt }: RestoreItem): string {
   const how = `run: wardkeep claim recover --backup=${backupId} --out FILE`;
   if (status === 'vetoed') return 'vetoed. If it is yours, ask your guardians for an override.';
@@ -14,7 +20,8 @@ function backupStep({ status, backupId, releasableAt }: RestoreItem): string {
 function willStep({ status, readyAt, approvalsNeeded }: ClaimedWill): string {
   const until = readyAt === null ? '' : ` until ${formatTime(readyAt)}`;
   const steps: Record<ClaimedWill['status'], string> = {
-    'taken-over': 'this device now owns it, unopened. Rotate it before you loosen its conditions or add a beneficiary.',
+    'taken-over':
+      'this device now owns it, unopened. If you have not rotated it since, do so before you loosen its conditions or add a beneficiary.',
     ready: 'its wait is over. To take it over, run: wardkeep claim status',
     waiting: `waiting${until}. Keep this state folder, and within 30 days after that run: wardkeep claim status`,
     'needs-approvals': `it needs ${String(approvalsNeeded)} approvals. Meet more guardians.`,

@@ -13,7 +13,7 @@ import { withDevice } from '../command/device-state.js';
 import { failureOf } from '../command/failure.js';
 import { joinLines } from '../terminal/safe-terminal.js';
 import { openBackup, type BackupOutcome, type RecoverOptions } from './open-backup.js';
-import { restoreLines, unavailableLines } from './restore-lines.js';
+import { openable, restoreLines, unavailableLines } from './restore-lines.js';
 import type { SecretFiles } from './secret-files.js';
 
 type RecoverCall = Call<RecoverOptions>;
@@ -33,12 +33,6 @@ async function findStatus(call: RecoverCall): Promise<ClaimStatusReport | null> 
     throw error;
   }
 }
-
-/** The backups that may be opened without being named. A new text is likelier to be for one that is not restored. */
-const openable = ({ items = [] }: ClaimStatusReport) =>
-  ['ready', 'restored']
-    .flatMap((wanted) => items.filter(({ status }) => status === wanted))
-    .filter(({ isFinished, isOfOtherKey, deletedAt }) => !isOfOtherKey && !isFinished && deletedAt === undefined);
 
 /** Passes over the backups on which this text has failed, but not to another's last guess. */
 async function chooseFor(memorable: string, report: ClaimStatusReport, call: RecoverCall): Promise<string | undefined> {

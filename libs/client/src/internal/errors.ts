@@ -51,7 +51,10 @@ export class TooFewGuardiansError extends ClientError<'TOO_FEW_GUARDIANS'> {
 export class WrongMemorableError extends ClientError<'WRONG_MEMORABLE'> {
   /** @param guessesLeft - guesses remaining before the path locks */
   constructor(readonly guessesLeft: number) {
-    super('WRONG_MEMORABLE', `memorable information is wrong, ${String(guessesLeft)} guesses left`);
+    super(
+      'WRONG_MEMORABLE',
+      `memorable information is wrong, ${String(guessesLeft)} ${guessesLeft === 1 ? 'guess' : 'guesses'} left`,
+    );
   }
 }
 
