@@ -165,3 +165,12 @@ it.each([
 ] as const)('says what a released %s did to a will', (kind, text) => {
   expect(checkUpLines({ ...NO_FINDINGS, claims: [{ ...claim('released'), kind }] }, ['b']).join()).toContain(text);
 });
+
+it.each([
+  [['b'], 'Will (b,'],
+  [[], 'Backup (b,'],
+])('names an item without a label, if the wills are %j', (willIds, name) => {
+  const health = { healthy: 0, underHeld: false, recoverable: true, guardians: [], takenOver: null };
+  const backups = [{ backupId: 'b', backupVersion: 1, label: '', ...health }];
+  expect(checkUpLines({ ...NO_FINDINGS, backups }, willIds)[0]).toContain(name);
+});

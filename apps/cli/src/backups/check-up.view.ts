@@ -2,6 +2,7 @@ import type { CheckUpResult, EnrolmentAttempt } from '@wardkeep/client/internal'
 import { isClosedStatus, verificationWords } from '@wardkeep/protocol/internal';
 import { CliError } from '../command/cli-error.js';
 import { formatTime } from '../terminal/time.js';
+import { shownLabel } from './choose-backup.js';
 
 /** Whether a veto would change nothing for this backup. */
 const isOver = (status: string): boolean => isClosedStatus(status) || status === 'released';
@@ -20,7 +21,7 @@ export function checkUpLines(
     ...(moved === null ? [] : moveLines(moved)),
     ...(moved !== null && areAllHeld ? ['The current guardians hold your backup; you need not do anything.'] : []),
     ...(attended === null ? [] : attendedLines(attended)),
-    ...checked.flatMap(backupLines),
+    ...checked.flatMap((backup) => backupLines({ ...backup, label: shownLabel(backup, willIds) })),
     ...[...notices.values()].flatMap(deathLines),
     ...(claims.length === 0 && claimsKnown ? ['No claims.'] : []),
     ...(claimsKnown ? [] : ['UNKNOWN whether there are claims.']),

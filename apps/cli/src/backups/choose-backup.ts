@@ -73,3 +73,12 @@ export function warnIfDeleted(endsAt: number | undefined, terminal: Pick<Termina
     `Warning: this backup is DELETED from ${formatTime(endsAt)}, also for heirs, even with this change. To keep it: wardkeep rotate\n`,
   );
 }
+
+export const willIdsOf = (backups: readonly StoredBackup[]): string[] =>
+  backups.filter(({ manifest }) => pathsOf(manifest).openers === 'inheritance').map(({ backupId }) => backupId);
+
+/** A will that was taken over has no label, because that is encrypted with its content. */
+export const shownLabel = (
+  { backupId, label }: Readonly<Record<keyof Named, string>>,
+  willIds: readonly string[],
+): string => label || (willIds.includes(backupId) ? 'Will' : 'Backup');

@@ -4,6 +4,7 @@ import {
   isSamePerson,
   listNameChanges,
   type NameChange,
+  readState,
   startNameChange,
 } from '@wardkeep/client/internal';
 import type { Command } from 'commander';
@@ -12,15 +13,19 @@ import { CliError } from '../command/cli-error.js';
 import { defineCommand, type CommandOutcome, type Session } from '../command/define-command.js';
 import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js';
 import { IDENTITY_HELP, readIdentity } from '../input/identity.js';
-import { chooseOwnBackup } from './choose-backup.js';
+import { chooseOwnBackup, shownLabel, willIdsOf } from './choose-backup.js';
 import { nameOf } from './policy.view.js';
 import { fetchUnrestored, unrestoredLines } from './unrestored.js';
 
-function nameChangeLines({ identity, renewed, remaining }: NameChange, isRecovering: boolean): string[] {
+function nameChangeLines(
+  { identity, renewed, remaining }: NameChange,
+  isRecovering: boolean,
+  willIds: readonly string[],
+): string[] {
   const next = isRecovering ? 'Your heirs need both names for now.' : 'Tell your heirs, then run wardkeep name end.';
   return [
     `${String(renewed.length)} of ${String(renewed.length + remaining.length)} backups are under the name ${nameOf(identity)}.`,
-    ...remaining.map(({ backupId, label }) => `  Still under your former name: “${label || 'Backup'}” (${backupId})`),
+    ...remaining.map((item) => `  Still under your former name: “${shownLabel(item, willIds)}” (${item.backupId})`),
     remaining.length === 0
       ? `A claim under your former name no longer finds them. ${next}`
       : 'Renew each with wardkeep rotate and the new name. Until then, a recovery needs one claim for each name.',
@@ -30,7 +35,8 @@ function nameChangeLines({ identity, renewed, remaining }: NameChange, isRecover
 export async function showNameChanges(context: ClientContext): Promise<CommandOutcome> {
   const unrestored = await fetchUnrestored(context);
   const nameChanges = await listNameChanges(context);
-  const lines = nameChanges.flatMap((change) => nameChangeLines(change, unrestored.length > 0));
+  const willIds = willIdsOf((await readState(context)).backups);
+  const lines = nameChanges.flatMap((change) => nameChangeLines(change, unrestored.length > 0, willIds));
   return {
     json: { nameChanges, unrestored },
     text: lines.length === 0 ? ['No change of name is under way.'] : [...lines, ...unrestoredLines(unrestored)],

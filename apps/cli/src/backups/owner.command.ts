@@ -7,7 +7,7 @@ import { defineCommand, type Session } from '../command/define-command.js';
 import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js';
 import { formatDuration, formatTime } from '../terminal/time.js';
 import { checkUpLines, findUnknownClaimsError, checkUpView, enrolmentLines } from './check-up.view.js';
-import { chooseOwnBackup, chooseOwner, OWN_BACKUP_OPTION, pathsOf } from './choose-backup.js';
+import { chooseOwnBackup, chooseOwner, OWN_BACKUP_OPTION, willIdsOf } from './choose-backup.js';
 import { addRehearseCommand } from './rehearse.command.js';
 import { addTestPhraseCommand } from './test-phrase.command.js';
 import { chooseClaim, MIN_ID_PREFIX, releasedElsewhereLines, vetoEach, vetoLines } from './veto-claim.js';
@@ -29,9 +29,7 @@ export function addOwnBackupCommands(program: Command, session: Session): void {
         return { enrolments: attempts, found: await checkUp(context), state: await readState(context) };
       });
       const view = { ...checkUpView(found), ...(enrolments.length > 0 && { enrolments }) };
-      const willIds = state.backups
-        .filter(({ manifest }) => pathsOf(manifest).openers === 'inheritance')
-        .map(({ backupId }) => backupId);
+      const willIds = willIdsOf(state.backups);
       const text = [
         ...enrolmentLines(enrolments),
         ...checkUpLines(view, willIds),
