@@ -3,8 +3,9 @@ import type { KnownVote } from '../claims/backup-state.js';
 import { CLAIM_ID, NOW, voteOf } from '../claims/claims.fixture.js';
 import { verifyGuardianStatement } from '../membership/guardian-statement.js';
 import { EPOCHS, type Federation, FIRST, guardianStatement, reshared, SECOND } from '../membership/members.fixture.js';
+import type { Body } from '../statements/registry.js';
 import { approvalBy, ballotsWith, DAY, digestOf, NAME } from './heirs.fixture.js';
-import { confirmedNames, type KnownConfirmation } from './names.js';
+import { claimedNames, confirmedNames, type KnownConfirmation, nameStateOf, requireClaimedName } from './names.js';
 
 const MAIDEN = digestOf('maiden');
 const LATER = NOW + DAY;
@@ -65,4 +66,29 @@ describe('a confirmation from before a reshare', () => {
     const again = quorumOf(after).map((index) => confirmationBy(index, after));
     expect(since(after, approvalsIn(after), again)).toBe(LATER);
   });
+});
+
+it('lists who has read a name, and searches it from the first quorum of any config', () => {
+  const confirmations = FIRST.indexes.map((index) => confirmationBy(index, FIRST));
+  const ballots = ballotsWith(approvalsIn(FIRST).toReversed(), FIRST);
+  expect(nameStateOf(MAIDEN, { claimId: CLAIM_ID, ballots, confirmations }).confirmedBy).toEqual(quorumOf(FIRST));
+  const listing = quorumOf(FIRST).map((index) => approvalBy(index, { names: [MAIDEN] }, FIRST));
+  expect(since(SECOND, [...listing, ...approvalsIn(SECOND)], confirmations)).toBe(since(FIRST, listing, []));
+});
+
+it.each([DAY, -DAY])('dates an approval from its signing or its arrival %d ms later, whichever is first', (lag) => {
+  const votes = quorumOf(FIRST).map((index) => approvalBy(index, { names: [MAIDEN] }, FIRST).vote);
+  const { issuedAt } = votes.at(-1)!.statement.body;
+  const known = votes.map((vote) => ({ vote, knownAt: issuedAt + (vote === votes.at(-1) ? lag : -2 * DAY) }));
+  expect(since(FIRST, known, [])).toBe(issuedAt + Math.min(0, lag));
+});
+
+it('confirms only a name that an inheritance claim gives', () => {
+  const claim = { kind: 'inheritance', identityDigest: NAME } as Body<'claim'>;
+  const confirm = (changes: object) => () =>
+    requireClaimedName(confirmationBy(1, FIRST).confirmation.body, { ...claim, ...changes });
+  expect(claimedNames(claim)).toEqual([NAME]);
+  expect(confirm({ otherDigests: [MAIDEN] })).not.toThrow();
+  for (const changes of [{}, { kind: 'recovery', identityDigest: MAIDEN }])
+    expect(confirm(changes)).toThrow(expect.objectContaining({ code: 'WRONG_SUBJECT' }));
 });

@@ -1,7 +1,9 @@
 import { describe, expect, it } from '@jest/globals';
-import { followsWillTakeOver, willStatusOf } from '../recovery/will-take-over.js';
+import { followsWillTakeOver, isTakeOver, looserThanKept, willStatusOf } from '../recovery/will-take-over.js';
 import { visibleWills } from './claim-views.js';
-import { type Claim, DAY, QUORUM, START, Story, willFor } from './story.fixture.js';
+import { type Claim, DAY, QUORUM, START, Story, type Unsigned, willFor } from './story.fixture.js';
+import { versionsOf } from './versions.js';
+import { isWillAtStake } from './wills.js';
 
 const will = (more: object = {}, heir = 'notary') => ({
   inheritance: willFor(heir, { waitingSeconds: 30 * 86_400, ...more }).inheritance,
@@ -187,5 +189,148 @@ describe('a will that was taken over unopened', () => {
     const story = takeOver(new Story().enrol('will', 'phone', locked), 'new').renew('will', will({}, 'son'));
     expect(termsOf(story, 'will2')).toMatchObject({ notBefore: 0, named: [{ digest: 'son' }] });
     expect(termsOf(story)).toMatchObject({ notBefore: START + 3650 * DAY, named: [] });
+  });
+
+  it('refuses a looser policy until it is renewed, also after a second take-over', () => {
+    const story = takeOver(new Story().enrol('will', 'phone', locked), 'new');
+    const looser = (id: string, { inheritance }: Unsigned = will()) =>
+      looserThanKept(
+        inheritance,
+        versionsOf(story.item('will'), story.now).find(({ manifestId }) => manifestId === id)!,
+        story.membership.current,
+      );
+    expect([looser('will1'), looser('will1', locked)]).toEqual([['notBefore'], []]);
+    story.renew('will').wait(1);
+    expect(looser('will2')).toEqual([]);
+    takeOver(story, 'third');
+    expect(looser('will2')).toEqual(['notBefore']);
+  });
+
+  it('stays listed after a renewal, and extends the claim from the take-over', () => {
+    const { story, claim } = recovered();
+    takeOver(story.wait(40), 'new', claim.claimId).wait(1).renew('will', willFor());
+    const { state, wills } = claim.derive();
+    expect(wills).toMatchObject([{ manifestId: 'will1', takenBy: 'new', state: { status: 'released' } }]);
+    expect([outlook(claim), state.expiresAt]).toEqual(['taken-over', START + 76 * DAY]);
+    expect(visibleWills({ ...state, status: 'expired' }, wills, story.now)).toEqual(wills);
+    expect(followsWillTakeOver(state, wills[0]!, story.now)).toBe(false);
+  });
+
+  it('proves no other will of its key', () => {
+    const { story, claim } = claimed({}, 'stranger');
+    takeOver(story.enrol('other', 'phone', will()), 'new', claim.claimId);
+    expect(claim.derive().wills[1]).toMatchObject({ backupId: 'other', link: null });
+  });
+
+  it('gives the new key a whole wait against a rival claim', () => {
+    const { story, claim } = claimed({}, 'stranger');
+    match(claim, QUORUM, 'new');
+    takeOver(story.wait(9), 'new');
+    expect(outlook(claim)).toBe(100);
+  });
+
+  it('is recorded by one of the two statements that replace a key', () => {
+    const bodies: Unsigned[] = [{ type: 'will-owner-key' }, { type: 'owner-key' }, { type: 'will-match' }, null];
+    expect(bodies.map(isTakeOver)).toEqual([true, true, false, false]);
+  });
+});
+
+describe('the wills under a claim', () => {
+  const listed = (claim: Claim) => claim.derive().wills.map(({ manifestId }) => manifestId);
+
+  it('omit those of the new key, erased ones, and all for heirs', () => {
+    const { story, claim } = recovered();
+    story.enrol('own', 'new', will()).enrol('gone', 'phone', will()).erase('gone');
+    expect([listed(claim), listed(story.heirs())]).toEqual([['will1'], []]);
+  });
+
+  it('omit a backup that a thief made a will, once he is overridden', () => {
+    const story = new Story().enrol('seed').wait(1).renew('seed', will()).wait(1);
+    const claim = story.claim().approve();
+    expect(listed(claim)).toEqual(['seed2']);
+    story.override('seed', 'phone').wait(1);
+    expect(listed(claim)).toEqual([]);
+  });
+
+  it('name the newest version, without the wait of an overridden thief', () => {
+    const { story, claim } = recovered();
+    story.wait(1).renew('will', will({ waitingSeconds: 300 * 86_400 }));
+    expect(claim.derive().wills).toMatchObject([
+      { vetoedBy: ['phone'], objectedAt: story.now, state: { status: 'vetoed' } },
+    ]);
+    story.override('will', 'phone').wait(1);
+    expect([listed(claim), outlook(claim)]).toEqual([['will2'], 35]);
+  });
+
+  it('show the standing matches of each will', () => {
+    const { story, claim } = claimed();
+    story.enrol('other', 'phone', will());
+    match(claim);
+    expect(claim.approve([4]).reject(3).derive().wills).toMatchObject([
+      { link: 'match', matchedBy: [1, 2] },
+      { link: null, matchedBy: [] },
+    ]);
+    expect(outlook(claim)).toBe('needs-meeting');
+  });
+
+  it('are not proved by a backup that another claim took over, or has taken since', () => {
+    const { story, claim } = recovered();
+    expect(story.claim().approve().derive().wills).toMatchObject([{ link: null }]);
+    story.wait(1).recover('seed', 'third');
+    expect(claim.derive().wills).toMatchObject([{ link: null }]);
+  });
+
+  it.each([
+    [{}, true],
+    [{ link: null }, false],
+    [{ link: null, takenBy: 'new' }, true],
+    [{ deletedAt: START }, false],
+    [{ deletedAt: START, overriddenAt: START }, true],
+  ])('are at stake with %j: %s', (changes, expected) => {
+    expect(isWillAtStake({ ...recovered().claim.derive().wills[0]!, ...changes })).toBe(expected);
+  });
+
+  it.each<[object, number]>([
+    [{}, 1],
+    [{ delayEndsAt: START + 1 }, 0],
+    [{ delayEndsAt: START + 1, status: 'released' }, 1],
+    [{ approvedAt: null }, 0],
+    [{ status: 'rejected' }, 0],
+    [{ status: 'withdrawn' }, 0],
+    [{ status: 'expired' }, 0],
+  ])('are shown to a live claim from the end of the delay or a release: %j', (changes, count) => {
+    const { state, wills } = claimed().claim.derive();
+    expect(visibleWills({ ...state, delayEndsAt: START, ...changes }, wills, START)).toHaveLength(count);
+  });
+});
+
+describe('the take-over of a will', () => {
+  const END = START + 35 * DAY;
+
+  it.each<[object, string]>([
+    [{}, 'ready'],
+    [{ isWithdrawn: true }, 'expired'],
+    [{ status: 'rejected' }, 'expired'],
+    [{ status: 'expired' }, 'expired'],
+    [{ approvedAt: null }, 'needs-approvals'],
+  ])('needs a live, approved claim, also to follow a peer: %j', (changes, status) => {
+    const { state, wills } = recovered().claim.derive();
+    const facts = [{ ...state, ...changes }, wills[0]!, END] as const;
+    expect([willStatusOf(...facts), followsWillTakeOver(...facts)]).toEqual([status, status === 'ready']);
+  });
+
+  it('follows no peer without a link, or before the wait is over', () => {
+    for (const [{ claim }, now] of [
+      [claimed(), START],
+      [recovered(), END - 1],
+    ] as const) {
+      const { state, wills } = claim.derive();
+      expect(followsWillTakeOver(state, wills[0]!, now)).toBe(false);
+    }
+  });
+
+  it('waits until every guardian supports it', () => {
+    const { state, wills } = recovered().claim.derive();
+    expect(willStatusOf(state, wills[0]!, END, false)).toBe('unsupported');
   });
 });

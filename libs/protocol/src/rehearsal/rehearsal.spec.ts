@@ -1,6 +1,9 @@
 import { expect, it } from '@jest/globals';
+import { blind, commitmentAt, encodeBase64url, evaluate, randomScalar, shareScalar } from '@wardkeep/crypto/internal';
+import { countingRng } from '../claims/claims.fixture.js';
 import { FederationSize, parseGuardianIndex } from '../membership/federation-size.js';
-import { FIRST, guardianStatement } from '../membership/members.fixture.js';
+import { FIRST, guardianStatement, ISSUED_AT } from '../membership/members.fixture.js';
+import { alphaDigestOf } from '../release/attempt.js';
 import { attempt } from '../release/attempts.fixture.js';
 import { verifyTicket } from '../release/ticket.js';
 import { backupIdField } from '../statements/fields.js';
@@ -12,6 +15,7 @@ import {
   rehearsalFieldsOf,
   rehearsalQuotaDecision,
   rehearsalTicketDecision,
+  verifyRehearsalEvaluation,
   verifyRehearsalTicket,
   verifyRehearsalTickets,
 } from './rehearsal.js';
@@ -44,8 +48,8 @@ it.each([
   [250, 9000, 'same', false],
   [250, 0, 'next', true],
 ])('after %i rehearsals %i days ago, the %s key has quota left: %s', (length, days, key, isAllowed) => {
-  const own = Array.from({ length }, () => ({ body: { ownerKey: 'same', issuedAt: 0 } }));
-  expect(rehearsalQuotaDecision(own, key, days * 86_400_000)).toMatchObject(
+  const own = Array.from({ length }, () => ({ body: { ownerKey: 'same', issuedAt: ISSUED_AT } }));
+  expect(rehearsalQuotaDecision(own, key, ISSUED_AT + days * 86_400_000)).toMatchObject(
     isAllowed ? ALLOWED : { code: 'REHEARSALS_TOO_MANY' },
   );
 });
@@ -58,6 +62,9 @@ it.each([
   ['one is down and one inflates its count', '0/3 2/3', 'undecided'],
   ['one is down and one lacks a refund', '3/3 3/4', 'undecided'],
   ['two are down', '0/3', 'undecided'],
+  ['the last guess is left', '2/3 2/3', { attempt: 3, limit: 3 }],
+  ['two are at their different limits', '3/3 5/5 0/3', 'used-up'],
+  ['one is down and two have no guess left', '3/3 3/3', 'used-up'],
   ['two have counted three wrong guesses', '3/3 3/3 0/3', 'used-up'],
 ])('chooses the next number in 2-of-3 when %s', (_, reported, expected) => {
   const counters = reported.split(' ').map((text, at) => {
@@ -70,8 +77,8 @@ it.each([
 it('requires q distinct guardians for exactly one guess', () => {
   const verify = (last: string) => verifyRehearsalTickets([...others(), last], membership, guess(1));
   expect(verify(ticket(1))).toHaveLength(config.size.approvalThreshold);
-  expect(() => verify(ticket(2))).toThrow('lacks the tickets');
-  expect(() => verify(ticket(1, guess(1, 'other')))).toThrow('another rehearsal');
+  expect(() => verify(ticket(2))).toThrow(expect.objectContaining({ code: 'TICKETS_TOO_FEW' }));
+  expect(() => verify(ticket(1, guess(1, 'other')))).toThrow(expect.objectContaining({ code: 'TICKET_INVALID' }));
 });
 
 it('counts fewer than q tickets only for their signers', () => {
@@ -82,4 +89,26 @@ it('counts fewer than q tickets only for their signers', () => {
 
 it('gives no ticket that a claim can use', () => {
   expect(() => verifyTicket(ticket(1), membership)).toThrow(expect.objectContaining({ code: 'WRONG_TYPE' }));
+});
+
+it('refuses the ticket of another guardian than the one asked', () => {
+  expect(verifyRehearsalTicket(ticket(1), membership, guess(1), 1).by.index).toBe(1);
+  expect(() => verifyRehearsalTicket(ticket(1), membership, guess(1), 2)).toThrow(
+    expect.objectContaining({ code: 'WRONG_SIGNER' }),
+  );
+});
+
+it('accepts an evaluation only from the guardian asked, for the same rehearsal', () => {
+  const rng = countingRng();
+  const { alpha } = blind(new Uint8Array(32), rng);
+  const { parts, commitments } = shareScalar(randomScalar(rng), config.size.recoverThreshold, FIRST.indexes, rng);
+  const { beta, proof } = evaluate(parts.get(1)!, commitmentAt(commitments, 1), alpha, rng);
+  const fields = { ...guess(1), alphaDigest: alphaDigestOf(alpha) };
+  const proven = { ...fields, beta: encodeBase64url(beta), proof: encodeBase64url(proof) };
+  const text = guardianStatement(config, 1, 'rehearsal-evaluation', proven);
+  const verify = (index: number, expected = fields) =>
+    verifyRehearsalEvaluation(text, { membership, index, attempt: expected, alpha, commitments });
+  expect(verify(1).guardian).toBe(1);
+  expect(() => verify(2)).toThrow(expect.objectContaining({ code: 'WRONG_SIGNER' }));
+  expect(() => verify(1, { ...fields, attempt: 2 })).toThrow(expect.objectContaining({ code: 'EVALUATION_INVALID' }));
 });
