@@ -113,6 +113,15 @@ describe('a will of the key that made a recovered backup', () => {
     expect(claim.derive().wills).toEqual([]);
   });
 
+  it('is proved by a version that its key renewed, whoever enrolled the backup', () => {
+    const { story, claim } = claimed({}, 'first phone');
+    story.recover('seed', 'phone').renew('seed');
+    expect(outlook(claim)).toBe('needs-backup');
+    story.wait(5).recover('seed', 'new', claim.claimId);
+    expect(outlook(claim)).toBe(35);
+    expect(claim.derive().wills[0]!.state.status).not.toBe('vetoed');
+  });
+
   it('follows a later recovery if the first left it behind', () => {
     const { story } = recovered();
     const second = story.renew('seed').wait(95).claim().approve();
@@ -161,6 +170,13 @@ describe('a will that no backup proves', () => {
     expect(outlook(claim.approve([1, 2, 4]))).toBe('needs-meeting');
   });
 
+  it('is not proved by a planted backup that passed through several keys', () => {
+    const { story, claim } = claimed({}, 'heir');
+    story.recover('seed', 'accomplice').renew('seed').recover('seed', 'phone');
+    story.wait(5).recover('seed', 'new', claim.claimId);
+    expect(outlook(claim)).toBe('needs-meeting');
+  });
+
   it('is hidden from a claimant without a quorum', () => {
     const { story } = claimed();
     const claim = story.claim().approve([1, 2]);
@@ -177,6 +193,15 @@ describe('a will that was taken over unopened', () => {
   it('keeps its conditions and beneficiaries, whatever the new key signs', () => {
     const story = takeOver(new Story().enrol('will', 'phone', locked), 'heir').change('will', will({}, 'heir'));
     expect(termsOf(story)).toMatchObject({ notBefore: START + 3650 * DAY, asksNamed: true, named: [] });
+  });
+
+  it('keeps its conditions when a former key is installed again', () => {
+    const made = new Story().enrol('will', 'phone', will()).renew('will', locked);
+    const added = takeOver(new Story().enrol('will', 'first', will()).renew('will'), 'phone').change('will', locked);
+    for (const story of [made, added]) {
+      takeOver(story, 'heir').change('will', will()).wait(1).recover('will', 'phone');
+      expect(termsOf(story, 'will2')).toMatchObject({ notBefore: START + 3650 * DAY });
+    }
   });
 
   it('keeps what each former key has added', () => {
