@@ -66,6 +66,7 @@ export const LISTED = Object.freeze({
       notifications/death-notices notifications/guardian-change notifications/mail/bounce
       notifications/mail/claimant/claimant-mail notifications/mail/mail notifications/mail/mail-code
       notifications/mail/mail-failures notifications/mail/operator-tasks notifications/mail/owner-address
+      notifications/mail/claimant/will-mail
       notifications/notifications notifications/push/push notifications/reminders recovery/recovery-http
       recovery/stolen-owner-key release/attempts/attempts release/attempts/evaluations release/attempts/versions
       release/quorum-read release/shares/releases replication/epochs records/records
