@@ -58,6 +58,10 @@ export function checkOwnersView(life: Life, item: RealItem, { claims }: CheckUpR
         `the check-up of ${item.name}`,
         status,
       );
+    const others = item.owner.items.filter((each) => each !== item);
+    for (const { otherItem } of shown.flatMap(({ reports }) => [...reports.values()]))
+      if (otherItem)
+        checkStatus(life, claim, others, `the check-up of ${item.name}, for another item,`, otherItem.status);
   }
 }
 

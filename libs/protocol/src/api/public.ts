@@ -96,6 +96,8 @@ export const checkUpResponse = z.object({
         releasableAt: timestampField.nullable(),
         /** The status and date are those of an item that a former key holds. A veto that names `backupId` stops the claim. */
         isForOtherItem: z.boolean().optional(),
+        /** The most urgent item that a former key holds and the claim can still reach, even if it is over for `backupId`. */
+        otherItem: z.object({ status: z.string(), releasableAt: timestampField.nullable() }).optional(),
       }),
     )
     .max(256),

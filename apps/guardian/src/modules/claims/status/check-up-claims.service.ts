@@ -19,7 +19,7 @@ const MAX_LISTED = 256;
 /** Identities considered, which is one for each version that a check-up lists. */
 const MAX_NAMES = 64;
 
-type Item = Pick<OwnerClaim, 'backupId' | 'status' | 'releasableAt' | 'isForOtherItem'>;
+type Item = Pick<OwnerClaim, 'backupId' | 'status' | 'releasableAt' | 'isForOtherItem' | 'otherItem'>;
 
 /** An identity, and a version of one of the owner's backups that is or was filed under it. */
 interface Name {
@@ -94,9 +94,9 @@ export class CheckUpClaimsService implements OnModuleInit {
   }
 
   /**
-   * One entry for each of the key's backups that the claim covers. If it covers only items that she left with a former key,
-   * the most urgent is listed under a backup through which she can veto. A release is not, because devices would apply it
-   * to that backup.
+   * One entry for each of the key's backups that the claim covers, with the most urgent item that she left with a former key.
+   * If it covers none, that item is listed under a backup through which she can veto. Its release is not, because devices
+   * would apply it to that backup.
    */
   private async listOwnItems(
     reads: Reads,
@@ -106,14 +106,18 @@ export class CheckUpClaimsService implements OnModuleInit {
   ): Promise<Item[]> {
     const items = await this.listItems(snapshot);
     const held = items.filter(({ backupId }) => own.some((each) => each.backup_id === backupId));
-    const live = items.filter(({ status }) => status !== 'released' && !isClosedStatus(status));
-    if (held.length > 0 || live.length === 0) return held;
+    const live = items.filter(
+      (item) => !held.includes(item) && item.status !== 'released' && !isClosedStatus(item.status),
+    );
+    if (live.length === 0) return held;
     const hers = await this.related.listVetoable(reads, row, tag, snapshot.claim.kind);
-    return live
+    const [urgent] = live
       .filter(({ backupId }) => hers.includes(backupId))
-      .sort((a, b) => (a.releasableAt ?? Number.MAX_VALUE) - (b.releasableAt ?? Number.MAX_VALUE))
-      .slice(0, 1)
-      .map((item) => ({ ...item, backupId: row.backup_id, isForOtherItem: true }));
+      .sort((a, b) => (a.releasableAt ?? Number.MAX_VALUE) - (b.releasableAt ?? Number.MAX_VALUE));
+    if (urgent === undefined) return held;
+    const otherItem = { status: urgent.status, releasableAt: urgent.releasableAt };
+    if (held.length === 0) return [{ ...otherItem, backupId: row.backup_id, isForOtherItem: true }];
+    return held.map((item) => ({ ...item, otherItem }));
   }
 
   private async listItems(snapshot: ClaimSnapshot): Promise<Item[]> {

@@ -35,6 +35,21 @@ describeOnBothEngines('when a node derives an owner’s state from its records',
     expect(await heirs.ticket(stranger, first)).toBe('EXECUTOR_NOT_NAMED');
   });
 
+  it('tells her new key that a released claim can reach her other backup, until she vetoes it', async () => {
+    const left = await ada.addItem();
+    await ada.addItem('a stranger');
+    const lost = await ada.recover(first, 'second phone');
+    await ada.recover(first, 'third phone');
+    const listed = async () =>
+      (await node.checkUpOf('third phone')).claims.filter(({ claim }) => claim === lost.claim.text);
+    expect(await listed()).toMatchObject([
+      { backupId: idOf(first), status: 'released', otherItem: { status: 'releasable' } },
+    ]);
+    await node.sayAs('third phone', 'veto', { claimId: lost.claim.id, backupId: idOf(first) });
+    expect((await listed()).map(({ status, otherItem }) => [status, otherItem])).toEqual([['released', undefined]]);
+    expect(await ada.release(lost, left)).toBe('CLAIM_VETOED');
+  });
+
   it('treats a backup that was renamed to the claimed identity as new', async () => {
     await ada.addItem('ada', {}, { lookup: 'former name' });
     const built = await ada.approvedClaim();
