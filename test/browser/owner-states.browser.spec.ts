@@ -113,7 +113,7 @@ describe('when an owner manages a backup', () => {
     await look('start-alarm');
     await warning.click();
     await expect(page.getByRole('alert', { name: 'Someone is claiming to be you' })).toBeVisible();
-    await expectText('If this was not you, stop it now, then call your guardians.');
+    await expectText('stop it now. Then call your guardians.');
     await expectText('Your own claim is open');
     await look('alarms');
     await holdSpaceOn(page, 'Stop this claim');

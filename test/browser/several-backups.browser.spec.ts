@@ -1,5 +1,12 @@
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
-import { deleteBackup, enrol, nameExecutors, RefusedError, type ClientContext } from '@wardkeep/client/internal';
+import {
+  deleteBackup,
+  enrol,
+  nameExecutors,
+  recover,
+  RefusedError,
+  type ClientContext,
+} from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { DEFAULT_INHERITANCE, EMPTY_PLAN, type IdentityInput } from '@wardkeep/protocol/internal';
 import type { Browser, Page } from 'playwright-core';
@@ -11,6 +18,7 @@ import {
   finishRestoring,
   goHome,
   goToPath,
+  holdSpaceOn,
   importDeviceState,
   Journey,
   keepConditions,
@@ -166,6 +174,36 @@ it('shows the beneficiary before renewing, and says that the old device is locke
   await expect(page.getByText('Savings', { exact: true })).toBeVisible();
   await expect(page.getByText('Will', { exact: true })).toBeVisible();
   await reviewer.look(page, 'restore-plan');
+  await page.close();
+}, 240_000);
+
+it("stops a lost phone's recovery that has opened one backup and can still reach another", async () => {
+  const memorable = 'seven herons';
+  const { device, identity, backupId } = await enrolPerson(federation, { device: await time.device(), memorable });
+  await enrolPerson(federation, { identity, device });
+  const lost = await claimAs(federation, identity, { device: await time.device(), approvedBy: [1, 2] });
+  await untilApproved(federation, lost, [1, 2, 3], 2);
+  await recover(lost.device, { memorable: TEXT });
+  const { page } = await newPhone(identity);
+  await page.getByRole('radio').first().check();
+  await openBackups(page, TEXT);
+  await finishRestoring(page);
+  await goHome(page);
+  await page.getByRole('link', { name: /^Someone is trying to recover your backup/ }).click();
+  await expect(page.getByText('It can reach a backup or will')).toBeVisible();
+  await reviewer.look(page, 'alarm-other-item');
+  await holdSpaceOn(page, 'Stop this claim');
+  await expect(page.getByText('including those that are not on this device yet')).toBeVisible();
+  await reviewer.look(page, 'alarm-other-item-stopped');
+  await goHome(page);
+  await expect(page.getByText('has no claims to warn you about')).toBeVisible();
+  await expect(recover(lost.device, { memorable, backup: backupId })).rejects.toMatchObject({
+    code: 'CLAIM_CLOSED',
+    message: expect.stringContaining('vetoed'),
+  });
+  await continueRecovery(page);
+  await openBackups(page, memorable);
+  await expect(page.getByText('2 of 2 restored')).toBeVisible();
   await page.close();
 }, 240_000);
 

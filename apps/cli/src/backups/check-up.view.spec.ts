@@ -143,6 +143,28 @@ it.each([true, false])('says whether a claim is for an item of the former device
 });
 
 it.each([
+  ['released', true, false, 1],
+  ['released', true, true, 0],
+  ['released', false, false, 0],
+  ['waiting', true, false, 1],
+])('for a %s claim (other item: %s, own: %s), prints %i veto commands', (status, hasOther, isOwn, count) => {
+  const report = { ...claim(status), claim: '' };
+  const upgraded = { ...report, ...(hasOther && { otherItem: { status: 'waiting', releasableAt: 7 } }) };
+  const claims = claimViews([
+    {
+      ...report,
+      claimId: 'A'.repeat(43),
+      reports: new Map([
+        [1, report],
+        [2, upgraded],
+      ]),
+    },
+  ]);
+  const lines = checkUpLines({ ...NO_FINDINGS, claims }, [], isOwn ? claims : []);
+  expect(lines.filter((line) => line.includes('wardkeep veto'))).toHaveLength(count);
+});
+
+it.each([
   [{}, true],
   [{ obstacle: 'outdated' }, false],
   [{ obstacle: 'deleted' }, false],

@@ -7,10 +7,15 @@ import { shownLabel } from './choose-backup.js';
 /** Whether a veto would change nothing for this backup. */
 const isOver = (status: string): boolean => isClosedStatus(status) || status === 'released';
 
-/** The findings of a check-up, with advice. */
+/**
+ * The findings of a check-up, with advice.
+ *
+ * @param opened - claims opened on this device
+ */
 export function checkUpLines(
   { backups, claims, deaths, moved, attended, claimsKnown, clockAheadMs }: Omit<CheckUpView, 'guardians'>,
   willIds: readonly string[] = [],
+  opened: readonly { readonly claimId: string }[] = [],
 ): string[] {
   // Rejections caused by a wrong clock say nothing about what the guardians hold.
   const checked = clockAheadMs === null ? backups : [];
@@ -29,6 +34,7 @@ export function checkUpLines(
       claimLines(
         claims.filter(({ claimId }) => claimId === id),
         willIds,
+        opened.some(({ claimId }) => claimId === id),
       ),
     ),
   ];
@@ -56,10 +62,12 @@ const WILL_MOVED =
   '  It has taken over this will unopened, unless you could recover it yourself then. If that was not you, call your guardians.';
 
 /** One alarm for a claim, with each backup that it concerns. */
-function claimLines(items: readonly OwnerClaimView[], willIds: readonly string[]): string[] {
+function claimLines(items: readonly OwnerClaimView[], willIds: readonly string[], isOwn: boolean): string[] {
   const leading = items.find(({ status }) => !isOver(status)) ?? items[0];
   if (leading === undefined) return [];
   const { words, claimId, kind, openedAt, approvals } = leading;
+  const [other] = isOwn ? [] : items.flatMap(({ otherItem }) => otherItem ?? []);
+  const command = `wardkeep veto "${words.join(' ')}"`;
   return [
     `CLAIM ${claimId}: ${leading.status}, opened ${formatTime(openedAt)}, ${String(approvals)} approvals`,
     ...(kind === 'inheritance' ? ['  someone has reported your death and claims as your heir'] : []),
@@ -71,7 +79,16 @@ function claimLines(items: readonly OwnerClaimView[], willIds: readonly string[]
       ...(releasableAt === null || isOver(status) ? [] : [`  released after ${formatTime(releasableAt)}`]),
       ...(status === 'released' ? [kind === 'recovery' && willIds.includes(backupId) ? WILL_MOVED : OPENED] : []),
     ]),
-    ...(isOver(leading.status) ? [] : [`  If you did not open it: wardkeep veto "${words.join(' ')}"`]),
+    ...(other === undefined ? [] : otherItemLines(other, command)),
+    ...(other !== undefined || isOver(leading.status) ? [] : [`  If you did not open it: ${command}`]),
+  ];
+}
+
+function otherItemLines({ releasableAt }: NonNullable<OwnerClaimView['otherItem']>, command: string): string[] {
+  const when = releasableAt === null ? '' : `, after ${formatTime(releasableAt)}`;
+  return [
+    `  It can still reach an item that your former device holds${when}.`,
+    `  If you did not open it, or have lost the device that did: ${command}`,
   ];
 }
 
@@ -136,6 +153,8 @@ export interface OwnerClaimView {
   readonly releasableAt: number | null;
   /** Present if the status and date are those of an item that a former key holds. */
   readonly isForOtherItem?: true;
+  /** Present if the claim can also reach an item that a former key holds. */
+  readonly otherItem?: { readonly status: string; readonly releasableAt: number | null };
   /** Guardians that report it. */
   readonly guardians: readonly number[];
 }
@@ -160,7 +179,12 @@ export function claimViews(claims: CheckUpResult['claims']): OwnerClaimView[] {
     const { status = '', openedAt = 0, approvals = 0, releasableAt = null } = first ?? {};
     const guardians = [...reports.keys()].sort((a, b) => a - b);
     const words = verificationWords(claimId);
-    const other = first?.isForOtherItem === true && { isForOtherItem: true as const };
+    // From any guardian, because those of earlier releases omit it.
+    const [otherItem] = [...reports.values()].flatMap((report) => report.otherItem ?? []);
+    const other = {
+      ...(first?.isForOtherItem === true && { isForOtherItem: true as const }),
+      ...(otherItem && { otherItem }),
+    };
     return { claimId, words, backupId, kind, status, openedAt, approvals, releasableAt, guardians, ...other };
   });
 }

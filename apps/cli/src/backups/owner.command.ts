@@ -10,7 +10,7 @@ import { checkUpLines, findUnknownClaimsError, checkUpView, enrolmentLines } fro
 import { chooseOwnBackup, chooseOwner, OWN_BACKUP_OPTION, willIdsOf } from './choose-backup.js';
 import { addRehearseCommand } from './rehearse.command.js';
 import { addTestPhraseCommand } from './test-phrase.command.js';
-import { chooseClaim, MIN_ID_PREFIX, releasedElsewhereLines, vetoEach, vetoLines } from './veto-claim.js';
+import { chooseClaim, MIN_ID_PREFIX, vetoEach, vetoLines } from './veto-claim.js';
 
 /** `check-up`, `check-in`, `rehearse`, `veto` and `delete`. */
 export function addOwnBackupCommands(program: Command, session: Session): void {
@@ -30,11 +30,7 @@ export function addOwnBackupCommands(program: Command, session: Session): void {
       });
       const view = { ...checkUpView(found), ...(enrolments.length > 0 && { enrolments }) };
       const willIds = willIdsOf(state.backups);
-      const text = [
-        ...enrolmentLines(enrolments),
-        ...checkUpLines(view, willIds),
-        ...releasedElsewhereLines(view.claims, state.claims),
-      ];
+      const text = [...enrolmentLines(enrolments), ...checkUpLines(view, willIds, state.claims)];
       const unknownClaims = findUnknownClaimsError(found);
       if (unknownClaims === null) return { json: view, text };
       const { code, message } = unknownClaims;

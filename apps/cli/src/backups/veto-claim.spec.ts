@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { chooseClaim, releasedElsewhereLines, vetoEach, vetoLines } from './veto-claim.js';
+import { chooseClaim, vetoEach, vetoLines } from './veto-claim.js';
 
 const THIEF = { claimId: 'FSfY_LBpZ', words: ['one', 'two', 'three', 'four', 'five', 'six'] };
 const ON_BOTH = ['seed', 'will'].map((backupId) => ({ ...THIEF, backupId }));
@@ -47,13 +47,9 @@ describe('when a vetoed claim has already opened one backup', () => {
   });
 });
 
-it.each([
-  [['released', 'released'], 'other', 1],
-  [['released'], 'c', 0],
-  [['released', 'vetoed'], 'other', 0],
-  [['released', 'waiting'], 'other', 0],
-])('for claim c with %j, on the device that opened %s, adds %i veto commands', (statuses, claimId, count) => {
-  const items = statuses.map((status) => ({ claimId: 'c', words: ['six', 'words'], status }));
-  const lines = releasedElsewhereLines(items, [{ claimId }]);
-  expect(lines.filter((line) => line.endsWith('wardkeep veto "six words"'))).toHaveLength(count);
+it("confirms that a veto covers the former device's items, if the claim could reach one", () => {
+  const linesOf = (more: object) =>
+    vetoLines([{ ...THIEF, backupId: 'seed', status: 'released', ...more }], { ...THIEF, backupIds: ['seed'] }).join();
+  expect(linesOf({ otherItem: { status: 'waiting', releasableAt: 7 } })).toContain('former device');
+  expect(linesOf({})).not.toContain('former device');
 });

@@ -61,34 +61,19 @@ export async function vetoEach<T>(
 
 /** Describes the effect of an accepted veto on each backup. */
 export function vetoLines(
-  claims: readonly Pick<OwnerClaimView, 'claimId' | 'backupId' | 'words' | 'status'>[],
+  claims: readonly Pick<OwnerClaimView, 'claimId' | 'backupId' | 'words' | 'status' | 'otherItem'>[],
   { claimId, backupIds }: ReturnType<typeof chooseClaim>,
 ): string[] {
+  const vetoed = claims.filter((claim) => claim.claimId === claimId && backupIds.includes(claim.backupId));
   return [
-    ...claims
-      .filter((claim) => claim.claimId === claimId && backupIds.includes(claim.backupId))
-      .map(({ words, backupId, status }) =>
-        status === 'released'
-          ? `Vetoed, but the claim has already opened backup ${backupId}: move your funds and call your guardians.`
-          : `Vetoed: the claim “${words.join(' ')}” cannot open backup ${backupId}.`,
-      ),
+    ...vetoed.map(({ words, backupId, status }) =>
+      status === 'released'
+        ? `Vetoed, but the claim has already opened backup ${backupId}: move your funds and call your guardians.`
+        : `Vetoed: the claim “${words.join(' ')}” cannot open backup ${backupId}.`,
+    ),
+    ...(vetoed.some(({ otherItem }) => otherItem)
+      ? ['It can no longer reach the items that your former device holds.']
+      : []),
     'If you made backups on another device with its own keys, veto the claim there too.',
   ];
-}
-
-/** Suggests a veto for another device's claim that is released here, because it may reach items that this device lacks. */
-export function releasedElsewhereLines(
-  claims: readonly Pick<OwnerClaimView, 'claimId' | 'words' | 'status'>[],
-  opened: readonly { readonly claimId: string }[],
-): string[] {
-  const skipped = new Set(
-    [...opened, ...claims.filter(({ status }) => status !== 'released')].map(({ claimId }) => claimId),
-  );
-  const others = new Map(
-    claims.filter(({ claimId }) => !skipped.has(claimId)).map(({ claimId, words }) => [claimId, words]),
-  );
-  return [...others].flatMap(([claimId, words]) => [
-    `Claim ${claimId} is from another device. Unless vetoed, it may still open other backups of yours.`,
-    `  If that device is lost or not yours: wardkeep veto "${words.join(' ')}"`,
-  ]);
 }

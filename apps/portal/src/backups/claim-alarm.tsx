@@ -28,7 +28,7 @@ export function ClaimAlarm({ claim, federation }: ClaimAlarmProps): React.JSX.El
       <Alert color="ward" role="status" icon={<Icon name="check" />} title={t('alarm.stoppedTitle')}>
         <Stack gap="sm">
           {t(isOfHeirs ? 'family.alarm.stoppedText' : 'alarm.stoppedText')}
-          <Text size="sm">{t('alarm.scope')}</Text>
+          <Text size="sm">{t(claim.hasOtherItem ? 'alarm.otherItemScope' : 'alarm.scope')}</Text>
           <GuardianContacts federation={federation} />
         </Stack>
       </Alert>
@@ -63,6 +63,7 @@ export function ClaimAlarm({ claim, federation }: ClaimAlarmProps): React.JSX.El
           })}
         </Text>
         {claim.hasOpened ? <Text>{t('alarm.hasOpened')}</Text> : null}
+        {claim.hasOtherItem ? <Text>{t('alarm.otherItem')}</Text> : null}
         <PublicWords kind="verification" words={claim.words} label={t('alarm.words')} />
         {releasableAt === null ? null : (
           <div>

@@ -58,6 +58,16 @@ describe('when a check-up reports claims', () => {
     expect(recoveredElsewhere(recovery, { claims: [opened(1, 'right')], backups: madeAt(1) }, SIZE)).toEqual([]);
   });
 
+  it.each(['released', 'expired', 'waiting'])(
+    "offers a veto by the date of a former device's item, if this one is %s",
+    (status) => {
+      const given = { ...report(status, 2), releasableAt: 9, otherItem: { status: 'waiting', releasableAt: 7 } };
+      const claims = [seen(1, given, given)];
+      expect(liveClaims(claims, [], SIZE)).toMatchObject([{ backupIds: ['b'], hasOtherItem: true, releasableAt: 7 }]);
+      expect(liveClaims(claims, [opened(1, 'right')], SIZE)).toEqual([]);
+    },
+  );
+
   it('offers one veto for all waiting backups of a claim that has opened another', () => {
     const waiting = (backupId: string, releasableAt: number) => ({
       ...seen(1, { ...report('waiting', 2), releasableAt }),

@@ -9,6 +9,8 @@ export interface LiveClaim {
   readonly backupIds: readonly string[];
   /** Whether it has already opened a backup. */
   readonly hasOpened: boolean;
+  /** Whether it can reach an item that a former device holds. */
+  readonly hasOtherItem: boolean;
   readonly kind: CheckUpResult['claims'][number]['kind'];
   readonly words: readonly string[];
   readonly openedAt: number;
@@ -29,7 +31,14 @@ type Reported = CheckUpResult['claims'][number];
 const isReleased = ({ reports }: Reported, { recoverThreshold }: Size): boolean =>
   [...reports.values()].filter(({ status }) => status === 'released').length >= recoverThreshold;
 
-const liveReports = ({ reports }: Reported) => [...reports.values()].filter(({ status }) => !isOver(status));
+/** The reports about everything that a veto through this backup would still protect. */
+function liveReports(item: Reported, size: Size) {
+  const reports = [...item.reports.values()];
+  const others = reports.flatMap((each) =>
+    each.otherItem ? [{ ...each, ...each.otherItem, isForOtherItem: true }] : [],
+  );
+  return [...(isReleased(item, size) ? [] : reports), ...others].filter(({ status }) => !isOver(status));
+}
 
 /**
  * Claims that a veto can still stop, each once, other devices' first. Omits claims that this device has recovered, and
@@ -47,9 +56,9 @@ export function liveClaims(
   return [...new Map(claims.map(({ claimId, kind }) => [claimId, kind]))]
     .flatMap(([claimId, kind]): LiveClaim[] => {
       const items = claims.filter((each) => each.claimId === claimId);
-      const waiting = items.filter((each) => !isReleased(each, size) && liveReports(each).length > 0);
+      const waiting = items.filter((each) => liveReports(each, size).length > 0);
       // A guardian that reports fewer approvals may just be behind.
-      const reports = waiting.flatMap(liveReports).sort((a, b) => b.approvals - a.approvals);
+      const reports = waiting.flatMap((each) => liveReports(each, size)).sort((a, b) => b.approvals - a.approvals);
       const [most] = reports;
       if (most === undefined || recovered.has(claimId)) return [];
       const times = reports.flatMap(({ releasableAt }) => releasableAt ?? []);
@@ -60,6 +69,7 @@ export function liveClaims(
         approvals: most.approvals,
         backupIds: waiting.map(({ backupId }) => backupId),
         hasOpened: items.some((each) => isReleased(each, size)),
+        hasOtherItem: reports.some(({ isForOtherItem }) => isForOtherItem === true),
         words: verificationWords(claimId),
         releasableAt: times.length === 0 ? null : Math.min(...times),
         isOwn: own.has(claimId),
