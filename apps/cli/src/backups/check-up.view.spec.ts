@@ -196,3 +196,9 @@ it.each([
   const backups = [{ backupId: 'b', backupVersion: 1, label: '', ...health }];
   expect(checkUpLines({ ...NO_FINDINGS, backups }, willIds)[0]).toContain(name);
 });
+
+it('reports the release of an item that this device lacks', () => {
+  const text = checkUpLines({ ...NO_FINDINGS, claims: [], otherReleases: [{ claimId: 'c', backupId: 'will' }] }).join();
+  expect(text).toMatch(/RELEASED: claim c .* item will.*move your funds/);
+  expect(text).not.toContain('No claims');
+});

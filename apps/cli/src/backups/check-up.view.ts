@@ -13,7 +13,16 @@ const isOver = (status: string): boolean => isClosedStatus(status) || status ===
  * @param opened - claims opened on this device
  */
 export function checkUpLines(
-  { backups, claims, deaths, moved, attended, claimsKnown, clockAheadMs }: Omit<CheckUpView, 'guardians'>,
+  {
+    backups,
+    claims,
+    otherReleases = [],
+    deaths,
+    moved,
+    attended,
+    claimsKnown,
+    clockAheadMs,
+  }: Omit<CheckUpView, 'guardians'>,
   willIds: readonly string[] = [],
   opened: readonly { readonly claimId: string }[] = [],
 ): string[] {
@@ -28,7 +37,11 @@ export function checkUpLines(
     ...(attended === null ? [] : attendedLines(attended)),
     ...checked.flatMap((backup) => backupLines({ ...backup, label: shownLabel(backup, willIds) })),
     ...[...notices.values()].flatMap(deathLines),
-    ...(claims.length === 0 && claimsKnown ? ['No claims.'] : []),
+    ...otherReleases.flatMap(({ claimId, backupId }) => [
+      `RELEASED: claim ${claimId} has opened or taken over your item ${backupId}, which is not on this device.`,
+      '  If that was not you, move your funds and call your guardians.',
+    ]),
+    ...(claims.length + otherReleases.length === 0 && claimsKnown ? ['No claims.'] : []),
     ...(claimsKnown ? [] : ['UNKNOWN whether there are claims.']),
     ...[...new Set(claims.map(({ claimId }) => claimId))].flatMap((id) =>
       claimLines(
@@ -192,6 +205,7 @@ export function claimViews(claims: CheckUpResult['claims']): OwnerClaimView[] {
 export function checkUpView({
   backups,
   claims,
+  otherReleases,
   deaths,
   outcomes,
   moved,
@@ -211,6 +225,7 @@ export function checkUpView({
       guardians: [...guardians].map(([index, holding]) => ({ index, holding })),
     })),
     claims: claimViews(claims),
+    ...(otherReleases && { otherReleases }),
     deaths,
     guardians: outcomes,
   };

@@ -170,6 +170,11 @@ export function FederationBackups({ federation, overview }: FederationBackupsPro
       {claims.map((claim) => (
         <ClaimAlarm key={claim.claimId} claim={claim} federation={federation} />
       ))}
+      {checkUp.data?.otherReleases === undefined ? null : (
+        <Alert color="red" variant="light" icon={<Icon name="warning" />} title={t('takenOver.title')}>
+          {t('takenOver.otherItem')}
+        </Alert>
+      )}
       <WindingDownNotice federation={federation} />
       {moved === null ? null : (
         <MovedNotice move={moved} federation={federation} areAllHeld={areAllHeld(checkUp.data?.backups)} />

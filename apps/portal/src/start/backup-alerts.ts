@@ -27,7 +27,11 @@ export function backupAlerts(
     ['recovery', others.some(({ kind }) => kind === 'recovery')],
     ['inheritance', others.some(({ kind }) => kind === 'inheritance')],
     ['death', found.deaths.some(({ isAnswered }) => !isAnswered)],
-    ['takenOver', wanted.some(({ backupId, takenOver }) => takenOver !== null || recovered.includes(backupId))],
+    [
+      'takenOver',
+      found.otherReleases !== undefined ||
+        wanted.some(({ backupId, takenOver }) => takenOver !== null || recovered.includes(backupId)),
+    ],
     ['unchecked', hasFailed || !found.isHeard],
     // Silence from too many guardians says nothing about what they hold.
     ['deleted', kept.length < wanted.length],

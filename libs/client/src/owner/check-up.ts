@@ -35,7 +35,13 @@ import {
   responsesIn,
   type VerifiedHealth,
 } from './check-up/assess-backups.js';
-import { releasedToHeirs, findAttendedRestores, deathReports, versionInForce } from './check-up/findings.js';
+import {
+  releasedToHeirs,
+  findAttendedRestores,
+  deathReports,
+  otherReleasesIn,
+  versionInForce,
+} from './check-up/findings.js';
 import { requestHealth } from './check-up/request.js';
 import type { CheckUpResult, EpochTransition, ReportedClaim } from './check-up/result.js';
 import { isSameBackup } from './enrolment/seal-version.js';
@@ -79,11 +85,10 @@ export async function checkUp(context: ClientContext, federationId?: FederationI
   }
   const claims = perOwnerKey.flatMap(claimsIn);
   const [one] = perOwnerKey;
-  await saveReleasedToHeirs(
-    context,
-    known.federationId,
-    releasedToHeirs(claims, (one?.federation ?? known).config.size),
-  );
+  const { size } = (one?.federation ?? known).config;
+  const responses = perOwnerKey.flatMap((each) => [...responsesIn(each.outcomes)]);
+  const otherReleases = otherReleasesIn(responses, await readState(context), size);
+  await saveReleasedToHeirs(context, known.federationId, releasedToHeirs(claims, size));
   const isHeard = perOwnerKey.every(({ federation, outcomes }) => {
     const answered = outcomes.flatMap(({ kind, index }) => (kind === 'ok' ? [parseGuardianIndex(index)] : []));
     // A set large enough to reject a claim intersects every approving quorum.
@@ -96,6 +101,7 @@ export async function checkUp(context: ClientContext, federationId?: FederationI
   return {
     backups: healths.map(({ health }) => health),
     claims,
+    ...(otherReleases.length > 0 && { otherReleases }),
     deaths: perOwnerKey.flatMap(({ outcomes: each }) => deathReports(responsesIn(each))),
     isHeard,
     clockAheadMs,

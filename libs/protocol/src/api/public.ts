@@ -101,6 +101,11 @@ export const checkUpResponse = z.object({
       }),
     )
     .max(256),
+  /** Her items that this key does not hold, and that a claim has opened or taken over. Absent if there are none. */
+  otherReleases: z
+    .array(z.object({ claimId: statementIdField, backupId: base64urlOf(16) }))
+    .max(256)
+    .optional(),
   /** Death notices that match the owner's backups. Older nodes omit it. */
   deaths: z
     .array(

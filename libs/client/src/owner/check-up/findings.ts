@@ -47,6 +47,22 @@ export function releasedToHeirs(claims: readonly ReportedClaim[], size: Federati
   return new Set(handed.map(({ backupId }) => backupId));
 }
 
+/** The releases that t guardians report, except of this device's items or to its own claims. */
+export function otherReleasesIn(
+  responses: readonly (readonly [number, Pick<CheckUpResponse, 'otherReleases'>])[],
+  device: Pick<DeviceState, 'backups' | 'claims'>,
+  size: FederationSize,
+): NonNullable<CheckUpResponse['otherReleases']> {
+  const entries = responses.flatMap(([index, { otherReleases = [] }]) =>
+    otherReleases.map((value) => ({ index, value })),
+  );
+  return groupByAgreement(entries, ({ claimId, backupId }) => `${claimId}/${backupId}`)
+    .filter(({ indexes }) => size.hasRecoverQuorum(indexes.map(parseGuardianIndex)))
+    .map(({ value }) => value)
+    .filter(({ claimId }) => device.claims.every((own) => own.claimId !== claimId))
+    .filter(({ backupId }) => device.backups.every((own) => own.backupId !== backupId));
+}
+
 /** Returns one report per backup and death notice, newest first. */
 export function deathReports(responses: ReadonlyMap<number, Pick<CheckUpResponse, 'deaths'>>): readonly DeathReport[] {
   const entries = [...responses].flatMap(([index, { deaths }]) => deaths.map((value) => ({ index, value })));

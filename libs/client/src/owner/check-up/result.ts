@@ -78,6 +78,8 @@ export interface CheckUpResult {
   readonly backups: readonly BackupHealth[];
   /** The owner should veto any claim that they did not open. */
   readonly claims: readonly ReportedClaim[];
+  /** Her items that this device lacks, and that another device's claim has opened or taken over. Absent if there are none. */
+  readonly otherReleases?: readonly { readonly claimId: string; readonly backupId: string }[];
   /** A living owner should refute these with a check-in. */
   readonly deaths: readonly DeathReport[];
   /** True if the responders intersect every approving quorum. If false, an empty `claims` proves nothing. */

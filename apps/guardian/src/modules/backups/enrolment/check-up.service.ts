@@ -82,7 +82,7 @@ export class CheckUpService {
     const response = {
       health: health.text,
       statements,
-      claims,
+      ...claims,
       deaths,
       takeOvers,
       warnsByMail,

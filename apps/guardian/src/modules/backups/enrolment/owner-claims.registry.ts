@@ -4,6 +4,7 @@ import type { BackupRow } from '../storage/backup.repository.js';
 
 /** A claim as shown to the owner in a check-up. */
 export type OwnerClaim = CheckUpResponse['claims'][number];
+export type OwnerClaims = Pick<CheckUpResponse, 'claims' | 'otherReleases'>;
 /** A backup that an owner key lost to a released claim. */
 export type OwnerTakeOver = CheckUpResponse['takeOvers'][number];
 
@@ -12,7 +13,7 @@ export type OwnerDeath = CheckUpResponse['deaths'][number];
 
 interface ClaimSource {
   /** The claims on these backups. */
-  findOn(rows: readonly BackupRow[]): Promise<OwnerClaim[]>;
+  findOn(rows: readonly BackupRow[]): Promise<OwnerClaims>;
   /** The death notices that concern these backups. */
   findDeaths(rows: readonly BackupRow[]): Promise<OwnerDeath[]>;
   /** The backups that a key lost to a claim, each once. */
@@ -31,8 +32,8 @@ export class OwnerClaimsRegistry {
     this.sources.push(source);
   }
 
-  async find(rows: readonly BackupRow[]): Promise<OwnerClaim[]> {
-    return rows.length === 0 ? [] : (this.#sourceOf('findOn').findOn?.(rows) ?? []);
+  async find(rows: readonly BackupRow[]): Promise<OwnerClaims> {
+    return this.#sourceOf('findOn').findOn?.(rows) ?? { claims: [] };
   }
 
   async findDeaths(rows: readonly BackupRow[]): Promise<OwnerDeath[]> {

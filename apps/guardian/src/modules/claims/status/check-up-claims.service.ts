@@ -1,9 +1,13 @@
 import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { encodeBase64url } from '@wardkeep/crypto/internal';
-import { claimRules, isClosedStatus, itemStatusOf } from '@wardkeep/protocol/internal';
+import { claimRules, isClosedStatus, itemStatusOf, statementIdField } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, MemoizedReads, type Reads, together } from '../../../platform/database/index.js';
-import { OwnerClaimsRegistry, type OwnerClaim } from '../../backups/enrolment/owner-claims.registry.js';
+import {
+  OwnerClaimsRegistry,
+  type OwnerClaim,
+  type OwnerClaims,
+} from '../../backups/enrolment/owner-claims.registry.js';
 import type { BackupRow } from '../../backups/storage/backup.repository.js';
 import { StatementRepository } from '../../statements/statement.repository.js';
 import { ClaimNameRepository } from '../claim-name.repository.js';
@@ -27,6 +31,20 @@ interface Name {
   readonly row: BackupRow;
 }
 
+/**
+ * One entry for each held backup, with the most urgent of the other items. If none is held, that item is listed under
+ * `vetoBackupId`. A release is not, because devices would apply it to that backup.
+ */
+function entriesOf(held: Item[], others: readonly Item[], vetoBackupId: string): Item[] {
+  const [urgent] = others
+    .filter(({ status }) => status !== 'released')
+    .sort((a, b) => (a.releasableAt ?? Number.MAX_VALUE) - (b.releasableAt ?? Number.MAX_VALUE));
+  if (urgent === undefined) return held;
+  const otherItem = { status: urgent.status, releasableAt: urgent.releasableAt };
+  if (held.length === 0) return [{ ...otherItem, backupId: vetoBackupId, isForOtherItem: true }];
+  return held.map((item) => ({ ...item, otherItem }));
+}
+
 /** Lists the claims on an owner's backups in a check-up, for a veto. */
 @Injectable()
 export class CheckUpClaimsService implements OnModuleInit {
@@ -45,10 +63,11 @@ export class CheckUpClaimsService implements OnModuleInit {
     this.owners.register(this);
   }
 
-  async findOn(rows: readonly BackupRow[]): Promise<OwnerClaim[]> {
+  async findOn(rows: readonly BackupRow[]): Promise<OwnerClaims> {
     const own = rows.filter(({ status }) => status === 'committed');
     const reads = new MemoizedReads(this.db);
     const found = new Map<string, OwnerClaim[]>();
+    const releases = new Map<string, NonNullable<OwnerClaims['otherReleases']>[number]>();
     for (const name of await this.listNames(own)) {
       const claims = (await this.listClaims(name.tag)).filter((claim) => !found.has(claim.claim_id));
       if (claims.length === 0) continue;
@@ -58,14 +77,18 @@ export class CheckUpClaimsService implements OnModuleInit {
         const claim = texts.find(({ id }) => id === claimId)?.text;
         if (claim === undefined) continue;
         const about = { claim, openedAt, approvals: snapshot.tally.approvals.size };
-        const entries = (await this.listOwnItems(reads, snapshot, own, name)).map((item) => ({ ...about, ...item }));
+        const { held, others } = await this.listOwnItems(reads, snapshot, own, name);
+        for (const { backupId } of others.filter(({ status }) => status === 'released'))
+          releases.set(`${claimId}/${backupId}`, { claimId: statementIdField.parse(claimId), backupId });
+        const entries = entriesOf(held, others, name.row.backup_id).map((item) => ({ ...about, ...item }));
         if (entries.length > 0) found.set(claimId, entries);
       }
     }
-    return [...found.values()]
+    const claims = [...found.values()]
       .flat()
       .slice(0, MAX_LISTED)
       .sort((a, b) => b.openedAt - a.openedAt);
+    return { claims, ...(releases.size > 0 && { otherReleases: [...releases.values()].slice(0, MAX_LISTED) }) };
   }
 
   /** The present names of some versions, and then the former ones. */
@@ -93,31 +116,13 @@ export class CheckUpClaimsService implements OnModuleInit {
     return [...found.values()];
   }
 
-  /**
-   * One entry for each of the key's backups that the claim covers, with the most urgent item that she left with a former key.
-   * If it covers none, that item is listed under a backup through which she can veto. Its release is not, because devices
-   * would apply it to that backup.
-   */
-  private async listOwnItems(
-    reads: Reads,
-    snapshot: ClaimSnapshot,
-    own: readonly BackupRow[],
-    { row, tag }: Name,
-  ): Promise<Item[]> {
+  /** The owner's items that the claim covers: those of this key, and her others unless the claim has ended for them. */
+  private async listOwnItems(reads: Reads, snapshot: ClaimSnapshot, own: readonly BackupRow[], { row, tag }: Name) {
     const items = await this.listItems(snapshot);
     const held = items.filter(({ backupId }) => own.some((each) => each.backup_id === backupId));
-    const live = items.filter(
-      (item) => !held.includes(item) && item.status !== 'released' && !isClosedStatus(item.status),
-    );
-    if (live.length === 0) return held;
-    const hers = await this.related.listVetoable(reads, row, tag, snapshot.claim.kind);
-    const [urgent] = live
-      .filter(({ backupId }) => hers.includes(backupId))
-      .sort((a, b) => (a.releasableAt ?? Number.MAX_VALUE) - (b.releasableAt ?? Number.MAX_VALUE));
-    if (urgent === undefined) return held;
-    const otherItem = { status: urgent.status, releasableAt: urgent.releasableAt };
-    if (held.length === 0) return [{ ...otherItem, backupId: row.backup_id, isForOtherItem: true }];
-    return held.map((item) => ({ ...item, otherItem }));
+    const rest = items.filter((item) => !held.includes(item) && !isClosedStatus(item.status));
+    const hers = rest.length === 0 ? [] : await this.related.listVetoable(reads, row, tag, snapshot.claim.kind);
+    return { held, others: rest.filter(({ backupId }) => hers.includes(backupId)) };
   }
 
   private async listItems(snapshot: ClaimSnapshot): Promise<Item[]> {

@@ -50,6 +50,16 @@ describeOnBothEngines('when a node derives an owner’s state from its records',
     expect(await ada.release(lost, left)).toBe('CLAIM_VETOED');
   });
 
+  it("tells her new key of the release of her other backup, but not of a stranger's", async () => {
+    const [left, planted] = [await ada.addItem(), await ada.addItem('a stranger')];
+    await ada.recover(first, 'second phone');
+    await ada.recover(planted, 'his phone');
+    expect((await node.checkUpOf('second phone')).otherReleases).toBeUndefined();
+    const { claim } = await ada.recover(left, 'a thief');
+    expect((await node.checkUpOf('second phone')).otherReleases).toEqual([{ claimId: claim.id, backupId: idOf(left) }]);
+    expect((await node.checkUpOf('his phone')).otherReleases).toBeUndefined();
+  });
+
   it('treats a backup that was renamed to the claimed identity as new', async () => {
     await ada.addItem('ada', {}, { lookup: 'former name' });
     const built = await ada.approvedClaim();
