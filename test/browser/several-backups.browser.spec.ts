@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import {
+  claimStatus,
   deleteBackup,
   enrol,
   nameExecutors,
@@ -118,6 +119,7 @@ it("opens two backups with one text, again after a reload, and counts the third 
   await reviewer.look(first, 'restore-partly');
   const page = await owner.reopen(first);
   await expect(page.getByText('Already on this device').first()).toBeVisible();
+  await expect(page.getByText('One recovery was left halfway')).toBeVisible();
   expect(await page.getByRole('radio', { checked: true }).count()).toBe(0);
   await expect(page.getByText('It may not be yours')).toBeVisible();
   await reviewer.look(page, 'restore-choice-reloaded');
@@ -205,6 +207,62 @@ it("stops a lost phone's recovery that has opened one backup and can still reach
   await openBackups(page, memorable);
   await expect(page.getByText('2 of 2 restored')).toBeVisible();
   await page.close();
+}, 240_000);
+
+it('keeps a backup that is left in view when it expires, and when someone else opens it', async () => {
+  const memorable = 'seven herons';
+  const { device, identity, backupId } = await enrolPerson(federation, { device: await time.device(), memorable });
+  await enrolPerson(federation, { identity, device });
+  await leaveToEva(device, identity, null);
+  const { owner, page: first } = await newPhone(identity);
+  await openBackups(first, TEXT);
+  await finishRestoring(first);
+  await goHome(first);
+  await continueRecovery(first);
+  await expect(first.getByText(/After .* it needs a new claim/)).toBeVisible();
+  await reviewer.look(first, 'left-deadline');
+  await time.pass(41 * DAY);
+  let page = await owner.reopen(first);
+  await expect(page.getByText('2 of 3 restored')).toBeVisible();
+  expect(await page.getByLabel('Memorable information', { exact: true }).count()).toBe(0);
+  await goHome(page);
+  await time.pass(34 * DAY);
+  page = await owner.reopen(page);
+  await expect(page.getByText('has no claims to warn you about')).toBeVisible();
+  await page.getByRole('link', { name: /Your recovery has expired/ }).click();
+  await expect(page.getByText('2 of 3 restored')).toBeVisible();
+  await reviewer.look(page, 'left-expired');
+
+  const thief = await claimAs(federation, identity, { device: await time.device(), approvedBy: [1, 2] });
+  await untilApproved(federation, thief, [1, 2, 3], 2);
+  await recover(thief.device, { memorable, backup: backupId });
+  await goHome(page);
+  await page.getByRole('link', { name: /^Another device has recovered/ }).click();
+  await expect(page.getByText('A claim has opened or taken over')).toBeVisible();
+  await reviewer.look(page, 'left-released');
+  await page.close();
+}, 240_000);
+
+it('counts a backup that the lost phone deletes, until a later claim has restored it', async () => {
+  const memorable = 'seven herons';
+  const {
+    device: lost,
+    identity,
+    backupId,
+  } = await enrolPerson(federation, { device: await time.device(), memorable });
+  await enrolPerson(federation, { identity, device: lost });
+  const device = await time.device();
+  const restore = async (input: { memorable: string; backup?: string }) => {
+    const claim = await claimAs(federation, identity, { device, approvedBy: [1, 2] });
+    await untilApproved(federation, claim, [1, 2, 3], 2);
+    await recover(device, input);
+    return claim.claimId;
+  };
+  const claimId = await restore({ memorable: TEXT });
+  await deleteBackup(lost, backupId);
+  expect((await claimStatus(device, claimId)).progress).toMatchObject({ restored: 1, total: 2, isLockedOut: false });
+  await restore({ memorable, backup: backupId });
+  expect((await claimStatus(device, claimId)).progress).toMatchObject({ unavailable: [], isLockedOut: true });
 }, 240_000);
 
 it('leads an owner with only a will through a second meeting and 90 days', async () => {

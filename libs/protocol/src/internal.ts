@@ -29,6 +29,7 @@ export {
 } from './backups/succession.js';
 export {
   expiredBackups,
+  unopenedBackups,
   mayLearnOfLosses,
   UNAVAILABLE_REASONS,
   unavailableBackups,

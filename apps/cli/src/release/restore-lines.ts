@@ -58,9 +58,12 @@ export function restoreLines({
         : `DELETED ${formatTime(item.deletedAt)}. If you meant that, leave it. Restoring it cancels the deletion, also for heirs; `;
     return `Backup of ${formatTime(item.committedAt)}${note}: ${deleted}${backupStep(item)}`;
   };
+  const wanted = items.filter((item) => item.status === 'ready' && !item.isOfOtherKey && item.deletedAt === undefined);
+  const deadline = Math.min(...wanted.map(({ expiresAt = Infinity }) => expiresAt));
   return [
     `${String(progress.restored)} of ${String(Math.max(1, progress.total))} restored.`,
     ...items.filter(({ status }) => status !== 'restored').map(backupLine),
+    ...(deadline === Infinity ? [] : [`Open what is left by ${formatTime(deadline)}, or you need a new claim.`]),
     ...willLines,
     progress.isLockedOut
       ? 'The lost device is locked out of everything under this name.'

@@ -170,6 +170,9 @@ export default function ClaimPage(): React.JSX.Element {
           </Stack>
         </section>
       ) : null}
+      {stage === 'memorable' && report?.items?.some((item) => item.status === 'restored' && !item.isFinished) ? (
+        <Text fw={600}>{t('restoring.unfinished')}</Text>
+      ) : null}
       {stage === 'memorable' && report !== undefined ? <GuessForm {...form} report={report} /> : null}
       {report !== undefined && (hasRestored || (wills.length > 0 && stage !== 'memorable')) ? (
         <RestoreList report={report} />

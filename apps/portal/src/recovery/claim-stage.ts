@@ -36,6 +36,7 @@ export function claimStage(report: ClaimStatusReport, now: number, quorum = repo
   if (isClosedStatus(status)) return status;
   if (hasOwnToOpen(report)) return 'memorable';
   if ((report.progress?.restored ?? 0) > 0 || (backups.length === 0 && report.wills !== undefined)) return 'items';
+  if (backups.some(isOpen) && backupsToOpen(report).length === 0) return 'unavailable';
   if (backups.some(isOpen)) return 'memorable';
   if (backups.length > 0 && backups.every((backup) => backup.status === 'vetoed')) return 'vetoed';
   if (status === 'open') return 'votes';
@@ -57,13 +58,15 @@ export function openBackups({ backups }: Pick<ClaimStatusReport, 'backups'>): re
   return backups.filter(isOpen).sort((a, b) => b.committedAt - a.committedAt);
 }
 
-/** The {@link openBackups} that are neither finished nor among the ids in `except`. */
+/** The {@link openBackups} that are not finished, expired or among the ids in `except`. */
 export function backupsToOpen(
   report: ClaimStatusReport,
   except: readonly string[] = [],
 ): readonly ClaimedBackupStatus[] {
-  const finished = (report.items ?? []).filter(({ isFinished }) => isFinished).map(({ backupId }) => backupId);
-  return openBackups(report).filter(({ backupId }) => ![...finished, ...except].includes(backupId));
+  const over = (report.items ?? [])
+    .filter(({ isFinished, status }) => isFinished || status === 'expired')
+    .map(({ backupId }) => backupId);
+  return openBackups(report).filter(({ backupId }) => ![...over, ...except].includes(backupId));
 }
 
 /** Whether one of {@link backupsToOpen} is neither deleted nor known to be of another owner key. */

@@ -18,7 +18,7 @@ export function RestoreList({ report }: { readonly report: ClaimStatusReport }):
   const left = items.filter(({ status }) => status !== 'restored');
   return (
     <SectionCard title={t('restoring.count', { done: progress.restored, all: Math.max(1, progress.total) })}>
-      {left.map(({ backupId, committedAt, status, releasableAt, isOfOtherKey, deletedAt }) => (
+      {left.map(({ backupId, committedAt, status, releasableAt, expiresAt, isOfOtherKey, deletedAt }) => (
         <Text key={backupId} size="sm">
           <strong>{t('guess.backupOf', { when: format.time(committedAt) })}: </strong>
           {isOfOtherKey ? `${t('restoring.otherKey')} ` : null}
@@ -28,6 +28,9 @@ export function RestoreList({ report }: { readonly report: ClaimStatusReport }):
           {status === 'waiting' && releasableAt !== null
             ? t('restoring.from', { when: format.time(releasableAt) })
             : (status !== 'ready' || deletedAt === undefined) && t(`restoring.left.${status}`)}
+          {expiresAt !== undefined && deletedAt === undefined && ['ready', 'waiting'].includes(status)
+            ? ` ${t('restoring.until', { when: format.time(expiresAt) })}`
+            : null}
         </Text>
       ))}
       {wills.map(({ backupId, committedAt, status, readyAt, approvalsNeeded }) => (

@@ -4,6 +4,7 @@ import { changeState, readState, type ClientContext, type DeviceState, type Stor
 import { getStoredClaim, loadClaim, type OpenedClaim } from './claim/claim-session.js';
 import { eraseBlinds, isFinished, isRecovery, isSaved, marker, takeOversOf } from './claim/erased-secrets.js';
 import { queryClaim } from './claim/query-claim.js';
+import { idsOfNewKeys } from './claim/restore-progress.js';
 import { isRenewed } from './recovery/take-over.js';
 
 /** Input to {@link finishRecovery}. The backup's ids are those that `recover` returned. */
@@ -60,22 +61,21 @@ export async function eraseSessionKeys(context: ClientContext, claim: OpenedClai
 
 /**
  * Guardians list all backups only once the federation's delay is over, and a damaged one once it is repaired. One that
- * the lost device has renewed since needs a new claim, which only this claim's status tells her.
+ * the lost device has renewed since, or that has expired, needs a new claim, which only this claim's status tells her.
  */
 async function mayOpenMore(context: ClientContext, claim: OpenedClaim): Promise<boolean> {
   const { size } = claim.federation.config;
   const askedAt = context.clock.now();
   const { responses } = await queryClaim(context, claim, (found) => size.hasApprovalQuorum(found.keys()));
   const taken = new Set(claim.stored.takeOvers.map(({ backupId }) => backupId));
-  const newKey = takeOversOf(claim.stored)[0]?.newOwnerKey;
-  const own = (await readState(context)).backups.filter(({ ownerKey }) => ownerKey === newKey);
-  const held = new Set<string>([...taken, ...own.map(({ backupId }) => backupId)]);
+  const held = new Set<string>([...taken, ...idsOfNewKeys(await readState(context), claim.stored)]);
   const complete = [...responses].filter(
     ([, { delayEndsAt, backups, unavailable = [], wills = [] }]) =>
       (delayEndsAt ?? Infinity) <= askedAt &&
       wills.every(({ backupId }) => claim.stored.wills?.stored.some((id) => id === backupId)) &&
       unavailable.every(
-        ({ reason, backupId }) => reason !== 'damaged' && (reason !== 'after-release' || held.has(backupId)),
+        ({ reason, backupId }) =>
+          reason !== 'damaged' && (!['after-release', 'expired'].includes(reason) || held.has(backupId)),
       ) &&
       backups.every(({ manifest }) => taken.has(manifest.body.header.backupId)),
   );

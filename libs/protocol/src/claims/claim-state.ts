@@ -111,7 +111,7 @@ export function hasExpiredFor(state: ClaimState, { heirs, releasableAt }: Backup
 }
 
 /** The last moment at which a recovery can open or take over an item, in milliseconds since 1970. */
-export const recoveryDeadline = ({ delayEndsAt }: ClaimState, releasableAt: number): number =>
+export const recoveryDeadline = ({ delayEndsAt }: Pick<ClaimState, 'delayEndsAt'>, releasableAt: number): number =>
   Math.max(delayEndsAt ?? 0, releasableAt) + claimRules('recovery').readySeconds * 1000;
 
 /** Whether enough guardians of one config have rejected a claim to make a certificate impossible. */

@@ -1,6 +1,7 @@
 /** Tells a claimant why the claim cannot open a backup (docs/protocol/claims.md). */
 import { LIMITS } from '../limits.js';
 import type { ClaimedVersion } from '../owner/derive-claim.js';
+import type { ClaimedWill } from '../owner/wills.js';
 import type { ManifestHeader } from '../statements/backups.js';
 import { claimRules, type ClaimKind } from './claim-rules.js';
 import { type ClaimState, hasExpiredFor, isClosedStatus } from './claim-state.js';
@@ -58,5 +59,20 @@ export function expiredBackups(
   for (const { backupId, state } of visible)
     if (state.heirs !== undefined || state.status !== 'releasable' || !hasExpiredFor(claim, state, now))
       ids.delete(backupId);
+  return [...ids].map((backupId) => ({ backupId, reason: 'expired' }));
+}
+
+/** Lists what an expired recovery has left unopened, of the owners that it has reached. Others may be planted. */
+export function unopenedBackups(
+  versions: readonly ClaimedVersion[],
+  wills: readonly Pick<ClaimedWill, 'ownerId' | 'takenBy'>[],
+): UnavailableBackup[] {
+  const opened = versions.filter(
+    ({ state, unclaimable }) => state.status === 'released' || unclaimable === 'after-release',
+  );
+  const owners = new Set([...opened, ...wills.filter(({ takenBy }) => takenBy !== null)].map(({ ownerId }) => ownerId));
+  const left = versions.filter((each) => each.isClaimable && each.deletedAt === null && owners.has(each.ownerId));
+  const ids = new Set(left.map(({ backupId }) => backupId));
+  for (const { backupId } of opened) ids.delete(backupId);
   return [...ids].map((backupId) => ({ backupId, reason: 'expired' }));
 }

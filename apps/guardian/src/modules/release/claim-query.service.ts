@@ -8,6 +8,7 @@ import {
   claimRules,
   LIMITS,
   expiredBackups,
+  unopenedBackups,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';
@@ -77,6 +78,7 @@ export class ClaimQueryService {
     const unusable = visible.filter((_, at) => described[at]?.length === 0);
     // They stay in `backups`, so that clients of earlier releases try them and get CLAIM_EXPIRED.
     const expired = expiredBackups(state, visible, this.clock.now());
+    if (hasExpired && claim.kind === 'recovery') expired.push(...unopenedBackups(snapshot.backups, snapshot.wills));
     const unavailable = [...unusable.map(({ backupId }) => ({ backupId, reason: 'damaged' })), ...expired, ...lost];
     return {
       status: hasExpired ? 'expired' : reached,

@@ -2,6 +2,7 @@
 import {
   isClosedStatus,
   parseEnvelopeOf,
+  recoveryDeadline,
   type FederationSize,
   type ParsedStatement,
 } from '@wardkeep/protocol/internal';
@@ -27,6 +28,8 @@ export interface RestoreItem {
   /** Whether it is restored, rotated and saved, so that there is no reason to open it again. */
   readonly isFinished: boolean;
   readonly releasableAt: number | null;
+  /** After this time it needs a new claim. Absent while approvals are missing. */
+  readonly expiresAt?: number;
   /** Whether a text that opened another backup of the same key may be tried on it without asking. */
   readonly mayTryUnasked: boolean;
   /** What a take-over signs again. Null if that depends on the version, or if t guardians do not agree. */
@@ -36,7 +39,7 @@ export interface RestoreItem {
 /** How far a recovery has got with all of the owner's items, wills included. */
 export interface RestoreProgress {
   readonly restored: number;
-  /** Leaves out deleted items, and those known to be of another owner key. */
+  /** Leaves out deleted wills, backups deleted before the claim, and items known to be of another owner key. */
   readonly total: number;
   /** Whether q guardians confirm that no item under the claimed identity is left with another device. */
   readonly isLockedOut: boolean;
@@ -61,6 +64,7 @@ function statusOf({ status, guessesLeft }: VersionStatus): RestoreItem['status']
 /** The parts of a status report from which progress follows. */
 interface Listing extends Pick<ClaimSummary, 'unavailable'> {
   readonly backups: readonly VersionStatus[];
+  readonly delayEndsAt: number | null;
   readonly wills?: readonly ClaimedWill[];
 }
 
@@ -69,6 +73,16 @@ function restoredIds(state: DeviceState, claim: StoredClaim): Set<string> {
   const restored = new Set<string>(takeOversOf(claim).map(({ backupId }) => backupId));
   for (const { backupId } of uninstalledKeys(state, claim)) restored.delete(backupId);
   return restored;
+}
+
+/** The items that this device holds under the claim's new key, or under that of a later recovery. */
+export function idsOfNewKeys({ owners, backups, claims }: DeviceState, claim: StoredClaim): string[] {
+  const next = claims.filter((each) => isRecovery(each) && each.openedAt > claim.openedAt);
+  const later = owners
+    .filter(({ createdAt }) => next.some(({ openedAt }) => createdAt >= openedAt))
+    .map(({ key }) => key);
+  const keys = new Set([takeOversOf(claim)[0]?.newOwnerKey, ...later]);
+  return backups.filter(({ ownerKey }) => keys.has(ownerKey)).map(({ backupId }) => backupId);
 }
 
 const makerOf = ({ manifest }: AgreedBackup): string => manifest.body.header.ownerKey;
@@ -135,7 +149,7 @@ export function restoreItems(
   state: DeviceState,
   claim: StoredClaim,
   listed: readonly AgreedBackup[],
-  { backups, unavailable = [] }: Listing,
+  { backups, delayEndsAt, unavailable = [] }: Listing,
 ): RestoreItem[] {
   const earlier = new Set(restoredEarlier(state, claim, listed).map(idOf));
   const restored = new Set([...restoredIds(state, claim), ...earlier]);
@@ -168,6 +182,7 @@ export function restoreItems(
       ...(deletedAt !== undefined && { deletedAt }),
       isFinished,
       releasableAt: newest.releasableAt,
+      ...(newest.releasableAt !== null && { expiresAt: recoveryDeadline({ delayEndsAt }, newest.releasableAt) }),
       mayTryUnasked:
         !isFinished && canSpareGuess && older.length === 0 && status === 'ready' && deletedAt === undefined,
       conditions: older.length === 0 ? (policy?.body.paths ?? null) : null,
@@ -193,14 +208,15 @@ export function restoreProgress(
   const uncounted = restored.size > 0 ? ['deleted', 'needs-backup', 'needs-meeting'] : ['deleted'];
   for (const { backupId, status } of wills) if (status === 'taken-over') restored.add(backupId);
   for (const { backupId, status } of items) if (status === 'restored') restored.add(backupId);
-  const newKey = takeOversOf(claim)[0]?.newOwnerKey;
-  const ofNewKey = state.backups.filter(({ ownerKey }) => ownerKey === newKey).map(({ backupId }) => backupId);
-  const held = new Set([...restored, ...ofNewKey]);
+  const held = new Set([...restored, ...idsOfNewKeys(state, claim)]);
   const isLeft = ({ backupId }: { readonly backupId: string }): boolean => !held.has(backupId);
   const left = [
-    ...items.filter(({ isOfOtherKey, deletedAt }) => !isOfOtherKey && deletedAt === undefined),
+    // A deletion after the claim opened comes from the lost device.
+    ...items.filter(({ isOfOtherKey, deletedAt = Infinity }) => !isOfOtherKey && deletedAt > claim.openedAt),
     ...wills.filter(({ status }) => !uncounted.includes(status)),
     ...unavailable.filter(({ reason }) => reason === 'damaged' || reason === 'after-release'),
+    // Once the whole claim has expired, guardians list her backups only here.
+    ...(items.length === 0 ? unavailable.filter(({ reason }) => reason === 'expired') : []),
   ].filter(isLeft);
   return {
     restored: restored.size,
