@@ -195,7 +195,7 @@ export class Owner {
 
   /** The claims that each guardian lists in a check-up by a device that holds only this backup. */
   listedClaims() {
-    return this.#onEach(async (node) => node.get(OwnerClaimsRegistry).find([(await this.rowOn(node))!]));
+    return this.#onEach(async (node) => (await node.get(OwnerClaimsRegistry).find([(await this.rowOn(node))!])).claims);
   }
 
   /** Instruction of the plan in force, as each guardian reads it. */
