@@ -113,7 +113,9 @@ describe('when an owner manages a backup', () => {
     await look('start-alarm');
     await warning.click();
     await expect(page.getByRole('alert', { name: 'Someone is claiming to be you' })).toBeVisible();
-    await expectText('stop it now. Then call your guardians.');
+    await expectText(
+      'If this was not you, or you opened it on a device that you have lost, stop it now. Then call your guardians.',
+    );
     await expectText('Your own claim is open');
     await look('alarms');
     await holdSpaceOn(page, 'Stop this claim');
