@@ -12,7 +12,7 @@ import type { BackupRow } from '../../backups/storage/backup.repository.js';
 import { StatementRepository } from '../../statements/statement.repository.js';
 import { ClaimNameRepository } from '../claim-name.repository.js';
 import { ClaimRepository, type ClaimRow } from '../claim.repository.js';
-import { type ClaimSnapshot, itemsOf } from './claim-snapshot.js';
+import { type ClaimSnapshot, type ItemSnapshot, itemsOf } from './claim-snapshot.js';
 import { ClaimStatusService } from './claim-status.service.js';
 import { RelatedItemsService } from './related-items.service.js';
 
@@ -43,6 +43,12 @@ function entriesOf(held: Item[], others: readonly Item[], vetoBackupId: string):
   const otherItem = { status: urgent.status, releasableAt: urgent.releasableAt };
   if (held.length === 0) return [{ ...otherItem, backupId: vetoBackupId, isForOtherItem: true }];
   return held.map((item) => ({ ...item, otherItem }));
+}
+
+/** Assumes that a pending warning is delivered now, which shortens the heirs' wait unless a bounce has doubled it. */
+function vetoDeadline({ state }: ItemSnapshot): number | null {
+  const waiting = state.heirs?.waiting;
+  return waiting && waiting.untilBeforeBounce === undefined ? waiting.untilIfTold : state.releasableAt;
 }
 
 /** Lists the claims on an owner's backups in a check-up, for a veto. */
@@ -133,7 +139,7 @@ export class CheckUpClaimsService implements OnModuleInit {
     const covered = itemsOf(snapshot).map((item) => ({
       backupId: item.backupId,
       status: itemStatusOf(snapshot, item, this.clock.now()),
-      releasableAt: item.state.releasableAt,
+      releasableAt: vetoDeadline(item),
     }));
     return isForHeirs ? [...covered, ...(await this.listUnconfirmed(snapshot, covered))] : covered;
   }

@@ -5,6 +5,7 @@ import { codeOf, DELAY, IDENTITY, keyOf, OPERATOR, textOf } from '../../../testi
 import type { RecoveryNode } from '../../../testing/claims-node.fixture.js';
 import { describeOnBothEngines } from '../../../testing/databases.js';
 import { DAY, INHERITANCE_POLICY } from '../../../testing/heirs.fixture.js';
+import { BounceService } from '../../inheritance/bounce.service.js';
 import { DeathQuestionService } from '../../inheritance/death-notices/death-question.service.js';
 import { headerOf, type MailingNode } from '../../notifications/mailing-node.fixture.js';
 import { idOf, RENEWAL, startOwnerNode, type OwnerNode } from './owner-node.fixture.js';
@@ -79,6 +80,30 @@ describeOnBothEngines('when a node derives an owner’s state from its records',
       new Map([[idOf(first), node.clock.now()]]),
     );
     expect(await ada.daysLeft(built)).toBe(11);
+  });
+
+  it.each([
+    [0, 14],
+    [5, 14],
+    [17, 11],
+  ])('shows the owner on day %d the %d days that a pending warning leaves her', async (day, left) => {
+    const will = await ada.addItem('ada', {}, { heirs: INHERITANCE_POLICY });
+    const built = await heirs.claim();
+    await heirs.certify(built, first, will);
+    const doubledEnd = node.clock.now() + 28 * DAY;
+    node.clock.time += day * DAY;
+    const end = node.clock.now() + left * DAY;
+    const shown = async () => {
+      const { claims } = await node.checkUpOf('ada');
+      return [first, will].map((item) => claims.find(({ backupId }) => backupId === idOf(item))?.releasableAt);
+    };
+    expect(await shown()).toEqual([end, end]);
+    await mail.start();
+    await mail.read();
+    expect(await ada.daysLeft(built)).toBe(left);
+    expect(await shown()).toEqual([end, end]);
+    await node.get(BounceService).record(built.claim.id, { backupId: idOf(first) }, OPERATOR);
+    expect(await shown()).toEqual([doubledEnd, end]);
   });
 
   it('keeps a wait when one approval more than needed is withdrawn', async () => {
