@@ -38,6 +38,13 @@ export const NodeFile = z.strictObject({
   public: listener,
   /** The listener for this guardian's operators. */
   admin: listener,
+  /** A second listener for operators, which may face the internet. It accepts only passkeys. */
+  internetAdmin: listener
+    .extend({
+      /** Its external URL, with a host name of its own. */
+      url: z.url({ protocol: /^https?$/ }),
+    })
+    .optional(),
   /** The listener for Prometheus metrics. Without it, the node collects none. */
   metrics: z
     .strictObject({
@@ -60,8 +67,13 @@ export const NodeFile = z.strictObject({
       keyFile: z.string().min(1),
     })
     .optional(),
-  /** A reverse proxy on this machine or network terminates TLS, and its `X-Forwarded-For` is trusted. */
+  /** A reverse proxy on this machine or network terminates TLS. */
   behindProxy: z.boolean().default(false),
+  /**
+   * The addresses or CIDR networks of the proxies whose `X-Forwarded-For` is trusted. The default is loopback and the private
+   * networks with `behindProxy`, and none without it.
+   */
+  trustedProxies: z.array(z.union([z.ipv4(), z.ipv6(), z.cidrv4(), z.cidrv6()])).optional(),
   /** Path of the root key, while the key source is a file. */
   keyFile: z.string().min(1).default('root.key'),
   /**
