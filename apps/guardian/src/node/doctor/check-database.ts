@@ -31,6 +31,14 @@ const SERVER_FAULTS: Readonly<Record<Inspection['serverFaults'][number], Finding
     'The server runs with fsync off, so a power cut can lose acknowledged backups and votes.',
     'Set fsync = on in postgresql.conf, and reload the server.',
   ),
+  'asynchronous-commit': warning(
+    'The server runs with synchronous_commit off, so a crash can lose acknowledged backups and votes.',
+    'Set synchronous_commit = on in postgresql.conf, and remove any override for this user or database.',
+  ),
+  pooler: failed(
+    'A connection pooler loses prepared statements, so queries fail at random.',
+    'Connect directly, set pool_mode = session, or use PgBouncer 1.21 or later with max_prepared_statements.',
+  ),
 };
 
 /**

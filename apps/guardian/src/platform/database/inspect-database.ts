@@ -21,13 +21,13 @@ export interface Inspection {
   /** Unchecked for PostgreSQL and for a large SQLite file. */
   readonly integrity: 'intact' | 'damaged' | 'unchecked';
   /** Faults that keep a PostgreSQL server from storing the node's writes. */
-  readonly serverFaults: readonly ('read-only' | 'no-privileges' | 'no-fsync')[];
+  readonly serverFaults: readonly ('read-only' | 'no-privileges' | 'no-fsync' | 'asynchronous-commit' | 'pooler')[];
 }
 
 const NO_DATABASE: Inspection = { schema: 'empty', integrity: 'unchecked', serverFaults: [] };
 
 /**
- * @param read - Runs only if the schema is current and no damage was found.
+ * @param read - Runs only if the schema is current and neither damage nor an unsuitable pooler was found.
  * @param limitMs - Limits the wait for a lock, and each of PostgreSQL's statements.
  * @throws StartError `DATABASE_NEWER`, `DATABASE_EARLY_FORMAT`, `DATABASE_UNAVAILABLE`; or the driver's error.
  */
@@ -41,7 +41,7 @@ export async function inspectDatabase<T>(
   try {
     const isSqlite = location.provider === 'sqlite';
     // Before the transaction, which is read-only on any server.
-    const serverFaults = isSqlite ? [] : await listServerFaults(connection);
+    const serverFaults = isSqlite ? [] : await listServerFaults(connection, location.url);
     if (isSqlite) await connection.execute(`PRAGMA busy_timeout = ${limitMs}`);
     await connection.beginReading();
     if (!isSqlite) await connection.execute(`SET LOCAL statement_timeout = ${limitMs}`);
@@ -51,6 +51,7 @@ export async function inspectDatabase<T>(
     const { length: pending } = await findPending(connection, migrations);
     if (pending > 0) return { schema: pending === migrations.length ? 'empty' : 'older', integrity, serverFaults };
     if (!isSqlite && !(await mayWriteTables(connection))) serverFaults.push('no-privileges');
+    if (serverFaults.includes('pooler')) return { schema: 'current', integrity, serverFaults };
     const value = await read(new UncommittedDatabase(location.provider, new Transaction(connection.statements)));
     return { schema: 'current', integrity, serverFaults, value };
   } catch (cause) {
@@ -68,14 +69,21 @@ async function checkIntegrity(connection: MigrationConnection, path: string): Pr
   return result?.quick_check === 'ok' ? 'intact' : 'damaged';
 }
 
-async function listServerFaults(connection: MigrationConnection): Promise<Inspection['serverFaults'][number][]> {
+async function listServerFaults(
+  connection: MigrationConnection,
+  url: string,
+): Promise<Inspection['serverFaults'][number][]> {
+  const { losesPreparedStatements } = await import('./pooler-probe.js');
   const [settings] = await connection.query(
-    "SELECT current_setting('transaction_read_only') AS read_only, current_setting('fsync') AS fsync",
-    { read_only: 'text', fsync: 'text' },
+    `SELECT current_setting('transaction_read_only') AS read_only, current_setting('fsync') AS fsync,
+       current_setting('synchronous_commit') AS synchronous_commit`,
+    { read_only: 'text', fsync: 'text', synchronous_commit: 'text' },
   );
   return [
     ...(settings?.read_only === 'on' ? (['read-only'] as const) : []),
     ...(settings?.fsync === 'off' ? (['no-fsync'] as const) : []),
+    ...(settings?.synchronous_commit === 'off' ? (['asynchronous-commit'] as const) : []),
+    ...((await losesPreparedStatements(url)) ? (['pooler'] as const) : []),
   ];
 }
 

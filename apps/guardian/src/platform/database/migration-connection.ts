@@ -128,7 +128,10 @@ async function connectPostgres(url: string): Promise<MigrationConnection> {
       return rows[0]?.found !== null;
     },
     // The lock ends with the transaction, so it works behind a pooler that changes connections between them.
-    begin: () => execute(`BEGIN; ${SESSION_SETTINGS}; SELECT pg_advisory_xact_lock(${String(MIGRATION_LOCK)})`),
+    begin: () =>
+      execute(
+        `BEGIN ISOLATION LEVEL READ COMMITTED; ${SESSION_SETTINGS}; SELECT pg_advisory_xact_lock(${String(MIGRATION_LOCK)})`,
+      ),
     commit: () => session.commit(),
     close: () => session.end(),
   };

@@ -129,6 +129,25 @@ describeOnPostgres('behind a pooler that rejects startup parameters', () => {
     }
   });
 
+  it.each(['repeatable read', 'serializable'])('writers see earlier commits if the default is %s', async (level) => {
+    const url = new URL(await server.createDatabase(level.replace(' ', '_')));
+    url.searchParams.set('options', `-c default_transaction_isolation=${level.replace(' ', '\\ ')}`);
+    await Promise.all([1, 2].map(() => migrate({ provider: 'postgresql', url: url.href })));
+    const [first, second] = [new PostgresDatabase(url.href), new PostgresDatabase(url.href)];
+    try {
+      const { seen } = await first.write(async (tx) => {
+        await insertRow(tx, 'settings', { key: 'a', value: 'b' });
+        const waiting = second.write((later) => countWhere(later, 'settings', {}));
+        while ((await tx.query('SELECT mode FROM pg_locks WHERE NOT granted', [], { mode: 'text' })).length === 0)
+          await setTimeout(10);
+        return { seen: waiting };
+      });
+      expect(await seen).toBe(1);
+    } finally {
+      await Promise.all([first.close(), second.close()]);
+    }
+  });
+
   it('throws DATABASE_UNAVAILABLE and mentions the pooler if application_name is rejected', async () => {
     const lost = ensureMigrated({ provider: 'postgresql', url: await through(['user', 'database']) });
     await expect(lost).rejects.toMatchObject({

@@ -1,4 +1,5 @@
 // One PostgreSQL connection that notices when its server has gone silent (ADR 43).
+import { createHash } from 'node:crypto';
 import { Socket } from 'node:net';
 import pg from 'pg';
 import { codeOf } from '../system-fault.js';
@@ -69,7 +70,8 @@ export function statementOf(sql: string, params: readonly SqlValue[]): Statement
     let count = 0;
     const text = sql.replace(/'[^']*'|\?/g, (part) => (part === '?' ? `$${String(++count)}` : part));
     if (translated.size >= NAMED_STATEMENTS) return { text, values: [...params] };
-    statement = { text, name: `w${String(translated.size)}` };
+    // Behind a pooler, another process may have prepared this name. It must then mean the same statement.
+    statement = { text, name: `w${createHash('sha256').update(text).digest('hex').slice(0, 32)}` };
     translated.set(sql, statement);
   }
   return { ...statement, values: [...params] };

@@ -15,7 +15,8 @@ const READ_ONLY = '25006';
 /** The settings are per transaction, because poolers reject start-up options and share sessions between clients. */
 const beginOf = ({ writeMs, lockMs, silenceMs }: PostgresLimits): string =>
   [
-    'BEGIN',
+    // Whatever the server's default is: a statement after the lock must see all that its previous holder committed.
+    'BEGIN ISOLATION LEVEL READ COMMITTED',
     `SET LOCAL idle_in_transaction_session_timeout = ${String(writeMs + silenceMs)}`,
     `SET LOCAL lock_timeout = ${String(lockMs)}`,
     // A role's default could hide the warning that a commit was not replicated.
@@ -60,7 +61,6 @@ export class PostgresWriter implements WriteConnection {
     const { writeMs, lockMs } = this.limits;
     for (let waited = 0; ; waited += lockMs) {
       try {
-        // READ COMMITTED on purpose: a statement after the lock sees everything that its previous holder committed.
         await this.#run({ text: beginOf(this.limits) });
         return;
       } catch (error) {
