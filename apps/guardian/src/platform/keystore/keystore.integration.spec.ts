@@ -147,7 +147,21 @@ describe('RootKey', () => {
     expect(root.derive('a').equals(root.derive('b'))).toBe(false);
   });
 
-  it.each([0o640, 0o604, 0o620])('throws KEY_FILE_PERMISSIONS for mode %o', async (mode) => {
+  it("may have mode 0440, and no wider one, among systemd's credentials", async () => {
+    const path = join(folder, 'credential');
+    await createRootKeyFile(path, systemRng);
+    process.env.CREDENTIALS_DIRECTORY = folder;
+    try {
+      await chmod(path, 0o440);
+      expect((await RootKey.load(path)).reveal()).toHaveLength(32);
+      await chmod(path, 0o444);
+      await expect(RootKey.load(path)).rejects.toMatchObject({ code: 'KEY_FILE_PERMISSIONS' });
+    } finally {
+      delete process.env.CREDENTIALS_DIRECTORY;
+    }
+  });
+
+  it.each([0o440, 0o640, 0o604, 0o620])('throws KEY_FILE_PERMISSIONS for mode %o', async (mode) => {
     const path = join(folder, `mode-${mode}`);
     await createRootKeyFile(path, systemRng);
     await chmod(path, mode);

@@ -1,5 +1,6 @@
 import { constants, existsSync } from 'node:fs';
 import { open, readFile } from 'node:fs/promises';
+import { dirname } from 'node:path';
 import { type Rng, SecretBytes } from '@wardkeep/crypto/internal';
 import { deriveFromRoot } from '@wardkeep/protocol/internal';
 import { writeFileAtomically } from '../files/atomic-file.js';
@@ -8,6 +9,15 @@ import { codeOf, toStartError } from '../system-fault.js';
 
 const ROOT_KEY_BYTES = 32;
 const GROUP_OR_OTHERS = 0o077;
+const SYSTEMD_CREDENTIALS = '/run/credentials';
+
+/** systemd gives a service's user access through an ACL, whose mask appears as the group's read bit. */
+function isSystemdCredential(path: string, mode: number): boolean {
+  const folder = dirname(path);
+  /** CREDENTIALS_DIRECTORY: Set by systemd. A root key file in it, or under `/run/credentials`, may have mode 0440. */
+  const isInStore = folder === process.env.CREDENTIALS_DIRECTORY || dirname(folder) === SYSTEMD_CREDENTIALS;
+  return isInStore && (mode & 0o777) === 0o440;
+}
 
 /** Copies bytes into a secret, and wipes the original. */
 export function moveToSecret(bytes: Uint8Array): SecretBytes {
@@ -83,7 +93,7 @@ export class RootKey {
       const { mode, size } = stats;
       // Checked first, so that the operator is never advised to chmod a device.
       if (!stats.isFile()) throw new StartError('KEY_FILE_INVALID', `root key file ${path} is not a regular file`);
-      if ((mode & GROUP_OR_OTHERS) !== 0) {
+      if ((mode & GROUP_OR_OTHERS) !== 0 && !isSystemdCredential(path, mode)) {
         throw new StartError(
           'KEY_FILE_PERMISSIONS',
           `root key file must have mode 0600, has ${(mode & 0o777).toString(8)}: chmod 600 ${path}`,
