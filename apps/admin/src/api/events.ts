@@ -33,6 +33,9 @@ export function useLiveUpdates(loginId: string): boolean {
   const [attempt, setAttempt] = useState(0);
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined;
+    const reopenLater = (): void => {
+      timer = setTimeout(() => setAttempt((count) => count + 1), AGAIN_MS);
+    };
     const source = new EventSource(addressOf('events'));
     source.onopen = () => {
       setLive(true);
@@ -41,16 +44,16 @@ export function useLiveUpdates(loginId: string): boolean {
     source.onerror = () => {
       setLive(false);
       // Browsers reconnect automatically, except after a response that is not an event stream.
-      if (source.readyState === EventSource.CLOSED)
-        timer = setTimeout(() => setAttempt((count) => count + 1), AGAIN_MS);
+      if (source.readyState === EventSource.CLOSED) reopenLater();
     };
     source.onmessage = (message: MessageEvent<string>) => {
       const event = readEvent(message.data);
       for (const key of event === null ? [] : REFETCH[event.kind]) void queries.invalidateQueries({ queryKey: [key] });
     };
-    // The session has ended. Refetching `me` fails, which brings up the sign-in form.
+    // The node is stopping, or the login has ended. Refetching `me` then fails, which brings up the sign-in form.
     source.addEventListener('end', () => {
       source.close();
+      reopenLater();
       void queries.invalidateQueries({ queryKey: ['me'] });
     });
     return () => {

@@ -1,4 +1,6 @@
+import { once } from 'node:events';
 import { type ClientRequest, request } from 'node:http';
+import { connect } from 'node:net';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { Database } from '../../platform/database/index.js';
 import { eventually } from '../../testing/test-federation.js';
@@ -12,8 +14,8 @@ describe('server-sent events', () => {
   let node: TestNode;
   let token: string;
   const open: ClientRequest[] = [];
-  const logIn = async (): Promise<string> =>
-    (await node.call('admin', 'POST', '/admin/v1/login', { body: { name: 'ann', password } })).body.token as string;
+  const logIn = async (name = 'ann'): Promise<string> =>
+    (await node.call('admin', 'POST', '/admin/v1/login', { body: { name, password } })).body.token as string;
   const watch = async () => {
     const stream = { status: 0, text: '', isOver: false };
     await new Promise<void>((resolve, reject) => {
@@ -76,12 +78,45 @@ describe('server-sent events', () => {
     expect(told()).toBe(2);
   });
 
-  it('throw EVENTS_FULL when too many streams are open', async () => {
+  it('throw EVENTS_FULL for an operator with too many streams, and for no other', async () => {
     const streams = await Promise.all(Array.from({ length: MAX_STREAMS }, watch));
     expect(streams.every(({ status }) => status === 200)).toBe(true);
     const refused = await watch();
     await eventually(() => refused.isOver);
     expect([refused.status, refused.text]).toEqual([503, expect.stringContaining('EVENTS_FULL')]);
+    await node.call('console', 'POST', '/admin/v1/operators', { body: { name: 'bob', role: 'viewer', password } });
+    token = await logIn('bob');
+    expect((await watch()).status).toBe(200);
+  });
+
+  const pipeline = async (tokens: readonly string[]) => {
+    const socket = connect(node.running.ports.admin, '127.0.0.1');
+    const head = `GET /admin/v1/events HTTP/1.1\r\nHost: localhost:${node.running.ports.admin}\r\nAuthorization: Bearer`;
+    socket.write(tokens.map((each) => `${head} ${each}\r\n\r\n`).join(''));
+    expect(String(await once(socket, 'data'))).toContain('200 OK');
+    return socket;
+  };
+
+  it('continue after the logout of a stream that waits behind another on its connection', async () => {
+    const second = await logIn();
+    const socket = await pipeline([token, second]);
+    const stream = await watch();
+    await new Promise((resolve) => setTimeout(resolve, 300));
+    const told = () => stream.text.split('"operators"').length - 1;
+    await node.call('admin', 'POST', '/admin/v1/logout', { token: second });
+    await eventually(() => told() > 0);
+    const before = told();
+    await node.call('console', 'POST', '/admin/v1/operators', { body: { name: 'bob', role: 'viewer', password } });
+    await eventually(() => told() > before);
+    expect(stream.isOver).toBe(false);
+    socket.destroy();
+  });
+
+  it('are all freed when a connection with several of them closes', async () => {
+    const socket = await pipeline([token, token, token]);
+    await once(socket.end(), 'close');
+    const streams = await Promise.all(Array.from({ length: MAX_STREAMS }, watch));
+    expect(streams.map(({ status }) => status)).toEqual(Array(MAX_STREAMS).fill(200));
   });
 
   it('do not keep the node from stopping', async () => {
