@@ -17,6 +17,7 @@ import { cors, ownHost, requestLog, securityHeaders } from '../platform/http/mid
 import { OpenApiController } from '../platform/http/openapi.controller.js';
 import { RateLimitService } from '../platform/http/rate-limit.service.js';
 import { assertRoutesGuarded } from '../platform/http/routes.js';
+import { trustProxy } from '../platform/http/trusted-proxies.js';
 import { nestLogger } from '../platform/logging/logger.js';
 import type { NodeResources } from '../platform/platform.module.js';
 import { RollbackService } from '../platform/rollback/rollback.service.js';
@@ -82,7 +83,7 @@ export async function createRestoringApp(
 async function build(module: DynamicModule, pages: WebPages, resources: NodeResources): Promise<INestApplication> {
   const { config, log } = resources;
   const server = express();
-  server.set('trust proxy', config.file.behindProxy ? 1 : false);
+  server.set('trust proxy', trustProxy(config.file, log));
   server.set('query parser', 'simple');
   server.set('etag', false);
   server.disable('x-powered-by');

@@ -85,7 +85,7 @@ export const NodeFile = z.strictObject({
   logLevel: z.enum(['silent', 'fatal', 'error', 'warn', 'info', 'debug', 'trace']).default('info'),
   /** Overrides the requests per minute and the burst that one address gets in a bucket. */
   rateLimits: z.record(z.string(), rate).default({}),
-  /** Multiplier on every rate limit for loopback clients. */
+  /** Multiplier on the rate limits of loopback clients. Unless `publicUrl` is loopback too, logins and claims get none. */
   loopbackRateFactor: z.number().min(1).default(100),
   /** New work is rejected when the disk has fewer free bytes than this. */
   freeBytesFloor: z

@@ -123,7 +123,7 @@ describe('when anonymous clients exceed the HTTP limits', () => {
 describe('when a node is behind a proxy', () => {
   let node: TestNode;
   beforeAll(async () => {
-    const rateLimits = { default: { perMinute: 600, burst: 2 } };
+    const rateLimits = { default: { perMinute: 1, burst: 2 } };
     node = await startTestNode({ file: { behindProxy: true, rateLimits, loopbackRateFactor: 100 } });
   });
   afterAll(() => node.stop());
@@ -144,6 +144,26 @@ describe('when a node is behind a proxy', () => {
     ['an address with spoofed earlier hops', ['192.0.2.1, 203.0.113.10', '192.0.2.2, 203.0.113.10', '203.0.113.10']],
   ])('rate-limits %s as one client', async (_, forwarded) => {
     expect(await limited(...forwarded)).toEqual([false, false, true]);
+  });
+
+  it.each([
+    ['a forwarded loopback address gets no higher rate', {}, ['127.0.0.1', '::1', '127.0.0.9']],
+    [
+      'an unlisted proxy cannot choose its address',
+      { trustedProxies: ['192.0.2.1'], loopbackRateFactor: 1 },
+      ['203.0.113.1', '203.0.113.2', '203.0.113.3'],
+    ],
+  ])('%s', async (_, settings, addresses) => {
+    const rateLimits = { default: { perMinute: 1, burst: 2 } };
+    const own = await startTestNode({ file: { behindProxy: true, rateLimits, ...settings } });
+    try {
+      const answers = [];
+      for (const address of addresses)
+        answers.push(await own.call('public', 'GET', '/v1/federation', { headers: { 'x-forwarded-for': address } }));
+      expect(answers.map(({ status }) => status === 429)).toEqual([false, false, true]);
+    } finally {
+      await own.stop();
+    }
   });
 
   it('rate-limits different IPv4-mapped addresses separately', async () => {

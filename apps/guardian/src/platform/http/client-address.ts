@@ -3,6 +3,7 @@
 import type { IncomingMessage } from 'node:http';
 import { isIP } from 'node:net';
 import type { Request } from 'express';
+import { isLoopback } from '../config/node-config.js';
 
 const PORT_AFTER_V4 = /^(\d{1,3}(?:\.\d{1,3}){3}):\d{1,5}$/;
 const BRACKETED = /^\[([^\]]*)\](?::\d{1,5})?$/;
@@ -39,14 +40,15 @@ export function networkOf(subscriber: string): string {
 }
 
 /**
- * Returns the subscriber that sent a request, as reported by the proxy if there is one. An unparsable forwarded address
- * is attributed to the proxy, but never counts as loopback.
+ * Returns the subscriber that sent a request, as reported by the proxy if there is one. A forwarded address that is
+ * unparsable or loopback is attributed to the proxy, and never counts as loopback.
  */
 export function callerOf(request: Request): string {
   const peer = peerOf(request);
-  const { ip } = request;
-  if (ip === undefined || ip === request.socket.remoteAddress) return peer;
-  return subscriberOf(ip.trim()) ?? `behind ${peer}`;
+  const [forwarded] = request.ips;
+  if (forwarded === undefined) return peer;
+  const subscriber = subscriberOf(forwarded.trim());
+  return subscriber === null || isLoopback(subscriber) ? `behind ${peer}` : subscriber;
 }
 
 /** @returns The subscriber at the other end of a request's connection. */

@@ -78,6 +78,7 @@ describe('when there are too many connections', () => {
   });
 
   it('applies only the total limit behind a proxy', () => {
-    expect(setUp(true).refused('192.0.2.1', 1100)).toBe(100);
+    expect(setUp(true).refused('10.0.0.1', 1100)).toBe(100);
+    expect(setUp(true).refused('192.0.2.1', 1100)).toBe(1000);
   });
 });

@@ -2,12 +2,14 @@ import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import { isLoopback, NodeConfig } from '../config/node-config.js';
 import { peerOf } from './client-address.js';
+import { guardPipelining } from './pipelining.js';
+import { matchProxies } from './trusted-proxies.js';
 
 /** Maximum connections to one listener from unknown addresses. */
 const MAX_CONNECTIONS = 1000;
 /** Additional connections reserved for addresses from which peers have authenticated. */
 const PEERS_RESERVE = 200;
-/** Does not apply behind a proxy, which all connections come from. The proxy must enforce its own limit. */
+/** Does not apply to a trusted proxy, which must enforce its own limit. */
 const MAX_PER_ADDRESS = 100;
 /** Maximum peer addresses to track; more than a federation uses. */
 const MAX_PEERS = 256;
@@ -33,11 +35,14 @@ export class ConnectionLimits {
   guard(server: Server): void {
     const open = new Map<string, number>();
     const idle = this.#trackIdle(server);
+    const isProxy = matchProxies(this.config.file);
     let total = 0;
+    guardPipelining(server);
     server.on('connection', (socket: Socket) => {
       const address = peerOf({ socket });
       const ofAddress = open.get(address) ?? 0;
-      if (ofAddress >= this.#maxFor(address) || (total >= this.#maxTotal(address) && !closeOldest(idle))) {
+      const max = isProxy(socket.remoteAddress) ? MAX_CONNECTIONS : this.#maxFor(address);
+      if (ofAddress >= max || (total >= this.#maxTotal(address) && !closeOldest(idle))) {
         socket.destroy();
         return;
       }
@@ -72,9 +77,7 @@ export class ConnectionLimits {
   }
 
   #maxFor(address: string): number {
-    const { behindProxy, loopbackRateFactor } = this.config.file;
-    if (behindProxy) return MAX_CONNECTIONS;
-    return isLoopback(address) ? MAX_PER_ADDRESS * loopbackRateFactor : MAX_PER_ADDRESS;
+    return isLoopback(address) ? MAX_PER_ADDRESS * this.config.file.loopbackRateFactor : MAX_PER_ADDRESS;
   }
 }
 

@@ -3,11 +3,11 @@ import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals
 import { NodeConfig, NodeFile } from '../config/node-config.js';
 import { RateLimitService } from './rate-limit.service.js';
 
-function limits(): RateLimitService {
+function limits(publicUrl = 'http://127.0.0.1'): RateLimitService {
   const listener = { host: '127.0.0.1', port: 0 };
   const file = NodeFile.parse({
     name: 'a',
-    publicUrl: 'http://127.0.0.1',
+    publicUrl,
     public: listener,
     admin: listener,
     rateLimits: { small: { perMinute: 60, burst: 2 } },
@@ -35,6 +35,18 @@ describe('RateLimits', () => {
     now += 1000;
     rates.take('small', '192.0.2.1');
     expect(() => rates.take('small', '192.0.2.1')).toThrow(limited);
+  });
+
+  it.each([
+    ['login', 10],
+    ['unseal', 20],
+    ['claim-place', 20],
+    ['default', 2 * 60],
+    ['peer', 2 * 1000],
+  ])('gives loopback on a public node, which may be a tunnel, a %s burst of %i', (bucket, burst) => {
+    const rates = limits('https://guardian.example');
+    for (let taken = 0; taken < burst; taken++) rates.take(bucket, '127.0.0.1');
+    expect(() => rates.take(bucket, '127.0.0.1')).toThrow('too many requests');
   });
 
   it('counts each address and bucket separately', () => {

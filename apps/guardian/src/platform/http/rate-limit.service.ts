@@ -33,6 +33,9 @@ const DEFAULT_RATES: Readonly<Record<string, Rate>> = Object.freeze({
   'claim-network': { perMinute: 40 / (30 * 24 * 60), burst: 40 },
 });
 
+/** Buckets that only bound load. The others also ration guesses or scarce capacity. */
+const LOAD_BUCKETS: ReadonlySet<string> = new Set(['default', 'admin', 'restore', 'peer', 'page']);
+
 /** Per bucket, so that flooding one bucket from many addresses evicts nothing from the others. */
 const MAX_ENTRIES = 50_000;
 type Allowance = { tokens: number; at: number };
@@ -71,7 +74,13 @@ export class RateLimitService {
     const named = this.config.file.rateLimits[bucket] ?? DEFAULT_RATES[bucket];
     const rate = named ?? this.config.file.rateLimits.default ?? DEFAULT_RATES.default;
     if (rate === undefined) throw new Error('there is no default rate');
-    const factor = isLoopback(address) ? this.config.file.loopbackRateFactor : 1;
+    const factor = isLoopback(address) ? this.#loopbackFactorOf(bucket) : 1;
     return { perMinute: rate.perMinute * factor, burst: rate.burst * factor };
+  }
+
+  /** On a public node, loopback may be a tunnel that hides all its clients (ADR 79). */
+  #loopbackFactorOf(bucket: string): number {
+    const { publicUrl, loopbackRateFactor } = this.config.file;
+    return LOAD_BUCKETS.has(bucket) || isLoopback(new URL(publicUrl).hostname) ? loopbackRateFactor : 1;
   }
 }
