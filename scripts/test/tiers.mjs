@@ -103,7 +103,7 @@ export const LISTED = Object.freeze({
     // Only on PostgreSQL
     ...node(`
       modules/replication/processes node/failover node/other-engine node/shared-database
-      platform/database/failover
+      platform/database/failover platform/database/pgbouncer
     `),
     'test/compatibility/early-format-postgresql.',
     'test/compatibility/released-postgresql.',
@@ -131,7 +131,7 @@ export const LISTED = Object.freeze({
       access admin-tasks admin-unsaved-input claim-states client-federation client-worker death-notices
       several-backups whole-life
       will-match enrolment-navigation false-inheritance-claim fedimint-wallet founding guardian-change heirs heirs-case inbox
-      inheritance-policy installed-portal letters life-events links names operator-states owner-states paper-kit paste portal-input renewal
+      inheritance-policy installed-portal letters life-events links names operator-states owner-states paper-kit copy paste portal-input renewal
       overrides owner-changes protect-states rehearsal reshare restore rollback screens sealed secret-input settings transfer veto-from-mail warnings wrong-clock
     `),
   ],
