@@ -10,7 +10,7 @@ const GIB = 1024 ** 3;
 export async function checkConditions(setup: Setup, node: NodeState): Promise<Finding[]> {
   if (typeof node === 'string')
     return [...(await checkDisk(setup)), needsNode(node, 'Peers and backups were not checked')];
-  const { status, body } = await node.ask('GET', '/admin/v1/conditions');
+  const { status, body } = await node.ask('GET', '/admin/v1/conditions?version=2');
   const conditions = conditionsResponse.safeParse(body).data;
   if (conditions === undefined) {
     // A node of another release lacks the route, rejects it while sealed, or has other conditions.

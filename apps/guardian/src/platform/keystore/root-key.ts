@@ -14,7 +14,7 @@ const SYSTEMD_CREDENTIALS = '/run/credentials';
 /** systemd gives a service's user access through an ACL, whose mask appears as the group's read bit. */
 function isSystemdCredential(path: string, mode: number): boolean {
   const folder = dirname(path);
-  /** CREDENTIALS_DIRECTORY: Set by systemd. A root key file in it, or under `/run/credentials`, may have mode 0440. */
+  // CREDENTIALS_DIRECTORY: Set by systemd. A root key file in it, or under `/run/credentials`, may have mode 0440.
   const isInStore = folder === process.env.CREDENTIALS_DIRECTORY || dirname(folder) === SYSTEMD_CREDENTIALS;
   return isInStore && (mode & 0o777) === 0o440;
 }
