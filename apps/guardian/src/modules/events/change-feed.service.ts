@@ -16,6 +16,8 @@ const POLL_MS = 1000;
 const DEBOUNCE_MS = 50;
 /** Polls for which a `cases` event is repeated: a new claim's identity check ends without storing a statement. */
 const CLAIM_REPEATS = 4;
+/** Makes a page that reconnects reload its data. */
+const START: readonly AdminEvent[] = [{ kind: 'cases' }];
 
 /** The database state at the last poll. */
 type Position = {
@@ -58,14 +60,14 @@ export class ChangeFeedService implements OnModuleInit, OnApplicationShutdown {
     await this.#task?.stop();
   }
 
-  /** Calls a listener with every change from now on. Returns a function that unsubscribes. */
+  /** Calls a listener once the starting position is known, and then with every change. Returns a function that unsubscribes. */
   subscribe(listener: ChangeListener): () => void {
     this.#listeners.add(listener);
     if (this.#task === undefined) {
       this.#position = undefined;
       this.#task = this.#newTask();
       this.#task.poke();
-    }
+    } else if (this.#position !== undefined) queueMicrotask(() => listener(START));
     return () => {
       this.#listeners.delete(listener);
       if (this.#listeners.size > 0) return;
@@ -87,7 +89,10 @@ export class ChangeFeedService implements OnModuleInit, OnApplicationShutdown {
     const before = this.#position;
     const now = await this.#read();
     this.#position = now;
-    if (before === undefined) return;
+    if (before === undefined) {
+      for (const listener of this.#listeners) listener(START);
+      return;
+    }
     const events = await this.#changesSince(before, now);
     if (events.some(({ kind }) => kind === 'cases')) this.#repeats = CLAIM_REPEATS;
     else if (this.#repeats > 0) {

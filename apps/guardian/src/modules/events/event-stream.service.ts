@@ -42,8 +42,8 @@ export class EventStreamService {
         retryAfter: 30,
       });
     }
+    // Sent with the first event. The page then reloads its data, and misses no later change.
     response.set({ 'Content-Type': 'text/event-stream', 'X-Accel-Buffering': 'no' });
-    response.flushHeaders();
     const free = (): boolean => {
       if (!this.#open.delete(end)) return false;
       clearInterval(heartbeat);
@@ -77,8 +77,6 @@ export class EventStreamService {
     }, HEARTBEAT_MS);
     this.#open.set(end, name);
     response.once('close', free);
-    // Makes a page that reconnects reload its data.
-    send([{ kind: 'cases' }]);
   }
 
   /** Ends all streams at shutdown. Browsers reconnect automatically. */

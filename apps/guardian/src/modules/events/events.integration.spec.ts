@@ -54,8 +54,6 @@ describe('server-sent events', () => {
   it('name only the kind of data that changed, and end at logout', async () => {
     const stream = await watch();
     await eventually(() => stream.text.includes('data: {"kind":"cases"}'));
-    // The stream first reads its starting position from the database.
-    await new Promise((resolve) => setTimeout(resolve, 300));
     await node.call('console', 'POST', '/admin/v1/operators', { body: { name: 'bob', role: 'viewer', password } });
     await eventually(() => stream.text.includes('data: {"kind":"operators"}'));
     expect(stream.text).not.toContain('bob');
@@ -68,7 +66,6 @@ describe('server-sent events', () => {
     const stream = await watch();
     const told = () => stream.text.split('data: {"kind":"cases"}').length - 1;
     await eventually(() => told() === 1);
-    await new Promise((resolve) => setTimeout(resolve, 300));
     // Simulates an upload through another process of this guardian.
     const settings = node.running.app.get(SettingsRepository, { strict: false });
     await node.running.app
@@ -101,7 +98,6 @@ describe('server-sent events', () => {
     const second = await logIn();
     const socket = await pipeline([token, second]);
     const stream = await watch();
-    await new Promise((resolve) => setTimeout(resolve, 300));
     const told = () => stream.text.split('"operators"').length - 1;
     await node.call('admin', 'POST', '/admin/v1/logout', { token: second });
     await eventually(() => told() > 0);
