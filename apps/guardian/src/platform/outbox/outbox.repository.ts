@@ -29,20 +29,27 @@ export const STOPPED = 8.64e15;
 
 export type LeasedMessage = RowOf<typeof MESSAGE>;
 
+/** Messages that a process must not start now. */
+export type Busy = { readonly ids: readonly number[]; readonly destinations: readonly string[] };
+type Selection = { readonly kinds: readonly string[]; readonly busy: Busy };
+
 /** An expired message is never sent, although it is kept while the clock is in doubt. */
-const unexpired = (kinds: readonly string[], now: number) =>
+const unexpired = ({ kinds, busy }: Selection, now: number) =>
   kysely
     .selectFrom('outbox')
     .where('kind', 'in', kinds)
+    .$if(busy.ids.length > 0, (query) => query.where('id', 'not in', busy.ids))
+    .$if(busy.destinations.length > 0, (query) => query.where('destination', 'not in', busy.destinations))
     .where((eb) => eb.or([eb('expires_at', 'is', null), eb('expires_at', '>', now)]));
-const leasable = (kinds: readonly string[], now: number) =>
-  unexpired(kinds, now).select('id').where('due_at', '<=', now).where('leased_until', '<=', now);
+const leasable = (selection: Selection, now: number) =>
+  unexpired(selection, now).select('id').where('due_at', '<=', now).where('leased_until', '<=', now);
 const selectLeasable = precompile(leasable);
+const selectAny = precompile(() => kysely.selectFrom('outbox').select('id'));
 const selectExpired = precompile((now: number) =>
   kysely.selectFrom('outbox').select('id').where('expires_at', '<=', now),
 );
-const selectNextDue = precompile((kinds: readonly string[], now: number) =>
-  unexpired(kinds, now).select((eb) => {
+const selectNextDue = precompile((selection: Selection, now: number) =>
+  unexpired(selection, now).select((eb) => {
     const due = eb
       .case()
       .when('leased_until', '>', eb.ref('due_at'))
@@ -52,11 +59,11 @@ const selectNextDue = precompile((kinds: readonly string[], now: number) =>
   }),
 );
 const insertMessage = precompile((row: NewRow<'outbox'>) => insertIfAbsent('outbox', row));
-const leaseDue = precompile((owner: string, kinds: readonly string[], now: number, until: number, count: number) =>
+const leaseDue = precompile((owner: string, selection: Selection, now: number, until: number, count: number) =>
   kysely
     .updateTable('outbox')
     .set({ leased_by: owner, leased_until: until })
-    .where('id', 'in', leasable(kinds, now).orderBy('due_at').orderBy('id').limit(count))
+    .where('id', 'in', leasable(selection, now).orderBy('due_at').orderBy('id').limit(count))
     .returning(columnsOf(MESSAGE)),
 );
 const deleteLeased = precompile((owner: string, id: number) =>
@@ -79,6 +86,10 @@ export class OutboxRepository {
       expires_at: message.expiresAt ?? null,
     };
     await tx.run(insertMessage(row));
+  }
+
+  async isEmpty(): Promise<boolean> {
+    return !(await this.database.exists(selectAny()));
   }
 
   /** The number of queued messages of a kind, and the error of the newest one that failed. */
@@ -127,12 +138,19 @@ export class OutboxRepository {
     now: number,
     until: number,
     count: number,
+    busy: Busy = { ids: [], destinations: [] },
   ): Promise<LeasedMessage[]> {
     if (kinds.length === 0 || count < 1) return [];
-    if (!(await this.database.exists(selectLeasable(kinds, now)))) return [];
-    const query = leaseDue(owner, kinds, now, until, Math.trunc(count));
+    if (!(await this.database.exists(selectLeasable({ kinds, busy }, now)))) return [];
+    const query = leaseDue(owner, { kinds, busy }, now, until, Math.trunc(count));
     const rows = await this.database.write((tx) => tx.all(query, MESSAGE));
     return rows.sort((a, b) => a.id - b.id);
+  }
+
+  /** Extends a lease, if this process still has it. */
+  async renew(owner: string, id: number, until: number): Promise<void> {
+    const query = kysely.updateTable('outbox').set({ leased_until: until });
+    await this.#write(query.where('id', '=', id).where('leased_by', '=', owner));
   }
 
   /** @returns Whether this process still had the lease. */
@@ -189,9 +207,9 @@ export class OutboxRepository {
   }
 
   /** @returns When the next message is due, or null if none is queued. */
-  async findNextDue(kinds: readonly string[], now: number): Promise<number | null> {
+  async findNextDue(kinds: readonly string[], now: number, busy: Busy): Promise<number | null> {
     if (kinds.length === 0) return null;
-    return (await this.database.first(selectNextDue(kinds, now), DUE))?.due ?? null;
+    return (await this.database.first(selectNextDue({ kinds, busy }, now), DUE))?.due ?? null;
   }
 
   #write(query: Compilable): Promise<number> {

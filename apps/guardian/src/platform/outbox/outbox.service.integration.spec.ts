@@ -1,4 +1,5 @@
-import { expect, it } from '@jest/globals';
+import { once } from 'node:events';
+import { expect, it, jest } from '@jest/globals';
 import { systemRng } from '@wardkeep/crypto/internal';
 import { describeOnBothEngines } from '../../testing/databases.js';
 import { countWhere, findRow, updateRows } from '../../testing/tables.js';
@@ -87,6 +88,59 @@ describeOnBothEngines('Outbox', (databases) => {
     await until(async () => attempts.length === 2 && (await count(database)) === 1);
     expect(attempts).toEqual([20, 1]);
     await outbox.beforeApplicationShutdown();
+  });
+
+  it('sends a warning while transfers and mail fill their lanes, and one transfer to each destination', async () => {
+    const database = await databases.open();
+    const started = { note: [] as string[], parcel: [] as string[], mail: [] as string[] };
+    const hanging =
+      (kind: keyof typeof started): Sender =>
+      async ({ destination, signal }) => {
+        started[kind].push(destination);
+        await once(signal, 'abort');
+      };
+    const outbox = outboxOn(database, hanging('note'));
+    outbox.register('parcel', hanging('parcel'), { lane: 'transfers' });
+    outbox.register('mail', hanging('mail'), { lane: 'mail' });
+    await database.write(async (tx) => {
+      for (let at = 0; at < 20; at++)
+        for (const kind of ['parcel', 'mail'])
+          await outbox.enqueue(tx, note('', { kind, destination: String(at >> 2) }));
+    });
+    await until(() => started.parcel.length === 4 && started.mail.length === 16);
+    await database.write((tx) => outbox.enqueue(tx, note('warning')));
+    await until(() => started.note.length === 1);
+    await outbox.beforeApplicationShutdown();
+    expect(started.parcel).toEqual(['0', '1', '2', '3']);
+  });
+
+  it('renews the lease of a slow delivery, and does not start it twice if the lease ends', async () => {
+    const database = await databases.open();
+    const signals: AbortSignal[] = [];
+    const outbox = outboxOn(database, () => Promise.resolve());
+    const send: Sender = async ({ signal }) => {
+      signals.push(signal);
+      await once(signal, 'abort');
+    };
+    outbox.register('mail', send, { lane: 'mail' });
+    jest.useFakeTimers({ doNotFake: ['nextTick', 'setImmediate'] });
+    const pass = async (seconds: number): Promise<void> => {
+      for (let second = 0; second < seconds; second++) {
+        await jest.advanceTimersByTimeAsync(1000);
+        await database.write(() => Promise.resolve());
+      }
+    };
+    try {
+      await database.write((tx) => outbox.enqueue(tx, note('slow', { kind: 'mail' })));
+      while (signals.length === 0) await pass(1);
+      await database.write((tx) => updateRows(tx, 'outbox', { leased_until: 0 }, { kind: 'mail' }));
+      await pass(150);
+      expect(signals.map(({ aborted }) => aborted)).toEqual([false]);
+      expect((await findRow(database, 'outbox', {}))?.leased_until).toBeGreaterThan(clock.now());
+    } finally {
+      await outbox.beforeApplicationShutdown();
+      jest.useRealTimers();
+    }
   });
 
   it('survives a restart', async () => {

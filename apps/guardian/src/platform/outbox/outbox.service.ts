@@ -5,8 +5,9 @@ import { Clock, ClockWatch } from '../clock/clock.js';
 import { RNG } from '../clock/rng.js';
 import type { Tx } from '../database/index.js';
 import { LOG, type Log } from '../logging/logger.js';
+import { DeadlineError } from '../tasks/deadline.js';
 import { backoff, RepeatingTask } from '../tasks/repeating-task.js';
-import { type LeasedMessage, type OutboxMessage, OutboxRepository, STOPPED } from './outbox.repository.js';
+import { type Busy, type LeasedMessage, type OutboxMessage, OutboxRepository, STOPPED } from './outbox.repository.js';
 
 /** One delivery attempt of a message. */
 export type Delivery = {
@@ -14,7 +15,7 @@ export type Delivery = {
   readonly payload: Uint8Array;
   /** Number of failed attempts so far. */
   readonly attempts: number;
-  /** Aborted when the node stops or the lease runs out. */
+  /** Aborted when the node stops or the lane's time limit is reached. */
   readonly signal: AbortSignal;
 };
 
@@ -39,8 +40,18 @@ export class DeliveryStoppedError extends RetryLaterError {
   }
 }
 
+/** Each lane has its own slots, so that slow deliveries in one never hold up a warning in another. */
+const LANES = {
+  prompt: { slots: 16, limitMs: 55_000, isOnePerDestination: false },
+  mail: { slots: 16, limitMs: 30 * 60_000, isOnePerDestination: false },
+  // Four uploads on a 1 Mbit/s line each get nearly twice the minimum rate. That rate limits them, not this time.
+  transfers: { slots: 4, limitMs: 2 * 3_600_000, isOnePerDestination: true },
+} as const;
+type Lane = keyof typeof LANES;
+type Sending = { readonly lane: Lane; readonly message: LeasedMessage; readonly done: Promise<void> };
+
+/** A running delivery renews its lease, so this is only how long a message waits after a crash. */
 const LEASE_MS = 60_000;
-const MAX_CONCURRENT = 16;
 const POLL_MS = 5000;
 const MIN_PAUSE_MS = 20;
 
@@ -51,8 +62,8 @@ const MIN_PAUSE_MS = 20;
 @Injectable()
 export class OutboxService implements OnApplicationBootstrap, BeforeApplicationShutdown {
   readonly #owner = randomUUID();
-  readonly #senders = new Map<string, Sender>();
-  readonly #sending = new Set<Promise<void>>();
+  readonly #senders = new Map<string, { readonly send: Sender; readonly lane: Lane }>();
+  readonly #sending = new Map<number, Sending>();
   readonly #watch = new ClockWatch();
   readonly #task = new RepeatingTask({
     work: (signal) => this.#take(signal),
@@ -70,9 +81,9 @@ export class OutboxService implements OnApplicationBootstrap, BeforeApplicationS
   ) {}
 
   /** Registers the sender for a kind of message. A lease ensures that only one process sends a message at a time. */
-  register(kind: string, send: Sender): void {
+  register(kind: string, send: Sender, { lane = 'prompt' }: { readonly lane?: Lane } = {}): void {
     if (this.#senders.has(kind)) throw new Error(`outbox kind ${kind} already has a sender`);
-    this.#senders.set(kind, send);
+    this.#senders.set(kind, { send, lane });
   }
 
   /** Registers the time as of which expired messages are removed. While it is null, all are kept. */
@@ -139,44 +150,72 @@ export class OutboxService implements OnApplicationBootstrap, BeforeApplicationS
 
   async beforeApplicationShutdown(): Promise<void> {
     await this.#task.stop();
-    await Promise.all(this.#sending);
+    await Promise.all([...this.#sending.values()].map(({ done }) => done));
   }
 
   /** Leases due messages, starts sending them, and schedules the next run. */
   async #take(signal: AbortSignal): Promise<void> {
-    const kinds = [...this.#senders.keys()];
     const now = this.clock.now();
     if (this.#watch.wasSetBack(now)) await this.messages.hurryAll(now);
+    if (await this.messages.isEmpty()) return;
     const agreed = await this.#findTime();
     if (agreed !== null) await this.messages.removeExpired(agreed);
-    const capacity = MAX_CONCURRENT - this.#sending.size;
-    const leased = await this.messages.lease(this.#owner, kinds, now, now + LEASE_MS, capacity);
-    for (const message of leased) this.#start(message, signal);
+    for (const lane of Object.keys(LANES) as Lane[]) await this.#fill(lane, now, signal);
+  }
+
+  async #fill(lane: Lane, now: number, signal: AbortSignal): Promise<void> {
+    const { slots, isOnePerDestination } = LANES[lane];
+    const kinds = [...this.#senders].flatMap(([kind, each]) => (each.lane === lane ? kind : []));
+    const busy = this.#busyIn(lane);
+    const free = slots - busy.ids.length;
+    const count = isOnePerDestination ? Math.min(free, 1) : free;
+    const leased = await this.messages.lease(this.#owner, kinds, now, now + LEASE_MS, count, busy);
+    for (const message of leased) this.#start(lane, message, signal);
     // At capacity. Each delivery wakes the worker when it ends.
-    if (leased.length === capacity) return;
-    const due = await this.messages.findNextDue(kinds, now);
+    if (leased.length === free) return;
+    const due = await this.messages.findNextDue(kinds, now, this.#busyIn(lane));
     const dueInMs = (due ?? Infinity) - this.clock.now();
     // Polling finds later messages, whose delay could overflow a timer.
     if (dueInMs < 2 * POLL_MS) this.#task.poke(Math.max(MIN_PAUSE_MS, dueInMs));
   }
 
-  #start(message: LeasedMessage, stopping: AbortSignal): void {
-    const sending = this.#deliver(message, stopping)
-      .catch((error: unknown) => this.log.error({ err: error, kind: message.kind }, 'outbox cannot be written'))
-      .finally(() => {
-        this.#sending.delete(sending);
-        this.wake();
-      });
-    this.#sending.add(sending);
+  /** What this process is sending. Leases cannot tell, because a jump of the clock ends them. */
+  #busyIn(lane: Lane): Busy {
+    const running = [...this.#sending.values()].flatMap((each) => (each.lane === lane ? each.message : []));
+    return {
+      ids: running.map(({ id }) => id),
+      destinations: LANES[lane].isOnePerDestination ? running.map(({ destination }) => destination) : [],
+    };
   }
 
-  async #deliver({ id, kind, destination, payload, attempts }: LeasedMessage, stopping: AbortSignal): Promise<void> {
-    const send = this.#senders.get(kind);
-    if (send === undefined || stopping.aborted) {
+  #start(lane: Lane, message: LeasedMessage, stopping: AbortSignal): void {
+    const onFailure = (error: unknown): void =>
+      this.log.error({ err: error, kind: message.kind }, 'outbox cannot be written');
+    const renewal = new RepeatingTask({
+      work: () => this.messages.renew(this.#owner, message.id, this.clock.now() + LEASE_MS),
+      everyMs: LEASE_MS / 3,
+      onFailure,
+    });
+    renewal.poke(LEASE_MS / 3);
+    const late = new AbortController();
+    const limit = setTimeout(() => late.abort(new DeadlineError(LANES[lane].limitMs)), LANES[lane].limitMs);
+    const done = this.#deliver(message, AbortSignal.any([stopping, late.signal]))
+      .catch(onFailure)
+      .finally(async () => {
+        clearTimeout(limit);
+        await renewal.stop();
+        this.#sending.delete(message.id);
+        this.wake();
+      });
+    this.#sending.set(message.id, { lane, message, done });
+  }
+
+  async #deliver({ id, kind, destination, payload, attempts }: LeasedMessage, signal: AbortSignal): Promise<void> {
+    const send = this.#senders.get(kind)?.send;
+    if (send === undefined || signal.aborted) {
       await this.messages.release(this.#owner, [id]);
       return;
     }
-    const signal = AbortSignal.any([stopping, AbortSignal.timeout(LEASE_MS - 5000)]);
     try {
       await send({ destination, payload, attempts, signal });
     } catch (error) {
