@@ -1,7 +1,8 @@
-import { getEventListeners } from 'node:events';
-import { createServer, type RequestListener, type Server } from 'node:http';
+import { getEventListeners, once } from 'node:events';
+import { createServer, type RequestListener, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { afterEach, describe, expect, it } from '@jest/globals';
+import { gzipSync } from 'node:zlib';
+import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { encodeBodyWhole } from '@wardkeep/protocol/internal';
 import { HttpPeerTransport } from './http-peer.transport.js';
 
@@ -22,6 +23,56 @@ async function serve(listener: RequestListener): Promise<string> {
 }
 const JSON_HEADERS = { 'content-type': 'application/json; charset=utf-8' };
 const LIMITS = { timeoutMs: 20_000, maxResponseBytes: 100 };
+
+describe('when a transfer is slow', () => {
+  const KIB = 1024;
+  const { setTimeout: realTimeout } = globalThis;
+  beforeEach(() => void jest.useFakeTimers({ doNotFake: ['nextTick', 'setImmediate'] }));
+  afterEach(() => void jest.useRealTimers());
+
+  /** Responds with one chunk every five seconds. Resolves to the length of the response, or the error code. */
+  async function transfer(chunks: readonly number[], options: object): Promise<number | string | undefined> {
+    const url = await serve((request) => request.resume());
+    const outcome = transport.send({ method: 'POST', url, ...LIMITS, maxResponseBytes: 4096 * KIB, ...options }).then(
+      ({ bytes }) => bytes?.length,
+      (error: { code: string }) => error.code,
+    );
+    const [, response] = (await once(server, 'request')) as [unknown, ServerResponse];
+    for (const length of chunks) {
+      await jest.advanceTimersByTimeAsync(5000);
+      if (length > 0) response.write(Buffer.alloc(length));
+      await new Promise((resolve) => realTimeout(resolve, 2));
+    }
+    response.end();
+    return outcome;
+  }
+  const repeat = (count: number, length: number): number[] => Array<number>(count).fill(length);
+  const DOWNLOAD = { isDownload: true };
+  const UPLOAD = { body: { type: 'application/octet-stream', bytes: new Uint8Array(1024 * KIB) } };
+
+  it.each([
+    ['completes a download at the minimum rate', repeat(30, 80 * KIB), DOWNLOAD, 2400 * KIB],
+    ['ends a download at half that rate', repeat(30, 40 * KIB), DOWNLOAD, 'PEER_TIMEOUT'],
+    ['ends a download that stalls after a fast start', [2048 * KIB, ...repeat(15, 0)], DOWNLOAD, 'PEER_TIMEOUT'],
+    ['keeps the fixed limit for other responses', repeat(5, 80 * KIB), {}, 'PEER_TIMEOUT'],
+    ['gives an upload its time at the minimum rate', repeat(16, 0), UPLOAD, 0],
+    ['gives an upload no more than that', repeat(17, 0), UPLOAD, 'PEER_TIMEOUT'],
+  ])('%s', async (_, chunks, options, expected) => {
+    expect(await transfer(chunks, options)).toBe(expected);
+  });
+
+  it('does not reuse the connection, which the peer may already have closed as idle', async () => {
+    await transfer(repeat(8, 80 * KIB), DOWNLOAD);
+    let connections = 0;
+    server.on('connection', () => (connections += 1)).on('request', (_, response) => response.end());
+    await transport.send({
+      method: 'GET',
+      url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
+      ...LIMITS,
+    });
+    expect(connections).toBe(1);
+  });
+});
 
 describe('when a request is sent to another node', () => {
   it('sends the body and returns the parsed response', async () => {
@@ -69,6 +120,17 @@ describe('when a request is sent to another node', () => {
     const url = await serve((_, response) => response.write('{', () => response.destroy()));
     await expect(transport.send({ method: 'GET', url, ...LIMITS })).rejects.toMatchObject({
       code: 'CONNECTION_FAILED',
+    });
+  });
+
+  it('decompresses a response on request, but not beyond the size limit', async () => {
+    const url = await serve((_, response) =>
+      response.writeHead(200, { 'content-encoding': 'gzip' }).end(gzipSync('x'.repeat(100))),
+    );
+    const request = { method: 'GET', url, headers: { 'accept-encoding': 'gzip' }, ...LIMITS } as const;
+    expect((await transport.send(request)).bytes).toEqual(Buffer.alloc(100, 'x'));
+    await expect(transport.send({ ...request, maxResponseBytes: 99 })).rejects.toMatchObject({
+      cause: { code: 'ERR_BUFFER_TOO_LARGE' },
     });
   });
 

@@ -1,9 +1,11 @@
 import { setMaxListeners } from 'node:events';
 import { Agent as HttpAgent, request as httpRequest, type IncomingMessage, type RequestOptions } from 'node:http';
 import { Agent as HttpsAgent, request as httpsRequest } from 'node:https';
-import { performance } from 'node:perf_hooks';
+import { promisify } from 'node:util';
+import { gunzip } from 'node:zlib';
 import { Injectable, type OnApplicationShutdown } from '@nestjs/common';
 import { NodeConfig } from '../../platform/config/node-config.js';
+import { transferMs } from '../../platform/http/body-stream.js';
 import { parseBoundedJson } from '../../platform/http/bounded-json.js';
 import { GrowingBuffer } from '../../platform/http/growing-buffer.js';
 import { AddressForbiddenError, AllowedAddresses } from './allowed-addresses.js';
@@ -11,6 +13,8 @@ import { type PeerResponse, type PeerRequest, PeerTransport, PeerUnreachableErro
 
 /** The timeout is below the 30 s after which nodes close idle connections, so none is reused while it closes. */
 const AGENT_OPTIONS = { keepAlive: true, keepAliveMsecs: 10_000, maxSockets: 8, maxFreeSockets: 4, timeout: 20_000 };
+/** The peer counts those 30 s from its last write, which can be long before a slow response has arrived. */
+const MAX_REUSED_AFTER_MS = 10_000;
 
 /** Maximum JSON values in a response. In a page of claims, each can have parcels for fifty guardians. */
 const MAX_VALUES = 60_000;
@@ -31,7 +35,12 @@ export class HttpPeerTransport extends PeerTransport implements OnApplicationShu
     const started = performance.now();
     const limit = new ExchangeLimit(request);
     try {
-      const { response, bytes } = await this.#exchange(request, limit);
+      const { response, bytes: received } = await this.#exchange(request, limit);
+      const isCompressed =
+        request.headers?.['accept-encoding'] === 'gzip' && response.headers['content-encoding'] === 'gzip';
+      const bytes = isCompressed
+        ? await promisify(gunzip)(received, { maxOutputLength: request.maxResponseBytes })
+        : received;
       const elapsedMs = Math.round(performance.now() - started);
       const isJson = /^application\/([a-z]+\+)?json\b/.test(response.headers['content-type'] ?? '');
       const body = isJson ? parseJson(bytes) : undefined;
@@ -70,6 +79,11 @@ export class HttpPeerTransport extends PeerTransport implements OnApplicationShu
     };
     return new Promise((resolve, reject) => {
       const sent = (isTls ? httpsRequest : httpRequest)(target, options, (response) => {
+        const begunAt = performance.now();
+        response.on('data', ({ length }: Buffer) => {
+          limit.noteReceived(length);
+          if (performance.now() - begunAt > MAX_REUSED_AFTER_MS) sent.shouldKeepAlive = false;
+        });
         readBody(response, request.maxResponseBytes).then((bytes) => resolve({ response, bytes }), reject);
       });
       sent.on('error', reject);
@@ -86,17 +100,18 @@ export class HttpPeerTransport extends PeerTransport implements OnApplicationShu
 /** The timeout and abort signal of one request. `AbortSignal.timeout` and `any` would cost more than its signature. */
 class ExchangeLimit {
   readonly #signal: AbortSignal | undefined;
-  readonly #timer: NodeJS.Timeout;
   readonly #onAbort = (): void => this.#reach('the request was aborted');
   #listener: (error: Error) => void = () => undefined;
   #isTimedOut = false;
+  #deadline: number;
+  #timer: NodeJS.Timeout;
 
-  constructor({ timeoutMs, signal }: PeerRequest) {
+  constructor(private readonly request: PeerRequest) {
+    const { timeoutMs, signal, body } = request;
     this.#signal = signal;
-    this.#timer = setTimeout(() => {
-      this.#isTimedOut = true;
-      this.#reach(`no response within ${timeoutMs} ms`);
-    }, timeoutMs).unref();
+    // Buffers on the way hide an upload's progress, so it gets its time in advance. The recipient detects a stall.
+    this.#deadline = performance.now() + timeoutMs + transferMs(body?.bytes.length ?? 0);
+    this.#timer = this.#startTimer();
     // One signal may cover a request to each of fifty peers, which Node.js would report as a leak.
     if (signal !== undefined) setMaxListeners(0, signal);
     signal?.addEventListener('abort', this.#onAbort);
@@ -106,6 +121,13 @@ class ExchangeLimit {
     return this.#isTimedOut || this.#signal?.aborted === true;
   }
 
+  noteReceived(bytes: number): void {
+    if (this.request.isDownload !== true) return;
+    this.#deadline = Math.min(this.#deadline + transferMs(bytes), performance.now() + this.request.timeoutMs);
+    clearTimeout(this.#timer);
+    this.#timer = this.#startTimer();
+  }
+
   onReached(listener: (error: Error) => void): void {
     this.#listener = listener;
   }
@@ -113,6 +135,14 @@ class ExchangeLimit {
   clear(): void {
     clearTimeout(this.#timer);
     this.#signal?.removeEventListener('abort', this.#onAbort);
+  }
+
+  #startTimer(): NodeJS.Timeout {
+    const timeOut = (): void => {
+      this.#isTimedOut = true;
+      this.#reach(`the response is ${this.request.timeoutMs} ms late`);
+    };
+    return setTimeout(timeOut, Math.max(0, this.#deadline - performance.now())).unref();
   }
 
   #reach(why: string): void {

@@ -14,12 +14,16 @@ const MAX_RESPONSE_BYTES = 4 * 1024 * 1024;
 /** Limit for a file of a web app. */
 const MAX_FILE_BYTES = 24 * 1024 * 1024;
 
+/** Options of a request whose response can be large. It fails once it is a minute behind the minimum rate. */
+export const DOWNLOAD = { timeoutMs: 60_000, isDownload: true } as const;
+
 interface NodeCall {
   readonly method: 'GET' | 'POST';
   readonly body?: PeerRequest['body'];
   /** Called again for each URL that is tried. */
   readonly headers?: () => Readonly<Record<string, string>>;
   readonly timeoutMs?: number | undefined;
+  readonly isDownload?: boolean | undefined;
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -59,7 +63,13 @@ export class NodeClient {
   async download(urls: readonly string[], path: string, signal?: AbortSignal): Promise<Uint8Array | null> {
     const [url] = this.#ordered(urls);
     if (url === undefined) throw noUrl();
-    const { status, bytes } = await this.#send(url, path, { method: 'GET', signal }, MAX_FILE_BYTES);
+    const headers = () => ({ 'accept-encoding': 'gzip' });
+    const { status, bytes } = await this.#send(
+      url,
+      path,
+      { method: 'GET', headers, signal, ...DOWNLOAD },
+      MAX_FILE_BYTES,
+    );
     return status === 200 ? (bytes ?? null) : null;
   }
 
@@ -70,6 +80,7 @@ export class NodeClient {
       headers: call.headers?.() ?? {},
       ...(call.body === undefined ? {} : { body: call.body }),
       timeoutMs: call.timeoutMs ?? TIMEOUT_MS,
+      isDownload: call.isDownload,
       maxResponseBytes,
       signal: call.signal,
     });

@@ -14,6 +14,7 @@ import { PeerRejectedError, PeerUnreachableError } from './transport.js';
 interface PeerCallOptions {
   /** Applies to each URL that is tried. Defaults to 10 s. */
   readonly timeoutMs?: number;
+  readonly isDownload?: boolean;
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -70,6 +71,7 @@ export class PeerClient {
         method: 'POST',
         body,
         timeoutMs: options.timeoutMs,
+        isDownload: options.isDownload,
         signal: options.signal,
         // Signed again for each URL, because the peer may have consumed the previous nonce.
         headers: () => {

@@ -4,8 +4,10 @@ export interface PeerRequest {
   readonly url: string;
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: { readonly type: string; readonly bytes: Uint8Array };
-  /** Applies to the whole exchange. */
+  /** Applies to the whole exchange, on top of the time that the request's body takes at the minimum rate. */
   readonly timeoutMs: number;
+  /** Lets the response take longer, while it keeps to the minimum rate and never pauses for `timeoutMs`. */
+  readonly isDownload?: boolean | undefined;
   readonly maxResponseBytes: number;
   readonly signal?: AbortSignal | undefined;
 }

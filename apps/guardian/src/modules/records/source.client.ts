@@ -4,6 +4,7 @@ import { isProtocolError, parseGuardianIndex, type SourceProblem } from '@wardke
 import type { z } from 'zod';
 import { Clock } from '../../platform/clock/clock.js';
 import { LOG, type Log } from '../../platform/logging/logger.js';
+import { DOWNLOAD } from '../peers/node.client.js';
 import { PeerClient } from '../peers/peer.client.js';
 import { isPeerFailure, PeerRejectedError } from '../peers/transport.js';
 
@@ -11,7 +12,6 @@ type Route =
   | `reshare/${'backups' | 'payload' | 'people'}`
   | `records/${'changes' | 'related' | 'reports' | 'evidence'}`;
 
-const TIMEOUT_MS = 60_000;
 /** A response time that is not held against a guardian, and the sum of delays beyond it that moves one back. */
 const PROMPT_MS = 500;
 const DELAY_STEP_MS = 10_000;
@@ -79,7 +79,7 @@ export class SourceClient {
     const asked = performance.now();
     if (this.clock.now() < (this.#silentUntil.get(index) ?? 0)) return null;
     try {
-      const options = { timeoutMs: TIMEOUT_MS, signal };
+      const options = { ...DOWNLOAD, signal };
       const parsed = schema.safeParse(await this.peers.post(index, `/peer/v1/${route}`, body, options));
       if (parsed.success) return parsed.data;
       this.fail(index, route, 'invalid', 'ANSWER_INVALID', { issue: parsed.error.issues[0] });
@@ -91,7 +91,8 @@ export class SourceClient {
       const cause = isOutdated ? 'outdated' : isRejected ? 'refused' : 'unreachable';
       this.fail(index, route, cause, error.code, { err: error });
       const waited = performance.now() - asked;
-      if (waited > TIMEOUT_MS / 10) this.#silentUntil.set(index, this.clock.now() + Math.min(waited, TIMEOUT_MS));
+      if (waited > DOWNLOAD.timeoutMs / 10)
+        this.#silentUntil.set(index, this.clock.now() + Math.min(waited, DOWNLOAD.timeoutMs));
     } finally {
       const key = keyOf(index, route);
       this.#delays.set(key, (this.#delays.get(key) ?? 0) + Math.max(0, performance.now() - asked - PROMPT_MS));

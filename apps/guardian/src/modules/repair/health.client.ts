@@ -3,6 +3,7 @@ import { type GuardianIndex, parseGuardianIndex, type ReplicationView } from '@w
 import type { z } from 'zod';
 import { LOG, type Log } from '../../platform/logging/logger.js';
 import { FederationService } from '../membership/federation.service.js';
+import { DOWNLOAD } from '../peers/node.client.js';
 import { PeerClient } from '../peers/peer.client.js';
 import { isPeerFailure, PeerRejectedError } from '../peers/transport.js';
 
@@ -13,7 +14,6 @@ const PATHS = {
   repair: '/peer/v1/health/repair',
   pull: '/peer/v1/pull',
 } as const;
-const TIMEOUT_MS = 60_000;
 
 /** The reason why a peer's holdings are unknown. */
 export type Cause = ReplicationView['unknown'][number]['cause'];
@@ -42,9 +42,7 @@ export class HealthClient {
     signal?: AbortSignal,
   ): Promise<Outcome<T>> {
     try {
-      const parsed = schema.safeParse(
-        await this.peers.post(peer, PATHS[route], body, { timeoutMs: TIMEOUT_MS, signal }),
-      );
+      const parsed = schema.safeParse(await this.peers.post(peer, PATHS[route], body, { ...DOWNLOAD, signal }));
       if (parsed.success) return { response: parsed.data, cause: null };
       this.log.warn({ peer, route, issue: parsed.error.issues[0] }, 'peer sent an invalid response');
       return { response: null, cause: 'invalid' };

@@ -9,6 +9,8 @@ import { GrowingBuffer } from './growing-buffer.js';
 const GRACE_MS = 10_000;
 /** Each byte postpones the deadline by its time at this rate. */
 const MIN_BYTES_PER_SECOND = 16 * 1024;
+/** The time that bytes take at the minimum rate, in milliseconds. Seven transfers at that rate fit on a 1 Mbit/s line. */
+export const transferMs = (bytes: number): number => (1000 * bytes) / MIN_BYTES_PER_SECOND;
 /** The deadline is never further away than this, so a fast start does not excuse a later stall. */
 const STALL_MS = 30_000;
 /** The largest payload at the minimum rate, and a minute for the JSON before it. */
@@ -56,7 +58,7 @@ export class BodyStream {
         const wanted = cutAt < 0 ? chunk : chunk.subarray(0, cutAt);
         size += wanted.length;
         this.#received += wanted.length;
-        deadline = Math.min(deadline + (1000 * wanted.length) / MIN_BYTES_PER_SECOND, performance.now() + STALL_MS);
+        deadline = Math.min(deadline + transferMs(wanted.length), performance.now() + STALL_MS);
         if (size > maxBytes || this.#received > this.limit) {
           fail(this.#tooLarge(Math.min(maxBytes, this.limit)));
           return;

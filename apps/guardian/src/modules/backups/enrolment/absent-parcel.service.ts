@@ -10,7 +10,6 @@ import {
   type CommitRequest,
 } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
-import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';
 import { type Delivery, OutboxService } from '../../../platform/outbox/outbox.service.js';
@@ -22,10 +21,11 @@ import { PeerRejectedError } from '../../peers/transport.js';
 import { toWireStatement } from '../../replication/shared-statement.service.js';
 import { StatementService } from '../../statements/statement.service.js';
 import { BackupCopyService } from './backup-copy.service.js';
+import { ParcelTurnService } from './parcel-turn.service.js';
 
 const KIND = 'absent-parcel';
-/** The holder with the lowest index delivers first. Each further holder waits this much longer for the receipt. */
-const TURN_MS = 20_000;
+const NOT_ITS_TURN = 'another holder delivers first';
+/** On top of the upload at the minimum rate. */
 const DELIVERY_TIMEOUT_MS = 50_000;
 const PUSH_BATCH = 32;
 const payloadSchema = z.strictObject({ manifestId: z.string(), notBefore: z.int() });
@@ -54,7 +54,7 @@ const isFinal = ({ code, status }: PeerRejectedError): boolean =>
 export class AbsentParcelService implements OnModuleInit {
   constructor(
     private readonly db: Database,
-    private readonly clock: Clock,
+    private readonly turns: ParcelTurnService,
     private readonly federation: FederationService,
     private readonly statements: StatementService,
     private readonly backups: BackupRepository,
@@ -66,7 +66,7 @@ export class AbsentParcelService implements OnModuleInit {
   ) {}
 
   onModuleInit(): void {
-    this.outbox.register(KIND, (delivery) => this.deliver(delivery));
+    this.outbox.register(KIND, (delivery) => this.deliver(delivery), { lane: 'transfers' });
   }
 
   /** Stores the parcels that a commit names for guardians without a receipt, and queues their delivery. */
@@ -79,8 +79,7 @@ export class AbsentParcelService implements OnModuleInit {
     if (row?.status !== 'committed' || config === null) return;
     const self = this.federation.self(membership).index;
     const holders = receipts.map((receipt) => parseEnvelopeOf(receipt, 'receipt').body.signer.index);
-    const turn = holders.toSorted((a, b) => a - b).indexOf(self);
-    const notBefore = this.clock.now() + Math.max(turn, 0) * TURN_MS;
+    const notBefore = this.turns.firstTurnAt(self, holders);
     const wanted = parcels.filter(
       ({ index }) => index !== self && !holders.includes(index) && getGuardian(config, index).index === index,
     );
@@ -104,19 +103,24 @@ export class AbsentParcelService implements OnModuleInit {
     const parcel = await this.parcels.find(this.db, manifestId, index);
     // Another holder has delivered it.
     if (parcel === null) return;
-    if (this.clock.now() < notBefore) throw new Error('another holder delivers first');
+    if (!this.turns.hasCome(notBefore)) throw new Error(NOT_ITS_TURN);
     const { current } = await this.federation.current();
     if (hasGuardian(current, index)) {
       // Probe first, so that the payload is not read on every retry while the guardian is down.
-      await this.peers.post(index, '/peer/v1/offer', { ids: [] }, { signal });
+      await this.peers.post(index, '/peer/v1/offer', { ids: [] }, { signal }).catch((error: unknown) => {
+        this.turns.noteAbsent(index);
+        throw error;
+      });
       await this.sendParcel(index, manifestId, parcel, signal);
     }
     await this.db.write((tx) => this.parcels.drop(tx, manifestId, index));
+    this.turns.noteDelivered(index);
   }
 
   /** Throws if the delivery should be retried. */
   private async sendParcel(index: number, manifestId: string, parcel: string, signal: AbortSignal): Promise<void> {
     const row = await this.backups.find(this.db, manifestId);
+    if (!(await this.turns.maySend(index, row?.stored_bytes ?? 0))) throw new Error(NOT_ITS_TURN);
     const found = row?.status === 'committed' ? await this.copies.deliveryOf(row, parcel) : null;
     // Superseded by a newer version or a later epoch.
     if (row === null || found === null) return;

@@ -3,6 +3,7 @@ import { PoliciesModule } from '../policies/policies.module.js';
 import { BackupRetentionModule } from '../retention/backup-retention.module.js';
 import { BackupStorageModule } from '../storage/backup-storage.module.js';
 import { AbsentParcelService } from './absent-parcel.service.js';
+import { ParcelTurnService } from './parcel-turn.service.js';
 import { BackupCopyService } from './backup-copy.service.js';
 import { CheckUpService } from './check-up.service.js';
 import { CommitHandler } from './commit.handler.js';
@@ -23,6 +24,7 @@ const EXPORTED = [BackupCopyService, OwnerClaimsRegistry];
   providers: [
     ...EXPORTED,
     AbsentParcelService,
+    ParcelTurnService,
     CheckUpService,
     CommitHandler,
     CommitService,

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { insertIfAbsent, kysely, type Reads, type Tx } from '../../../platform/database/index.js';
+import { countRows, insertIfAbsent, kysely, type Reads, type Tx } from '../../../platform/database/index.js';
 
 const deleteParcels = (manifestId: string) => kysely.deleteFrom('absent_parcels').where('manifest_id', '=', manifestId);
 
@@ -10,6 +10,10 @@ export class AbsentParcelRepository {
   async find(reader: Reads, manifestId: string, index: number): Promise<string | null> {
     const query = kysely.selectFrom('absent_parcels').select('parcel').where('manifest_id', '=', manifestId);
     return (await reader.first(query.where('guardian_index', '=', index)))?.parcel ?? null;
+  }
+
+  count(reader: Reads, index: number): Promise<number> {
+    return reader.scalar(countRows('absent_parcels').where('guardian_index', '=', index));
   }
 
   /** @returns Whether the parcel is new. */

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { type BackupStatus, isBackupTransition, LIMITS, type StatementId } from '@wardkeep/protocol/internal';
-import { columnsOf, countRows, kysely, selectRows } from '../../../platform/database/index.js';
+import { columnsOf, countRows, kysely, precompile, selectRows } from '../../../platform/database/index.js';
 import type { NewRow, Reads, RowOf, Tx } from '../../../platform/database/index.js';
 import { liveVersions, queries, UNINDEXED_STATUS } from './backup-queries.js';
 import {
@@ -34,6 +34,9 @@ export interface OwnerFilter {
 
 const committed = kysely.selectFrom('backups').where('status', '=', 'committed');
 const committedByKey = kysely.selectFrom('backups').where(UNINDEXED_STATUS, '=', 'committed');
+const countCommittedAfter = precompile((after: number) =>
+  countRows('backups').where('status', '=', 'committed').where('committed_at', '>', after),
+);
 
 /** Backup versions with their statements and status. A row outlives its content, so that no version number is reused. */
 @Injectable()
@@ -233,7 +236,11 @@ export class BackupRepository {
 
   /** @param after - Counts only versions committed later, in Unix milliseconds. */
   async countCommitted(reader: Reads, after = 0): Promise<number> {
-    return reader.scalar(countRows('backups').where('status', '=', 'committed').where('committed_at', '>', after));
+    return reader.scalar(countCommittedAfter(after));
+  }
+
+  sumCommittedBytes(reader: Reads): Promise<number> {
+    return reader.scalar(committed.select((eb) => eb.fn.coalesce(eb.fn.sum('stored_bytes'), eb.lit(0)).as('n')));
   }
 
   /** Whether {@link countCommitted} is above zero, from one index lookup. */

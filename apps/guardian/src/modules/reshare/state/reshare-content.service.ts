@@ -2,12 +2,10 @@ import { Injectable } from '@nestjs/common';
 import { encodeBase64url, sha256, utf8 } from '@wardkeep/crypto/internal';
 import { reshareContentResponse } from '@wardkeep/protocol/internal';
 import { Database } from '../../../platform/database/index.js';
+import { DOWNLOAD } from '../../peers/node.client.js';
 import { PeerClient } from '../../peers/peer.client.js';
 import { isPeerFailure } from '../../peers/transport.js';
 import { ReshareContentRepository } from './reshare-content.repository.js';
-
-/** Allows for a large text over a slow connection. */
-const TIMEOUT_MS = 60_000;
 
 /** The content address of a text: SHA-256, base64url. */
 export const nameOf = (text: string): string => encodeBase64url(sha256(utf8(text)));
@@ -48,7 +46,7 @@ export class ReshareContentService {
 
   async #request(index: number, name: string): Promise<string | null> {
     try {
-      const response = await this.peers.post(index, '/peer/v1/reshare/content', { name }, { timeoutMs: TIMEOUT_MS });
+      const response = await this.peers.post(index, '/peer/v1/reshare/content', { name }, DOWNLOAD);
       return reshareContentResponse.safeParse(response).data?.text ?? null;
     } catch (error) {
       if (isPeerFailure(error)) return null;
