@@ -66,6 +66,8 @@ export class LogService implements OnApplicationBootstrap, OnApplicationShutdown
    * safe, because each batch is a transaction.
    */
   async integrate(): Promise<void> {
+    // Every pull calls this, and nearly always there is nothing to open a transaction for.
+    if (this.priority === null && !(await this.statements.hasUnnumbered(this.db))) return;
     const { priority } = this;
     this.priority = null;
     try {

@@ -54,10 +54,8 @@ export class ChangeScanService {
   async scan(peer: number, witnesses: Witnesses): Promise<ScanResult> {
     // Ordinary replication goes first: it is cheaper, and it brings nearly everything.
     const isPulled = await this.#pull(peer, witnesses.signal);
-    const instances = (await this.federation.current()).instances.filter(({ index }) => index === peer).length;
-    const name = `record-cursor/${peer}` as const;
-    const stored = cursor.nullable().parse(JSON.parse((await this.settings.find(name)) ?? 'null'));
-    let after = stored?.instances === instances ? stored.next : 0;
+    const { name, instances, next } = await this.#cursorOf(peer);
+    let after = next;
     for (let [pages, queued] = [0, 0]; pages < MAX_PAGES && queued < MAX_QUEUED; pages++) {
       const page = await this.client.changes(peer, after, witnesses);
       const isOutdated = this.sources.findProblem(peer, 'records/changes')?.cause === 'outdated';
@@ -76,6 +74,18 @@ export class ChangeScanService {
     }
     this.log.info({ peer, after }, 'scan of a peer has not reached the end of its log');
     return 'failed';
+  }
+
+  /** Whether a peer's log, as of the last pull, ends where the last scan did. */
+  async isCurrent(peer: number): Promise<boolean> {
+    return (await this.#cursorOf(peer)).next === this.pulls.findLogSize(peer);
+  }
+
+  async #cursorOf(peer: number) {
+    const instances = (await this.federation.current()).instances.filter(({ index }) => index === peer).length;
+    const name = `record-cursor/${peer}` as const;
+    const stored = cursor.nullable().parse(JSON.parse((await this.settings.find(name)) ?? 'null'));
+    return { name, instances, next: stored?.instances === instances ? stored.next : 0 };
   }
 
   /** The scan does not depend on the pull, which stops at statements of an epoch that this node has not entered. */

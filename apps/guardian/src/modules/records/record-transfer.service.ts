@@ -49,6 +49,16 @@ export class RecordTransferService {
     return this.#queue.run(() => this.#catchUp(pass));
   }
 
+  /** Whether a pass could find anything: a record is pending, or the log of a reachable guardian has grown. */
+  async hasWork(): Promise<boolean> {
+    const membership = await this.federation.current();
+    const { index: own } = this.federation.ownPosition(membership);
+    for (const { index } of membership.current.guardians)
+      if (index !== own && !this.status.isUnreachable(index) && !(await this.scanner.isCurrent(index))) return true;
+    for (const kind of ['claim', 'backup'] as const) if ((await this.pending.page(kind, '', 1)).length > 0) return true;
+    return false;
+  }
+
   async #catchUp(pass: Pass): Promise<boolean> {
     const { config, among } = pass;
     const { index: own } = this.federation.ownPosition(await this.federation.current());

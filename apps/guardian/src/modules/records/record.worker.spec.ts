@@ -10,7 +10,7 @@ afterEach(() => {
   jest.useRealTimers();
 });
 
-async function countPassesInAnHour(guardians: number): Promise<number> {
+async function countPassesInAnHour(guardians: number, { hasWork = true, hasDue = false } = {}): Promise<number> {
   const membership = { current: { guardians: Array.from({ length: guardians }) }, agreed: null };
   const federation = {
     onChanged: (listener: (changed: object) => void) => listener(membership),
@@ -19,8 +19,8 @@ async function countPassesInAnHour(guardians: number): Promise<number> {
     findSelf: () => ({}),
   };
   const readiness = { isInformed: true, beforeNewInstanceReady: () => undefined };
-  const [lease, transfer] = [{ isHeld: async () => true }, { catchUp: async () => true }];
-  const sweeper = { allow: jest.fn() };
+  const [lease, transfer] = [{ isHeld: async () => true }, { catchUp: async () => true, hasWork: async () => hasWork }];
+  const sweeper = { allow: jest.fn(), hasDue: async () => hasDue };
   const given = [Date, federation, readiness, lease, transfer, sweeper, console, { find: async () => Date.now() }];
   const worker = new RecordWorker(...(given as unknown as ConstructorParameters<typeof RecordWorker>));
   worker.onApplicationBootstrap();
@@ -28,6 +28,11 @@ async function countPassesInAnHour(guardians: number): Promise<number> {
   await worker.beforeApplicationShutdown();
   return sweeper.allow.mock.calls.length;
 }
+
+it('makes one pass an hour without work, but one a minute while a version is due for erasure', async () => {
+  expect(await countPassesInAnHour(4, { hasWork: false })).toBe(1);
+  expect(await countPassesInAnHour(4, { hasWork: false, hasDue: true })).toBe(60);
+});
 
 it.each([
   [3, 60],

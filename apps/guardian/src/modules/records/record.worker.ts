@@ -11,6 +11,8 @@ import { ReplicationLeaseService } from '../replication/replication-lease.servic
 import { RecordTransferService } from './record-transfer.service.js';
 
 const EVERY_MS = 60_000;
+/** A pass costs each peer a write to disk. Without work it still runs this often, because only its responses are signed. */
+const IDLE_EVERY_MS = 3_600_000;
 const FIRST_PAUSE_MS = 500;
 
 /** Keeps this node's records complete in the background, and allows erasure only after a complete pass. */
@@ -24,6 +26,8 @@ export class RecordWorker implements OnApplicationBootstrap, BeforeApplicationSh
   #everyMs = EVERY_MS;
   /** Short at first: guardians often restart together, and the others are not up yet. */
   #pauseMs = FIRST_PAUSE_MS;
+  /** When the last pass began, if it was complete. */
+  #completeAt: number | null = null;
 
   constructor(
     private readonly clock: Clock,
@@ -41,6 +45,7 @@ export class RecordWorker implements OnApplicationBootstrap, BeforeApplicationSh
     this.federation.onChanged(({ current }) => {
       this.#everyMs = EVERY_MS * slowdownOf(current.guardians.length - 1);
       this.#pauseMs = FIRST_PAUSE_MS;
+      this.#completeAt = null;
       this.#task.poke(FIRST_PAUSE_MS);
     });
   }
@@ -54,16 +59,24 @@ export class RecordWorker implements OnApplicationBootstrap, BeforeApplicationSh
     return this.transfer.catchUp({ config: (await this.federation.current()).current, signal });
   }
 
+  async #isDue(now: number): Promise<boolean> {
+    if (this.#completeAt === null || Math.abs(now - this.#completeAt) >= IDLE_EVERY_MS) return true;
+    return (await this.transfer.hasWork()) || this.sweeper.hasDue(now);
+  }
+
   async #work(signal: AbortSignal): Promise<void> {
     const membership = await this.federation.find();
     if (membership === null || this.federation.findSelf(membership.current) === null) return;
     if (!(await this.lease.isHeld())) return;
     const startedAt = this.clock.now();
+    if (!(await this.#isDue(startedAt))) return;
+    this.#completeAt = null;
     if (!this.readiness.isInformed || !(await this.catchUp(signal))) {
       this.#pauseMs = Math.min(2 * this.#pauseMs, this.#everyMs);
       this.#task.poke(this.#pauseMs);
       return;
     }
+    this.#completeAt = startedAt;
     // The clock may have been wrong when the pass began, and corrected before its first request.
     const now = await this.agreedClock.find();
     if (now === null) return;

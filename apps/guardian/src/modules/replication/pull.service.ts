@@ -4,6 +4,7 @@ import { Clock } from '../../platform/clock/clock.js';
 import { LOG, type Log } from '../../platform/logging/logger.js';
 import { SerialQueue } from '../../platform/tasks/serial-queue.js';
 import { ReadinessGuardService } from '../peers/readiness-guard.service.js';
+import { DOWNLOAD } from '../peers/node.client.js';
 import { PeerClient } from '../peers/peer.client.js';
 import { PeerRepository } from '../peers/peer.repository.js';
 import { BackupCountService } from './backup-count.service.js';
@@ -15,7 +16,6 @@ import { ReplicationHorizonService } from './replication-horizon.service.js';
 const PULLED_AT_ONCE = 256;
 /** Bounds one pull from a peer with an endless log. The next pull continues. */
 const MAX_PAGES = 10_000;
-const PULL_TIMEOUT_MS = 60_000;
 
 /** Pulls a peer's log from a stored cursor, so that a node catches up after downtime or a rollback. */
 @Injectable()
@@ -23,6 +23,7 @@ export class PullService {
   readonly #rejections = new RejectionPolicy();
   /** One queue per peer. Concurrent pulls would process every statement twice. */
   readonly #queues = new Map<number, SerialQueue>();
+  readonly #logSizes = new Map<number, number>();
 
   constructor(
     private readonly known: PeerRepository,
@@ -43,7 +44,17 @@ export class PullService {
   pull(peer: number, signal?: AbortSignal): Promise<void> {
     const queue = this.#queues.get(peer) ?? new SerialQueue();
     this.#queues.set(peer, queue);
-    return queue.run(() => this.#pull(peer, signal));
+    return queue
+      .run(() => this.#pull(peer, signal))
+      .catch((error: unknown) => {
+        this.#logSizes.delete(peer);
+        throw error;
+      });
+  }
+
+  /** The size of a peer's log, unshared statements included; null unless the last pull reached its end. */
+  findLogSize(peer: number): number | null {
+    return this.#logSizes.get(peer) ?? null;
   }
 
   async #pull(peer: number, signal?: AbortSignal): Promise<void> {
@@ -52,7 +63,7 @@ export class PullService {
     for (let page = 0; page < MAX_PAGES; page += 1) {
       const { pulled: after } = await this.known.cursors(peer);
       const request = { after, limit: PULLED_AT_ONCE };
-      const options = { signal, timeoutMs: PULL_TIMEOUT_MS };
+      const options = { signal, ...DOWNLOAD };
       const response = pullResponse.parse(await this.peers.post(peer, '/peer/v1/pull', request, options));
       for (const [at, wire] of response.statements.entries()) {
         const { accepted, code = 'INTERNAL' } = await this.intake.take(wire, peer);
@@ -66,6 +77,7 @@ export class PullService {
         this.log.warn({ peer, after, next: response.next }, 'log of a peer has become shorter');
       await this.known.moveCursor(peer, 'pulled', after, response.next);
       if (response.end) {
+        this.#logSizes.set(peer, response.next);
         this.horizon.notePull(peer, startedAt);
         await this.readiness.caughtUpWith(peer, since);
         if (response.backups !== undefined) await this.backupCounts.notePeerCount(peer, response.backups);

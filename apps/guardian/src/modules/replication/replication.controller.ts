@@ -64,7 +64,7 @@ export class ReplicationController {
     await this.logService.integrate();
     // The size is read first. Later appends are left to the next pull.
     const size = await this.logService.size();
-    const page = await this.shared.page(after, size, limit, isGone);
+    const page = after >= size ? [] : await this.shared.page(after, size, limit, isGone);
     const last = page.at(-1);
     const isMore =
       last !== undefined &&

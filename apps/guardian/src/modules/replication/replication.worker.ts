@@ -1,5 +1,6 @@
 import { type BeforeApplicationShutdown, Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import type { Membership } from '@wardkeep/protocol/internal';
+import { Database } from '../../platform/database/index.js';
 import { LOG, type Log } from '../../platform/logging/logger.js';
 import { OutboxService } from '../../platform/outbox/outbox.service.js';
 import { RepeatingTask } from '../../platform/tasks/repeating-task.js';
@@ -15,6 +16,8 @@ import { PeerTaskService, type PeerTasks } from './peer-task.service.js';
 const DEBOUNCE_MS = 400;
 /** Interval at which the database is polled for changes made by this guardian's other processes. */
 const POLL_MS = 1000;
+/** SQLite admits no other process, so there the poll only repeats a reload that has failed. */
+const ALONE_POLL_MS = 15_000;
 
 /** Schedules push, pull and hello requests. Each peer has its own tasks, so a slow peer delays no other. */
 @Injectable()
@@ -22,13 +25,14 @@ export class ReplicationWorker implements OnApplicationBootstrap, BeforeApplicat
   readonly #tasks = new Map<number, PeerTasks>();
   readonly #watch = new RepeatingTask({
     work: () => this.#poll(),
-    everyMs: POLL_MS,
+    everyMs: () => (this.db.provider === 'sqlite' ? ALONE_POLL_MS : POLL_MS),
     retryMs: POLL_MS,
     onFailure: (error) => this.log.error({ err: error }, 'cannot poll the database for changes'),
   });
   #seenSize = 0;
 
   constructor(
+    private readonly db: Database,
     private readonly federation: FederationService,
     private readonly logService: LogService,
     private readonly status: PeerStatusService,

@@ -57,6 +57,7 @@ const numberStatements = precompile((first: number, lastSeq: number) => {
     }))
     .whereRef('statements.seq', '=', 'numbered.seq');
 });
+const selectUnnumbered = precompile(() => kysely.selectFrom('statements').select('seq').where('log_index', 'is', null));
 
 /** Stored statements. Lists are in order of arrival on this node unless they say otherwise. */
 @Injectable()
@@ -215,7 +216,7 @@ export class StatementRepository {
 
   /** Whether a statement has no leaf in the log yet. */
   async hasUnnumbered(reader: Reads): Promise<boolean> {
-    return reader.exists(kysely.selectFrom('statements').select('seq').where('log_index', 'is', null));
+    return reader.exists(selectUnnumbered());
   }
 
   /** Statements without a leaf in the log. */

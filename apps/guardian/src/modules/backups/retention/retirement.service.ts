@@ -62,11 +62,23 @@ export class RetirementService {
 
   /** Retires every version that is due and that the owner cannot need, and returns their number. */
   async sweep(now: number, signal?: AbortSignal): Promise<number> {
+    let retired = 0;
+    for (const list of this.listsAsOf(now)) retired += await this.retireAll(list, now, signal);
+    return retired;
+  }
+
+  /** Whether a {@link sweep} would have anything to decide. */
+  async hasDue(now: number): Promise<boolean> {
+    for (const list of this.listsAsOf(now)) if ((await list(this.db, 0)).length > 0) return true;
+    return false;
+  }
+
+  private listsAsOf(now: number): DuePage[] {
     const { withoutReceipt, withReceipt } = stagingCutoffs(now);
-    const abandoned: DuePage = (reader, skip) =>
-      this.due.listAbandoned(reader, withoutReceipt, withReceipt, BATCH, skip);
-    const due: DuePage = (reader, skip) => this.due.listDue(reader, now, BATCH, skip);
-    return (await this.retireAll(abandoned, now, signal)) + (await this.retireAll(due, now, signal));
+    return [
+      (reader, skip) => this.due.listAbandoned(reader, withoutReceipt, withReceipt, BATCH, skip),
+      (reader, skip) => this.due.listDue(reader, now, BATCH, skip),
+    ];
   }
 
   private async retireAll(list: DuePage, now: number, signal?: AbortSignal): Promise<number> {

@@ -26,6 +26,10 @@ export class RetirementWorker implements BeforeApplicationShutdown {
     });
   }
 
+  hasDue(now: number): Promise<boolean> {
+    return this.retirement.hasDue(now);
+  }
+
   /** @param syncedAt - When a complete transfer of records began, in milliseconds since 1970. */
   allow(syncedAt: number): void {
     this.#syncedAt = syncedAt;

@@ -27,6 +27,7 @@ const reject = defineProblems({
   OWN_KEYS_OUTDATED: 409,
 });
 const EVERY_MS = 2000;
+const IDLE_MS = 60_000;
 
 /**
  * Makes a restored or rolled-back node ready again (docs/protocol/membership.md). It claims the guardian's next
@@ -37,7 +38,7 @@ const EVERY_MS = 2000;
 export class OwnInstanceWorker implements OnApplicationBootstrap, OnApplicationShutdown {
   readonly #task = new RepeatingTask({
     work: (signal) => this.work(signal),
-    everyMs: EVERY_MS,
+    everyMs: () => (this.rollback.isRolledBack ? EVERY_MS : IDLE_MS),
     retryMs: EVERY_MS,
     onFailure: (error) => this.log.error({ err: error }, 'cannot advance the instance claim'),
   });
@@ -56,7 +57,10 @@ export class OwnInstanceWorker implements OnApplicationBootstrap, OnApplicationS
   ) {}
 
   async onApplicationBootstrap(): Promise<void> {
-    this.rollback.onRollback(() => this.federation.refreshInBackground());
+    this.rollback.onRollback(() => {
+      this.federation.refreshInBackground();
+      this.#task.poke(EVERY_MS);
+    });
     this.federation.onChanged(() => this.#task.poke());
     // The membership was loaded before the rollback was detected.
     if (this.rollback.isRolledBack) await this.federation.refresh();
