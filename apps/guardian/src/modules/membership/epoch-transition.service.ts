@@ -4,6 +4,7 @@ import { hasGuardian, type Membership } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database, type Tx } from '../../platform/database/index.js';
 import { Keystore } from '../../platform/keystore/keystore.js';
+import { Pacer } from '../../platform/tasks/pacer.js';
 import { type EpochContents, HoldsEpochContents } from './epoch-contents.js';
 import { FederationService } from './federation.service.js';
 import { MembershipRepository } from './membership.repository.js';
@@ -96,11 +97,9 @@ export class EpochTransitionService implements OnApplicationBootstrap {
   /** Does nothing on a departed guardian, which has no key of the current epoch and deletes its data instead. */
   private async reencrypt({ current }: Membership): Promise<void> {
     if (this.federation.findSelf(current) === null) return;
-    for (const contents of this.contents()) {
-      let done: number;
-      do done = await this.db.write((tx) => contents.reencrypt(tx, current.epoch, BATCH));
-      while (done > 0);
-    }
+    const pacer = new Pacer();
+    for (const contents of this.contents())
+      while ((await this.db.write((tx) => contents.reencrypt(tx, current.epoch, BATCH))) > 0) await pacer.giveWay();
   }
 
   private contents(): readonly EpochContents[] {

@@ -2,6 +2,8 @@ import { setImmediate } from 'node:timers/promises';
 
 /** A busy node waits at most this many times as long as the background task has just run. */
 const WAIT_FACTOR = 4;
+/** A longer step has mostly waited, for a peer or a slow reader, and that took no time from requests. */
+const MAX_STEP_MS = 250;
 /** A turn of the event loop that takes less has had no other work. */
 const IDLE_TURN_MS = 0.1;
 /** One short turn proves nothing: it may only have accepted a connection. */
@@ -22,7 +24,7 @@ export class Pacer {
   /** Resolves when the node is idle, or the task's share of time is due. */
   async giveWay(): Promise<void> {
     let time = this.now();
-    const until = time + WAIT_FACTOR * (time - this.#resumedAt);
+    const until = time + WAIT_FACTOR * Math.min(time - this.#resumedAt, MAX_STEP_MS);
     let idleTurns = 0;
     do {
       const before = time;

@@ -1,4 +1,3 @@
-import { setImmediate } from 'node:timers/promises';
 import { Inject, Injectable } from '@nestjs/common';
 import { CryptoError } from '@wardkeep/crypto/internal';
 import {
@@ -25,6 +24,7 @@ import {
 import { Database } from '../../../platform/database/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';
+import { Pacer } from '../../../platform/tasks/pacer.js';
 import { BackupPartRepository } from '../../backups/storage/backup-part.repository.js';
 import type { LookupRow } from '../../backups/storage/backup-rows.js';
 import { BackupRepository } from '../../backups/storage/backup.repository.js';
@@ -70,28 +70,33 @@ export class BatchReaderService {
   }
 
   async #read({ membership }: ReshareRecord, manifestIds: readonly StatementId[]): Promise<Known> {
+    const pacer = new Pacer();
     const { federationId, epoch } = membership.current;
     const parts = await this.epochParts.list(this.db, manifestIds, epoch);
     const texts = new Map(parts.map((part) => [part.manifest_id, part.text]));
     const rows = await this.backups.listSealed(this.db, manifestIds);
     const stored = await this.statements.list(this.db, { manifest_id: manifestIds }, 'commit');
     const commits = new Map(stored.map((commit) => [commit.manifest_id, commit.text]));
-    const found = await mapYielding(rows, setImmediate, (row) => {
-      const text = texts.get(row.manifest_id);
-      if (text === undefined) return [];
-      try {
-        const manifest = verifyManifest(row.manifest, { federationId });
-        const epochPart = verifyEpochPart(text, manifest, membership);
-        // Earlier releases could commit a version with another part of its owner's, against which honest dealings fail.
-        const commit = epochPart.statement === null ? undefined : commits.get(manifest.id);
-        if (commit !== undefined && committedPartId(parseEnvelopeOf(commit, 'commit').body) !== epochPart.id)
-          throw new ProtocolError('WRONG_SUBJECT', 'epoch part is not the one that the commit names');
-        return [[manifest.id, { manifest, epochPart }] as const];
-      } catch (error) {
-        this.#logDamage(row.manifest_id, error);
-        return [];
-      }
-    });
+    const found = await mapYielding(
+      rows,
+      () => pacer.giveWay(),
+      (row) => {
+        const text = texts.get(row.manifest_id);
+        if (text === undefined) return [];
+        try {
+          const manifest = verifyManifest(row.manifest, { federationId });
+          const epochPart = verifyEpochPart(text, manifest, membership);
+          // Earlier releases could commit a version with another part of its owner's, against which honest dealings fail.
+          const commit = epochPart.statement === null ? undefined : commits.get(manifest.id);
+          if (commit !== undefined && committedPartId(parseEnvelopeOf(commit, 'commit').body) !== epochPart.id)
+            throw new ProtocolError('WRONG_SUBJECT', 'epoch part is not the one that the commit names');
+          return [[manifest.id, { manifest, epochPart }] as const];
+        } catch (error) {
+          this.#logDamage(row.manifest_id, error);
+          return [];
+        }
+      },
+    );
     return new Map(found.flat());
   }
 
@@ -127,11 +132,12 @@ export class BatchReaderService {
     backups: readonly KnownBackup[],
     index: number,
   ): Promise<ReadonlyMap<StatementId, Parcel>> {
+    const pacer = new Pacer();
     const ids = backups.map(({ manifest }) => manifest.id);
     const rows = new Map((await this.backups.listSealed(this.db, ids)).map((row) => [row.manifest_id, row]));
     const held = new Map<StatementId, Parcel>();
     for (const known of backups) {
-      await setImmediate();
+      await pacer.giveWay();
       const row = rows.get(known.manifest.id);
       const parcel = row === undefined ? null : await this.#findParcel(known, row, membership.current.epoch, index);
       if (parcel !== null) held.set(known.manifest.id, parcel);
@@ -182,5 +188,6 @@ export function batchOf(
   const backups = manifestIds.flatMap((id) => known.get(id) ?? []);
   if (backups.length < manifestIds.length) return null;
   const keys = successor.guardians.map(({ index, card }) => [index, card.body.reshareKey as SealingKeyText] as const);
-  return { reshareId, number, successor, reshareKeys: new Map(keys), backups, pause: setImmediate };
+  const pacer = new Pacer();
+  return { reshareId, number, successor, reshareKeys: new Map(keys), backups, pause: () => pacer.giveWay() };
 }
