@@ -6,8 +6,9 @@ import type { Section } from './frame/section.js';
 import { formatTable } from './frame/table.js';
 import { antiEntropy, scrub } from './health/section.js';
 import { hostile } from './hostile/section.js';
+import { idle } from './idle/section.js';
 import { inheritance } from './inheritance/section.js';
-import { load, loadHeadline } from './load/section.js';
+import { load, loadHeadline, loadMaintenance } from './load/section.js';
 import { memory } from './memory/section.js';
 import { peers } from './peers/section.js';
 import { queries } from './queries/section.js';
@@ -21,6 +22,7 @@ import {
   wideReshare,
 } from './reshare/section.js';
 import { headlineShares, millionShares, shares } from './shares/section.js';
+import { slowGuardians } from './slow-line/between-guardians.js';
 import { slowLine } from './slow-line/section.js';
 import { stored } from './stored/section.js';
 import { headlineThroughput, throughput } from './throughput/section.js';
@@ -33,6 +35,8 @@ const STANDARD_SECTIONS = [...QUICK_SECTIONS, fifteenGuardians, fiftyGuardians];
 const ALL_SECTIONS = [
   ...new Set([...HEADLINE, ...STANDARD_SECTIONS]),
   load,
+  loadMaintenance,
+  idle,
   scrub,
   antiEntropy,
   reshareOfNodes,
@@ -43,6 +47,7 @@ const ALL_SECTIONS = [
   wideReshare,
   millionShares,
   slowLine,
+  slowGuardians,
 ];
 const namesOf = (sections: readonly Section[]): string => sections.map(({ name }) => name).join(', ');
 const NAMES = namesOf(ALL_SECTIONS);

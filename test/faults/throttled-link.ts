@@ -13,7 +13,7 @@ class Lane {
   bytes = 0;
   #freeAt = 0;
 
-  constructor(private readonly bitsPerSecond: number) {}
+  constructor(public bitsPerSecond: number) {}
 
   throttle(): Transform {
     const pass = async (stream: Transform, chunk: Buffer): Promise<void> => {
@@ -49,15 +49,16 @@ export class ThrottledLink {
   /** The client's default transport, over this line. */
   transport(): GuardianTransport {
     const direct = fetchTransport();
-    return {
-      send: async (request) => {
-        const url = new URL(request.url);
-        const port = this.#ports.get(url.host) ?? this.#relayTo(url.hostname, Number(url.port));
-        this.#ports.set(url.host, port);
-        url.host = `127.0.0.1:${String(await port)}`;
-        return direct.send({ ...request, url: url.href });
-      },
-    };
+    return { send: async (request) => direct.send({ ...request, url: (await this.route(request.url)).href }) };
+  }
+
+  /** A URL that leads to the same place over this line. */
+  async route(target: string): Promise<URL> {
+    const url = new URL(target);
+    const port = this.#ports.get(url.host) ?? this.#relayTo(url.hostname, Number(url.port));
+    this.#ports.set(url.host, port);
+    url.host = `127.0.0.1:${String(await port)}`;
+    return url;
   }
 
   async close(): Promise<void> {

@@ -4,13 +4,19 @@ import * as protocol from '@wardkeep/protocol/internal';
 import { waitFor } from '../../e2e/harness/index.js';
 import { commitOf, type SyntheticBackup, makeBackup, signerOf } from '../solo/synthetic-backup.js';
 import type { SimulatedGuardian } from '../solo/simulated-guardian.js';
-import { NODE_INDEX, type SoloFederation } from '../solo/solo-federation.js';
+import { NODE_INDEX } from '../solo/solo-federation.js';
 import { prepare, type Prepared, type Sender } from './sender.js';
 
 const ROUTES = protocol.PUBLIC_ROUTES;
 const PUSH_PATH = '/peer/v1/push';
 /** Pushes sent at the same time, so that the node commits their statements in groups. */
 const PUSHES = 16;
+
+/** A federation, and the keys of the loaded node's peers. */
+export interface Signers {
+  readonly config: protocol.SealedConfig;
+  readonly peers: readonly Pick<SimulatedGuardian, 'index' | 'signing'>[];
+}
 
 export interface Owner {
   readonly identity: protocol.IdentityInput;
@@ -25,7 +31,7 @@ export interface Claimant {
 export const newNonce = (): string => encodeBase64url(systemRng.bytes(32));
 
 /** Makes an owner with a new identity, or the next version of an owner's backup. */
-export async function makeOwner({ config }: SoloFederation, earlier?: Owner): Promise<Owner> {
+export async function makeOwner({ config }: Pick<Signers, 'config'>, earlier?: Owner): Promise<Owner> {
   const surname = Array.from(systemRng.bytes(12), (byte) => String.fromCodePoint(97 + (byte % 26))).join('');
   const identity = earlier?.identity ?? { surname, givenNames: 'Anna', dateOfBirth: '1984-02-29' };
   const { canonical } = protocol.normalizeIdentity(identity, Date.now());
@@ -34,7 +40,7 @@ export async function makeOwner({ config }: SoloFederation, earlier?: Owner): Pr
 }
 
 /** Stage and commit. */
-export async function enrolmentOf({ config, peers }: SoloFederation, { backup }: Owner): Promise<Prepared[]> {
+export async function enrolmentOf({ config, peers }: Signers, { backup }: Owner): Promise<Prepared[]> {
   const { manifest, epochPart, policy, payload, parcels } = backup;
   const { federationId, epoch } = config;
   const recipient = config.guardians.find(({ index }) => index === NODE_INDEX)!.sealingKey;
@@ -47,14 +53,14 @@ export async function enrolmentOf({ config, peers }: SoloFederation, { backup }:
   ];
 }
 
-export function checkUpOf({ config }: SoloFederation, { backup }: Owner, nonce = newNonce()): Prepared {
+export function checkUpOf({ config }: Signers, { backup }: Owner, nonce = newNonce()): Prepared {
   const sign = signerOf(config, backup.ownerKey, 'owner');
   return prepare(ROUTES.checkUp.path, { request: sign('check-up-request', { guardianIndex: NODE_INDEX, nonce }).text });
 }
 
 /** Submits an owner's statement about the backup. */
 export function ownerStatementOf(
-  { config }: SoloFederation,
+  { config }: Signers,
   { backup }: Owner,
   type: 'veto' | 'check-in',
   fields: object,
@@ -74,14 +80,14 @@ export function requireAccepted({ results }: Submitted): void {
   if (rejected !== undefined) throw new Error(`statement was rejected: ${String(rejected.code)}`);
 }
 
-export function queryOf({ config }: SoloFederation, { claim }: Claimant): Prepared {
+export function queryOf({ config }: Signers, { claim }: Claimant): Prepared {
   const sign = signerOf(config, claim.session.signing, 'claimant');
   const query = sign('claim-query', { claimId: claim.claim.id, nonce: newNonce() }).text;
   return prepare(ROUTES.queryClaim.path, { query });
 }
 
 /** The bodies of a recovery's three requests. The tickets are those of a quorum of the peers. */
-export function recoveryOf({ config, peers }: SoloFederation, { owner: { backup }, claim }: Claimant) {
+export function recoveryOf({ config, peers }: Signers, { owner: { backup }, claim }: Claimant) {
   const { alpha } = blind(utf8(newNonce()), systemRng);
   const about = { claimId: claim.claim.id, manifestId: backup.manifest.id, path: 'recovery', attempt: 1 };
   const attempt = { ...about, configId: config.id, alphaDigest: protocol.alphaDigestOf(alpha) };
@@ -111,7 +117,7 @@ export const recoveryRequests = (bodies: RecoveryBodies): Prepared[] =>
  * Opens an approved claim for each owner, and waits until the node has matched them with their backups. A peer delivers
  * them, because a node takes few claims a minute from clients.
  */
-export async function openClaims(solo: SoloFederation, sender: Sender, owners: readonly Owner[]): Promise<Claimant[]> {
+export async function openClaims(solo: Signers, sender: Sender, owners: readonly Owner[]): Promise<Claimant[]> {
   const { config, peers } = solo;
   const peer = peers[Math.floor(Math.random() * peers.length)]!;
   const open = async (owner: Owner): Promise<Claimant> => {
@@ -140,7 +146,7 @@ export async function openClaims(solo: SoloFederation, sender: Sender, owners: r
   return [...claimants, last];
 }
 
-function pushOf({ config }: SoloFederation, peer: SimulatedGuardian, statements: readonly object[]): Prepared {
+function pushOf({ config }: Signers, peer: Signers['peers'][number], statements: readonly object[]): Prepared {
   const push = prepare(PUSH_PATH, { statements });
   const recipientKey = config.guardians.find(({ index }) => index === NODE_INDEX)!.signingKey;
   const [timestamp, nonce] = [Date.now(), encodeBase64url(systemRng.bytes(16))];

@@ -8,6 +8,7 @@ import { DEPLOYMENTS, type DeploymentName } from './deployment.js';
 import { percentile } from './generator.js';
 import { type HistoryResult, YEARS } from './measure-history.js';
 import type { Curve, LoadPlan, LoadResult } from './measure-load.js';
+import type { MaintenancePlan, MaintenanceResult } from './measure-maintenance.js';
 import { plotOf } from './plot.js';
 import { WORKLOADS } from './workloads.js';
 
@@ -46,7 +47,30 @@ export const load: Section = {
     await mkdir(dirname(PLOT_FILE), { recursive: true });
     await writeFile(PLOT_FILE, plotOf(results));
     options.say(`  plot: ${PLOT_FILE}`);
-    return rows;
+    return [...rows, ...(await loadMaintenance.measure(options))];
+  },
+};
+
+/** The part of `load` that measures check-ups and vetoes during a share file and a reshare. */
+export const loadMaintenance: Section = {
+  name: 'load-maintenance',
+  measure: async ({ quick, say }) => {
+    say('  during a share file and a reshare');
+    const plan: MaintenancePlan = quick
+      ? { backups: 2000, checkUps: 500, vetoes: 20 }
+      : { backups: 6000, checkUps: 3000, vetoes: 120 };
+    const result = await inWorker<MaintenanceResult>(plan);
+    const figuresOf = (state: keyof MaintenanceResult) => ({
+      checkUps: { name: `check-up, 2-of-3, ${state}`, value: result[state].checkUps, unit: '/s' },
+      veto: { name: `veto, 2-of-3, p99, ${state}`, value: percentile(result[state].vetoes, 99), unit: 'ms' },
+    });
+    const [idle, busy] = [figuresOf('idle'), [figuresOf('share file'), figuresOf('reshare')]];
+    return [
+      rowOf(idle.checkUps),
+      ...busy.map(({ checkUps }) => rowOf(checkUps, idle.checkUps, { atLeast: 0.6 })),
+      rowOf(idle.veto),
+      ...busy.map(({ veto }) => rowOf(veto, idle.veto, { atMost: 5 })),
+    ];
   },
 };
 

@@ -3,6 +3,7 @@ import { pathToFileURL } from 'node:url';
 import { ROOT } from '#scripts/processes.mjs';
 import type { HistoryPlan } from './measure-history.js';
 import type { LoadPlan } from './measure-load.js';
+import type { MaintenancePlan } from './measure-maintenance.js';
 
 /*
  * Runs one measurement in a process of its own. Thousands of identities must be hashed to prepare the claims, so this
@@ -16,10 +17,13 @@ process.env.WARDKEEP_POSTGRES_DURABLE = '1';
 const { cryptoReady } = await import('@wardkeep/crypto/internal');
 const { measureHistory } = await import('./measure-history.js');
 const { measureLoad } = await import('./measure-load.js');
+const { measureMaintenance } = await import('./measure-maintenance.js');
 await cryptoReady();
 
-process.on('message', (plan: LoadPlan | HistoryPlan) => {
-  void ('workloads' in plan ? measureLoad(plan) : measureHistory(plan)).then((result) => process.send?.(result));
+process.on('message', (plan: LoadPlan | HistoryPlan | MaintenancePlan) => {
+  const measuring =
+    'workloads' in plan ? measureLoad(plan) : 'backups' in plan ? measureMaintenance(plan) : measureHistory(plan);
+  void measuring.then((result) => process.send?.(result));
 });
 process.on('disconnect', () => process.exit());
 process.send?.({ ready: true });

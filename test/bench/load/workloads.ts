@@ -29,12 +29,17 @@ export interface Recovery extends Operation {
 /** Prepares the operations of each workload. Owners that have enrolled go on to check up and to recover. */
 export class Workloads {
   readonly acknowledged = new Acknowledged();
-  readonly #enrolled: people.Owner[] = [];
+  readonly #enrolled: people.Owner[];
   readonly #vetoes: Prepared[] = [];
   /** Owners before this position have a claim. */
   #claimed = 0;
 
-  constructor(private readonly deployment: Deployment) {}
+  constructor(
+    private readonly deployment: people.Signers & Pick<Deployment, 'ports'>,
+    enrolled: readonly people.Owner[] = [],
+  ) {
+    this.#enrolled = [...enrolled];
+  }
 
   async make(name: WorkloadName, count: number): Promise<Operation[]> {
     if (name === 'recovery') return (await this.#claim(count)).map((claimant) => this.#recovery(claimant));

@@ -26,13 +26,17 @@ interface Place {
  *
  * @param nodes - of one federation in its first epoch, in the order of their indexes; not running
  */
-export async function fillNodes(nodes: readonly GuardianNode[], backups: number): Promise<void> {
+export async function fillNodes(
+  nodes: readonly GuardianNode[],
+  backups: number,
+  make: (config: SealedConfig) => Promise<SyntheticBackup> = makeBackup,
+): Promise<SealedConfig> {
   const places = await Promise.all(nodes.map(openPlace));
   const config = await configOf(places[0]!);
   const signers = places.map(({ index, keystore }) => ({ index, signing: keystore.signingKey(config.epoch) }));
   for (let left = backups; left > 0; left -= AT_ONCE) {
     const made: SyntheticBackup[] = [];
-    while (made.length < Math.min(left, AT_ONCE)) made.push(await makeBackup(config));
+    while (made.length < Math.min(left, AT_ONCE)) made.push(await make(config));
     const commits = made.map((each) => commitOf(config, each, signers));
     for (const place of places)
       await place.database.write(async (tx) => {
@@ -43,6 +47,7 @@ export async function fillNodes(nodes: readonly GuardianNode[], backups: number)
       });
   }
   for (const { database } of places) await database.close();
+  return config;
 }
 
 async function openPlace({ folder }: GuardianNode, at: number): Promise<Place> {

@@ -46,7 +46,7 @@ export async function foundSolo(world: World, database: 'sqlite' | 'postgresql' 
   }
 }
 
-async function liftRateLimits(node: GuardianNode): Promise<void> {
+export async function liftRateLimits(node: GuardianNode): Promise<void> {
   const path = join(node.folder, 'node.json');
   const file = JSON.parse(await readFile(path, 'utf8')) as object;
   const rateLimits = Object.fromEntries(BUCKETS.map((bucket) => [bucket, UNLIMITED]));
