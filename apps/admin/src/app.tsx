@@ -8,6 +8,7 @@ import { useAdminQuery, useConditions, useFederation, useMe } from './api/querie
 import { SignInForm } from './modules/auth/sign-in-form.js';
 import { SignInPage } from './modules/auth/sign-in-page.js';
 import { StepUpProvider } from './modules/auth/step-up.js';
+import { LanguageSync } from './modules/notifications/language-sync.js';
 import { Frame } from './shell/frame.js';
 import { Loading } from './shell/loading.js';
 import { OutsideFrame } from './shell/outside-frame.js';
@@ -121,7 +122,7 @@ export function App(): React.JSX.Element {
         <Frame me={me.data}>
           <Screens />
         </Frame>
-        {isOut ? <SignInAgain /> : null}
+        {isOut ? <SignInAgain /> : <LanguageSync />}
       </StepUpProvider>
     );
   }

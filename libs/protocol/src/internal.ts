@@ -76,6 +76,18 @@ export {
 export type { CaseWill } from './api/admin/case-will.js';
 export { willMatchRequest, type WillMatchRequest } from './api/admin/case-actions.js';
 export { overrideScope, type OverrideScope } from './recovery/override-scope.js';
+export { isSignInRefusal } from './api/admin/mail.js';
+export {
+  caseReference,
+  ntfyRequest,
+  type NtfyRequest,
+  ntfyResponse,
+  type NtfyResponse,
+  operatorLanguage,
+  type OperatorLanguage,
+  ownLanguageRequest,
+  type OwnLanguageRequest,
+} from './api/admin/operator-notifications.js';
 export { rehearsalMailBody, rehearsalMailResponse, rehearsalQueryResponse } from './api/rehearsal.js';
 export {
   countedRehearsals,

@@ -90,6 +90,8 @@ export const SHARED_SETTINGS: Readonly<Record<SettingKind, Place>> = Object.free
   'mail-sent-at': 'in the file',
   'membership-mark': 'in the file',
   'newest-evidence': 'in the file',
+  ntfy: 'in the file',
+  'operator-languages': 'in the file',
   'pending-claim': 'in the file',
   'pending-history': 'in the file',
   'plan-keys-cursor': 'in the file',

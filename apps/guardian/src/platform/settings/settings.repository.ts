@@ -58,6 +58,10 @@ export type SettingName =
   | 'last-write-check'
   /** Changes with every piece of evidence. */
   | 'newest-evidence'
+  /** The operators' ntfy topic. */
+  | 'ntfy'
+  /** The language of each operator's mail. */
+  | 'operator-languages'
   /** Marks a claim, or a backup, by its id, whose record is still to be fetched. */
   | `pending-claim/${string}`
   | `pending-history/${string}`

@@ -40,6 +40,10 @@ export const mailRequest = z.strictObject({
 });
 export type MailRequest = z.infer<typeof mailRequest>;
 
+/** Whether an error that a node reports says that the mail server refused the credentials, or demands some (RFC 4954 §6). */
+export const isSignInRefusal = (error: string): boolean =>
+  /^(?:mail server: )?(?:AUTH [\w-]+: 5\d\d|[A-Z ]+: 530\b(?!.*STARTTLS))/.test(error);
+
 /** Mail queues: notifications to owners and the people in their plans, mail to operators, and confirmation codes. */
 export const MAIL_QUEUES = ['notices', 'operators', 'codes'] as const;
 export type MailQueueName = (typeof MAIL_QUEUES)[number];

@@ -37,12 +37,12 @@ export class MailQueueService {
    * @returns Null if the server accepted the message; its reply if the mailbox does not exist, which is final.
    * @throws MailError for every other failure, and if no server is configured. The outbox then retries.
    */
-  async send(queue: MailQueueName, mail: Mail): Promise<string | null> {
+  async send(queue: MailQueueName, mail: Mail, signal?: AbortSignal): Promise<string | null> {
     const settings = await this.settings.find();
     if (settings === null) throw new MailError(NO_SERVER, false);
     let rejection: string | null = null;
     try {
-      await this.mailer.send(settings, mail);
+      await this.mailer.send(settings, mail, signal);
     } catch (error) {
       if (!(error instanceof MailError)) throw error;
       const { message, isFinal } = error;

@@ -3,6 +3,13 @@ import { AuthModule } from '../../auth/auth.module.js';
 import { BackupsModule } from '../../backups/backups.module.js';
 import { CasesModule } from '../../cases/cases.module.js';
 import { ClaimsModule } from '../../claims/claims.module.js';
+import { NtfySettingsRepository } from '../ntfy/ntfy-settings.repository.js';
+import { NtfyClient } from '../ntfy/ntfy.client.js';
+import { NtfyController } from '../ntfy/ntfy.controller.js';
+import { NtfyService } from '../ntfy/ntfy.service.js';
+import { OperatorChannelsService } from '../operator-channels.service.js';
+import { OperatorLanguageController } from '../operator-language.controller.js';
+import { OperatorLanguageRepository } from '../operator-language.repository.js';
 import { NotificationQueueModule } from '../queue/notification-queue.module.js';
 import { ClaimMailController } from './claimant/claim-mail.controller.js';
 import { ClaimantMailService } from './claimant/claimant-mail.service.js';
@@ -22,10 +29,16 @@ import { OperatorMailDeliveryService } from './operator-mail-delivery.service.js
 import { OperatorMailService } from './operator-mail.service.js';
 import { SmtpClient } from './smtp.client.js';
 
-/** Mail to owners, the people they named, and operators. */
+/** Mail to owners, the people they named, and operators, who can get the same messages through ntfy. */
 @Module({
   imports: [AuthModule, BackupsModule, CasesModule, ClaimsModule, NotificationQueueModule],
-  controllers: [ClaimMailController, MailController, GuardianChangeController],
+  controllers: [
+    ClaimMailController,
+    MailController,
+    GuardianChangeController,
+    NtfyController,
+    OperatorLanguageController,
+  ],
   providers: [
     ClaimantMailService,
     ClaimantTurnService,
@@ -38,6 +51,11 @@ import { SmtpClient } from './smtp.client.js';
     MailSettingsRepository,
     MailTurnService,
     NotificationMailService,
+    NtfyClient,
+    NtfyService,
+    NtfySettingsRepository,
+    OperatorChannelsService,
+    OperatorLanguageRepository,
     OperatorMailDeliveryService,
     OperatorMailService,
     SmtpClient,
@@ -48,7 +66,11 @@ import { SmtpClient } from './smtp.client.js';
     MailQueueService,
     MailSettingsRepository,
     MailTurnService,
+    NtfyClient,
+    NtfySettingsRepository,
+    OperatorLanguageRepository,
     OperatorMailService,
+    SmtpClient,
   ],
 })
 export class MailModule {}

@@ -6,6 +6,8 @@ import { isLoopback } from '../../../platform/config/node-config.js';
 import { Database } from '../../../platform/database/index.js';
 import type { OperatorCaller } from '../../../platform/http/index.js';
 import { defineProblems } from '../../../platform/problem/index.js';
+import { OperatorLanguageRepository } from '../operator-language.repository.js';
+import { OPERATOR_MESSAGES } from './operator-templates.js';
 import { OperatorMailService } from './operator-mail.service.js';
 import { MailQueueService } from './mail-queue.service.js';
 import { type MailSettings, MailSettingsRepository } from './mail-settings.repository.js';
@@ -29,6 +31,7 @@ export class MailService {
     private readonly smtp: SmtpClient,
     private readonly operatorMail: OperatorMailService,
     private readonly queues: MailQueueService,
+    private readonly languages: OperatorLanguageRepository,
     private readonly audit: AuditRepository,
     private readonly clock: Clock,
   ) {}
@@ -78,8 +81,9 @@ export class MailService {
    * @throws ProblemError MAIL_NOT_SET, or MAIL_REFUSED with the server's reply.
    */
   async test(operator: OperatorCaller, to: string): Promise<number> {
-    const text = 'Your Wardkeep node sent this test email, so its mail settings work.\n';
-    await this.#withServer((settings) => this.smtp.send(settings, { to, subject: 'Wardkeep: Test email', text }));
+    const { subject, text } = OPERATOR_MESSAGES[await this.languages.get(operator.name)].testMail;
+    const mail = { to, subject: `Wardkeep: ${subject}`, text: `${text}\n` };
+    await this.#withServer((settings) => this.smtp.send(settings, mail));
     await this.database.write(async (tx) => {
       await this.queues.retry(tx);
       await this.audit.record(tx, operator, 'mail.test', to);

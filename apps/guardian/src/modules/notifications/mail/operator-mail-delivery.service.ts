@@ -1,15 +1,22 @@
 import { Injectable } from '@nestjs/common';
+import { fromUtf8, utf8 } from '@wardkeep/crypto/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { NodeConfig } from '../../../platform/config/node-config.js';
-import { Database } from '../../../platform/database/index.js';
+import { Database, type Tx } from '../../../platform/database/index.js';
 import { OutboxService, type Delivery } from '../../../platform/outbox/outbox.service.js';
 import { SettingsRepository } from '../../../platform/settings/settings.repository.js';
 import { CaseTasksService } from '../../cases/case-tasks.service.js';
 import { FederationService } from '../../membership/federation.service.js';
-import { MailQueueService } from './mail-queue.service.js';
-import { isOperatorMailReason, renderOperatorMail } from './operator-templates.js';
+import { adminLink } from '../admin-link.js';
+import { type OperatorChannel, OperatorChannelsService } from '../operator-channels.service.js';
+import { findTopic, isOperatorMailReason, type OperatorMailReason, reasonOf } from './operator-templates.js';
 
-/** Renders and sends queued operator mail. Tasks are read at delivery, so that the mail is never out of date. */
+/** Minimum interval between messages on a channel for one reason, because anyone can open claims without limit. */
+const QUIET_MS = 15 * 60_000;
+/** An undelivered message expires after this time, because it would only confuse. */
+const LIFETIME_MS = 3 * 24 * 3_600_000;
+
+/** Queues and sends mail and ntfy messages to operators. Tasks are read at delivery, so that a message is never out of date. */
 @Injectable()
 export class OperatorMailDeliveryService {
   constructor(
@@ -20,27 +27,45 @@ export class OperatorMailDeliveryService {
     private readonly outbox: OutboxService,
     private readonly settings: SettingsRepository,
     private readonly tasks: CaseTasksService,
-    private readonly queues: MailQueueService,
+    private readonly channels: OperatorChannelsService,
   ) {
-    this.outbox.register('mail', (delivery) => this.#send(delivery));
+    this.outbox.register('mail', (delivery) => this.#send('mail', delivery));
+    this.outbox.register('ntfy', (delivery) => this.#send('ntfy', delivery));
   }
 
-  async #send({ destination, payload }: Delivery): Promise<void> {
-    const config = await this.federation.find();
-    if (config === null) return;
-    const reason = Buffer.from(payload).toString('utf8');
-    const self = this.federation.findSelf(config.current);
-    if (!isOperatorMailReason(reason) || self === null) return;
-    const written = renderOperatorMail(reason, {
-      federation: config.name,
-      guardian: self.name,
-      adminUrl: this.config.file.adminUrl,
-      tasks: (await this.tasks.listWaiting()).map(({ kind }) => kind),
+  async enqueue(tx: Tx, channel: OperatorChannel, reason: OperatorMailReason): Promise<void> {
+    const now = this.clock.now();
+    const key = `${reason}/${channel.destination}`;
+    const sentAt = await this.settings.find(`mail-sent-at/${key}`, tx);
+    await this.outbox.enqueue(tx, {
+      ...channel,
+      // It changes with each delivery, so that the message just sent does not absorb the next.
+      dedupeKey: sentAt === null ? `mail/${key}` : `mail/${key}/${sentAt}`,
+      payload: utf8(reason),
+      // If the clock was set back, `sentAt` lies in the future and must not delay the message.
+      notBefore: sentAt === null ? now : Math.min(Number(sentAt), now) + QUIET_MS,
+      expiresAt: now + LIFETIME_MS,
     });
-    if (written === null) return;
+  }
+
+  async #send(kind: OperatorChannel['kind'], { destination, payload, signal }: Delivery): Promise<void> {
+    const membership = await this.federation.find();
+    if (membership === null) return;
+    const reason = fromUtf8(payload);
+    const self = this.federation.findSelf(membership.current);
+    if (!isOperatorMailReason(reason) || self === null) return;
+    const tasks = await this.tasks.listWaiting();
+    const topic = findTopic(reason, tasks);
+    if (topic === null) return;
+    const link = adminLink(this.config.file, topic.page);
+    const channel = { kind, destination };
     // A rejection starts the quiet time too, or every new claim would cause another attempt.
-    await this.queues.send('operators', { to: destination, ...written });
+    await this.channels.send(channel, { ...topic, federation: membership.name, guardian: self.name, link }, signal);
     const sentAt = String(this.clock.now());
     await this.database.write((tx) => this.settings.save(tx, `mail-sent-at/${reason}/${destination}`, sentAt));
+    // While a slow server held this message, the outbox dropped those about newer tasks as its duplicates.
+    const told = new Set(tasks.map(({ key }) => key));
+    if ((await this.tasks.listWaiting()).some((task) => !told.has(task.key) && reasonOf([task.kind]) === reason))
+      await this.database.write((tx) => this.enqueue(tx, channel, reason));
   }
 }

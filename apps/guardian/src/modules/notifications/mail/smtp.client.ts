@@ -43,14 +43,14 @@ export class SmtpClient {
   ) {}
 
   /** @throws MailError with the server's reply or the network error. */
-  async send(settings: MailSettings, { hidden = {}, ...mail }: Mail): Promise<void> {
+  async send(settings: MailSettings, { hidden = {}, ...mail }: Mail, signal?: AbortSignal): Promise<void> {
     const { transport, secrets } = await this.#createTransport(settings, TIMEOUT_MS);
     const { from } = settings;
     try {
       // Given as objects, so that nodemailer does not read a name or an address as a list.
       const to = { name: '', address: mail.to };
       const headers = { ...mail.headers, 'Auto-Submitted': 'auto-generated' };
-      await transport.sendMail({ ...mail, from: parseMailSender(from) ?? from, to, headers });
+      await transport.sendMail({ ...mail, from: parseMailSender(from) ?? from, to, headers, signal });
     } catch (error) {
       // The cause is left out because its text is not redacted.
       const redacted = new Map([...secrets, ...spellingsOf(hidden)]);

@@ -1,7 +1,5 @@
-import { request as httpRequest } from 'node:http';
-import { request as httpsRequest } from 'node:https';
 import { Injectable } from '@nestjs/common';
-import { encodeBase64url, sha256, utf8 } from '@wardkeep/crypto/internal';
+import { encodeBase64url, sha256 } from '@wardkeep/crypto/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import {
@@ -11,13 +9,12 @@ import {
   RetryLaterError,
 } from '../../../platform/outbox/outbox.service.js';
 import { type EndpointResponse, findPauseEnd, isAccepted, isPermanentFailure } from '../queue/http-response.js';
+import { postJson } from '../queue/post-json.js';
 import { type WebhookSettings, WebhookSettingsRepository } from './webhook-settings.repository.js';
 
 /** The outbox kinds whose senders use this client. */
 export const WEBHOOK_KINDS = ['webhook', 'alert-webhook'] as const;
 
-/** Standard Webhooks recommends 15 to 30 seconds. */
-const TIMEOUT_MS = 15_000;
 const ENDPOINT = 'webhook';
 const GONE = 410;
 
@@ -50,23 +47,33 @@ export class WebhookClient {
    * @returns True if the endpoint accepted the event; false if no webhook is set.
    * @throws Error that tells the outbox whether and when to retry.
    */
-  async post(event: WebhookEvent, { payload, signal }: Pick<Delivery, 'payload' | 'signal'>): Promise<boolean> {
+  async post(event: WebhookEvent, attempt: Pick<Delivery, 'payload' | 'signal'>): Promise<boolean> {
     const settings = await this.settings.find();
     if (settings === null) return false;
     if (settings.disabledAt !== undefined) throw new DeliveryStoppedError(failureOf(GONE));
     await this.outbox.requireUnpaused(ENDPOINT);
+    const response = await this.send(settings, event, attempt);
+    if (isAccepted(response)) return true;
+    throw await this.#recordFailure(settings, response);
+  }
+
+  /** Only signs and posts, so that it works without the database. */
+  async send(
+    settings: WebhookSettings,
+    event: WebhookEvent,
+    { payload, signal }: Pick<Delivery, 'payload' | 'signal'>,
+  ): Promise<EndpointResponse> {
     // Loaded lazily, because most nodes have no webhook.
     const { Webhook } = await import('standardwebhooks');
     const body = JSON.stringify(event);
     const id = `msg_${encodeBase64url(sha256(payload))}`;
     const now = this.clock.now();
-    const response = await post(settings.url, utf8(body), signal, {
+    const headers = {
       'webhook-id': id,
       'webhook-timestamp': String(Math.floor(now / 1000)),
       'webhook-signature': new Webhook(settings.secret).sign(id, new Date(now), body),
-    });
-    if (isAccepted(response)) return true;
-    throw await this.#recordFailure(settings, response);
+    } satisfies WebhookHeaders;
+    return postJson(new URL(settings.url), body, headers, signal);
   }
 
   /** Ends a pause, and retries every failed or stopped message once the transaction commits. */
@@ -94,27 +101,3 @@ export class WebhookClient {
 }
 
 const failureOf = (status: number): string => `webhook responded with status ${String(status)}`;
-
-/** Follows no redirect and ignores the response body: an admin chose the URL, but the response is untrusted. */
-function post(
-  url: string,
-  body: Uint8Array,
-  stopping: AbortSignal,
-  headers: WebhookHeaders,
-): Promise<EndpointResponse> {
-  const signal = AbortSignal.any([stopping, AbortSignal.timeout(TIMEOUT_MS)]);
-  const options = {
-    method: 'POST',
-    signal,
-    headers: { 'content-type': 'application/json', ...headers, 'content-length': String(body.length) },
-  };
-  return new Promise((resolve, reject) => {
-    const start = url.startsWith('https:') ? httpsRequest : httpRequest;
-    const sent = start(url, { ...options, agent: false }, (response) => {
-      resolve({ status: response.statusCode ?? 0, retryAfter: response.headers['retry-after'] });
-      response.destroy();
-    });
-    sent.on('error', reject);
-    sent.end(body);
-  });
-}

@@ -1,0 +1,69 @@
+import { Button, Stack, TextInput } from '@mantine/core';
+import { ownMailRequest } from '@wardkeep/protocol/internal';
+import { AS_TYPED, ErrorNotice, Form, SectionCard } from '@wardkeep/ui';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useAdminQuery, useMe } from '../../api/queries.js';
+import { nothing } from '../../api/request.js';
+import { useAction } from '../../api/use-action.js';
+import { MailSetup } from './mail-setup.js';
+import { NtfyForm } from './ntfy-form.js';
+
+function OwnAddress(): React.JSX.Element {
+  const { t } = useTranslation();
+  const [address, setAddress] = useState(useMe().data?.mail ?? '');
+  const [isWrong, setWrong] = useState(false);
+  const save = useAction('setOwnMail', nothing, { refetch: ['me', 'operators'], done: t('mail.saved') });
+  const submit = (): void => {
+    const parsed = ownMailRequest.safeParse({ address: address.trim() });
+    setWrong(!parsed.success);
+    if (parsed.success) save.mutate({ body: parsed.data });
+  };
+  return (
+    <SectionCard title={t('ownMail.title')}>
+      <Form noValidate onSubmit={submit}>
+        <Stack>
+          <TextInput
+            {...AS_TYPED}
+            inputMode="email"
+            autoComplete="email"
+            label={t('mail.ownAddress')}
+            error={isWrong ? t('fields.address') : null}
+            value={address}
+            onChange={(event) => setAddress(event.currentTarget.value)}
+          />
+          <ErrorNotice error={save.error} />
+          <div>
+            <Button type="submit" variant="light" loading={save.isPending}>
+              {t('mail.useAddress')}
+            </Button>
+          </div>
+        </Stack>
+      </Form>
+    </SectionCard>
+  );
+}
+
+/** The notification settings of a new node: ntfy, and optional mail. */
+export function AlertsSetup(): React.JSX.Element {
+  const { t } = useTranslation();
+  const hasServer = (useAdminQuery('mail').data?.settings ?? null) !== null;
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <Stack>
+      <NtfyForm />
+      {hasServer || isOpen ? (
+        <MailSetup />
+      ) : (
+        <SectionCard title={t('mail.optional')} text={t('mail.consequence')}>
+          <div>
+            <Button variant="light" onClick={() => setOpen(true)}>
+              {t('mail.setUp')}
+            </Button>
+          </div>
+        </SectionCard>
+      )}
+      {hasServer ? <OwnAddress /> : null}
+    </Stack>
+  );
+}

@@ -1,0 +1,35 @@
+/** Mail and ntfy messages to operators. In a task, `text` is its line in the list of what waits. */
+export const operatorEn = {
+  veto: {
+    subject: 'An owner has vetoed a claim',
+    text: "An owner has vetoed a claim. The claimant may be an impostor, or the owner's device may be in the wrong hands.",
+  },
+  repair: {
+    subject: 'Backups need repair',
+    text: 'Some backups are under-replicated. This node proposes a refresh to restore the missing shares. If automatic repair is on, it agrees after at least 24 hours.',
+  },
+  admit: { subject: 'A new inheritance claim needs admission', text: 'Admit an inheritance claim' },
+  vote: { subject: 'A case needs your vote', text: 'Vote on a claim' },
+  'check-death': { subject: 'A death needs verifying', text: 'Verify a death from more than a copy' },
+  'confirm-name': { subject: 'A name needs confirming', text: 'Confirm a further name of a deceased' },
+  override: { subject: 'An override needs your decision', text: 'Decide on an override of an owner key' },
+  match: { subject: 'An inheritance needs your match', text: 'Sign the match, so that the waiting period can start' },
+  'match-will': {
+    subject: 'A will needs your match',
+    text: 'Meet a claimant again, and confirm that a will is theirs',
+  },
+  rematch: { subject: 'A match needs updating', text: 'Update your match for a new beneficiary or backup' },
+  documents: { subject: 'A match lacks a required document', text: 'Add a required document to your match' },
+  unlock: { subject: 'A guess limit needs your decision', text: 'Decide whether to allow more guesses' },
+  testMail: { subject: 'Test email', text: 'Your Wardkeep node sent this test email, so its mail settings work.' },
+  testNtfy: {
+    subject: 'Test notification',
+    text: 'Tasks and alerts of your node will arrive here. Tap to open the admin app.',
+  },
+  waiting: 'Waiting for this guardian:',
+  cases: (count: number): string => (count === 1 ? '1 case' : `${String(count)} cases`),
+  open: (guardian: string): string => `Open it in the admin app of ${guardian}:`,
+  tunnel: 'This link works on the machine of the node, or while your SSH tunnel to it is open.',
+};
+
+export type OperatorMessages = typeof operatorEn;

@@ -1,0 +1,46 @@
+import type { OperatorMessages } from './operator.en.js';
+
+export const operatorEs: OperatorMessages = {
+  veto: {
+    subject: 'Un titular ha vetado una solicitud',
+    text: 'Un titular ha vetado una solicitud. Puede que el solicitante sea un impostor o que el dispositivo del titular esté en malas manos.',
+  },
+  repair: {
+    subject: 'Hay copias que necesitan reparación',
+    text: 'Algunas copias no están en suficientes guardianes. Este nodo propone una renovación para reponer los fragmentos que faltan. Si la reparación automática está activada, la acepta pasadas al menos 24 horas.',
+  },
+  admit: { subject: 'Una nueva solicitud de herencia espera su admisión', text: 'Admitir una solicitud de herencia' },
+  vote: { subject: 'Un caso necesita su voto', text: 'Votar una solicitud' },
+  'check-death': {
+    subject: 'Hay que verificar un fallecimiento',
+    text: 'Verificar un fallecimiento con algo más que una copia',
+  },
+  'confirm-name': { subject: 'Hay que confirmar un nombre', text: 'Confirmar otro nombre de una persona fallecida' },
+  override: { subject: 'Una anulación necesita su decisión', text: 'Decidir si se anula la clave de un titular' },
+  match: { subject: 'Una herencia necesita su cotejo', text: 'Firmar el cotejo para que empiece el plazo de espera' },
+  'match-will': {
+    subject: 'Un testamento necesita su cotejo',
+    text: 'Reunirse de nuevo con un solicitante y confirmar que un testamento es suyo',
+  },
+  rematch: {
+    subject: 'Hay que actualizar un cotejo',
+    text: 'Actualizar su cotejo por un nuevo beneficiario o una nueva copia',
+  },
+  documents: {
+    subject: 'A un cotejo le falta un documento obligatorio',
+    text: 'Añadir un documento obligatorio a su cotejo',
+  },
+  unlock: { subject: 'Un límite de intentos necesita su decisión', text: 'Decidir si se permiten más intentos' },
+  testMail: {
+    subject: 'Correo de prueba',
+    text: 'Su nodo de Wardkeep ha enviado este correo de prueba: sus ajustes de correo funcionan.',
+  },
+  testNtfy: {
+    subject: 'Notificación de prueba',
+    text: 'Las tareas y alertas de su nodo llegarán aquí. Toque para abrir la aplicación de administración.',
+  },
+  waiting: 'Pendiente para este guardián:',
+  cases: (count) => (count === 1 ? '1 caso' : `${String(count)} casos`),
+  open: (guardian) => `Ábralo en la aplicación de administración de ${guardian}:`,
+  tunnel: 'Este enlace funciona en el equipo del nodo, o mientras tenga abierto su túnel SSH.',
+};
