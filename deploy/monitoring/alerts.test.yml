@@ -212,3 +212,33 @@ tests:
       - eval_time: 20m
         expr: count by (alertname, instance, severity) (ALERTS{alertstate="firing"})
         exp_samples: []
+
+  - name: database-failure is raised
+    interval: 1m
+    input_series:
+      - { series: 'wardkeep_condition{job="wardkeep", instance="a", condition="database-failure"}', values: '0 1' }
+    promql_expr_test:
+      - eval_time: 1m
+        expr: count by (alertname, instance, severity) (ALERTS{alertstate="firing"})
+        exp_samples:
+          - { labels: '{alertname="WardkeepDatabaseFailure", instance="a", severity="critical"}', value: 1 }
+
+  - name: enrolment-stopped is raised
+    interval: 1m
+    input_series:
+      - { series: 'wardkeep_condition{job="wardkeep", instance="a", condition="enrolment-stopped"}', values: '0 1' }
+    promql_expr_test:
+      - eval_time: 1m
+        expr: count by (alertname, instance, severity) (ALERTS{alertstate="firing"})
+        exp_samples:
+          - { labels: '{alertname="WardkeepEnrolmentStopped", instance="a", severity="warning"}', value: 1 }
+
+  - name: rejected-warning is raised
+    interval: 1m
+    input_series:
+      - { series: 'wardkeep_condition{job="wardkeep", instance="a", condition="rejected-warning"}', values: '0 1' }
+    promql_expr_test:
+      - eval_time: 1m
+        expr: count by (alertname, instance, severity) (ALERTS{alertstate="firing"})
+        exp_samples:
+          - { labels: '{alertname="WardkeepRejectedWarning", instance="a", severity="warning"}', value: 1 }

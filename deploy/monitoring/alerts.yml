@@ -67,6 +67,13 @@ groups:
           summary: This node is sealed
           description: Unseal it in the admin app, or with "wardkeep guardian unseal". Until then it serves no one.
 
+      - alert: WardkeepDatabaseFailure
+        expr: wardkeep_condition{condition="database-failure"} == 1
+        labels: { severity: critical }
+        annotations:
+          summary: This node cannot save anything
+          description: Free some disk space, or bring the disk or the database server back. If the data is lost, restore the node from its share file.
+
       - alert: WardkeepQuorumLost
         expr: wardkeep_condition{condition="quorum-lost"} == 1
         labels: { severity: critical }
@@ -102,12 +109,26 @@ groups:
           summary: The TLS certificate expires soon or has expired
           description: Renew the certificate, then reload the proxy or the node that serves it. Check why automatic renewal failed.
 
+      - alert: WardkeepEnrolmentStopped
+        expr: wardkeep_condition{condition="enrolment-stopped"} == 1
+        labels: { severity: warning }
+        annotations:
+          summary: Nobody can make or renew a backup
+          description: Bring the unavailable guardians back. Existing backups are kept.
+
       - alert: WardkeepPeerDown
         expr: wardkeep_condition{condition="peer-down"} == 1
         labels: { severity: warning }
         annotations:
           summary: Another guardian is unavailable
           description: Contact its operator. If the guardian is gone for good, replace it in a reshare.
+
+      - alert: WardkeepRejectedWarning
+        expr: wardkeep_condition{condition="rejected-warning"} == 1
+        labels: { severity: warning }
+        annotations:
+          summary: An owner could not be warned
+          description: Open the waiting cases, and contact the owner another way. Tell the other guardians.
 
       - alert: WardkeepUnderReplicatedBackups
         expr: wardkeep_condition{condition="under-replicated-backups"} == 1

@@ -17,6 +17,13 @@ export {
   nameStateOf,
   requireClaimedName,
 } from './inheritance/names.js';
+export { conditionsQuery, type ConditionsQuery } from './api/admin/conditions.js';
+export {
+  OUTAGE_CONDITION_IDS,
+  type OutageCause,
+  outageCauseOf,
+  VERSION_2_CONDITION_IDS,
+} from './monitoring/conditions.js';
 export { NAME_PROOFS } from './statements/inheritance.js';
 export { HOLDINGS_AT_ONCE, holdingsBody, holdingsResponse } from './api/peer-versions.js';
 export {

@@ -11,7 +11,8 @@ import { formatTime } from '../terminal/time.js';
 /** @returns Null for a node that still runs a release without health conditions. */
 export async function findConditions(node: NodeConsole): Promise<ConditionsResponse | null> {
   try {
-    return await node.send({ ...ADMIN_ROUTES.conditions, answer: conditionsResponse });
+    const { method, path } = ADMIN_ROUTES.conditions;
+    return await node.send({ method, path: `${path}?version=2`, answer: conditionsResponse });
   } catch (error) {
     if (error instanceof NodeError && error.code === 'NOT_FOUND') return null;
     throw error;

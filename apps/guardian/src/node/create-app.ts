@@ -20,7 +20,6 @@ import { assertRoutesGuarded } from '../platform/http/routes.js';
 import { nestLogger } from '../platform/logging/logger.js';
 import type { NodeResources } from '../platform/platform.module.js';
 import { RollbackService } from '../platform/rollback/rollback.service.js';
-import { SettingsRepository } from '../platform/settings/settings.repository.js';
 import { AppFolder } from '../platform/web/app-folder.js';
 import { WebPages } from '../platform/web/web-pages.js';
 
@@ -39,11 +38,11 @@ export async function createApp(
   seal: SealParts,
   uploads: RestoreUploadService,
 ): Promise<BuiltApp> {
-  const { config, database } = resources;
+  const { config } = resources;
   const folders = { public: new AppFolder(config.portalApp), admin: new AppFolder(config.adminApp) };
   const pages = new WebPages(folders, resources.rng);
   const app = await build(AppModule.with(resources, seal, uploads), pages, resources);
-  const readiness = new DatabaseReadiness(database, app.get(SettingsRepository));
+  const readiness = app.get(DatabaseReadiness);
   app.get(ReadinessService).add('database', () => readiness.check());
   app.get(OpenApiController).attach(app);
   const guardianOrigins = () => app.get(GuardianOriginsService, { strict: false }).list();

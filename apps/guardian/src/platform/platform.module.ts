@@ -5,6 +5,7 @@ import { Clock } from './clock/clock.js';
 import { RNG } from './clock/rng.js';
 import { NodeConfig } from './config/node-config.js';
 import { Database } from './database/index.js';
+import { DatabaseReadiness } from './health/database-readiness.js';
 import { DiskCapacityService } from './health/disk-capacity.service.js';
 import { HealthController } from './health/health.controller.js';
 import { ReadinessService } from './health/readiness.service.js';
@@ -40,7 +41,7 @@ const valuesOf = (resources: NodeResources): Provider[] => [
 
 const VALUES = [NodeConfig, Database, Keystore, ConnectionLimits, Clock, RNG, LOG];
 /** Providers without background work, which a sealed node has too. */
-const PASSIVE = [AuditRepository, ReadinessService, SettingsRepository];
+const PASSIVE = [AuditRepository, DatabaseReadiness, ReadinessService, SettingsRepository];
 const ACTIVE = [DiskCapacityService, OutboxService, RollbackService];
 
 /** Global infrastructure that every module can inject. */

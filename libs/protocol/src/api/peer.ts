@@ -224,6 +224,8 @@ export const helloResponse = z.object({
   configId: statementIdField.nullable(),
   /** Set if the node is sealed: it runs without its keys and serves no other protocol route. */
   sealed: z.literal(true).optional(),
+  /** Set if the node cannot take new backups and claims: DISK_FULL, DATABASE_READ_ONLY, DATABASE_UNAVAILABLE or NOT_ACTING. */
+  unready: z.string().optional(),
 });
 export type HelloResponse = z.infer<typeof helloResponse>;
 

@@ -3,12 +3,15 @@
 /** Most severe first. An id never changes, because alert rules and webhook receivers depend on it. */
 export const CONDITION_IDS = [
   'node-sealed',
+  'database-failure',
   'quorum-lost',
   'quorum-at-risk',
   'damaged-backups',
   'disk-space',
   'certificate-expiry',
+  'enrolment-stopped',
   'peer-down',
+  'rejected-warning',
   'under-replicated-backups',
   'incomplete-records',
   'stalled-reshare',
@@ -18,6 +21,21 @@ export const CONDITION_IDS = [
   'version-skew',
 ] as const;
 export type ConditionId = (typeof CONDITION_IDS)[number];
+
+/** Programs before 0.7.0 reject a response that has one of these ids. */
+export const VERSION_2_CONDITION_IDS: readonly ConditionId[] = [
+  'database-failure',
+  'enrolment-stopped',
+  'rejected-warning',
+];
+
+/** One outage can cause all of these. Alerts and the admin app report them as one problem. */
+export const OUTAGE_CONDITION_IDS: readonly ConditionId[] = [
+  'quorum-lost',
+  'quorum-at-risk',
+  'enrolment-stopped',
+  'peer-down',
+];
 
 /** `critical`: recoveries fail, or one more fault makes them fail. `warning`: act within days. */
 export const CONDITION_SEVERITIES = ['critical', 'warning'] as const;
@@ -47,6 +65,17 @@ export const CONDITIONS: Readonly<Record<ConditionId, ConditionDefinition>> = {
     screen: '/',
     raiseAfterMinutes: 10,
     clearAfterMinutes: 0,
+  },
+  /** The database cannot be written: its disk is full or read-only, its file is gone, or its server does not respond. */
+  'database-failure': {
+    severity: 'critical',
+    scope: 'node',
+    summary: 'This node cannot save anything',
+    remedy:
+      'Free some disk space, or bring the disk or the database server back. If the data is lost, restore the node from its share file.',
+    screen: null,
+    raiseAfterMinutes: 10,
+    clearAfterMinutes: 5,
   },
   /** Fewer guardians are available than the approval threshold. This node counts while it is ready. */
   'quorum-lost': {
@@ -101,7 +130,17 @@ export const CONDITIONS: Readonly<Record<ConditionId, ConditionDefinition>> = {
     raiseAfterMinutes: 10,
     clearAfterMinutes: 0,
   },
-  /** A current guardian does not respond, is sealed, or responds with the wrong keys or protocol version. */
+  /** Fewer guardians are available than must store a new backup: one more than the recovery threshold, and at least the approval threshold. In 2-of-3 and 3-of-4 that is all of them. */
+  'enrolment-stopped': {
+    severity: 'warning',
+    scope: 'federation',
+    summary: 'Nobody can make or renew a backup',
+    remedy: 'Bring the unavailable guardians back. Existing backups are kept.',
+    screen: '/federation',
+    raiseAfterMinutes: 10,
+    clearAfterMinutes: 5,
+  },
+  /** A current guardian does not respond, is sealed, has the wrong keys or protocol version, or reports that it is not ready, for example because its disk is full. */
   'peer-down': {
     severity: 'warning',
     scope: 'federation',
@@ -110,6 +149,16 @@ export const CONDITIONS: Readonly<Record<ConditionId, ConditionDefinition>> = {
     screen: '/federation',
     raiseAfterMinutes: 10,
     clearAfterMinutes: 5,
+  },
+  /** A mail server or push service permanently rejected the warning about a claim that is still open, and no other channel reached the owner. */
+  'rejected-warning': {
+    severity: 'warning',
+    scope: 'node',
+    summary: 'An owner could not be warned',
+    remedy: 'Open the waiting cases, and contact the owner another way. Tell the other guardians.',
+    screen: '/cases?show=waiting',
+    raiseAfterMinutes: 0,
+    clearAfterMinutes: 0,
   },
   /** The last comparison with the other guardians found backups that some of them lack. */
   'under-replicated-backups': {
@@ -186,6 +235,24 @@ export const CONDITIONS: Readonly<Record<ConditionId, ConditionDefinition>> = {
     clearAfterMinutes: 10,
   },
 };
+
+const OUTAGE_CAUSES = [
+  ['SEALED', 'sealed'],
+  ['DISK_FULL', 'diskFull'],
+  ['DATABASE_READ_ONLY', 'database'],
+  ['DATABASE_UNAVAILABLE', 'database'],
+  ['NOT_ACTING', 'notReady'],
+  ['PEER_CLOCK_SKEW', 'clock'],
+  ['KEYS_OUTDATED', 'mismatch'],
+  ['CARD_DIFFERS', 'mismatch'],
+  ['VERSION_DIFFERS', 'mismatch'],
+  ['NODE_EARLY_FORMAT', 'mismatch'],
+] as const;
+export type OutageCause = (typeof OUTAGE_CAUSES)[number][1] | 'unreachable';
+
+/** Groups the error codes of a probe by what the guardian's operator has to do. */
+export const outageCauseOf = (problem: string): OutageCause =>
+  OUTAGE_CAUSES.find(([code]) => code === problem)?.[1] ?? 'unreachable';
 
 const CERTIFICATE_NOTICE_MS = 14 * 86_400_000;
 

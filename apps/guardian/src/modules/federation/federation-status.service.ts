@@ -100,13 +100,15 @@ export class FederationStatusService {
     return { acting, putBack, superseded: putBack === null && this.federation.isSuperseded };
   }
 
-  /** Probes peers. Returns the error codes of those that failed, by index. */
+  /** Probes peers. Returns the error codes of those that failed or are not ready, by index. */
   async #probeOthers(membership: Membership, others: readonly number[]): Promise<ReadonlyMap<number, string>> {
     const problems = new Map<number, string>();
     await Promise.all(
       others.map(async (index) => {
         try {
-          await this.status.noteSuccess(index, await this.hello.probeMember(membership, index, HELLO_TIMEOUT_MS));
+          const hello = await this.hello.probeMember(membership, index, HELLO_TIMEOUT_MS);
+          await this.status.noteSuccess(index, hello);
+          if (hello.unready !== undefined) problems.set(index, hello.unready);
         } catch (error) {
           if (!(error instanceof HelloError)) throw error;
           this.status.noteFailure(index);

@@ -11,6 +11,7 @@ import {
 import { isEarlyCard } from '@wardkeep/protocol/early-format';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';
+import { ignoreStorageFault, STORAGE_FAULTS, type StorageFault } from '../../platform/database/storage-fault.js';
 import { AnnouncementRepository } from '../membership/announcement.repository.js';
 import { verifyCardCached } from '../membership/memoized-verifiers.js';
 import { NodeClient } from './node.client.js';
@@ -25,6 +26,8 @@ interface HelloResult {
   readonly clockDifferenceMs: number;
   readonly softwareVersion: string;
   readonly configId: string | null;
+  /** Why the peer says that it cannot serve. Releases before 0.7.0 never say so. */
+  readonly unready?: StorageFault | 'NOT_ACTING';
 }
 
 /** Why a probe failed. Safe to show to other guardians' operators. */
@@ -101,13 +104,20 @@ export class HelloClient {
       throw new HelloError('VERSION_DIFFERS');
     const hello = helloResponse.safeParse(response.body);
     if (!hello.success) throw new HelloError('ANSWER_INVALID');
-    const { card, softwareVersion, configId, time } = hello.data;
+    const { card, softwareVersion, configId, time, unready } = hello.data;
     if (isOutdated?.(hello.data) === true) throw new HelloError('KEYS_OUTDATED');
     if (!isCardOf(card, keys)) throw new HelloError(isEarlyCard(card) ? 'NODE_EARLY_FORMAT' : 'CARD_DIFFERS');
     if (hello.data.announcement !== announcement?.text) await this.#learn(hello.data.announcement, keys);
     // A sealed node responds to this probe, but serves nothing else.
     if (hello.data.sealed === true) throw new HelloError('SEALED');
-    return { latencyMs: response.elapsedMs, clockDifferenceMs: Math.round(time - middle), softwareVersion, configId };
+    return {
+      latencyMs: response.elapsedMs,
+      clockDifferenceMs: Math.round(time - middle),
+      softwareVersion,
+      configId,
+      // Only known codes pass, because a peer's reason ends up in mail.
+      ...(unready !== undefined && { unready: STORAGE_FAULTS.find((code) => code === unready) ?? 'NOT_ACTING' }),
+    };
   }
 
   /** Stores a newer announcement. An invalid one is ignored. */
@@ -120,7 +130,7 @@ export class HelloClient {
     } catch {
       return;
     }
-    await this.db.write((tx) => this.announcements.save(tx, announcement));
+    await this.db.write((tx) => this.announcements.save(tx, announcement)).catch(ignoreStorageFault);
   }
 }
 

@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { LIMITS } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
+import { ignoreStorageFault } from '../../platform/database/storage-fault.js';
 import { slowdownOf } from './pace.js';
 import { PeerRepository } from './peer.repository.js';
 
@@ -24,12 +25,14 @@ interface PeerSighting {
   readonly latencyMs: number;
   readonly clockDifferenceMs?: number;
   readonly softwareVersion?: string;
+  /** The error code with which a probed peer says that it cannot serve. */
+  readonly unready?: string;
 }
 
 /** Minimum interval between immediate retries of a peer that sends requests but is itself unreachable. */
 const RETURNED_EVERY_MS = 15_000;
-/** Minimum interval between database writes for routine requests. Probes write more often, so a quorum read seldom has to. */
-const STORE_EVERY_MS = 60_000;
+/** Stored measurements matter only for a peer that is still silent after this node's restart. */
+const STORE_EVERY_MS = 3 * 3_600_000;
 /** Covers several pull intervals, even in a large federation. */
 const OUTDATED_FOR_MS = 5 * 60_000;
 
@@ -40,10 +43,11 @@ export class PeerStatusService {
   readonly #seenAt = new Map<number, number>();
   /** When listeners were last notified about a peer that has not responded since. */
   readonly #notifiedAt = new Map<number, number>();
-  readonly #storedAt = new Map<number, number>();
+  readonly #sightings = new Map<number, PeerSighting>();
+  readonly #stored = new Map<number, { readonly at: number; readonly softwareVersion: string }>();
   /** When a peer last called with outdated keys, unless it has called with current ones since. */
   readonly #outdatedAt = new Map<number, number>();
-  /** The error code of the last probe, or null if it succeeded. */
+  /** The error code of the last probe, or null if it found the peer ready. */
   readonly #probeProblems = new Map<number, string | null>();
   /** This node's wall clock minus its monotonic clock, when it signed the last request that a peer accepted. */
   readonly #acceptedOffsets = new Map<number, number>();
@@ -91,18 +95,24 @@ export class PeerStatusService {
 
   async noteSuccess(index: number, sighting: PeerSighting): Promise<void> {
     this.noteResponse(index);
-    const isDetailed = sighting.softwareVersion !== undefined;
-    const elapsed = performance.now() - (this.#storedAt.get(index) ?? Number.NEGATIVE_INFINITY);
-    if (isDetailed) this.noteProbe(index, null);
-    if (!isDetailed && elapsed < STORE_EVERY_MS) return;
-    this.#storedAt.set(index, performance.now());
-    const { latencyMs, clockDifferenceMs, softwareVersion } = sighting;
-    await this.peers.save(index, {
-      last_seen_at: this.clock.now(),
-      latency_ms: latencyMs,
-      ...(clockDifferenceMs === undefined ? {} : { clock_difference_ms: clockDifferenceMs }),
-      ...(softwareVersion === undefined ? {} : { software_version: softwareVersion }),
-    });
+    this.#sightings.set(index, { ...this.#sightings.get(index), ...sighting });
+    const { latencyMs, clockDifferenceMs = null, softwareVersion, unready = null } = sighting;
+    // Only a probe reports the version.
+    if (softwareVersion === undefined) return;
+    this.noteProbe(index, unready);
+    const stored = this.#stored.get(index);
+    if (stored?.softwareVersion === softwareVersion && performance.now() - stored.at < STORE_EVERY_MS) return;
+    try {
+      await this.peers.save(index, {
+        last_seen_at: this.clock.now(),
+        latency_ms: latencyMs,
+        clock_difference_ms: clockDifferenceMs,
+        software_version: softwareVersion,
+      });
+      this.#stored.set(index, { at: performance.now(), softwareVersion });
+    } catch (error) {
+      ignoreStorageFault(error);
+    }
   }
 
   /** Records the outcome of a probe. Unlike other requests, a probe also fails for a peer that responds but cannot serve. */
@@ -139,14 +149,14 @@ export class PeerStatusService {
   async list(indexes?: readonly number[]): Promise<PeerStatus[]> {
     const rows = new Map((await this.peers.list()).map((row) => [row.guardian_index, row]));
     return [...(indexes ?? rows.keys())].map((index) => {
-      const row = rows.get(index);
+      const [row, seen] = [rows.get(index), this.#sightings.get(index)];
       return {
         index,
         reachable: this.#reachable.get(index) ?? null,
         lastSeenAt: Math.max(row?.last_seen_at ?? 0, this.#seenAt.get(index) ?? 0) || null,
-        clockDifferenceMs: row?.clock_difference_ms ?? null,
-        latencyMs: row?.latency_ms ?? null,
-        softwareVersion: row?.software_version ?? null,
+        clockDifferenceMs: seen?.clockDifferenceMs ?? row?.clock_difference_ms ?? null,
+        latencyMs: seen?.latencyMs ?? row?.latency_ms ?? null,
+        softwareVersion: seen?.softwareVersion ?? row?.software_version ?? null,
         portalDigest: row?.portal_digest ?? null,
         portalCheckedAt: row?.portal_checked_at ?? null,
       };

@@ -1,5 +1,6 @@
 import type { Tx } from './database.js';
 import { DatabaseUnavailableError, isRetryable, toDatabaseError } from './database-error.js';
+import { isStorageFault } from './storage-fault.js';
 import { type SqlExecutor, Transaction } from './transaction.js';
 
 /** A connection that can hold one transaction. */
@@ -35,6 +36,17 @@ const MAX_ATTEMPTS = 5;
 
 /** Time limit for one write, in milliseconds. A write blocks all other writes of the node. */
 export const TRANSACTION_TIMEOUT = 15_000;
+
+let storageFaults = 0;
+
+/** How many writes of this process have failed because of the storage. A change tells the readiness check to try one. */
+export const countStorageFaults = (): number => storageFaults;
+
+function failureOf(error: unknown): unknown {
+  const failure = toDatabaseError(error);
+  if (isStorageFault(failure)) storageFaults++;
+  return failure;
+}
 
 async function withTimeout(work: Promise<unknown>): Promise<unknown> {
   let timer: NodeJS.Timeout | undefined;
@@ -89,7 +101,7 @@ export class WriteQueue {
       } catch (error) {
         // Otherwise each further group would wait for its own time-out.
         if (error instanceof DatabaseUnavailableError) group.push(...this.#waiting.splice(0));
-        for (const each of group) each.reject(toDatabaseError(error));
+        for (const each of group) each.reject(failureOf(error));
       }
     }
     this.#draining = undefined;
@@ -130,7 +142,7 @@ export class WriteQueue {
       } catch (error) {
         if (isAlone || isRetryable(error) || !connection.isInTransaction()) throw error;
         await connection.rollbackToSavepoint();
-        outcomes.push({ error: toDatabaseError(error) });
+        outcomes.push({ error: failureOf(error) });
       } finally {
         tx.end();
       }

@@ -6,8 +6,11 @@ import type { Database, DatabaseLocation } from '../database/index.js';
 import { SettingsRepository } from '../settings/settings.repository.js';
 import { DatabaseReadiness } from './database-readiness.js';
 
-const readinessOf = (database: Database): DatabaseReadiness =>
-  new DatabaseReadiness(database, new SettingsRepository(database));
+const readinessOf = (database: Database, location: DatabaseLocation): DatabaseReadiness =>
+  new DatabaseReadiness(database, new SettingsRepository(database), {
+    database: location,
+    file: { freeBytesFloor: 0 },
+  });
 const lastWrite = (database: Database) => findRow(database, 'settings', { key: 'last-write-check' });
 
 /** Makes a database read-only, as after a failover. */
@@ -36,18 +39,21 @@ describeOnBothEngines('database readiness', (databases) => {
   it('is false while the database is read-only', async () => {
     const location = await databases.create();
     const database = await databases.open(location);
-    expect(await readinessOf(database).check()).toBe(true);
+    const readiness = readinessOf(database, location);
+    expect(await readiness.check()).toBe(true);
     await setReadOnly(location, database, true);
     const put = () => database.write((tx) => insertRow(tx, 'settings', { key: 'x', value: 'x' }));
     await expect(put()).rejects.toMatchObject({ code: 'DATABASE_READ_ONLY', status: 503 });
-    expect(await readinessOf(database).check()).toBe(false);
+    expect(await readiness.findFault()).toBe('DATABASE_READ_ONLY');
+    expect(await readinessOf(database, location).check()).toBe(false);
     await setReadOnly(location, database, false);
-    expect(await readinessOf(await databases.open(location)).check()).toBe(true);
+    expect(await readinessOf(await databases.open(location), location).check()).toBe(true);
   });
 
   it('costs one write for repeated checks', async () => {
-    const database = await databases.open();
-    const readiness = readinessOf(database);
+    const location = await databases.create();
+    const database = await databases.open(location);
+    const readiness = readinessOf(database, location);
     await Promise.all([readiness.check(), readiness.check()]);
     const first = await lastWrite(database);
     expect(first).not.toBeNull();

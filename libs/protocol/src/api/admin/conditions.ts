@@ -14,6 +14,10 @@ export const conditionFinding = z.object({
   count: z.int().nullable(),
   /** When the certificate expires, or the last share file was made. */
   at: timestampField.nullable(),
+  /** The unavailable guardians, each with the error code of its probe. Untrusted: a guardian writes its own contact. */
+  unavailable: z
+    .array(z.object({ index: indexField, name: z.string(), contact: z.string(), problem: z.string() }))
+    .optional(),
 });
 export type ConditionFinding = ReadonlyView<z.infer<typeof conditionFinding>>;
 
@@ -28,6 +32,10 @@ const conditionView = conditionFinding.extend({
   isClearing: z.boolean(),
 });
 export type ConditionView = ReadonlyView<z.infer<typeof conditionView>>;
+
+/** Version 1 omits the conditions that 0.7.0 added. A version above the node's lists all that it has. */
+export const conditionsQuery = z.object({ version: z.coerce.number().int().min(1).default(1) });
+export type ConditionsQuery = z.infer<typeof conditionsQuery>;
 
 /** GET /admin/v1/conditions. A sealed node serves it on the console only. Both lists have the most severe first. */
 export const conditionsResponse = z.object({

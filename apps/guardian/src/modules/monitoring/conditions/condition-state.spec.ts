@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { advance, type ConditionStates, finding, type Observations } from './condition-state.js';
+import { advance, type ConditionStates, finding, needsSaving, type Observations } from './condition-state.js';
 
 const MINUTE = 60_000;
 const down = (...guardians: number[]): Observations => ({ 'peer-down': finding('down', { guardians }) });
@@ -54,6 +54,46 @@ describe('the hold-down of a condition', () => {
       '10 raised',
       '25 cleared',
     ]);
+  });
+});
+
+describe('the outage of a second guardian', () => {
+  const first: Step[] = [
+    [0, down(2)],
+    [10, down(2)],
+  ];
+  const both = (...minutes: number[]): Step[] => minutes.map((minute) => [minute, down(2, 3)]);
+
+  it('is announced once, after its own hold-down', () => {
+    expect(play(...first, ...both(60, 69, 70, 90))).toEqual(['10 raised', '70 raised']);
+  });
+
+  it('is not announced if it is a restart, or the first alert named it', () => {
+    expect(play(...first, ...both(60), [65, down(2)], ...both(71))).toEqual(['10 raised']);
+    expect(play([0, down(2)], ...both(6, 10, 30))).toEqual(['10 raised']);
+  });
+
+  it('is announced again only if the guardian was back for five minutes', () => {
+    expect(play(...both(0, 10), [20, down(2)], ...both(24, 40))).toEqual(['10 raised']);
+    expect(play(...both(0, 10), [20, down(2)], [25, down(2)], ...both(30, 40))).toEqual(['10 raised', '40 raised']);
+  });
+});
+
+describe('stored conditions', () => {
+  const at = (minute: number) => ({ process: 'a', startedAt: 0, now: minute * MINUTE });
+
+  it('of release 0.6 are not announced again', () => {
+    const state = { finding: finding('down', { guardians: [2] }), since: 0, isRaised: true, goneAt: null, seenBy: {} };
+    expect(advance({ 'peer-down': state }, down(2), at(60)).changes).toEqual([]);
+  });
+
+  it('of a single process are saved only when they change', () => {
+    const seen = (count: number): Observations => ({ ...down(2), 'disk-space': finding('low', { count }) });
+    const { states } = advance({}, seen(9), at(20));
+    const after = (minute: number) => advance(states, seen(8), at(minute)).states;
+    expect(needsSaving(states, after(25), false)).toBe(false);
+    expect(needsSaving(states, after(25), true)).toBe(true);
+    expect(needsSaving(states, after(30), false)).toBe(true);
   });
 });
 

@@ -1,4 +1,5 @@
 // Turns what the checks observe into raised and cleared conditions, with a hold-down in both directions.
+import { isDeepStrictEqual } from 'node:util';
 import {
   CONDITION_IDS,
   type ConditionFinding,
@@ -16,12 +17,18 @@ const RENEW_MS = 20_000;
 /** A sighting that was not renewed for this long belongs to a process that has stopped. */
 const SIGHTING_MS = 90_000;
 
-export const conditionState = z.object({
-  finding: conditionFinding,
+const holdDown = z.object({
   since: z.int(),
   isRaised: z.boolean(),
   /** When the cause of a raised condition went away; null while it is present. */
   goneAt: z.int().nullable(),
+});
+type HoldDown = z.infer<typeof holdDown>;
+
+export const conditionState = holdDown.extend({
+  finding: conditionFinding,
+  /** For `peer-down`: the outage of each guardian, by index. Releases before 0.7.0 stored none. */
+  outages: z.record(z.string(), holdDown).optional(),
   /** When each process last saw the cause. One process can be sealed or cut off while another is not. */
   seenBy: z.record(z.string(), z.int()),
 });
@@ -74,13 +81,65 @@ export function advance(
     let next = old;
     if (found === null) next = old && whenAbsent(id, old, observer);
     else if (found !== undefined) next = whenPresent(id, old, found, observer);
+    if (id === 'peer-down' && next !== undefined && found !== undefined) next = withOutages(old, next, observer);
     if (next !== undefined) states[id] = next;
-    if (next?.isRaised === true && old?.isRaised !== true)
+    if (next?.isRaised === true && (old?.isRaised !== true || hasNewOutage(old, next)))
       changes.push({ id, event: 'raised', since: next.since, finding: next.finding });
     if (next === undefined && old?.isRaised === true)
       changes.push({ id, event: 'cleared', since: old.since, finding: old.finding });
   }
   return { states, changes };
+}
+
+/** A guardian that fails while the condition is raised for another gets a hold-down and an alert of its own. */
+function withOutages(
+  old: ConditionState | undefined,
+  next: ConditionState,
+  { now, startedAt }: Observer,
+): ConditionState {
+  const { raiseAfterMinutes, clearAfterMinutes } = CONDITIONS['peer-down'];
+  const before = outagesOf(old);
+  const outages: Record<string, HoldDown> = {};
+  for (const [index, outage] of Object.entries(before)) {
+    const goneAt = Math.min(outage.goneAt ?? now, now);
+    if (outage.isRaised && now - goneAt < clearAfterMinutes * MINUTE_MS) outages[index] = { ...outage, goneAt };
+  }
+  const down = next.goneAt === null ? next.finding.guardians : [];
+  const sinceOf = (index: number): number => Math.min(before[index]?.since ?? now, now);
+  const isDue = (index: number): boolean =>
+    before[index]?.isRaised !== true &&
+    now - sinceOf(index) >= raiseAfterMinutes * MINUTE_MS &&
+    now - startedAt >= WARM_UP_MS;
+  // An alert names every guardian that is down.
+  const isAnnounced = next.isRaised && (old?.isRaised !== true || down.some(isDue));
+  for (const index of down)
+    outages[index] = { since: sinceOf(index), isRaised: isAnnounced || before[index]?.isRaised === true, goneAt: null };
+  return { ...next, outages };
+}
+
+export function outagesOf(state: ConditionState | undefined): Readonly<Record<string, HoldDown>> {
+  if (state === undefined) return {};
+  const { since, isRaised, goneAt } = state;
+  return (
+    state.outages ?? Object.fromEntries(state.finding.guardians.map((index) => [index, { since, isRaised, goneAt }]))
+  );
+}
+
+const hasNewOutage = (old: ConditionState, { outages = {} }: ConditionState): boolean =>
+  Object.entries(outages).some(([index, { isRaised }]) => isRaised && outagesOf(old)[index]?.isRaised !== true);
+
+/** These findings are measurements that differ at nearly every check. */
+const MEASURED: readonly ConditionId[] = ['disk-space', 'clock-skew'];
+
+/** @param isShared - Whether other processes may read the states. Only they need the sightings. */
+export function needsSaving(stored: ConditionStates, next: ConditionStates, isShared: boolean): boolean {
+  const essenceOf = (id: ConditionId, state: ConditionState | undefined): unknown =>
+    state && {
+      ...state,
+      seenBy: isShared && state.seenBy,
+      finding: MEASURED.includes(id) ? state.finding.guardians : state.finding,
+    };
+  return CONDITION_IDS.some((id) => !isDeepStrictEqual(essenceOf(id, stored[id]), essenceOf(id, next[id])));
 }
 
 // Stored times are capped at the present, so that setting the clock back does not prolong a hold-down.

@@ -1,10 +1,21 @@
 import { Controller, Get, Req } from '@nestjs/common';
-import type { ConditionsResponse } from '@wardkeep/protocol/internal';
+import {
+  conditionsQuery,
+  type ConditionsQuery,
+  type ConditionsResponse,
+  type ConditionView,
+  VERSION_2_CONDITION_IDS,
+} from '@wardkeep/protocol/internal';
 import type { Request } from 'express';
-import { Access } from '../../../platform/http/index.js';
+import { Access, ZodQuery } from '../../../platform/http/index.js';
 import { contextOf } from '../../../platform/http/request-context.js';
 import { problem } from '../../../platform/problem/index.js';
 import { ConditionsService } from './conditions.service.js';
+
+function inVersion({ version }: ConditionsQuery, all: ConditionsResponse): ConditionsResponse {
+  const isKnown = ({ id }: ConditionView): boolean => version >= 2 || !VERSION_2_CONDITION_IDS.includes(id);
+  return { ...all, raised: all.raised.filter(isKnown), pending: all.pending.filter(isKnown) };
+}
 
 @Controller('admin/v1/conditions')
 export class ConditionsController {
@@ -12,8 +23,8 @@ export class ConditionsController {
 
   @Get()
   @Access({ listener: 'admin', role: 'viewer' })
-  show(): Promise<ConditionsResponse> {
-    return this.conditions.show();
+  async show(@ZodQuery(conditionsQuery) query: ConditionsQuery): Promise<ConditionsResponse> {
+    return inVersion(query, await this.conditions.show());
   }
 }
 
@@ -24,8 +35,8 @@ export class SealedConditionsController {
 
   @Get()
   @Access({ listener: 'every', who: 'anyone' })
-  show(@Req() request: Request): Promise<ConditionsResponse> {
-    if (contextOf(request).listener === 'console') return this.conditions.show();
+  async show(@Req() request: Request, @ZodQuery(conditionsQuery) query: ConditionsQuery): Promise<ConditionsResponse> {
+    if (contextOf(request).listener === 'console') return inVersion(query, await this.conditions.show());
     throw problem('SEALED', 'this node is sealed: an operator must unseal it first', { retryAfter: 60 });
   }
 }

@@ -19,7 +19,8 @@ import { ConditionsService } from './conditions.service.js';
 export const ALERT_KINDS = ['alert-mail', 'alert-webhook'];
 export const SMTP_PASSWORD = 'password of the mail account';
 
-export const conditionsOf = (node: FederationNode): Promise<ConditionsResponse> => node.admin('GET', '/conditions');
+export const conditionsOf = (node: FederationNode): Promise<ConditionsResponse> =>
+  node.admin('GET', '/conditions?version=2');
 export const raisedOn = async (node: FederationNode): Promise<string[]> =>
   (await conditionsOf(node)).raised.map(({ id }) => id);
 

@@ -1,5 +1,4 @@
 import { hostname } from 'node:os';
-import { isDeepStrictEqual } from 'node:util';
 import { type BeforeApplicationShutdown, Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import { CONDITION_IDS, CONDITIONS, type ConditionsResponse, type ConditionView } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
@@ -15,6 +14,7 @@ import {
   CONDITION_CHECKS,
   type ConditionCheck,
   type ConditionStates,
+  needsSaving,
   type Observations,
   type Observer,
 } from './condition-state.js';
@@ -72,7 +72,14 @@ export class ConditionsService implements OnApplicationBootstrap, BeforeApplicat
     return this.#updates.run(async () => {
       const observations = await this.#observe();
       const stored = await this.states.find();
-      if (isDeepStrictEqual(advance(stored, observations, this.#observer()).states, stored)) return;
+      if (
+        !needsSaving(
+          stored,
+          advance(stored, observations, this.#observer()).states,
+          this.database.provider !== 'sqlite',
+        )
+      )
+        return;
       const announced = await this.database.write(async (tx) => {
         const { states, changes } = advance(await this.states.find(tx), observations, this.#observer());
         await this.states.save(tx, states);

@@ -1,18 +1,21 @@
 import { Injectable } from '@nestjs/common';
 import { type ConditionFinding, type Membership, reshareWaits } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
+import { DatabaseReadiness } from '../../../platform/health/database-readiness.js';
+import { AnnouncementRepository } from '../../membership/announcement.repository.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { SOFTWARE_VERSION } from '../../membership/software-version.js';
 import { PeerStatusService } from '../../peers/peer-status.service.js';
 import { ReadinessGuardService } from '../../peers/readiness-guard.service.js';
 import { ReshareRecordService } from '../../reshare/state/reshare-record.service.js';
 import { type ConditionCheck, finding, type Observations } from './condition-state.js';
-import { observePeers, type ProbedPeer } from './peer-findings.js';
+import { isDown, observePeers, type ProbedPeer } from './peer-findings.js';
 
 const HOUR_MS = 3_600_000;
 
 const NO_PEERS: Observations = {
   'peer-down': null,
+  'enrolment-stopped': null,
   'quorum-lost': null,
   'quorum-at-risk': null,
   'clock-skew': null,
@@ -36,6 +39,8 @@ export class FederationCheckService implements ConditionCheck {
     private readonly status: PeerStatusService,
     private readonly readiness: ReadinessGuardService,
     private readonly reshares: ReshareRecordService,
+    private readonly announcements: AnnouncementRepository,
+    private readonly storage: DatabaseReadiness,
   ) {}
 
   async observe(): Promise<Observations> {
@@ -46,15 +51,19 @@ export class FederationCheckService implements ConditionCheck {
 
   async #observePeers(membership: Membership): Promise<Observations> {
     const own = this.federation.self(membership).index;
-    const others = membership.current.guardians.map(({ index }) => index).filter((index) => index !== own);
+    const others = membership.current.guardians.filter(({ index }) => index !== own);
+    const statuses = await this.status.list(others.map(({ index }) => index));
     const peers: ProbedPeer[] = [];
-    for (const peer of await this.status.list(others)) {
-      const problem = this.status.findProbeProblem(peer.index);
+    for (const [at, { index, name, contact }] of others.entries()) {
+      const [peer, problem] = [statuses[at], this.status.findProbeProblem(index)];
       // Nothing is known right after a start, which must not clear a condition.
-      if (problem === undefined) return {};
-      peers.push({ ...peer, problem });
+      if (peer === undefined || problem === undefined) return {};
+      const probed = { ...peer, name, contact, problem };
+      const announced = isDown(probed) ? await this.announcements.findFirst(membership.keysOfMember(peer.index)) : null;
+      peers.push({ ...probed, contact: announced?.body.contact ?? contact });
     }
-    return observePeers(membership.size, { isReady: this.readiness.isReady, softwareVersion: SOFTWARE_VERSION }, peers);
+    const isReady = this.readiness.isReady && this.storage.obstacle === null;
+    return observePeers(membership.size, { isReady, softwareVersion: SOFTWARE_VERSION }, peers);
   }
 
   async #findStall(): Promise<ConditionFinding | null> {
@@ -70,7 +79,11 @@ export class FederationCheckService implements ConditionCheck {
       const waits = now < dueAt ? [] : reshareWaits(record, now);
       if (waits.length === 0) continue;
       const guardians = [...new Set(waits.flatMap((wait) => wait.guardians))].toSorted((a, b) => a - b);
-      const detail = `The reshare to epoch ${String(proposal.successor.epoch)} is waiting for guardian ${guardians.join(', ')}.`;
+      const known = [...proposal.successor.guardians, ...record.membership.current.guardians];
+      const names = guardians.map(
+        (index) => known.find((each) => each.index === index)?.name ?? `guardian ${String(index)}`,
+      );
+      const detail = `The reshare to epoch ${String(proposal.successor.epoch)} is waiting for ${names.join(', ')}.`;
       return finding(detail, { guardians });
     }
     return null;

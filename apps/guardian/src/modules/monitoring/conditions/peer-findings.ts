@@ -9,7 +9,9 @@ const VERSION = /^\d{1,9}\.\d{1,9}\.\d{1,9}[\w.+-]{0,30}$/;
 
 export interface ProbedPeer {
   readonly index: number;
-  /** Error code of the last probe; null if it succeeded. */
+  readonly name: string;
+  readonly contact: string;
+  /** Error code of the last probe; null if it found the peer ready. */
   readonly problem: string | null;
   readonly clockDifferenceMs: number | null;
   readonly softwareVersion: string | null;
@@ -21,7 +23,7 @@ interface Self {
 }
 
 const skewOf = (peer: ProbedPeer): number => Math.abs(peer.clockDifferenceMs ?? 0);
-const isDown = (peer: ProbedPeer): boolean => peer.problem !== null || skewOf(peer) > MAX_SKEW_MS;
+export const isDown = (peer: ProbedPeer): boolean => peer.problem !== null || skewOf(peer) > MAX_SKEW_MS;
 const indexesOf = (peers: readonly ProbedPeer[]): number[] => peers.map(({ index }) => index);
 
 function findingOf(
@@ -30,24 +32,36 @@ function findingOf(
   describe: (peer: ProbedPeer) => string,
 ): ConditionFinding | null {
   if (peers.length === 0) return null;
-  const named = peers.map((peer) => `guardian ${String(peer.index)} (${describe(peer)})`);
+  const named = peers.map((peer) => `${peer.name} (${describe(peer)})`);
   return finding(`${lead}: ${named.join(', ')}.`, { guardians: indexesOf(peers) });
 }
 
 /** @param peers - Every other guardian of the current config. */
 export function observePeers(size: FederationSize, self: Self, peers: readonly ProbedPeer[]): Observations {
-  const down = peers.filter(isDown);
-  const available = peers.length - down.length + Number(self.isReady);
+  const all = peers.filter(isDown);
+  const available = peers.length - all.length + Number(self.isReady);
+  // Without a quorum, a guardian that has restarted cannot catch up. Its operator can do nothing about that.
+  const faulty = all.filter(({ problem }) => problem !== 'NOT_ACTING');
+  const down = faulty.length > size.tolerableAbsences ? faulty : all;
+  const unavailable = down.map(({ index, name, contact, problem }) => ({
+    index,
+    name,
+    contact,
+    problem: problem ?? 'PEER_CLOCK_SKEW',
+  }));
+  const facts = { guardians: indexesOf(down), unavailable };
+  const named = unavailable.map(({ name, contact, problem }) => `${name} (${problem}; contact: ${contact})`);
   const spare = size.tolerableAbsences - (size.guardians - available);
-  const counts = `Guardians available: ${String(available)} of ${String(size.guardians)}; needed: ${String(size.approvalThreshold)}.`;
-  const quorum = finding(self.isReady ? counts : `${counts} This node is not ready.`, {
-    guardians: indexesOf(down),
-    count: available,
-  });
+  const shortOf = (needed: number): ConditionFinding => {
+    const counts = `Guardians available: ${String(available)} of ${String(size.guardians)}; needed: ${String(needed)}.`;
+    return finding(self.isReady ? counts : `${counts} This node is not ready.`, { ...facts, count: available });
+  };
+  const quorum = shortOf(size.approvalThreshold);
   // A silent peer's clock is left over from its last response. Its last version counts, or each restart would reset the hold-down.
   const responding = peers.filter(({ problem }) => problem === null);
   return {
-    'peer-down': findingOf('Unavailable', down, ({ problem }) => problem ?? 'PEER_CLOCK_SKEW'),
+    'peer-down': down.length === 0 ? null : finding(`Unavailable: ${named.join(', ')}.`, facts),
+    'enrolment-stopped': available < size.minReceipts ? shortOf(size.minReceipts) : null,
     'quorum-lost': spare < 0 ? quorum : null,
     'quorum-at-risk': spare <= 0 && available < size.guardians ? quorum : null,
     'clock-skew': findingOf(
