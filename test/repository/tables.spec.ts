@@ -35,6 +35,7 @@ const JOINS = new Map([
   ['claims/identity/kept-details.repository.ts', ['statements']],
   ['claims/status/release.repository.ts', ['backups']],
   ['claims/retention/statement-age.repository.ts', ['statements']],
+  ['notifications/queue/notification.repository.ts', ['claims']],
   ['records/record-log.repository.ts', ['backups', 'statements']],
   ['statements/equivocation.repository.ts', ['statements']],
 ]);

@@ -21,6 +21,8 @@ export { loadWordLists } from './secret-check/word-lists.js';
 export { checkSeedPhrase, isSeed, mayBeForeign, type SeedPhraseCheck } from './secret-check/seed-phrase.js';
 export { recoverReviewed } from './claimant/recover.js';
 export { findObstacle, findRenewalAtStake } from './owner/enrolment/stored-enrolment.js';
+export { lacksMailSender } from './owner/check-up/result.js';
+export { fetchMailSenders } from './owner/mail-senders.js';
 export { distinctLabel } from './owner/secret-label.js';
 export { numberedLabel } from './owner/numbered-label.js';
 export { dayOf } from './owner/calendar-day.js';

@@ -83,7 +83,7 @@ export {
 export type { CaseWill } from './api/admin/case-will.js';
 export { willMatchRequest, type WillMatchRequest } from './api/admin/case-actions.js';
 export { overrideScope, type OverrideScope } from './recovery/override-scope.js';
-export { isSignInRefusal } from './api/admin/mail.js';
+export { isSignInRefusal, SIGN_IN_REMEDY } from './api/admin/mail.js';
 export {
   caseReference,
   ntfyRequest,

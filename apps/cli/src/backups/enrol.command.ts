@@ -23,7 +23,7 @@ import { CliError } from '../command/cli-error.js';
 import { defineCommand, type Call, type Session, type CommandOutcome } from '../command/define-command.js';
 import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js';
 import { IDENTITY_HELP } from '../input/identity.js';
-import { mailLines } from '../notifications/mail.command.js';
+import { enrolledMailLines } from '../notifications/mail.command.js';
 import { chooseOwnBackup, choosePending, OWN_BACKUP_OPTION, pathsOf } from './choose-backup.js';
 import { askConsent, confirmSideEffect, REFUSE_LOSS_OPTION } from './consent.js';
 import { BACKUP_OPTIONS, backupFields, readBackup, wipeBackup, type BackupInput } from './enrol-options.js';
@@ -187,7 +187,7 @@ function filesOf({ secretFile }: { readonly secretFile?: readonly string[] | und
 type Enrolled = EnrolmentResult & { readonly mail: readonly string[] };
 
 async function withMail(context: ClientContext, result: EnrolmentResult): Promise<Enrolled> {
-  return { ...result, mail: await mailLines(context, result.backupId) };
+  return { ...result, mail: await enrolledMailLines(context, result.backupId) };
 }
 
 function outcome(

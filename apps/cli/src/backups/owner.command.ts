@@ -8,6 +8,7 @@ import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js
 import { formatDuration, formatTime } from '../terminal/time.js';
 import { checkUpLines, findUnknownClaimsError, checkUpView, enrolmentLines } from './check-up.view.js';
 import { chooseOwnBackup, chooseOwner, OWN_BACKUP_OPTION, willIdsOf } from './choose-backup.js';
+import { unwarnedLines } from '../notifications/mail.command.js';
 import { addRehearseCommand } from './rehearse.command.js';
 import { addTestPhraseCommand } from './test-phrase.command.js';
 import { chooseClaim, MIN_ID_PREFIX, vetoEach, vetoLines } from './veto-claim.js';
@@ -30,7 +31,11 @@ export function addOwnBackupCommands(program: Command, session: Session): void {
       });
       const view = { ...checkUpView(found), ...(enrolments.length > 0 && { enrolments }) };
       const willIds = willIdsOf(state.backups);
-      const text = [...enrolmentLines(enrolments), ...checkUpLines(view, willIds, state.claims)];
+      const text = [
+        ...enrolmentLines(enrolments),
+        ...checkUpLines(view, willIds, state.claims),
+        ...(await unwarnedLines(state, found)),
+      ];
       const unknownClaims = findUnknownClaimsError(found);
       if (unknownClaims === null) return { json: view, text };
       const { code, message } = unknownClaims;

@@ -1,4 +1,4 @@
-import type { MailResponse, MailQueue } from '@wardkeep/protocol/internal';
+import { isSignInRefusal, type MailResponse, type MailQueue, SIGN_IN_REMEDY } from '@wardkeep/protocol/internal';
 import { formatTime } from '../terminal/time.js';
 
 const QUEUE_NAMES: Readonly<Record<MailQueue['name'], string>> = Object.freeze({
@@ -11,10 +11,11 @@ const QUEUE_NAMES: Readonly<Record<MailQueue['name'], string>> = Object.freeze({
 export function mailStatusLines({ settings, queues, push }: MailResponse): string[] {
   return [
     settings === null
-      ? 'No mail server is configured, so all mail stays queued. Set one in the admin app under Mail.'
+      ? 'No mail server is configured, so all mail stays queued. Set one in the admin app under Notifications.'
       : `Mail server: ${settings.host}:${String(settings.port)}`,
     ...queues.flatMap((queue) => queueLines(QUEUE_NAMES[queue.name], queue)),
     ...queueLines('Push messages to browsers', push),
+    ...(queues.some(({ lastError }) => isSignInRefusal(lastError ?? '')) ? [SIGN_IN_REMEDY] : []),
   ];
 }
 

@@ -1,7 +1,11 @@
 import {
   changeOwnerContact,
   checkUp,
+  type CheckUpResult,
+  type DeviceState,
+  fetchMailSenders,
   findRenewalAtStake,
+  lacksMailSender,
   type ClientContext,
   confirmMail,
   type MailCodeSent,
@@ -21,6 +25,9 @@ import { CliError } from '../command/cli-error.js';
 import { defineCommand, type Session, type CommandOutcome } from '../command/define-command.js';
 import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js';
 import { formatDuration } from '../terminal/time.js';
+
+const NO_SENDER =
+  'No guardian has confirmed that it can email you about a claim. Ask them to set up a mail server, and run wardkeep check-up often until they do.';
 
 /** The owner's next step towards working warnings; empty for a confirmed address. */
 function ownMailLines(backupId: string, mail: OwnMail | null): string[] {
@@ -156,4 +163,26 @@ export async function mailLines(context: ClientContext, backupId: BackupId): Pro
   const state = await readState(context);
   const backup = state.backups.find((each) => each.backupId === backupId);
   return backup === undefined ? [] : ownMailLines(backupId, await mailOf(state, backup));
+}
+
+/** As {@link mailLines}, but it first asks the guardians whether any of them can write to the address. */
+export async function enrolledMailLines(context: ClientContext, backupId: BackupId): Promise<string[]> {
+  const state = await readState(context);
+  const backup = state.backups.find((each) => each.backupId === backupId);
+  if (backup === undefined) return [];
+  const mail = await mailOf(state, backup);
+  const isUnwarned = mail !== null && lacksMailSender(await fetchMailSenders(context, backupId, backup.federationId));
+  return isUnwarned ? [NO_SENDER] : ownMailLines(backupId, mail);
+}
+
+/** Tells the owner of the backups in a check-up for which no warning would arrive. */
+export async function unwarnedLines(state: DeviceState, { backups }: CheckUpResult): Promise<string[]> {
+  const lines = new Set<string>();
+  for (const { backupId, mail, takenOver, deletedFrom } of backups) {
+    const stored = state.backups.find((each) => each.backupId === backupId);
+    if (stored === undefined || takenOver !== null || deletedFrom !== undefined || !lacksMailSender(mail)) continue;
+    const hasAddress = (await mailOf(state, stored)) !== null;
+    for (const line of hasAddress ? [NO_SENDER] : ownMailLines(backupId, null)) lines.add(line);
+  }
+  return [...lines];
 }

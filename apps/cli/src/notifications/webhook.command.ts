@@ -8,7 +8,7 @@ import { formatTime } from '../terminal/time.js';
 const PATH = '/admin/v1/webhook';
 
 export function webhookLines({ url, waiting, lastError, stopped, disabledAt }: WebhookResponse): string[] {
-  if (url === null) return ['No webhook is configured. Set one in the admin app under Email.'];
+  if (url === null) return ['No webhook is configured. Set one in the admin app under Notifications.'];
   const needsResume = disabledAt !== null || stopped > 0;
   return [
     `Webhook: ${url}`,

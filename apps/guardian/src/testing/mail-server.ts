@@ -22,6 +22,8 @@ export async function startMailServer(port: number, password: string, refused?: 
     const reply = failures.get(step);
     return reply === undefined ? undefined : errorOf(reply);
   };
+  /** While `held` is a list, the reply to each message waits in it. */
+  const replies: { held: (() => void)[] | null } = { held: null };
   const server = new SMTPServer({
     disabledCommands: ['STARTTLS'],
     allowInsecureAuth: true,
@@ -43,13 +45,17 @@ export async function startMailServer(port: number, password: string, refused?: 
       stream.on('data', (chunk: Buffer) => (text += chunk.toString()));
       stream.on('end', () => {
         if (!failures.has('DATA')) mails.push(text);
-        done(failureAt('DATA'));
+        if (replies.held === null) done(failureAt('DATA'));
+        else replies.held.push(() => done(failureAt('DATA')));
       });
     },
   });
   await new Promise<void>((resolve) => server.listen(port, '127.0.0.1', resolve));
-  const stop = () => new Promise<void>((resolve) => server.close(() => resolve()));
-  return { mails, logins, envelopes, failures, stop };
+  const stop = () => {
+    for (const reply of replies.held?.splice(0) ?? []) reply();
+    return new Promise<void>((resolve) => server.close(() => resolve()));
+  };
+  return { mails, logins, envelopes, failures, replies, stop };
 }
 
 const errorOf = (reply: string): Error =>

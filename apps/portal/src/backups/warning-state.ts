@@ -1,4 +1,5 @@
-import type { BackupHealth, OwnMail } from '@wardkeep/client/internal';
+import type { BackupOverview } from '@wardkeep/client/browser';
+import { type BackupHealth, lacksMailSender, type OwnMail } from '@wardkeep/client/internal';
 
 /** Whether the owner of a backup will get an e-mail about a claim, the most serious obstacle first. */
 type WarningState = 'noAddress' | 'fromContact' | 'noSender' | 'unconfirmed' | 'unknown' | 'ready';
@@ -14,4 +15,15 @@ export function warningStateOf(
   if (mail.isFromContact === true) return 'fromContact';
   if (!mail.isConfirmed) return 'unconfirmed';
   return senders.length === 0 ? 'unknown' : 'ready';
+}
+
+/** Whether a backup that the owner still keeps has an address to which no guardian can write. */
+export function isAnyUnwarned(
+  backups: readonly Pick<BackupOverview, 'backupId' | 'mail' | 'endsAt'>[],
+  checked: readonly Pick<BackupHealth, 'backupId' | 'mail'>[],
+): boolean {
+  return backups.some(
+    ({ backupId, mail, endsAt }) =>
+      mail !== null && endsAt === null && lacksMailSender(checked.find((each) => each.backupId === backupId)?.mail),
+  );
 }

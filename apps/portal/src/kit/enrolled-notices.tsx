@@ -1,6 +1,8 @@
 import { Alert } from '@mantine/core';
 import { Icon } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
+import { NoSenderNotice } from '../backups/no-sender-notice.js';
+import { useOverview } from '../device/use-overview.js';
 import { StorageWarning } from '../shell/storage-warning.js';
 
 /** Router state of a page that follows an enrolment or a saved plan. */
@@ -16,6 +18,9 @@ export interface Arrival {
 export function EnrolledNotices({ arrival }: { readonly arrival: Arrival }): React.JSX.Element | null {
   const { t } = useTranslation('later');
   const { enrolled = false, missing = 0 } = arrival;
+  const addressed = useOverview().data?.backups.find(
+    ({ backupId, mail }) => backupId === arrival.backupId && mail !== null,
+  );
   if (!enrolled) return null;
   return (
     <>
@@ -24,6 +29,7 @@ export function EnrolledNotices({ arrival }: { readonly arrival: Arrival }): Rea
           {t('kit.missing', { count: missing })}
         </Alert>
       ) : null}
+      {addressed === undefined ? null : <NoSenderNotice federationId={addressed.federationId} backups={[addressed]} />}
       <StorageWarning />
     </>
   );

@@ -3,6 +3,7 @@ import { Hint } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { FinishedEnrolments } from '../backups/enrolment/finished-enrolments.js';
 import { MoveKeysLink } from '../backups/key-address/move-keys-link.js';
+import { NoSenderNotice } from '../backups/no-sender-notice.js';
 import { useCheckUp } from '../backups/use-check-up.js';
 import { ActionLink } from './action-link.js';
 import { type BackupAlert, backupAlerts } from './backup-alerts.js';
@@ -51,6 +52,9 @@ export default function DeviceAlerts({ overview }: { readonly overview: DeviceOv
     <>
       {federations.map((federation) => (
         <FederationAlerts key={federation.federationId} federation={federation} overview={overview} />
+      ))}
+      {federations.map(({ federationId }) => (
+        <NoSenderNotice key={federationId} federationId={federationId} backups={overview.backups} />
       ))}
       <MoveKeysLink federations={federations} />
       <FinishedEnrolments overview={overview} />

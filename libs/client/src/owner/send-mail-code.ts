@@ -17,6 +17,9 @@ import { openOwnBackup } from './owner-statement.js';
 import { readPlan } from './read-policy.js';
 
 const MAX_MAIL_ADDRESSES = 16;
+/** A guardian gives its mail server 45 seconds. Asking the next guardian earlier would mail the code twice. */
+const TIMEOUT_PER_URL_MS = 50_000;
+
 /** Result of {@link sendMailCode}. */
 export interface MailCodeSent {
   readonly address: string;
@@ -42,7 +45,8 @@ async function requestMailCode(
   for (const guardian of federation.guardians) {
     context.signal?.throwIfAborted();
     const { request } = signCheckUp(context, federation.config, owner, guardian.index, { mailCode });
-    const result = await guardian.checkUp({ request }, { signal: context.signal }).then(
+    const timeoutMs = TIMEOUT_PER_URL_MS * guardian.urls.length;
+    const result = await guardian.checkUp({ request }, { signal: context.signal, timeoutMs }).then(
       (response) => response.mailCode ?? 'off',
       (error: unknown) => {
         if (error instanceof ClientError) return null;

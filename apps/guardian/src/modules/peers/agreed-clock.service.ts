@@ -60,11 +60,12 @@ export class AgreedClockService implements OnModuleInit, OnModuleDestroy {
   }
 
   /** Registers a sender of the outbox that runs only while the time is agreed. */
-  register(kind: string, send: Sender): void {
-    this.outbox.register(kind, async (delivery) => {
+  register(kind: string, send: Sender, options?: Parameters<OutboxService['register']>[2]): void {
+    const sendOnceAgreed: Sender = async (delivery) => {
       await this.require();
       await send(delivery);
-    });
+    };
+    this.outbox.register(kind, sendOnceAgreed, options);
   }
 
   /** Durably queues one call of a sender from {@link register}. */

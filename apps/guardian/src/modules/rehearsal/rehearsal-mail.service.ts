@@ -37,7 +37,7 @@ export class RehearsalMailService {
     private readonly people: RecipientsService,
     private readonly queues: MailQueueService,
   ) {
-    this.outbox.register('rehearsal-mail', (delivery) => this.#send(delivery));
+    this.outbox.register('rehearsal-mail', (delivery) => this.#send(delivery), { lane: 'mail' });
   }
 
   /** @param ticketedAt - An old rehearsal that arrives by replication is not mailed again. */
@@ -96,7 +96,7 @@ export class RehearsalMailService {
       ...renderRehearsal(address.language, name),
       hidden: { [address.mail]: '[recipient]' },
     };
-    if (reports.includes(true) || (await this.queues.send('notices', mail)) === null)
+    if (reports.includes(true) || (await this.queues.send('notices', mail, signal)) === null)
       await this.nonces.use(SENT, this.#markOf(digest), at + LIFETIME_MS);
   }
 

@@ -1,4 +1,4 @@
-import { mailResponse } from '@wardkeep/protocol/internal';
+import { isSignInRefusal, mailResponse, SIGN_IN_REMEDY } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import {
   type MailSettings,
@@ -14,10 +14,10 @@ import type { LiveNode } from './check-node.js';
 import { failed, type Finding, NEEDS_CONFIGURATION, ok, skipped, toSentence } from './finding.js';
 
 export const MAIL_REMEDY =
-  "Check the host, port, security, user and password on the admin app's Email page, and any firewall in between.";
+  "Check the host, port, security, user and password on the admin app's Notifications page, and any firewall in between.";
 const NOT_SET = skipped(
   'No mail server is set, so this node sends no email to owners or operators.',
-  "Set one on the admin app's Email page.",
+  "Set one on the admin app's Notifications page.",
 );
 const problemBody = z.object({ code: z.string(), detail: z.string().default('') });
 
@@ -85,4 +85,7 @@ function accepted({ host, port, security, user }: Server): Finding {
 }
 
 const refused = ({ host, port }: Server, reason: string): Finding =>
-  failed(toSentence(`The mail server ${host}:${port} cannot be used: ${reason}`), MAIL_REMEDY);
+  failed(
+    toSentence(`The mail server ${host}:${port} cannot be used: ${reason}`),
+    isSignInRefusal(reason) ? SIGN_IN_REMEDY : MAIL_REMEDY,
+  );

@@ -107,3 +107,7 @@ export interface AttendedRestores {
   /** Number of extra guesses that an attacker may have had; 0 if these guardians are too few to allow any. */
   readonly moreGuesses: number;
 }
+
+/** Whether guardians have said that they cannot warn the owner by mail, and none that it can. One that is offline warns nobody. */
+export const lacksMailSender = (mail: BackupHealth['mail']): boolean =>
+  mail?.senders.length === 0 && mail.nonSenders.length > 0;

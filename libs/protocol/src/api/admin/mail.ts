@@ -44,6 +44,9 @@ export type MailRequest = z.infer<typeof mailRequest>;
 export const isSignInRefusal = (error: string): boolean =>
   /^(?:mail server: )?(?:AUTH [\w-]+: 5\d\d|[A-Z ]+: 530\b(?!.*STARTTLS))/.test(error);
 
+export const SIGN_IN_REMEDY =
+  "Most providers need an app password instead of the account's own, and the full address as the username. Enter them on the admin app's Notifications page.";
+
 /** Mail queues: notifications to owners and the people in their plans, mail to operators, and confirmation codes. */
 export const MAIL_QUEUES = ['notices', 'operators', 'codes'] as const;
 export type MailQueueName = (typeof MAIL_QUEUES)[number];

@@ -3,7 +3,7 @@ import { Database } from '../../../platform/database/index.js';
 import { NotificationQueueService } from '../queue/notification-queue.service.js';
 import { NotificationRepository } from '../queue/notification.repository.js';
 
-/** Requeues mail that an earlier release dropped after an SMTP 5xx, if it still applies, for those who missed it. */
+/** Requeues what an earlier release dropped after an SMTP 5xx or a push service's 406, if it still applies, for those who missed it. */
 @Injectable()
 export class DroppedMailService implements OnApplicationBootstrap {
   constructor(

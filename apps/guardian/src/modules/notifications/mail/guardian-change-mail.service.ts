@@ -40,7 +40,7 @@ export class GuardianChangeMailService {
     private readonly changes: GuardianChangeService,
     private readonly records: GuardianChangeRepository,
   ) {
-    this.outbox.register('change-mail', (delivery) => this.#send(delivery));
+    this.outbox.register('change-mail', (delivery) => this.#send(delivery), { lane: 'mail' });
   }
 
   /** Queues the mail for the next owners and advances the cursor in the same transaction. */
@@ -75,7 +75,7 @@ export class GuardianChangeMailService {
     );
   }
 
-  async #send({ payload }: Delivery): Promise<void> {
+  async #send({ payload, signal }: Delivery): Promise<void> {
     const { epoch, place } = Message.parse(JSON.parse(fromUtf8(payload)));
     const change = await this.changes.findRecent();
     if (change?.epoch !== epoch || change.isSentByPeer) return;
@@ -86,7 +86,8 @@ export class GuardianChangeMailService {
     const guardians = await this.changes.listAddresses(membership);
     const written = renderGuardianChange({ role: place.role, language, federation: membership.name, guardians });
     const messageId = `<${encodeBase64url(sha256(payload))}@wardkeep.invalid>`;
-    const rejection = await this.queues.send('notices', { to, messageId, ...written, hidden: { [to]: '[recipient]' } });
+    const mail = { to, messageId, ...written, hidden: { [to]: '[recipient]' } };
+    const rejection = await this.queues.send('notices', mail, signal);
     if (rejection === null && !change.hasSent)
       await this.database.write((tx) => this.records.update(tx, epoch, () => ({ hasSent: true })));
   }

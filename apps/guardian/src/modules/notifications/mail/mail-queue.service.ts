@@ -34,6 +34,7 @@ export class MailQueueService {
   }
 
   /**
+   * @param signal - As in {@link SmtpClient.send}.
    * @returns Null if the server accepted the message; its reply if the mailbox does not exist, which is final.
    * @throws MailError for every other failure, and if no server is configured. The outbox then retries.
    */

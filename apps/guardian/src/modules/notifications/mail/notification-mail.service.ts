@@ -25,10 +25,10 @@ export class NotificationMailService {
     private readonly people: RecipientsService,
     private readonly results: DeliveryResultService,
   ) {
-    this.outbox.register('notice', (delivery) => this.send(delivery));
+    this.outbox.register('notice', (delivery) => this.send(delivery), { lane: 'mail' });
   }
 
-  private async send({ payload }: Delivery): Promise<void> {
+  private async send({ payload, signal }: Delivery): Promise<void> {
     const message = parseMailMessage(payload);
     const topic = await this.topics.find(message);
     if (topic === null) return;
@@ -42,13 +42,8 @@ export class NotificationMailService {
     const backups = message.backupIds.map((id) => id.slice(0, SHOWN_ID_LENGTH)).join(', ');
     const headers =
       message.place.role === 'owner' && topic.kind === 'inheritance' ? { 'Wardkeep-Backup': backups } : {};
-    const rejection = await this.queues.send('notices', {
-      to,
-      messageId,
-      headers,
-      ...written,
-      hidden: { [to]: '[recipient]' },
-    });
+    const mail = { to, messageId, headers, ...written, hidden: { [to]: '[recipient]' } };
+    const rejection = await this.queues.send('notices', mail, signal);
     if (rejection !== null) {
       await this.results.recordRejected(message, rejection);
       return;

@@ -29,7 +29,7 @@ export class OperatorMailDeliveryService {
     private readonly tasks: CaseTasksService,
     private readonly channels: OperatorChannelsService,
   ) {
-    this.outbox.register('mail', (delivery) => this.#send('mail', delivery));
+    this.outbox.register('mail', (delivery) => this.#send('mail', delivery), { lane: 'mail' });
     this.outbox.register('ntfy', (delivery) => this.#send('ntfy', delivery));
   }
 

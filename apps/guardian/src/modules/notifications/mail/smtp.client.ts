@@ -1,6 +1,6 @@
 import { isIP } from 'node:net';
 import { domainToASCII, domainToUnicode } from 'node:url';
-import { Inject, Injectable } from '@nestjs/common';
+import { type BeforeApplicationShutdown, Inject, Injectable } from '@nestjs/common';
 import { parseMailSender } from '@wardkeep/protocol/internal';
 import { NodeConfig } from '../../../platform/config/node-config.js';
 import { type MailSettings, MailSettingsRepository } from './mail-settings.repository.js';
@@ -18,8 +18,16 @@ export interface Mail {
   readonly hidden?: Readonly<Record<string, string>>;
 }
 
-/** Timeout for each step of the SMTP session. */
-const TIMEOUT_MS = 15_000;
+/**
+ * RFC 5321 §4.5.3.2 gives a server five minutes to greet, and ten to accept a message. A client that gives up earlier sends a
+ * second copy of what the server may be delivering.
+ */
+const GREETING_TIMEOUT_MS = 5 * 60_000;
+const REPLY_TIMEOUT_MS = 10 * 60_000;
+/** The limit for a message that a person waits for. It ends before their request does. */
+const ATTENDED_MS = 45_000;
+/** An interrupted session may still end within this time, so that a restart does not repeat a message to a prompt server. */
+const GRACE_MS = 2000;
 /** Shorter, because an operator is waiting. Some servers delay their greeting by six seconds. */
 const VERIFY_TIMEOUT_MS = 10_000;
 
@@ -36,15 +44,52 @@ export class MailError extends Error {
 
 /** Submits mail to the configured SMTP server. */
 @Injectable()
-export class SmtpClient {
+export class SmtpClient implements BeforeApplicationShutdown {
+  /** Interrupts each running session. */
+  readonly #interrupts = new Set<() => void>();
+
   constructor(
     @Inject(NodeConfig) private readonly config: { readonly file: Pick<NodeConfig['file'], 'publicUrl'> },
     private readonly settings: MailSettingsRepository,
-  ) {}
+  ) {
+    // A server that hangs must not keep messages from the one that replaces it.
+    settings.onSaved(() => this.#interruptAll());
+  }
 
-  /** @throws MailError with the server's reply or the network error. */
-  async send(settings: MailSettings, { hidden = {}, ...mail }: Mail, signal?: AbortSignal): Promise<void> {
-    const { transport, secrets } = await this.#createTransport(settings, TIMEOUT_MS);
+  beforeApplicationShutdown(): void {
+    this.#interruptAll();
+  }
+
+  /**
+   * @param signal - Of a delivery in the background, which waits as long as SMTP allows. Without it the limit is 45 seconds.
+   * @throws MailError with the server's reply or the network error.
+   */
+  async send(settings: MailSettings, mail: Mail, signal?: AbortSignal): Promise<void> {
+    const session = new AbortController();
+    const timers: NodeJS.Timeout[] = [];
+    const endAfter = (ms: number, reason: string): void => {
+      timers.push(setTimeout(() => session.abort(new MailError(reason, false)), ms));
+    };
+    const interrupt = (): void => endAfter(GRACE_MS, 'interrupted while waiting for the mail server');
+    if (signal === undefined) endAfter(ATTENDED_MS, `no reply within ${String(ATTENDED_MS / 1000)} seconds`);
+    else if (signal.aborted) interrupt();
+    signal?.addEventListener('abort', interrupt);
+    this.#interrupts.add(interrupt);
+    try {
+      await this.#submit(settings, mail, session.signal);
+    } finally {
+      this.#interrupts.delete(interrupt);
+      signal?.removeEventListener('abort', interrupt);
+      for (const timer of timers) clearTimeout(timer);
+    }
+  }
+
+  #interruptAll(): void {
+    for (const interrupt of this.#interrupts) interrupt();
+  }
+
+  async #submit(settings: MailSettings, { hidden = {}, ...mail }: Mail, signal: AbortSignal): Promise<void> {
+    const { transport, secrets } = await this.#createTransport(settings, REPLY_TIMEOUT_MS);
     const { from } = settings;
     try {
       // Given as objects, so that nodemailer does not read a name or an address as a list.
@@ -52,6 +97,7 @@ export class SmtpClient {
       const headers = { ...mail.headers, 'Auto-Submitted': 'auto-generated' };
       await transport.sendMail({ ...mail, from: parseMailSender(from) ?? from, to, headers, signal });
     } catch (error) {
+      signal.throwIfAborted();
       // The cause is left out because its text is not redacted.
       const redacted = new Map([...secrets, ...spellingsOf(hidden)]);
       const failure = describeFailure(error, redacted);
@@ -92,9 +138,10 @@ export class SmtpClient {
       ignoreTLS: security === 'none',
       tls: { minVersion: 'TLSv1.2' },
       ...(user === '' ? {} : { auth: { user, pass } }),
-      connectionTimeout: timeoutMs,
-      greetingTimeout: timeoutMs,
+      connectionTimeout: Math.min(timeoutMs, GREETING_TIMEOUT_MS),
+      greetingTimeout: Math.min(timeoutMs, GREETING_TIMEOUT_MS),
       socketTimeout: timeoutMs,
+      socketCloseTimeout: GRACE_MS,
       disableFileAccess: true,
       disableUrlAccess: true,
     });

@@ -16,6 +16,8 @@ const MAX_RESPONSE_BYTES = 16_384;
 const TTL_SECONDS = 7 * 86_400;
 /** Statuses for an expired subscription (RFC 8030 §7.3). */
 const GONE = [404, 410];
+/** Microsoft's push service throttles with 406 instead of 429. */
+const THROTTLED = 406;
 /** The longest `Topic` (RFC 8030 §5.4). */
 const TOPIC_LENGTH = 32;
 
@@ -54,9 +56,10 @@ export class PushClient {
     if (isAccepted(response)) return null;
     const failure = `push service responded with status ${String(response.status)}`;
     if (GONE.includes(response.status)) return this.#reject(`${failure}: the subscription has expired`, digest);
+    const meant = response.status === THROTTLED ? { ...response, status: 429 } : response;
     // The subscription is kept, because the fault may be this node's: a wrong clock invalidates its VAPID token.
-    if (isPermanentFailure(response)) return this.#reject(failure);
-    const until = findPauseEnd(response, this.clock.now());
+    if (isPermanentFailure(meant)) return this.#reject(failure);
+    const until = findPauseEnd(meant, this.clock.now());
     if (until === null) throw new Error(failure);
     await this.outbox.pause(name, until, failure);
     throw new RetryLaterError(failure, until);

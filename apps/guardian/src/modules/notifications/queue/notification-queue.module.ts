@@ -11,6 +11,7 @@ import { GuardianChangeService } from './guardian-change.service.js';
 import { NotificationQueueService } from './notification-queue.service.js';
 import { NotificationRepository } from './notification.repository.js';
 import { RecipientsService } from './recipients.service.js';
+import { RejectedWarningsService } from './rejected-warnings.service.js';
 import { TopicService } from './topic.service.js';
 import { WindingDownNotificationService } from './winding-down-notification.service.js';
 
@@ -22,6 +23,7 @@ const EXPORTED = [
   NotificationQueueService,
   NotificationRepository,
   RecipientsService,
+  RejectedWarningsService,
   TopicService,
 ];
 

@@ -3,6 +3,7 @@ import { CLAIM_NOTIFICATION_EVENTS, DEATH_NOTICE_STATUSES, type Reminder } from 
 import type { ExpressionBuilder } from 'kysely';
 import { insertIfAbsent, kysely, precompile, selectRows } from '../../../platform/database/index.js';
 import type { NewRow, Reads, RowOf, Tables, Tx } from '../../../platform/database/index.js';
+import { LIVE } from '../../claims/claim-queries.js';
 
 /** Events of a claim, of a death notice, and of a federation that is winding down. */
 export const NOTIFICATION_EVENTS = [
@@ -15,6 +16,7 @@ export const NOTIFICATION_EVENTS = [
 export type NotificationEvent = (typeof NOTIFICATION_EVENTS)[number];
 
 const EVENT = { event: NOTIFICATION_EVENTS, backup_id: 'text', created_at: 'integer' } as const;
+const RESULT = { backup_id: 'text', recipient: 'text', sent_at: 'integer?' } as const;
 const SUBJECT = { subject_id: 'text', event: NOTIFICATION_EVENTS } as const;
 
 export interface Notification {
@@ -29,12 +31,12 @@ export interface Notification {
   readonly restartedAt?: number | undefined;
 }
 
-/** Mail that an earlier release gave up on. A permanent rejection is stored with the SMTP command as its prefix. */
+/** Mail and throttled pushes that an earlier release gave up on. A permanent rejection is stored with the SMTP command as its prefix. */
 const isDropped = (eb: ExpressionBuilder<Tables, 'notices'>) =>
   eb.and([
     eb('refusal', 'is not', null),
     eb('refusal', 'not like', 'RCPT TO: %'),
-    eb('recipient', 'not like', 'push/%'),
+    eb('recipient', 'not like', 'push/%').or('refusal', '=', 'push service responded with status 406'),
   ]);
 const selectEvents = precompile((subjectId: string) =>
   selectRows('notices', EVENT).where('subject_id', '=', subjectId).where('recipient', '=', ''),
@@ -118,6 +120,25 @@ export class NotificationRepository {
     const query = kysely.selectFrom('notices').select('event').where('subject_id', '=', claimId);
     const rows = await reader.all(query.where('recipient', '=', CLAIMANT).where('sent_at', 'is not', null));
     return rows.map(({ event }) => event);
+  }
+
+  /** The claims that have not ended, and about which a message was permanently rejected. */
+  async listRejectedClaims(reader: Reads, now: number): Promise<string[]> {
+    const active = kysely
+      .selectFrom('claims')
+      .select('claim_id')
+      .where((eb) => eb.or([eb('status', 'in', LIVE), eb('status', '=', 'released').and('expires_at', '>=', now)]));
+    const query = kysely.selectFrom('notices').select('subject_id').distinct().where('refusal', 'is not', null);
+    const rows = await reader.all(query.where('subject_id', 'in', active));
+    return rows.map(({ subject_id: claimId }) => claimId);
+  }
+
+  /** The messages about a subject that were accepted or permanently rejected, oldest first. */
+  listResults(reader: Reads, subjectId: string): Promise<RowOf<typeof RESULT>[]> {
+    const query = selectRows('notices', RESULT)
+      .where('subject_id', '=', subjectId)
+      .where((eb) => eb('sent_at', 'is not', null).or('refusal', 'is not', null));
+    return reader.all(query.orderBy('created_at'), RESULT);
   }
 
   /** Events for which an earlier release dropped a message. */

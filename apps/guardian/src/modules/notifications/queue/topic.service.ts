@@ -91,7 +91,7 @@ export class TopicService {
   }
 
   /** A snapshot lacks damaged versions, and those under names that guardians have not confirmed. */
-  private async listWarned(snapshot: ClaimSnapshot): Promise<BackupRow[]> {
+  async listWarned(snapshot: ClaimSnapshot): Promise<BackupRow[]> {
     const isWhole = snapshot.claim.kind === 'recovery' && snapshot.damaged.length === 0;
     const named = isWhole ? snapshot.backups : await this.standing.listNamed(snapshot);
     return [

@@ -44,7 +44,7 @@ export class ClaimantMailService {
     private readonly queues: MailQueueService,
   ) {
     agreedClock.register('claim-check', (delivery) => this.#deliver(delivery));
-    agreedClock.register('claim-mail', (delivery) => this.#deliver(delivery));
+    agreedClock.register('claim-mail', (delivery) => this.#deliver(delivery), { lane: 'mail' });
   }
 
   /** Decides anew on every attempt, since the claim may have moved on or a peer may have taken over. */
@@ -65,7 +65,7 @@ export class ClaimantMailService {
       if (queuedKey !== key) return this.database.write((tx) => this.queue.queueMail(tx, { claimId, since }, key));
       // A retry has already been counted.
       if (attempts === 0 && !(await this.#takeQuota(turn.to))) return checkAt(now + RECHECK_MS, since);
-      await this.#send(turn);
+      await this.#send(turn, signal);
     }
     await this.database.write((tx) => this.notifications.saveStepSent(tx, claimId, key, now));
     if (turn.readyAt === null) return;
@@ -78,13 +78,16 @@ export class ClaimantMailService {
     return this.nonces.takeDailySlot(`claim-mail/${this.#tagOf(to.toLowerCase())}`, MAX_PER_DAY);
   }
 
-  async #send({ snapshot: { claim, membership }, to, language, step }: ClaimantTurn): Promise<void> {
+  async #send(
+    { snapshot: { claim, membership }, to, language, step }: ClaimantTurn,
+    signal: AbortSignal,
+  ): Promise<void> {
     const guardians = await this.changes.listAddresses(membership);
     const about = { kind: claim.kind, openedAt: claim.opened_at, federation: membership.name, guardians };
     // Deterministic, so that a server can detect a duplicate sent after a crash. A claim id would reveal its words.
     const messageId = `<${this.#tagOf(`${claim.claim_id}/${step.key}`)}@wardkeep.invalid>`;
     const written = renderClaimantStep({ ...about, step, language });
-    await this.queues.send('notices', { to, messageId, ...written, hidden: { [to]: '[recipient]' } });
+    await this.queues.send('notices', { to, messageId, ...written, hidden: { [to]: '[recipient]' } }, signal);
   }
 
   #tagOf(text: string): string {
