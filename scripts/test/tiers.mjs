@@ -98,6 +98,7 @@ export const LISTED = Object.freeze({
     // The slowest unit and integration tests
     'libs/protocol/src/owner/long-histories.',
     ...modules(`
+      notifications/mail/slow-server notifications/queue/rejected-warnings
       records/owner-history reshare/histories reshare/incomplete-histories reshare/mismatched-shares
     `),
     // Only on PostgreSQL
@@ -118,7 +119,7 @@ export const LISTED = Object.freeze({
       cli-system-errors cli-warnings clocks cloned-guardian coordinator-equivocation damaged-data demo disputed-reshare
       evidence full-disk guardian-process guesses-and-reshares harness heirs-restarts hostile identities rehearsal
       interrupted-init interrupted-shares invites key-source life-events killed-claimant killed-restore locked-path log
-      many-epochs minimum-receipts monitoring old-share-files outdated-kits-and-devices partitioned-reshare reload
+      many-epochs minimum-receipts monitoring ntfy old-share-files outdated-kits-and-devices partitioned-reshare reload
       wills reshare-failures reshare-freeze restarts restore-during-freeze rollback slow-network stale-former-guardian
       several-backups theft tls vault-shares warning-address wrong-clock
     `),
@@ -131,7 +132,7 @@ export const LISTED = Object.freeze({
       access admin-tasks admin-unsaved-input claim-states client-federation client-worker death-notices
       several-backups whole-life
       will-match enrolment-navigation false-inheritance-claim fedimint-wallet founding guardian-change heirs heirs-case inbox
-      inheritance-policy installed-portal letters life-events links names operator-states owner-states paper-kit copy paste portal-input renewal
+      inheritance-policy installed-portal letters life-events links names notifications operator-states owner-states paper-kit copy paste portal-input renewal
       overrides owner-changes protect-states rehearsal reshare restore rollback screens sealed secret-input settings transfer veto-from-mail warnings wrong-clock
     `),
   ],

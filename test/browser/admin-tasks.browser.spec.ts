@@ -190,7 +190,7 @@ describe('when an admin manages operators', () => {
     await goTo('Operators');
     await page.getByLabel('Role of paul').selectOption('admin');
     await expectText('Role changed.');
-    await expect(theirs.getByRole('navigation').getByRole('link', { name: 'Email' })).toBeVisible();
+    await expect(theirs.getByRole('navigation').getByRole('link', { name: 'Notifications' })).toBeVisible();
     await theirs.close();
   });
 
@@ -248,7 +248,7 @@ describe('when mail is set up', () => {
   afterAll(() => new Promise<void>((resolve) => server.close(resolve)));
 
   it('rejects a remote mail server without encryption', async () => {
-    await goTo('Email');
+    await goTo('Notifications');
     await page.getByLabel('Host').fill('mail.example.org');
     await page.getByLabel('Encryption').selectOption('none');
     await page.getByLabel('Sender').fill('node@example.org');
@@ -288,7 +288,7 @@ describe('when mail is set up', () => {
 
 describe('when a webhook is configured', () => {
   it('requires an HTTPS URL, shows the signing secret, and resumes a disabled webhook', async () => {
-    await goTo('Email');
+    await goTo('Notifications');
     const address = page.getByLabel('Webhook URL');
     await address.fill('http://hooks.example.org');
     await page.getByRole('button', { name: 'Save webhook' }).click();

@@ -12,6 +12,7 @@ import {
   Person,
   Reviewer,
   signIn,
+  stepUpIfAsked,
   typeIdentity,
   typeMemorable,
   typeNote,
@@ -61,7 +62,12 @@ describe('when an owner types an e-mail address while protecting a secret', () =
     await expectText('ada@example.org');
     await press('Protect it now');
     await page.getByRole('heading', { name: 'Your backup is protected' }).waitFor({ timeout: 60_000 });
-    await follow('Go to my backups');
+    await expectText('You may not be warned of a claim');
+    await reviewer.look(page, 'warnings-no-sender');
+    await page.goto(`${federation.at(1).url}/#/`);
+    await expectText('has no claims to warn you about');
+    await expectText('You may not be warned of a claim');
+    await follow(/My backups/);
     await expectText('Your guardians cannot email you');
   });
 
@@ -81,6 +87,7 @@ describe('when an owner types an e-mail address while protecting a secret', () =
     await expectText('No guardian could send a code.');
     inbox.rejection = null;
     await press('Save', admin);
+    await stepUpIfAsked(admin, admin.getByText('Saved.'));
     await waitFor('the warning', () => inbox.warned().length > 0);
     expect(inbox.warned()).toEqual(['ada@example.org']);
     await admin.close();

@@ -46,11 +46,16 @@ afterAll(async () => {
 
 it('adds a warning address to a backup, and reports which guardians can send to it', async () => {
   expect(await said('enrol', ...backup())).toContain('No email will warn you');
+  expect(await said('check-up', ...state())).toContain('No email will warn you');
   expect(await wardkeep(['mail', 'set', '--mail', 'anna@', ...state()])).toMatchObject({ json: { code: 'USAGE' } });
   await mustSucceed('mail', 'set', '--mail', 'first@example.org', ...state());
   await waitFor('every guardian to have the address', async () => (await shown()).unknown.length === 0);
   expect(await said('mail', 'show', ...state())).toContain('No guardian can email you');
+  const noSender = 'No guardian has confirmed that it can email you';
+  expect(await said('rotate', ...backup())).toContain(noSender);
+  expect(await said('check-up', ...state())).toContain(noSender);
   await inbox.serve(federation.at(3));
+  expect(await said('check-up', ...state())).not.toContain('email');
   const found = await shown();
   expect(found).toMatchObject({ address: 'first@example.org', confirmed: false, senders: [3], nonSenders: [1, 2] });
   ({ backupId } = found);

@@ -18,6 +18,7 @@ describe('the mail status', () => {
       `  Last error: ${lastError}`,
       expect.stringMatching(/^ {2}Permanently rejected: 3, last on .*: RCPT TO: 550 5\.1\.1 User unknown$/),
       'Push messages to browsers: 0 waiting',
+      expect.stringContaining('need an app password'),
     ]);
     expect(mailProblemLines(failing)).toEqual([expect.stringContaining(lastError)]);
   });

@@ -1,3 +1,5 @@
+import { once } from 'node:events';
+import { createServer } from 'node:http';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -37,6 +39,9 @@ const COVERED = {
     'setMail',
     'checkMail',
     'testMail',
+    'setOwnLanguage',
+    'setNtfy',
+    'testNtfy',
     'setWebhook',
     'resumeWebhook',
   ],
@@ -213,6 +218,15 @@ describeOnPostgres('when requests alternate between two processes of one guardia
       }
       expect(inbox.mails).toHaveLength(1);
       await ada.act('setMail', { settings: null });
+      await ada.act('setOwnLanguage', { language: 'es' });
+      const ntfy = createServer((_, response) =>
+        response.writeHead(200, { 'content-type': 'application/json' }).end('{}'),
+      );
+      await once(ntfy.listen(port, '127.0.0.1'), 'listening');
+      await ada.act('setNtfy', { settings: { url: `http://127.0.0.1:${port}/topic` } });
+      await ada.act('testNtfy').finally(() => ntfy.close());
+      await ada.act('setNtfy', { settings: null });
+      expect(await ada.read('/ntfy')).toMatchObject({ settings: null });
       for (const url of [`${urls[0]}/hook`, null]) {
         await ada.act('setWebhook', { url });
         if (url !== null) await ada.act('resumeWebhook');

@@ -2,7 +2,9 @@ import { existsSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
+import { caseReference } from '@wardkeep/protocol/internal';
 import { findFreePort } from '@wardkeep/testing/free-ports';
+import { NodeConfig } from '../../../platform/config/node-config.js';
 import { Database } from '../../../platform/database/index.js';
 import { startMailServer } from '../../../testing/mail-server.js';
 import { findRow } from '../../../testing/tables.js';
@@ -16,6 +18,9 @@ import { OperatorMailService } from './operator-mail.service.js';
 
 const PASSWORD = 'a password of the mail server';
 const identity = { surname: 'Practice', givenNames: 'Paula', dateOfBirth: '1990-01-01' };
+
+/** Undoes the quoted-printable encoding of ASCII text. */
+const decoded = (mail = ''): string => mail.replaceAll('=\r\n', '').replaceAll('=3D', '=');
 
 describe('mail to operators', () => {
   let federation: NodeFederation;
@@ -58,13 +63,17 @@ describe('mail to operators', () => {
     const server = await start();
     await eventually(() => server.mails.length === 1);
     expect(server.logins).toContain(`anna:${PASSWORD}`);
-    const [mail = ''] = server.mails;
+    const mail = decoded(server.mails[0]);
     expect(mail).toContain('To: ann@example.org');
     const said = new Set(mail.split(/[^\w-]+/));
     for (const secret of ['Practice', 'Paula', '1990', claimId]) expect(said).not.toContain(secret);
     // The whole text, since verification words such as "more" may be words of any mail.
-    const text =
-      'Waiting for this guardian:\r\n- Vote on a claim (1 case)\n\nSign in to the admin app of Guardian 1 and open Cases.';
+    const text = [
+      'Waiting for this guardian:',
+      '- Vote on a claim (1 case)\n\nOpen it in the admin app of Guardian 1:',
+      `http://localhost:${node.get(NodeConfig).file.admin.port}/#/waiting?case=${caseReference(claimId)}`,
+      'This link works on the machine of the node, or while your SSH tunnel to it is open.',
+    ].join('\r\n');
     const [headers = '', ...paragraphs] = mail.trim().split(/\r?\n\r?\n/);
     expect(paragraphs.join('\n\n')).toBe(text);
     expect(headers).toMatch(/^Subject: Wardkeep: A case needs your vote \(Test\)\r?$/m);
@@ -74,7 +83,7 @@ describe('mail to operators', () => {
     expect(server.mails).toHaveLength(1);
   });
 
-  it('links to the waiting cases if adminUrl is set', async () => {
+  it('links to the case under adminUrl if that is set', async () => {
     const path = join(node.folder, 'node.json');
     const file: object = JSON.parse(await readFile(path, 'utf8'));
     await node.stop();
@@ -84,7 +93,26 @@ describe('mail to operators', () => {
     await node.admin('PUT', '/mail', settings({ password: PASSWORD }));
     await practise(federation.nodes[1]!);
     await eventually(() => server.mails.length === 1);
-    expect(server.mails[0]).toMatch(/of Guardian 1:\r?\nhttps:\/\/admin\.example\/g1\/#\/waiting\r?\n/);
+    expect(decoded(server.mails[0])).toMatch(
+      /of Guardian 1:\r?\nhttps:\/\/admin\.example\/g1\/#\/waiting\?case=[\w-]{16}\s*$/,
+    );
+  });
+
+  it('is in the language of each operator, also after a restart', async () => {
+    await node.admin('POST', '/operators/vic/role', { role: 'admin' });
+    const body = { name: 'ann', password: 'correct horse battery' };
+    const { token } = (await node.call('admin', 'POST', '/admin/v1/login', { body })).body;
+    const choose = (language: string) =>
+      node.call('admin', 'PUT', '/admin/v1/me/language', { token, body: { language } });
+    expect([(await choose('es')).status, (await choose('xx')).body.code]).toEqual([204, 'BODY_INVALID']);
+    await node.stop();
+    await node.start();
+    const { mails } = await start();
+    await node.admin('PUT', '/mail', settings({ password: PASSWORD }));
+    await practise(federation.nodes[1]!);
+    await eventually(() => mails.length === 2);
+    expect(mails.find((mail) => mail.includes('To: ann@'))).toContain('Subject: Wardkeep: Un caso necesita su voto');
+    expect(mails.find((mail) => mail.includes('To: vic@'))).toContain('Subject: Wardkeep: A case needs your vote');
   });
 
   it('reports under-replicated backups, and shows SMTP errors in the queue’s status', async () => {

@@ -13,8 +13,10 @@ import { IDENTITY, keyOf, OPERATOR } from '../../../testing/claimants.fixture.js
 import { INHERITANCE_POLICY, heirsOn } from '../../../testing/heirs.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../../testing/claims-node.fixture.js';
 import { listRows } from '../../../testing/tables.js';
+import { DroppedMailService } from '../mail/dropped-mail.service.js';
 import { MailService } from '../mail/mail.service.js';
 import { NotificationsModule } from '../notifications.module.js';
+import { RejectedWarningsService } from '../queue/rejected-warnings.service.js';
 import { VapidService } from './vapid.service.js';
 
 describe('when a push endpoint is validated', () => {
@@ -123,6 +125,7 @@ describeOnBothEngines('when owners get push notifications', (databases) => {
     await heirs.certify(built, sealed);
     await after(0);
     expect([await node.count('push_subscriptions'), await node.count('owner_notices')]).toEqual([kept, 0]);
+    expect(await node.get(RejectedWarningsService).listClaims()).toHaveLength(1);
     expect((await node.get(MailService).describe()).push).toMatchObject({
       waiting: 0,
       rejected: taken.length,
@@ -144,6 +147,48 @@ describeOnBothEngines('when owners get push notifications', (databases) => {
     const topics = taken.map((each) => each.headers.topic);
     expect([topics.length, new Set(topics).size]).toEqual([3, 2]);
     expect(topics[0]).toMatch(/^[\w-]{32}$/);
+  });
+
+  it('retries a minute after a 406, with the same VAPID token', async () => {
+    status = 406;
+    await subscribe(endpoint);
+    await approveOne();
+    status = 201;
+    await after(59_000);
+    expect(taken).toHaveLength(1);
+    await after(1000);
+    expect([taken.length, await node.count('notices', 'sent_at IS NOT NULL')]).toEqual([2, 1]);
+    expect(taken[1]?.headers.authorization).toBe(taken[0]?.headers.authorization);
+  });
+
+  it('resends a warning that an earlier release dropped after a 406, but none after a 403', async () => {
+    status = 403;
+    await subscribe(endpoint);
+    await approveOne();
+    status = 201;
+    const restart = async () => {
+      await node.get(DroppedMailService).onApplicationBootstrap();
+      await after(0);
+      return taken.length;
+    };
+    expect(await restart()).toBe(1);
+    await node.db.write((tx) => tx.execute("UPDATE notices SET refusal = replace(refusal, '403', '406')"));
+    expect([await restart(), await restart()]).toEqual([2, 2]);
+  });
+
+  it('keeps one VAPID token for each push service for six hours, unless the clock is set back', async () => {
+    const tokens: unknown[] = [];
+    for (const [hours, url] of [
+      [0, 'a.example/1'],
+      [0, 'b.example/1'],
+      [5, 'a.example/2'],
+      [1, 'a.example/1'],
+      [-1, 'a.example/1'],
+    ] as const) {
+      node.clock.time += hours * 3_600_000;
+      tokens.push((await node.get(VapidService).headersFor(`https://${url}`)).authorization);
+    }
+    expect(tokens.map((token) => tokens.indexOf(token))).toEqual([0, 1, 0, 3, 4]);
   });
 
   it('stores an owner’s newest eight subscriptions encrypted, and none for a key without backups', async () => {
