@@ -17,6 +17,13 @@ export {
   nameStateOf,
   requireClaimedName,
 } from './inheritance/names.js';
+export { conditionsQuery, type ConditionsQuery } from './api/admin/conditions.js';
+export {
+  OUTAGE_CONDITION_IDS,
+  type OutageCause,
+  outageCauseOf,
+  VERSION_2_CONDITION_IDS,
+} from './monitoring/conditions.js';
 export { NAME_PROOFS } from './statements/inheritance.js';
 export { HOLDINGS_AT_ONCE, holdingsBody, holdingsResponse } from './api/peer-versions.js';
 export {
@@ -76,6 +83,18 @@ export {
 export type { CaseWill } from './api/admin/case-will.js';
 export { willMatchRequest, type WillMatchRequest } from './api/admin/case-actions.js';
 export { overrideScope, type OverrideScope } from './recovery/override-scope.js';
+export { isSignInRefusal, SIGN_IN_REMEDY } from './api/admin/mail.js';
+export {
+  caseReference,
+  ntfyRequest,
+  type NtfyRequest,
+  ntfyResponse,
+  type NtfyResponse,
+  operatorLanguage,
+  type OperatorLanguage,
+  ownLanguageRequest,
+  type OwnLanguageRequest,
+} from './api/admin/operator-notifications.js';
 export { rehearsalMailBody, rehearsalMailResponse, rehearsalQueryResponse } from './api/rehearsal.js';
 export {
   countedRehearsals,

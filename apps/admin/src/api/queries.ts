@@ -25,6 +25,7 @@ import {
   membersResponse,
   meResponse,
   type MeResponse,
+  ntfyResponse,
   officersResponse,
   operatorsResponse,
   passkeysResponse,
@@ -67,6 +68,7 @@ const RESPONSES = {
   operatorPasskeys: passkeysResponse,
   audit: auditResponse,
   mail: mailResponse,
+  ntfy: ntfyResponse,
   webhook: webhookResponse,
   shareFiles: shareFilesResponse,
   keySource: keySourceView,
@@ -100,5 +102,5 @@ export const useCard = (): UseQueryResult<CardResponse> => useAdminQuery('card')
 export const useFederation = (everyMs?: number): UseQueryResult<FederationStatus> =>
   useAdminQuery('federation', everyMs === undefined ? {} : { everyMs });
 export const useConditions = (everyMs = 30_000): UseQueryResult<ConditionsResponse> =>
-  useAdminQuery('conditions', { everyMs });
+  useAdminQuery('conditions', { everyMs, query: { version: 2 } });
 export const useCase = (claimId: string): UseQueryResult<CaseView> => useAdminQuery('case', { params: { claimId } });
