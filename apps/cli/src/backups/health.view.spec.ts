@@ -58,6 +58,12 @@ describe('backup health in the terminal', () => {
     ]);
   });
 
+  it("reports a peer's request before this node has found the need", () => {
+    expect(repairLines({ ...repair, agreedBy: [2] })).toEqual([
+      expect.stringContaining('your consent to a refresh: guardian 2'),
+    ]);
+  });
+
   it('names the guardians that a refresh waits for', () => {
     expect(repairLines({ ...repair, stage: 'agreed', waitingFor: [2, 3] })).toEqual([
       expect.stringContaining('guardian 2, 3.'),

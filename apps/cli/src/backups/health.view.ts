@@ -16,12 +16,16 @@ export function healthLines({
   damaged,
   incompleteRecords,
   replication,
+  uncompared = 0,
   repair,
 }: BackupHealthResponse): string[] {
   return [
     ...(replication === null
       ? ['Backups have not been compared with the other guardians yet: wardkeep guardian scrub']
       : replicationLines(replication)),
+    ...(replication === null || uncompared === 0
+      ? []
+      : [`Made or renewed since, and not compared yet: ${backups(uncompared)}.`]),
     ...(scrub === null ? [] : [scrubLine(scrub)]),
     ...(damaged.backups === 0 ? [] : [`Damaged on this node and not repaired yet: ${backups(damaged.backups)}.`]),
     ...(damaged.evidence === 0
@@ -58,10 +62,20 @@ function scrubLine({ finishedAt, checked, total, found }: NonNullable<BackupHeal
 }
 
 /** The state of the proposed refresh; nothing while none is needed. */
-export function repairLines({ stage, automaticAt, waitingFor, problem }: BackupHealthResponse['repair']): string[] {
+export function repairLines({
+  stage,
+  automaticAt,
+  waitingFor,
+  agreedBy = [],
+  problem,
+}: BackupHealthResponse['repair']): string[] {
   switch (stage) {
     case 'none':
-      return [];
+      return agreedBy.length === 0
+        ? []
+        : [
+            `Waiting for your consent to a refresh: guardian ${agreedBy.join(', ')}. This node has found no missing share yet: wardkeep guardian scrub`,
+          ];
     case 'proposed':
       return [
         'A refresh would restore the missing shares. To agree: wardkeep guardian repair',

@@ -11,19 +11,49 @@ describeOnBothEngines('figures and invites', (databases) => {
     expect(await figures.countByInvite()).toEqual([]);
   });
 
-  it('count owners and backups by invite', async () => {
+  it('count a person once, whatever keys and backups she has had', async () => {
     const database = await databases.open();
     await database.write(async (tx) => {
-      for (const [owner, invite] of [['a', 'i'] as const, ['b', 'i'] as const, ['c', null] as const]) {
+      for (const [owner, invite] of [
+        ['a', 'i'] as const,
+        ['b', 'i'] as const,
+        ['c', null] as const,
+        ['d', null] as const,
+        ['e', 'i'] as const,
+      ]) {
         await insertRow(tx, 'owners', { owner_key: owner, invite_id: invite, quota_bytes: 1, created_at: 1 });
+      }
+      // A recovery has replaced key a by b. One person holds c and d, and e has not finished enrolling.
+      const versions = [
+        ['a', 1, 'superseded'],
+        ['b', 1, 'committed'],
+        ['b', 1, 'committed'],
+        ['c', 2, 'committed'],
+        ['d', 2, 'committed'],
+        ['e', 3, 'staged'],
+      ] as const;
+      for (const [at, [owner_key, person, status]] of versions.entries()) {
+        const [id, tag] = [String(at), new Uint8Array([person])];
+        const ids = { manifest_id: id, backup_id: id, backup_version: 1, policy_id: id, policy_number: 1 };
+        const content = {
+          manifest: '',
+          policy: '',
+          lookup_sealed: tag,
+          lookup_epoch: 1,
+          stored_bytes: 5,
+          staged_at: 1,
+        };
+        await insertRow(tx, 'backups', { ...ids, ...content, owner_key, status, lookup_tag: tag });
       }
     });
     const figures = new UsageRepository(database);
-    expect((await figures.count()).owners).toBe(3);
-    expect(await figures.countByInvite()).toEqual([
-      { inviteId: 'i', owners: 2, backups: 0, storedBytes: 0 },
-      { inviteId: null, owners: 1, backups: 0, storedBytes: 0 },
-    ]);
+    expect(await figures.count()).toMatchObject({ owners: 2, backups: 4 });
+    expect(new Set(await figures.countByInvite())).toEqual(
+      new Set([
+        { inviteId: 'i', owners: 1, backups: 2, storedBytes: 10 },
+        { inviteId: null, owners: 1, backups: 2, storedBytes: 10 },
+      ]),
+    );
   });
 
   it('list invites with the newest first, and revoke one once', async () => {

@@ -34,7 +34,11 @@ export class UsageRepository {
       .where('a.delivered_at', 'is', null);
     const query = kysely.selectNoFrom([
       committedBackups.as('backups'),
-      countRows('owners').as('owners'),
+      // By identity: a person has a new key after each recovery, and may have one on each device.
+      committedBackups
+        .clearSelect()
+        .select((eb) => eb.fn.count('b.lookup_tag').distinct().as('n'))
+        .as('owners'),
       countVersions('committed').as('committedVersions'),
       countVersions('staged').as('stagedVersions'),
       countVersions('quarantined').as('quarantined'),
@@ -59,7 +63,7 @@ export class UsageRepository {
       )
       .select((eb) => [
         'o.invite_id as inviteId',
-        eb.fn.count('o.owner_key').distinct().as('owners'),
+        eb.fn.count('b.lookup_tag').distinct().as('owners'),
         eb.fn.count('b.backup_id').distinct().as('backups'),
         eb.fn.coalesce(eb.fn.sum('b.stored_bytes'), eb.lit(0)).as('storedBytes'),
       ]);

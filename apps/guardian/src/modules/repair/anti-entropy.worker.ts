@@ -23,6 +23,7 @@ export class AntiEntropyWorker implements OnApplicationBootstrap, BeforeApplicat
   readonly #task: RepeatingTask;
   readonly #queue = new SerialQueue();
   #hasRun = false;
+  #askedAt = Number.NEGATIVE_INFINITY;
 
   constructor(
     private readonly db: Database,
@@ -46,6 +47,12 @@ export class AntiEntropyWorker implements OnApplicationBootstrap, BeforeApplicat
 
   onApplicationBootstrap(): void {
     this.scrub.onFinished(() => this.#task.poke());
+    // The operator can agree only to a need that this node has seen. The interval bounds the work that peers can cause.
+    this.proposal.onAsked(() => {
+      if (performance.now() - this.#askedAt < RETRY_MS) return;
+      [this.#askedAt, this.#hasRun] = [performance.now(), false];
+      this.#task.poke();
+    });
     this.#task.poke(TICK_MS);
   }
 

@@ -30,6 +30,7 @@ const repairProblem = defineProblems<'NOTHING_TO_REPAIR'>({
 @Injectable()
 export class RepairProposalService {
   readonly #listeners: (() => void)[] = [];
+  readonly #askedListeners: (() => void)[] = [];
 
   constructor(
     private readonly db: Database,
@@ -44,6 +45,11 @@ export class RepairProposalService {
   /** @param listener - Called when the plan may have changed. */
   onChanged(listener: () => void): void {
     this.#listeners.push(listener);
+  }
+
+  /** @param listener - Called when a peer agrees to a refresh for which this node has found no need. */
+  onAsked(listener: () => void): void {
+    this.#askedListeners.push(listener);
   }
 
   /** Records the result of a comparison, and notifies operators once under-replication is confirmed. */
@@ -91,6 +97,9 @@ export class RepairProposalService {
       await this.state.save(tx, 'repair-signals', { ...(await this.state.find('repair-signals', tx)), [peer]: signal });
     });
     this.#announce();
+    const { id } = (await this.federation.current()).current;
+    if (signal.isReady && signal.configId === id && (await this.#find(id)).need === null)
+      for (const listener of this.#askedListeners) listener();
   }
 
   async plan(membership: Membership): Promise<RepairPlan> {

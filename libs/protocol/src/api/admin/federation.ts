@@ -239,6 +239,7 @@ export type WindDownRequest = z.infer<typeof windDownRequest>;
 export const membersResponse = z.object({
   /** Backups with a committed version. */
   backups: z.int(),
+  /** Distinct identities among them. */
   owners: z.int(),
   committedVersions: z.int(),
   stagedVersions: z.int(),

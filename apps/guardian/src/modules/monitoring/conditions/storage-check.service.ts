@@ -40,7 +40,7 @@ export class StorageCheckService implements ConditionCheck {
         'stale-share-file': null,
       };
     }
-    const { damaged, incompleteRecords, replication } = await this.health.show();
+    const { damaged, incompleteRecords, replication } = await this.health.showFindings(membership);
     const observations: Observations = {
       'damaged-backups': counted('Damaged backup versions and evidence files', damaged.backups + damaged.evidence),
       'incomplete-records': counted('Backups and claims with an incomplete record', incompleteRecords),
