@@ -118,18 +118,22 @@ describe('when owners are invited', () => {
     await reviewer.look(page, 'invites');
   });
 
-  it('shows the number of backups on the Members page', async () => {
-    await goTo('Members');
-    await expectText('This node has found no problems with its backups.');
+  it('shows the number of backups on the Health page, and the figures at the former Members address', async () => {
+    await goTo('Health');
+    await expectText('1 backup of 1 person.');
+    await expect(page.getByRole('main').getByRole('link', { name: 'Create a share file' })).toBeVisible();
+    await page.goto(page.url().replace('#/conditions', '#/members'));
+    await expect(section('Storage')).toBeVisible();
     const backups = page.locator('dl > div').filter({ hasText: /^Backups/ });
     expect(await backups.locator('dd').innerText()).toBe('1');
     await reviewer.look(page, 'members');
   });
 
   it('finds damaged shares in a scrub, and lets the operator agree to a repair', async () => {
-    await goTo('Backup health');
-    await page.getByRole('button', { name: 'Scrub now' }).click();
-    await expectText('Every guardian holds every backup intact.');
+    await goTo('Health');
+    await page.getByText('Backup checks').click();
+    await page.getByRole('button', { name: 'Check now' }).click();
+    await expectText('Every guardian held every backup intact.');
     await reviewer.look(page, 'health');
     const node = federation.at(2);
     await node.stop();
@@ -140,11 +144,15 @@ describe('when owners are invited', () => {
     await node.untilReady();
     await node.post('/admin/v1/backup-health/scrub', {});
     await waitFor('its scrub to end', async () => !(await node.get('/admin/v1/backup-health')).isChecking);
-    await page.getByRole('button', { name: 'Scrub now' }).click();
-    await expectText('1 backup is under-replicated');
+    await node.post('/admin/v1/backup-health/repair', {});
+    await expectText('Guardian 2 has agreed to a repair, and is waiting for you.');
+    await expectText('Guardian 2 lacks 1 backup');
     await reviewer.look(page, 'health-proposed');
     await page.getByRole('button', { name: 'Agree to repair' }).click();
-    await stepUpIfAsked(page, page.getByText('You have agreed to the refresh.'));
+    const folded = section('After that').getByText('Some backups need a repair');
+    await stepUpIfAsked(page, folded);
+    await folded.click();
+    await expectText('You have agreed to the repair.');
     await reviewer.look(page, 'health-agreed');
   });
 });

@@ -150,7 +150,7 @@ describe('when a node with a key file is sealed', () => {
     await expect(third.getByRole('heading', { level: 1, name: 'Welcome' })).toBeVisible();
   });
 
-  it("opens another guardian's app on Node health after ten minutes, and links to the remedy", async () => {
+  it("opens another guardian's app on Health after ten minutes, and links to the remedy", async () => {
     const node = federation.at(2);
     const other = await signIn(await newPerson(), node, '/conditions');
     for (const each of federation.nodes) await each.get('/admin/v1/federation');
@@ -158,7 +158,7 @@ describe('when a node with a key file is sealed', () => {
     await reviewer.look(other, 'conditions-none');
     await federation.at(3).post('/admin/v1/seal', {});
     await node.get('/admin/v1/federation');
-    await expect(other.getByRole('heading', { level: 3, name: 'Another guardian is unavailable' })).toBeVisible();
+    await expect(other.getByRole('heading', { level: 2, name: 'Another guardian is unavailable' })).toBeVisible();
     await reviewer.look(other, 'conditions-pending');
     await waitFor('the hold-down to begin', async () => {
       const { checkedAt, pending } = await node.get('/admin/v1/conditions');
@@ -166,12 +166,14 @@ describe('when a node with a key file is sealed', () => {
     });
     await new SharedTime(federation).pass(11 * 60_000);
     const fresh = await signIn(await newPerson(), node);
-    await expect(fresh.getByRole('heading', { level: 1, name: 'Node health' })).toBeVisible();
+    await expect(fresh.getByRole('heading', { level: 1, name: 'Health' })).toBeVisible();
     const card = fresh.getByRole('region', { name: 'Another guardian is unavailable' });
-    await expect(card.getByText('Guardian 3')).toBeVisible();
+    await expect(card.getByText('Guardian 3’s node is sealed.')).toBeVisible();
+    await expect(card.getByText(/^Tell Guardian 3: ./)).toBeVisible();
+    await expect(card.getByText('Nobody can make or renew a backup.')).toBeVisible();
     await reviewInBothLanguages(fresh, 'conditions-raised');
-    await card.getByRole('link', { name: 'Federation' }).click();
-    await expect(fresh.getByRole('heading', { level: 1, name: 'Node health' })).toBeHidden();
+    await card.getByRole('link', { name: 'See the guardians' }).click();
+    await expect(fresh.getByRole('heading', { level: 1, name: 'Health' })).toBeHidden();
     expect(fresh.url()).toMatch(/#\/federation$/);
   });
 

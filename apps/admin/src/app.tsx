@@ -20,9 +20,7 @@ const WaitingCase = lazy(() => import('./modules/cases/waiting-case.js'));
 const FindPage = lazy(() => import('./modules/cases/find-page.js'));
 const DeathsPage = lazy(() => import('./modules/cases/deaths-page.js'));
 const PracticePage = lazy(() => import('./modules/cases/practice-page.js'));
-const ConditionsPage = lazy(() => import('./modules/monitoring/conditions-page.js'));
-const MembersPage = lazy(() => import('./modules/monitoring/members-page.js'));
-const HealthPage = lazy(() => import('./modules/backups/health-page.js'));
+const HealthPage = lazy(() => import('./modules/monitoring/health-page.js'));
 const InvitesPage = lazy(() => import('./modules/federation/invites/invites-page.js'));
 const FederationPage = lazy(() => import('./modules/federation/federation-page.js'));
 const FoundingPage = lazy(() => import('./modules/federation/founding-page.js'));
@@ -64,8 +62,8 @@ function Screens(): React.JSX.Element {
         <Route path="/find" element={<FindPage />} />
         <Route path="/deaths" element={<DeathsPage />} />
         <Route path="/practice" element={<PracticePage />} />
-        <Route path="/conditions" element={<ConditionsPage />} />
-        <Route path="/members" element={<MembersPage />} />
+        <Route path="/conditions" element={<HealthPage />} />
+        <Route path="/members" element={<HealthPage />} />
         <Route path="/backup-health" element={<HealthPage />} />
         <Route path="/invites" element={<InvitesPage />} />
         <Route path="/federation" element={<FederationPage />} />

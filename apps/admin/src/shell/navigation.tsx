@@ -7,6 +7,7 @@ import { useAdminQuery, useConditions, useFederation } from '../api/queries.js';
 import { useCaseNotices } from '../modules/cases/case-notices.js';
 import { CASES_EVERY_MS } from '../modules/cases/use-cases.js';
 import { hasLeft } from '../modules/federation/find-self.js';
+import { listProblems } from '../modules/monitoring/problems.js';
 import { useAttention } from './use-attention.js';
 
 interface Place {
@@ -40,6 +41,12 @@ function ShareFileAge(): React.JSX.Element | null {
   );
 }
 
+function useProblemCount(): number {
+  const { raised = [] } = useConditions().data ?? {};
+  const repair = useAdminQuery('backupHealth').data?.repair;
+  return listProblems({ raised, pending: [] }, repair).filter(({ state }) => state !== 'clearing').length;
+}
+
 function Count({ count, message }: { readonly count: number; readonly message: string }): React.JSX.Element | null {
   const { t } = useTranslation();
   return count === 0 ? null : (
@@ -61,7 +68,7 @@ export function Navigation(props: { readonly isOpen: boolean; readonly role: Ope
   const { federation, founding } = useAttention(props.role);
   const waiting: Readonly<Record<string, number>> = {
     '/cases': todo?.groups?.todo ?? 0,
-    '/conditions': useConditions().data?.raised.length ?? 0,
+    '/conditions': useProblemCount(),
     '/federation': federation,
     '/founding': founding,
   };
@@ -69,14 +76,11 @@ export function Navigation(props: { readonly isOpen: boolean; readonly role: Ope
   const places: readonly Place[] = [
     { to: '/founding', label: t('founding.title'), icon: 'flag', isWanted: !isSealed },
     { to: '/cases', label: t('inbox.title'), icon: 'inbox', isWanted: isSealed },
-    { to: '/conditions', label: t('conditions.title'), icon: 'warning', isWanted: true },
-    { to: '/members', label: t('members.title'), icon: 'people', isWanted: isSealed },
-    { to: '/backup-health', label: t('health.title'), icon: 'refresh', isWanted: isSealed },
+    { to: '/conditions', label: t('conditions.title'), icon: 'shield', isWanted: true },
     { to: '/invites', label: t('invites.title'), icon: 'ticket', isWanted: isSealed },
     { to: '/federation', label: t('federation.title'), icon: 'network', isWanted: isSealed },
     { to: '/log', label: t('log.title'), icon: 'book', isWanted: true },
     { to: '/operators', label: t('operators.title'), icon: 'key', isWanted: isAdmin },
-    { to: '/share-files', label: t('shareFiles.title'), icon: 'shield', isWanted: isAdmin },
     { to: '/node-key', label: t('nodeKey.title'), icon: 'lock', isWanted: isAdmin },
     { to: '/mail', label: t('mail.title'), icon: 'mail', isWanted: isAdmin },
   ];

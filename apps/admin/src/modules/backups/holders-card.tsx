@@ -1,45 +1,59 @@
-import { Alert, Stack, Table, Text } from '@mantine/core';
-import type { ReplicationView } from '@wardkeep/protocol/internal';
+import { Alert, Table, Text } from '@mantine/core';
+import type { BackupHealthResponse, ReplicationView } from '@wardkeep/protocol/internal';
 import { Icon, SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useGuardianName } from './use-guardian-name.js';
 
-function Findings({ view }: { readonly view: ReplicationView }): React.JSX.Element | null {
+/** The backups that guardians lack. */
+export function Gaps({
+  view: { unrepairable, recoverThreshold, lacking },
+}: {
+  readonly view: ReplicationView;
+}): React.JSX.Element {
   const { t } = useTranslation();
   const nameOf = useGuardianName();
-  const { byHolders, underReplicated, unrepairable, recoverThreshold, lacking, unknown } = view;
-  if (underReplicated === 0 && unknown.length === 0) {
-    return byHolders.length === 0 ? null : (
-      <Alert color="green" icon={<Icon name="check" />}>
-        {t('health.holders.complete')}
-      </Alert>
-    );
-  }
+  return (
+    <>
+      {unrepairable === 0 ? null : (
+        <Alert color="red" icon={<Icon name="warning" />}>
+          {t('health.holders.unrepairable', { count: unrepairable, needed: recoverThreshold })}
+        </Alert>
+      )}
+      {lacking.map(({ index, backups }) => (
+        <Text key={index}>{t('health.holders.lacking', { name: nameOf(index), count: backups })}</Text>
+      ))}
+    </>
+  );
+}
+
+function Findings({
+  view: { byHolders, underReplicated, unknown },
+}: {
+  readonly view: ReplicationView;
+}): React.JSX.Element {
+  const { t } = useTranslation();
+  const nameOf = useGuardianName();
+  if (underReplicated === 0 && unknown.length === 0)
+    return <Text>{t(byHolders.length === 0 ? 'health.holders.empty' : 'health.holders.complete')}</Text>;
   const title =
     underReplicated === 0 ? t('health.holders.partial') : t('health.holders.short', { count: underReplicated });
   return (
-    <Alert color={unrepairable > 0 ? 'red' : 'yellow'} icon={<Icon name="warning" />} title={title}>
-      <Stack gap="xs">
-        {unrepairable === 0 ? null : (
-          <Text size="sm">{t('health.holders.unrepairable', { count: unrepairable, needed: recoverThreshold })}</Text>
-        )}
-        {lacking.map(({ index, backups }) => (
-          <Text key={index} size="sm">
-            {t('health.holders.lacking', { name: nameOf(index), count: backups })}
-          </Text>
-        ))}
-        {unknown.map(({ index, cause }) => (
-          <Text key={index} size="sm">
-            {t(`health.holders.unknown.${cause}`, { name: nameOf(index) })}
-          </Text>
-        ))}
-      </Stack>
+    <Alert color="yellow" icon={<Icon name="warning" />} title={title}>
+      {unknown.map(({ index, cause }) => (
+        <Text key={index} size="sm">
+          {t(`health.holders.unknown.${cause}`, { name: nameOf(index) })}
+        </Text>
+      ))}
     </Alert>
   );
 }
 
 /** The last comparison with the other guardians. */
-export function HoldersCard({ replication }: { readonly replication: ReplicationView | null }): React.JSX.Element {
+export function HoldersCard({
+  health: { replication, uncompared = 0 },
+}: {
+  readonly health: BackupHealthResponse;
+}): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
   if (replication === null) return <SectionCard title={t('health.holders.title')} text={t('health.holders.never')} />;
@@ -50,9 +64,8 @@ export function HoldersCard({ replication }: { readonly replication: Replication
       text={t('health.holders.compared', { time: format.time(comparedAt) })}
     >
       <Findings view={replication} />
-      {byHolders.length === 0 ? (
-        <Text>{t('health.holders.empty')}</Text>
-      ) : (
+      {uncompared === 0 ? null : <Text>{t('health.holders.uncompared', { count: uncompared })}</Text>}
+      {byHolders.length === 0 ? null : (
         <Table>
           <Table.Thead>
             <Table.Tr>

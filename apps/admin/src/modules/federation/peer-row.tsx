@@ -1,5 +1,5 @@
 import { Badge, Group, Stack, Text } from '@mantine/core';
-import { LIMITS, type PeerView } from '@wardkeep/protocol/internal';
+import { LIMITS, outageCauseOf, type PeerView } from '@wardkeep/protocol/internal';
 import { Hint, Icon, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Facts } from '../../shell/facts.js';
@@ -20,6 +20,7 @@ function Reachability({ peer }: { readonly peer: PeerView }): React.JSX.Element 
       </Badge>
     );
   }
+  if (peer.reachable === true && peer.problem !== null) return <Badge color="red">{t('peer.notReady')}</Badge>;
   if (peer.reachable === null) return <Badge color="gray">{t('peer.unknown')}</Badge>;
   return (
     <Badge
@@ -84,6 +85,9 @@ export function PeerRow(props: {
         </Group>
         <Facts facts={facts} />
         {peer.problem === 'KEYS_OUTDATED' ? <Text size="sm">{t('peer.outdatedKeysText')}</Text> : null}
+        {peer.reachable === true && peer.problem !== null ? (
+          <Text size="sm">{t(`conditions.causes.${outageCauseOf(peer.problem)}`, { name: peer.name })}</Text>
+        ) : null}
         {peer.problem === null ? null : (
           <Hint>
             {t('peer.problem')} <span className="ward-mono">{peer.problem}</span>

@@ -1,0 +1,101 @@
+import { Alert, Anchor, Stack, Text } from '@mantine/core';
+import { ErrorNotice, Icon, Page, SectionCard, useFormat } from '@wardkeep/ui';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { Link, useLocation } from 'react-router';
+import { useAdminQuery, useConditions, useFederation, useMe } from '../../api/queries.js';
+import { Loading } from '../../shell/loading.js';
+import { HoldersCard } from '../backups/holders-card.js';
+import { ScrubCard } from '../backups/repair.js';
+import { ProblemCard, ProblemLine } from './problem-card.js';
+import { listProblems, type Problem } from './problems.js';
+import { UsageCards, UsageSummary } from './usage-cards.js';
+
+/** Folded, unless the page was opened at the section's own path. */
+function Section(props: {
+  readonly path: string;
+  readonly title: string;
+  readonly children: ReactNode;
+}): React.JSX.Element {
+  return (
+    <details className="ward-details" open={useLocation().pathname === props.path}>
+      <summary>{props.title}</summary>
+      <Stack mt="md">{props.children}</Stack>
+    </details>
+  );
+}
+
+function ShareFileSummary(): React.JSX.Element {
+  const { t } = useTranslation();
+  const format = useFormat();
+  const isAdmin = useMe().data?.role === 'admin';
+  const { data: files, error } = useAdminQuery('shareFiles');
+  if (files === undefined) return <ErrorNotice error={error} />;
+  const { last, since } = files;
+  return (
+    <Text>
+      {last === null ? t('shareFiles.never') : t('shareFiles.last', { time: format.time(last.at), count: since })}{' '}
+      {isAdmin ? (
+        <Anchor component={Link} to="/share-files" underline="always">
+          {t('shareFiles.title')}
+        </Anchor>
+      ) : null}
+    </Text>
+  );
+}
+
+function Problems({ problems: [first, ...others] }: { readonly problems: readonly Problem[] }): React.JSX.Element {
+  const { t } = useTranslation();
+  return (
+    <>
+      {first === undefined ? null : <ProblemCard key={first.kind} problem={first} />}
+      {others.length === 0 ? null : (
+        <SectionCard title={t('conditions.others')}>
+          {others.map((problem) => (
+            <ProblemLine key={problem.kind} problem={problem} />
+          ))}
+        </SectionCard>
+      )}
+    </>
+  );
+}
+
+/** What is wrong and what to do next; then the backups and share file, with their figures folded. */
+export default function HealthPage(): React.JSX.Element {
+  const { t } = useTranslation();
+  const isFounded = useFederation().data?.sealed === true;
+  const conditions = useConditions(5000);
+  const health = useAdminQuery('backupHealth', { everyMs: 5000 });
+  const members = useAdminQuery('members', { everyMs: 30_000 });
+  const queries = [conditions, health, members];
+  const problems = listProblems(
+    conditions.data ?? { raised: [], pending: [] },
+    health.data?.repair,
+    members.data?.missing,
+  );
+  const isFine = problems.length === 0 && queries.every(({ isSuccess }) => isSuccess);
+  const usage = isFounded ? members.data : undefined;
+  return (
+    <Page title={t('conditions.title')}>
+      <ErrorNotice error={queries.find(({ isError }) => isError)?.error ?? null} />
+      {isFine ? <Alert color="ward" role="status" icon={<Icon name="check" />} title={t('conditions.none')} /> : null}
+      <Problems problems={problems} />
+      {queries.some(({ isPending }) => isPending) ? <Loading /> : null}
+      <SectionCard title={t('members.kept')}>
+        {usage === undefined ? null : <UsageSummary members={usage} />}
+        <ShareFileSummary />
+      </SectionCard>
+      {usage === undefined || health.data === undefined ? null : (
+        <>
+          <Section path="/backup-health" title={t('health.title')}>
+            <HoldersCard health={health.data} />
+            <ScrubCard health={health.data} />
+          </Section>
+          <Section path="/members" title={t('members.title')}>
+            <UsageCards members={usage} />
+          </Section>
+        </>
+      )}
+    </Page>
+  );
+}
