@@ -98,6 +98,7 @@ export const LISTED = Object.freeze({
     // The slowest unit and integration tests
     'libs/protocol/src/owner/long-histories.',
     ...modules(`
+      monitoring/conditions/outages
       records/owner-history reshare/histories reshare/incomplete-histories reshare/mismatched-shares
     `),
     // Only on PostgreSQL

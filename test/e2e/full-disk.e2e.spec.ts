@@ -166,6 +166,17 @@ describeWithSmallDisk("when a guardian's disk fills up", () => {
       expect(disk.freeBytes).toBeLessThan(MEGABYTE);
       expect(node.readLog()).not.toContain('"msg":"request failed"');
     });
+
+    it('still shows its status, and counts as unavailable at its peers', async () => {
+      const statusOf = ({ folder }: GuardianNode) => wardkeep(['guardian', 'status', '--dir', folder]);
+      const pending = (found: object) => ({
+        code: 0,
+        json: { conditions: { pending: expect.arrayContaining([expect.objectContaining(found)]) } },
+      });
+      expect(await statusOf(node)).toMatchObject(pending({ id: 'database-failure' }));
+      const unavailable = [expect.objectContaining({ index: FULL, problem: 'DISK_FULL' })];
+      expect(await statusOf(federation.at(1))).toMatchObject(pending({ id: 'peer-down', unavailable }));
+    });
   });
 
   describe('and space is freed', () => {

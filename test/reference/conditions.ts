@@ -1,5 +1,6 @@
 /** docs/reference/conditions.md, from the list of health conditions. */
 import { CONDITION_IDS, CONDITIONS } from '@wardkeep/protocol';
+import { VERSION_2_CONDITION_IDS } from '@wardkeep/protocol/internal';
 import { code, page, table } from './markdown.js';
 import { describe, getDeclaration, nameOf, propertiesOf } from './source.js';
 
@@ -14,8 +15,9 @@ export function conditionsPage(): string {
   return page(
     'Health conditions',
     'A node checks these conditions every 30 seconds. They appear in the admin app, in `wardkeep guardian status` and at ' +
-      '`GET /admin/v1/conditions`. Operators get an email and a [webhook](webhooks.md#condition-events) when one is raised and ' +
+      '`GET /admin/v1/conditions?version=2`. Operators get an email, an ntfy message and a [webhook](webhooks.md#condition-events) when one is raised and ' +
       'when it clears.',
+    `Without the query, the route omits ${VERSION_2_CONDITION_IDS.map((id) => code(id)).join(', ')}, which programs before 0.7.0 reject.`,
     'A condition is **pending** while its cause is present, and **raised** once the cause has lasted for the time below. A node ' +
       'raises nothing in its first ten minutes. A raised condition clears when its cause has been gone for the second time below.',
     table(
@@ -38,13 +40,16 @@ export function conditionsPage(): string {
         ['A current guardian, also while the federation winds down', 'All.'],
         [
           'Not yet in a federation, departed, or replaced by another machine',
-          'Only `node-sealed`, `disk-space`, `certificate-expiry` and `undelivered-notifications`. The others clear.',
+          'Only `node-sealed`, `database-failure`, `disk-space`, `certificate-expiry` and `undelivered-notifications`. The others clear.',
         ],
-        ['Sealed', 'Only `node-sealed`, `disk-space` and `certificate-expiry`. The others keep their last state.'],
+        [
+          'Sealed',
+          'Only `node-sealed`, `database-failure`, `disk-space` and `certificate-expiry`. The others keep their last state.',
+        ],
         ['Restored from a share file', 'All, starting with none raised.'],
         [
           'Several processes on one database',
-          'A cause is present while any process sees it. Each change is announced once.',
+          'A cause is present while any process sees it. Each change is announced once, or by each process while the database is lost.',
         ],
       ],
     ),

@@ -5,11 +5,14 @@ import { NodeConfig } from '../../../platform/config/node-config.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';
 import { RepeatingTask } from '../../../platform/tasks/repeating-task.js';
 import { MailSettingsRepository } from '../../notifications/mail/mail-settings.repository.js';
+import { NtfySettingsRepository } from '../../notifications/ntfy/ntfy-settings.repository.js';
 import { WebhookSettingsRepository } from '../../notifications/webhooks/webhook-settings.repository.js';
 import { type AlertSecret, saveAlertSecrets } from './alert-secrets.js';
 
 /** Another process of this guardian can change the settings too. */
 const EVERY_MS = 60_000;
+/** A single process hears of every change, and only has to replace a lost file. */
+const ALONE_EVERY_MS = 3_600_000;
 
 /** Keeps the copies of the alert secrets current while the node is unsealed. */
 @Injectable()
@@ -19,7 +22,7 @@ export class AlertSecretsWorker implements OnApplicationBootstrap, BeforeApplica
       const secrets = this.config.file.alertsWhileSealed === false ? [] : await this.#list();
       await saveAlertSecrets(this.config, secrets, this.rng);
     },
-    everyMs: EVERY_MS,
+    everyMs: () => (this.config.database.provider === 'sqlite' ? ALONE_EVERY_MS : EVERY_MS),
     retryMs: EVERY_MS,
     onFailure: (error) => this.log.error({ err: error }, 'cannot save the secrets for alerts while sealed'),
   });
@@ -28,12 +31,13 @@ export class AlertSecretsWorker implements OnApplicationBootstrap, BeforeApplica
     private readonly config: NodeConfig,
     private readonly mail: MailSettingsRepository,
     private readonly webhook: WebhookSettingsRepository,
+    private readonly ntfy: NtfySettingsRepository,
     @Inject(RNG) private readonly rng: Rng,
     @Inject(LOG) private readonly log: Log,
   ) {}
 
   onApplicationBootstrap(): void {
-    for (const settings of [this.mail, this.webhook]) settings.onSaved(() => this.#task.poke());
+    for (const settings of [this.mail, this.webhook, this.ntfy]) settings.onSaved(() => this.#task.poke());
     this.#task.poke();
   }
 
@@ -45,6 +49,7 @@ export class AlertSecretsWorker implements OnApplicationBootstrap, BeforeApplica
     const stored = [
       [this.mail, (await this.mail.find())?.password ?? null],
       [this.webhook, await this.webhook.findEncryptedSecret()],
+      [this.ntfy, (await this.ntfy.find())?.sealed ?? null],
     ] as const;
     return stored.flatMap(([settings, encrypted]) =>
       encrypted === null ? [] : { encrypted: decodeBase64url(encrypted), text: settings.open(encrypted) },

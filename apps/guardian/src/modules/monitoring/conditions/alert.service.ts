@@ -6,12 +6,14 @@ import { Clock } from '../../../platform/clock/clock.js';
 import { NodeConfig } from '../../../platform/config/node-config.js';
 import type { Tx } from '../../../platform/database/index.js';
 import { OutboxService } from '../../../platform/outbox/outbox.service.js';
-import { OperatorsRepository } from '../../auth/operators.repository.js';
+import { adminLink } from '../../notifications/admin-link.js';
 import { MailQueueService } from '../../notifications/mail/mail-queue.service.js';
-import { WebhookSettingsRepository } from '../../notifications/webhooks/webhook-settings.repository.js';
+import { NtfyClient } from '../../notifications/ntfy/ntfy.client.js';
 import { WebhookClient } from '../../notifications/webhooks/webhook.client.js';
-import { renderAlertMail } from './alert-mail.js';
+import { type AlertChannels, AlertChannelsService } from './alert-channels.service.js';
+import { renderAlertMail, renderAlertNtfy } from './alert-mail.js';
 import type { ConditionChange } from './condition-state.js';
+import { type Alert, DirectAlertWorker } from './direct-alert.worker.js';
 
 /** An undelivered alert expires after this time, because it would only confuse. */
 const LIFETIME_MS = 3 * 24 * 3_600_000;
@@ -19,7 +21,7 @@ const LIFETIME_MS = 3 * 24 * 3_600_000;
 export const DELIVERY_ALERT_KEY = 'delivery-alert/';
 
 interface ConditionPayload {
-  /** `condition.raised` or `condition.cleared`. */
+  /** `condition.raised` or `condition.cleared`. `peer-down` is raised again when a further guardian fails. */
   readonly type: string;
   /** When the condition changed, in ISO 8601 format. Retries can reorder events, so compare this field. */
   readonly timestamp: string;
@@ -31,7 +33,7 @@ interface ConditionPayload {
     readonly condition: ConditionId;
     /** `critical` or `warning`. */
     readonly severity: ConditionSeverity;
-    /** When the cause was first seen, in ISO 8601 format. Both events of one occurrence have the same value. */
+    /** When the cause was first seen, in ISO 8601 format. All events of one occurrence have the same value. */
     readonly since: string;
     /** The condition in a few English words. */
     readonly summary: string;
@@ -45,50 +47,79 @@ interface ConditionPayload {
 }
 
 const queuedMail = z.object({ subject: z.string(), text: z.string() });
+const queuedNtfy = z.object({ title: z.string(), text: z.string(), link: z.string(), isUrgent: z.boolean() });
 const queuedEvent = z.object({ type: z.string(), timestamp: z.string(), data: z.looseObject({}) });
 const parseJson = (payload: Uint8Array): unknown => JSON.parse(fromUtf8(payload));
 
-/** Tells operators by mail and webhook that conditions were raised or have cleared. It also runs on a sealed node. */
+/** Tells operators by mail, ntfy and webhook that conditions were raised or have cleared. It also runs on a sealed node. */
 @Injectable()
 export class AlertService {
   constructor(
     private readonly clock: Clock,
     private readonly config: NodeConfig,
     private readonly outbox: OutboxService,
-    private readonly operators: OperatorsRepository,
-    private readonly mail: MailQueueService,
-    private readonly webhookSettings: WebhookSettingsRepository,
+    private readonly channels: AlertChannelsService,
+    private readonly direct: DirectAlertWorker,
+    mail: MailQueueService,
+    ntfy: NtfyClient,
     webhook: WebhookClient,
   ) {
-    outbox.register('alert-mail', async ({ destination, payload }) => {
-      await mail.send('operators', { to: destination, ...queuedMail.parse(parseJson(payload)) });
+    outbox.register(
+      'alert-mail',
+      async ({ destination, payload, signal }) => {
+        await mail.send('operators', { to: destination, ...queuedMail.parse(parseJson(payload)) }, signal);
+      },
+      { lane: 'mail' },
+    );
+    outbox.register('alert-ntfy', async ({ payload, signal }) => {
+      const { ntfy: settings } = await channels.read();
+      if (settings !== null) await ntfy.send(settings, queuedNtfy.parse(parseJson(payload)), signal);
     });
     outbox.register('alert-webhook', async (delivery) => {
       await webhook.post(queuedEvent.parse(parseJson(delivery.payload)), delivery);
     });
   }
 
-  /** Queues one mail for each operator, and one webhook event for each change. A channel that is not set up gets nothing. */
+  /** Queues the alerts in the outbox. */
   async announce(tx: Tx, changes: readonly ConditionChange[]): Promise<void> {
     const now = this.clock.now();
-    const enqueue = (kind: string, destination: string, content: object, about: readonly ConditionChange[]) =>
-      this.outbox.enqueue(tx, {
-        kind,
-        destination,
+    for (const [{ content, ...message }, about] of this.#alertsOf(changes, await this.channels.read(tx))) {
+      await this.outbox.enqueue(tx, {
+        ...message,
         payload: utf8(JSON.stringify(content)),
-        expiresAt: now + LIFETIME_MS,
         ...(about.every(({ id }) => id === 'undelivered-notifications') && {
-          dedupeKey: `${DELIVERY_ALERT_KEY}${String(now)}/${destination}`,
+          dedupeKey: `${DELIVERY_ALERT_KEY}${String(now)}/${message.destination}`,
         }),
       });
-    if (await this.mail.hasServer(tx)) {
-      const { name: guardian, adminUrl } = this.config.file;
-      const mail = renderAlertMail(changes, { guardian, adminUrl, now });
-      for (const address of await this.operators.listVotersMail(tx))
-        await enqueue('alert-mail', address, mail, changes);
     }
-    if ((await this.webhookSettings.findEncryptedSecret(tx)) === null) return;
-    for (const change of changes) await enqueue('alert-webhook', 'webhook', this.#eventOf(change, now), [change]);
+  }
+
+  /** Sends the alerts without the database, through the channels that were read last. */
+  announceDirectly(changes: readonly ConditionChange[]): void {
+    for (const [alert] of this.#alertsOf(changes, this.channels.last)) this.direct.add(alert);
+  }
+
+  /** One mail for each operator, one ntfy message, and one webhook event for each change; each with what it reports. */
+  *#alertsOf(
+    changes: readonly ConditionChange[],
+    { recipients, ntfy, webhook }: AlertChannels,
+  ): Generator<[Alert, readonly ConditionChange[]]> {
+    const now = this.clock.now();
+    const [expiresAt, link] = [now + LIFETIME_MS, adminLink(this.config.file, '/conditions')];
+    for (const { address: destination, language } of recipients) {
+      const content = renderAlertMail(changes, { guardian: this.config.file.name, language, link, now });
+      yield [{ kind: 'alert-mail', destination, content, expiresAt }, changes];
+    }
+    if (ntfy !== null) {
+      const content = renderAlertNtfy(changes, { language: ntfy.language, link, now });
+      yield [{ kind: 'alert-ntfy', destination: 'ntfy', content, expiresAt }, changes];
+    }
+    if (webhook === null) return;
+    for (const change of changes)
+      yield [
+        { kind: 'alert-webhook', destination: 'webhook', content: this.#eventOf(change, now), expiresAt },
+        [change],
+      ];
   }
 
   #eventOf({ id, event, since, finding: { detail, guardians } }: ConditionChange, now: number): ConditionPayload {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { advance, type ConditionStates, finding, needsSaving, type Observations } from './condition-state.js';
+import { advance, type ConditionStates, finding, listChanged, type Observations } from './condition-state.js';
 
 const MINUTE = 60_000;
 const down = (...guardians: number[]): Observations => ({ 'peer-down': finding('down', { guardians }) });
@@ -91,9 +91,9 @@ describe('stored conditions', () => {
     const seen = (count: number): Observations => ({ ...down(2), 'disk-space': finding('low', { count }) });
     const { states } = advance({}, seen(9), at(20));
     const after = (minute: number) => advance(states, seen(8), at(minute)).states;
-    expect(needsSaving(states, after(25), false)).toBe(false);
-    expect(needsSaving(states, after(25), true)).toBe(true);
-    expect(needsSaving(states, after(30), false)).toBe(true);
+    expect(listChanged(states, after(25), false)).toEqual([]);
+    expect(listChanged(states, after(25), true)).toEqual(['disk-space', 'peer-down']);
+    expect(listChanged(states, after(30), false)).toEqual(['disk-space', 'peer-down']);
   });
 });
 

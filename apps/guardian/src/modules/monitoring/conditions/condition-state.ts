@@ -117,7 +117,7 @@ function withOutages(
   return { ...next, outages };
 }
 
-export function outagesOf(state: ConditionState | undefined): Readonly<Record<string, HoldDown>> {
+function outagesOf(state: ConditionState | undefined): Readonly<Record<string, HoldDown>> {
   if (state === undefined) return {};
   const { since, isRaised, goneAt } = state;
   return (
@@ -131,15 +131,19 @@ const hasNewOutage = (old: ConditionState, { outages = {} }: ConditionState): bo
 /** These findings are measurements that differ at nearly every check. */
 const MEASURED: readonly ConditionId[] = ['disk-space', 'clock-skew'];
 
-/** @param isShared - Whether other processes may read the states. Only they need the sightings. */
-export function needsSaving(stored: ConditionStates, next: ConditionStates, isShared: boolean): boolean {
+/**
+ * Lists the conditions whose new state is worth a write.
+ *
+ * @param isShared - Whether other processes may read the states. Only they need the sightings.
+ */
+export function listChanged(stored: ConditionStates, next: ConditionStates, isShared: boolean): ConditionId[] {
   const essenceOf = (id: ConditionId, state: ConditionState | undefined): unknown =>
     state && {
       ...state,
       seenBy: isShared && state.seenBy,
       finding: MEASURED.includes(id) ? state.finding.guardians : state.finding,
     };
-  return CONDITION_IDS.some((id) => !isDeepStrictEqual(essenceOf(id, stored[id]), essenceOf(id, next[id])));
+  return CONDITION_IDS.filter((id) => !isDeepStrictEqual(essenceOf(id, stored[id]), essenceOf(id, next[id])));
 }
 
 // Stored times are capped at the present, so that setting the clock back does not prolong a hold-down.

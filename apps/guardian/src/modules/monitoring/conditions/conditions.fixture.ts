@@ -16,7 +16,7 @@ import { OperatorsRepository } from '../../auth/operators.repository.js';
 import type { ShiftedClock } from '../../reshare/refresh.fixture.js';
 import { ConditionsService } from './conditions.service.js';
 
-export const ALERT_KINDS = ['alert-mail', 'alert-webhook'];
+export const ALERT_KINDS = ['alert-mail', 'alert-ntfy', 'alert-webhook'];
 export const SMTP_PASSWORD = 'password of the mail account';
 
 export const conditionsOf = (node: FederationNode): Promise<ConditionsResponse> =>
@@ -54,8 +54,14 @@ export async function startInbox(node: FederationNode) {
   await node.admin('PUT', '/mail', { settings: { host: '127.0.0.1', port, security: 'none', ...login } });
   const events: string[] = [];
   const receiver = { status: 204 };
+  const published: { title: string; message: string; click: string; priority: number }[] = [];
   const server = createServer((request, response) => {
     void text(request).then((body) => {
+      if (request.url === '/ntfy/') {
+        published.push(JSON.parse(body));
+        response.writeHead(200, { 'content-type': 'application/json' }).end('{}');
+        return;
+      }
       const { 'webhook-id': id, 'webhook-timestamp': at, 'webhook-signature': signature } = request.headers;
       const isSigned = new Webhook(secret).sign(String(id), new Date(Number(at) * 1000), body) === signature;
       const { type, data } = JSON.parse(body) as { type: string; data: { condition: string } };
@@ -70,6 +76,10 @@ export async function startInbox(node: FederationNode) {
     smtp,
     receiver,
     secret,
+    events,
+    published,
+    addNtfy: (language: string) =>
+      node.admin('PUT', '/ntfy', { settings: { url: `${url}/ntfy/a-topic-for-these-tests`, language } }),
     /** Waits for the queued alerts, and empties the inbox. */
     async take(from = node) {
       from.get(OutboxService).wake();

@@ -11,11 +11,15 @@ import { MailQueueService } from '../../notifications/mail/mail-queue.service.js
 import { MailSettingsRepository } from '../../notifications/mail/mail-settings.repository.js';
 import { MailModule } from '../../notifications/mail/mail.module.js';
 import { SmtpClient } from '../../notifications/mail/smtp.client.js';
+import { NtfySettingsRepository } from '../../notifications/ntfy/ntfy-settings.repository.js';
+import { NtfyClient } from '../../notifications/ntfy/ntfy.client.js';
+import { OperatorLanguageRepository } from '../../notifications/operator-language.repository.js';
 import { WebhookSettingsRepository } from '../../notifications/webhooks/webhook-settings.repository.js';
 import { WebhookClient } from '../../notifications/webhooks/webhook.client.js';
 import { WebhooksModule } from '../../notifications/webhooks/webhooks.module.js';
 import { ReshareStateModule } from '../../reshare/state/reshare-state.module.js';
 import { ShareFilesModule } from '../../share-files/share-files.module.js';
+import { AlertChannelsService } from './alert-channels.service.js';
 import { AlertKeystore } from './alert-secrets.js';
 import { AlertSecretsWorker } from './alert-secrets.worker.js';
 import { AlertService } from './alert.service.js';
@@ -26,6 +30,7 @@ import { ConditionStateRepository } from './condition-state.repository.js';
 import { ConditionsController, SealedConditionsController } from './conditions.controller.js';
 import { ConditionsService } from './conditions.service.js';
 import { DeliveryCheckService } from './delivery-check.service.js';
+import { DirectAlertWorker } from './direct-alert.worker.js';
 import { FederationCheckService } from './federation-check.service.js';
 import { MachineCheckService } from './machine-check.service.js';
 import { StorageCheckService } from './storage-check.service.js';
@@ -36,10 +41,12 @@ const LOCAL_CHECKS = [MachineCheckService, CertificateCheckWorker];
 const providersFor = (checks: Type<ConditionCheck>[]): Provider[] => [
   ...checks,
   { provide: CONDITION_CHECKS, useFactory: (...each: ConditionCheck[]) => each, inject: checks },
+  AlertChannelsService,
   AlertService,
   CertificateClient,
   ConditionsService,
   ConditionStateRepository,
+  DirectAlertWorker,
 ];
 
 /** Health conditions and their alerts (docs/reference/conditions.md). */
@@ -63,6 +70,9 @@ export class ConditionsModule {}
     MailFailureRepository,
     MailQueueService,
     MailSettingsRepository,
+    NtfyClient,
+    NtfySettingsRepository,
+    OperatorLanguageRepository,
     OperatorsRepository,
     OutboxRepository,
     OutboxService,

@@ -52,7 +52,11 @@ describe('when peers fail', () => {
     expect(await conditionsOf(first)).toMatchObject({ raised: [], pending: [] });
     await third.stop();
     await pass(clock, 5, first);
-    expect((await conditionsOf(first)).pending.map(({ id }) => id)).toEqual(['quorum-at-risk', 'peer-down']);
+    expect((await conditionsOf(first)).pending.map(({ id }) => id)).toEqual([
+      'quorum-at-risk',
+      'enrolment-stopped',
+      'peer-down',
+    ]);
     await third.start();
     await pass(clock, 15, first);
     expect(await inbox.take()).toEqual(NOTHING);
@@ -62,10 +66,17 @@ describe('when peers fail', () => {
     await third.stop();
     await second.admin('POST', '/seal', {});
     await pass(clock, 10, first);
-    expect((await foundOn(first, 'peer-down'))?.detail).toMatch(/guardian 2 \(SEALED\), guardian 3 \(\w+\)/);
+    expect((await foundOn(first, 'peer-down'))?.detail).toMatch(
+      /Guardian 2 \(SEALED; contact: guardian2@example.org\), Guardian 3 \(\w+;/,
+    );
     expect(await inbox.take()).toEqual({
-      subjects: ['Critical: Too few guardians are available for a recovery, and 2 more (Guardian 1)'],
-      events: ['condition.raised peer-down', 'condition.raised quorum-at-risk', 'condition.raised quorum-lost'],
+      subjects: ['Critical: Too few guardians are available for a recovery (Guardian 1)'],
+      events: [
+        'condition.raised enrolment-stopped',
+        'condition.raised peer-down',
+        'condition.raised quorum-at-risk',
+        'condition.raised quorum-lost',
+      ],
     });
     expect((await first.call('public', 'GET', '/health/ready')).status).toBe(200);
   });
@@ -75,7 +86,7 @@ describe('when peers fail', () => {
     await first.start();
     await first.get(ConditionsService).update();
     await pass(clock, 30, first);
-    expect(await raisedOn(first)).toEqual(['quorum-lost', 'quorum-at-risk', 'peer-down']);
+    expect(await raisedOn(first)).toEqual(['quorum-lost', 'quorum-at-risk', 'enrolment-stopped', 'peer-down']);
     expect(await inbox.take()).toEqual(NOTHING);
   });
 
@@ -89,11 +100,16 @@ describe('when peers fail', () => {
     await third.start();
     for (const each of [first, second, third]) await eventually(() => isActing(each));
     await pass(clock, 4, first);
-    expect((await conditionsOf(first)).raised.map(({ isClearing }) => isClearing)).toEqual([true, true, true]);
+    expect((await conditionsOf(first)).raised.map(({ isClearing }) => isClearing)).toEqual([true, true, true, true]);
     await pass(clock, 60, first, third);
     expect(await inbox.take()).toEqual({
-      subjects: ['Cleared: Too few guardians are available for a recovery, and 2 more (Guardian 1)'],
-      events: ['condition.cleared peer-down', 'condition.cleared quorum-at-risk', 'condition.cleared quorum-lost'],
+      subjects: ['Cleared: Too few guardians are available for a recovery (Guardian 1)'],
+      events: [
+        'condition.cleared enrolment-stopped',
+        'condition.cleared peer-down',
+        'condition.cleared quorum-at-risk',
+        'condition.cleared quorum-lost',
+      ],
     });
     // The file that it came from lacks its new instance key.
     expect(await raisedOn(third)).toEqual(['stale-share-file']);

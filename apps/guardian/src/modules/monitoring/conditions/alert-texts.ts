@@ -1,0 +1,163 @@
+// The words of alerts, in each language of the admin app.
+import {
+  type ConditionFinding,
+  type ConditionId,
+  CONDITIONS,
+  type OperatorLanguage,
+  type OutageCause,
+} from '@wardkeep/protocol/internal';
+
+/** Messages can arrive out of order after a retry, so each states its time. */
+export const timeOf = (at: number): string => `${new Date(at).toISOString().slice(0, 16).replace('T', ' ')} UTC`;
+
+export interface AlertTexts {
+  readonly conditions: Readonly<Record<ConditionId, { readonly summary: string; readonly remedy: string }>>;
+  readonly causes: Readonly<Record<OutageCause, string>>;
+  readonly labels: Readonly<Record<'critical' | 'warning' | 'cleared' | 'contact' | 'state' | 'ownNode', string>>;
+  more(count: number): string;
+  intro(guardian: string, time: string): string;
+  firstSeen(time: string): string;
+  outage(name: string, cause: string): string;
+  concerned(names: string): string;
+  /** Empty if the finding adds nothing to the summary. */
+  detail(id: ConditionId, finding: ConditionFinding): string;
+}
+
+const en: AlertTexts = {
+  conditions: CONDITIONS,
+  causes: {
+    unreachable: 'is unreachable',
+    sealed: 'is sealed',
+    diskFull: 'has a full disk',
+    database: 'cannot save anything',
+    notReady: 'is running, but not ready',
+    clock: "has a clock that differs from this node's",
+    mismatch: 'runs with the wrong keys or release',
+  },
+  labels: {
+    critical: 'Critical',
+    warning: 'Warning',
+    cleared: 'Cleared',
+    contact: 'Contact',
+    state: 'Current state',
+    ownNode: 'The unavailable node is this one.',
+  },
+  more: (count) => `, and ${String(count)} more`,
+  intro: (guardian, time) => `Changes on the node of ${guardian} at ${time}:`,
+  firstSeen: (time) => `First seen ${time}`,
+  outage: (name, cause) => `${name}'s node ${cause}.`,
+  concerned: (names) => `This concerned ${names}.`,
+  detail: (_id, { detail }) => detail,
+};
+
+const es: AlertTexts = {
+  conditions: {
+    'node-sealed': {
+      summary: 'Este nodo está sellado',
+      remedy:
+        'Ábralo en la aplicación de administración o con «wardkeep guardian unseal». Hasta entonces no atiende a nadie.',
+    },
+    'quorum-lost': {
+      summary: 'No hay suficientes guardianes disponibles para una recuperación',
+      remedy:
+        'Revise la red de este nodo y contacte con los operadores de los guardianes no disponibles. Si se ha perdido un nodo, restáurelo desde su archivo de fragmentos.',
+    },
+    'quorum-at-risk': {
+      summary: 'La federación no puede perder ningún guardián más',
+      remedy: 'Recupere los guardianes no disponibles o sustitúyalos en una redistribución mientras haya cuórum.',
+    },
+    'damaged-backups': {
+      summary: 'Hay datos dañados',
+      remedy:
+        'Revise el disco. El nodo repara lo que puede con ayuda de los demás guardianes; un fragmento dañado requiere una renovación.',
+    },
+    'disk-space': {
+      summary: 'El disco está casi lleno',
+      remedy: 'Libere espacio o amplíe el disco. Cuando se llene, el nodo rechazará nuevas copias y solicitudes.',
+    },
+    'certificate-expiry': {
+      summary: 'El certificado TLS caduca pronto o ya ha caducado',
+      remedy:
+        'Renueve el certificado y recargue el proxy o el nodo que lo sirve. Averigüe por qué falló la renovación automática.',
+    },
+    'peer-down': {
+      summary: 'Otro guardián no está disponible',
+      remedy: 'Contacte con su operador. Si el guardián no va a volver, sustitúyalo en una redistribución.',
+    },
+    'under-replicated-backups': {
+      summary: 'A algunos guardianes les faltan copias',
+      remedy: 'Acepte la reparación y pida a los demás operadores que hagan lo mismo.',
+    },
+    'incomplete-records': {
+      summary: 'Hay registros incompletos',
+      remedy: 'El nodo los obtiene de los demás guardianes. Compruebe que estén disponibles y usen la versión actual.',
+    },
+    'stalled-reshare': {
+      summary: 'Una redistribución se ha estancado',
+      remedy:
+        'Vea a qué espera la redistribución. Responda a su pregunta, contacte con los guardianes que indica o cancélela.',
+    },
+    'stale-share-file': {
+      summary: 'Este nodo no tiene un archivo de fragmentos actual',
+      remedy:
+        'Cree un archivo de fragmentos y guárdelo fuera de esta máquina. Programe su creación o corrija la carpeta programada.',
+    },
+    'undelivered-notifications': {
+      summary: 'Las notificaciones no se están entregando',
+      remedy:
+        'Lea el último error, corrija la configuración del correo o del webhook y envíe un correo de prueba. Puede que los propietarios no estén recibiendo avisos.',
+    },
+    'clock-skew': {
+      summary: 'Los relojes de los guardianes no coinciden',
+      remedy: 'Active la sincronización horaria (NTP) en la máquina cuyo reloj va mal.',
+    },
+    'version-skew': {
+      summary: 'Los guardianes usan versiones distintas',
+      remedy: 'Actualice de uno en uno los nodos que usan la versión anterior.',
+    },
+    'database-failure': {
+      summary: 'Este nodo no puede guardar nada',
+      remedy:
+        'Libere espacio, o vuelva a conectar el disco o el servidor de la base de datos. Si los datos se han perdido, restaure el nodo desde su archivo de fragmentos.',
+    },
+    'enrolment-stopped': {
+      summary: 'Nadie puede crear ni renovar una copia',
+      remedy: 'Recupere los guardianes no disponibles. Las copias existentes se conservan.',
+    },
+    'rejected-warning': {
+      summary: 'No se pudo avisar a un titular',
+      remedy: 'Abra los casos en espera y contacte con el titular por otra vía. Informe a los demás guardianes.',
+    },
+  },
+  causes: {
+    unreachable: 'no responde',
+    sealed: 'está sellado',
+    diskFull: 'tiene el disco lleno',
+    database: 'no puede guardar nada',
+    notReady: 'funciona, pero no está listo',
+    clock: 'tiene una hora distinta de la de este nodo',
+    mismatch: 'usa claves o una versión incorrectas',
+  },
+  labels: {
+    critical: 'Crítico',
+    warning: 'Advertencia',
+    cleared: 'Resuelto',
+    contact: 'Contacto',
+    state: 'Estado actual',
+    ownNode: 'El nodo no disponible es este.',
+  },
+  more: (count) => `, y ${String(count)} más`,
+  intro: (guardian, time) => `Cambios en el nodo de ${guardian} (${time}):`,
+  firstSeen: (time) => `Detectado el ${time}`,
+  outage: (name, cause) => `El nodo de ${name} ${cause}.`,
+  concerned: (names) => `Afectaba a ${names}.`,
+  detail(id, { count, at }) {
+    if (at !== null) return `${id === 'certificate-expiry' ? 'Válido hasta' : 'Último archivo'}: ${timeOf(at)}.`;
+    if (count === null) return '';
+    return id === 'disk-space'
+      ? `Espacio libre: ${String(Math.floor(count / 2 ** 20))} MiB.`
+      : `Cantidad: ${String(count)}.`;
+  },
+};
+
+export const ALERT_TEXTS: Readonly<Record<OperatorLanguage, AlertTexts>> = { en, es };
