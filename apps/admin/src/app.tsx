@@ -83,11 +83,18 @@ function Screens(): React.JSX.Element {
   );
 }
 
-/** A dialog for an expired session, so that signing in again keeps the input on the open page. */
+/** A dialog for an expired session, so that signing in again keeps the input on the open page, which it blurs. */
 function SignInAgain(): React.JSX.Element {
   const { t } = useTranslation();
   return (
-    <Modal opened centered withCloseButton={false} onClose={() => undefined} title={t('signIn.againTitle')}>
+    <Modal
+      opened
+      centered
+      overlayProps={{ blur: 16 }}
+      withCloseButton={false}
+      onClose={() => undefined}
+      title={t('signIn.againTitle')}
+    >
       <SignInForm intro={t('signIn.againText')} />
     </Modal>
   );

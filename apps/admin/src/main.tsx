@@ -2,6 +2,7 @@ import { MutationCache, QueryCache, QueryClient } from '@tanstack/react-query';
 import { AppProviders, errorCode, mergeMessages, startMessages, type MessageFile } from '@wardkeep/ui';
 import { createRoot } from 'react-dom/client';
 import { HashRouter } from 'react-router';
+import { watchActivity } from './api/activity.js';
 import { ApiError } from './api/request.js';
 import { App } from './app.js';
 import cases from './messages/cases.en.json';
@@ -30,6 +31,7 @@ const queries: QueryClient = new QueryClient({
 
 const root = document.getElementById('root');
 if (root !== null) {
+  watchActivity(window);
   const messages = await startMessages({
     en: { ...general, ...cases, ...errors },
     es: mergeMessages(import.meta.glob<MessageFile>(['./messages/es.json', './messages/*.es.json'])),

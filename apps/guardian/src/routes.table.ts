@@ -156,6 +156,8 @@ export const ROUTE_TABLE: readonly Row[] = [
   ['GET /admin/v1/setup | admin | anyone', api.setupResponse, 'Get the first-time setup status'],
   ['POST /admin/v1/setup | admin | anyone', api.setupCompletedResponse, 'Create the first administrator'],
   ['POST /admin/v1/setup/code | console | console', api.setupCodeResponse, 'Create a setup code'],
+  ['POST /admin/v1/setup/passkey | admin | anyone', api.loginResponse, 'Register a passkey with a setup code'],
+  ['POST /admin/v1/setup/passkey/options | admin | anyone', api.webauthnOptions, 'Start a registration with a code'],
   ['DELETE /admin/v1/setup/restore | admin | anyone', EMPTY, 'Cancel a restore'],
   ['GET /admin/v1/setup/restore | admin | anyone', api.restoreStatus, 'Get the progress of a restore'],
   ['POST /admin/v1/setup/restore | admin | anyone', api.restoreStartedResponse, 'Start restoring a fresh node'],

@@ -18,6 +18,16 @@ export {
   requireClaimedName,
 } from './inheritance/names.js';
 export { NAME_PROOFS } from './statements/inheritance.js';
+export {
+  type PasskeyProof,
+  passkeySetup,
+  type PasskeySetup,
+  passkeySetupOptions,
+  type PasskeySetupOptions,
+  setupCodeQuery,
+  type SetupCodeQuery,
+} from './api/admin/operators.js';
+export { ACTIVE_HEADER } from './api/admin/routes.js';
 export { HOLDINGS_AT_ONCE, holdingsBody, holdingsResponse } from './api/peer-versions.js';
 export {
   droppedVersions,

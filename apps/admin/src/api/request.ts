@@ -1,5 +1,12 @@
-import { ADMIN_ROUTES, type AdminRoute, CSRF_HEADER, encodeBodyWhole } from '@wardkeep/protocol/internal';
+import {
+  ACTIVE_HEADER,
+  ADMIN_ROUTES,
+  type AdminRoute,
+  CSRF_HEADER,
+  encodeBodyWhole,
+} from '@wardkeep/protocol/internal';
 import * as z from 'zod';
+import { isActive } from './activity.js';
 
 /** Error codes raised in the browser. All other codes come from the node. */
 export const PAGE_ERROR_CODES = [
@@ -67,6 +74,7 @@ async function problemOf(response: Response): Promise<ApiError> {
 /** Sends a request and returns the unread response. @throws ApiError with the node's code, or UNREACHABLE */
 export async function send(route: AdminRoute, options: ConsoleCallOptions = {}): Promise<Response> {
   const headers: Record<string, string> = { [CSRF_HEADER]: '1' };
+  if (isActive()) headers[ACTIVE_HEADER] = '1';
   const body = options.body === undefined ? null : encodeBodyWhole(options.body);
   if (body !== null) headers['content-type'] = body.type;
   if (options.token !== undefined) headers.authorization = `Bearer ${options.token}`;

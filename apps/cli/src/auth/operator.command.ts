@@ -54,13 +54,20 @@ export function addOperatorCommands(program: Command, session: Session): void {
 
   defineCommand(group, session, {
     usage: 'setup-code',
-    summary: 'create a code for setting up the first operator in the admin app; older codes stop working',
-    options: { ...DIR_OPTION },
-    schema: z.strictObject({ dir: dirField }),
-    async run({ options: { dir } }) {
-      const path = '/admin/v1/setup/code';
-      const { code } = await consoleOf(dir).send({ method: 'POST', path, answer: setupCodeResponse });
-      return { json: { code }, text: [`Setup code, shown only now: ${code}`] };
+    summary: 'create a one-time code that sets up the first operator, or registers a passkey, in the admin app',
+    options: {
+      ...DIR_OPTION,
+      '--operator <name>': 'the only account that the code is valid for (default: any)',
+      '--role <role>': `create that account, without a password: ${ROLES.join(', ')}`,
+    },
+    schema: z.strictObject({ dir: dirField, operator: z.string().optional(), role: oneOf(ROLES).optional() }),
+    async run({ options: { dir, operator, role } }) {
+      if (role !== undefined && operator === undefined) throw new CliError('USAGE', '--role needs --operator');
+      const query = new URLSearchParams({ ...(operator === undefined ? {} : { operator }), ...(role && { role }) });
+      const path = `/admin/v1/setup/code?${query.toString()}`;
+      const json = await consoleOf(dir).send({ method: 'POST', path, answer: setupCodeResponse });
+      const where = json.url === undefined ? 'in the admin app' : `at ${json.url}`;
+      return { json, text: [`Setup code, shown only now: ${json.code}`, `Enter it ${where} within 24 hours.`] };
     },
   });
 }

@@ -162,7 +162,7 @@ export default function AccountPage(): React.JSX.Element {
   return (
     <Page title={t('account.title')} text={t('account.text')}>
       <Passkeys />
-      {me === undefined ? null : <OwnPassword name={me.name} />}
+      {me === undefined || me.passkeyOnly === true ? null : <OwnPassword name={me.name} />}
       {me === undefined ? null : <OwnMail me={me} />}
       {me === undefined ? null : <LoginList title={t('logins.own')} onlyOf={me.name} />}
     </Page>

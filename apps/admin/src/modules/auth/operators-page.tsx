@@ -9,8 +9,8 @@ import { OperatorRow } from './operator-row.js';
 function AuditTrail(): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
-  const audit = useAdminQuery('audit', { query: { limit: 500 } });
-  const entries = [...(audit.data?.entries ?? [])].reverse().slice(0, 100);
+  const audit = useAdminQuery('audit', { query: { limit: 100, newest: true } });
+  const entries = [...(audit.data?.entries ?? [])].reverse();
   return (
     <SectionCard title={t('audit.title')} text={t('audit.text')}>
       <ErrorNotice error={audit.error} />
@@ -61,7 +61,9 @@ export default function OperatorsPage(): React.JSX.Element {
         <Alert color="gray" icon={<Icon name="info" />} title={t('operators.add')}>
           <Text size="sm">{t('operators.addText')}</Text>
           <Code block mt="xs" className="admin-command">
-            {'wardkeep operator add NAME --role case-officer --dir DIR'}
+            {me?.passkeyOnly === true
+              ? 'wardkeep operator setup-code --operator NAME --role case-officer --dir DIR'
+              : 'wardkeep operator add NAME --role case-officer --dir DIR'}
           </Code>
           <Text size="sm" mt="xs">
             {t('operators.again')}

@@ -1,12 +1,19 @@
 import { startAuthentication, startRegistration } from '@simplewebauthn/browser';
-import { loginResponse, passkeyView, stepUpResponse, webauthnOptions } from '@wardkeep/protocol/internal';
+import {
+  loginResponse,
+  passkeyView,
+  stepUpResponse,
+  webauthnOptions,
+  type WebauthnOptions,
+} from '@wardkeep/protocol/internal';
 import { ApiError, call } from '../../api/request.js';
 
 type RequestOptions = Parameters<typeof startAuthentication>[0]['optionsJSON'];
 type CreationOptions = Parameters<typeof startRegistration>[0]['optionsJSON'];
 
-/** Passkeys need a secure context: HTTPS or localhost. */
-export const hasPasskeys = (): boolean => window.isSecureContext && 'PublicKeyCredential' in window;
+/** Passkeys need a secure context (HTTPS or localhost), and a host name instead of an IP address. */
+export const hasPasskeys = (): boolean =>
+  window.isSecureContext && 'PublicKeyCredential' in window && !/^([\d.]+|\[.*\])$/.test(window.location.hostname);
 
 async function byAuthenticator<T>(work: () => Promise<T>): Promise<T> {
   try {
@@ -15,6 +22,21 @@ async function byAuthenticator<T>(work: () => Promise<T>): Promise<T> {
     if (cause instanceof ApiError) throw cause;
     throw new ApiError('PASSKEY_CANCELLED', 0, '');
   }
+}
+
+async function sign({ challengeId, options }: WebauthnOptions): Promise<object> {
+  const optionsJSON = options as unknown as RequestOptions;
+  return { challengeId, response: await byAuthenticator(() => startAuthentication({ optionsJSON })) };
+}
+
+async function create({ challengeId, options }: WebauthnOptions): Promise<object> {
+  const optionsJSON = options as unknown as CreationOptions;
+  return { challengeId, response: await byAuthenticator(() => startRegistration({ optionsJSON })) };
+}
+
+/** Answers a new challenge from a route, for a request that carries its own proof. @throws ApiError PASSKEY_CANCELLED */
+export async function passkeyProof(route: 'passkeyLoginOptions' | 'stepUpOptions'): Promise<object> {
+  return sign(await call(route, webauthnOptions, { body: {} }));
 }
 
 /**
@@ -42,10 +64,8 @@ export async function logInByPasskey(name: string): Promise<void> {
   // First without the name, which a browser may have filled in for another node on `localhost`.
   const anyone = await ask({});
   const isListed = ((anyone.options as RequestOptions).allowCredentials ?? []).length > 0;
-  const { challengeId, options } = isListed || name === '' ? anyone : await ask({ name });
-  const optionsJSON = options as unknown as RequestOptions;
-  const response = await byAuthenticator(() => startAuthentication({ optionsJSON }));
-  await call('logInByPasskey', loginResponse, { body: { challengeId, response, cookie: true } });
+  const proof = await sign(isListed || name === '' ? anyone : await ask({ name }));
+  await call('logInByPasskey', loginResponse, { body: { ...proof, cookie: true } });
 }
 
 /** The node sets the session token as a cookie. @throws ApiError LOGIN_REFUSED, LOGIN_LOCKED */
@@ -55,10 +75,7 @@ export async function logInByPassword(name: string, password: string): Promise<v
 
 /** Step-up authentication. @throws ApiError STEP_UP_REFUSED, PASSKEY_CANCELLED */
 export async function proveByPasskey(): Promise<void> {
-  const { challengeId, options } = await call('stepUpOptions', webauthnOptions, { body: {} });
-  const optionsJSON = options as unknown as RequestOptions;
-  const response = await byAuthenticator(() => startAuthentication({ optionsJSON }));
-  await call('stepUp', stepUpResponse, { body: { challengeId, response } });
+  await call('stepUp', stepUpResponse, { body: await passkeyProof('stepUpOptions') });
 }
 
 /** Step-up authentication. @throws ApiError STEP_UP_REFUSED */
@@ -68,8 +85,20 @@ export async function proveByPassword(password: string): Promise<void> {
 
 /** Creates and registers a passkey. @throws ApiError PASSKEY_REFUSED, PASSKEY_CANCELLED, STEP_UP_REQUIRED */
 export async function addPasskey(label: string): Promise<void> {
-  const { challengeId, options } = await call('passkeyOptions', webauthnOptions, { body: {} });
-  const optionsJSON = options as unknown as CreationOptions;
-  const response = await byAuthenticator(() => startRegistration({ optionsJSON }));
-  await call('addPasskey', passkeyView, { body: { challengeId, label, response } });
+  const created = await create(await call('passkeyOptions', webauthnOptions, { body: {} }));
+  await call('addPasskey', passkeyView, { body: { ...created, label } });
+}
+
+/**
+ * Registers a passkey with a setup code, and logs in. It is labelled with the host name, the only one where it works.
+ *
+ * @param name - Empty for the code's own operator, or the only admin.
+ * @throws ApiError SETUP_REFUSED, SETUP_NAME_REFUSED, PASSKEY_REFUSED, PASSKEY_CANCELLED
+ */
+export async function registerByCode(code: string, name: string): Promise<void> {
+  const body = { code, ...(name === '' ? {} : { name }) };
+  const created = await create(await call('passkeySetupOptions', webauthnOptions, { body }));
+  await call('setUpPasskey', loginResponse, {
+    body: { ...body, ...created, label: window.location.hostname.slice(0, 60) },
+  });
 }

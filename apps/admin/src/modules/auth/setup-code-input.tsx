@@ -1,7 +1,17 @@
-import { TextInput, type TextInputProps } from '@mantine/core';
+import { Code, TextInput, type TextInputProps } from '@mantine/core';
+import { Hint } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 
-/** The field for the one-time code that a new node prints on its console. */
+export function SetupCodeHint(): React.JSX.Element {
+  const { t } = useTranslation();
+  return (
+    <Hint>
+      {t('setup.codeLost')} <Code>{'wardkeep-guardian setup-code'}</Code>
+    </Hint>
+  );
+}
+
+/** The field for the one-time code that the installation or the node's console gives. */
 export function SetupCodeInput(props: TextInputProps): React.JSX.Element {
   const { t } = useTranslation();
   return (

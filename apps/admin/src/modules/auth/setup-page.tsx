@@ -1,13 +1,19 @@
-import { Button, Code, PasswordInput, Stack, TextInput } from '@mantine/core';
+import { Button, PasswordInput, Stack, TextInput } from '@mantine/core';
 import { useForm } from '@mantine/form';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
-import { setupCompletedResponse, setupRequest, type SetupResponse } from '@wardkeep/protocol/internal';
+import {
+  passkeySetupOptions,
+  setupCompletedResponse,
+  setupRequest,
+  type SetupResponse,
+} from '@wardkeep/protocol/internal';
 import { ErrorNotice, Hint, Page, SectionCard } from '@wardkeep/ui';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { call } from '../../api/request.js';
 import { validateWith } from '../../api/validate.js';
-import { logInByPassword } from './prove.js';
-import { SetupCodeInput } from './setup-code-input.js';
+import { hasPasskeys, logInByPassword, proveByPassword, registerByCode } from './prove.js';
+import { SetupCodeHint, SetupCodeInput } from './setup-code-input.js';
 
 /** First run: the holder of the setup code from the node's console becomes the first admin. */
 export default function SetupPage(props: {
@@ -17,15 +23,23 @@ export default function SetupPage(props: {
   const { setup, onRestore } = props;
   const { t } = useTranslation();
   const queries = useQueryClient();
+  const isPasskeyOnly = setup.passkeyOnly === true;
+  const [byPasskey, setByPasskey] = useState(isPasskeyOnly || hasPasskeys());
   const form = useForm({
     mode: 'uncontrolled',
     initialValues: { code: '', name: '', password: '' },
-    validate: validateWith(setupRequest, { name: 'operator' }),
+    validate: ({ password, ...account }) =>
+      byPasskey
+        ? validateWith(passkeySetupOptions, { name: 'operator' })(account)
+        : validateWith(setupRequest, { name: 'operator' })({ ...account, password }),
   });
   const create = useMutation({
     mutationFn: async (values: { code: string; name: string; password: string }) => {
+      if (byPasskey) return registerByCode(values.code.trim(), values.name);
       await call('setUp', setupCompletedResponse, { body: { ...values, code: values.code.trim() } });
       await logInByPassword(values.name, values.password);
+      // The next steps change settings, and would ask for the password again at once.
+      return proveByPassword(values.password);
     },
     onSuccess: () => queries.invalidateQueries(),
   });
@@ -35,9 +49,7 @@ export default function SetupPage(props: {
         <form onSubmit={form.onSubmit((values) => create.mutate(values))}>
           <Stack>
             <SetupCodeInput description={t('setup.codeHint')} key={form.key('code')} {...form.getInputProps('code')} />
-            <Hint>
-              {t('setup.codeLost')} <Code>{'wardkeep operator setup-code'}</Code>
-            </Hint>
+            <SetupCodeHint />
             <TextInput
               label={t('setup.name')}
               description={t('setup.nameHint')}
@@ -48,18 +60,27 @@ export default function SetupPage(props: {
               key={form.key('name')}
               {...form.getInputProps('name')}
             />
-            <PasswordInput
-              label={t('signIn.password')}
-              description={t('setup.passwordHint')}
-              autoComplete="new-password"
-              required
-              key={form.key('password')}
-              {...form.getInputProps('password')}
-            />
+            {byPasskey ? (
+              <Hint>{t(hasPasskeys() ? 'setup.passkeyHint' : 'signIn.noPasskeys')}</Hint>
+            ) : (
+              <PasswordInput
+                label={t('signIn.password')}
+                description={t('setup.passwordHint')}
+                autoComplete="new-password"
+                required
+                key={form.key('password')}
+                {...form.getInputProps('password')}
+              />
+            )}
             <ErrorNotice error={create.error} />
             <Button type="submit" loading={create.isPending}>
-              {t('setup.submit')}
+              {t(byPasskey ? 'setup.createPasskey' : 'setup.submit')}
             </Button>
+            {isPasskeyOnly || !hasPasskeys() ? null : (
+              <Button variant="subtle" onClick={() => setByPasskey(!byPasskey)}>
+                {t(byPasskey ? 'setup.usePassword' : 'stepUp.passkey')}
+              </Button>
+            )}
           </Stack>
         </form>
       </div>

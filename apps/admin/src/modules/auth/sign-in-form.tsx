@@ -2,12 +2,20 @@ import { Button, Divider, PasswordInput, Stack, Text, TextInput } from '@mantine
 import { useForm } from '@mantine/form';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { ErrorNotice, Hint, Icon } from '@wardkeep/ui';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useAdminQuery } from '../../api/queries.js';
 import { hasPasskeys, logInByPasskey, logInByPassword } from './prove.js';
+import { SetupCodeForm } from './setup-code-form.js';
 
 export function SignInForm({ intro }: { readonly intro: string }): React.JSX.Element {
   const { t } = useTranslation();
   const queries = useQueryClient();
+  // Only from the cache: a refetch would make the app replace this form with its spinner.
+  const setup = useAdminQuery('setup', { isWanted: false }).data;
+  const me = useAdminQuery('me', { isWanted: false }).data;
+  const isPasskeyOnly = (setup ?? me)?.passkeyOnly === true;
+  const [hasCode, setHasCode] = useState(false);
   const form = useForm({ mode: 'uncontrolled', initialValues: { name: '', password: '' } });
   const login = useMutation({
     mutationFn: (typed: { readonly name: string; readonly password: string } | null) =>
@@ -16,19 +24,38 @@ export function SignInForm({ intro }: { readonly intro: string }): React.JSX.Ele
         : logInByPassword(typed.name.trim(), typed.password),
     onSuccess: () => queries.invalidateQueries(),
   });
+  if (hasCode) return <SetupCodeForm onCancel={() => setHasCode(false)} />;
+  const passkeyButton = (
+    <Button
+      variant={isPasskeyOnly ? 'filled' : 'light'}
+      leftSection={<Icon name="key" />}
+      loading={login.isPending}
+      onClick={() => login.mutate(null)}
+    >
+      {t('signIn.passkey')}
+    </Button>
+  );
+  const codeButton = hasPasskeys() ? (
+    <Button variant="subtle" onClick={() => setHasCode(true)}>
+      {t('signIn.code')}
+    </Button>
+  ) : null;
+  if (isPasskeyOnly) {
+    return (
+      <Stack>
+        <Text c="dimmed">{intro}</Text>
+        {hasPasskeys() ? passkeyButton : <Text>{t('signIn.noPasskeys')}</Text>}
+        <ErrorNotice error={login.error} />
+        {codeButton}
+      </Stack>
+    );
+  }
   return (
     <Stack>
       <Text c="dimmed">{intro}</Text>
       {hasPasskeys() ? (
         <>
-          <Button
-            variant="light"
-            leftSection={<Icon name="key" />}
-            loading={login.isPending}
-            onClick={() => login.mutate(null)}
-          >
-            {t('signIn.passkey')}
-          </Button>
+          {passkeyButton}
           <Divider label={t('common.or')} />
         </>
       ) : null}
@@ -56,6 +83,7 @@ export function SignInForm({ intro }: { readonly intro: string }): React.JSX.Ele
           </Button>
         </Stack>
       </form>
+      {codeButton}
       {window.isSecureContext ? null : <Hint>{t('signIn.insecure')}</Hint>}
     </Stack>
   );

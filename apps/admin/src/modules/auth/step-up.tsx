@@ -39,6 +39,7 @@ function StepUpDialog(props: { readonly onProved: () => void; readonly onCancel:
   const { t } = useTranslation();
   const queries = useQueryClient();
   const me = useMe().data;
+  const isPasskeyOnly = me?.passkeyOnly === true;
   const [password, setPassword] = useState('');
   const proof = useMutation({
     mutationFn: (by: 'passkey' | 'password') => (by === 'passkey' ? proveByPasskey() : proveByPassword(password)),
@@ -56,29 +57,31 @@ function StepUpDialog(props: { readonly onProved: () => void; readonly onCancel:
       closeButtonProps={{ 'aria-label': t('common.close') }}
     >
       <Stack>
-        <Text size="sm">{t('stepUp.text')}</Text>
+        <Text size="sm">{t(isPasskeyOnly ? 'stepUp.passkeyText' : 'stepUp.text')}</Text>
         {(me?.passkeys ?? 0) > 0 ? (
           <>
             <Button leftSection={<Icon name="key" />} loading={proof.isPending} onClick={() => proof.mutate('passkey')}>
               {t('stepUp.passkey')}
             </Button>
-            <Divider label={t('common.or')} />
+            {isPasskeyOnly ? null : <Divider label={t('common.or')} />}
           </>
         ) : null}
-        <Form onSubmit={() => proof.mutate('password')}>
-          <Stack>
-            <PasswordInput
-              label={t('signIn.password')}
-              autoComplete="current-password"
-              data-autofocus
-              value={password}
-              onChange={(event) => setPassword(event.currentTarget.value)}
-            />
-            <Button type="submit" variant="light" disabled={password === ''} loading={proof.isPending}>
-              {t('stepUp.confirm')}
-            </Button>
-          </Stack>
-        </Form>
+        {isPasskeyOnly ? null : (
+          <Form onSubmit={() => proof.mutate('password')}>
+            <Stack>
+              <PasswordInput
+                label={t('signIn.password')}
+                autoComplete="current-password"
+                data-autofocus
+                value={password}
+                onChange={(event) => setPassword(event.currentTarget.value)}
+              />
+              <Button type="submit" variant="light" disabled={password === ''} loading={proof.isPending}>
+                {t('stepUp.confirm')}
+              </Button>
+            </Stack>
+          </Form>
+        )}
         <ErrorNotice error={proof.error} />
       </Stack>
     </Modal>

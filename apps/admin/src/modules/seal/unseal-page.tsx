@@ -1,17 +1,28 @@
 import { Alert, Button, Code, Progress, Stack, Text } from '@mantine/core';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { sealStatus, type SealStatus } from '@wardkeep/protocol/internal';
-import { ErrorNotice, Form, Hint, Icon, Page } from '@wardkeep/ui';
+import { errorCode, ErrorNotice, Form, Hint, Icon, Page } from '@wardkeep/ui';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useAdminQuery } from '../../api/queries.js';
 import { call } from '../../api/request.js';
+import { passkeyProof } from '../auth/prove.js';
 import { SecretField } from './secret-field.js';
 
 /** Polled, because other operators enter their keys elsewhere. */
 const LOOK_EVERY_MS = 3000;
 
 type Opening = NonNullable<SealStatus['opening']>;
+
+/** The internet listener checks a passphrase only together with an operator's passkey. */
+async function unseal(secret: string): Promise<SealStatus> {
+  try {
+    return await call('unseal', sealStatus, { body: { secret } });
+  } catch (error) {
+    if (errorCode(error) !== 'PASSKEY_REQUIRED') throw error;
+    return call('unseal', sealStatus, { body: { secret, passkey: await passkeyProof('passkeyLoginOptions') } });
+  }
+}
 
 /** The only page of a sealed node: unseal progress and a field for the next key. */
 export default function UnsealPage(): React.JSX.Element | null {
@@ -58,7 +69,7 @@ function UnsealForm(props: {
   const [secret, setSecret] = useState('');
   const [isUncounted, setUncounted] = useState(false);
   const give = useMutation({
-    mutationFn: () => call('unseal', sealStatus, { body: { secret } }),
+    mutationFn: () => unseal(secret),
     onMutate: () => setUncounted(false),
     onSuccess: (answer) => {
       setSecret('');

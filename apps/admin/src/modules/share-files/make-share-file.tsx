@@ -6,6 +6,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { send } from '../../api/request.js';
 import { useStepUp } from '../auth/step-up.js';
+import { useKeyProof } from '../seal/key-proof.js';
 import { PassphraseField } from './passphrase-field.js';
 
 const RULES = ['apart', 'reach', 'passphrase', 'old'] as const;
@@ -18,15 +19,17 @@ export function MakeShareFile(): React.JSX.Element {
   const { t } = useTranslation();
   const queries = useQueryClient();
   const withProof = useStepUp();
+  const keyProof = useKeyProof();
   const [passphrase, setPassphrase] = useState('');
   const [isOpen, setOpen] = useState(false);
   const [isWrong, setWrong] = useState(false);
   const make = useMutation({
-    mutationFn: (wanted: string | null) =>
-      withProof(async () => {
-        const response = await send('makeShareFile', { body: { passphrase: wanted } });
-        saveFile(nameOf(response), 'application/octet-stream', await response.blob());
-      }),
+    mutationFn: async (wanted: string | null) => {
+      const body = { passphrase: wanted, ...(await keyProof.prove()) };
+      const response = await withProof(() => send('makeShareFile', { body }));
+      saveFile(nameOf(response), 'application/octet-stream', await response.blob());
+      keyProof.clear();
+    },
     onSuccess: () => queries.invalidateQueries({ queryKey: ['shareFiles'] }),
   });
   const submit = (): void => {
@@ -60,6 +63,7 @@ export function MakeShareFile(): React.JSX.Element {
               {t('shareFiles.openText')}
             </Alert>
           ) : null}
+          {keyProof.fields}
           <ErrorNotice error={make.error} />
           {make.isSuccess ? (
             <Alert color="green" icon={<Icon name="check" />} role="status">

@@ -1,7 +1,9 @@
 import { defineProblems } from '../../platform/problem/index.js';
 
 export const authProblem = defineProblems({
-  /** Logins are throttled after wrong passwords, or another login is being checked. */
+  /** The change would leave no admin who can log in. Only the console may make it. */
+  LAST_ADMIN: 409,
+  /** Logins are throttled after wrong passwords, or too many are being checked. */
   LOGIN_LOCKED: 429,
   /** No such session. */
   LOGIN_NOT_FOUND: 404,
@@ -13,6 +15,8 @@ export const authProblem = defineProblems({
   OPERATOR_NOT_FOUND: 404,
   /** Operators cannot change their own role. */
   OPERATOR_OWN: 409,
+  /** A password was enough to register this passkey, so it does not count where a password does not. */
+  PASSKEY_BY_PASSWORD: 403,
   /** The passkey is already registered. */
   PASSKEY_EXISTS: 409,
   /** No such passkey. */
@@ -23,7 +27,9 @@ export const authProblem = defineProblems({
   PASSKEYS_FULL: 409,
   /** The node already has an operator. */
   SETUP_DONE: 409,
-  /** The setup code is wrong. */
+  /** The setup code is valid, but the name is missing or is not that of an account for which it is valid. */
+  SETUP_NAME_REFUSED: 422,
+  /** The setup code is wrong, used or expired. */
   SETUP_REFUSED: 403,
   /** The password given for re-authentication is wrong. */
   STEP_UP_REFUSED: 403,

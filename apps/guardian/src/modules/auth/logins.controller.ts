@@ -10,6 +10,8 @@ import {
   ownMailRequest,
   type OwnPasswordRequest,
   ownPasswordRequest,
+  type SetupCodeQuery,
+  setupCodeQuery,
   type SetupResponse,
   type SetupRequest,
   setupRequest,
@@ -20,19 +22,24 @@ import {
 import type { Request, Response } from 'express';
 import {
   Access,
+  callerOf,
+  isFromInternet,
   LoginCookieService,
   Operator,
   type OperatorCaller,
   RateLimit,
+  refuseOnInternet,
+  StepUp,
   ZodBody,
   ZodParam,
+  ZodQuery,
 } from '../../platform/http/index.js';
 import { SOFTWARE_VERSION } from '../membership/software-version.js';
-import { LOGIN_TTL_MS, LoginsService } from './logins.service.js';
+import { LoginsService } from './logins.service.js';
 import { OperatorsService } from './operators.service.js';
-import { siteOf } from './webauthn.js';
-import { PasskeysService } from './passkeys.service.js';
-import { SetupService } from './setup.service.js';
+import { PasskeyProofService } from './passkey-proof.service.js';
+import { PasswordProofService } from './password-proof.service.js';
+import { type NewSetupCode, SetupService } from './setup.service.js';
 
 /** Endpoints for first-time setup, login, step-up authentication and logout. */
 @Controller('admin/v1')
@@ -40,31 +47,45 @@ export class LoginsController {
   constructor(
     private readonly operators: OperatorsService,
     private readonly logins: LoginsService,
-    private readonly passkeys: PasskeysService,
+    private readonly passkeys: PasskeyProofService,
+    private readonly passwords: PasswordProofService,
     private readonly setup: SetupService,
     private readonly cookie: LoginCookieService,
   ) {}
 
   @Get('setup')
   @Access({ listener: 'admin', role: 'anyone' })
-  async showSetup(): Promise<SetupResponse> {
+  async showSetup(@Req() http: Request): Promise<SetupResponse> {
     const needsOperator = await this.setup.needsOperator();
     const canRestore = await this.setup.isFresh();
-    return { needsOperator, canRestore, nodeName: await this.setup.nodeName(), softwareVersion: SOFTWARE_VERSION };
+    return {
+      needsOperator,
+      canRestore,
+      nodeName: await this.setup.nodeName(),
+      softwareVersion: SOFTWARE_VERSION,
+      ...(isFromInternet(http) ? { passkeyOnly: true } : {}),
+    };
   }
 
   @Post('setup')
   @Access({ listener: 'admin', role: 'anyone' })
   @RateLimit('login')
-  async setUp(@ZodBody(setupRequest) request: SetupRequest): Promise<{ name: string; role: 'admin' }> {
+  async setUp(
+    @ZodBody(setupRequest) request: SetupRequest,
+    @Req() http: Request,
+  ): Promise<{ name: string; role: 'admin' }> {
+    refuseOnInternet(http);
     await this.setup.setUp(request);
     return { name: request.name, role: 'admin' };
   }
 
   @Post('setup/code')
   @Access({ listener: 'console' })
-  async createSetupCode(@Operator() operator: OperatorCaller): Promise<{ code: string }> {
-    return { code: await this.setup.createCode(operator) };
+  createSetupCode(
+    @Operator() operator: OperatorCaller,
+    @ZodQuery(setupCodeQuery) query: SetupCodeQuery,
+  ): Promise<NewSetupCode> {
+    return this.setup.createCode(operator, query);
   }
 
   @Post('login')
@@ -72,13 +93,14 @@ export class LoginsController {
   @Access({ listener: 'admin', role: 'anyone' })
   @RateLimit('login')
   async logIn(
-    @ZodBody(loginRequest) request: LoginRequest,
+    @ZodBody(loginRequest) { name, password, cookie }: LoginRequest,
     @Req() http: Request,
     @Res({ passthrough: true }) response: Response,
   ): Promise<LoginResponse> {
-    if (!request.cookie) return this.logins.logIn(request);
-    this.cookie.assertSameOrigin(http);
-    return this.cookie.set(response, await this.logins.logIn(request), LOGIN_TTL_MS);
+    refuseOnInternet(http);
+    if (cookie) this.cookie.assertSameOrigin(http);
+    const operator = await this.passwords.verify(name, password, this.logins.clientOf(http));
+    return this.logins.logIn(operator, { by: 'password', cookie }, response);
   }
 
   @Post('logout')
@@ -98,6 +120,7 @@ export class LoginsController {
   @Put('me/mail')
   @HttpCode(204)
   @Access({ listener: 'admin', role: 'viewer' })
+  @StepUp()
   setMail(@Operator() operator: OperatorCaller, @ZodBody(ownMailRequest) { address }: OwnMailRequest): Promise<void> {
     return this.operators.setMail(operator, address);
   }
@@ -109,23 +132,27 @@ export class LoginsController {
   setPassword(
     @Operator() operator: OperatorCaller,
     @ZodBody(ownPasswordRequest) request: OwnPasswordRequest,
+    @Req() http: Request,
   ): Promise<void> {
-    return this.operators.changePassword(operator, request);
+    refuseOnInternet(http);
+    return this.operators.changePassword(operator, request, callerOf(http));
   }
 
+  /** Outside the `login` rate limit, which strangers at the same address can use up. */
   @Post('step-up')
   @HttpCode(200)
   @Access({ listener: 'admin', role: 'viewer' })
-  @RateLimit('login')
   async stepUp(
     @Operator() operator: OperatorCaller,
     @ZodBody(stepUpRequest) request: StepUpRequest,
     @Req() http: Request,
   ): Promise<StepUpResponse> {
-    if ('password' in request) return { until: await this.logins.stepUpByPassword(operator, request.password) };
-    this.cookie.assertSameOrigin(http);
-    const name = await this.passkeys.prove('step-up', request, siteOf(http));
-    if (name !== operator.name) throw new Error('passkey belongs to a different operator than the challenge');
+    if ('password' in request) {
+      refuseOnInternet(http);
+      await this.passwords.verifyAgain(operator, request.password, callerOf(http));
+      return { until: await this.logins.stepUp(operator, 'password') };
+    }
+    await this.passkeys.verify(request, { purpose: 'step-up', name: operator.name }, http);
     return { until: await this.logins.stepUp(operator, 'passkey') };
   }
 
@@ -145,6 +172,7 @@ export class LoginsController {
   @Delete('logins/:id')
   @HttpCode(204)
   @Access({ listener: 'admin', role: 'viewer' })
+  @StepUp()
   revokeLogin(@Operator() operator: OperatorCaller, @ZodParam('id', loginIdParam) id: string): Promise<void> {
     return this.logins.revoke(operator, id);
   }

@@ -216,7 +216,8 @@ describe('the first operator', () => {
     expect(both.map(({ status }) => status).sort()).toEqual([201, 409]);
     expect((await setUp(node.setupCode)).body.code).toBe('SETUP_DONE');
     expect((await node.call('admin', 'GET', '/admin/v1/setup')).body.needsOperator).toBe(false);
-    expect((await node.call('console', 'POST', '/admin/v1/setup/code')).body.code).toBe('SETUP_DONE');
+    const { code } = (await node.call('console', 'POST', '/admin/v1/setup/code')).body;
+    expect((await setUp(code)).body.code).toBe('SETUP_DONE');
     expect(node.lines.join('')).not.toContain(node.setupCode);
   });
 

@@ -13,15 +13,7 @@ import {
   type PasskeyView,
 } from '@wardkeep/protocol/internal';
 import { type AuditLine, AuditRepository } from '../../platform/audit/audit.repository.js';
-import {
-  Access,
-  Operator,
-  type OperatorCaller,
-  StepUp,
-  ZodBody,
-  ZodParam,
-  ZodQuery,
-} from '../../platform/http/index.js';
+import { Access, Operator, type OperatorCaller, ZodBody, ZodParam, ZodQuery } from '../../platform/http/index.js';
 import { OperatorsService } from './operators.service.js';
 import { PasskeysService } from './passkeys.service.js';
 
@@ -71,7 +63,6 @@ export class OperatorsController {
   @Post('operators/:name/role')
   @HttpCode(204)
   @Access({ listener: 'admin', role: 'admin' })
-  @StepUp()
   setRole(
     @Operator() operator: OperatorCaller,
     @ZodParam('name', operatorName) name: string,
@@ -88,7 +79,7 @@ export class OperatorsController {
 
   @Get('audit')
   @Access({ listener: 'admin', role: 'viewer' })
-  async listAudit(@ZodQuery(auditQuery) { after, limit }: AuditQuery): Promise<{ entries: AuditLine[] }> {
-    return { entries: await this.audit.list(after, limit) };
+  async listAudit(@ZodQuery(auditQuery) { after, limit, newest }: AuditQuery): Promise<{ entries: AuditLine[] }> {
+    return { entries: await this.audit.list(after, newest === undefined ? limit : -limit) };
   }
 }

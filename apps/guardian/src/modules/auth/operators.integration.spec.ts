@@ -1,7 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { FakeClock } from '../../testing/fake-clock.js';
 import { startTestNode, type TestNode } from '../../testing/test-node.js';
-import { FREE_FAILURES, LOGIN_IDLE_MS, LOGIN_TTL_MS } from './logins.service.js';
+import { FREE_FAILURES } from './login-throttle.service.js';
+import { LOGIN_IDLE_MS, LOGIN_TTL_MS } from './logins.service.js';
 
 const password = 'correct horse battery';
 const wrong = { name: 'ann', password: 'wrong horse battery' };

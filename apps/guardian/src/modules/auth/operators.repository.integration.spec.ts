@@ -1,4 +1,5 @@
 import { expect, it } from '@jest/globals';
+import { SettingsRepository } from '../../platform/settings/settings.repository.js';
 import { describeOnBothEngines } from '../../testing/databases.js';
 import { updateRows } from '../../testing/tables.js';
 import { LoginsRepository } from './logins.repository.js';
@@ -81,25 +82,25 @@ describeOnBothEngines('operator repositories', (databases) => {
 
   it('count passkeys per operator, record each use once, and consume a challenge once', async () => {
     const { database } = await open();
-    const passkeys = new PasskeysRepository(database);
+    const passkeys = new PasskeysRepository(database, new SettingsRepository(database));
     const key = { id: 'k', operator_name: 'ada', label: 'x', public_key: Uint8Array.of(1), counter: 3, created_at: 1 };
-    const challenge = { id: 'c', purpose: 'login', operator_name: null, challenge: 'x', expires_at: 9 } as const;
-    const isNew = await database.write(async (tx) => {
-      await passkeys.insertChallenge(tx, challenge, 1);
-      return [await passkeys.insert(tx, key), await passkeys.insert(tx, key)];
-    });
+    const isNew = await database.write(async (tx) => [
+      await passkeys.insert(tx, key, true),
+      await passkeys.insert(tx, key, false),
+    ]);
     expect(isNew).toEqual([true, false]);
     expect([...(await passkeys.countByOperator())]).toEqual([['ada', 1]]);
     const found = await passkeys.find('k');
     const used = await database.write(async (tx) => [
       await passkeys.countUse(tx, found!, 4, 5),
       await passkeys.countUse(tx, found!, 5, 6),
-      (await passkeys.takeChallenge(tx, 'c', 'step-up', 2)) === null,
-      (await passkeys.takeChallenge(tx, 'c', 'login', 2))?.challenge,
-      await passkeys.takeChallenge(tx, 'c', 'login', 2),
+      await passkeys.spendChallenge(tx, 'c', 9, 2),
+      await passkeys.spendChallenge(tx, 'c', 9, 2),
       await passkeys.remove(tx, 'k', 'bob'),
+      await passkeys.isByPassword('k', tx),
       await passkeys.remove(tx, 'k', null),
+      await passkeys.isByPassword('k', tx),
     ]);
-    expect(used).toEqual([true, false, true, 'x', null, false, true]);
+    expect(used).toEqual([true, false, true, false, false, true, true, false]);
   });
 });

@@ -8,6 +8,9 @@ const MAIL = { mail: 'text' } as const;
 
 export type OperatorRow = RowOf<typeof OPERATOR>;
 
+/** The password hash of an account that logs in only with passkeys. */
+export const NO_PASSWORD = '';
+
 const updateOperator = (name: string) => kysely.updateTable('operators').where('name', '=', name);
 
 @Injectable()
@@ -16,6 +19,10 @@ export class OperatorsRepository {
 
   list(): Promise<OperatorRow[]> {
     return this.database.read('operators', ({ operator }) => operator.findMany({ orderBy: { name: 'asc' } }), OPERATOR);
+  }
+
+  listEnabled(reader: Reads = this.database): Promise<OperatorRow[]> {
+    return reader.all(selectRows('operators').where('disabled_at', 'is', null).orderBy('name'), OPERATOR);
   }
 
   /** Whether any account exists, including disabled ones. */

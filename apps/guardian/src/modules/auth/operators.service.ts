@@ -11,11 +11,13 @@ import { AuditRepository } from '../../platform/audit/audit.repository.js';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';
 import type { OperatorCaller } from '../../platform/http/index.js';
+import { SettingsRepository } from '../../platform/settings/settings.repository.js';
+import { LastAdminService } from './last-admin.service.js';
 import { LoginsRepository } from './logins.repository.js';
-import { LoginsService } from './logins.service.js';
 import { authProblem } from './auth-problems.js';
-import { OperatorsRepository } from './operators.repository.js';
+import { NO_PASSWORD, OperatorsRepository } from './operators.repository.js';
 import { PasskeysRepository } from './passkeys.repository.js';
+import { PasswordProofService } from './password-proof.service.js';
 import { PasswordService } from './password.service.js';
 
 /** Only the console can create or reset an account, so control of the machine implies control of the accounts. */
@@ -25,7 +27,9 @@ export class OperatorsService {
     private readonly database: Database,
     private readonly operators: OperatorsRepository,
     private readonly logins: LoginsRepository,
-    private readonly loginService: LoginsService,
+    private readonly proof: PasswordProofService,
+    private readonly lastAdmin: LastAdminService,
+    private readonly settings: SettingsRepository,
     private readonly passkeys: PasskeysRepository,
     private readonly passwords: PasswordService,
     private readonly audit: AuditRepository,
@@ -47,7 +51,7 @@ export class OperatorsService {
     }));
   }
 
-  async describe({ name, role, via, loginId, steppedUpUntil }: OperatorCaller): Promise<MeResponse> {
+  async describe({ name, role, via, loginId, steppedUpUntil, isInternet }: OperatorCaller): Promise<MeResponse> {
     const row = via === 'console' ? null : await this.operators.find(name);
     const passkeys = row === null ? 0 : (await this.passkeys.listOf(name)).length;
     return {
@@ -58,6 +62,7 @@ export class OperatorsService {
       ...(steppedUpUntil === undefined ? {} : { steppedUpUntil }),
       mail: row?.mail ?? null,
       passkeys,
+      ...(isInternet === true || row?.password_hash === NO_PASSWORD ? { passkeyOnly: true } : {}),
     };
   }
 
@@ -74,8 +79,12 @@ export class OperatorsService {
    *
    * @throws ProblemError `STEP_UP_REFUSED`, `LOGIN_LOCKED`.
    */
-  async changePassword(operator: OperatorCaller, { current, password }: OwnPasswordRequest): Promise<void> {
-    const account = await this.loginService.provePassword(operator, current);
+  async changePassword(
+    operator: OperatorCaller,
+    { current, password }: OwnPasswordRequest,
+    address: string,
+  ): Promise<void> {
+    const account = await this.proof.verifyAgain(operator, current, address);
     const hash = await this.passwords.hash(password);
     await this.database.write(async (tx) => {
       const isChanged = await this.operators.replacePassword(tx, account, hash);
@@ -109,22 +118,24 @@ export class OperatorsService {
       await this.logins.revokeAll(tx, name, this.clock.now());
       // An intruder may have registered one.
       await this.passkeys.removeAll(tx, name);
+      await this.settings.remove(tx, `setup-code/${name}`);
+      await this.settings.remove(tx, `login-clients/${name}`);
       await this.audit.record(tx, by, 'operator.reset', name);
     });
   }
 
   /**
-   * Changes an account's role, with immediate effect on its logins. Admins cannot change their own role, so that a node
-   * always keeps one admin.
+   * Changes an account's role, with immediate effect on its logins. Admins cannot change their own role.
    *
-   * @throws ProblemError `OPERATOR_NOT_FOUND`, `OPERATOR_OWN`.
+   * @throws ProblemError `OPERATOR_NOT_FOUND`, `OPERATOR_OWN`, `LAST_ADMIN`.
    */
   async setRole(by: OperatorCaller, name: string, role: OperatorRole): Promise<void> {
     if (by.via === 'admin' && by.name === name) {
       throw authProblem('OPERATOR_OWN', 'you cannot change your own role: ask another admin, or use the console');
     }
     await this.database.write(async (tx) => {
-      if (!(await this.operators.setRole(tx, name, role))) throw authProblem('OPERATOR_NOT_FOUND', 'no such operator');
+      const isThere = await this.lastAdmin.protect(tx, by, () => this.operators.setRole(tx, name, role));
+      if (!isThere) throw authProblem('OPERATOR_NOT_FOUND', 'no such operator');
       await this.audit.record(tx, by, 'operator.role', `${name} ${role}`);
     });
   }
@@ -132,11 +143,11 @@ export class OperatorsService {
   /**
    * Disables an account and revokes its logins.
    *
-   * @throws ProblemError `OPERATOR_NOT_FOUND`.
+   * @throws ProblemError `OPERATOR_NOT_FOUND`, `LAST_ADMIN`.
    */
   async disable(by: OperatorCaller, name: string): Promise<void> {
     await this.database.write(async (tx) => {
-      const isThere = await this.operators.disable(tx, name, this.clock.now());
+      const isThere = await this.lastAdmin.protect(tx, by, () => this.operators.disable(tx, name, this.clock.now()));
       if (!isThere) throw authProblem('OPERATOR_NOT_FOUND', 'no such operator');
       await this.logins.revokeAll(tx, name, this.clock.now());
       await this.audit.record(tx, by, 'operator.disable', name);

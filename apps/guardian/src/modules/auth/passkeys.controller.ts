@@ -8,6 +8,10 @@ import {
   passkeyLoginOptions,
   type PasskeyRegistration,
   passkeyRegistration,
+  type PasskeySetup,
+  passkeySetup,
+  type PasskeySetupOptions,
+  passkeySetupOptions,
   type PasskeyView,
   type WebauthnOptions,
 } from '@wardkeep/protocol/internal';
@@ -18,12 +22,14 @@ import {
   Operator,
   type OperatorCaller,
   RateLimit,
+  refuseOnInternet,
   StepUp,
   ZodBody,
   ZodParam,
 } from '../../platform/http/index.js';
-import { LOGIN_TTL_MS, LoginsService } from './logins.service.js';
-import { type PasskeySite, siteOf } from './webauthn.js';
+import { LoginsService } from './logins.service.js';
+import { siteOf } from './webauthn.js';
+import { PasskeyProofService } from './passkey-proof.service.js';
 import { PasskeysService } from './passkeys.service.js';
 
 /** Passkey endpoints. WebAuthn ceremonies are accepted only from the node's own admin app. */
@@ -31,6 +37,7 @@ import { PasskeysService } from './passkeys.service.js';
 export class PasskeysController {
   constructor(
     private readonly passkeys: PasskeysService,
+    private readonly proof: PasskeyProofService,
     private readonly logins: LoginsService,
     private readonly cookie: LoginCookieService,
   ) {}
@@ -43,7 +50,7 @@ export class PasskeysController {
     @ZodBody(passkeyLoginOptions) { name }: PasskeyLoginOptions,
     @Req() request: Request,
   ): Promise<WebauthnOptions> {
-    return this.passkeys.proofOptions('login', name ?? null, this.#siteOf(request));
+    return this.proof.options('login', name ?? null, request);
   }
 
   @Post('login/passkey')
@@ -55,16 +62,39 @@ export class PasskeysController {
     @Req() request: Request,
     @Res({ passthrough: true }) response: Response,
   ): Promise<LoginResponse> {
-    const name = await this.passkeys.prove('login', login, this.#siteOf(request));
-    const issued = await this.logins.issueTo(name, login.cookie ? 'cookie' : 'bearer');
-    return login.cookie ? this.cookie.set(response, issued, LOGIN_TTL_MS) : issued;
+    if (!login.cookie) refuseOnInternet(request);
+    const operator = await this.proof.verify(login, { purpose: 'login' }, request);
+    return this.logins.logIn(operator, { by: 'passkey', cookie: login.cookie }, response);
+  }
+
+  @Post('setup/passkey/options')
+  @HttpCode(200)
+  @Access({ listener: 'admin', role: 'anyone' })
+  @RateLimit('login')
+  setupOptions(
+    @ZodBody(passkeySetupOptions) body: PasskeySetupOptions,
+    @Req() request: Request,
+  ): Promise<WebauthnOptions> {
+    return this.passkeys.setupOptions(body, siteOf(request, this.cookie));
+  }
+
+  @Post('setup/passkey')
+  @Access({ listener: 'admin', role: 'anyone' })
+  @RateLimit('login')
+  async setUp(
+    @ZodBody(passkeySetup) body: PasskeySetup,
+    @Req() request: Request,
+    @Res({ passthrough: true }) response: Response,
+  ): Promise<LoginResponse> {
+    const operator = await this.passkeys.registerByCode(body, siteOf(request, this.cookie));
+    return this.logins.logIn(operator, { by: 'passkey', cookie: true }, response);
   }
 
   @Post('step-up/options')
   @HttpCode(200)
   @Access({ listener: 'admin', role: 'viewer' })
   stepUpOptions(@Operator() { name }: OperatorCaller, @Req() request: Request): Promise<WebauthnOptions> {
-    return this.passkeys.proofOptions('step-up', name, this.#siteOf(request));
+    return this.proof.options('step-up', name, request);
   }
 
   @Get('passkeys')
@@ -78,7 +108,7 @@ export class PasskeysController {
   @Access({ listener: 'admin', role: 'viewer' })
   @StepUp()
   registrationOptions(@Operator() operator: OperatorCaller, @Req() request: Request): Promise<WebauthnOptions> {
-    return this.passkeys.registrationOptions(operator, this.#siteOf(request));
+    return this.passkeys.registrationOptions(operator, siteOf(request, this.cookie));
   }
 
   @Post('passkeys')
@@ -89,7 +119,7 @@ export class PasskeysController {
     @ZodBody(passkeyRegistration) registration: PasskeyRegistration,
     @Req() request: Request,
   ): Promise<PasskeyView> {
-    return this.passkeys.register(operator, registration, this.#siteOf(request));
+    return this.passkeys.register(operator, registration, siteOf(request, this.cookie));
   }
 
   @Delete('passkeys/:id')
@@ -98,10 +128,5 @@ export class PasskeysController {
   @StepUp()
   remove(@Operator() operator: OperatorCaller, @ZodParam('id', passkeyIdParam) id: string): Promise<void> {
     return this.passkeys.remove(operator, id);
-  }
-
-  #siteOf(request: Request): PasskeySite {
-    this.cookie.assertSameOrigin(request);
-    return siteOf(request);
   }
 }

@@ -1,19 +1,20 @@
 import { Injectable } from '@nestjs/common';
-import { columnsOf, Database, insertIfAbsent, kysely } from '../../platform/database/index.js';
-import type { NewRow, Row, RowOf, Tx } from '../../platform/database/index.js';
+import { columnsOf, Database, insertIfAbsent, kysely, selectRows } from '../../platform/database/index.js';
+import type { NewRow, Reads, Row, RowOf, Tx } from '../../platform/database/index.js';
+import { SettingsRepository } from '../../platform/settings/settings.repository.js';
 
 export type PasskeyRow = Row<'passkeys'>;
 
 const OWNED_ID = { id: 'text', operator_name: 'text' } as const;
-const CHALLENGE = { operator_name: 'text?', challenge: 'text' } as const;
+const ID = { id: 'text' } as const;
 
-/** A response to a challenge is valid only for the challenge's purpose. */
-export type ChallengePurpose = 'register' | 'login' | 'step-up';
-
-/** Operators' passkeys and pending WebAuthn challenges. */
+/** Operators' passkeys and used WebAuthn challenges. */
 @Injectable()
 export class PasskeysRepository {
-  constructor(private readonly database: Database) {}
+  constructor(
+    private readonly database: Database,
+    private readonly settings: SettingsRepository,
+  ) {}
 
   listOf(operatorName: string): Promise<PasskeyRow[]> {
     return this.database.read('passkeys', ({ passkey }) =>
@@ -22,8 +23,8 @@ export class PasskeysRepository {
   }
 
   /** The ids of all operators' passkeys, in an order that does not reveal their owners. */
-  listIds(): Promise<RowOf<typeof OWNED_ID>[]> {
-    return this.database.all(kysely.selectFrom('passkeys').select(columnsOf(OWNED_ID)).orderBy('id'), OWNED_ID);
+  listIds(reader: Reads = this.database): Promise<RowOf<typeof OWNED_ID>[]> {
+    return reader.all(kysely.selectFrom('passkeys').select(columnsOf(OWNED_ID)).orderBy('id'), OWNED_ID);
   }
 
   /** Operators without a passkey are omitted. */
@@ -33,14 +34,20 @@ export class PasskeysRepository {
     return new Map(counts.map(({ operatorName, _count }) => [operatorName, _count.id]));
   }
 
-  async find(id: string): Promise<PasskeyRow | null> {
-    const [row] = await this.database.read('passkeys', ({ passkey }) => passkey.findMany({ where: { id } }));
-    return row ?? null;
+  find(id: string): Promise<PasskeyRow | null> {
+    return this.database.first(selectRows('passkeys').where('id', '=', id));
+  }
+
+  /** Whether a password was enough to register the passkey, which then proves no more than that password. */
+  async isByPassword(id: string, reader: Reads): Promise<boolean> {
+    return (await this.settings.find(`password-passkey/${id}`, reader)) !== null;
   }
 
   /** @returns Whether the credential is new. */
-  async insert(tx: Tx, row: NewRow<'passkeys'>): Promise<boolean> {
-    return (await tx.run(insertIfAbsent('passkeys', row))) === 1;
+  async insert(tx: Tx, row: NewRow<'passkeys'>, isByPassword: boolean): Promise<boolean> {
+    const isNew = (await tx.run(insertIfAbsent('passkeys', row))) === 1;
+    if (isNew && isByPassword) await this.settings.save(tx, `password-passkey/${row.id}`, '1');
+    return isNew;
   }
 
   /** Counts a use, unless another use was counted meanwhile. */
@@ -52,31 +59,21 @@ export class PasskeysRepository {
   /** Returns whether there was such a passkey. With `operatorName`, only that operator's passkeys count. */
   async remove(tx: Tx, id: string, operatorName: string | null): Promise<boolean> {
     const query = kysely.deleteFrom('passkeys').where('id', '=', id);
-    return (await tx.run(operatorName === null ? query : query.where('operator_name', '=', operatorName))) === 1;
+    const isRemoved =
+      (await tx.run(operatorName === null ? query : query.where('operator_name', '=', operatorName))) === 1;
+    if (isRemoved) await this.settings.remove(tx, `password-passkey/${id}`);
+    return isRemoved;
   }
 
   async removeAll(tx: Tx, operatorName: string): Promise<void> {
-    await tx.run(kysely.deleteFrom('passkeys').where('operator_name', '=', operatorName));
+    const query = kysely.selectFrom('passkeys').select('id').where('operator_name', '=', operatorName);
+    for (const { id } of await tx.all(query, ID)) await this.remove(tx, id, operatorName);
   }
 
-  async insertChallenge(
-    tx: Tx,
-    row: NewRow<'passkey_challenges'> & { readonly purpose: ChallengePurpose },
-    now: number,
-  ): Promise<void> {
+  /** Records that a challenge was answered, and returns whether for the first time. */
+  async spendChallenge(tx: Tx, id: string, keepUntil: number, now: number): Promise<boolean> {
     await tx.run(kysely.deleteFrom('passkey_challenges').where('expires_at', '<', now));
-    await tx.run(kysely.insertInto('passkey_challenges').values(row));
-  }
-
-  /** Deletes and returns a challenge, so that it can be used only once. */
-  async takeChallenge(
-    tx: Tx,
-    id: string,
-    purpose: ChallengePurpose,
-    now: number,
-  ): Promise<RowOf<typeof CHALLENGE> | null> {
-    const query = kysely.deleteFrom('passkey_challenges').where('id', '=', id).where('purpose', '=', purpose);
-    const [row] = await tx.all(query.where('expires_at', '>=', now).returning(columnsOf(CHALLENGE)), CHALLENGE);
-    return row ?? null;
+    const row = { id, purpose: 'used', operator_name: null, challenge: '', expires_at: keepUntil };
+    return (await tx.run(insertIfAbsent('passkey_challenges', row))) === 1;
   }
 }

@@ -1,19 +1,25 @@
-import { Inject, Injectable } from '@nestjs/common';
-import { encodeBase64url, type Rng, utf8 } from '@wardkeep/crypto/internal';
-import type { PasskeyRegistration, PasskeyView, WebauthnOptions } from '@wardkeep/protocol/internal';
+import { Injectable } from '@nestjs/common';
+import { encodeBase64url } from '@wardkeep/crypto/internal';
+import type {
+  PasskeyRegistration,
+  PasskeySetup,
+  PasskeySetupOptions,
+  PasskeyView,
+  WebauthnOptions,
+} from '@wardkeep/protocol/internal';
 import { AuditRepository } from '../../platform/audit/audit.repository.js';
 import { Clock } from '../../platform/clock/clock.js';
-import { RNG } from '../../platform/clock/rng.js';
-import { Database } from '../../platform/database/index.js';
+import { Database, type Tx } from '../../platform/database/index.js';
 import type { OperatorCaller } from '../../platform/http/index.js';
 import { Keystore } from '../../platform/keystore/keystore.js';
 import { authProblem } from './auth-problems.js';
-import { selectLoginCredentials } from './login-credentials.js';
-import { type ChallengePurpose, type PasskeyRow, PasskeysRepository } from './passkeys.repository.js';
+import { LastAdminService } from './last-admin.service.js';
+import { NO_PASSWORD, type OperatorRow, OperatorsRepository } from './operators.repository.js';
+import { PasskeyChallengeService, passkeyRefused } from './passkey-challenge.service.js';
+import { type PasskeyRow, PasskeysRepository } from './passkeys.repository.js';
 import { SetupService } from './setup.service.js';
-import { ALGORITHMS, findCounter, findCredential, type PasskeySite } from './webauthn.js';
+import { ALGORITHMS, findCredential, type PasskeySite, userHandleOf } from './webauthn.js';
 
-const CHALLENGE_TTL_MS = 5 * 60_000;
 const MAX_PASSKEYS = 10;
 
 const viewOf = (row: PasskeyRow): PasskeyView => ({
@@ -29,11 +35,13 @@ export class PasskeysService {
   constructor(
     private readonly database: Database,
     private readonly passkeys: PasskeysRepository,
+    private readonly operators: OperatorsRepository,
+    private readonly challenges: PasskeyChallengeService,
+    private readonly lastAdmin: LastAdminService,
     private readonly audit: AuditRepository,
     private readonly keystore: Keystore,
     private readonly setup: SetupService,
     private readonly clock: Clock,
-    @Inject(RNG) private readonly rng: Rng,
   ) {}
 
   /** @returns An operator's passkeys, oldest first. */
@@ -45,121 +53,94 @@ export class PasskeysService {
    * @returns Options for `navigator.credentials.create`.
    * @throws ProblemError `PASSKEYS_FULL`.
    */
-  async registrationOptions({ name }: OperatorCaller, { rpId }: PasskeySite): Promise<WebauthnOptions> {
+  async registrationOptions({ name }: OperatorCaller, site: PasskeySite): Promise<WebauthnOptions> {
     const known = await this.passkeys.listOf(name);
     if (known.length >= MAX_PASSKEYS)
       throw authProblem('PASSKEYS_FULL', `an operator has at most ${MAX_PASSKEYS} passkeys`);
-    // Authenticators list passkeys by this label, and several nodes can share a host name.
-    const label = `${name} (${await this.setup.nodeName()})`;
-    return this.#challenge('register', name, {
-      rp: { id: rpId, name: 'Wardkeep' },
-      user: { id: encodeBase64url(this.#userHandleOf(name)), name: label, displayName: label },
-      pubKeyCredParams: ALGORITHMS.map((alg) => ({ type: 'public-key', alg })),
-      timeout: CHALLENGE_TTL_MS,
-      excludeCredentials: known.map(({ id }) => ({ type: 'public-key', id })),
-      authenticatorSelection: { residentKey: 'preferred', userVerification: 'required' },
-      attestation: 'none',
-    });
+    return this.#options(name, known, site);
   }
 
   /** @throws ProblemError `PASSKEY_REFUSED`, `PASSKEY_EXISTS`. */
   async register(operator: OperatorCaller, request: PasskeyRegistration, site: PasskeySite): Promise<PasskeyView> {
-    const challenge = await this.#take(request.challengeId, 'register', operator.name);
-    const credential = await findCredential(request.response, challenge.challenge, site);
-    if (credential === null) throw passkeyRejected();
-    const now = this.clock.now();
-    const row = {
-      id: credential.id,
-      operator_name: operator.name,
-      label: request.label,
-      public_key: credential.publicKey,
-      counter: credential.counter,
-      created_at: now,
-    };
+    const row = await this.#verify(operator.name, request, site);
     await this.database.write(async (tx) => {
-      if (!(await this.passkeys.insert(tx, row)))
-        throw authProblem('PASSKEY_EXISTS', 'this passkey is already registered');
-      await this.audit.record(tx, operator, 'passkey.create', request.label);
+      const hasPassword = (await this.operators.find(operator.name, tx))?.password_hash !== NO_PASSWORD;
+      await this.#insert(tx, row, request, hasPassword && !site.isInternet);
     });
-    return viewOf({ ...row, last_used_at: null });
-  }
-
-  /** Options for `navigator.credentials.get`. An unknown operator's name gets indistinguishable options. */
-  async proofOptions(
-    purpose: 'login' | 'step-up',
-    name: string | null,
-    { rpId }: PasskeySite,
-  ): Promise<WebauthnOptions> {
-    const known =
-      purpose === 'step-up' && name !== null
-        ? await this.passkeys.listOf(name)
-        : selectLoginCredentials(await this.passkeys.listIds(), name, (each) => this.#userHandleOf(each));
-    return this.#challenge(purpose, name, {
-      rpId,
-      timeout: CHALLENGE_TTL_MS,
-      userVerification: 'required',
-      allowCredentials: known.map(({ id }) => ({ type: 'public-key', id })),
-    });
+    return viewOf(row);
   }
 
   /**
-   * Verifies an authenticator's response to a challenge, and returns the name of the passkey's owner.
+   * As {@link registrationOptions}, for the holder of a setup code. This is the way back in, so neither the number of
+   * passkeys nor an earlier one on the same device prevents it.
    *
-   * @throws ProblemError `PASSKEY_REFUSED`.
+   * @throws ProblemError as `SetupService.accountFor`.
    */
-  async prove(
-    purpose: 'login' | 'step-up',
-    assertion: { readonly challengeId: string; readonly response: { readonly id: string } },
-    site: PasskeySite,
-  ): Promise<string> {
-    const challenge = await this.#take(assertion.challengeId, purpose);
-    const passkey = await this.passkeys.find(assertion.response.id);
-    const isExpected = challenge.operator_name === null || challenge.operator_name === passkey?.operator_name;
-    if (passkey === null || !isExpected) throw passkeyRejected();
-    const counter = await findCounter(assertion.response, challenge.challenge, site, passkey);
-    if (counter === null) throw passkeyRejected();
-    const isCounted = await this.database.write((tx) => this.passkeys.countUse(tx, passkey, counter, this.clock.now()));
-    if (!isCounted) throw passkeyRejected();
-    return passkey.operator_name;
+  async setupOptions(request: PasskeySetupOptions, site: PasskeySite): Promise<WebauthnOptions> {
+    return this.#options(await this.setup.accountFor(request), [], site);
+  }
+
+  /**
+   * Registers a passkey and uses up the setup code, both or neither. Returns the passkey's owner.
+   *
+   * @throws ProblemError as {@link register} and `SetupService.accountFor`.
+   */
+  async registerByCode(request: PasskeySetup, site: PasskeySite): Promise<OperatorRow> {
+    const name = await this.setup.accountFor(request);
+    const row = await this.#verify(name, request, site);
+    return this.database.write(async (tx) => {
+      const operator = await this.setup.redeem(tx, request.code, name);
+      await this.#insert(tx, row, request, false);
+      return operator;
+    });
   }
 
   /**
    * Removes one of the caller's passkeys. An admin can remove anyone's, for example after a phone is lost.
    *
-   * @throws ProblemError `PASSKEY_NOT_FOUND`.
+   * @throws ProblemError `PASSKEY_NOT_FOUND`, `LAST_ADMIN`.
    */
   async remove(operator: OperatorCaller, id: string): Promise<void> {
     await this.database.write(async (tx) => {
       const owner = operator.role === 'admin' ? null : operator.name;
-      if (!(await this.passkeys.remove(tx, id, owner))) throw authProblem('PASSKEY_NOT_FOUND', 'no such passkey');
+      const isRemoved = await this.lastAdmin.protect(tx, operator, () => this.passkeys.remove(tx, id, owner));
+      if (!isRemoved) throw authProblem('PASSKEY_NOT_FOUND', 'no such passkey');
       await this.audit.record(tx, operator, 'passkey.remove', id);
     });
   }
 
-  /**
-   * An authenticator keeps one passkey per host name and user handle, and every tunnelled node is `localhost`. The
-   * handle therefore depends on the root key, which differs between guardians and outlasts reshares and restores.
-   */
-  #userHandleOf(name: string): Uint8Array {
-    return this.keystore.lookupHmac(utf8(`passkey user/${name}`));
+  async #options(name: string, excluded: readonly PasskeyRow[], { rpId }: PasskeySite): Promise<WebauthnOptions> {
+    // Authenticators list passkeys by this label, and several nodes can share a host name.
+    const label = `${name} (${await this.setup.nodeName()})`;
+    return this.challenges.create('register', name, {
+      rp: { id: rpId, name: 'Wardkeep' },
+      user: { id: encodeBase64url(userHandleOf(name, this.keystore)), name: label, displayName: label },
+      pubKeyCredParams: ALGORITHMS.map((alg) => ({ type: 'public-key', alg })),
+      excludeCredentials: excluded.map(({ id }) => ({ type: 'public-key', id })),
+      authenticatorSelection: { residentKey: 'preferred', userVerification: 'required' },
+      attestation: 'none',
+    });
   }
 
-  async #challenge(purpose: ChallengePurpose, name: string | null, options: object): Promise<WebauthnOptions> {
-    const challenge = encodeBase64url(this.rng.bytes(32));
-    const id = encodeBase64url(this.rng.bytes(16));
-    const now = this.clock.now();
-    const row = { id, purpose, operator_name: name, challenge, expires_at: now + CHALLENGE_TTL_MS };
-    await this.database.write((tx) => this.passkeys.insertChallenge(tx, row, now));
-    return { challengeId: id, options: { ...options, challenge } };
+  async #verify(name: string, request: PasskeyRegistration, site: PasskeySite): Promise<PasskeyRow> {
+    const challenge = this.challenges.get('register', request.challengeId, name);
+    const credential = await findCredential(request.response, challenge, site);
+    if (credential === null) throw passkeyRefused();
+    return {
+      id: credential.id,
+      operator_name: name,
+      label: request.label,
+      public_key: credential.publicKey,
+      counter: credential.counter,
+      created_at: this.clock.now(),
+      last_used_at: null,
+    };
   }
 
-  async #take(id: string, purpose: ChallengePurpose, name?: string) {
-    const now = this.clock.now();
-    const challenge = await this.database.write((tx) => this.passkeys.takeChallenge(tx, id, purpose, now));
-    if (challenge === null || (name !== undefined && challenge.operator_name !== name)) throw passkeyRejected();
-    return challenge;
+  async #insert(tx: Tx, row: PasskeyRow, { challengeId }: PasskeyRegistration, isByPassword: boolean): Promise<void> {
+    await this.challenges.spend(tx, challengeId);
+    if (!(await this.passkeys.insert(tx, row, isByPassword)))
+      throw authProblem('PASSKEY_EXISTS', 'this passkey is already registered');
+    await this.audit.record(tx, { name: row.operator_name, via: 'admin' }, 'passkey.create', row.label);
   }
 }
-
-const passkeyRejected = (): Error =>
-  authProblem('PASSKEY_REFUSED', 'passkey was not accepted: try again, or use the password');

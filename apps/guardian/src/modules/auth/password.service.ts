@@ -19,18 +19,22 @@ export class PasswordService {
     return this.#limited(() => hash(normalizePassphrase(password).normalize('NFKC'), OPTIONS));
   }
 
-  /** @param stored - A PHC string, or null for an unknown account, which takes equally long and fails. */
-  async verify(stored: string | null, password: string): Promise<boolean> {
+  /**
+   * @param stored - A PHC string, or null for an unknown account, which takes equally long and fails.
+   * @param isUrgent - Whether it goes ahead of the waiting checks.
+   */
+  async verify(stored: string | null, password: string, isUrgent = false): Promise<boolean> {
     // Computed on the first call for any name. Otherwise the first unknown name would take twice as long.
     const decoy = await (this.#decoy ??= this.hash('no account has this password'));
     for (const form of passphraseForms(password)) {
-      if (await this.#limited(() => verify(stored ?? decoy, form.normalize('NFKC')))) return stored !== null;
+      if (await this.#limited(() => verify(stored ?? decoy, form.normalize('NFKC')), isUrgent)) return stored !== null;
     }
     return false;
   }
 
-  async #limited<T>(work: () => Promise<T>): Promise<T> {
-    if (this.#running >= MAX_CONCURRENT) await new Promise<void>((resolve) => this.#queue.push(resolve));
+  async #limited<T>(work: () => Promise<T>, isUrgent = true): Promise<T> {
+    if (this.#running >= MAX_CONCURRENT)
+      await new Promise<void>((resolve) => this.#queue[isUrgent ? 'unshift' : 'push'](resolve));
     else this.#running++;
     try {
       return await work();

@@ -1,22 +1,40 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
 import type { Rng } from '@wardkeep/crypto/internal';
-import { type SetupRequest, verifyCard } from '@wardkeep/protocol/internal';
+import {
+  type OperatorRole,
+  type PasskeySetupOptions,
+  type SetupCodeQuery,
+  type SetupRequest,
+  verifyCard,
+} from '@wardkeep/protocol/internal';
 import { AuditRepository } from '../../platform/audit/audit.repository.js';
 import { Clock } from '../../platform/clock/clock.js';
 import { RNG } from '../../platform/clock/rng.js';
 import { NodeConfig } from '../../platform/config/node-config.js';
-import { Database } from '../../platform/database/index.js';
+import { Database, type Reads, type Tx } from '../../platform/database/index.js';
 import type { OperatorCaller } from '../../platform/http/index.js';
-import { hashSetupCode, newSetupCode } from '../../platform/keystore/setup-code.js';
+import {
+  dateSetupCode,
+  findSetupCode,
+  hashSetupCode,
+  newSetupCode,
+  saveSetupCode,
+  SETUP_CODE_TTL_MS,
+  setupCodeSetting,
+  type StoredSetupCode,
+} from '../../platform/keystore/setup-code.js';
+import { LOG, type Log } from '../../platform/logging/logger.js';
 import { SettingsRepository } from '../../platform/settings/settings.repository.js';
 import { authProblem } from './auth-problems.js';
 import { isFreshNode } from './fresh-node.js';
-import { OperatorsRepository } from './operators.repository.js';
+import { NO_PASSWORD, type OperatorRow, OperatorsRepository } from './operators.repository.js';
 import { PasswordService } from './password.service.js';
 
-/** Creates a node's first account from the browser, authorized by a setup code from the console. */
+export type NewSetupCode = { readonly code: string; readonly expiresAt: number; readonly url?: string };
+
+/** One-time setup codes. They carry the console's authority to a browser, to create the first admin or add a passkey. */
 @Injectable()
-export class SetupService {
+export class SetupService implements OnModuleInit {
   constructor(
     private readonly database: Database,
     private readonly settings: SettingsRepository,
@@ -26,7 +44,16 @@ export class SetupService {
     private readonly config: NodeConfig,
     private readonly clock: Clock,
     @Inject(RNG) private readonly rng: Rng,
+    @Inject(LOG) private readonly log: Log,
   ) {}
+
+  async onModuleInit(): Promise<void> {
+    if (!(await this.isFresh())) return;
+    // A node with a full disk must still start.
+    await dateSetupCode(this.database, this.clock.now()).catch((error: unknown) => {
+      this.log.warn({ err: error }, 'cannot keep the setup code of an earlier release: create a new one');
+    });
+  }
 
   async needsOperator(): Promise<boolean> {
     return !(await this.operators.hasAny());
@@ -38,7 +65,7 @@ export class SetupService {
 
   /** @throws ProblemError `SETUP_REFUSED` if the code is wrong. */
   async requireCode(code: string): Promise<void> {
-    if ((await this.settings.find('setup-code')) !== hashSetupCode(code)) throw wrongCode();
+    await this.#scopeOf(code, this.database);
   }
 
   /** @returns The name on the node's card, which operators may have changed since `init`. */
@@ -58,28 +85,89 @@ export class SetupService {
     const passwordHash = await this.passwords.hash(password);
     await this.database.write(async (tx) => {
       if (await this.operators.hasAny(tx)) throw done();
-      if (!(await this.settings.remove(tx, 'setup-code', hashSetupCode(code)))) throw wrongCode();
+      await this.settings.remove(tx, setupCodeSetting(await this.#scopeOf(code, tx)));
       await this.operators.insert(tx, name, 'admin', passwordHash, this.clock.now());
       await this.audit.record(tx, { name, via: 'admin' }, 'operator.create', name);
     });
   }
 
   /**
-   * Creates a setup code, which cannot be retrieved again, and invalidates earlier ones.
+   * Creates a setup code, which cannot be retrieved again, and invalidates the previous one for the same operator.
    *
-   * @throws ProblemError `SETUP_DONE` if an account exists.
+   * @throws ProblemError `OPERATOR_NOT_FOUND`, `OPERATOR_EXISTS` if the account has another role.
    */
-  async createCode(by: OperatorCaller): Promise<string> {
-    if (await this.operators.hasAny()) throw done();
+  async createCode(by: OperatorCaller, { operator, role }: SetupCodeQuery = {}): Promise<NewSetupCode> {
     const code = newSetupCode(this.rng);
+    const now = this.clock.now();
     await this.database.write(async (tx) => {
-      await this.settings.save(tx, 'setup-code', hashSetupCode(code));
-      await this.audit.record(tx, by, 'setup-code.create', '');
+      if (operator !== undefined) await this.#ensureAccount(tx, by, operator, role);
+      const unnamed = (await this.operators.hasAny(tx)) ? 'any-operator' : 'first-operator';
+      await saveSetupCode(tx, code, now, operator === undefined ? unnamed : { operator });
+      await this.audit.record(tx, by, 'setup-code.create', operator ?? '');
     });
-    return code;
+    const url = this.config.file.internetAdmin?.url ?? this.config.file.adminUrl;
+    return { code, expiresAt: now + SETUP_CODE_TTL_MS, ...(url === undefined ? {} : { url }) };
+  }
+
+  /**
+   * @returns The name of the account that gets a passkey with this code. It may be new only if the node has no admin.
+   * @throws ProblemError `SETUP_REFUSED`, `SETUP_NAME_REFUSED`.
+   */
+  async accountFor({ code, name }: PasskeySetupOptions, reader: Reads = this.database): Promise<string> {
+    const scope = await this.#scopeOf(code, reader);
+    if (typeof scope !== 'string') {
+      if ((name ?? scope.operator) === scope.operator) return scope.operator;
+      throw authProblem('SETUP_NAME_REFUSED', `this code is for ${scope.operator}`);
+    }
+    const enabled = await this.operators.listEnabled(reader);
+    const admins = enabled.filter(({ role }) => role === 'admin');
+    const wanted = name ?? (admins.length === 1 ? admins[0]?.name : undefined);
+    if (wanted !== undefined) {
+      const account = await this.operators.find(wanted, reader);
+      if (account === null ? admins.length === 0 : account.disabled_at === null) return wanted;
+    }
+    const names = enabled.map((each) => each.name).join(', ');
+    throw authProblem('SETUP_NAME_REFUSED', admins.length === 0 ? 'choose a new name' : `name one of: ${names}`);
+  }
+
+  /** Uses up a code, and returns its account, which it creates if needed. @throws ProblemError as {@link accountFor}. */
+  async redeem(tx: Tx, code: string, name: string): Promise<OperatorRow> {
+    await this.accountFor({ code, name }, tx);
+    await this.settings.remove(tx, setupCodeSetting(await this.#scopeOf(code, tx)));
+    const by = { name, via: 'admin' } as const;
+    await this.audit.record(tx, by, 'setup-code.use', name);
+    return (await this.operators.find(name, tx)) ?? this.#ensureAccount(tx, by, name, 'admin');
+  }
+
+  async #ensureAccount(
+    tx: Tx,
+    by: Pick<OperatorCaller, 'name' | 'via'>,
+    name: string,
+    role: OperatorRole | undefined,
+  ): Promise<OperatorRow> {
+    if (role !== undefined && (await this.operators.insert(tx, name, role, NO_PASSWORD, this.clock.now())))
+      await this.audit.record(tx, by, 'operator.create', name);
+    const account = await this.operators.find(name, tx);
+    if (account === null) throw authProblem('OPERATOR_NOT_FOUND', 'no such operator: give a role to create one');
+    if (account.disabled_at !== null)
+      throw authProblem('OPERATOR_NOT_FOUND', 'this operator is disabled: reset it first');
+    if ((role ?? account.role) !== account.role)
+      throw authProblem('OPERATOR_EXISTS', `this operator already exists as ${account.role}: leave the role out`);
+    return account;
+  }
+
+  async #scopeOf(code: string, reader: Reads): Promise<StoredSetupCode['scope']> {
+    const hash = hashSetupCode(code);
+    const named = (await this.operators.listEnabled(reader)).map(({ name }) => ({ operator: name }));
+    for (const scope of ['any-operator' as const, ...named]) {
+      const stored = await findSetupCode(this.settings, scope, reader);
+      if (stored?.hash !== hash || stored.expiresAt <= this.clock.now()) continue;
+      if (stored.scope !== 'first-operator' || !(await this.operators.hasAny(reader))) return stored.scope;
+    }
+    throw wrongCode();
   }
 }
 
 const done = (): Error => authProblem('SETUP_DONE', 'node already has an operator: log in');
 const wrongCode = (): Error =>
-  authProblem('SETUP_REFUSED', 'setup code is wrong: create a new one at the console of the node');
+  authProblem('SETUP_REFUSED', 'setup code is wrong, used or expired: create a new one at the console of the node');

@@ -5,7 +5,10 @@ import { Keystore } from '../../platform/keystore/keystore.js';
 
 export const MAX_UNKNOWN = 10_000;
 
-/** Counts failed logins for names without an account. If those never locked, an attacker could tell which accounts exist. */
+/**
+ * Counts failed logins under keys that strangers choose: a name with an unknown address, and a name without an account.
+ * If those names never locked, an attacker could tell which accounts exist.
+ */
 @Injectable()
 export class UnknownOperatorRepository {
   constructor(private readonly keystore: Keystore) {}
@@ -24,6 +27,10 @@ export class UnknownOperatorRepository {
     }
     await this.evict(tx);
     return (await tx.run(insertIfAbsent('unknown_operators', { name_tag: tag, ...counted }))) === 1;
+  }
+
+  async remove(tx: Tx, name: string): Promise<void> {
+    await tx.run(kysely.deleteFrom('unknown_operators').where('name_tag', '=', this.tagOf(name)));
   }
 
   /** Evicts the least tried names, so that a flood of new names cannot push out a locked one. */

@@ -1,5 +1,8 @@
 import type { AuthenticationResponseJSON, RegistrationResponseJSON } from '@simplewebauthn/server';
+import { utf8 } from '@wardkeep/crypto/internal';
 import type { Request } from 'express';
+import { isFromInternet, type LoginCookieService } from '../../platform/http/index.js';
+import type { Keystore } from '../../platform/keystore/keystore.js';
 
 /** COSE: EdDSA, ES256, RS256. */
 export const ALGORITHMS = [-8, -7, -257] as const;
@@ -9,6 +12,7 @@ export interface PasskeySite {
   /** Host without port, to which passkeys are bound. */
   readonly rpId: string;
   readonly origin: string;
+  readonly isInternet: boolean;
 }
 
 interface NewCredential {
@@ -19,12 +23,23 @@ interface NewCredential {
 }
 
 /**
- * Derives the relying party from the `Origin` header, which the caller must have checked against the host. A page on
- * another host cannot use this node's passkeys, because browsers bind them to host names.
+ * Derives the relying party from the `Origin` header. A page on another host cannot use this node's passkeys, because
+ * browsers bind them to host names.
+ *
+ * @throws ProblemError `CSRF_REFUSED` unless the request is from the node's own page.
  */
-export function siteOf(request: Request): PasskeySite {
+export function siteOf(request: Request, cookie: LoginCookieService): PasskeySite {
+  cookie.assertSameOrigin(request);
   const origin = request.headers.origin ?? '';
-  return { origin, rpId: new URL(origin).hostname };
+  return { origin, rpId: new URL(origin).hostname, isInternet: isFromInternet(request) };
+}
+
+/**
+ * An authenticator keeps one passkey per host name and user handle, and every tunnelled node is `localhost`. The handle
+ * therefore depends on the root key, which differs between guardians and outlasts reshares and restores.
+ */
+export function userHandleOf(name: string, keystore: Keystore): Uint8Array {
+  return keystore.lookupHmac(utf8(`passkey user/${name}`));
 }
 
 /** Verifies an untrusted registration response. Returns the new credential, or null if verification fails. */

@@ -9,7 +9,7 @@ import {
   type KeyVerification,
   keyVerification,
 } from '@wardkeep/protocol/internal';
-import { Access, Operator, type OperatorCaller, RateLimit, StepUp, ZodBody } from '../../platform/http/index.js';
+import { Access, Operator, type OperatorCaller, RateLimit, ZodBody } from '../../platform/http/index.js';
 import { SealService } from './seal.service.js';
 
 /** Admin endpoints for the key source, which protects the root key at rest. */
@@ -25,7 +25,6 @@ export class KeySourceController {
 
   @Post()
   @HttpCode(200)
-  @StepUp()
   @RateLimit('unseal')
   change(
     @Operator() operator: OperatorCaller,

@@ -1,6 +1,6 @@
 import { Controller, Get, HttpCode, Post } from '@nestjs/common';
 import { type SealStatus, type UnsealRequest, unsealRequest } from '@wardkeep/protocol/internal';
-import { Access, Operator, type OperatorCaller, RateLimit, StepUp, ZodBody } from '../../platform/http/index.js';
+import { Access, Operator, type OperatorCaller, RateLimit, ZodBody } from '../../platform/http/index.js';
 import { SealService } from './seal.service.js';
 
 /** Seal endpoints of an unsealed node. An unseal request succeeds without effect. */
@@ -25,7 +25,6 @@ export class SealController {
   @Post('seal')
   @HttpCode(204)
   @Access({ listener: 'admin', role: 'admin' })
-  @StepUp()
   seal(@Operator() operator: OperatorCaller): Promise<void> {
     return this.service.seal(operator);
   }

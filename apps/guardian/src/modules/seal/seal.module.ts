@@ -1,4 +1,5 @@
 import { type DynamicModule, Module } from '@nestjs/common';
+import { AuthModule, PASSKEY_PROOF_PROVIDERS } from '../auth/auth.module.js';
 import { AnnouncementRepository } from '../membership/announcement.repository.js';
 import { ConfigRepository } from '../membership/config.repository.js';
 import { MembershipRepository } from '../membership/membership.repository.js';
@@ -7,6 +8,7 @@ import { HealthController } from '../../platform/health/health.controller.js';
 import { HttpModule } from '../../platform/http/http.module.js';
 import { KeySource, NodeSeal } from '../../platform/keystore/index.js';
 import { type NodeResources, PlatformModule } from '../../platform/platform.module.js';
+import { KeyExportService } from './key-export.service.js';
 import { KeySourceController } from './key-source.controller.js';
 import { SealController } from './seal.controller.js';
 import { SealService } from './seal.service.js';
@@ -31,8 +33,11 @@ export class SealModule {
   static with(parts: SealParts): DynamicModule {
     return {
       module: SealModule,
+      global: true,
+      imports: [AuthModule],
       controllers: [SealController, KeySourceController],
-      providers: [...partsOf(parts), SealService],
+      providers: [...partsOf(parts), KeyExportService, SealService],
+      exports: [KeyExportService],
     };
   }
 }
@@ -47,7 +52,7 @@ export class SealedModule {
       imports: [PlatformModule.sealed(resources), HttpModule],
       // Order matters: the last controller has the catch-all route.
       controllers: [HealthController, SealedController],
-      providers: [...partsOf(parts), ...readers, SealedCardService, UnsealService],
+      providers: [...partsOf(parts), ...readers, ...PASSKEY_PROOF_PROVIDERS, SealedCardService, UnsealService],
     };
   }
 }

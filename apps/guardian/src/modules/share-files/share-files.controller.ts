@@ -1,4 +1,4 @@
-import { Controller, Get, HttpCode, Post, Put, Res } from '@nestjs/common';
+import { Controller, Get, HttpCode, Post, Put, Req, Res } from '@nestjs/common';
 import { encodeHex, sha256 } from '@wardkeep/crypto/internal';
 import {
   type ShareFileRequest,
@@ -7,15 +7,22 @@ import {
   type ShareScheduleRequest,
   shareScheduleRequest,
 } from '@wardkeep/protocol/internal';
-import type { Response } from 'express';
+import type { Request, Response } from 'express';
 import { readFile } from 'node:fs/promises';
-import { AuditRepository } from '../../platform/audit/audit.repository.js';
 import { NodeConfig } from '../../platform/config/node-config.js';
 import { Database } from '../../platform/database/index.js';
-import { Access, Operator, type OperatorCaller, StepUp, streamResponse, ZodBody } from '../../platform/http/index.js';
+import {
+  Access,
+  Operator,
+  type OperatorCaller,
+  RateLimit,
+  streamResponse,
+  ZodBody,
+} from '../../platform/http/index.js';
 import { problem } from '../../platform/problem/index.js';
 import { SettingsRepository } from '../../platform/settings/settings.repository.js';
 import { BackupRepository } from '../backups/storage/backup.repository.js';
+import { KeyExportService } from '../seal/key-export.service.js';
 import { describeSetup } from './node-setup.js';
 import { SHARE_FILE_HEADER, ShareFileWriterService } from './share-file-writer.service.js';
 import { findShareFileNote, noteOf, noteShareFile, ShareFileNote } from './share-file-note.js';
@@ -34,7 +41,7 @@ export class ShareFilesController {
     private readonly backups: BackupRepository,
     private readonly writer: ShareFileWriterService,
     private readonly schedule: ShareScheduleWorker,
-    private readonly audit: AuditRepository,
+    private readonly keyExport: KeyExportService,
   ) {}
 
   @Get()
@@ -63,13 +70,15 @@ export class ShareFilesController {
   /** Streams a new share file, with backpressure. */
   @Post()
   @HttpCode(200)
-  @StepUp()
+  @RateLimit('unseal')
   async make(
     @Operator() operator: OperatorCaller,
-    @ZodBody(shareFileRequest) { passphrase }: ShareFileRequest,
+    @ZodBody(shareFileRequest) body: ShareFileRequest,
+    @Req() request: Request,
     @Res() response: Response,
   ): Promise<void> {
-    const { header, name, bytes } = await this.writer.make(passphrase);
+    await this.keyExport.authorize(operator, body, request);
+    const { header, name, bytes } = await this.writer.make(body.passphrase);
     response.set({
       'Content-Type': 'application/octet-stream',
       'Content-Disposition': `attachment; filename*=UTF-8''${encodeURIComponent(name)}`,
@@ -77,10 +86,7 @@ export class ShareFilesController {
     });
     if (!(await streamResponse(response, bytes))) return;
     // Recorded before the response ends, so that a client with the complete file also sees the updated status.
-    await this.db.write(async (tx) => {
-      await noteShareFile(this.settings, tx, noteOf(header, null));
-      await this.audit.record(tx, operator, 'node.share-file', passphrase === null ? 'not encrypted' : '');
-    });
+    await this.db.write((tx) => noteShareFile(this.settings, tx, noteOf(header, null)));
     response.end();
   }
 
@@ -93,7 +99,6 @@ export class ShareFilesController {
   }
 
   @Put('schedule')
-  @StepUp()
   async set(
     @Operator() operator: OperatorCaller,
     @ZodBody(shareScheduleRequest) request: ShareScheduleRequest,

@@ -22,7 +22,7 @@ export class AuditRepository {
     await tx.run(kysely.insertInto('audit_entries').values({ at: this.clock.now(), who: name, via, action, subject }));
   }
 
-  /** Entries after an id, oldest first. Pass 0 to start at the beginning. */
+  /** Entries after an id, oldest first. Pass 0 to start at the beginning, and a negative limit for the last ones. */
   async list(after: number, limit: number): Promise<AuditLine[]> {
     const ask: Ask = ({ auditEntry }) =>
       auditEntry.findMany({ where: { id: { gt: after } }, orderBy: { id: 'asc' }, take: limit });

@@ -26,6 +26,14 @@ const typedLine = (maximum: number) => z.string().trim().normalize('NFC').pipe(l
 /** The rule for URLs on cards, except that non-loopback http gets its own error later. */
 const isUrl = (text: string): boolean => text.length <= 200 && isNodeUrl(text.replace(/^http:/, 'https:'));
 
+/** Browsers offer passkeys only to a host name, and only over https or on localhost. */
+function isPasskeyOrigin(text: string): boolean {
+  if (!URL.canParse(text)) return false;
+  const { protocol, hostname, origin, href } = new URL(text);
+  const isSecure = protocol === 'https:' || (protocol === 'http:' && /(^|\.)localhost$/.test(hostname));
+  return isSecure && href === `${origin}/` && isIP(hostname) === 0 && !hostname.startsWith('[');
+}
+
 /** Schema of `node.json`. Fields that appear on the node's card follow the rules for cards. */
 export const NodeFile = z.strictObject({
   /** The guardian's display name. */
@@ -42,7 +50,7 @@ export const NodeFile = z.strictObject({
   internetAdmin: listener
     .extend({
       /** Its external URL, with a host name of its own. */
-      url: z.url({ protocol: /^https?$/ }),
+      url: z.string().refine(isPasskeyOrigin, 'must be https:// and a host name, without a path'),
     })
     .optional(),
   /** The listener for Prometheus metrics. Without it, the node collects none. */
@@ -174,6 +182,7 @@ export class NodeConfig {
     this.database = locateDatabase(options);
     const [insecure] = listInsecureSettings(file);
     if (insecure !== undefined) throw insecure;
+    assertOwnAdminHost(file);
     assertSameEngine(file, this.database);
     assertSocketFits(this.consoleSocket);
   }
@@ -231,12 +240,18 @@ export function listInsecureSettings(file: Partial<NodeFile>): StartError[] {
   const faults: string[] = [];
   if (file.publicUrl !== undefined && !isNodeUrl(file.publicUrl))
     faults.push('publicUrl must be https unless its host is 127.0.0.1, localhost or [::1]');
-  for (const name of ['public', 'admin'] as const) {
+  for (const name of ['public', 'admin', 'internetAdmin'] as const) {
     const host = file[name]?.host;
     if (file.tls === undefined && file.behindProxy === false && host !== undefined && !isLoopback(host))
       faults.push(`${name} listener on a non-loopback address needs tls files or behindProxy`);
   }
   return faults.map((fault) => new StartError('TLS_REQUIRED', fault));
+}
+
+/** Cookies and passkeys belong to a host name, whatever the port, so the portal's pages could use them too. */
+export function assertOwnAdminHost({ internetAdmin, publicUrl }: Pick<NodeFile, 'internetAdmin' | 'publicUrl'>): void {
+  if (internetAdmin === undefined || new URL(internetAdmin.url).hostname !== new URL(publicUrl).hostname) return;
+  throw new StartError('CONFIG_INVALID', 'internetAdmin.url needs a host name other than that of publicUrl');
 }
 
 export function assertSameEngine({ database }: Pick<NodeFile, 'database'>, { provider }: DatabaseLocation): void {

@@ -1,7 +1,7 @@
 import { type CanActivate, type ExecutionContext, Injectable } from '@nestjs/common';
 import { Reflector } from '@nestjs/core';
 import type { Request, Response } from 'express';
-import { OPERATOR_ROLES } from '@wardkeep/protocol/internal';
+import { ACTIVE_HEADER, OPERATOR_ROLES } from '@wardkeep/protocol/internal';
 import { Clock } from '../clock/clock.js';
 import { problem } from '../problem/index.js';
 import {
@@ -11,6 +11,7 @@ import {
   findBearerToken,
   PAYLOAD_LIMIT,
   RATE_BUCKET,
+  refuseOnInternet,
   STEP_UP,
   TOKEN_KIND,
   type TokenKind,
@@ -20,8 +21,9 @@ import { BodyReaderService, DEFAULT_BODY_LIMIT } from './body-reader.service.js'
 import { callerOf, peerOf } from './client-address.js';
 import { ConnectionLimits } from './connection-limits.js';
 import { LoginCookieService } from './login-cookie.service.js';
-import { RateLimitService } from './rate-limit.service.js';
 import { contextOf, type OperatorCaller, type RequestContext } from './request-context.js';
+import { RequestRateService } from './request-rate.service.js';
+import { isAdminChange, isReading } from './step-up.js';
 import { BODY_SCHEMA } from './zod-parameters.js';
 
 /**
@@ -33,7 +35,7 @@ import { BODY_SCHEMA } from './zod-parameters.js';
 export class AccessGuard implements CanActivate {
   constructor(
     private readonly reflector: Reflector,
-    private readonly rates: RateLimitService,
+    private readonly rates: RequestRateService,
     private readonly bodies: BodyReaderService,
     private readonly connections: ConnectionLimits,
     private readonly authentication: AuthenticationService,
@@ -52,11 +54,13 @@ export class AccessGuard implements CanActivate {
     if (rule.listener !== 'every') http.getResponse<Response>().setHeader('Cache-Control', 'no-store');
     if (context.listener !== 'console') {
       const bucket = this.reflector.getAllAndOverride<string | undefined>(RATE_BUCKET, targets) ?? defaultBucket(rule);
-      this.rates.take(bucket, callerOf(request));
+      this.rates.take(bucket, request);
     }
     if (rule.listener === 'admin' || rule.listener === 'console') {
       await this.#admitOperator(rule, request, context);
-      if (this.reflector.get<true | undefined>(STEP_UP, execution.getHandler())) this.#requireStepUp(context);
+      const isMarked = this.reflector.get<true | undefined>(STEP_UP, execution.getHandler()) === true;
+      const { path } = request.route as { readonly path: string };
+      if (isMarked || isAdminChange(rule, request.method, path)) this.#requireStepUp(context);
     }
     const tokenKind = this.reflector.get<TokenKind | undefined>(TOKEN_KIND, execution.getHandler());
     if (tokenKind !== undefined) await this.authentication.requireToken(tokenKind, findBearerToken(request) ?? '');
@@ -104,11 +108,16 @@ export class AccessGuard implements CanActivate {
     if (context.listener === 'console') return { kind: 'operator', name: 'console', role: 'admin', via: 'console' };
     if (rule.listener !== 'admin' || rule.role === 'anyone') return undefined;
     const token = findBearerToken(request);
-    if (token !== undefined) return this.authentication.operators(token, 'bearer');
+    if (token !== undefined) {
+      refuseOnInternet(request);
+      return this.authentication.operators(token, 'bearer', true);
+    }
     const cookieToken = this.cookie.find(request);
     if (cookieToken === null) throw problem('UNAUTHENTICATED', 'log in first');
-    if (request.method !== 'GET' && request.method !== 'HEAD') this.cookie.assertSameOrigin(request);
-    return this.authentication.operators(cookieToken, 'cookie');
+    const isChange = !isReading(request.method);
+    if (isChange) this.cookie.assertSameOrigin(request);
+    const isActive = isChange || request.headers[ACTIVE_HEADER] === '1';
+    return this.authentication.operators(cookieToken, this.cookie.carrierOf(request), isActive);
   }
 
   #requireStepUp({ caller }: RequestContext): void {

@@ -1,9 +1,10 @@
 import { createParamDecorator, type ExecutionContext, SetMetadata } from '@nestjs/common';
 import type { Request } from 'express';
 import type { OperatorRole } from '@wardkeep/protocol/internal';
+import { problem } from '../problem/index.js';
 import type { Payload } from './body-reader.service.js';
 import { callerOf } from './client-address.js';
-import { contextOf, type OperatorCaller } from './request-context.js';
+import { contextOf, isFromInternet, type OperatorCaller } from './request-context.js';
 
 /**
  * The intended caller of a public route. All except `anyone` authenticate, either with a signed statement in the body
@@ -39,9 +40,15 @@ export const BodyLimit = (bytes: number): MethodDecorator => SetMetadata(BODY_LI
 
 /**
  * Requires cookie logins to have re-authenticated in the last few minutes, so that an unattended browser cannot do
- * anything irreversible. Bearer tokens are exempt: a program that holds one is trusted like the password.
+ * anything irreversible. Bearer tokens are exempt: a program that holds one is trusted like the password. Changes that
+ * need the admin role require it by default (`step-up.ts`).
  */
 export const StepUp = (): MethodDecorator => SetMetadata(STEP_UP, true);
+
+/** Call it before accepting a password or a bearer login. @throws ProblemError `PASSKEY_REQUIRED`. */
+export function refuseOnInternet(request: Request): void {
+  if (isFromInternet(request)) throw problem('PASSKEY_REQUIRED', 'this address accepts only passkeys, from a browser');
+}
 
 /** Bearer tokens that are not logins: the setup code, and the token of a share file upload. */
 export type TokenKind = 'setupCode' | 'upload';

@@ -21,11 +21,11 @@ export type Admitted = {
 /** Identifies the caller from the headers alone, or throws a ProblemError. */
 type Authenticator = (request: AuthenticationRequest) => Promise<Admitted>;
 
-/** How a login token is sent: in an `Authorization` header or in a cookie. */
-export type TokenCarrier = 'bearer' | 'cookie';
+/** How a login token is sent: in an `Authorization` header, or in the cookie of the admin or the internet listener. */
+export type TokenCarrier = 'bearer' | 'cookie' | 'internet-cookie';
 
-/** Resolves a login token to an operator, or throws ProblemError `UNAUTHENTICATED`. */
-type OperatorAuthenticator = (token: string, carrier: TokenCarrier) => Promise<OperatorCaller>;
+/** Resolves a login token to an operator, or throws ProblemError `UNAUTHENTICATED`. `isActive` restarts the idle timeout. */
+type OperatorAuthenticator = (token: string, carrier: TokenCarrier, isActive: boolean) => Promise<OperatorCaller>;
 
 /** Throws a ProblemError unless a token is valid. A missing token is the empty string. */
 type TokenCheck = (token: string) => Promise<void> | void;

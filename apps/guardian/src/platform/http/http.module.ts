@@ -8,6 +8,7 @@ import { QueueInterceptor } from './load-shedding.js';
 import { LoginCookieService } from './login-cookie.service.js';
 import { ProblemFilter } from './problem.filter.js';
 import { RateLimitService } from './rate-limit.service.js';
+import { RequestRateService } from './request-rate.service.js';
 import { TimeoutInterceptor } from './timeout.interceptor.js';
 
 /** Access control, limits and error handling for every route. */
@@ -20,6 +21,7 @@ import { TimeoutInterceptor } from './timeout.interceptor.js';
     BodyReaderService,
     LoginCookieService,
     RateLimitService,
+    RequestRateService,
     { provide: APP_GUARD, useClass: AccessGuard },
     { provide: APP_FILTER, useClass: ProblemFilter },
     { provide: APP_INTERCEPTOR, useClass: TimeoutInterceptor },

@@ -5,6 +5,7 @@ export {
   Operator,
   RateLimit,
   RawPayload,
+  refuseOnInternet,
   RequireToken,
   StepUp,
   Subscriber,
@@ -17,9 +18,9 @@ export {
   type TokenCarrier,
 } from './authentication.service.js';
 export type { Payload } from './body-reader.service.js';
-export { networkOf } from './client-address.js';
-export { LoginCookieService } from './login-cookie.service.js';
+export { callerOf, networkOf } from './client-address.js';
+export { type KnownDevice, LoginCookieService } from './login-cookie.service.js';
 export { RateLimitService } from './rate-limit.service.js';
-export type { OperatorCaller } from './request-context.js';
+export { isFromInternet, type OperatorCaller } from './request-context.js';
 export { framedResponse, streamResponse } from './stream-response.js';
 export { ZodBody, ZodParam, ZodQuery } from './zod-parameters.js';

@@ -22,9 +22,9 @@ const SERVER_OPTIONS: ServerOptions = {
 };
 const DRAIN_TIME = 10_000;
 
-export type Ports = { readonly public: number; readonly admin: number };
+export type Ports = { readonly public: number; readonly admin: number; readonly internetAdmin?: number };
 
-/** The public, admin and console listeners. All serve one application, and tag each request with their name. */
+/** The public, admin, internet and console listeners. All serve one application, and tag each request with their name. */
 export class Listeners {
   readonly #servers: Server[] = [];
   readonly #tlsServers: TlsServer[] = [];
@@ -44,9 +44,14 @@ export class Listeners {
    */
   async open(withConsole: boolean): Promise<Ports> {
     const { file, consoleSocket } = this.config;
+    const { internetAdmin } = file;
+    const hasTls = ({ host }: { readonly host: string }): boolean => file.tls !== undefined && !isLoopback(host);
     const ports = {
       public: await this.#listen('public', file.tls !== undefined, file.public),
-      admin: await this.#listen('admin', file.tls !== undefined && !isLoopback(file.admin.host), file.admin),
+      admin: await this.#listen('admin', hasTls(file.admin), file.admin),
+      ...(internetAdmin && {
+        internetAdmin: await this.#listen('internetAdmin', hasTls(internetAdmin), internetAdmin),
+      }),
     };
     if (withConsole) {
       // A killed process may have left the socket. The folder lock proves that none is running.
@@ -89,13 +94,14 @@ export class Listeners {
   }
 
   async #listen(
-    name: ListenerName,
+    name: ListenerName | 'internetAdmin',
     withTls: boolean,
     where: { readonly host: string; readonly port: number } | { readonly path: string },
   ): Promise<number> {
     const queue = name === 'public' ? this.queue : undefined;
+    const isInternet = name === 'internetAdmin';
     const listener: RequestListener = (request, response) => {
-      tagRequest(request, { id: randomUUID(), listener: name, queue });
+      tagRequest(request, { id: randomUUID(), listener: isInternet ? 'admin' : name, isInternet, queue });
       if (queue !== undefined && shedEarly(queue, request, response)) return;
       this.handler(request, response);
     };

@@ -40,7 +40,7 @@ export function requestLog(parent: Log): RequestHandler {
   const log = parent.child({}, { redact: [] });
   return (request, response, next) => {
     const start = performance.now();
-    const { id, listener } = contextOf(request);
+    const { id, listener, isInternet } = contextOf(request);
     response.setHeader('X-Request-Id', id);
     response.on('close', () => {
       const isGood = response.writableFinished && response.statusCode < 400;
@@ -48,7 +48,7 @@ export function requestLog(parent: Log): RequestHandler {
       log[isRoutine ? 'debug' : 'info'](
         {
           requestId: id,
-          listener,
+          listener: isInternet === true ? 'internetAdmin' : listener,
           method: request.method,
           path: request.path,
           status: response.writableFinished ? response.statusCode : 0,
@@ -76,16 +76,29 @@ export const securityHeaders: RequestHandler = helmet({
 export const ownHost =
   ({ file }: NodeConfig): RequestHandler =>
   (request, _, next) => {
-    if (contextOf(request).listener !== 'admin' || isOwn(request.headers.host ?? '', request.socket, file)) next();
-    else next(problem('HOST_REFUSED', 'host header does not match this admin listener: see adminUrl in node.json'));
+    const { listener, isInternet = false } = contextOf(request);
+    const { host = '' } = request.headers;
+    if (
+      listener !== 'admin' ||
+      (isInternet ? isHostOf(file.internetAdmin?.url, host) : isOwn(host, request.socket, file))
+    ) {
+      next();
+      return;
+    }
+    const setting = isInternet ? 'internetAdmin.url' : 'adminUrl';
+    next(problem('HOST_REFUSED', `host header does not match this admin listener: see ${setting} in node.json`));
   };
 
+function isHostOf(url: string | undefined, host: string): boolean {
+  if (url === undefined) return false;
+  const { protocol, host: configured } = new URL(url);
+  return urlOf(protocol, host)?.host === configured;
+}
+
 function isOwn(host: string, socket: Socket, file: NodeConfig['file']): boolean {
-  const { adminUrl } = file;
-  if (adminUrl !== undefined) {
-    const { protocol, host: configured } = new URL(adminUrl);
-    if (urlOf(protocol, host)?.host === configured) return true;
-  }
+  // A proxy that points at the wrong port must not put passwords on the internet.
+  if (isHostOf(file.internetAdmin?.url, host)) return false;
+  if (isHostOf(file.adminUrl, host)) return true;
   const isTls = socket instanceof TLSSocket;
   const url = urlOf(isTls ? 'https:' : 'http:', host);
   if (url === null || Number(url.port || (isTls ? 443 : 80)) !== socket.localPort) return false;

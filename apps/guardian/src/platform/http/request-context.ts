@@ -16,12 +16,16 @@ export type OperatorCaller = {
   readonly loginId?: string;
   /** For cookie logins: when the step-up authentication expires. Absent for bearer tokens. */
   readonly steppedUpUntil?: number;
+  /** Whether the login is one of the internet listener. */
+  readonly isInternet?: boolean;
 };
 
 /** Per-request state that the listener and the access guard attach. */
 export type RequestContext = {
   readonly id: string;
   readonly listener: ListenerName;
+  /** Set by the internet listener, which is an `admin` listener that accepts only passkeys. */
+  readonly isInternet?: boolean;
   /** Set by the public listener. */
   readonly queue?: RequestQueue | undefined;
   /** Set by the access guard: an {@link OperatorCaller}, or the result of the route's authenticator. */
@@ -36,6 +40,8 @@ type Tagged = IncomingMessage & { [CONTEXT]?: RequestContext };
 export function tagRequest(request: IncomingMessage, context: RequestContext): void {
   (request as Tagged)[CONTEXT] = context;
 }
+
+export const isFromInternet = (request: IncomingMessage): boolean => contextOf(request).isInternet === true;
 
 export function contextOf(request: IncomingMessage): RequestContext {
   const context = (request as Tagged)[CONTEXT];

@@ -37,6 +37,8 @@ const PLATFORM_STATUSES = Object.freeze({
   OVERLOADED: 503,
   /** A path or query parameter is invalid. */
   PARAMETER_INVALID: 400,
+  /** The internet listener needs a passkey. It accepts no passwords and no bearer logins. */
+  PASSKEY_REQUIRED: 403,
   /** The caller has exceeded a rate limit. */
   RATE_LIMITED: 429,
   /** The HTTP request is malformed or incomplete. */

@@ -40,6 +40,10 @@ export type SettingName =
   | `last-signs/${string}`
   | `renamed-items/${string}`
   | `former-namesakes/${string}`
+  /** The clients from which an operator, by name, has logged in, and their wrong passwords. */
+  | `login-clients/${string}`
+  /** The failed logins with unknown names since their last audit entry. */
+  | 'login-failures'
   /** SMTP settings. */
   | 'mail'
   /** The last statement that was checked for mail notifications. */
@@ -58,6 +62,8 @@ export type SettingName =
   | 'last-write-check'
   /** Changes with every piece of evidence. */
   | 'newest-evidence'
+  /** Marks a passkey, by its id, that a password was enough to register. */
+  | `password-passkey/${string}`
   /** Marks a claim, or a backup, by its id, whose record is still to be fetched. */
   | `pending-claim/${string}`
   | `pending-history/${string}`
@@ -67,8 +73,9 @@ export type SettingName =
   | 'seal'
   /** How far the log of another guardian, by its index, was scanned for records that differ. */
   | `record-cursor/${string}`
-  /** Hash of the code that creates the first operator. */
+  /** Hash and expiry of the node's setup code, and of the code for one operator, by name. */
   | 'setup-code'
+  | `setup-code/${string}`
   /** When the last share file was made, and where it went. */
   | 'share-file'
   /** How often share files are made, where they go, and their passphrase. */

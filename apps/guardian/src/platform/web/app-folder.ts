@@ -2,7 +2,13 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { isStrayFile, PORTAL_MAXIMUM_FILES, portalFile, type PortalFile } from '@wardkeep/protocol/internal';
+import {
+  isStrayFile,
+  PORTAL_MAXIMUM_FILES,
+  portalFile,
+  type PortalFile,
+  SHARE_FILE_SUFFIX,
+} from '@wardkeep/protocol/internal';
 
 const INDEX = 'index.html';
 
@@ -37,7 +43,8 @@ export class AppFolder {
       if (!entry.isFile()) continue;
       const absolute = join(entry.parentPath, entry.name);
       const path = absolute.slice(this.path.length + 1).replaceAll('\\', '/');
-      if (isStrayFile(path)) continue;
+      // A schedule can write into any folder, and must not become a way to download the root key.
+      if (isStrayFile(path) || path.includes(SHARE_FILE_SUFFIX)) continue;
       const sha256 = createHash('sha256').update(readFileSync(absolute)).digest('hex');
       const file = portalFile.safeParse({ path, sha256 });
       if (!file.success) throw new Error(`web app has a file that cannot be served: ${path}`);

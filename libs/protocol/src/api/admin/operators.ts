@@ -23,6 +23,7 @@ const operatorPassword = newPassphraseField(12, 1024);
 
 const typedName = z.string().max(64).trim().toLowerCase();
 const typedPassword = z.string().max(1024);
+const typedCode = z.string().max(256);
 
 /** POST /admin/v1/login. With `cookie` the token is set as a cookie that scripts of the page cannot read. */
 export const loginRequest = z.strictObject({
@@ -53,6 +54,8 @@ export const meResponse = z.object({
   /** Address that is notified when a case needs this guardian's vote. */
   mail: z.string().nullable(),
   passkeys: z.int().min(0),
+  /** Present if no password is accepted: the account has none, or this is the internet listener. */
+  passkeyOnly: z.boolean().optional(),
 });
 export type MeResponse = ReadonlyView<z.infer<typeof meResponse>>;
 
@@ -114,6 +117,8 @@ export type AssigneeRequest = z.infer<typeof assigneeRequest>;
 export const auditQuery = z.strictObject({
   after: z.coerce.number().int().nonnegative().default(0),
   limit: z.coerce.number().int().min(1).max(500).default(100),
+  /** Selects the last entries instead of the first. The order stays oldest first. */
+  newest: z.literal('true').optional(),
 });
 export type AuditQuery = z.infer<typeof auditQuery>;
 export const auditResponse = z.object({
@@ -135,20 +140,39 @@ export const setupResponse = z.object({
   needsOperator: z.boolean(),
   /** Whether the node accepts an uploaded share file: it has no operator and no federation. */
   canRestore: z.boolean().optional(),
+  /** Present on the internet listener, which accepts no passwords. */
+  passkeyOnly: z.boolean().optional(),
   nodeName: z.string(),
   softwareVersion: z.string(),
 });
 export type SetupResponse = ReadonlyView<z.infer<typeof setupResponse>>;
 /** POST /admin/v1/setup: creates the first admin, authorised by the code from the node's console. */
 export const setupRequest = z.strictObject({
-  code: z.string().max(64),
+  code: typedCode,
   name: operatorName,
   password: operatorPassword,
 });
 export type SetupRequest = z.infer<typeof setupRequest>;
 export const setupCompletedResponse = z.object({ name: operatorName, role: z.literal('admin') });
-/** POST /admin/v1/setup/code, at the console only: creates a new code and revokes older ones. */
-export const setupCodeResponse = z.object({ code: z.string() });
+/** POST /admin/v1/setup/code, at the console only: creates a code, and revokes the previous one for that `operator`. */
+export const setupCodeQuery = z
+  .strictObject({
+    /** The only account for which the code registers a passkey. Without it, the code's holder chooses. */
+    operator: operatorName.optional(),
+    /** Creates that account, without a password. */
+    role: role.optional(),
+  })
+  .refine((query) => query.role === undefined || query.operator !== undefined, {
+    path: ['operator'],
+    error: 'is required with a role',
+  });
+export type SetupCodeQuery = z.infer<typeof setupCodeQuery>;
+export const setupCodeResponse = z.object({
+  code: z.string(),
+  expiresAt: timestampField.optional(),
+  /** The admin app's external URL, if it has one. */
+  url: z.string().optional(),
+});
 
 /** An authenticator's response (WebAuthn Level 3 JSON), which the node verifies. */
 const webauthnResponse = z.looseObject({ id: z.string().max(1400), type: z.literal('public-key') });
@@ -165,6 +189,12 @@ export const passkeyRegistration = z.strictObject({
   response: webauthnResponse,
 });
 export type PasskeyRegistration = z.infer<typeof passkeyRegistration>;
+/** POST /admin/v1/setup/passkey/options. `name` defaults to the code's operator, or else to the only admin. */
+export const passkeySetupOptions = z.strictObject({ code: typedCode, name: operatorName.optional() });
+export type PasskeySetupOptions = z.infer<typeof passkeySetupOptions>;
+/** POST /admin/v1/setup/passkey: uses up the code. The response is that of a cookie login. */
+export const passkeySetup = passkeyRegistration.extend(passkeySetupOptions.shape);
+export type PasskeySetup = z.infer<typeof passkeySetup>;
 export const passkeyView = z.object({
   passkeyId: z.string(),
   label: z.string(),
@@ -186,11 +216,12 @@ export const passkeyLogin = z.strictObject({
 });
 export type PasskeyLogin = z.infer<typeof passkeyLogin>;
 
+/** A passkey's response to a challenge. */
+export const passkeyProof = z.strictObject({ challengeId: base64urlUpTo(32), response: webauthnResponse });
+export type PasskeyProof = z.infer<typeof passkeyProof>;
+
 /** POST /admin/v1/step-up: reauthenticates by password, or by a passkey response to POST /admin/v1/step-up/options. */
-export const stepUpRequest = z.union([
-  z.strictObject({ password: typedPassword }),
-  z.strictObject({ challengeId: base64urlUpTo(32), response: webauthnResponse }),
-]);
+export const stepUpRequest = z.union([z.strictObject({ password: typedPassword }), passkeyProof]);
 export type StepUpRequest = z.infer<typeof stepUpRequest>;
 export const stepUpResponse = z.object({ until: timestampField });
 export type StepUpResponse = ReadonlyView<z.infer<typeof stepUpResponse>>;

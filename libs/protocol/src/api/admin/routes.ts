@@ -1,5 +1,7 @@
 /** Header required on every non-GET request that is authenticated by cookie. Other origins cannot set it. */
 export const CSRF_HEADER = 'wardkeep-csrf';
+/** Marks a GET request as made while the operator was at the page. Other GET requests do not keep a cookie login alive. */
+export const ACTIVE_HEADER = 'wardkeep-active';
 
 const route = <M extends 'GET' | 'POST' | 'PUT' | 'DELETE', P extends string>(method: M, path: P) =>
   Object.freeze({ method, path: `/admin/v1${path}` as const });
@@ -9,6 +11,8 @@ export const ADMIN_ROUTES = Object.freeze({
   setup: route('GET', '/setup'),
   setUp: route('POST', '/setup'),
   createSetupCode: route('POST', '/setup/code'),
+  passkeySetupOptions: route('POST', '/setup/passkey/options'),
+  setUpPasskey: route('POST', '/setup/passkey'),
   startRestore: route('POST', '/setup/restore'),
   sendRestorePiece: route('PUT', '/setup/restore'),
   restoreStatus: route('GET', '/setup/restore'),

@@ -1,6 +1,7 @@
 /** Admin API schemas for the root key's source, and for sealing and unsealing a node. */
 import * as z from 'zod';
 import { newPassphraseField } from '../../input/passphrase-field.js';
+import { passkeyProof } from './operators.js';
 
 /** Sources of a node's root key at start-up: a file, a passphrase, or a threshold of unseal keys held by operators. */
 export const KEY_SOURCES = ['file', 'passphrase', 'unseal-keys'] as const;
@@ -12,6 +13,8 @@ const MIN_PASSPHRASE_LENGTH = 16;
 
 /** A passphrase or an unseal key, as typed. */
 const typedSecret = z.string().min(1).max(1024);
+/** The passphrase, or a threshold of unseal keys. */
+export const keySecrets = z.array(typedSecret).max(MAX_UNSEAL_KEYS);
 const keyCount = z.int().min(2).max(MAX_UNSEAL_KEYS);
 
 /** A key source: `count` secrets exist and `needed` of them unseal the node. Both are 0 for a file. */
@@ -33,7 +36,11 @@ export const sealStatus = z.object({
 export type SealStatus = z.infer<typeof sealStatus>;
 
 /** POST /admin/v1/unseal. Only the console may omit the secret, for a manually sealed node with a key file. */
-export const unsealRequest = z.strictObject({ secret: typedSecret.optional() });
+export const unsealRequest = z.strictObject({
+  secret: typedSecret.optional(),
+  /** Required with a passphrase on the internet listener: a response to POST /admin/v1/login/passkey/options. */
+  passkey: passkeyProof.optional(),
+});
 export type UnsealRequest = z.infer<typeof unsealRequest>;
 
 /** GET /admin/v1/key-source */
@@ -60,7 +67,7 @@ export type NewKeySource = z.infer<typeof newKeySource>;
 /** POST /admin/v1/key-source */
 export const keySourceRequest = z.strictObject({
   /** The current secrets: the passphrase, or a threshold of unseal keys. Empty for a key file. */
-  present: z.array(typedSecret).max(MAX_UNSEAL_KEYS).default([]),
+  present: keySecrets.default([]),
   next: newKeySource,
 });
 export type KeySourceRequest = z.infer<typeof keySourceRequest>;

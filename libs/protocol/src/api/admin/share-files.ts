@@ -1,6 +1,8 @@
 /** Admin API schemas for creating and scheduling share files. */
 import * as z from 'zod';
 import { timestampField } from '../../statements/fields.js';
+import { passkeyProof } from './operators.js';
+import { keySecrets } from './seal.js';
 import type { ReadonlyView } from './view.js';
 import { newPassphraseField } from '../../input/passphrase-field.js';
 
@@ -12,6 +14,10 @@ const passphraseField = newPassphraseField(MIN_PASSPHRASE_LENGTH, 1000);
 export const shareFileRequest = z.strictObject({
   /** An explicit null leaves the file unencrypted. */
   passphrase: passphraseField.nullable(),
+  /** The secrets that unseal the node. Unless it has a key file, only the console may omit both this and `passkey`. */
+  present: keySecrets.optional(),
+  /** A response to POST /admin/v1/step-up/options. */
+  passkey: passkeyProof.optional(),
 });
 export type ShareFileRequest = z.infer<typeof shareFileRequest>;
 
