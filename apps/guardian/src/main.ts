@@ -1,12 +1,15 @@
 #!/usr/bin/env node
 import 'reflect-metadata';
-import { resolve } from 'node:path';
+import { existsSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { setFlagsFromString } from 'node:v8';
 import { escapeControls, findText, parseNewPassphrase, parseNewSecretFile } from '@wardkeep/protocol/internal';
+import { newNodeFile, type Presets, readPresets } from './node/first-run/presets.js';
 import { defaultAdminPort, defaultPublicPort } from './platform/config/default-ports.js';
-import { loadConfig, type StartOptions } from './platform/config/node-config.js';
+import { CONFIG_FILE, loadConfig, type NodeConfig, type StartOptions } from './platform/config/node-config.js';
 import { removeTemporaryOnSignal } from './platform/files/temporary-files.js';
+import type { Log } from './platform/logging/logger.js';
 import { StartError } from './platform/start-error.js';
 import { codeOf, toStartError } from './platform/system-fault.js';
 import { describeDatabase } from './platform/database/database-url.js';
@@ -127,12 +130,20 @@ async function restore(values: Values): Promise<void> {
     options,
     file: values.file,
     passphrase: await readPassphrase(),
-    node: fileOf(values, options),
+    node: findPresetFile(values, options) ?? fileOf(values, options),
     replace: values.replace ?? null,
     isCheck: values.check === true,
     onProgress: progressReporter(),
   });
   writeLine(process.stdout, JSON.stringify(restored));
+}
+
+/** A restore into a new folder without `--url` is configured as a first start there would be. */
+function findPresetFile(values: Values, options: StartOptions): object | null {
+  const presets = readPresets();
+  const isNew = values.check !== true && !existsSync(join(options.folder, CONFIG_FILE));
+  const isPreset = values.url === undefined && (presets.domain ?? presets.publicUrl) !== undefined;
+  return isNew && isPreset ? newNodeFile(presets, options) : null;
 }
 
 /** Returns a callback that writes a JSON line to standard error each time a step advances by one percent. */
@@ -173,7 +184,11 @@ async function start(values: Values): Promise<void> {
   // V8 otherwise lets the heap grow to four times its live size, and long jobs such as a reshare always get there. It reads this flag
   // after each full collection.
   setFlagsFromString('--heap-growing-percent=30');
-  const config = await loadConfig({ ...optionsOf(values), metricsPort: portOf(values['metrics-port']) });
+  const options = { ...optionsOf(values), metricsPort: portOf(values['metrics-port']) };
+  const presets = readPresets();
+  const { prepareFirstRun } = await import('./node/first-run/prepare-first-run.js');
+  const needsOperator = await prepareFirstRun(options, presets);
+  const config = await loadConfig(options);
   const { startNode } = await import('./node/start-node.js');
   const { createLog } = await import('./platform/logging/logger.js');
   const log = createLog(config.file.logLevel);
@@ -195,6 +210,22 @@ async function start(values: Values): Promise<void> {
       node.stop().then(() => process.exit(0), crash);
     });
   }
+  if (needsOperator) await announceFirstRun(config, node.ports.admin, presets, log);
+}
+
+/** Only a terminal is shown the setup code. Other output is a log, which more people can read. */
+async function announceFirstRun(config: NodeConfig, port: number, presets: Presets, log: Log): Promise<void> {
+  const { findAdminUrl, requestSetupCode } = await import('./node/first-run/request-setup-code.js');
+  const url = findAdminUrl(config.file, port) ?? '';
+  log.info({ url }, 'first run: open this address; wardkeep-guardian setup-code prints a code for it');
+  if (!process.stderr.isTTY || presets.setupCodeFile !== undefined) return;
+  const { code } = await requestSetupCode(config.folder);
+  process.stderr.write(`\nOpen ${url} and enter the setup code ${code}\n\n`);
+}
+
+async function printSetupCode(values: Values): Promise<void> {
+  const { requestSetupCode } = await import('./node/first-run/request-setup-code.js');
+  writeLine(process.stdout, JSON.stringify(await requestSetupCode(optionsOf(values).folder)));
 }
 
 async function migrate(values: Values): Promise<void> {
@@ -214,6 +245,7 @@ async function doctor(values: Values): Promise<void> {
 const COMMANDS: Readonly<Record<string, (values: Values) => Promise<void>>> = {
   init,
   start,
+  'setup-code': printSetupCode,
   migrate,
   doctor,
   backup,

@@ -5,12 +5,13 @@ export const USAGE = `usage: wardkeep-guardian COMMAND --dir DIR [options]
 Runs and maintains a Wardkeep guardian node.
 
 Commands:
-  init      create a node in DIR, and print its database and setup code
-  start     run the node
-  migrate   apply pending database migrations and exit
-  doctor    check the node, running or not, and print the findings as JSON
-  backup    write a share file, a backup of this guardian's keys and data
-  restore   restore a guardian from a share file into DIR
+  start       run the node; in an empty DIR, create one to set up in a browser
+  setup-code  print a new setup code of the running node, and the address to open
+  init        create a node in DIR from options, and print its database and setup code
+  migrate     apply pending database migrations and exit
+  doctor      check the node, running or not, and print the findings as JSON
+  backup      write a share file, a backup of this guardian's keys and data
+  restore     restore a guardian from a share file into DIR
 
 Options of every command:
   --dir DIR             the node's data folder
@@ -50,4 +51,13 @@ Environment:
   DATABASE_URL          PostgreSQL connection URL; without it, the node uses a SQLite file in DIR
   WARDKEEP_PORTAL_APP   folder of the built portal
   WARDKEEP_ADMIN_APP    folder of the built admin app
+
+Environment of start, from an empty DIR until the setup in the browser is finished:
+  WARDKEEP_DOMAIN              public URL https://DOMAIN and admin app at https://admin.DOMAIN, behind a proxy
+  WARDKEEP_PUBLIC_URL          the public URL, instead of the domain's
+  WARDKEEP_INTERNET_ADMIN_URL  the admin app's URL, instead of the domain's
+  WARDKEEP_BIND                address of the listeners on ports 8420 to 8422 (default: 127.0.0.1)
+  WARDKEEP_TRUSTED_PROXIES     addresses or networks of the proxies, separated by commas
+  WARDKEEP_SHARE_FILES_DIR     folder for scheduled, encrypted share files
+  WARDKEEP_SETUP_CODE_FILE     file with the first operator's setup code
 `;

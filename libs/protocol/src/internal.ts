@@ -17,6 +17,19 @@ export {
   nameStateOf,
   requireClaimedName,
 } from './inheritance/names.js';
+export {
+  cardCheckRequest,
+  type CardCheckRequest,
+  cardCheckResponse,
+  type CardCheckResponse,
+  firstRunRequest,
+  type FirstRunRequest,
+  firstRunResponse,
+  type FirstRunResponse,
+  firstRunStep,
+  type FirstRunStep,
+  UNSET_NODE,
+} from './api/admin/first-run.js';
 export { NAME_PROOFS } from './statements/inheritance.js';
 export { HOLDINGS_AT_ONCE, holdingsBody, holdingsResponse } from './api/peer-versions.js';
 export {

@@ -2,11 +2,10 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { cryptoReady, type Rng, systemRng } from '@wardkeep/crypto/internal';
 import { FOUNDING_EPOCH } from '@wardkeep/protocol/internal';
-import { z } from 'zod';
 import { OperatorsRepository } from '../modules/auth/operators.repository.js';
 import { type Clock, SystemClock } from '../platform/clock/clock.js';
 import { FolderLock } from '../platform/config/folder-lock.js';
-import { CONFIG_FILE, NodeConfig, NodeFile } from '../platform/config/node-config.js';
+import { CONFIG_FILE, NodeConfig, parseSettings } from '../platform/config/node-config.js';
 import { withPrivateFiles } from '../platform/files/private-files.js';
 import { loadCertificate } from '../platform/config/tls-files.js';
 import { removePartialFiles, writeFileAtomically } from '../platform/files/atomic-file.js';
@@ -63,10 +62,8 @@ export async function initNode(
 
 /** Runs every check that is possible before anything is written. */
 async function checkOptions(options: InitOptions): Promise<NodeConfig> {
-  const parsed = NodeFile.safeParse(options.file);
-  if (!parsed.success) throw new StartError('CONFIG_INVALID', z.prettifyError(parsed.error));
   const provider = options.databaseUrl ? 'postgresql' : 'sqlite';
-  const config = new NodeConfig({ ...parsed.data, database: provider }, options);
+  const config = new NodeConfig({ ...parseSettings(options.file), database: provider }, options);
   if (existsSync(join(config.folder, CONFIG_FILE))) {
     throw new StartError(
       'ALREADY_INITIALISED',

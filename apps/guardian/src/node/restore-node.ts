@@ -3,8 +3,7 @@ import { mkdtemp, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { cryptoReady, systemRng } from '@wardkeep/crypto/internal';
-import { type OpenShareFile, openShareFile, type ShareFileHeader } from '@wardkeep/protocol/internal';
-import { z } from 'zod';
+import { type OpenShareFile, openShareFile, type ShareFileHeader, UNSET_NODE } from '@wardkeep/protocol/internal';
 import { setImmediate } from 'node:timers/promises';
 import { protectEarlyFolder } from '../early-format/protect-early-folder.js';
 import { BackupRepository } from '../modules/backups/storage/backup.repository.js';
@@ -14,8 +13,16 @@ import { StoredVersionRepository } from '../modules/backups/storage/stored-versi
 import { VersionIntegrityService } from '../modules/backups/storage/version-integrity.service.js';
 import { importShareFile } from '../modules/share-files/import-share-file.js';
 import { SystemClock } from '../platform/clock/clock.js';
+import { findFirstRun, saveFirstRunStep } from '../platform/config/first-run-file.js';
 import { FolderLock } from '../platform/config/folder-lock.js';
-import { CONFIG_FILE, loadConfig, NodeConfig, NodeFile, type StartOptions } from '../platform/config/node-config.js';
+import {
+  CONFIG_FILE,
+  loadConfig,
+  NodeConfig,
+  type NodeFile,
+  parseSettings,
+  type StartOptions,
+} from '../platform/config/node-config.js';
 import { loadCertificate } from '../platform/config/tls-files.js';
 import type { DatabaseLocation } from '../platform/database/index.js';
 import { removeSnapshots } from '../platform/database/migration-snapshot.js';
@@ -124,8 +131,10 @@ async function restore(request: RestoreOptions, file: OpenShareFile): Promise<Re
   const { options, node, replace } = request;
   const folder = resolve(options.folder);
   const isThere = existsSync(join(folder, CONFIG_FILE));
-  const config = isThere ? await loadConfig(options) : newConfig(node, file.header, options);
+  const config = isThere ? await presentConfig(node, options) : newConfig(node, file.header, options);
   if (!isThere) loadCertificate(config);
+  if (config.file.publicUrl === UNSET_NODE.url)
+    throw new StartError('USAGE', 'this node has no address yet: pass --url URL');
   await protectEarlyFolder(config, file.rootKey);
   await makeFolder(folder);
   const lock = FolderLock.tryAcquire(folder);
@@ -172,6 +181,8 @@ async function finish(lock: FolderLock, config: NodeConfig, file: OpenShareFile)
   await activateRootKey(lock, config, file);
   const content = { ...config.file, name: file.header.guardian };
   await writeFileAtomically(join(folder, CONFIG_FILE), `${JSON.stringify(content, null, 2)}\n`);
+  // The file's schedule, if it has one, may name a folder of the old machine.
+  await saveFirstRunStep(folder, 'share-file');
   // The start count belongs to the replaced database.
   await rm(join(folder, 'starts.json'), { force: true });
   if (config.database.provider === 'sqlite') await removeSnapshots(config.database.path);
@@ -241,6 +252,16 @@ async function settleDatabase(lock: FolderLock, config: NodeConfig): Promise<voi
   else await readDatabase(config.database, (database) => settleRootKey(lock, config, database));
 }
 
+/** A service may have started on the empty folder before the restore. Options that were given then count as they would have there. */
+async function presentConfig(node: object, options: StartOptions): Promise<NodeConfig> {
+  const present = await loadConfig(options);
+  const hasUrl = 'publicUrl' in node && node.publicUrl !== '';
+  if (!hasUrl || (await findFirstRun(present.folder)) === null) return present;
+  const config = new NodeConfig(parseSettings({ ...present.file, ...node, name: present.file.name }), options);
+  loadCertificate(config);
+  return config;
+}
+
 function newConfig(node: object, header: ShareFileHeader, options: StartOptions): NodeConfig {
   const provider = options.databaseUrl ? 'postgresql' : 'sqlite';
   return new NodeConfig({ ...fileOf(node, header), database: provider }, options);
@@ -248,9 +269,7 @@ function newConfig(node: object, header: ShareFileHeader, options: StartOptions)
 
 function fileOf(node: object, { guardian }: ShareFileHeader): NodeFile {
   const named = 'name' in node && node.name !== undefined ? node : { ...node, name: guardian };
-  const parsed = NodeFile.safeParse(named);
-  if (!parsed.success) throw new StartError('CONFIG_INVALID', z.prettifyError(parsed.error));
-  return parsed.data;
+  return parseSettings(named);
 }
 
 interface CheckedParts {

@@ -34,6 +34,8 @@ export type StartErrorCode =
   | 'KEYS_WOULD_BE_LOST'
   /** The folder has no `node.json`. */
   | 'NOT_INITIALISED'
+  /** The command needs a node that is running and in service. */
+  | 'NOT_RUNNING'
   /** A path is unusable, for example too long for the console socket. */
   | 'PATH_INVALID'
   /** Another program uses a listener's port. */

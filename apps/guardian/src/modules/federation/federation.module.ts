@@ -1,8 +1,10 @@
 import { Module } from '@nestjs/common';
 import { PortalModule } from './portal/portal.module.js';
+import { CardCheckController } from './ceremony/card-check.controller.js';
 import { CeremonyController } from './ceremony/ceremony.controller.js';
 import { CeremonyExchangeWorker } from './ceremony/ceremony-exchange.worker.js';
 import { CeremonyService } from './ceremony/ceremony.service.js';
+import { FirstRunController } from './ceremony/first-run.controller.js';
 import { FoundingService } from './ceremony/founding.service.js';
 import { PreflightService } from './ceremony/preflight.service.js';
 import { FederationAdminController } from './federation-admin.controller.js';
@@ -22,7 +24,14 @@ import { ConfigViewService } from './config-view.service.js';
 /** Founding ceremony, instances, terms, URL announcements and federation status. */
 @Module({
   imports: [PortalModule],
-  controllers: [CeremonyController, FederationAdminController, FederationController, HelloController],
+  controllers: [
+    CardCheckController,
+    CeremonyController,
+    FirstRunController,
+    FederationAdminController,
+    FederationController,
+    HelloController,
+  ],
   providers: [
     CeremonyExchangeWorker,
     CeremonyService,

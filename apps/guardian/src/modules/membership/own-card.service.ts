@@ -16,11 +16,12 @@ import {
 } from '@wardkeep/protocol/internal';
 import { AuditRepository } from '../../platform/audit/audit.repository.js';
 import { Clock } from '../../platform/clock/clock.js';
+import { findFirstRun } from '../../platform/config/first-run-file.js';
 import { NodeConfig } from '../../platform/config/node-config.js';
 import { Database } from '../../platform/database/index.js';
 import type { OperatorCaller } from '../../platform/http/index.js';
 import { Keystore } from '../../platform/keystore/keystore.js';
-import { fromInput } from '../../platform/problem/index.js';
+import { fromInput, problem } from '../../platform/problem/index.js';
 import { SettingsRepository } from '../../platform/settings/settings.repository.js';
 import { StartError } from '../../platform/start-error.js';
 import { AnnouncementRepository } from './announcement.repository.js';
@@ -78,15 +79,35 @@ export class OwnCardService implements OnModuleInit {
   async replace(operator: OperatorCaller, { name, contact, urls }: NodeRequest): Promise<void> {
     const announcements = await fromInput(() => this.announce({ urls, contact }));
     const card = this.#makeCard(name, contact);
+    const fixed = () =>
+      federationProblem('NODE_FIXED', 'the card cannot be changed after this node has signed a config');
+    if (await this.isFixed()) throw fixed();
+    const publicUrl = urls[0] ?? '';
+    const isSaved = await this.configure({ name, contact, publicUrl });
     await this.db.write(async (tx) => {
-      if (await this.configs.hasSigned(tx)) {
-        throw federationProblem('NODE_FIXED', 'the card cannot be changed after this node has signed a config');
-      }
+      if (await this.configs.hasSigned(tx)) throw fixed();
+      if (isSaved) await this.settings.save(tx, 'announced-url', publicUrl);
       await this.settings.save(tx, 'guardian-card', card.text);
       for (const announcement of announcements) await this.announcements.save(tx, announcement);
       await this.audit.record(tx, operator, 'node.card', name);
     });
     this.#card = verifyCard(card.text);
+  }
+
+  /**
+   * Writes the wizard's answers to `node.json`. After the first run that file is its administrator's, and may be read-only.
+   *
+   * @returns Whether the node is in its first run.
+   * @throws ProblemError BODY_INVALID if the node could not start with them.
+   */
+  async configure(answers: Partial<Pick<NodeConfig['file'], 'name' | 'contact' | 'publicUrl'>>): Promise<boolean> {
+    if ((await findFirstRun(this.config.folder)) === null) return false;
+    await this.config.save(answers).catch((error: unknown) => {
+      throw error instanceof StartError && error.code === 'CONFIG_INVALID'
+        ? problem('BODY_INVALID', error.message)
+        : error;
+    });
+    return true;
   }
 
   /** @returns Whether the card is part of a config that this node has signed. */

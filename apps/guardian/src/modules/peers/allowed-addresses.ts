@@ -1,5 +1,6 @@
 import { lookup as resolve, type LookupAddress } from 'node:dns';
 import { BlockList, isIP, type LookupFunction } from 'node:net';
+import { UNSET_NODE } from '@wardkeep/protocol/internal';
 import { isLoopback, type NodeConfig } from '../../platform/config/node-config.js';
 
 /** Ranges from the IANA special-purpose registries that are not globally reachable. */
@@ -46,12 +47,15 @@ export class AddressForbiddenError extends Error {
 export class AllowedAddresses {
   readonly #special = listOf(SPECIAL);
   readonly #named: BlockList;
-  /** In a trial federation on one machine, the nodes themselves have loopback addresses. */
-  readonly #isLocal: boolean;
 
-  constructor(file: Pick<NodeConfig['file'], 'publicUrl' | 'guardianNetworks'>) {
-    this.#isLocal = isLoopback(new URL(file.publicUrl).hostname);
+  constructor(private readonly file: Pick<NodeConfig['file'], 'publicUrl' | 'guardianNetworks'>) {
     this.#named = listOf(file.guardianNetworks);
+  }
+
+  /** In a trial federation on one machine, the nodes themselves have loopback addresses. The first run changes the URL. */
+  get #isLocal(): boolean {
+    const { publicUrl } = this.file;
+    return publicUrl !== UNSET_NODE.url && isLoopback(new URL(publicUrl).hostname);
   }
 
   /** A DNS lookup that returns only allowed addresses. */

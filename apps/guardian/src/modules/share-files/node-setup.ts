@@ -13,6 +13,8 @@ const HOST = '127.0.0.1';
 /** Settings in `node.json` that have no command-line option. */
 const WRITTEN = [
   'adminUrl',
+  'internetAdmin',
+  'trustedProxies',
   'metrics',
   'guardianNetworks',
   'rateLimits',

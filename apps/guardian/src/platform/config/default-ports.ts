@@ -1,8 +1,9 @@
 import { isLoopback } from './node-config.js';
 
 /** The port that the proxy examples in deploy/ forward to. */
-const PROXIED_PORT = 8420;
-const ADMIN_PORT = 8421;
+export const PROXIED_PORT = 8420;
+export const ADMIN_PORT = 8421;
+export const INTERNET_ADMIN_PORT = 8422;
 
 /** @returns The port in the public URL, or a fixed one behind a proxy; 0 (any free port) without a valid URL. */
 export function defaultPublicPort(url: string, isBehindProxy: boolean): number {

@@ -9,6 +9,7 @@ import { z } from 'zod';
 import { parseJsonFile } from '@wardkeep/protocol/json-file';
 import type { DatabaseLocation } from '../database/index.js';
 import { parseDatabaseUrl } from '../database/database-url.js';
+import { writeFileAtomically } from '../files/atomic-file.js';
 import { StartError } from '../start-error.js';
 import { codeOf, toStartError } from '../system-fault.js';
 
@@ -156,7 +157,7 @@ export class NodeConfig {
   /** Path of the offline page that opens backups, absolute; it need not exist. */
   readonly emergencyPage: string;
   readonly database: DatabaseLocation;
-  #file: NodeFile;
+  readonly #file: NodeFile;
 
   /**
    * @throws StartError `TLS_REQUIRED` if a password or a claim could cross a network unencrypted, `DATABASE_DIFFERS`,
@@ -178,7 +179,7 @@ export class NodeConfig {
     assertSocketFits(this.consoleSocket);
   }
 
-  /** Content of `node.json` with command-line overrides. A reload changes some settings. */
+  /** Content of `node.json` with command-line overrides. A reload or save changes some settings in place. */
   get file(): NodeFile {
     return this.#file;
   }
@@ -194,8 +195,20 @@ export class NodeConfig {
     const before: Readonly<Record<string, unknown>> = this.#file;
     const differing = Object.entries(next).filter(([name, value]) => !isDeepStrictEqual(before[name], value));
     const isReloadable = (name: string): boolean => (RELOADABLE as readonly string[]).includes(name);
-    this.#file = { ...this.#file, ...pick(next) };
+    Object.assign(this.#file, pick(next));
     return differing.map(([name]) => name).filter((name) => !isReloadable(name));
+  }
+
+  /**
+   * Changes settings in `node.json` and in this process.
+   *
+   * @throws StartError as {@link loadConfig}. Nothing changes then.
+   */
+  async save(changes: Partial<NodeFile>): Promise<void> {
+    const stored = await loadConfig(this.place);
+    const { file } = new NodeConfig(parseSettings({ ...stored.file, ...changes }), this.place);
+    await writeFileAtomically(join(this.folder, CONFIG_FILE), `${JSON.stringify(file, null, 2)}\n`);
+    Object.assign(this.#file, changes);
   }
 
   /** The node's folder and database, without the overrides of this start. */
@@ -259,7 +272,7 @@ export function assertSocketFits(path: string): void {
 
 /** @throws StartError `NOT_INITIALISED` without a `node.json`, `CONFIG_INVALID`, `TLS_REQUIRED`. */
 export async function loadConfig(options: StartOptions): Promise<NodeConfig> {
-  const file = parseNodeFile(await readConfigFile(options.folder), join(options.folder, CONFIG_FILE));
+  const file = await loadNodeFile(options.folder);
   const { metricsPort } = options;
   return new NodeConfig(
     {
@@ -280,12 +293,21 @@ export function readConfigFile(folder: string): Promise<Buffer> {
   return readFile(path).catch((cause: unknown) => {
     if (codeOf(cause) !== 'ENOENT') throw toStartError(cause, 'configuration cannot be read');
     const isBegun = existsSync(join(folder, 'root.key'));
-    const what = isBegun ? 'init was interrupted: run the same init again' : 'run init first';
+    const what = isBegun ? 'init was interrupted: run the same init again' : 'run start or init first';
     throw new StartError('NOT_INITIALISED', `${path} does not exist: ${what}`, { cause });
   });
 }
 
-function parseNodeFile(bytes: Uint8Array, path: string): NodeFile {
+/** @throws StartError `CONFIG_INVALID`. */
+export function parseSettings(content: unknown): NodeFile {
+  const parsed = NodeFile.safeParse(content);
+  if (!parsed.success) throw new StartError('CONFIG_INVALID', z.prettifyError(parsed.error));
+  return parsed.data;
+}
+
+/** @throws StartError `NOT_INITIALISED`, `CONFIG_INVALID`. */
+export async function loadNodeFile(folder: string): Promise<NodeFile> {
+  const [bytes, path] = [await readConfigFile(folder), join(folder, CONFIG_FILE)];
   try {
     // Earlier releases accepted repeated keys, and an upgrade must not keep a node from starting.
     return parseJsonFile(bytes, NodeFile, path, { allowsRepeatedKeys: true });

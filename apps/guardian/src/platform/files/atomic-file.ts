@@ -28,6 +28,12 @@ export async function writeFileAtomically(
   await withSync(folder, 'r', () => Promise.resolve());
 }
 
+/** Removes a file durably. */
+export async function removeFile(path: string): Promise<void> {
+  await rm(path, { force: true });
+  await withSync(dirname(path), 'r', () => Promise.resolve());
+}
+
 /** Removes partial files of killed processes, which may contain keys. No other process may be writing to the folder. */
 export async function removePartialFiles(folder: string): Promise<void> {
   for (const name of await readdir(folder)) {

@@ -1,0 +1,29 @@
+/** Admin API schemas for the wizard of a node that was started on an empty folder. */
+import * as z from 'zod';
+
+/** The name and public URL of such a node, until its operator or its installation sets them. */
+export const UNSET_NODE = Object.freeze({ name: 'New guardian', url: 'http://127.0.0.1:0' });
+
+/** The screens after the first operator's sign-in. `federation` is the choice between `found`, `join` and a restore. */
+export const firstRunStep = z.enum(['node', 'address', 'alerts', 'federation', 'found', 'join', 'share-file']);
+export type FirstRunStep = z.infer<typeof firstRunStep>;
+
+/** PUT /admin/v1/first-run: records the wizard's screen. Null ends the first run for good. */
+export const firstRunRequest = z.strictObject({ step: firstRunStep.nullable() });
+export type FirstRunRequest = z.infer<typeof firstRunRequest>;
+
+/** GET /admin/v1/first-run. */
+export const firstRunResponse = z.object({
+  /** Null if the wizard is finished, or `init` created the node. */
+  step: firstRunStep.nullable(),
+  /** The installation's folder for scheduled share files. */
+  shareFilesFolder: z.string().nullable(),
+});
+export type FirstRunResponse = z.infer<typeof firstRunResponse>;
+
+/** POST /admin/v1/card/check: tests from this node whether the address on a card leads to that card's node. */
+export const cardCheckRequest = z.strictObject({ card: z.string().max(8192) });
+export type CardCheckRequest = z.infer<typeof cardCheckRequest>;
+/** `problem` is an error code, or null if the node responded. */
+export const cardCheckResponse = z.object({ problem: z.string().nullable() });
+export type CardCheckResponse = z.infer<typeof cardCheckResponse>;
