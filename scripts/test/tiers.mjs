@@ -100,6 +100,9 @@ export const LISTED = Object.freeze({
     ...modules(`
       records/owner-history reshare/histories reshare/incomplete-histories reshare/mismatched-shares
     `),
+    ...node(`node/first-run/first-run`),
+    ...e2e(`first-run`),
+    ...browser(`first-run`),
     // Only on PostgreSQL
     ...node(`
       modules/replication/processes node/failover node/other-engine node/shared-database

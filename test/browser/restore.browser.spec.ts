@@ -39,8 +39,9 @@ describe('when a fresh node is restored on its setup page', () => {
     await expect(offer).toBeVisible();
     await reviewer.look(page, 'restore-offer');
     await offer.click();
-    await expect(page.getByRole('button', { name: 'Choose file' })).toBeVisible();
     await page.getByLabel('Setup code').fill((await fresh.post('/admin/v1/setup/code')).code);
+    await page.getByRole('button', { name: 'Continue' }).click();
+    await expect(page.getByRole('button', { name: 'Choose file' })).toBeVisible();
     const submit = async (chosen: string | { name: string; mimeType: string; buffer: Buffer }) => {
       await page.locator('input[type=file]').setInputFiles(chosen);
       await page.getByRole('button', { name: 'Restore this guardian' }).click();

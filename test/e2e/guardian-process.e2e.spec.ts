@@ -184,9 +184,10 @@ describe('a guardian process', () => {
     expect(await failureOf(init('c', '--url', 'http://guardian.example'))).toBe('TLS_REQUIRED');
   });
 
-  it('throws NOT_INITIALISED for an empty folder, and CONFIG_INVALID for a bad node.json', async () => {
-    expect(await failureOf(start())).toBe('NOT_INITIALISED');
+  it('throws NOT_INITIALISED for a lost node.json, and CONFIG_INVALID for a bad one', async () => {
     await makeNodeFolder(dir());
+    await rm(join(dir(), 'node.json'));
+    expect(await failureOf(start())).toBe('NOT_INITIALISED');
     await writeFile(join(dir(), 'node.json'), '{"name":"A"}');
     expect(await failureOf(start())).toBe('CONFIG_INVALID');
     await writeFile(join(dir(), 'node.json'), '{');

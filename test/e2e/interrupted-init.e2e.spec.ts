@@ -105,7 +105,8 @@ describe('when an init is killed', () => {
       await sleep(after);
       await kill(child);
       if (existsSync(join(dir(), 'node.json'))) break;
-      expect(await startFailure()).toBe('NOT_INITIALISED');
+      // Before its key exists, the folder is still empty, and a start would create a node.
+      if (existsSync(join(dir(), 'root.key'))) expect(await startFailure()).toBe('NOT_INITIALISED');
     }
     const isMade = existsSync(join(dir(), 'node.json'));
     const { code, json } = await runGuardian(initArgs());

@@ -4,7 +4,7 @@ import { errorCode, ErrorNotice } from '@wardkeep/ui';
 import { lazy, Suspense, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Navigate, Route, Routes } from 'react-router';
-import { useAdminQuery, useConditions, useFederation, useMe } from './api/queries.js';
+import { useAdminQuery, useConditions, useFederation, useIsFirstRun, useMe } from './api/queries.js';
 import { SignInForm } from './modules/auth/sign-in-form.js';
 import { SignInPage } from './modules/auth/sign-in-page.js';
 import { StepUpProvider } from './modules/auth/step-up.js';
@@ -13,6 +13,7 @@ import { Loading } from './shell/loading.js';
 import { OutsideFrame } from './shell/outside-frame.js';
 
 const SetupPage = lazy(() => import('./modules/auth/setup-page.js'));
+const FirstRunPage = lazy(() => import('./modules/first-run/first-run-page.js'));
 const RestorePage = lazy(() => import('./modules/share-files/restore-page.js'));
 const InboxPage = lazy(() => import('./modules/cases/inbox-page.js'));
 const CasePage = lazy(() => import('./modules/cases/case-page.js'));
@@ -43,17 +44,20 @@ function Waiting(): React.JSX.Element {
   );
 }
 
-/** Redirects to the conditions if any is raised; otherwise to the inbox, or to the founding page if there is no federation yet. */
+/** Redirects to an unfinished first run or a raised condition; otherwise to the inbox, or to the founding page if there is no federation yet. */
 function Start(): React.JSX.Element {
   const federation = useFederation();
   const conditions = useConditions();
+  const isFirstRun = useIsFirstRun();
+  if (isFirstRun === undefined) return <Waiting />;
+  if (isFirstRun) return <Navigate replace to="/first-run" />;
   if ((conditions.data?.raised.length ?? 0) > 0) return <Navigate replace to="/conditions" />;
   if (federation.isPending || conditions.isPending) return <Waiting />;
   if (federation.data === undefined) return <ErrorNotice error={federation.error} />;
   return <Navigate replace to={federation.data.sealed ? '/cases' : '/founding'} />;
 }
 
-function Screens(): React.JSX.Element {
+function Screens({ onRestore }: { readonly onRestore: (code: string) => void }): React.JSX.Element {
   return (
     <Suspense fallback={<Waiting />}>
       <Routes>
@@ -71,6 +75,7 @@ function Screens(): React.JSX.Element {
         <Route path="/federation" element={<FederationPage />} />
         <Route path="/renewal" element={<ResharePage />} />
         <Route path="/founding" element={<FoundingPage />} />
+        <Route path="/first-run" element={<FirstRunPage onRestore={onRestore} />} />
         <Route path="/log" element={<LogPage />} />
         <Route path="/operators" element={<OperatorsPage />} />
         <Route path="/account" element={<AccountPage />} />
@@ -100,17 +105,17 @@ export function App(): React.JSX.Element {
   const isOut = errorCode(me.error) === 'UNAUTHENTICATED';
   const setup = useAdminQuery('setup', { isWanted: isOut && me.data === undefined });
   const queries = useQueryClient();
-  const [isRestoring, setRestoring] = useState(false);
+  const [restoreCode, setRestoreCode] = useState<string | null>(null);
   // The node's responses change during a restore, and must not replace the page that runs it.
-  if (isRestoring) {
+  if (restoreCode !== null) {
     const leave = (): void => {
       void queries.resetQueries();
-      setRestoring(false);
+      setRestoreCode(null);
     };
     return (
       <OutsideFrame>
         <Suspense fallback={<Waiting />}>
-          <RestorePage onLeave={leave} />
+          <RestorePage code={restoreCode} onLeave={leave} />
         </Suspense>
       </OutsideFrame>
     );
@@ -119,7 +124,7 @@ export function App(): React.JSX.Element {
     return (
       <StepUpProvider>
         <Frame me={me.data}>
-          <Screens />
+          <Screens onRestore={setRestoreCode} />
         </Frame>
         {isOut ? <SignInAgain /> : null}
       </StepUpProvider>
@@ -132,7 +137,7 @@ export function App(): React.JSX.Element {
         {isSealed ? <UnsealPage /> : null}
         {isOut || isSealed ? null : <ErrorNotice error={me.error} />}
         {isOut && setup.data?.needsOperator === true ? (
-          <SetupPage setup={setup.data} onRestore={() => setRestoring(true)} />
+          <SetupPage setup={setup.data} onRestore={() => setRestoreCode('')} />
         ) : null}
         {isOut && setup.data?.needsOperator !== true ? <SignInPage nodeName={setup.data?.nodeName ?? ''} /> : null}
       </Suspense>

@@ -163,6 +163,8 @@ export const ROUTE_TABLE: readonly Row[] = [
   ['GET /admin/v1/setup/restore | admin | anyone', api.restoreStatus, 'Get the progress of a restore'],
   ['POST /admin/v1/setup/restore | admin | anyone', api.restoreStartedResponse, 'Start restoring a fresh node'],
   ['PUT /admin/v1/setup/restore | admin | anyone', api.restoreStatus, 'Upload the next piece of a share file'],
+  ['GET /admin/v1/setup/restore/choices | admin | anyone', api.restoreChoices, 'List the share files on this machine'],
+  ['POST /admin/v1/setup/restore/code | admin | admin', api.setupCodeResponse, 'Create a setup code for a restore'],
   ['GET /admin/v1/share-file | admin | viewer', api.shareFilesResponse, 'Get the share file status and schedule'],
   ['POST /admin/v1/share-file | admin | admin', SHARE_FILE, 'Create and download a share file'],
   ['GET /admin/v1/share-file/emergency-page | admin | viewer', EMERGENCY_PAGE, 'Download the emergency page'],

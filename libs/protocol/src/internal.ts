@@ -22,12 +22,16 @@ export {
   type CardCheckRequest,
   cardCheckResponse,
   type CardCheckResponse,
+  chosenRestoreRequest,
+  type ChosenRestoreRequest,
   firstRunRequest,
   type FirstRunRequest,
   firstRunResponse,
   type FirstRunResponse,
   firstRunStep,
   type FirstRunStep,
+  restoreChoices,
+  type RestoreChoices,
   UNSET_NODE,
 } from './api/admin/first-run.js';
 export { NAME_PROOFS } from './statements/inheritance.js';

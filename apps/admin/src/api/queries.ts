@@ -17,6 +17,7 @@ import {
   equivocationsResponse,
   federationStatus,
   type FederationStatus,
+  firstRunResponse,
   invitationResponse,
   invitesResponse,
   keySourceView,
@@ -44,6 +45,7 @@ const RESPONSES = {
   setup: setupResponse,
   me: meResponse,
   card: cardResponse,
+  firstRun: firstRunResponse,
   federation: federationStatus,
   configHistory: configHistoryResponse,
   proposals: proposalsResponse,
@@ -96,6 +98,12 @@ export function useAdminQuery<K extends CachedRoute>(
 }
 
 export const useMe = (): UseQueryResult<MeResponse> => useAdminQuery('me');
+/** Whether this operator has the wizard to finish; undefined until that is known. */
+export function useIsFirstRun(): boolean | undefined {
+  const isAdmin = useMe().data?.role === 'admin';
+  const { data, isPending } = useAdminQuery('firstRun');
+  return isPending ? undefined : isAdmin && (data?.step ?? null) !== null;
+}
 export const useCard = (): UseQueryResult<CardResponse> => useAdminQuery('card');
 export const useFederation = (everyMs?: number): UseQueryResult<FederationStatus> =>
   useAdminQuery('federation', everyMs === undefined ? {} : { everyMs });

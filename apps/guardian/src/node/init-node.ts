@@ -16,9 +16,8 @@ import { readUnmigrated } from '../platform/database/read-older.js';
 import { Keystore } from '../platform/keystore/keystore.js';
 import { hasNodeKeys } from '../platform/keystore/node-key.repository.js';
 import { createRootKeyFile, readRootKeyCopy, RootKey, saveRootKeyFile } from '../platform/keystore/root-key.js';
-import { hashSetupCode, newSetupCode } from '../platform/keystore/setup-code.js';
+import { newSetupCode, saveSetupCode } from '../platform/keystore/setup-code.js';
 import { createLog } from '../platform/logging/logger.js';
-import { SettingsRepository } from '../platform/settings/settings.repository.js';
 import { StartError } from '../platform/start-error.js';
 import { codeOf, toStartError } from '../platform/system-fault.js';
 import { makeFolder } from './make-folder.js';
@@ -131,7 +130,7 @@ async function createKeys(config: NodeConfig, options: InitOptions, clock: Clock
       if (!hasKeys) await keystore.createEpochKeys(tx, FOUNDING_EPOCH, clock.now());
       // An interrupted init has not shown its code, so it needs a new one.
       const isShownElsewhere = hasKeys && options.rootKey !== undefined;
-      return isShownElsewhere ? null : await renewSetupCode(tx, database, rng);
+      return isShownElsewhere ? null : await renewSetupCode(tx, database, clock, rng);
     });
   } finally {
     await database.close();
@@ -140,9 +139,9 @@ async function createKeys(config: NodeConfig, options: InitOptions, clock: Clock
 }
 
 /** Returns null if the node already has operators. */
-async function renewSetupCode(tx: Tx, database: Database, rng: Rng): Promise<string | null> {
+async function renewSetupCode(tx: Tx, database: Database, clock: Clock, rng: Rng): Promise<string | null> {
   if (await new OperatorsRepository(database).hasAny(tx)) return null;
   const code = newSetupCode(rng);
-  await new SettingsRepository(database).save(tx, 'setup-code', hashSetupCode(code));
+  await saveSetupCode(tx, code, clock.now());
   return code;
 }

@@ -1,7 +1,7 @@
 import type { RequestListener } from 'node:http';
 import type { INestApplication } from '@nestjs/common';
 import { openShareFile, type OpenShareFile, type RestoreResult } from '@wardkeep/protocol/internal';
-import { isFreshNode } from '../modules/auth/fresh-node.js';
+import { isRestorable } from '../modules/share-files/upload/restore-choices.js';
 import { RestoreUploadService, type UploadedFile } from '../modules/share-files/upload/restore-upload.service.js';
 import { notFresh } from '../modules/share-files/upload/upload-problems.js';
 import type { FolderLock } from '../platform/config/folder-lock.js';
@@ -118,7 +118,7 @@ export class RestorableNode {
   async #replace(lock: FolderLock, file: OpenShareFile, { signal, onChecked }: UploadedFile): Promise<RestoreResult> {
     const { config } = this.resources;
     // Checked again now that nothing writes: an operator may have been created since the upload started.
-    if (!(await readDatabase(config.database, isFreshNode))) throw notFresh();
+    if (!(await readDatabase(config.database, (database) => isRestorable(config.folder, database)))) throw notFresh();
     return restoreFreshNode(lock, config.place, file, (_, done) => {
       signal.throwIfAborted();
       onChecked(done);

@@ -35,6 +35,7 @@ import { withTemporary } from '../platform/files/temporary-files.js';
 import { KeySource } from '../platform/keystore/key-source.js';
 import { prepareRootKey, settleRootKey } from '../platform/keystore/next-root-key.js';
 import { RootKey } from '../platform/keystore/root-key.js';
+import { findSetupCode, keepSetupCode, type StoredSetupCode } from '../platform/keystore/setup-code.js';
 import { noteOfRestore } from '../platform/rollback/rollback.service.js';
 import { SettingsRepository } from '../platform/settings/settings.repository.js';
 import { StartError } from '../platform/start-error.js';
@@ -80,6 +81,8 @@ interface Target {
   /** Whether no guardian is replaced. Only then are damaged parts accepted. */
   readonly isNew: boolean;
   readonly held: HeldShares | null;
+  /** The code that authorized a restore in the browser. It stays valid, because the file's passkeys may not work here. */
+  readonly code?: StoredSetupCode | null;
 }
 
 /**
@@ -155,7 +158,7 @@ async function restore(request: RestoreOptions, file: OpenShareFile): Promise<Re
 }
 
 /**
- * Restores onto a node that has no operator and no federation, for the process that holds its folder and has closed
+ * Restores onto a node that has no federation, for the process that holds its folder and has closed
  * its database. As on an empty machine, no guardian is replaced.
  *
  * @param onProgress - If it throws, the restore is rolled back.
@@ -168,9 +171,9 @@ export function restoreFreshNode(
 ): Promise<RestoreReport> {
   return withPrivateFiles(async () => {
     const config = await loadConfig(place);
-    const checked = await replaceDatabase(lock, config, { location: config.database, isNew: true, held: null }, file, {
-      onProgress,
-    });
+    const code = await readDatabase(config.database, (database) => findSetupCode(new SettingsRepository(database)));
+    const target = { location: config.database, isNew: true, held: null, code };
+    const checked = await replaceDatabase(lock, config, target, file, { onProgress });
     return { ...(await finish(lock, config, file)), ...checked };
   });
 }
@@ -228,13 +231,14 @@ async function activateRootKey(lock: FolderLock, config: NodeConfig, file: OpenS
 /** Imports the file and verifies every part before the commit, so damage never replaces a working guardian. */
 async function fillDatabase(
   config: NodeConfig,
-  { location, isNew, held }: Target,
+  { location, isNew, held, code = null }: Target,
   file: OpenShareFile,
   { onProgress }: Pick<RestoreOptions, 'onProgress'>,
 ): Promise<CheckedParts> {
   return importShareFile(location, file, async (tx) => {
     if (held !== null) for (const check of [requireSharesKept, requireKeysKept]) await check(tx, held);
     await SettingsRepository.saveIn(tx, 'database-put-back', noteOfRestore(new SystemClock().now()));
+    if (code !== null) await keepSetupCode(tx, code);
     onProgress?.('check', 0);
     const database = new UncommittedDatabase(location.provider, tx);
     const node = await openOffline(config, database, new RootKey(file.rootKey));

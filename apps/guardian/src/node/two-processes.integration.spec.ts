@@ -28,7 +28,7 @@ const COVERED = {
   accounts: ['createSetupCode', 'setUp', 'createOperator', 'setOperatorRole', 'resetOperator', 'disableOperator'],
   logins: ['logIn', 'setOwnMail', 'setOwnPassword', 'stepUp', 'revokeLogin', 'logOut'],
   passkeys: ['passkeyOptions', 'addPasskey', 'passkeyLoginOptions', 'logInByPasskey', 'stepUpOptions', 'removePasskey'],
-  ceremony: ['setNode', 'propose', 'abandon', 'sign'],
+  ceremony: ['setNode', 'checkCard', 'propose', 'abandon', 'sign'],
   settings: [
     'setUrls',
     'signTerms',
@@ -58,8 +58,14 @@ const COVERED = {
   keySource: ['changeKeySource', 'cancelKeyChange', 'verifyKey'],
 } as const satisfies Record<string, readonly AdminRoute[]>;
 
-/** An upload lives in one process, and the operator stops the guardian's other processes before a restore. */
-const SINGLE_PROCESS: readonly AdminRoute[] = ['startRestore', 'sendRestorePiece', 'cancelRestore'];
+/** A first run and an upload live in one process, and the operator stops the guardian's other processes before a restore. */
+const SINGLE_PROCESS: readonly AdminRoute[] = [
+  'setFirstRun',
+  'createRestoreCode',
+  'startRestore',
+  'sendRestorePiece',
+  'cancelRestore',
+];
 
 describe('operator actions', () => {
   it('are all tested with two processes', () => {
@@ -169,6 +175,7 @@ describeOnPostgres('when requests alternate between two processes of one guardia
       await ada.act('setNode', { name: 'Ada & Co', contact: 'ada@example.org', urls });
       expect(await ada.read('/card')).toMatchObject({ name: 'Ada & Co' });
       const cards = await Promise.all([ada.other, second, third].map(cardOf));
+      expect(await ada.act('checkCard', { card: cards[1] })).toEqual({ problem: null });
       const dropped = await ada.act('propose', { name: 'Dropped', cards });
       await ada.act('abandon', { configId: dropped.configId });
       const { configId } = await second.admin('POST', '/federation/propose', {

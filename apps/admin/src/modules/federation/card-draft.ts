@@ -25,6 +25,7 @@ function read(text: string): TakenCard | null {
 }
 
 const keyOf = (card: TakenCard): string => card.bundle.card.body.signer.key;
+const timeOf = (card: TakenCard): number => card.bundle.announcement.body.issuedAt;
 
 interface CardDraftOptions {
   /** Signing keys of current members, whose cards are rejected. */
@@ -56,8 +57,10 @@ export function useCardDraft(
     if (card === null) return isEarlyCardBundle(text) ? 'NODE_EARLY_FORMAT' : 'CARD_INVALID';
     if (keyOf(card) === ownKey) return 'CARD_OWN';
     if (members.includes(keyOf(card))) return 'CARD_MEMBER';
-    if (cards.some((one) => keyOf(one) === keyOf(card))) return 'CARD_TWICE';
-    setTexts([...texts, text]);
+    const known = cards.find((one) => keyOf(one) === keyOf(card));
+    if (known !== undefined && timeOf(known) >= timeOf(card)) return 'CARD_TWICE';
+    // A newer card of the same node corrects its name or address.
+    setTexts(known === undefined ? [...texts, text] : texts.map((each) => (each === known.text ? text : each)));
     return null;
   };
   return {

@@ -11,10 +11,10 @@ import {
   SectionCard,
   UnsavedInputGuard,
 } from '@wardkeep/ui';
-import { useEffect } from 'react';
+import { type ReactNode, useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, Navigate } from 'react-router';
-import { useAdminQuery, useCard, useFederation, useMe } from '../../api/queries.js';
+import { useAdminQuery, useCard, useFederation, useIsFirstRun, useMe } from '../../api/queries.js';
 import { Loading } from '../../shell/loading.js';
 import { Invitation } from '../reshare/invitation.js';
 import { useCardDraft } from './card-draft.js';
@@ -24,11 +24,25 @@ import { ProposalPanel } from './proposal-panel.js';
 import { ProposeForm } from './propose-form.js';
 
 /** Polled, because progress on other nodes raises no event here. */
-const EVERY_MS = 4000;
+export const EVERY_MS = 4000;
 
 interface ExchangeCardsProps {
   readonly card: CardResponse;
   readonly draft: ReturnType<typeof useCardDraft>;
+}
+
+export function OwnCard({ card }: { readonly card: CardResponse }): React.JSX.Element {
+  const { t } = useTranslation();
+  return (
+    <Stack>
+      <Title order={3}>{t('cards.own')}</Title>
+      <Hint>{t('cards.ownText')}</Hint>
+      <QrCode text={card.card} label={t('cards.ownQr', { name: card.name })} />
+      <Group justify="center">
+        <CopyText text={card.card} label={t('cards.copy')} />
+      </Group>
+    </Stack>
+  );
 }
 
 /** Shows this node's card and collects the other guardians' cards. */
@@ -36,14 +50,7 @@ function ExchangeCards({ card, draft }: ExchangeCardsProps): React.JSX.Element {
   const { t } = useTranslation();
   return (
     <SimpleGrid cols={{ base: 1, md: 2 }} spacing="xl">
-      <Stack>
-        <Title order={3}>{t('cards.own')}</Title>
-        <Hint>{t('cards.ownText')}</Hint>
-        <QrCode text={card.card} label={t('cards.ownQr', { name: card.name })} />
-        <Group justify="center">
-          <CopyText text={card.card} label={t('cards.copy')} />
-        </Group>
-      </Stack>
+      <OwnCard card={card} />
       <Stack>
         <Title order={3}>{t('cards.others')}</Title>
         <OtherCards draft={draft} />
@@ -52,7 +59,8 @@ function ExchangeCards({ card, draft }: ExchangeCardsProps): React.JSX.Element {
   );
 }
 
-function Preparing(): React.JSX.Element {
+/** The wizard has asked for the node's details already, and numbers its own steps. */
+export function Preparing({ isWizard = false }: { readonly isWizard?: boolean }): React.JSX.Element {
   const { t } = useTranslation();
   const card = useCard();
   const isAdmin = useMe().data?.role === 'admin';
@@ -60,21 +68,29 @@ function Preparing(): React.JSX.Element {
   if (card.data === undefined) return <ErrorNotice error={card.error} />;
   return (
     <>
-      <SectionCard title={t('founding.steps.node')} text={t('founding.steps.nodeText')}>
-        {card.data.isFixed || !isAdmin ? (
-          <Text>
-            {card.data.name}, {card.data.urls.join(', ')}
-          </Text>
-        ) : (
-          <NodeForm key={card.data.card} card={card.data} />
-        )}
-      </SectionCard>
-      <SectionCard title={t('founding.steps.cards')} text={t('founding.steps.cardsText')}>
+      {isWizard ? null : (
+        <SectionCard title={t('founding.steps.node')} text={t('founding.steps.nodeText')}>
+          {card.data.isFixed || !isAdmin ? (
+            <Text>
+              {card.data.name}, {card.data.urls.join(', ')}
+            </Text>
+          ) : (
+            <NodeForm key={card.data.card} card={card.data} />
+          )}
+        </SectionCard>
+      )}
+      <SectionCard
+        title={t(isWizard ? 'firstRun.found.cards' : 'founding.steps.cards')}
+        text={t('founding.steps.cardsText')}
+      >
         <Hint>{t('founding.sizeAdvice')}</Hint>
         <ExchangeCards card={card.data} draft={draft} />
       </SectionCard>
       {isAdmin ? (
-        <SectionCard title={t('founding.steps.propose')} text={t('founding.steps.proposeText')}>
+        <SectionCard
+          title={t(isWizard ? 'firstRun.found.propose' : 'founding.steps.propose')}
+          text={t('founding.steps.proposeText')}
+        >
           <UnsavedInputGuard isStored={false}>
             <ProposeForm cards={draft.cards.map((one) => one.text)} />
           </UnsavedInputGuard>
@@ -113,25 +129,38 @@ function Sealed(): React.JSX.Element {
   );
 }
 
+/** The proposal or invitation that this node has received, or else `children`, which prepare one. */
+export function Ceremony({ children }: { readonly children: ReactNode }): React.JSX.Element {
+  const proposals = useAdminQuery('proposals', { query: { preflight: true }, everyMs: EVERY_MS });
+  const invitation = useAdminQuery('invitation', { everyMs: EVERY_MS }).data?.invitation ?? null;
+  const isAdmin = useMe().data?.role === 'admin';
+  const running = proposals.data?.proposals.find(({ status }) => status === 'proposed' || status === 'signed');
+  return (
+    <>
+      <ErrorNotice error={proposals.error} />
+      {proposals.isPending ? <Loading /> : null}
+      {invitation === null ? null : <Invitation invitation={invitation} isAdmin={isAdmin} />}
+      {running === undefined ? null : <ProposalPanel key={running.configId} proposal={running} />}
+      {running === undefined && invitation?.isAccepted !== true && proposals.isSuccess ? children : null}
+    </>
+  );
+}
+
 /** The founding ceremony. The node stores each step, so it resumes after a closed tab. */
 export default function FoundingPage(): React.JSX.Element {
   const { t } = useTranslation();
   const federation = useFederation(EVERY_MS);
-  const isSealed = federation.data?.sealed === true;
-  const proposals = useAdminQuery('proposals', { query: { preflight: true }, everyMs: EVERY_MS, isWanted: !isSealed });
-  const invitation = useAdminQuery('invitation', { everyMs: EVERY_MS, isWanted: !isSealed }).data?.invitation ?? null;
-  const isAdmin = useMe().data?.role === 'admin';
-  const running = proposals.data?.proposals.find(({ status }) => status === 'proposed' || status === 'signed');
+  if (useIsFirstRun() === true) return <Navigate replace to="/first-run" />;
   return (
     <Page title={t('founding.title')} text={t('founding.text')}>
-      <ErrorNotice error={federation.error ?? proposals.error} />
-      {proposals.isPending && !isSealed ? <Loading /> : null}
-      {isSealed ? <Sealed /> : null}
-      {isSealed || invitation === null ? null : <Invitation invitation={invitation} isAdmin={isAdmin} />}
-      {!isSealed && running !== undefined ? <ProposalPanel key={running.configId} proposal={running} /> : null}
-      {!isSealed && running === undefined && invitation?.isAccepted !== true && proposals.isSuccess ? (
-        <Preparing />
-      ) : null}
+      <ErrorNotice error={federation.error} />
+      {federation.data?.sealed === true ? (
+        <Sealed />
+      ) : (
+        <Ceremony>
+          <Preparing />
+        </Ceremony>
+      )}
     </Page>
   );
 }

@@ -1,6 +1,6 @@
 import { Button, Stack, TextInput } from '@mantine/core';
 import { useForm } from '@mantine/form';
-import { type CardResponse, cardResponse, nodeRequest } from '@wardkeep/protocol/internal';
+import { type CardResponse, cardResponse, nodeRequest, UNSET_NODE } from '@wardkeep/protocol/internal';
 import { AS_TYPED, ErrorNotice } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useAction } from '../../api/use-action.js';
@@ -11,27 +11,49 @@ interface Draft {
   readonly contact: string;
   readonly url: string;
 }
-const requestOf = ({ name, contact, url }: Draft): object => ({
+const requestOf = ({ name, contact, url }: Draft) => ({
   name: name.trim(),
   contact: contact.trim(),
   urls: [tidyAddress(url)],
 });
 
+/** Leaves out the placeholders of a new node, and the address that stands in for a missing contact. */
+function firstDraftOf({ name, contact, urls: [url = ''] }: CardResponse): Draft {
+  const isNamed = name !== UNSET_NODE.name;
+  return { name: isNamed ? name : '', contact: isNamed ? contact : '', url: url === UNSET_NODE.url ? '' : url };
+}
+
+interface Props {
+  readonly card: CardResponse;
+  /** Makes the form a step of the wizard. */
+  readonly onContinue?: () => void;
+}
+
 /** Edits this node's card, which is fixed once the node has signed a proposal. */
-export function NodeForm({ card }: { readonly card: CardResponse }): React.JSX.Element {
+export function NodeForm({ card, onContinue }: Props): React.JSX.Element {
   const { t } = useTranslation();
   const validate = validateWith(nodeRequest);
   const form = useForm<Draft>({
     mode: 'uncontrolled',
-    initialValues: { name: card.name, contact: card.contact, url: card.urls[0] ?? '' },
+    initialValues: firstDraftOf(card),
     validate: (values) => {
       const { ['urls.0']: url, urls, ...faults } = validate(requestOf(values));
       return { ...faults, ...(url === undefined && urls === undefined ? {} : { url: url ?? urls }) };
     },
   });
-  const save = useAction('setNode', cardResponse, { refetch: ['card'], done: t('node.saved') });
+  const save = useAction('setNode', cardResponse, {
+    refetch: ['card'],
+    ...(onContinue ? {} : { done: t('node.saved') }),
+  });
+  const submit = (values: Draft): void => {
+    const body = requestOf(values);
+    // Saving makes a new card, and outdates the copies that the other guardians hold.
+    const isSame = body.name === card.name && body.contact === card.contact && body.urls[0] === card.urls[0];
+    if (isSame && onContinue) onContinue();
+    else save.mutate({ body }, { onSuccess: () => onContinue?.() });
+  };
   return (
-    <form onSubmit={form.onSubmit((values) => save.mutate({ body: requestOf(values) }))}>
+    <form onSubmit={form.onSubmit(submit)}>
       <Stack>
         <TextInput
           label={t('node.name')}
@@ -61,8 +83,13 @@ export function NodeForm({ card }: { readonly card: CardResponse }): React.JSX.E
         />
         <ErrorNotice error={save.error} />
         <div>
-          <Button type="submit" variant="light" loading={save.isPending}>
-            {t('node.save')}
+          <Button
+            type="submit"
+            variant={onContinue ? 'filled' : 'light'}
+            fullWidth={onContinue !== undefined}
+            loading={save.isPending}
+          >
+            {t(onContinue ? 'firstRun.continue' : 'node.save')}
           </Button>
         </div>
       </Stack>

@@ -2,6 +2,7 @@ import { ActionIcon, Group, Stack, Text } from '@mantine/core';
 import { Hint, Icon, QrScanner } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { AddressCheck } from './address-check.js';
 import type { CardFault, TakenCard, useCardDraft } from './card-draft.js';
 
 function Taken(props: { readonly card: TakenCard; readonly onRemove: () => void }): React.JSX.Element {
@@ -23,6 +24,7 @@ function Taken(props: { readonly card: TakenCard; readonly onRemove: () => void 
           <Icon name="trash" />
         </ActionIcon>
       </Group>
+      <AddressCheck card={props.card.text} whose="peer" />
     </li>
   );
 }

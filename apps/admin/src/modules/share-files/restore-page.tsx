@@ -1,11 +1,33 @@
-import { Button, FileButton, Group, Input, PasswordInput, Progress, Stack, Text } from '@mantine/core';
+import {
+  Button,
+  Fieldset,
+  FileButton,
+  Group,
+  Input,
+  PasswordInput,
+  Progress,
+  Radio,
+  Stack,
+  Text,
+  TextInput,
+} from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
-import { ErrorNotice, Hint, Icon, Page, useFormat } from '@wardkeep/ui';
-import { useEffect, useState } from 'react';
+import { isNodeUrl, type RestoreChoices, type RestoreResult, UNSET_NODE } from '@wardkeep/protocol/internal';
+import { AS_TYPED, ErrorNotice, Form, Hint, Icon, Page, useFormat } from '@wardkeep/ui';
+import { type ReactNode, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { tidyAddress } from '../../api/validate.js';
 import { SetupCodeInput } from '../auth/setup-code-input.js';
 import { RestoredNotice } from './restored-notice.js';
-import { cancelUpload, finishUpload, startUpload, type Upload, type UploadProgress } from './upload-share-file.js';
+import {
+  cancelUpload,
+  finishUpload,
+  loadChoices,
+  startUpload,
+  type StoredFile,
+  type Upload,
+  type UploadProgress,
+} from './upload-share-file.js';
 
 function Running(props: { readonly progress: UploadProgress; readonly upload: Upload | null }): React.JSX.Element {
   const { t } = useTranslation();
@@ -40,6 +62,8 @@ function Running(props: { readonly progress: UploadProgress; readonly upload: Up
 
 function FileChoice(props: {
   readonly file: File | null;
+  /** Whether the node has no files of its own to offer. */
+  readonly isOnly: boolean;
   readonly isMissing: boolean;
   readonly onChange: (file: File) => void;
 }): React.JSX.Element {
@@ -48,10 +72,10 @@ function FileChoice(props: {
   const { file } = props;
   return (
     <Input.Wrapper
-      label={t('restore.file')}
+      label={t(props.isOnly ? 'restore.file' : 'restore.otherFile')}
       labelElement="div"
       size="md"
-      required
+      required={props.isOnly}
       error={props.isMissing && t('restore.noFile')}
     >
       <Group gap="sm" my={4}>
@@ -70,59 +94,141 @@ function FileChoice(props: {
   );
 }
 
-/** First run on a replacement machine: the holder of the setup code uploads a guardian's share file. */
-export default function RestorePage({ onLeave }: { readonly onLeave: () => void }): React.JSX.Element {
+function StoredFiles(props: {
+  readonly files: readonly StoredFile[];
+  readonly chosen: File | StoredFile | null;
+  readonly onChange: (file: StoredFile) => void;
+}): React.JSX.Element | null {
   const { t } = useTranslation();
-  const [code, setCode] = useState('');
+  const format = useFormat();
+  if (props.files.length === 0) return null;
+  return (
+    <Fieldset legend={t('restore.found')} style={{ overflowWrap: 'anywhere' }}>
+      <Stack gap="sm">
+        {props.files.map((file) => (
+          <Radio
+            key={file.name}
+            name="stored"
+            label={format.time(file.madeAt)}
+            description={`${file.name} (${format.bytes(file.size)})`}
+            checked={file === props.chosen}
+            onChange={() => props.onChange(file)}
+          />
+        ))}
+      </Stack>
+    </Fieldset>
+  );
+}
+
+function RestoreForm(props: {
+  readonly code: string;
+  readonly choices: RestoreChoices;
+  readonly back: ReactNode;
+  readonly onDone: (result: RestoreResult) => void;
+}): React.JSX.Element {
+  const { t } = useTranslation();
+  const { code, choices } = props;
   const [passphrase, setPassphrase] = useState('');
-  const [file, setFile] = useState<File | null>(null);
+  const [address, setAddress] = useState(choices.url === UNSET_NODE.url ? '' : choices.url);
+  const [file, setFile] = useState<File | StoredFile | null>(choices.files[0] ?? null);
   const [isSubmitted, setSubmitted] = useState(false);
   const [upload, setUpload] = useState<Upload | null>(null);
   const [progress, setProgress] = useState<UploadProgress>({ step: 'upload', done: 0 });
+  const url = address === null ? undefined : tidyAddress(address);
+  const isUrlWrong = url !== undefined && !isNodeUrl(url);
   const restore = useMutation({
-    mutationFn: async (chosen: File) => {
+    mutationFn: async (chosen: File | StoredFile) => {
       setUpload(null);
-      setProgress({ step: 'upload', done: 0 });
-      const started = await startUpload(code, chosen, passphrase);
+      setProgress({ step: chosen instanceof File ? 'upload' : 'read', done: 0 });
+      const started = await startUpload(code, chosen, passphrase, url);
       setUpload(started);
       return finishUpload(started, setProgress);
     },
+    onSuccess: props.onDone,
   });
-  const submit = (event: React.SyntheticEvent): void => {
-    event.preventDefault();
+  const submit = (): void => {
     setSubmitted(true);
-    if (file !== null) restore.mutate(file);
+    if (file !== null && !isUrlWrong) restore.mutate(file);
   };
-  if (restore.data !== undefined) return <RestoredNotice result={restore.data} onContinue={onLeave} />;
+  if (restore.isPending) return <Running progress={progress} upload={upload} />;
+  return (
+    <Form onSubmit={submit}>
+      <Stack>
+        <StoredFiles files={choices.files} chosen={file} onChange={setFile} />
+        <FileChoice
+          file={file instanceof File ? file : null}
+          isOnly={choices.files.length === 0}
+          isMissing={isSubmitted && file === null}
+          onChange={setFile}
+        />
+        <PasswordInput
+          label={t('shareFiles.passphrase')}
+          description={t('restore.passphraseHint')}
+          autoComplete="off"
+          value={passphrase}
+          onChange={(event) => setPassphrase(event.currentTarget.value)}
+        />
+        {address === null ? null : (
+          <TextInput
+            label={t('node.url')}
+            description={t('node.urlHint')}
+            required
+            {...AS_TYPED}
+            inputMode="url"
+            value={address}
+            error={isSubmitted && isUrlWrong && t('fields.urls')}
+            onChange={(event) => setAddress(event.currentTarget.value)}
+          />
+        )}
+        <Hint>{t('restore.ownFile')}</Hint>
+        <ErrorNotice error={restore.error} />
+        <Button type="submit">{t('restore.submit')}</Button>
+        {props.back}
+      </Stack>
+    </Form>
+  );
+}
+
+/** First run on a replacement machine: the holder of the setup code restores a guardian's share file. */
+export default function RestorePage(props: {
+  /** The code that the wizard has obtained; empty if the operator types one. */
+  readonly code: string;
+  readonly onLeave: () => void;
+}): React.JSX.Element {
+  const { t } = useTranslation();
+  const { code: given, onLeave } = props;
+  const [code, setCode] = useState(given);
+  const [result, setResult] = useState<RestoreResult | null>(null);
+  const { mutate: load, ...choices } = useMutation({ mutationFn: loadChoices });
+  useEffect(() => {
+    if (given !== '') load(given);
+  }, [given, load]);
+  if (result !== null) return <RestoredNotice result={result} code={code} onContinue={onLeave} />;
+  const back = (
+    <Button variant="subtle" onClick={onLeave}>
+      {t('restore.back')}
+    </Button>
+  );
   return (
     <Page title={t('restore.title')} text={t('restore.text')}>
       <div className="ward-card">
-        {restore.isPending ? (
-          <Running progress={progress} upload={upload} />
-        ) : (
-          <form onSubmit={submit}>
+        {choices.data === undefined ? (
+          <Form onSubmit={() => load(code)}>
             <Stack>
               <SetupCodeInput
                 description={t('restore.codeHint')}
                 value={code}
                 onChange={(event) => setCode(event.currentTarget.value)}
               />
-              <FileChoice file={file} isMissing={isSubmitted && file === null} onChange={setFile} />
-              <PasswordInput
-                label={t('shareFiles.passphrase')}
-                description={t('restore.passphraseHint')}
-                autoComplete="off"
-                value={passphrase}
-                onChange={(event) => setPassphrase(event.currentTarget.value)}
-              />
-              <Hint>{t('restore.ownFile')}</Hint>
-              <ErrorNotice error={restore.error} />
-              <Button type="submit">{t('restore.submit')}</Button>
-              <Button variant="subtle" onClick={onLeave}>
-                {t('restore.back')}
+              <ErrorNotice error={choices.error} />
+              <Button type="submit" loading={choices.isPending}>
+                {t('firstRun.continue')}
               </Button>
+              {back}
             </Stack>
-          </form>
+          </Form>
+        ) : (
+          <RestoreForm code={code} choices={choices.data} back={back} onDone={setResult} />
         )}
       </div>
     </Page>

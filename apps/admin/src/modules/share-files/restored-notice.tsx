@@ -1,11 +1,13 @@
 import { Alert, Button, List, Stack, Text } from '@mantine/core';
 import type { RestoreResult } from '@wardkeep/protocol/internal';
-import { Icon, Page, useFormat } from '@wardkeep/ui';
+import { CopyText, Icon, Page, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 
 /** The outcome of a restore, and what the operator does next. */
 export function RestoredNotice(props: {
   readonly result: RestoreResult;
+  /** The setup code that authorized the restore. It can still register one passkey. */
+  readonly code: string;
   readonly onContinue: () => void;
 }): React.JSX.Element {
   const { t } = useTranslation();
@@ -28,7 +30,12 @@ export function RestoredNotice(props: {
           )}
           {damaged === 0 && versions > 0 ? <Text>{t('restore.done.intact', { count: versions })}</Text> : null}
           <List size="sm" spacing="sm">
-            <List.Item>{t('restore.done.signIn')}</List.Item>
+            <List.Item>
+              <Text size="sm" mb="xs">
+                {t('restore.done.signIn')}
+              </Text>
+              <CopyText text={props.code} label={t('restore.done.copyCode')} />
+            </List.Item>
             {place === null ? null : <List.Item>{t('shareFiles.afterRestore')}</List.Item>}
             <List.Item>{t('restore.done.key')}</List.Item>
           </List>

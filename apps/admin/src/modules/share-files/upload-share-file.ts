@@ -2,6 +2,8 @@
 import {
   RESTORE_IDLE_MS,
   RESTORE_PIECE_BYTES,
+  restoreChoices,
+  type RestoreChoices,
   type RestoreResult,
   restoreStartedResponse,
   type RestoreStatus,
@@ -15,7 +17,7 @@ const PAUSE_MS = 500;
 const TRANSIENT = new Set(['BODY_TOO_SLOW', 'OVERLOADED', 'RATE_LIMITED', 'REQUEST_TIMEOUT']);
 
 export interface UploadProgress {
-  readonly step: 'upload' | 'check' | 'reconnect';
+  readonly step: 'upload' | 'read' | 'check' | 'reconnect';
   /** From 0 to 1. */
   readonly done: number;
 }
@@ -39,12 +41,27 @@ const realTime = {
 const unreachable = (status = 0): ApiError =>
   new ApiError('RESTORE_UNREACHABLE', status, status === 0 ? '' : `HTTP ${String(status)}`);
 
-/** @throws ApiError SETUP_REFUSED, RESTORE_NOT_FRESH, RESTORE_RUNNING, RESTORE_UNREACHABLE */
-export async function startUpload(code: string, file: Blob, passphrase: string): Promise<Upload> {
+/** A share file that is on the node's machine already. */
+export type StoredFile = RestoreChoices['files'][number];
+
+/** The node ignores all other characters, and a header cannot hold most of them. */
+const tokenOf = (code: string): string => code.toUpperCase().replace(/[^0-9A-Z]/g, '');
+
+/** @throws ApiError SETUP_REFUSED, RESTORE_NOT_FRESH, RESTORE_RUNNING */
+export const loadChoices = (code: string): Promise<RestoreChoices> =>
+  call('restoreChoices', restoreChoices, { token: tokenOf(code) });
+
+/** @throws ApiError as {@link loadChoices}, or RESTORE_UNREACHABLE */
+export async function startUpload(
+  code: string,
+  chosen: Blob | StoredFile,
+  passphrase: string,
+  url?: string,
+): Promise<Upload> {
+  const [file, stored] = 'madeAt' in chosen ? [new Blob(), { stored: chosen.name }] : [chosen, {}];
   const { token } = await call('startRestore', restoreStartedResponse, {
-    // The node ignores all other characters, and a header cannot hold most of them.
-    token: code.toUpperCase().replace(/[^0-9A-Z]/g, ''),
-    body: { size: file.size, passphrase: passphrase === '' ? null : passphrase },
+    token: tokenOf(code),
+    body: { size: chosen.size, passphrase: passphrase === '' ? null : passphrase, ...stored, ...(url && { url }) },
   }).catch((error: unknown) => {
     throw error instanceof ApiError && error.code === 'UNREACHABLE' ? unreachable(error.status) : error;
   });
@@ -88,8 +105,9 @@ export async function finishUpload(
   for (;;) {
     const { checked, result } = await request(done);
     if (result !== null) return result;
-    done = checked ?? 1;
-    onProgress({ step: checked === null ? 'upload' : 'check', done });
+    const isStored = file.size === 0;
+    done = checked ?? (isStored ? 0 : 1);
+    onProgress({ step: checked === null ? (isStored ? 'read' : 'upload') : 'check', done });
     await time.pause();
   }
 }

@@ -3,6 +3,7 @@ import { readdir } from 'node:fs/promises';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import { isFreshNode } from '../../modules/auth/fresh-node.js';
+import { SystemClock } from '../../platform/clock/clock.js';
 import { findFirstRun, type FirstRun, saveFirstRun } from '../../platform/config/first-run-file.js';
 import { FolderLock } from '../../platform/config/folder-lock.js';
 import { CONFIG_FILE, loadConfig, NodeConfig, type StartOptions } from '../../platform/config/node-config.js';
@@ -10,8 +11,7 @@ import { describeDatabase } from '../../platform/database/database-url.js';
 import { isEmptyDatabase, openDatabase } from '../../platform/database/open-database.js';
 import { readDatabase } from '../../platform/database/read-older.js';
 import { withPrivateFiles } from '../../platform/files/private-files.js';
-import { hashSetupCode } from '../../platform/keystore/setup-code.js';
-import { SettingsRepository } from '../../platform/settings/settings.repository.js';
+import { saveSetupCode } from '../../platform/keystore/setup-code.js';
 import { StartError } from '../../platform/start-error.js';
 import { initNode } from '../init-node.js';
 import { makeFolder } from '../make-folder.js';
@@ -103,8 +103,6 @@ async function offerSetupCode({ database: location }: NodeConfig, { setupCodeFil
   const code = await readSetupCode(setupCodeFile);
   await cryptoReady();
   const database = await openDatabase(location);
-  await database
-    .write((tx) => SettingsRepository.saveIn(tx, 'setup-code', hashSetupCode(code)))
-    .finally(() => database.close());
+  await database.write((tx) => saveSetupCode(tx, code, new SystemClock().now())).finally(() => database.close());
   return true;
 }

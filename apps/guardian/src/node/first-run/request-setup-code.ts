@@ -10,7 +10,7 @@ import { requestJson } from '../doctor/request-json.js';
 const WAIT_MS = 20_000;
 const STARTING = new Set(['NOT_INITIALISED', 'ENOENT', 'ECONNREFUSED']);
 
-type SetupCode = z.infer<typeof setupCodeResponse> & { readonly url?: string | undefined };
+type SetupCode = z.infer<typeof setupCodeResponse>;
 
 /** The address of the admin app; undefined if its port changes at each start. Passkeys need `localhost`, not an IP address. */
 export function findAdminUrl(

@@ -1,5 +1,7 @@
 /** Admin API schemas for the wizard of a node that was started on an empty folder. */
 import * as z from 'zod';
+import { urlField } from '../../statements/fields.js';
+import { restoreRequest } from './restore.js';
 
 /** The name and public URL of such a node, until its operator or its installation sets them. */
 export const UNSET_NODE = Object.freeze({ name: 'New guardian', url: 'http://127.0.0.1:0' });
@@ -20,6 +22,24 @@ export const firstRunResponse = z.object({
   shareFilesFolder: z.string().nullable(),
 });
 export type FirstRunResponse = z.infer<typeof firstRunResponse>;
+
+/** GET /admin/v1/setup/restore/choices, with the setup code as the bearer token. */
+export const restoreChoices = z.object({
+  /** The address that the restored guardian would announce; null if only `node.json` can change it. */
+  url: z.string().nullable(),
+  /** The share files in the installation's folder, the newest first. */
+  files: z.array(z.object({ name: z.string(), size: z.int(), madeAt: z.int() })),
+});
+export type RestoreChoices = z.infer<typeof restoreChoices>;
+
+/** POST /admin/v1/setup/restore, with what a first run adds. */
+export const chosenRestoreRequest = restoreRequest.extend({
+  /** The name of one of the offered files. The node reads it itself, and nothing is uploaded. */
+  stored: z.string().max(255).optional(),
+  /** The node's public URL. Required if it has none yet. */
+  url: urlField.optional(),
+});
+export type ChosenRestoreRequest = z.infer<typeof chosenRestoreRequest>;
 
 /** POST /admin/v1/card/check: tests from this node whether the address on a card leads to that card's node. */
 export const cardCheckRequest = z.strictObject({ card: z.string().max(8192) });

@@ -13,6 +13,8 @@ export const ADMIN_ROUTES = Object.freeze({
   sendRestorePiece: route('PUT', '/setup/restore'),
   restoreStatus: route('GET', '/setup/restore'),
   cancelRestore: route('DELETE', '/setup/restore'),
+  restoreChoices: route('GET', '/setup/restore/choices'),
+  createRestoreCode: route('POST', '/setup/restore/code'),
   logIn: route('POST', '/login'),
   passkeyLoginOptions: route('POST', '/login/passkey/options'),
   logInByPasskey: route('POST', '/login/passkey'),

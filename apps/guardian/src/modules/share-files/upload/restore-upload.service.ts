@@ -1,3 +1,4 @@
+import { createReadStream } from 'node:fs';
 import { encodeBase64url, equalBytes, type Rng, sha256, utf8 } from '@wardkeep/crypto/internal';
 import {
   isProtocolError,
@@ -8,6 +9,7 @@ import {
 import type { Log } from '../../../platform/logging/logger.js';
 import { problem, ProblemError } from '../../../platform/problem/index.js';
 import { StartError } from '../../../platform/start-error.js';
+import { toStartError } from '../../../platform/system-fault.js';
 import { PieceStream } from './piece-stream.js';
 import { restoreRunning, uploadProblem } from './upload-problems.js';
 
@@ -42,17 +44,19 @@ export class RestoreUploadService {
   ) {}
 
   /**
+   * @param path - A file on this machine to read, instead of uploaded pieces.
    * @returns The token of the new upload.
    * @throws ProblemError RESTORE_RUNNING.
    */
-  start({ size, passphrase }: RestoreRequest): string {
+  start({ size, passphrase }: RestoreRequest, path?: string): string {
     if (this.#upload?.outcome === null) throw restoreRunning();
     const token = encodeBase64url(this.rng.bytes(32));
-    const pieces = new PieceStream(size);
+    const pieces = new PieceStream(path === undefined ? size : 0);
+    const bytes = path === undefined ? pieces : readStored(path, pieces.signal);
     const onChecked = (done: number): void => {
       upload.checked = Math.min(done, 1);
     };
-    const ended = this.#run({ bytes: pieces, passphrase, signal: pieces.signal, onChecked }).then((outcome) => {
+    const ended = this.#run({ bytes, passphrase, signal: pieces.signal, onChecked }).then((outcome) => {
       upload.outcome = outcome;
       pieces.end();
     });
@@ -111,6 +115,15 @@ export class RestoreUploadService {
       else this.log.warn({ code: known.code }, 'restore failed');
       return known ?? problem('INTERNAL');
     }
+  }
+}
+
+async function* readStored(path: string, signal: AbortSignal): AsyncGenerator<Uint8Array> {
+  try {
+    yield* createReadStream(path, { signal }) as AsyncIterable<Buffer>;
+  } catch (cause) {
+    signal.throwIfAborted();
+    throw toStartError(cause, 'cannot read the share file');
   }
 }
 

@@ -5,7 +5,7 @@ export const uploadProblem = defineProblems({
   RESTORE_CANCELLED: 409,
   /** The token belongs to no upload, for example because the node has restarted. */
   RESTORE_NOT_FOUND: 404,
-  /** Only a node without an operator and without a federation accepts an uploaded share file. */
+  /** A browser can restore only onto a node that has no federation, and has no operator or is in its first run. */
   RESTORE_NOT_FRESH: 409,
   /** The node is being restored from an uploaded share file. */
   RESTORE_RUNNING: 503,
