@@ -8,6 +8,7 @@ import { useAdminQuery, useConditions, useFederation, useIsFirstRun, useMe } fro
 import { SignInForm } from './modules/auth/sign-in-form.js';
 import { SignInPage } from './modules/auth/sign-in-page.js';
 import { StepUpProvider } from './modules/auth/step-up.js';
+import { LanguageSync } from './modules/notifications/language-sync.js';
 import { Frame } from './shell/frame.js';
 import { Loading } from './shell/loading.js';
 import { OutsideFrame } from './shell/outside-frame.js';
@@ -133,7 +134,7 @@ export function App(): React.JSX.Element {
         <Frame me={me.data}>
           <Screens onRestore={setRestoreCode} />
         </Frame>
-        {isOut ? <SignInAgain /> : null}
+        {isOut ? <SignInAgain /> : <LanguageSync />}
       </StepUpProvider>
     );
   }

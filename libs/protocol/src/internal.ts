@@ -34,6 +34,13 @@ export {
   type RestoreChoices,
   UNSET_NODE,
 } from './api/admin/first-run.js';
+export { conditionsQuery, type ConditionsQuery } from './api/admin/conditions.js';
+export {
+  OUTAGE_CONDITION_IDS,
+  type OutageCause,
+  outageCauseOf,
+  VERSION_2_CONDITION_IDS,
+} from './monitoring/conditions.js';
 export { NAME_PROOFS } from './statements/inheritance.js';
 export {
   type PasskeyProof,
@@ -103,6 +110,18 @@ export {
 export type { CaseWill } from './api/admin/case-will.js';
 export { willMatchRequest, type WillMatchRequest } from './api/admin/case-actions.js';
 export { overrideScope, type OverrideScope } from './recovery/override-scope.js';
+export { isSignInRefusal, SIGN_IN_REMEDY } from './api/admin/mail.js';
+export {
+  caseReference,
+  ntfyRequest,
+  type NtfyRequest,
+  ntfyResponse,
+  type NtfyResponse,
+  operatorLanguage,
+  type OperatorLanguage,
+  ownLanguageRequest,
+  type OwnLanguageRequest,
+} from './api/admin/operator-notifications.js';
 export { rehearsalMailBody, rehearsalMailResponse, rehearsalQueryResponse } from './api/rehearsal.js';
 export {
   countedRehearsals,

@@ -64,6 +64,10 @@ export type SettingName =
   | 'newest-evidence'
   /** Marks a passkey, by its id, that a password was enough to register. */
   | `password-passkey/${string}`
+  /** The operators' ntfy topic. */
+  | 'ntfy'
+  /** The language of each operator's mail. */
+  | 'operator-languages'
   /** Marks a claim, or a backup, by its id, whose record is still to be fetched. */
   | `pending-claim/${string}`
   | `pending-history/${string}`
