@@ -15,7 +15,7 @@ import { DatabaseReadiness } from '../platform/health/database-readiness.js';
 import { ReadinessService } from '../platform/health/readiness.service.js';
 import { cors, ownHost, requestLog, securityHeaders } from '../platform/http/middleware.js';
 import { OpenApiController } from '../platform/http/openapi.controller.js';
-import { RateLimitService } from '../platform/http/rate-limit.service.js';
+import { RequestRateService } from '../platform/http/request-rate.service.js';
 import { assertRoutesGuarded } from '../platform/http/routes.js';
 import { trustProxy } from '../platform/http/trusted-proxies.js';
 import { nestLogger } from '../platform/logging/logger.js';
@@ -108,5 +108,5 @@ async function initialise(
     await app.close();
     throw error;
   }
-  pages.attach({ rates: app.get(RateLimitService, { strict: false }), guardianOrigins });
+  pages.attach({ rates: app.get(RequestRateService, { strict: false }), guardianOrigins });
 }

@@ -5,12 +5,14 @@ import type { AccessRule } from './access.js';
 const ROUTINE: readonly AdminRoute[] = [
   'callOffReshare',
   'cancelKeyChange',
+  'checkCard',
   'checkMail',
   'createInvite',
   'practise',
   'resumeWebhook',
   'revokeInvite',
   'scrub',
+  'setFirstRun',
   'testMail',
   'verifyKey',
 ];

@@ -3,9 +3,8 @@ import { gzip } from 'node:zlib';
 import { encodeBase64url, type Rng } from '@wardkeep/crypto/internal';
 import { pagePolicy, type PortalFile } from '@wardkeep/protocol/internal';
 import type { Request, RequestHandler, Response } from 'express';
-import { callerOf } from '../http/client-address.js';
-import type { RateLimitService } from '../http/rate-limit.service.js';
 import { contextOf, type ListenerName } from '../http/request-context.js';
+import type { RequestRateService } from '../http/request-rate.service.js';
 import type { AppFolder } from './app-folder.js';
 
 const NONCE_MARK = /__NONCE__/g;
@@ -35,7 +34,7 @@ const COMPRESSIBLE = /^(text|image\/svg|application\/(json|manifest|wasm))/;
 
 /** Services that become available once the application is initialised. */
 type PageServices = {
-  readonly rates: Pick<RateLimitService, 'take'>;
+  readonly rates: RequestRateService;
   /** Origins of the other guardians, for the portal. */
   readonly guardianOrigins: () => Promise<readonly string[]>;
 };
@@ -71,7 +70,7 @@ export class WebPages {
     if (request.method !== 'GET' && request.method !== 'HEAD') return false;
     const file = (await folder.files())?.get(request.path === '/' ? 'index.html' : request.path.slice(1));
     if (file === undefined) return false;
-    services.rates.take('page', callerOf(request));
+    services.rates.take('page', request);
     const nonce = encodeBase64url(this.rng.bytes(16));
     const origins = listener === 'public' ? await services.guardianOrigins() : [];
     response.set({
