@@ -102,6 +102,9 @@ export const LISTED = Object.freeze({
       notifications/mail/slow-server notifications/queue/rejected-warnings
       records/owner-history reshare/histories reshare/incomplete-histories reshare/mismatched-shares
     `),
+    ...node(`node/first-run/first-run`),
+    ...e2e(`first-run`),
+    ...browser(`first-run`),
     // Only on PostgreSQL
     ...node(`
       modules/replication/processes node/failover node/other-engine node/shared-database

@@ -17,6 +17,23 @@ export {
   nameStateOf,
   requireClaimedName,
 } from './inheritance/names.js';
+export {
+  cardCheckRequest,
+  type CardCheckRequest,
+  cardCheckResponse,
+  type CardCheckResponse,
+  chosenRestoreRequest,
+  type ChosenRestoreRequest,
+  firstRunRequest,
+  type FirstRunRequest,
+  firstRunResponse,
+  type FirstRunResponse,
+  firstRunStep,
+  type FirstRunStep,
+  restoreChoices,
+  type RestoreChoices,
+  UNSET_NODE,
+} from './api/admin/first-run.js';
 export { conditionsQuery, type ConditionsQuery } from './api/admin/conditions.js';
 export {
   OUTAGE_CONDITION_IDS,

@@ -2,11 +2,10 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { cryptoReady, type Rng, systemRng } from '@wardkeep/crypto/internal';
 import { FOUNDING_EPOCH } from '@wardkeep/protocol/internal';
-import { z } from 'zod';
 import { OperatorsRepository } from '../modules/auth/operators.repository.js';
 import { type Clock, SystemClock } from '../platform/clock/clock.js';
 import { FolderLock } from '../platform/config/folder-lock.js';
-import { CONFIG_FILE, NodeConfig, NodeFile } from '../platform/config/node-config.js';
+import { CONFIG_FILE, NodeConfig, parseSettings } from '../platform/config/node-config.js';
 import { withPrivateFiles } from '../platform/files/private-files.js';
 import { loadCertificate } from '../platform/config/tls-files.js';
 import { removePartialFiles, writeFileAtomically } from '../platform/files/atomic-file.js';
@@ -17,9 +16,8 @@ import { readUnmigrated } from '../platform/database/read-older.js';
 import { Keystore } from '../platform/keystore/keystore.js';
 import { hasNodeKeys } from '../platform/keystore/node-key.repository.js';
 import { createRootKeyFile, readRootKeyCopy, RootKey, saveRootKeyFile } from '../platform/keystore/root-key.js';
-import { hashSetupCode, newSetupCode } from '../platform/keystore/setup-code.js';
+import { newSetupCode, saveSetupCode } from '../platform/keystore/setup-code.js';
 import { createLog } from '../platform/logging/logger.js';
-import { SettingsRepository } from '../platform/settings/settings.repository.js';
 import { StartError } from '../platform/start-error.js';
 import { codeOf, toStartError } from '../platform/system-fault.js';
 import { makeFolder } from './make-folder.js';
@@ -63,10 +61,8 @@ export async function initNode(
 
 /** Runs every check that is possible before anything is written. */
 async function checkOptions(options: InitOptions): Promise<NodeConfig> {
-  const parsed = NodeFile.safeParse(options.file);
-  if (!parsed.success) throw new StartError('CONFIG_INVALID', z.prettifyError(parsed.error));
   const provider = options.databaseUrl ? 'postgresql' : 'sqlite';
-  const config = new NodeConfig({ ...parsed.data, database: provider }, options);
+  const config = new NodeConfig({ ...parseSettings(options.file), database: provider }, options);
   if (existsSync(join(config.folder, CONFIG_FILE))) {
     throw new StartError(
       'ALREADY_INITIALISED',
@@ -134,7 +130,7 @@ async function createKeys(config: NodeConfig, options: InitOptions, clock: Clock
       if (!hasKeys) await keystore.createEpochKeys(tx, FOUNDING_EPOCH, clock.now());
       // An interrupted init has not shown its code, so it needs a new one.
       const isShownElsewhere = hasKeys && options.rootKey !== undefined;
-      return isShownElsewhere ? null : await renewSetupCode(tx, database, rng);
+      return isShownElsewhere ? null : await renewSetupCode(tx, database, clock, rng);
     });
   } finally {
     await database.close();
@@ -143,9 +139,9 @@ async function createKeys(config: NodeConfig, options: InitOptions, clock: Clock
 }
 
 /** Returns null if the node already has operators. */
-async function renewSetupCode(tx: Tx, database: Database, rng: Rng): Promise<string | null> {
+async function renewSetupCode(tx: Tx, database: Database, clock: Clock, rng: Rng): Promise<string | null> {
   if (await new OperatorsRepository(database).hasAny(tx)) return null;
   const code = newSetupCode(rng);
-  await new SettingsRepository(database).save(tx, 'setup-code', hashSetupCode(code));
+  await saveSetupCode(tx, code, clock.now());
   return code;
 }
