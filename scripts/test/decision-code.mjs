@@ -13,6 +13,7 @@ export const DECISION_CODE = Object.freeze(
     'claims/claim-state.ts',
     'claims/vote.ts',
     'inheritance/certificate-time.ts',
+    'inheritance/death-checks.ts',
     'inheritance/heirs-certificate.ts',
     'inheritance/heirs-state.ts',
     'inheritance/heirs-terms.ts',

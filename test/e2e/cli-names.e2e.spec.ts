@@ -68,7 +68,7 @@ describe('when an owner has a backup under each of her names', () => {
       '--date-of-death',
       '2026-01-05',
       '--death-check',
-      'register',
+      'copy',
       '--independent',
     ];
     for (const index of [1, 2]) {
@@ -96,6 +96,9 @@ describe('when an owner has a backup under each of her names', () => {
     await confirm(2);
     await untilFound(claimId, 2);
     expect(await status()).not.toContain('Not searched');
+    const later = ['case', 'confirm-death', claimId, '--death-check', 'original', ...dir(1)];
+    expect((await wardkeep(later)).json.code).toBe('USAGE');
+    expect((await wardkeepText([...later, '--independent'])).stdout).toContain('checked by original after the vote');
   });
 
   it('restores both on one device, with a claim for each name and one meeting with each guardian', async () => {

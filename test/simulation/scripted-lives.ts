@@ -3,6 +3,7 @@ import * as the from './commands/index.js';
 import { checkClaimantMail, checkExtendedWait } from './invariants/cases.js';
 import { checkConditions } from './invariants/conditions.js';
 import { LIFE_EVENT_SCRIPTS } from './life-event-scripts.js';
+import { DEATH_CHECK_LIVES } from './death-check-lives.js';
 import { NAME_LIVES } from './name-lives.js';
 import { concludeClaims } from './random-life.js';
 import { REHEARSAL_LIVES } from './rehearsal-lives.js';
@@ -455,7 +456,7 @@ const FAULTS: Readonly<Record<string, Script>> = {
   ),
 };
 
-const OWNERS = { ...WILL_SCRIPTS, ...REHEARSAL_LIVES, ...NAME_LIVES, ...LIFE_EVENT_SCRIPTS };
+const OWNERS = { ...WILL_SCRIPTS, ...REHEARSAL_LIVES, ...NAME_LIVES, ...DEATH_CHECK_LIVES, ...LIFE_EVENT_SCRIPTS };
 
 export const SCRIPTS: typeof FAULTS = { ...FAULTS, ...OWNERS };
 

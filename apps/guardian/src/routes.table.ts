@@ -83,6 +83,7 @@ export const ROUTE_TABLE: readonly Row[] = [
   ['POST /admin/v1/cases/:claimId/hold | admin | case-officer', api.caseView, 'Delay a release by two weeks'],
   ['POST /admin/v1/cases/:claimId/match | admin | case-officer', api.caseView, 'Match backups and heirs'],
   ['POST /admin/v1/cases/:claimId/name-confirmation | admin | case-officer', api.caseView, 'Confirm a further name'],
+  ['POST /admin/v1/cases/:claimId/death-confirmation | admin | case-officer', api.caseView, 'Confirm a death later'],
   ['POST /admin/v1/cases/:claimId/notes | admin | case-officer', EMPTY, 'Add a note to a case'],
   ['DELETE /admin/v1/cases/:claimId/notes/:noteId | admin | case-officer', EMPTY, 'Delete a note'],
   ['POST /admin/v1/cases/:claimId/override | admin | case-officer', api.caseView, 'Vote to override an owner key'],

@@ -17,7 +17,10 @@ export {
   nameStateOf,
   requireClaimedName,
 } from './inheritance/names.js';
-export { NAME_PROOFS } from './statements/inheritance.js';
+export { deathConfirmationRequest, type DeathConfirmationRequest } from './api/admin/case-actions.js';
+export { findLookupGap, type LookupGap } from './api/admin/case-lookup.js';
+export { effectiveLaterChecks, isMoreThanCopy, type LaterCheck } from './inheritance/death-checks.js';
+export { FULL_DEATH_CHECKS, NAME_PROOFS } from './statements/inheritance.js';
 export { HOLDINGS_AT_ONCE, holdingsBody, holdingsResponse } from './api/peer-versions.js';
 export {
   droppedVersions,

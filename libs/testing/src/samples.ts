@@ -233,6 +233,10 @@ export function sampleStatements(
       nameDigest: claim.body.identityDigest,
       proof: 'marriage-certificate',
     }),
+    'death-confirmation': signAsGuardian(federation, one, 'death-confirmation', {
+      claimId: claim.id,
+      check: 'original',
+    }),
     match: signAsGuardian(federation, one, 'match', {
       claimId: claim.id,
       configId: config.id,

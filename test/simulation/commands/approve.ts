@@ -42,7 +42,7 @@ export async function collectApprovals(life: Life, claim: RealClaim, { by, first
   const wanted = { one: 1, quorum: Math.max(1, size.q - approvers(claim, guardians).length), all: size.n }[by];
   const date = new Date(owner.diedAt ?? claim.openedAt).toISOString().slice(0, 10);
   const name = claim.nameProofs === undefined ? enrolledNameOf(owner) : marriedIdentityOf(owner.name);
-  const death = { names: [name], date, check: 'register', independent: true };
+  const death = { names: [name], date, check: claim.originals === undefined ? 'register' : 'copy', independent: true };
   const vote = { decision: 'approve', ...papersOf(claim), ...(kind === 'inheritance' && { death }) };
   for (const guardian of undecided(life, claim, first).slice(0, wanted)) {
     const approval = await decide(life, { guardian, claim }, 'vote', vote);

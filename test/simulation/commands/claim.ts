@@ -45,7 +45,7 @@ export const claimAsImpostor = command({
 });
 
 type Claimants = Pick<RealClaim, 'kind' | 'claimant'> &
-  Partial<Pick<RealClaim, 'joined' | 'isAppointed' | 'nameProofs'>> & { readonly continues?: RealClaim };
+  Partial<Pick<RealClaim, 'joined' | 'isAppointed' | 'nameProofs' | 'originals'>> & { readonly continues?: RealClaim };
 
 interface Heirs {
   readonly claimant: string;

@@ -34,7 +34,7 @@ const SUBJECTS: readonly (readonly [string, Kind, News])[] = [
 
 const READY = /ready to open|can now finish/;
 const STEPS: readonly (readonly [RegExp, Step])[] = [
-  [/have approved|not confirmed you|needs to join|needs more|No backup was found/, 'approved'],
+  [/have approved|not confirmed you|needs to join|needs more|verify the death|No backup was found/, 'approved'],
   [/waiting period/, 'waiting'],
   [READY, 'ready'],
   [/get your will back/, 'ready'],

@@ -1,7 +1,7 @@
 // The conditions that bind a claim, and whether its claimants and approvals meet them (promise 1).
 import { configsSince, dateOf, lastOf, lineageOf, PERIODS, type Policy, type Will } from './history.js';
 import { isVoid, type Reading } from './keys.js';
-import { namedAt, standingQuorumAt } from './quorums.js';
+import { deathCheckedAt, namedAt, standingQuorumAt } from './quorums.js';
 
 /** Each entry binds until the delay of its successor is over, so the strictest of the result applies. */
 export function sinceOpened<T extends { readonly at: number }>(reading: Reading, entries: readonly T[]): T[] {
@@ -81,5 +81,9 @@ export function approvedAt(reading: Reading): number {
       .filter(({ guardian }) => guardian === match.guardian)
       .map((each) => (each.at > match.at ? each : match)),
   );
-  return Math.max(standingQuorumAt(reading, claim, backed, bound), namedAt(reading, claim, bound));
+  return Math.max(
+    standingQuorumAt(reading, claim, backed, bound),
+    namedAt(reading, claim, bound),
+    deathCheckedAt(claim, backed, bound),
+  );
 }

@@ -121,6 +121,8 @@ export interface Claim {
   readonly rejections: Decision[];
   /** The guardians who have since confirmed her enrolled name. Absent if every approval lists it. */
   readonly nameProofs?: Decision[];
+  /** The guardians who have since seen the original death certificate. Absent unless every approval rests on a copy. */
+  readonly originals?: Decision[];
   readonly matches: Match[];
   readonly holds: Decision[];
   bounces: ItemDecision[];

@@ -42,6 +42,21 @@ export function namedAt(situation: Situation, claim: Claim, bound: Bound): numbe
   return proofs === undefined ? 0 : standingQuorumAt(situation, claim, proofs, bound);
 }
 
+/** When one of those who matched an item had seen more than a copy. No wait starts before (promise 2). */
+export function deathCheckedAt(claim: Claim, matches: readonly Decision[], bound: Bound): number {
+  if (claim.originals === undefined) return 0;
+  const checks = claim.originals
+    .filter(({ at }) => at >= (claim.voidedAt ?? 0))
+    .flatMap((check) =>
+      matches
+        .filter(({ guardian }) => guardian === check.guardian)
+        .map((match) => (match.at > check.at ? match : check)),
+    );
+  const standing = upheld(claim, checks);
+  // Room: as in `standingQuorumAt`.
+  return timeOfNth(bound === 'earliest' && standing.length > 0 ? checks : standing, 1);
+}
+
 /** Whether too few guardians are left to approve. Room: rejections of different epochs may add up or not. */
 export function isRejected({ federation }: Situation, { rejections, openedAt }: Claim, bound: Bound): boolean {
   return configsSince(federation, openedAt).some(

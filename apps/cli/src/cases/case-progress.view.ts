@@ -3,6 +3,8 @@ import {
   type CaseSummary,
   type CaseTaskKind,
   type CaseView,
+  findLookupGap,
+  type LookupGap,
   progressOfCase,
 } from '@wardkeep/protocol/internal';
 import { table } from '../terminal/table.js';
@@ -21,7 +23,7 @@ const STAGES: Readonly<Partial<Record<CaseStage, string>>> = {
 const TASKS: Readonly<Record<CaseTaskKind, string>> = {
   admit: 'admit the claim, if the claimant contacts you',
   vote: 'vote',
-  'check-death': 'verify the death from more than a copy, and vote',
+  'check-death': 'verify the death from more than a copy',
   'confirm-name': 'ask for proof of a name of the deceased that is not searched yet',
   override: 'decide on an override that another guardian has signed',
   match: 'match the backups',
@@ -31,6 +33,21 @@ const TASKS: Readonly<Record<CaseTaskKind, string>> = {
   unlock: 'decide on more guesses, which another guardian has allowed',
 };
 
+const GAPS: Readonly<Record<LookupGap, string>> = {
+  practice: 'A practice claim has no backup',
+  erased: 'The names in this claim were erased, so its backups may no longer be listed',
+  differs: 'This node could not verify the claimed identity, so it has not searched for backups',
+  unapproved: 'Backups are shown once enough guardians have approved',
+  pending: 'This node is still searching for backups',
+};
+
+/** Says why a case lists no backup. */
+export function noBackupText(view: CaseView): string {
+  const gap = findLookupGap(view);
+  if (gap !== null) return GAPS[gap];
+  return `No backup under ${view.heirs === null ? 'this identity' : 'the confirmed names'} is known to this node`;
+}
+
 /** An owner can veto heirs before their claim's status shows it. */
 export const statusOf = (one: CaseSummary): string => (progressOfCase(one).stage === 'vetoed' ? 'vetoed' : one.status);
 
@@ -38,7 +55,8 @@ export const statusOf = (one: CaseSummary): string => (progressOfCase(one).stage
 export function stageLines(one: CaseSummary): string[] {
   const { stage, tasks, waitEndsAt, hasVeto } = progressOfCase(one);
   // A node of an earlier release does not say what an approved claim is waiting for.
-  const meaning = one.progress === undefined ? undefined : STAGES[stage];
+  const isUnknown = one.progress === undefined || (stage === 'approved' && findLookupGap(one) !== null);
+  const meaning = isUnknown ? undefined : STAGES[stage];
   return [
     ...(meaning === undefined ? [] : [meaning]),
     ...(waitEndsAt === null ? [] : [`The waiting period ends ${formatTime(waitEndsAt)}`]),
@@ -79,8 +97,15 @@ function stepsOf(kind: CaseTaskKind, backupIds: readonly string[], view: CaseVie
         ],
       ];
     case 'vote':
-    case 'check-death':
       return [approve];
+    case 'check-death':
+      if (view.ownDecision === null) return [approve];
+      return [
+        [
+          'Check the original death certificate, the register or the issuer. If it shows the same person and date:',
+          `wardkeep case confirm-death ${named} --death-check original --independent`,
+        ],
+      ];
     case 'confirm-name':
       return [
         [

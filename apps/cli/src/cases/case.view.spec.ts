@@ -36,6 +36,23 @@ describe('when a case is printed', () => {
     expect(text).not.toContain('replaced');
   });
 
+  it.each([
+    [{ identityStatus: 'pending' }, 'still searching'],
+    [{ identityStatus: 'differs' }, 'has not searched'],
+    [{ erasedAt: 1 }, 'were erased'],
+  ])('does not deny that a backup exists when %j', (changes, reason) => {
+    const empty = (more: object) => shown(caseOf({ stage: 'approved' }, { backups: [], holdsBackup: false, ...more }));
+    expect(empty({})).toContain('No backup under this identity');
+    expect(empty(changes)).toContain(reason);
+    expect(empty(changes)).not.toMatch(/no backup/i);
+  });
+
+  it('tells an approver who saw a copy to confirm the death, not to vote again', () => {
+    const text = shown(caseOf({ stage: 'matching', tasks: [{ kind: 'check-death', backupIds: [] }] }));
+    expect(text).toContain('wardkeep case confirm-death');
+    expect(text).not.toContain('case approve');
+  });
+
   it('shows both dates of a renamed backup', () => {
     const text = shown(caseOf(null, { backups: [{ ...BACKUP, firstEnrolledAt: FEDERATIONS, enrolledAt: OWNERS }] }));
     expect(text).toContain(

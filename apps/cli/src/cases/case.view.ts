@@ -10,7 +10,7 @@ import { describeReason } from '../claims/claim.view.js';
 import { executorsOf } from '../inheritance/case-people.js';
 import { heirsBackupLines, heirsCaseLines } from '../inheritance/case.view.js';
 import { formatTime } from '../terminal/time.js';
-import { nextStepLines, stageLines, statusOf } from './case-progress.view.js';
+import { nextStepLines, noBackupText, stageLines, statusOf } from './case-progress.view.js';
 import { enrolmentLines } from './enrolment.view.js';
 import { willLines } from './will.view.js';
 
@@ -43,12 +43,11 @@ export function caseLines(view: CaseView): string[] {
       ? []
       : ['  A guardian signed conflicting statements on this claim; the evidence is stored']),
     ...votes.map(voteLine),
+    ...(view.heirs?.laterChecks ?? []).map(({ name, check }) => `  ${name}: death checked by ${check} after the vote`),
     ...view.overrides.map(overrideLine),
     ...backups.flatMap((backup) => [...backupLines(backup, isOver), ...heirsBackupLines(backup, named, isOver)]),
     ...(view.wills ?? []).flatMap(willLines),
-    ...(view.holdsBackup || (isOfHeirs && view.heirs?.mayMatch !== true)
-      ? []
-      : ['  No backup under this identity is known to this node.']),
+    ...(view.holdsBackup ? [] : [`  ${noBackupText(view)}.`]),
     ...nextStepLines(view),
   ];
 }

@@ -82,7 +82,16 @@ export async function listCases(node: NodeConsole, status: (typeof CASE_FILTERS)
 export async function decide(
   node: NodeConsole,
   claimId: string,
-  route: 'admission' | 'vote' | 'name-confirmation' | 'override' | 'match' | 'will-match' | 'hold' | 'bounce',
+  route:
+    | 'admission'
+    | 'vote'
+    | 'name-confirmation'
+    | 'death-confirmation'
+    | 'override'
+    | 'match'
+    | 'will-match'
+    | 'hold'
+    | 'bounce',
   body: object,
 ): Promise<CommandOutcome> {
   const path = `/admin/v1/cases/${claimId}/${route}`;

@@ -116,6 +116,7 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   IDENTITY_TRUNCATED: 'The machine-readable line may be truncated: type the full name as printed above it.',
   MRZ_MALFORMED:
     'Copy the whole line into one field, with every < and no spaces, and leave the other empty. Or type the names as printed above it. For a backup that was enrolled with a space in this line, leave the space out.',
+  DEATH_CHECK_UNSUPPORTED: 'Ask that guardian to upgrade. Or a guardian who has not voted checks the original.',
   DEATH_NOT_STATED:
     'For an inheritance claim, state how you verified the death with --deceased-file, --date-of-death, --death-check and --independent.',
   VAULT_SHARE_DAMAGED: 'Export the share from the Vultisig app again, and enrol that file.',

@@ -65,6 +65,11 @@ describe('when an operator matches heirs to executors', () => {
     expect(backups[0]?.persons).toEqual([bruno, { personId: 'join', executorDigest }]);
   });
 
+  it('leaves out a backup that names no participant, and matches the others', () => {
+    const { backups } = matchOf(view, { ...baseOptions, backup: ['will', 'wallet'], person: ['a=2'] });
+    expect(backups.map(({ backupId }) => backupId)).toEqual(['wallet']);
+  });
+
   it('matches the claimant if the owner named no executor, and no backup with --none', () => {
     const { backups } = matchOf(view, { ...baseOptions, backup: ['phrase'] });
     expect(backups).toEqual([{ backupId: 'phrase', persons: [{ personId: 'claim', executorDigest: null }] }]);

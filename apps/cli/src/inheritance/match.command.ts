@@ -1,6 +1,14 @@
-import { type CaseView, DEATH_CHECKS, EVIDENCE_KINDS, type MatchRequest } from '@wardkeep/protocol/internal';
+import {
+  type CaseView,
+  DEATH_CHECKS,
+  EVIDENCE_KINDS,
+  findLookupGap,
+  FULL_DEATH_CHECKS,
+  type MatchRequest,
+} from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
+import { noBackupText } from '../cases/case-progress.view.js';
 import { findCase, getCase, CLAIM_ARGUMENT, decide } from '../cases/find-case.js';
 import { CliError } from '../command/cli-error.js';
 import { defineCommand, oneOf, type Session } from '../command/define-command.js';
@@ -46,7 +54,7 @@ export async function readDeath(options: z.output<z.ZodObject<typeof deathFields
   return { names, date, check, independent };
 }
 
-/** `case match|hold`. */
+/** `case match|confirm-death|hold`. */
 export function defineHeirsCommands(group: Command, session: Session): void {
   defineCommand(group, session, {
     usage: 'match <claim>',
@@ -71,10 +79,36 @@ export function defineHeirsCommands(group: Command, session: Session): void {
       seen: z.array(z.string()).min(1),
       person: z.array(z.string()).default([]),
     }),
-    async run({ options: { dir, ...stated }, args: [claim = ''] }) {
+    async run({ options: { dir, ...stated }, args: [claim = ''], terminal }) {
       const node = consoleOf(dir);
       const view = await getCase(node, await findCase(node, claim));
-      return decide(node, view.claimId, 'match', matchOf(view, stated));
+      const request = matchOf(view, stated);
+      const outcome = await decide(node, view.claimId, 'match', request);
+      for (const id of stated.none ? [] : (stated.backup ?? []))
+        if (request.backups.every(({ backupId }) => backupId !== id))
+          terminal.err(`Backup ${id} names nobody in this claim, so your match leaves it out.\n`);
+      return outcome;
+    },
+  });
+
+  defineCommand(group, session, {
+    usage: 'confirm-death <claim>',
+    args: [CLAIM_ARGUMENT],
+    summary: 'record that you have verified the death from more than a copy since your approval',
+    help: 'If the person or the date of death differs from your approval, reject the claim instead.',
+    options: {
+      ...DIR_OPTION,
+      '--death-check <check>': `how you verified the death: ${FULL_DEATH_CHECKS.join(', ')}`,
+      '--independent': 'you verified it yourself, without relying on the claimant or another guardian',
+    },
+    schema: z.strictObject({
+      dir: dirField,
+      deathCheck: oneOf(FULL_DEATH_CHECKS),
+      independent: z.literal(true, 'is required'),
+    }),
+    async run({ options: { dir, deathCheck: check, independent }, args: [claim = ''] }) {
+      const node = consoleOf(dir);
+      return decide(node, await findCase(node, claim), 'death-confirmation', { check, independent });
     },
   });
 
@@ -114,7 +148,11 @@ export function matchOf(view: CaseView, { backup, none, seen, person }: MatchOpt
   const personsFor = personsIn(view, person);
   // Without enough approvals the node lists no backups, and reports that itself.
   const selected = none || view.heirs?.mayMatch !== true ? [] : selectBackups(view, backup);
-  const backups = selected.map((backupId) => ({ backupId, persons: personsFor(backupId) }));
+  const backups = selected
+    .map((backupId) => ({ backupId, persons: personsFor(backupId) }))
+    .filter(({ persons }) => persons.length > 0);
+  if (selected.length > 0 && backups.length === 0)
+    throw new CliError('USAGE', "no claimant's name matches an executor's: map them with --person");
   return { seen: papers, backups } as MatchRequest;
 }
 
@@ -124,8 +162,9 @@ function parseEvidenceKind(kind: string) {
   return found;
 }
 
-function selectBackups({ backups }: CaseView, named: readonly string[] | undefined): readonly string[] {
-  const known = new Set<string>(backups.map(({ backupId }) => backupId));
+function selectBackups(view: CaseView, named: readonly string[] | undefined): readonly string[] {
+  const known = new Set<string>(view.backups.map(({ backupId }) => backupId));
+  if (known.size === 0 && findLookupGap(view) !== null) throw new CliError('USAGE', noBackupText(view));
   if (named !== undefined) {
     const unknown = named.find((backupId) => !known.has(backupId));
     if (unknown === undefined) return named;
@@ -162,13 +201,11 @@ function personsIn(view: CaseView, typed: readonly string[]) {
     const asked = (versions.find(({ isSuperseded }) => !isSuperseded) ?? versions.at(-1))?.heirs?.named ?? [];
     // If no executor is named, anyone with the phrase may claim, but the match still lists the claimant.
     if (asked.length === 0) return [{ personId: view.claimId, executorDigest: null }];
-    const persons = participants.flatMap(({ personId }): Person[] => {
+    return participants.flatMap(({ personId }): Person[] => {
       const as = stated.get(personId);
       if (as === null) return [{ personId, executorDigest: null }];
       const one = asked.find(({ digest, sameAs }) => (as === undefined ? sameAs === personId : as.digests.has(digest)));
       return one === undefined ? [] : [{ personId, executorDigest: one.digest }];
     });
-    if (persons.length > 0) return persons;
-    throw new CliError('USAGE', "no claimant's name matches an executor's: map them with --person");
   };
 }

@@ -42,7 +42,7 @@ const COVERED = {
   ],
   shareFiles: ['makeShareFile', 'recordShareFile', 'scheduleShareFiles'],
   cases: ['createAdmissionCode', 'practise', 'tellDeath', 'admit', 'assign', 'addNote', 'removeNote'],
-  decisions: ['vote', 'unlock', 'override', 'confirmName', 'hold', 'match', 'bounce', 'matchWill'],
+  decisions: ['vote', 'unlock', 'override', 'confirmName', 'confirmDeath', 'hold', 'match', 'bounce', 'matchWill'],
   health: ['scrub', 'setAutomaticRepair', 'repair'],
   rollback: ['claimInstance'],
   reshare: [
@@ -304,15 +304,20 @@ describeOnPostgres('when requests alternate between two processes of one guardia
 
       const maiden = { ...HEIR, givenNames: 'Ada' };
       const heirs = await openClaim({ heir: { identity: HEIR, otherNames: [maiden] } });
-      await approve(heirs, { ...APPROVE, death: { ...DEATH, date: new Date().toISOString().slice(0, 10) } });
+      await approve(heirs, {
+        ...APPROVE,
+        death: { ...DEATH, check: 'copy', date: new Date().toISOString().slice(0, 10) },
+      });
       const seen = ['death', 'identity', 'appointment'].map((kind) => ({ kind, digest: null }));
       const backups = [{ backupId, persons: [{ personId: heirs, executorDigest: null }] }];
       await ada.act('match', { seen, backups }, { params: [heirs] });
       await ada.act('confirmName', { identity: maiden, proof: 'civil-record' }, { params: [heirs] });
+      await ada.act('confirmDeath', { check: 'original', independent: true }, { params: [heirs] });
       await ada.act('hold', { reason: 'a second will' }, { params: [heirs] });
       expect((await ada.read(`/cases/${heirs}`)).heirs).toMatchObject({
         names: [{ isSearched: true }, { isSearched: false, confirmedBy: [expect.any(Number)] }],
         matches: [{}],
+        laterChecks: [{ check: 'original' }],
         holds: [{ reason: 'a second will' }],
       });
       await ada.act('bounce', { backupId }, { params: [heirs] });

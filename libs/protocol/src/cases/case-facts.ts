@@ -3,6 +3,7 @@ import type { BackupState, KnownVote } from '../claims/backup-state.js';
 import type { ClaimKind } from '../claims/claim-rules.js';
 import type { ClaimState } from '../claims/claim-state.js';
 import type { Ballot } from '../claims/vote.js';
+import type { LaterCheck } from '../inheritance/death-checks.js';
 import type { Match } from '../inheritance/heirs-certificate.js';
 import type { HeirsTerms } from '../inheritance/heirs-terms.js';
 import type { NameState } from '../inheritance/names.js';
@@ -42,6 +43,8 @@ export interface CaseFacts extends Pick<ClaimState, 'status' | 'approvedAt' | 'd
   /** The claimed names of the deceased. */
   readonly names?: readonly NameState[];
   readonly matches: readonly Match[];
+  /** From `effectiveLaterChecks`. */
+  readonly laterChecks?: readonly LaterCheck[] | undefined;
   readonly joins: readonly { readonly id: string; readonly knownAt: number }[];
   readonly backups: readonly CaseBackupFacts[];
   /** How many backups owners have vetoed before the votes that let heirs' backups be evaluated. */

@@ -10,6 +10,7 @@ import {
   ballotsWith,
   DAY,
   JOIN,
+  laterCheckBy,
   matchBy,
   NAME,
   NOTARY,
@@ -69,7 +70,7 @@ function seen(scenario: Scenario): string {
 
 const OPEN: Scenario = { status: 'open', approvedAt: null, votes: [], backups: [] };
 const MATCHED = QUORUM.map((index) => matchBy(index));
-const COPIES = QUORUM.map((index) => approvalBy(index, { check: 'copy' }));
+const COPIES = QUORUM.map((index) => approvalBy(index, { check: 'copy' }, FIRST, 0));
 const own = (changes: object, ...others: Match[]): Scenario => ({ matches: [matchBy(1, changes), ...others] });
 const BOTH = naming([CLAIM_ID, NOTARY], [JOIN, SPOUSE]);
 const guesses = (left: number, ...unlocks: [number, number][]) => ({
@@ -102,7 +103,19 @@ describe("a guardian's view of a case", () => {
     ['approvers who disagree on a backup', { self: N, ...own({ backups: [] }, matchBy(2)) }, 'matching vote'],
     ["a namesake's backup", { self: N, ...own({ backups: [] }) }, 'matching'],
     ['a death seen only in copies', { self: N, votes: COPIES, matches: MATCHED }, 'matching check-death'],
-    ['a death seen only in copies, when its own vote is final', { votes: COPIES, matches: MATCHED }, 'matching'],
+    ['a death that it saw only in a copy', { votes: COPIES, matches: MATCHED }, 'matching check-death'],
+    ['a copy, for a backup that it left out', { votes: COPIES, ...own({ backups: [] }) }, 'matching'],
+    ['a copy that another has confirmed', { votes: COPIES, ...own({}), laterChecks: [laterCheckBy(2)] }, 'matching'],
+    [
+      'an original that only a guardian without a match saw',
+      { votes: [...COPIES, approvalBy(N)], matches: MATCHED },
+      'matching check-death',
+    ],
+    [
+      'a join after it left a backup out',
+      { ...own({ backups: [] }), joins: [{ id: JOIN, knownAt: SIGNED_AT + 1 }] },
+      'matching rematch',
+    ],
     ['its own match', own({}), 'matching'],
     ['a join after its match', { ...own({}), joins: [{ id: JOIN, knownAt: SIGNED_AT + 1 }] }, 'matching rematch'],
     ['a join that it left out', { ...own({}), joins: [{ id: JOIN, knownAt: SIGNED_AT }] }, 'matching'],

@@ -1,12 +1,12 @@
 /** What one guardian can do for a backup that lacks the heirs' certificate, or a name that is not searched. */
 import { tallyBallot } from '../claims/vote.js';
+import { isMoreThanCopy } from '../inheritance/death-checks.js';
 import {
   agreedNames,
   approvalsForHeirs,
   effectiveMatches,
   hasSeen,
   isAppointed,
-  isMoreThanCopy,
   type Match,
 } from '../inheritance/heirs-certificate.js';
 import type { HeirsTerms } from '../inheritance/heirs-terms.js';
@@ -38,18 +38,25 @@ export function findHeirsTask(facts: CaseFacts, backup: CaseBackupFacts, terms: 
   const { needed, barred } = approvalsForHeirs(terms, ballot.config);
   if (self === null || barred.has(self)) return null;
   const matches = [...effectiveMatches(facts.matches).values()];
-  if (facts.ownDecision === 'approve') {
-    const own = matches.find(({ by }) => by.index === self);
-    return own === undefined ? { kind: 'match', occasion: '' } : findRepeat(facts, backup, terms, own, matches);
-  }
   const declined = matches.filter((match) => personsIn(match, backup.backupId) === undefined);
-  // Everyone who has looked at it takes it for a namesake's, so it is no reason to call in more guardians.
-  if (matches.length > 0 && declined.length === matches.length) return null;
   const willing = [...tallyBallot(ballot, claimId).approvals.values()].filter(
     ({ guardian }) => !barred.has(guardian) && !declined.some(({ by }) => by.index === guardian),
   );
-  // An approval cannot be amended, so only a guardian that has not voted can add a better check of the death.
-  if (willing.length > 0 && !willing.some(isMoreThanCopy)) return { kind: 'check-death', occasion: '' };
+  const byCopy = willing.filter((approval) => !isMoreThanCopy(approval, facts.laterChecks));
+  const hasOnlyCopies = willing.length > 0 && byCopy.length === willing.length;
+  if (facts.ownDecision === 'approve') {
+    const own = matches.find(({ by }) => by.index === self);
+    if (own === undefined) return { kind: 'match', occasion: '' };
+    // An approver that saw the original may never match.
+    const isUnchecked = hasOnlyCopies || backup.state.heirs?.refusal?.code === 'DEATH_UNCHECKED';
+    const canHelp = isUnchecked && byCopy.some(({ guardian }) => guardian === self);
+    return (
+      findRepeat(facts, backup, terms, own, matches) ?? (canHelp ? { kind: 'check-death', occasion: 'later' } : null)
+    );
+  }
+  // Everyone who has looked at it takes it for a namesake's, so it is no reason to call in more guardians.
+  if (matches.length > 0 && declined.length === matches.length) return null;
+  if (hasOnlyCopies) return { kind: 'check-death', occasion: '' };
   return willing.length < needed ? { kind: 'vote', occasion: 'more' } : null;
 }
 
@@ -67,10 +74,13 @@ function findRepeat(
   const later = matches.filter(({ body }) => body.issuedAt > signedAt && body.issuedAt <= facts.now);
   const matchedLater = later.flatMap((match) => personsIn(match, backupId) ?? []);
   const persons = personsIn(own, backupId);
+  const joined = terms.asksNamed ? facts.joins.filter(({ knownAt }) => knownAt > signedAt).map(({ id }) => id) : [];
+  // A match omits a backup that names no participant, and whoever has joined since may be its beneficiary.
   if (persons === undefined)
-    return heldSince > signedAt || matchedLater.length > 0 || hasNewName(facts, signedAt) ? again : null;
+    return heldSince > signedAt || matchedLater.length + joined.length > 0 || hasNewName(facts, signedAt)
+      ? again
+      : null;
   if (terms.asksNamed) {
-    const joined = facts.joins.filter(({ knownAt }) => knownAt > signedAt).map(({ id }) => id);
     const newcomers = [...joined, ...matchedLater.map(({ personId }) => personId)];
     if (newcomers.some((id) => !persons.some(({ personId }) => personId === id))) return again;
   }

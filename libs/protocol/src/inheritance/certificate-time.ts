@@ -2,6 +2,7 @@
 import type { KnownVote } from '../claims/backup-state.js';
 import { tallyBallot, type Ballot } from '../claims/vote.js';
 import type { GuardianIndex } from '../membership/federation-size.js';
+import type { LaterCheck } from './death-checks.js';
 import { effectiveMatches, heirsCertificate, type Match } from './heirs-certificate.js';
 import type { HeirsTerms } from './heirs-terms.js';
 import { waitingSince, type Certified } from './waiting.js';
@@ -14,6 +15,8 @@ export interface CertificateHistory {
   readonly matches: readonly Match[];
   /** When this node accepted each match, by statement id. Without it, only `certified` statements date the certificate. */
   readonly matchedAt?: ReadonlyMap<string, number>;
+  /** From `effectiveLaterChecks`. */
+  readonly laterChecks?: readonly LaterCheck[] | undefined;
   /** The `certified` statements for this backup. */
   readonly certified: readonly Certified[];
   readonly terms: HeirsTerms;
@@ -65,14 +68,21 @@ function attestedAt({ ballots, certified, self }: CertificateHistory, epoch: num
 function formedAt(facts: CertificateHistory, timeOf: (knownAt: number, issuedAt: number) => number): number {
   const ofVote = ({ vote, knownAt }: KnownVote): number => timeOf(knownAt, vote.statement.body.issuedAt);
   const ofMatch = ({ id, body }: Match): number => timeOf(facts.matchedAt?.get(id) ?? body.issuedAt, body.issuedAt);
+  // One guardian's check completes a certificate, so the date that it gives must not move the start of the wait.
+  const { laterChecks: checks = [] } = facts;
   const holdsAt = (time: number): boolean => {
     const matches = effectiveMatches(facts.matches.filter((match) => ofMatch(match) <= time));
+    const laterChecks = checks.filter(({ knownAt }) => knownAt <= time);
     return facts.ballots.some(({ config, votes: all }) => {
       const votes = all.filter((each) => each.vote.decision === 'reject' || ofVote(each) <= time);
-      return heirsCertificate({ ...facts, ballot: { config, votes }, matches }).allowed;
+      return heirsCertificate({ ...facts, ballot: { config, votes }, matches, laterChecks }).allowed;
     });
   };
-  const changes = new Set([...facts.ballots.flatMap(({ votes }) => votes.map(ofVote)), ...facts.matches.map(ofMatch)]);
+  const changes = new Set([
+    ...facts.ballots.flatMap(({ votes }) => votes.map(ofVote)),
+    ...facts.matches.map(ofMatch),
+    ...checks.map(({ knownAt }) => knownAt),
+  ]);
   const times = [...changes].sort((a, b) => a - b);
   return Math.min(...times.slice(times.findLastIndex((time) => !holdsAt(time)) + 1));
 }

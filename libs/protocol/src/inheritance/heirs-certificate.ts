@@ -8,6 +8,7 @@ import type { SealedConfig } from '../membership/config.js';
 import type { GuardianIndex } from '../membership/federation-size.js';
 import type { GuardianStatement } from '../membership/guardian-statement.js';
 import { rejection, type Verdict } from '../verdict.js';
+import { isMoreThanCopy, type LaterCheck } from './death-checks.js';
 import type { HeirsTerms } from './heirs-terms.js';
 import { confirmedNames } from './names.js';
 
@@ -23,6 +24,8 @@ interface CertificateFacts {
   readonly ballot: Ballot<{ readonly vote: Vote }>;
   /** From {@link effectiveMatches}. */
   readonly matches: ReadonlyMap<GuardianIndex, Match>;
+  /** From `effectiveLaterChecks`. */
+  readonly laterChecks?: readonly LaterCheck[] | undefined;
   readonly terms: HeirsTerms;
 }
 
@@ -91,7 +94,7 @@ export function heirsCertificate(facts: CertificateFacts): Verdict<MissingCode, 
       seenBy,
     );
   }
-  if (!complete.some(({ approval }) => isMoreThanCopy(approval)))
+  if (!complete.some(({ approval }) => isMoreThanCopy(approval, facts.laterChecks)))
     return rejection('DEATH_UNCHECKED', 'no guardian has verified the death from more than a copy');
   const persons = personsIn(complete, needed, terms);
   if (terms.asksNamed && !persons.has(claimId))
@@ -142,8 +145,6 @@ export function hasSeen({ body: { seen } }: Match, { papers, isThroughRecovery }
 
 export const isAppointed = (kinds: ReadonlySet<string>): boolean =>
   kinds.has('appointment') || kinds.has('court-order');
-
-export const isMoreThanCopy = ({ statement }: Approval): boolean => statement.body.death?.check !== 'copy';
 
 /**
  * Returns the participants on whose identity enough guardians agree. A stand-in counts only with proof of appointment.

@@ -27,11 +27,11 @@ export interface HeirsFacts extends Omit<WaitingFacts, 'since' | 'hasStandIn'>, 
  * its votes and matches remain effective.
  */
 export function heirsBackupState(facts: HeirsFacts): BackupState & { readonly heirs: HeirsProgress } {
-  const { claimId, backupId, ballots, terms, now } = facts;
+  const { claimId, backupId, ballots, terms, laterChecks, now } = facts;
   const matches = effectiveMatches(facts.matches);
   const tried = ballots.map((ballot) => ({
     ballot,
-    verdict: heirsCertificate({ claimId, backupId, terms, ballot, matches }),
+    verdict: heirsCertificate({ claimId, backupId, terms, ballot, matches, laterChecks }),
   }));
   const found = tried.find(({ verdict }) => verdict.allowed) ?? tried.at(-1);
   if (found === undefined) throw new Error('membership has no current config');

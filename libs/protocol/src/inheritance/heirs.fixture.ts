@@ -7,6 +7,7 @@ import type { KnownPolicy } from '../backups/applicable-policies.js';
 import { FIRST, guardianStatement, type Federation } from '../membership/members.fixture.js';
 import { verifyGuardianStatement } from '../membership/guardian-statement.js';
 import type { InheritancePolicy } from '../statements/backups.js';
+import type { LaterCheck } from './death-checks.js';
 import type { Match } from './heirs-certificate.js';
 import type { HeirsTerms } from './heirs-terms.js';
 import type { Certified } from './waiting.js';
@@ -60,6 +61,11 @@ export function matchBy(index: number, changes: object = {}, federation: Federat
     ...changes,
   };
   return verifyGuardianStatement(guardianStatement(config, index, 'match', fields), 'match', membership);
+}
+
+export function laterCheckBy(index: number, knownAt = NOW, { config, membership } = FIRST): LaterCheck {
+  const text = guardianStatement(config, index, 'death-confirmation', { claimId: CLAIM_ID, check: 'original' });
+  return { confirmation: verifyGuardianStatement(text, 'death-confirmation', membership), knownAt };
 }
 
 export function certifiedBy(index: number, at: number, votes: readonly KnownVote[], federation = FIRST): Certified {

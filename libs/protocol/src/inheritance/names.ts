@@ -42,10 +42,13 @@ export function requireClaimedName({ nameDigest }: Body<'name-confirmation'>, cl
     throw new ProtocolError('WRONG_SUBJECT', 'the claim does not give this name for a deceased');
 }
 
+/** A thief may have signed whatever precedes a reshare for theft. */
+export const firstTrustedEpoch = (ballots: NameFacts['ballots']): number =>
+  ballots.findLast(({ config }) => config.statement.body.afterTheft)?.config.epoch ?? 0;
+
 /** Counts the guardians whose standing approval lists a name, or who approve and have confirmed it since. */
 export function nameStateOf(digest: string, { claimId, ballots, confirmations }: NameFacts): NameState {
-  // A thief may have signed whatever precedes a reshare for theft.
-  const trustedSince = ballots.findLast(({ config }) => config.statement.body.afterTheft)?.config.epoch ?? 0;
+  const trustedSince = firstTrustedEpoch(ballots);
   const relevant = confirmations.filter(
     ({ confirmation: { body, by } }) =>
       body.claimId === claimId && body.nameDigest === digest && by.epoch >= trustedSince,

@@ -3,8 +3,8 @@ import type { KnownPolicy } from '../backups/applicable-policies.js';
 import { LIMITS } from '../limits.js';
 import type { Membership } from '../membership/membership.js';
 import type { ClaimedVersion } from '../owner/derive-claim.js';
-import type { ClaimRecord } from '../owner/records.js';
-import { effectiveMatches, heirsCertificate, type Match } from './heirs-certificate.js';
+import type { ClaimRecord, HeirsRecord } from '../owner/records.js';
+import { effectiveMatches, heirsCertificate } from './heirs-certificate.js';
 import { heirsTerms, looserForHeirs, policiesForHeirs, type HeirsTerms } from './heirs-terms.js';
 
 /** Times are milliseconds since 1970. */
@@ -68,12 +68,12 @@ export function namedSince(
  */
 export function findLaterClaim(
   { backupId, on, path, policies, state, deletedAt }: ClaimedVersion,
-  claim: Pick<ClaimRecord, 'claimId' | 'openedAt' | 'ballots'> & { readonly matches: readonly Match[] },
+  claim: Pick<ClaimRecord, 'claimId' | 'openedAt' | 'ballots'> & Pick<HeirsRecord, 'matches' | 'laterChecks'>,
   membership: Membership,
 ): { readonly claimAgainAt: number; readonly missing: string } | null {
   const code = state.heirs?.refusal?.code ?? '';
   if (deletedAt !== null || on !== 'inheritance' || !BY_CONDITIONS.has(code)) return null;
-  const facts = { claimId: claim.claimId, backupId, matches: effectiveMatches(claim.matches) };
+  const facts = { ...claim, backupId, matches: effectiveMatches(claim.matches) };
   const isOvercome = (terms: HeirsTerms): boolean =>
     claim.ballots
       .map((ballot) => heirsCertificate({ ...facts, ballot, terms }))

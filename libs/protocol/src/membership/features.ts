@@ -3,6 +3,7 @@
 /** The first release with each feature, as major and minor version. */
 const FIRST_RELEASES = {
   addedNames: [0, 6],
+  deathConfirmation: [0, 7],
   rehearsal: [0, 6],
   willTakeOver: [0, 6],
 } as const;

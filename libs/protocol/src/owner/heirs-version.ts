@@ -77,6 +77,7 @@ export function heirsVersionState(
     now,
     matches: heirs.matches,
     matchedAt: heirs.matchedAt,
+    laterChecks: heirs.laterChecks,
     namedAt: heirs.namedAt?.get(version.manifestId),
     certified: heirs.certified.filter(({ body }) => body.backupId === backupId),
     joinedAt: joinedAt(membership, self),

@@ -4,6 +4,7 @@ import type { KnownVote } from '../claims/backup-state.js';
 import type { ClaimKind } from '../claims/claim-rules.js';
 import type { ClaimStatus } from '../claims/claim-state.js';
 import type { Ballot } from '../claims/vote.js';
+import type { LaterCheck } from '../inheritance/death-checks.js';
 import type { Match } from '../inheritance/heirs-certificate.js';
 import type { Certified, KnownHold } from '../inheritance/waiting.js';
 import type { GuardianIndex } from '../membership/federation-size.js';
@@ -131,6 +132,8 @@ export interface HeirsRecord {
   readonly matchedAt: ReadonlyMap<string, number>;
   /** By manifest id: when q guardians had confirmed the name that the version is under. */
   readonly namedAt?: ReadonlyMap<string, number>;
+  /** From `effectiveLaterChecks`. */
+  readonly laterChecks?: readonly LaterCheck[] | undefined;
   readonly certified: readonly Certified[];
   readonly holds: readonly KnownHold[];
   /** By backup id: when one of the owner's channels accepted this node's warning of the certificate. */

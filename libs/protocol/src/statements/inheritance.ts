@@ -42,6 +42,18 @@ export const nameConfirmation = defineStatement('name-confirmation', 'guardian',
   proof: z.enum(NAME_PROOFS),
 });
 
+/** The checks of a death that are more than a copy. */
+export const FULL_DEATH_CHECKS = ['issuer', 'register', 'original'] as const;
+
+/**
+ * A guardian whose approval rests on a copy has since verified the same death from more. It counts for as long as that
+ * guardian approves the claim.
+ */
+export const deathConfirmation = defineStatement('death-confirmation', 'guardian', {
+  claimId: statementIdField,
+  check: z.enum(FULL_DEATH_CHECKS),
+});
+
 /** A document that a guardian has examined, on paper or as uploaded evidence. */
 const seenPaper = z.strictObject({
   /** The fact that the document proves. */

@@ -58,6 +58,7 @@ export const STATEMENT_SCHEMAS = Object.freeze({
   vote: claims.vote,
   join: inheritance.join,
   'name-confirmation': inheritance.nameConfirmation,
+  'death-confirmation': inheritance.deathConfirmation,
   match: inheritance.match,
   certified: inheritance.certified,
   hold: inheritance.hold,

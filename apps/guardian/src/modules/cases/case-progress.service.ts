@@ -13,7 +13,7 @@ import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';
 import type { BackupSnapshot, ClaimSnapshot, ItemSnapshot } from '../claims/status/claim-snapshot.js';
 import { ClaimStatusService } from '../claims/status/claim-status.service.js';
-import { inheritanceFactsOf } from '../inheritance/inheritance-facts.js';
+import { inheritanceFactsOf, laterChecksOf } from '../inheritance/inheritance-facts.js';
 import { InheritanceIdentityService } from '../inheritance/inheritance-identity.service.js';
 import { GuessCounterService } from '../release/attempts/guess-counter.service.js';
 import { acceptedOf } from '../statements/accepted-statements.js';
@@ -49,8 +49,11 @@ export class CaseProgressService {
       self: self ?? null,
       ownDecision: decisionOf(snapshot, self),
       ballots,
-      names: state.approvedAt === null ? [] : await this.people.listNames(snapshot),
+      // Before the lookup, finding no backup is no reason to ask for another name.
+      names:
+        state.approvedAt === null || claim.identity_status === 'pending' ? [] : await this.people.listNames(snapshot),
       matches,
+      laterChecks: laterChecksOf(snapshot),
       joins: joins.map(({ id, received_at: knownAt }) => ({ id, knownAt })),
       backups: [
         ...(await Promise.all(claimable.map((backup) => this.backupFactsOf(backup, snapshot)))),

@@ -114,6 +114,7 @@ export class CasesService {
   ): Promise<Omit<CaseSummary, 'lastNote'>> {
     const { claim, state, ballot, tally, membership } = snapshot;
     const { approvals, rejecters } = tally;
+    const ownDecision = decisionOf(snapshot, this.tasks.findOwnIndex(membership));
     const status = shownStatusOf(snapshot);
     const { tasks, ...progress } = await this.tasks.progressOf(snapshot);
     return {
@@ -129,8 +130,8 @@ export class CasesService {
       approvals: approvals.size,
       rejections: rejecters.size,
       approvalsNeeded: ballot.config.size.approvalThreshold,
-      ownDecision: decisionOf(snapshot, this.tasks.findOwnIndex(membership)),
-      needsVote: tasks.some(({ kind }) => kind === 'vote' || kind === 'check-death'),
+      ownDecision,
+      needsVote: ownDecision === null && tasks.some(({ kind }) => kind === 'vote' || kind === 'check-death'),
       isUnadmitted: progress.stage === 'unadmitted',
       progress: { ...progress, tasks: tasks.map(({ kind, backupIds }) => ({ kind, backupIds })) },
       delayEndsAt: state.delayEndsAt,

@@ -22,7 +22,7 @@ import { ClaimIdentityService } from '../claims/identity/claim-identity.service.
 import type { ClaimSnapshot, BackupSnapshot } from '../claims/status/claim-snapshot.js';
 import { InvitesRepository } from '../federation/invites/invites.repository.js';
 import { BounceService } from '../inheritance/bounce.service.js';
-import { inheritanceFactsOf } from '../inheritance/inheritance-facts.js';
+import { inheritanceFactsOf, laterChecksOf } from '../inheritance/inheritance-facts.js';
 import { InheritanceIdentityService } from '../inheritance/inheritance-identity.service.js';
 import { signerOf } from './decision-views.js';
 import { ExecutorNameService } from './executor-name.service.js';
@@ -85,6 +85,12 @@ export class InheritanceCaseService {
         const { issuedAt, seen, backups } = body;
         return { id, ...signerOf(by, membership), issuedAt, seen, backups, counts: matchesInForce.has(id) };
       }),
+      laterChecks: laterChecksOf(snapshot).map(({ confirmation: { id, by, body } }) => ({
+        id,
+        ...signerOf(by, membership),
+        issuedAt: body.issuedAt,
+        check: body.check,
+      })),
       holds: holds.map(({ hold: { id, by, body }, knownAt }) => {
         const until = knownAt + LIMITS.holdSeconds * 1000;
         return { id, ...signerOf(by, membership), issuedAt: body.issuedAt, reason: body.reason, until };

@@ -1,6 +1,8 @@
 import { Controller, HttpCode, Post } from '@nestjs/common';
 import {
   type CaseView,
+  type DeathConfirmationRequest,
+  deathConfirmationRequest,
   type NameConfirmationRequest,
   nameConfirmationRequest,
   type StatementId,
@@ -10,6 +12,7 @@ import {
 } from '@wardkeep/protocol/internal';
 import { Access, Operator, type OperatorCaller, StepUp, ZodBody, ZodParam } from '../../platform/http/index.js';
 import { VoteService } from '../claims/voting/vote.service.js';
+import { DeathConfirmationService } from '../inheritance/death-confirmation.service.js';
 import { NameConfirmationService } from '../inheritance/name-confirmation.service.js';
 import { CaseNotesService } from './case-notes.service.js';
 import { CasesService } from './cases.service.js';
@@ -21,6 +24,7 @@ export class VotesController {
     private readonly votes: VoteService,
     private readonly notes: CaseNotesService,
     private readonly names: NameConfirmationService,
+    private readonly deaths: DeathConfirmationService,
   ) {}
 
   @Access({ listener: 'admin', role: 'case-officer' })
@@ -46,6 +50,19 @@ export class VotesController {
     @Operator() operator: OperatorCaller,
   ): Promise<CaseView> {
     await this.names.confirm(claimId, body, operator);
+    return this.cases.get(claimId);
+  }
+
+  @Access({ listener: 'admin', role: 'case-officer' })
+  @HttpCode(200)
+  @StepUp()
+  @Post('cases/:claimId/death-confirmation')
+  async confirmDeath(
+    @ZodParam('claimId', statementIdField) claimId: StatementId,
+    @ZodBody(deathConfirmationRequest) body: DeathConfirmationRequest,
+    @Operator() operator: OperatorCaller,
+  ): Promise<CaseView> {
+    await this.deaths.confirm(claimId, body, operator);
     return this.cases.get(claimId);
   }
 }

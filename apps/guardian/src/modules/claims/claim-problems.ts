@@ -30,6 +30,8 @@ export const claimProblem = defineProblems({
   CLAIM_WITHDRAWN: 403,
   /** Too many claims are open. Ask a guardian for an admission code. */
   CLAIMS_FULL: 503,
+  /** A death can be confirmed after a vote only once every guardian runs 0.7 or later. */
+  DEATH_CHECK_UNSUPPORTED: 409,
   /** This death was already reported recently. */
   DEATH_KNOWN: 409,
   /** An approval of an inheritance claim must state how the death was verified. */

@@ -1,7 +1,7 @@
 // The inheritance part of the response to a claim query.
 import { type ClaimQueryResponse, MAX_JOINS_PER_RESPONSE, LIMITS, findLaterClaim } from '@wardkeep/protocol/internal';
 import type { KnownFacts, ClaimSnapshot } from '../claims/status/claim-snapshot.js';
-import { inheritanceFactsOf } from './inheritance-facts.js';
+import { inheritanceFactsOf, laterChecksOf } from './inheritance-facts.js';
 
 /** Whether a session key belongs to an heir who joined the claim. */
 export const hasJoined = (facts: KnownFacts, key: string): boolean =>
@@ -11,7 +11,13 @@ export const hasJoined = (facts: KnownFacts, key: string): boolean =>
 export function heirsProgressOf(snapshot: ClaimSnapshot): NonNullable<ClaimQueryResponse['heirs']> {
   const { claim, facts, backups, ballots, membership } = snapshot;
   const { matches } = inheritanceFactsOf(facts);
-  const decided = { claimId: claim.claim_id, openedAt: claim.opened_at, ballots, matches };
+  const decided = {
+    claimId: claim.claim_id,
+    openedAt: claim.opened_at,
+    ballots,
+    matches,
+    laterChecks: laterChecksOf(snapshot),
+  };
   const progress = backups.flatMap((backup) => {
     const { row, state, isClaimable } = backup;
     if (state.heirs === undefined || !isClaimable) return [];

@@ -9,7 +9,7 @@ import { ClaimIdentityService } from '../claims/identity/claim-identity.service.
 import { ClaimFactsService } from '../claims/status/claim-facts.service.js';
 import type { ClaimContext } from '../claims/status/claim-snapshot.js';
 import { ClaimStatusService } from '../claims/status/claim-status.service.js';
-import { inheritanceFactsOf, nameFactsOf } from './inheritance-facts.js';
+import { inheritanceFactsOf, laterChecksOf, nameFactsOf } from './inheritance-facts.js';
 import { OwnerNotificationRepository } from './owner-notification.repository.js';
 
 /** Loads the inputs of the protocol's `deriveClaim` that only an inheritance claim has. */
@@ -53,7 +53,8 @@ export class HeirsRecordService {
         rows.filter((row) => equalBytes(row.lookup_tag, tag)).map((row) => [row.manifest_id, since] as const),
       ),
     );
-    return { ...inheritanceFactsOf(facts), matchedAt, namedAt, warnedAt, bouncedAt, continues };
+    const laterChecks = laterChecksOf(context);
+    return { ...inheritanceFactsOf(facts), laterChecks, matchedAt, namedAt, warnedAt, bouncedAt, continues };
   }
 
   async #readEarlier(reader: Reads, { claim, membership, focus }: ClaimContext): Promise<HeirsRecord['continues']> {

@@ -1,9 +1,24 @@
-import type { Match, Certified, KnownHold, KnownConfirmation, NameFacts } from '@wardkeep/protocol/internal';
+import {
+  effectiveLaterChecks,
+  type Match,
+  type Certified,
+  type KnownHold,
+  type KnownConfirmation,
+  type LaterCheck,
+  type NameFacts,
+} from '@wardkeep/protocol/internal';
 import type { ClaimContext, KnownFacts } from '../claims/status/claim-snapshot.js';
 import { memoizeAccepted } from '../statements/accepted-statements.js';
 import type { StatementRow } from '../statements/statement.repository.js';
 
-export const INHERITANCE_STATEMENT_TYPES = ['join', 'name-confirmation', 'match', 'certified', 'hold'] as const;
+export const INHERITANCE_STATEMENT_TYPES = [
+  'join',
+  'name-confirmation',
+  'death-confirmation',
+  'match',
+  'certified',
+  'hold',
+] as const;
 
 /** The statements that only an inheritance claim has, each list in order of arrival. */
 interface InheritanceFacts {
@@ -16,6 +31,7 @@ interface InheritanceFacts {
 
 const MAX_MEMOIZED = 1000;
 const readConfirmation = memoizeAccepted('name-confirmation', (confirmation) => confirmation, MAX_MEMOIZED);
+const readLaterCheck = memoizeAccepted('death-confirmation', (confirmation) => confirmation, MAX_MEMOIZED);
 const readMatch = memoizeAccepted('match', (match) => match, MAX_MEMOIZED);
 const readCertified = memoizeAccepted('certified', (certified) => certified, MAX_MEMOIZED);
 const readHold = memoizeAccepted('hold', (hold) => hold, MAX_MEMOIZED);
@@ -32,6 +48,13 @@ export function inheritanceFactsOf({ kindStatements }: KnownFacts): InheritanceF
     certified: ofType('certified').map(readCertified),
     holds: ofType('hold').map((row) => ({ hold: readHold(row), knownAt: row.received_at })),
   };
+}
+
+export function laterChecksOf({ claim, ballots, facts }: ClaimContext): readonly LaterCheck[] {
+  const checks = facts.kindStatements
+    .filter(({ type }) => type === 'death-confirmation')
+    .map((row) => ({ confirmation: readLaterCheck(row), knownAt: row.received_at }));
+  return effectiveLaterChecks(checks, { claimId: claim.claim_id, ballots });
 }
 
 export const nameFactsOf = ({ claim, ballots, facts }: ClaimContext): NameFacts => ({

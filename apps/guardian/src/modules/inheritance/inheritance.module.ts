@@ -3,6 +3,8 @@ import { BackupsModule } from '../backups/backups.module.js';
 import { ClaimsModule } from '../claims/claims.module.js';
 import { BounceService } from './bounce.service.js';
 import { CertifiedHandler } from './certified.handler.js';
+import { DeathConfirmationHandler } from './death-confirmation.handler.js';
+import { DeathConfirmationService } from './death-confirmation.service.js';
 import { DeathNoticeRetentionService } from './death-notices/death-notice-retention.service.js';
 import { DeathNoticeHandler } from './death-notices/death-notice.handler.js';
 import { DeathNoticeRepository } from './death-notices/death-notice.repository.js';
@@ -22,6 +24,7 @@ import { OwnerNotificationRepository } from './owner-notification.repository.js'
 
 const EXPORTED = [
   BounceService,
+  DeathConfirmationService,
   DeathNoticeRepository,
   DeathNoticeService,
   DeathQuestionService,
@@ -37,6 +40,7 @@ const EXPORTED = [
   providers: [
     ...EXPORTED,
     CertifiedHandler,
+    DeathConfirmationHandler,
     DeathNoticeHandler,
     DeathNoticeRetentionService,
     DeathQuestionRepository,

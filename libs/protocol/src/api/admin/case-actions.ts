@@ -11,7 +11,7 @@ import {
   statementIdField,
   timestampField,
 } from '../../statements/fields.js';
-import { hold, match, NAME_PROOFS } from '../../statements/inheritance.js';
+import { FULL_DEATH_CHECKS, hold, match, NAME_PROOFS } from '../../statements/inheritance.js';
 import { idText, type ReadonlyView } from './view.js';
 
 const MAX_DOCUMENTS = 8;
@@ -58,6 +58,13 @@ export type VoteRequest = z.infer<typeof voteRequest>;
 /** POST /admin/v1/cases/:claimId/name-confirmation: a further name of the deceased, as read from a document. */
 export const nameConfirmationRequest = z.strictObject({ identity: typedIdentity, proof: z.enum(NAME_PROOFS) });
 export type NameConfirmationRequest = z.infer<typeof nameConfirmationRequest>;
+
+/** POST /admin/v1/cases/:claimId/death-confirmation: how the guardian has verified the death since it saw a copy. */
+export const deathConfirmationRequest = z.strictObject({
+  check: z.enum(FULL_DEATH_CHECKS),
+  independent: z.literal(true),
+});
+export type DeathConfirmationRequest = z.infer<typeof deathConfirmationRequest>;
 
 /** POST /admin/v1/cases/:claimId/match: states which backups belong to the deceased, and who the heirs are. */
 export const matchRequest = z.strictObject({

@@ -277,6 +277,8 @@ export const caseView = caseSummary.extend({
         }),
       ),
       matches: z.array(matchView),
+      /** Approvers' checks of the death after their votes. */
+      laterChecks: z.array(decision.extend({ check: z.enum(DEATH_CHECKS) })).optional(),
       holds: z.array(decision.extend({ reason: z.string(), until: timestampField })),
       /** Whether q guardians have approved, so that backups may be matched. */
       mayMatch: z.boolean(),

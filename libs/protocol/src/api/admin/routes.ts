@@ -83,6 +83,7 @@ export const ADMIN_ROUTES = Object.freeze({
   match: route('POST', '/cases/:claimId/match'),
   bounce: route('POST', '/cases/:claimId/bounce'),
   confirmName: route('POST', '/cases/:claimId/name-confirmation'),
+  confirmDeath: route('POST', '/cases/:claimId/death-confirmation'),
   hold: route('POST', '/cases/:claimId/hold'),
   assign: route('PUT', '/cases/:claimId/assignee'),
   addNote: route('POST', '/cases/:claimId/notes'),

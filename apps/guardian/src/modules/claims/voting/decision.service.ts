@@ -16,7 +16,9 @@ export class DecisionService {
   /** Stores and shares the statement, updates the claim's status, and writes the audit entry. */
   async record(
     tx: Tx,
-    statement: GuardianStatement<'vote' | 'name-confirmation' | 'override' | 'match' | 'will-match' | 'hold'>,
+    statement: GuardianStatement<
+      'vote' | 'name-confirmation' | 'death-confirmation' | 'override' | 'match' | 'will-match' | 'hold'
+    >,
     operator: OperatorCaller,
     action: string,
     subject: string = statement.body.claimId,
