@@ -103,23 +103,24 @@ describe('when operators sign in and vote', () => {
     await tabTo('Password');
     await page.keyboard.type(PASSWORD);
     await page.keyboard.press('Enter');
-    await expect(page.getByRole('heading', { name: 'Your vote' })).toBeVisible();
-    await tabTo('Undecided');
-    await page.keyboard.press('ArrowRight');
+    const press = async (...names: string[]): Promise<void> => {
+      for (const name of names) {
+        await tabTo(name);
+        await page.keyboard.press('Space');
+      }
+    };
+    await expect(page.getByRole('heading', { name: 'Meet the claimant' })).toBeVisible();
+    await press('Met in person', 'We spoke', 'They read me', 'They seemed', 'Continue');
+    await expect(page.getByRole('heading', { name: 'Check their identity' })).toBeVisible();
     await tabTo('Surname');
     await page.keyboard.type(identity.surname);
     await tabTo('Given names');
     await page.keyboard.type(identity.givenNames);
     await tabTo('Date of birth');
     await page.keyboard.type(identity.dateOfBirth.split('-').reverse().join(''));
-    await tabTo('Met in person');
-    await page.keyboard.press('Space');
-    await tabTo('Passport');
-    await page.keyboard.press('Space');
-    for (const point of ['I spoke', 'Their face', 'They read me', 'They did not seem']) {
-      await tabTo(point);
-      await page.keyboard.press('Space');
-    }
+    await press('Passport', 'Their face', 'Continue');
+    await expect(page.getByRole('heading', { name: 'Your vote' })).toBeVisible();
+    await press('Cannot hold?');
     await tabTo('Or type the verification words');
     await page.keyboard.type(words.join(' '));
     await page.keyboard.press('Enter');
@@ -143,6 +144,7 @@ describe('when operators sign in and vote', () => {
     await passwordOf(dialog).fill(PASSWORD);
     await dialog.getByRole('button', { name: 'Sign in', exact: true }).click();
     await expect(dialog).toBeHidden();
+    await page.goBack();
     expect(await page.getByLabel('Surname').inputValue()).toBe(identity.surname);
   });
 

@@ -15,6 +15,8 @@ import {
   launchChromium,
   Person,
   Reviewer,
+  showDetails,
+  showSigned,
   signIn,
   stepUpIfAsked,
 } from './harness/index.js';
@@ -67,9 +69,11 @@ describe('when two guardians practise', () => {
   it('opens a practice claim, which is marked as a drill', async () => {
     await page.getByRole('link', { name: 'Practise' }).click();
     await page.getByRole('button', { name: 'Open practice claim' }).click();
+    await showDetails(page);
     await expect(page.getByRole('heading', { name: /^PRACTICE, PENELOPE/ })).toBeVisible();
     await expectText('This is a drill');
     await expectText('A practice claim has no backup.');
+    await page.goBack();
   });
 
   it('approves the practice claim like a real one, and shows the waiting period', async () => {
@@ -81,6 +85,7 @@ describe('when two guardians practise', () => {
     await approveCase(other, identity);
     await other.close();
     await approveCase(page, identity);
+    await showSigned(page);
     await expect(page.getByRole('timer')).toBeVisible();
     await reviewer.look(page, 'practice-approved');
     await goTo('Cases');

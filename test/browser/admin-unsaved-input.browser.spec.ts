@@ -3,7 +3,18 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';
 import { claimAs, newIdentity, untilKnown } from '../e2e/claims/index.js';
 import { collectCards, type GuardianNode, RunningFederation, startNewcomers } from '../e2e/harness/index.js';
-import { addOperator, fillApproval, hold, launchChromium, Person, signIn, stepUp } from './harness/index.js';
+import {
+  addOperator,
+  fillApproval,
+  followLink,
+  hold,
+  launchChromium,
+  nextStep,
+  Person,
+  showDetails,
+  signIn,
+  stepUp,
+} from './harness/index.js';
 
 let browser: Browser;
 let federation: RunningFederation;
@@ -12,11 +23,6 @@ let page: Page;
 
 const question = () => page.getByRole('dialog', { name: 'Leave this page?' });
 const answer = (name: string): Promise<void> => question().getByRole('button', { name }).click();
-const choose = (name: string): Promise<void> =>
-  page
-    .locator('label')
-    .filter({ hasText: new RegExp(`^${name}$`) })
-    .click();
 
 beforeAll(async () => {
   [browser, federation] = await Promise.all([
@@ -43,35 +49,36 @@ describe('when a guardian decides on a case', () => {
   });
 
   it('leaves without a prompt when a decision is selected but nothing is typed', async () => {
-    await choose('Reject');
+    await followLink(page, 'Reject');
     await page.getByRole('link', { name: 'Invites' }).click();
     await expect(page.getByRole('heading', { name: 'Invites', exact: true })).toBeVisible();
     await page.goBack();
+    await followLink(page, 'needs your vote');
   });
 
   it('keeps the approval and rejection forms when switching between them', async () => {
     await fillApproval(page, identity);
-    await choose('Reject');
+    await followLink(page, 'Reject');
     await expect(surname()).toBeHidden();
     await page.getByLabel('Comment (optional)').fill('no answer');
-    await choose('Undecided');
-    await choose('Approve');
-    await expect(surname()).toBeVisible();
-    expect(await surname().inputValue()).toBe(identity.surname);
-    expect(await page.getByLabel('Met in person').isChecked()).toBe(true);
-    await choose('Reject');
+    await showDetails(page);
+    await followLink(page, 'Reject');
     expect(await page.getByLabel('Comment (optional)').inputValue()).toBe('no answer');
+    await followLink(page, 'needs your vote');
+    expect(await page.getByLabel('Met in person').isChecked()).toBe(true);
+    await nextStep(page, 'Check their identity');
+    expect(await surname().inputValue()).toBe(identity.surname);
   });
 
   it('asks for confirmation before leaving, and stays on request', async () => {
-    await choose('Undecided');
-    for (const leave of [() => page.goBack(), () => page.getByRole('link', { name: 'Invites' }).click()]) {
+    const backToInbox = () => page.evaluate(() => history.go(-(history.state as { idx: number }).idx));
+    for (const leave of [backToInbox, () => page.getByRole('link', { name: 'Invites' }).click()]) {
       await leave();
       await answer('Stay on this page');
       await expect(question()).toBeHidden();
     }
-    await choose('Approve');
     expect(await surname().inputValue()).toBe(identity.surname);
+    await nextStep(page, 'Your vote');
   });
 
   it('leaves without a prompt once the vote is sent', async () => {

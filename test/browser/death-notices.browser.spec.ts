@@ -10,11 +10,13 @@ import { RunningFederation, waitFor } from '../e2e/harness/index.js';
 import {
   addOperator,
   approveHeirs,
+  fillSecondMeeting,
   findUntranslated,
   hold,
   launchChromium,
   Person,
   Reviewer,
+  showSigned,
   signIn,
   stepUp,
 } from './harness/index.js';
@@ -115,7 +117,7 @@ describe('when a node has its own country checklists', () => {
 
   it('lists them with the built-in ones, and names an invalid file', async () => {
     await write('fr.json', { lines: [{ text: 'Appelez la mairie.', source }] });
-    await page.goto(`${federation.at(1).adminUrl}/#/cases/${claim.claimId}`);
+    await page.goto(`${federation.at(1).adminUrl}/#/cases/${claim.claimId}?show=all`);
     await page.getByLabel('Country').selectOption('FR');
     await expectText('Appelez la mairie.');
     await page.getByLabel('Country').selectOption('CH');
@@ -135,27 +137,27 @@ describe("when a claim is vetoed with the deceased's owner key", () => {
       return (await caseOn(federation, 1, claim.claimId)).backups.length === 1;
     });
     await veto(owner.device, { claimId: claim.claimId, backupId: owner.backupId });
-    await page.getByRole('button', { name: 'Override the owner key' }).click();
-    const backups = section('Backups');
+    await page.getByRole('link', { name: 'Override the owner key' }).click();
+    const backups = page.getByRole('main');
     await expect(backups.getByText(/ 90 days after enough guardians/)).toBeVisible();
-    await typeIdentity(backups, HEIR);
-    await backups.getByLabel('Met in person').check();
-    await backups.getByLabel('Passport').check();
+    await expectText('The owner may be alive');
+    await fillSecondMeeting(page, HEIR);
     const since = backups.getByLabel('Key compromised since');
     expect(await since.inputValue()).toBe(DIED);
     await reviewer.look(page, 'heirs-override');
     await since.fill('2026-11-05');
     await hold(backups, 'Hold to sign override');
+    await showSigned(page);
     await expectText(/^Guardian 1 signed an override .* Compromised since Nov 5, 2026\.$/);
     const { overrides } = await caseOn(federation, 1, claim.claimId);
     expect(overrides).toMatchObject([{ since: Date.parse('2026-11-05') }]);
   });
 
-  it('asks the other approver to sign too, with the form at the top', async () => {
+  it('asks the other approver to sign too, beginning with the evidence', async () => {
     await addOperator(federation.at(2));
     const other = await signIn(people[0]!, federation.at(2), `/cases/${claim.claimId}`);
-    await expect(other.getByText('override to review')).toBeVisible();
-    expect(await other.getByRole('heading', { level: 2 }).first().innerText()).toBe('Override the owner key');
+    await expect(other.getByText('Another guardian says that the owner key is compromised')).toBeVisible();
+    expect(await other.getByRole('heading', { level: 1 }).innerText()).toBe('Override the owner key');
     await reviewer.look(other, 'override-task');
   });
 });

@@ -3,7 +3,20 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Locator, Page } from 'playwright-core';
 import { caseOn, findCase, type TestClaim } from '../e2e/claims/index.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
-import { addOperator, hold, launchChromium, Person, Reviewer, signIn, stepUp } from './harness/index.js';
+import {
+  addOperator,
+  fillApproval,
+  followLink,
+  hold,
+  launchChromium,
+  nextStep,
+  Person,
+  Reviewer,
+  showDetails,
+  showSigned,
+  signIn,
+  stepUp,
+} from './harness/index.js';
 import { claimEstate, DEAD, enrolEstate, HEIR, joinEstate, MARRIED, sendEstateEvidence } from './harness/estate.js';
 
 let browser: Browser;
@@ -70,15 +83,18 @@ describe('when heirs open a claim', () => {
     await page.goto(`${federation.at(1).adminUrl}/#/cases/${claim.claimId}`);
     await expectAtTop(page.getByRole('button', { name: 'Admit claim' }));
     await expectText('Never ask for the secret phrase');
+    await showDetails(page);
     await expect(section('Deceased').getByText(DEAD.givenNames, { exact: true })).toBeVisible();
     await expect(section('Claimant').getByText(HEIR.givenNames, { exact: true })).toBeVisible();
     await expect(section('Claimant').getByText('+41 44 111 11 11')).toBeVisible();
   });
 
   it('asks for a vote after admission, and shows the documents by kind', async () => {
+    await page.goBack();
     await page.getByRole('button', { name: 'Admit claim' }).click();
+    await expectAtTop(page.getByLabel('Met in person'));
+    await showDetails(page);
     await expectText('needs your vote');
-    await expectAtTop(page.locator('label').filter({ hasText: /^Approve$/ }));
     await sendEstateEvidence(claim);
     await expect(page.getByRole('button', { name: 'View' }).nth(1)).toBeVisible();
     const kinds = section('Documents')
@@ -101,24 +117,23 @@ describe('when guardians vote on a death', () => {
   });
 
   it("requires the claimant's and the deceased's identity, and how the death was verified", async () => {
-    await page
-      .locator('label')
-      .filter({ hasText: /^Approve$/ })
-      .click();
-    await typeIdentity(group("1. Claimant's identity"), HEIR);
-    await page.getByLabel('Met in person').check();
-    await page.getByLabel('Passport').check();
-    for (const point of await group('4. Confirm').getByRole('checkbox').all()) await point.check();
+    await followLink(page, 'Check and approve');
+    await fillApproval(page, HEIR, 'Verify the death');
+    await expectText('This file does not match its type');
+    await page.getByRole('button', { name: 'Continue' }).click();
     await expectText('enter who died and when, and confirm how you verified it');
-    await typeIdentity(group('Name on the certificate'), DEAD);
+    await typeIdentity(group('Copy from the death certificate'), DEAD);
     await page.getByLabel('Date of death').fill('2026-01-05');
     await page.getByLabel('I checked the register').check();
-    expect(await page.getByRole('button', { name: 'Hold to approve' }).isDisabled()).toBe(true);
+    await page.getByRole('button', { name: 'Continue' }).click();
+    await expectText('enter who died and when');
     await page.getByLabel('I verified this myself').check();
+    await nextStep(page, 'Your vote');
     await signed('vote', async () => {
       await hold(page, 'Hold to approve');
       await stepUp(page);
     });
+    await showSigned(page);
     const vote = section('Votes').locator('li');
     await expect(vote.getByText(/^Date of death: .*2026.*I checked the register$/)).toBeVisible();
     await expect(vote.getByText('signature verified')).toBeVisible();
@@ -129,7 +144,7 @@ describe('when a quorum has approved', () => {
   /** As guardian 2 says it, which has seen the same. */
   const other = (path: string, body: object) => federation.at(2).post(`/admin/v1/cases/${claim.claimId}/${path}`, body);
 
-  it('asks for the match in the inbox and the navigation, with its form at the top of the case', async () => {
+  it('asks for the match in the inbox and the navigation, and first warns that the owner may be alive', async () => {
     const death = { names: [DEAD], date: '2026-01-05', check: 'copy', independent: true };
     await other('vote', { decision: 'approve', identity: HEIR, method: 'video', documents: ['passport'], death });
     await page.getByRole('link', { name: 'All cases' }).click();
@@ -138,16 +153,20 @@ describe('when a quorum has approved', () => {
     await expect(page.getByRole('navigation').getByLabel('1 case needs your action')).toBeVisible();
     await reviewer.look(page, 'inbox-match');
     await page.goto(`${federation.at(1).adminUrl}/#/waiting`);
-    await expectAtTop(page.getByLabel('This backup belonged to the deceased'));
+    await expectAtTop(page.getByText('The owner may be alive'));
   });
 
   it("shows the owner's plan, preselects the executor of the same name, and signs the match", async () => {
     await expectText('Anyone can enrol under any name');
     await expectText('Call my sister first');
     await expectText('Dora, her sister: +41 44 000 00 03');
-    await expectText('none known (open enrolment');
+    await expectText('none known');
+    await showDetails(page);
     await expectText('More guardians must match this backup to the deceased.');
+    await followLink(page, 'Match backups');
     await page.getByLabel('This backup belonged to the deceased').check();
+    await nextStep(page, 'Identify the beneficiaries');
+    await expect(page.getByRole('list', { name: `Verification words of ${MARRIED.givenNames}` })).toBeVisible();
     const chosen = page.getByLabel('Who is SAMPLE, BRUNO').locator('option:checked');
     expect(await chosen.innerText()).toMatch(/^SAMPLE, BRUNO/);
     await page.getByLabel('Who is NEWMAN, CLARA').selectOption({ index: 2 });
@@ -155,6 +174,7 @@ describe('when a quorum has approved', () => {
     await page.getByLabel('Document 2: proof of death').check();
     await reviewer.look(page, 'heirs-match');
     await signed('match', () => hold(page, 'Hold to sign match'));
+    await showSigned(page);
     await expectText('Guardian 1 matched 1 backup');
   });
 
@@ -170,9 +190,12 @@ describe('when a quorum has approved', () => {
       .matches;
     await other('match', { seen: [...seen, { kind: 'appointment', digest: null }], backups });
     await expectText('More guardians must see all required documents.');
+    await followLink(page, 'Match backups');
+    await nextStep(page, 'Identify the beneficiaries');
     expect(await page.getByLabel('On paper: proof of identity').isChecked()).toBe(true);
     await page.getByLabel('On paper: proof of appointment').check();
     await signed('match', () => hold(page, 'Hold to sign again'));
+    await showSigned(page);
     await expectText('All conditions are met. The waiting period is running.');
     await expectText(/^Until /);
     await expectText('no notification has reached the owner');

@@ -2,7 +2,16 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Locator, Page } from 'playwright-core';
 import { claimAs, newIdentity, untilKnown } from '../e2e/claims/index.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
-import { addOperator, launchChromium, Person, Reviewer, signIn, SIZES, textOfDownload } from './harness/index.js';
+import {
+  addOperator,
+  launchChromium,
+  Person,
+  Reviewer,
+  showDetails,
+  signIn,
+  SIZES,
+  textOfDownload,
+} from './harness/index.js';
 
 interface Notices {
   readonly shown: string[];
@@ -96,6 +105,7 @@ describe('when an operator opens the inbox', () => {
 describe('when operators share a case', () => {
   it('assigns the case and adds a note, and shows both in the inbox', async () => {
     await page.getByRole('link', { name: /^YOUNG/ }).click();
+    await showDetails(page);
     await page.getByLabel('Assigned to').selectOption('nora');
     await page.getByLabel('New note').fill('Calls again at noon');
     await page.getByRole('button', { name: 'Save note' }).click();
@@ -107,6 +117,7 @@ describe('when operators share a case', () => {
     await expect(row.getByText('nora')).toBeVisible();
     await reviewer.look(page, 'inbox-notes');
     await row.getByRole('link').click();
+    await showDetails(page);
   });
 
   it('deletes a note after confirmation', async () => {

@@ -9,13 +9,16 @@ import {
   approveHeirs,
   fillApproval,
   fillFormerName,
+  followLink,
   goToPath,
   hold,
   importDeviceState,
   launchChromium,
+  nextStep,
   openClaim,
   Person,
   Reviewer,
+  showSigned,
   signIn,
   stepUp,
   stepUpIfAsked,
@@ -55,10 +58,13 @@ it('leads a guardian from a married claimant’s passport to her former name', a
   await hold(admin, 'Hold to approve');
   await stepUp(admin);
   await expect(text(admin, 'choose “Their name has changed”')).toBeVisible();
+  await followLink(admin, 'Back');
   await fillFormerName(admin, MAIDEN);
   await reviewer.look(admin, 'names-former');
+  await nextStep(admin, 'Your vote');
   await hold(admin, 'Hold to approve');
-  await stepUpIfAsked(admin, text(admin, 'Ada Maria Sample → Ada Maria Okafor'));
+  await showSigned(admin);
+  await expect(text(admin, 'Ada Maria Sample → Ada Maria Okafor')).toBeVisible();
   expect((await caseOn(federation, 1, claimId)).ownDecision).toBe('approve');
   expect(reviewer.faults).toEqual([]);
 });
@@ -68,10 +74,7 @@ it('tells the heir which name needs proof, and finds the will once guardians con
   await untilKnown(federation, claimId, [1, 2, 3]);
   await approveHeirs(federation, 2, claimId, { dead: MARRIED, heir: HEIR });
   await goToPath(admin, `/cases/${claimId}`);
-  await admin
-    .locator('label')
-    .filter({ hasText: /^Approve$/ })
-    .click();
+  await fillApproval(admin, HEIR, 'Verify the death');
   await expect(admin.getByRole('group', { name: 'Name 2', exact: true })).toBeVisible();
   await reviewer.look(admin, 'names-vote');
   await approveHeirs(federation, 1, claimId, { dead: MARRIED, heir: HEIR });
@@ -83,14 +86,18 @@ it('tells the heir which name needs proof, and finds the will once guardians con
   await reviewer.look(portal, 'names-heir');
 
   await expect(text(admin, 'Ask the claimant for proof')).toBeVisible();
-  const panel = admin.locator('[data-panel=confirm-name]');
+  await nextStep(admin, 'Copy the name');
+  const panel = admin.getByRole('main');
   await panel.getByLabel('Surname').fill(MAIDEN.surname);
   await panel.getByLabel('Given names').fill(MAIDEN.givenNames);
   await panel.getByLabel('Date of birth').fill(MAIDEN.dateOfBirth);
   await panel.getByLabel('Marriage or partnership certificate').check();
   await reviewer.look(admin, 'names-confirm');
   await hold(admin, 'Hold to confirm name');
-  await stepUpIfAsked(admin, text(admin, 'Not searched: confirmed by 1 of 2'));
+  await stepUpIfAsked(admin, text(admin, 'Name confirmed'));
+  await showSigned(admin);
+  await expect(text(admin, 'Not searched: confirmed by 1 of 2')).toBeVisible();
+  await admin.goBack();
   await federation
     .at(2)
     .post(`/admin/v1/cases/${claimId}/name-confirmation`, { identity: MAIDEN, proof: 'civil-record' });

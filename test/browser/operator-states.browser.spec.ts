@@ -18,7 +18,20 @@ import {
   untilKnown,
 } from '../e2e/claims/index.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
-import { addOperator, fillApproval, hold, launchChromium, Person, Reviewer, signIn, stepUp } from './harness/index.js';
+import {
+  addOperator,
+  fillApproval,
+  fillSecondMeeting,
+  followLink,
+  hold,
+  launchChromium,
+  Person,
+  Reviewer,
+  showDetails,
+  showSigned,
+  signIn,
+  stepUp,
+} from './harness/index.js';
 
 /** Longer than the tests that look at the delay may take, and shorter than a login. */
 const DELAY_SECONDS = 600;
@@ -45,8 +58,8 @@ const claimOf = async (identity: IdentityInput, choices: ClaimChoices = {}): Pro
 /** Opens a case on the page that is there. */
 async function show(claimId: string): Promise<void> {
   await untilKnown(federation, claimId, [1]);
-  await page.evaluate((hash) => void (window.location.hash = hash), `#/cases/${claimId}`);
-  await page.waitForURL(`**/cases/${claimId}`);
+  await page.evaluate((hash) => void (window.location.hash = hash), `#/cases/${claimId}?show=all`);
+  await page.waitForURL(({ hash }) => hash.includes(claimId));
   // Until the case is there, the page may still show the one before.
   const words = new RegExp(verificationWords(claimId).join('.*'));
   await expect(
@@ -107,9 +120,9 @@ describe('when claims are approved', () => {
   });
 
   it('offers to revoke an approval during the waiting period', async () => {
-    await page.locator('label').filter({ hasText: 'Revoke' }).click();
+    await followLink(page, 'Revoke your approval');
     await expect(page.getByRole('radio', { name: 'My approval was a mistake' })).toBeVisible();
-    await page.locator('label').filter({ hasText: 'Keep approval' }).click();
+    await showDetails(page);
   });
 
   it("updates live when the delay ends and on release, and verifies the timeline's signatures", async () => {
@@ -146,11 +159,12 @@ describe('when claims are approved', () => {
     await expect(section('Backups').getByText('10 of 10')).toBeVisible();
     await expectText('locked');
     await reviewer.look(page, 'case-locked');
-    await page.getByRole('button', { name: 'Allow more guesses' }).click();
+    await page.getByRole('link', { name: 'Allow more guesses' }).click();
     expect(await page.getByLabel('Total guesses').inputValue()).toBe('15');
     await reviewer.look(page, 'case-unlock');
     await hold(page, 'Hold to allow');
     await stepUp(page);
+    await showSigned(page);
     await expectText(/Guardian 1 allowed up to 15 guesses/);
     await federation.at(2).post(`/admin/v1/cases/${lockedClaim.claimId}/unlock`, {
       manifestId: locked.manifestId,
@@ -210,10 +224,12 @@ describe('when guardians disagree with a claim', () => {
     const identity = newIdentity();
     const { claimId } = await claimOf(identity);
     await show(claimId);
+    await followLink(page, 'Check and approve');
     await fillApproval(page, { ...identity, surname: 'Somebody' });
     await hold(page, 'Hold to approve');
     await expectText('The document does not match the claim');
     await reviewer.look(page, 'case-papers-differ');
+    await showDetails(page);
     await page.getByRole('link', { name: 'All cases' }).click();
     await expect(page.getByRole('dialog', { name: 'Leave this page?' })).toBeVisible();
     await reviewer.look(page, 'case-leave');
@@ -223,15 +239,13 @@ describe('when guardians disagree with a claim', () => {
   it('shows a rejection with its reason, and that it closed the case', async () => {
     const { claimId } = await claimOf(newIdentity());
     await show(claimId);
-    await page
-      .locator('label')
-      .filter({ hasText: /^Reject$/ })
-      .click();
+    await followLink(page, 'Reject');
     await page.getByLabel('The verification words do not match').check();
     await page.getByLabel('Comment (optional)').fill('they read <b>five</b> words');
     await reviewer.look(page, 'case-reject');
     await hold(page, 'Hold to reject');
     await expectText('You rejected this claim.');
+    await showSigned(page);
     await untilKnown(federation, claimId, [2]);
     await reject(federation, 2, claimId);
     await expectText('Too many guardians rejected this claim.');
@@ -248,19 +262,19 @@ describe('when guardians disagree with a claim', () => {
     await veto(person.device, { claimId, backupId: person.backupId });
     await expectText('An owner has vetoed this claim');
     await reviewer.look(page, 'case-vetoed');
-    expect(await page.getByRole('button', { name: 'Override the owner key' }).count()).toBe(0);
+    expect(await page.getByRole('link', { name: 'Override the owner key' }).count()).toBe(0);
+    await followLink(page, 'Check and approve');
+    await expect(page.getByRole('heading', { name: 'Meet the claimant' })).toBeVisible();
+    await expectText('An owner has vetoed this claim');
     await fillApproval(page, person.identity);
     await hold(page, 'Hold to approve');
     await expectText('You approved this claim.');
-    await page.getByRole('button', { name: 'Override the owner key' }).click();
-    const part = section('Backups');
-    await part.getByLabel('Surname').fill(person.identity.surname);
-    await part.getByLabel('Given names').fill(person.identity.givenNames);
-    await part.getByLabel('Date of birth').fill(person.identity.dateOfBirth);
-    await part.getByLabel('Met in person').check();
-    await part.getByLabel('Passport').check();
+    await showSigned(page);
+    await page.getByRole('link', { name: 'Override the owner key' }).click();
+    await fillSecondMeeting(page, person.identity);
     await reviewer.look(page, 'case-override');
-    await hold(part, 'Hold to sign');
+    await hold(page, 'Hold to sign');
+    await showSigned(page);
     await expectText(/Guardian 1 signed an override of the owner key on/);
     await reviewer.look(page, 'case-overridden');
   });
@@ -310,6 +324,7 @@ describe('when the inbox has many cases', () => {
     const tab = await pageOf('vera', '/cases?show=vote');
     await tab.locator('.admin-cases a').first().click();
     await expect(tab.getByText('You have view-only access.')).toBeVisible();
+    await showDetails(tab);
     for (const name of ['Your vote', 'Hold to approve']) {
       expect(await tab.getByRole('heading', { name }).or(tab.getByRole('button', { name })).count()).toBe(0);
     }

@@ -8,13 +8,14 @@ import { RunningFederation } from '../e2e/harness/index.js';
 import {
   addOperator,
   BrowserTime,
-  fillFormerName,
+  fillSecondMeeting,
   goToPath,
   hold,
   importDeviceState,
   launchChromium,
   Person,
   Reviewer,
+  showSigned,
   signIn,
   stepUp,
 } from './harness/index.js';
@@ -66,16 +67,13 @@ it('offers a second guardian one form for both backups, under a new name too, an
   await addOperator(federation.at(1), 'paul', 'case-officer');
   page = await signIn(await newPerson(), federation.at(1), `/cases/${claim.claimId}`, 'paul');
   await expectText('This also overrides the key on backup');
-  await expectText('You approved this claim.');
-  await page.getByLabel('Surname').fill('Okafor');
-  await page.getByLabel('Given names').fill(identity.givenNames);
-  await page.getByLabel('Date of birth').fill(identity.dateOfBirth);
-  await page.getByLabel('Met in person').check();
-  await page.getByLabel('Passport').check();
-  await fillFormerName(page, identity);
+  await expectText('First enrolled');
+  await reviewer.look(page, 'override-evidence');
+  await fillSecondMeeting(page, { ...identity, surname: 'Okafor' }, identity);
   await reviewer.look(page, 'override-former-name');
   await hold(page, 'Hold to sign override');
   await stepUp(page);
+  await showSigned(page);
   await expectText('Enough guardians have signed the override.');
   expect(await page.getByText('Override the owner key', { exact: true }).count()).toBe(0);
   await page.close();

@@ -92,8 +92,10 @@ it('shows a deletion to guardians, who can override it, to the owner’s other d
   await owner.close();
   await time.pass(31 * 86_400_000);
   const [claim, admin] = await openCase('rita');
+  await admin.getByText('More actions').click();
+  await admin.getByRole('main').getByRole('link', { name: 'Backups' }).click();
   await expectText(admin, 'Deleted with the owner key on');
-  await expect(admin.getByRole('button', { name: 'Override the owner key' })).toBeVisible();
+  await expect(admin.getByRole('link', { name: 'Override the owner key' })).toBeVisible();
   await reviewer.look(admin, 'case-deleted');
 
   const portal = await openPortal(claim);

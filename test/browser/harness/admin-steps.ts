@@ -51,19 +51,51 @@ export async function stepUpIfAsked(page: Page, outcome: Locator): Promise<void>
   await outcome.waitFor();
 }
 
-/** Fills in everything that an approval needs, but does not send it. */
-export async function fillApproval(page: Page, identity: IdentityInput): Promise<void> {
-  await page
-    .locator('label')
-    .filter({ hasText: /^Approve$/ })
-    .click();
+/** Goes on to the next step of a case, which has this title. */
+export async function nextStep(page: Page, title: string): Promise<void> {
+  await page.getByRole('button', { name: 'Continue', exact: true }).click();
+  await page.getByRole('heading', { level: 1, name: title }).waitFor();
+}
+
+export const followLink = (page: Page, name: string): Promise<void> =>
+  page.getByRole('link', { name, exact: true }).click();
+
+/** Opens everything about the case that a page shows. */
+export async function showDetails(page: Page): Promise<void> {
+  await followLink(page, 'Details');
+  await page.getByRole('heading', { name: 'Timeline' }).waitFor();
+}
+
+/** Waits until a signature has ended its steps, and opens the case's details. */
+export async function showSigned(page: Page): Promise<void> {
+  await page.waitForURL(({ hash }) => !hash.includes('?'));
+  await showDetails(page);
+}
+
+async function fillPassport(page: Page, identity: IdentityInput): Promise<void> {
   await page.getByLabel('Surname').fill(identity.surname);
   await page.getByLabel('Given names').fill(identity.givenNames);
   await page.getByLabel('Date of birth').fill(identity.dateOfBirth);
-  await page.getByLabel('Met in person').check();
   await page.getByLabel('Passport').check();
-  const points = page.getByRole('group', { name: '3. Confirm' }).getByRole('checkbox');
-  for (const point of await points.all()) await point.check();
+}
+
+/** Takes the first two steps of an approval. In a recovery, only the signature is left. */
+export async function fillApproval(page: Page, identity: IdentityInput, nextTitle = 'Your vote'): Promise<void> {
+  for (const label of ['Met in person', 'We spoke', 'They read me', 'neither pressured'])
+    await page.getByLabel(label).check();
+  await nextStep(page, 'Check their identity');
+  await fillPassport(page, identity);
+  await page.getByLabel('Their face').check();
+  await nextStep(page, nextTitle);
+}
+
+/** Goes from the evidence for an override or a will's match to its signature. */
+export async function fillSecondMeeting(page: Page, identity: IdentityInput, former?: IdentityInput): Promise<void> {
+  await nextStep(page, 'Meet the claimant again');
+  await page.getByLabel('Met in person').check();
+  await fillPassport(page, identity);
+  if (former !== undefined) await fillFormerName(page, former);
+  await nextStep(page, 'Your signature');
 }
 
 /** Approves the case that a page shows, up to the deliberate act and the step-up. */

@@ -1,23 +1,20 @@
-import { Alert, Badge, Button, Group, List, Stack, Text } from '@mantine/core';
-import { type CaseBackup, type CaseView, LIMITS } from '@wardkeep/protocol/internal';
+import { Alert, Group, List, Stack, Text } from '@mantine/core';
+import type { CaseBackup, CaseView } from '@wardkeep/protocol/internal';
 import { Hint, Icon, SectionCard, useFormat, useNow } from '@wardkeep/ui';
-import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Fact } from '../../shell/facts.js';
-import { backupsWithTask, hasReleaseDate, isGuessed, isUnderWay, noonOf } from './case-state.js';
+import { hasReleaseDate, isGuessed, isUnderWay, noBackupMessage, noonOf } from './case-state.js';
 import { EnrolmentDates } from './enrolment-dates.js';
-import { OverrideForm } from './override-form.js';
 import { OwnerChanges } from './owner-changes.js';
-import { UnlockForm } from './unlock-form.js';
+import { ScreenLink } from './screen-link.js';
 
 interface Props {
   readonly one: CaseView;
   readonly backup: CaseBackup;
-  readonly mayDecide: boolean;
 }
 
 /** The unmet condition for releasing a backup to heirs, the release date, and the reasons for a doubled wait. */
-function HeirsMissing({ one, backup }: Omit<Props, 'mayDecide'>): React.JSX.Element | null {
+function HeirsMissing({ one, backup }: Props): React.JSX.Element | null {
   const { t } = useTranslation();
   const format = useFormat();
   const now = useNow(60_000);
@@ -45,7 +42,7 @@ function HeirsMissing({ one, backup }: Omit<Props, 'mayDecide'>): React.JSX.Elem
   );
 }
 
-function Decisions({ one, backup }: Omit<Props, 'mayDecide'>): React.JSX.Element | null {
+export function Decisions({ one, backup }: Props): React.JSX.Element | null {
   const { t } = useTranslation();
   const format = useFormat();
   const unlocks = one.unlocks.filter((unlock) => unlock.manifestId === backup.manifestId);
@@ -70,19 +67,12 @@ function Decisions({ one, backup }: Omit<Props, 'mayDecide'>): React.JSX.Element
   );
 }
 
-function BackupRow({ one, backup, mayDecide }: Props): React.JSX.Element {
+function BackupRow({ one, backup }: Props): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
-  const [opened, setOpened] = useState<'unlock' | 'override' | null>(null);
   const { guesses } = backup;
   const why = backup.unclaimable ?? 'replaced';
   const now = useNow(60_000);
-  // A task's form is at the top of the page already.
-  const isAsked = (kind: 'unlock' | 'override'): boolean => backupsWithTask(one, kind).includes(backup);
-  const mayUnlock = one.approvedAt !== null && guesses.limit < LIMITS.guessLimitMaximum && !isAsked('unlock');
-  const mayOverride =
-    backup.status !== 'released' && one.ownDecision === 'approve' && backup.toOverride !== null && !isAsked('override');
-  const close = (): void => setOpened(null);
   return (
     <li className="admin-row">
       <Stack gap="sm">
@@ -102,7 +92,7 @@ function BackupRow({ one, backup, mayDecide }: Props): React.JSX.Element {
         {backup.isSuperseded && why !== 'deleted' ? (
           <Text size="sm">{t(why === 'replaced' ? 'backup.supersededText' : 'backup.afterReleaseText')}</Text>
         ) : null}
-        {opened === 'override' || (backup.isSuperseded && why === 'replaced') ? null : <OwnerChanges backup={backup} />}
+        {backup.isSuperseded && why === 'replaced' ? null : <OwnerChanges backup={backup} />}
         <dl className="admin-facts">
           {isGuessed(backup) ? (
             <Fact
@@ -136,43 +126,24 @@ function BackupRow({ one, backup, mayDecide }: Props): React.JSX.Element {
           </Alert>
         )}
         <Decisions one={one} backup={backup} />
-        {mayDecide && (!backup.isSuperseded || why === 'deleted') && opened === null ? (
-          <Group gap="sm">
-            {!mayUnlock || backup.isSuperseded ? null : (
-              <Button size="sm" variant="default" onClick={() => setOpened('unlock')}>
-                {t('unlock.open')}
-              </Button>
-            )}
-            {mayOverride ? (
-              <Button size="sm" variant="default" onClick={() => setOpened('override')}>
-                {t('override.open')}
-              </Button>
-            ) : null}
-          </Group>
-        ) : null}
-        {opened === 'unlock' ? <UnlockForm one={one} backup={backup} onClose={close} /> : null}
-        {opened === 'override' ? <OverrideForm one={one} backup={backup} onClose={close} /> : null}
+        <Group gap="sm">
+          <ScreenLink to={`unlock.${backup.manifestId}`} label={t('unlock.open')} />
+          <ScreenLink to={`override.${backup.manifestId}`} label={t('override.open')} />
+        </Group>
       </Stack>
     </li>
   );
 }
 
-function textOf({ holdsBackup, practice, heirs, identityStatus }: CaseView): string {
-  if (holdsBackup) return 'backup.text';
-  if (heirs !== null && !heirs.mayMatch) return 'heirs.notLookedUp';
-  if (identityStatus !== 'matches') return 'backup.notLookedUp';
-  return practice ? 'backup.practiceText' : 'backup.noneText';
-}
-
 /** The backups held under the claimed identity, with their guess counts, unlocks and overrides. */
-export function CaseBackups(props: { readonly one: CaseView; readonly mayDecide: boolean }): React.JSX.Element {
+export function CaseBackups(props: { readonly one: CaseView }): React.JSX.Element {
   const { t } = useTranslation();
   const { one } = props;
   return (
-    <SectionCard title={t('backup.title')} text={t(textOf(one))}>
+    <SectionCard title={t('backup.title')} text={t(one.holdsBackup ? 'backup.text' : noBackupMessage(one))}>
       <ul className="admin-list">
         {one.backups.map((backup) => (
-          <BackupRow key={backup.manifestId} one={one} backup={backup} mayDecide={props.mayDecide} />
+          <BackupRow key={backup.manifestId} one={one} backup={backup} />
         ))}
       </ul>
     </SectionCard>

@@ -6,6 +6,7 @@ import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { send } from '../../api/request.js';
 import { useAction } from '../../api/use-action.js';
+import { Loading } from '../../shell/loading.js';
 import { evidenceBlob, matchesMediaType } from './evidence-blob.js';
 
 type Item = CaseView['evidence'][number];
@@ -61,13 +62,57 @@ function Viewer(props: { readonly item: Item; readonly opened: Opened; readonly 
   );
 }
 
+function useOpened(claimId: string, item: Item) {
+  const view = useMutation({ mutationFn: () => open(claimId, item) });
+  const url = view.data?.url;
+  useEffect(() => () => (url === undefined ? undefined : URL.revokeObjectURL(url)), [url]);
+  return view;
+}
+
+function OpenPiece(props: { readonly claimId: string; readonly item: Item; readonly at: number }): React.JSX.Element {
+  const { t } = useTranslation();
+  const { item } = props;
+  const { mutate: load, data, error, isPending } = useOpened(props.claimId, item);
+  useEffect(() => {
+    if (item.isHere) load();
+  }, [item.isHere, load]);
+  const name = `${t('evidence.piece', { number: props.at })}: ${t(`evidence.kinds.${item.kind}`)}`;
+  return (
+    <Stack gap="xs">
+      <Text fw={600}>{name}</Text>
+      {item.isHere ? null : <Badge color="yellow">{t('evidence.notHere')}</Badge>}
+      {isPending ? <Loading /> : null}
+      <ErrorNotice error={error} />
+      {data === undefined ? null : <Viewer item={item} opened={data} name={name} />}
+    </Stack>
+  );
+}
+
+/** Shows some of a case's documents without a tap, for a step that depends on them. */
+export function Uploads({
+  one,
+  items,
+}: {
+  readonly one: CaseView;
+  readonly items: readonly Item[];
+}): React.JSX.Element | null {
+  const { t } = useTranslation();
+  if (items.length === 0) return null;
+  return (
+    <Stack gap="sm" className="ward-card">
+      {items.map((item) => (
+        <OpenPiece key={item.digest} claimId={one.claimId} item={item} at={one.evidence.indexOf(item) + 1} />
+      ))}
+      <Hint>{t('evidence.forgeable')}</Hint>
+    </Stack>
+  );
+}
+
 function Piece(props: { readonly claimId: string; readonly item: Item; readonly at: number }): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
   const { item } = props;
-  const view = useMutation({ mutationFn: () => open(props.claimId, item) });
-  const url = view.data?.url;
-  useEffect(() => () => (url === undefined ? undefined : URL.revokeObjectURL(url)), [url]);
+  const view = useOpened(props.claimId, item);
   const name = t('evidence.piece', { number: props.at });
   return (
     <li className="admin-row">
@@ -102,48 +147,26 @@ function Piece(props: { readonly claimId: string; readonly item: Item; readonly 
   );
 }
 
-function AdmitButton(props: {
-  readonly one: CaseView;
-  readonly label: string;
-  readonly isMain?: boolean;
-}): React.JSX.Element {
-  const { t } = useTranslation();
-  const admit = useAction('admit', caseView, { refetch: ['case', 'cases'], done: t('evidence.asked') });
-  return (
-    <>
-      <ErrorNotice error={admit.error} />
-      <div>
-        <Button
-          {...(props.isMain === true ? {} : { size: 'sm', variant: 'default' })}
-          loading={admit.isPending}
-          onClick={() => admit.mutate({ params: { claimId: props.one.claimId } })}
-        >
-          {props.label}
-        </Button>
-      </div>
-    </>
-  );
-}
-
-/** The first step of an inheritance claim. */
-export function AdmitPanel({ one }: { readonly one: CaseView }): React.JSX.Element {
-  const { t } = useTranslation();
-  return (
-    <SectionCard title={t('heirs.admit.askTitle')} text={t('heirs.admit.askText')}>
-      <AdmitButton one={one} label={t('heirs.admit.ask')} isMain />
-    </SectionCard>
-  );
-}
-
 /** Files from an unauthenticated claimant are stored only after a guardian confirms here that it has talked to them. */
-function AskForDocuments({ one }: { readonly one: CaseView }): React.JSX.Element {
+export function AskForDocuments({ one }: { readonly one: CaseView }): React.JSX.Element {
   const { t } = useTranslation();
   const { isAdmitted } = one;
+  const admit = useAction('admit', caseView, { refetch: ['case', 'cases'], done: t('evidence.asked') });
   return (
     <Alert color="gray" icon={<Icon name="info" />} title={isAdmitted ? undefined : t('evidence.askTitle')}>
       <Stack gap="sm">
         <Text size="sm">{t(isAdmitted ? 'evidence.askedOthers' : 'evidence.askText')}</Text>
-        <AdmitButton one={one} label={t(isAdmitted ? 'evidence.spoken' : 'evidence.ask')} />
+        <ErrorNotice error={admit.error} />
+        <div>
+          <Button
+            size="sm"
+            variant="default"
+            loading={admit.isPending}
+            onClick={() => admit.mutate({ params: { claimId: one.claimId } })}
+          >
+            {t(isAdmitted ? 'evidence.spoken' : 'evidence.ask')}
+          </Button>
+        </div>
       </Stack>
     </Alert>
   );

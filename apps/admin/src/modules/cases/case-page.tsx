@@ -1,125 +1,115 @@
-import { Alert, Button, Group } from '@mantine/core';
-import { type CaseTaskKind, type CaseView, progressOfCase } from '@wardkeep/protocol/internal';
-import { ErrorNotice, Icon, Page, useNow } from '@wardkeep/ui';
-import { type ReactNode, useEffect } from 'react';
+import type { CaseView } from '@wardkeep/protocol/internal';
+import { ErrorNotice, Page, UnsavedInputGuard, useNow } from '@wardkeep/ui';
+import { startTransition, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Link, useParams } from 'react-router';
-import { useCase, useMe } from '../../api/queries.js';
+import { useNavigate, useParams, useSearchParams } from 'react-router';
+import { useCase, useFederation, useMe } from '../../api/queries.js';
 import { Loading } from '../../shell/loading.js';
-import { PrintButton } from '../../shell/print-button.js';
-import { CaseAppointment } from './case-appointment.js';
-import { CaseBackups } from './case-backups.js';
-import { CaseDesk } from './case-desk.js';
-import { AdmitPanel, CaseEvidence } from './case-evidence.js';
-import { CasePersons } from './case-persons.js';
-import { isDecidable, isUnderWay, backupsWithTask } from './case-state.js';
-import { CaseStatus } from './case-status.js';
-import { CosignForms, TaskNotice } from './case-tasks.js';
-import { CaseTimeline } from './case-timeline.js';
-import { CaseVotes } from './case-votes.js';
-import { BouncePanel } from './inheritance/bounce-panel.js';
-import { Checklist } from './inheritance/checklist.js';
-import { HeirsSteps } from './inheritance/heirs-steps.js';
-import { HoldPanel } from './inheritance/hold-panel.js';
-import { MatchPanel } from './inheritance/match-panel.js';
-import { NamesPanel } from './inheritance/names-panel.js';
-import { RivalClaims } from './inheritance/rival-claims.js';
+import { type CaseScreen, openFlows, taskFlows } from './case-screens.js';
+import { isUnderWay } from './case-state.js';
+import { CaseDetails, CaseOverview, InboxLink } from './case-views.js';
+import { AdmitFlow } from './flows/admit-flow.js';
+import { ConfirmDeathFlow, ConfirmNameFlow } from './flows/confirm-flows.js';
+import { MatchFlow } from './flows/match-flow.js';
+import { RejectFlow } from './flows/reject-flow.js';
+import { SecondMeetingFlow } from './flows/second-meeting-flow.js';
+import { FlowContext } from './flows/steps.js';
+import { UnlockFlow } from './flows/unlock-flow.js';
+import { VoteFlow } from './flows/vote-flow.js';
+import { OpenScreens } from './screen-link.js';
 import { useFreshAt } from './use-fresh-at.js';
-import { VotePanel } from './vote-panel.js';
-import { CaseWills } from './case-wills.js';
 
-const PRINTED = ['persons', 'status', 'steps', 'rivals', 'votes', 'timeline'];
+const FLOWS: Readonly<Partial<Record<CaseScreen, typeof VoteFlow>>> = {
+  admit: AdmitFlow,
+  vote: VoteFlow,
+  reject: RejectFlow,
+  match: MatchFlow,
+  'confirm-name': ConfirmNameFlow,
+  'confirm-death': ConfirmDeathFlow,
+};
 
-/** The panel that holds each task's form. */
-function panelOf(kind: CaseTaskKind, one: CaseView): string {
-  const { ownDecision } = one;
-  if (kind === 'check-death' || (kind === 'override' && ownDecision === null)) return 'vote';
-  if (kind === 'override' && backupsWithTask(one, kind).length === 0) return 'match-will';
-  return kind === 'rematch' || kind === 'documents' ? 'match' : kind;
+function Flow({ one, screen }: { readonly one: CaseView; readonly screen: CaseScreen }): React.JSX.Element | null {
+  const OfClaim = FLOWS[screen];
+  if (OfClaim !== undefined) return <OfClaim one={one} />;
+  const [name, id] = screen.split('.');
+  const backup = one.backups.find(({ manifestId }) => manifestId === id);
+  if (name === 'unlock' && backup !== undefined) return <UnlockFlow one={one} backup={backup} />;
+  const item = backup ?? one.wills?.find(({ backupId }) => backupId === id);
+  if (item === undefined) return null;
+  return <SecondMeetingFlow one={one} item={item} action={name === 'will-match' ? 'matchWill' : 'override'} />;
 }
 
-/** The panels are keyed siblings, so that a form keeps its input when a task moves it to or from the top. */
-function CasePanels({ one, mayAct }: { readonly one: CaseView; readonly mayAct: boolean }): React.JSX.Element {
+/** Shows the screen that the address names, or else the first task, or else the overview. */
+function CaseScreens(props: {
+  readonly one: CaseView;
+  readonly self: number | null;
+  readonly mayAct: boolean;
+  readonly onSigned: () => void;
+}): React.JSX.Element {
+  const { one, mayAct, onSigned } = props;
   const now = useNow(60_000);
-  const { stage, tasks } = progressOfCase(one);
-  const mayDecide = mayAct && isDecidable(one);
-  const mayContinue = mayAct && isUnderWay(one, now);
-  const isApprover = one.ownDecision === 'approve';
-  const panels: Readonly<Record<string, ReactNode>> = {
-    notice: <TaskNotice one={one} mayAct={mayAct} />,
-    persons: <CasePersons one={one} />,
-    status: <CaseStatus one={one} />,
-    admit: mayDecide && stage === 'unadmitted' && <AdmitPanel one={one} />,
-    vote: mayContinue && <VotePanel key={one.ownDecision} one={one} />,
-    checklist: mayDecide && one.heirs !== null && <Checklist />,
-    override: mayContinue && isApprover && <CosignForms one={one} kind="override" />,
-    unlock: mayContinue && <CosignForms one={one} kind="unlock" />,
-    steps: <HeirsSteps one={one} />,
-    rivals: <RivalClaims one={one} />,
-    'confirm-name': <NamesPanel one={one} mayConfirm={mayContinue && isApprover} />,
-    match: <MatchPanel one={one} mayDecide={mayContinue} />,
-    hold: <HoldPanel one={one} mayDecide={mayContinue} />,
-    bounce: <BouncePanel one={one} mayDecide={mayContinue} />,
-    evidence: <CaseEvidence one={one} mayAsk={mayDecide && stage !== 'unadmitted'} />,
-    desk: <CaseDesk one={one} mayChange={mayContinue} />,
-    appointment: mayContinue && <CaseAppointment one={one} />,
-    votes: <CaseVotes one={one} />,
-    'match-will': <CaseWills one={one} mayDecide={mayContinue} />,
-    backups: (one.backups.length > 0 || one.wills === undefined) && <CaseBackups one={one} mayDecide={mayContinue} />,
-    timeline: <CaseTimeline one={one} />,
-  };
-  const order = new Set(['notice', ...tasks.map(({ kind }) => panelOf(kind, one)), ...Object.keys(panels)]);
+  const [query] = useSearchParams();
+  const flows = mayAct ? openFlows(one, props.self, now) : [];
+  const mayHold = mayAct && one.heirs?.mayMatch === true && isUnderWay(one, now);
+  const open: CaseScreen[] = ['overview', 'all', 'backups', ...(mayHold ? (['hold'] as const) : []), ...flows];
+  const asked = open.find((screen) => screen === query.get('show'));
+  const shown = asked ?? taskFlows(one, flows)[0]?.screen ?? 'overview';
+  const step = asked === undefined ? 1 : Number(query.get('step') ?? 1);
+  // A flow stays mounted, so that a look at another screen loses no input.
+  const [begun, setBegun] = useState<readonly CaseScreen[]>([]);
+  if (flows.includes(shown) && !begun.includes(shown)) setBegun([...begun, shown]);
   useEffect(() => {
-    // The vote form is long. Its result and the next task are at the top.
     window.scrollTo(0, 0);
-  }, [one.ownDecision]);
+  }, [shown]);
   return (
-    <div className="admin-case">
-      {[...order].map((name) => (
-        <div key={name} data-panel={name} className={PRINTED.includes(name) ? undefined : 'ward-no-print'}>
-          {panels[name]}
-        </div>
-      ))}
-    </div>
+    <OpenScreens value={open}>
+      <UnsavedInputGuard isStored={!begun.some((screen) => flows.includes(screen))}>
+        {begun.map((screen) => (
+          <FlowContext key={screen} value={{ screen, step: screen === shown ? step : null, onSigned }}>
+            <Flow one={one} screen={screen} />
+          </FlowContext>
+        ))}
+      </UnsavedInputGuard>
+      {shown === 'overview' ? <CaseOverview one={one} mayAct={mayAct} /> : null}
+      {shown === 'all' || shown === 'backups' || shown === 'hold' ? (
+        <CaseDetails key={shown} one={one} mayAct={mayAct} part={shown} />
+      ) : null}
+    </OpenScreens>
   );
 }
 
 export default function CasePage(): React.JSX.Element {
   const { t } = useTranslation();
+  const navigate = useNavigate();
   const found = useCase(useParams().claimId ?? '');
+  const federation = useFederation();
   const me = useMe();
+  const [signatures, setSignatures] = useState(0);
   useFreshAt(found.data);
   const one = found.data;
-  const back = (
-    <Button component={Link} to="/cases" variant="subtle" size="sm" leftSection={<Icon name="back" size={16} />}>
-      {t('case.back')}
-    </Button>
-  );
-  if (one === undefined) {
+  if (one === undefined || federation.isPending) {
     return (
-      <Page title={t('case.title')} aside={back}>
-        {found.isPending ? <Loading /> : <ErrorNotice error={found.error} />}
+      <Page title={t('case.title')} aside={<InboxLink />}>
+        {found.isError ? <ErrorNotice error={found.error} /> : <Loading />}
       </Page>
     );
   }
+  // The router navigates in a transition. Outside it, the emptied flow would show once more.
+  const onSigned = (): void =>
+    startTransition(() => {
+      setSignatures((count) => count + 1);
+      void navigate({ search: '' }, { replace: true });
+    });
   return (
-    <Page
-      title={one.name ?? t('case.nameUnreadable')}
-      text={t(`case.kind.${one.kind}`)}
-      aside={
-        <Group gap="sm" className="ward-no-print">
-          {back}
-          <PrintButton />
-        </Group>
-      }
-    >
-      {one.practice ? (
-        <Alert color="grape" icon={<Icon name="info" />} title={t('case.practice')}>
-          {t('case.practiceText')}
-        </Alert>
-      ) : null}
-      <ErrorNotice error={found.error} />
-      <CasePanels key={one.claimId} one={one} mayAct={me.data?.role !== 'viewer'} />
-    </Page>
+    <div>
+      <ErrorNotice error={found.error ?? federation.error} />
+      <CaseScreens
+        key={[one.claimId, signatures].join()}
+        one={one}
+        self={federation.data?.self ?? null}
+        mayAct={me.data?.role !== 'viewer'}
+        onSigned={onSigned}
+      />
+    </div>
   );
 }

@@ -57,16 +57,6 @@ function Opened({ one }: Props): React.JSX.Element {
   );
 }
 
-function Differs({ one }: Props): React.JSX.Element | null {
-  const { t } = useTranslation();
-  if (one.identityStatus !== 'differs') return null;
-  return (
-    <Alert color="red" icon={<Icon name="warning" />} title={t('case.identityDiffers')}>
-      {t('case.identityDiffersText')}
-    </Alert>
-  );
-}
-
 function Words({ one }: Props): React.JSX.Element {
   const { t } = useTranslation();
   return (
@@ -79,29 +69,13 @@ function Words({ one }: Props): React.JSX.Element {
   );
 }
 
-/** The deceased, the claimant and the heirs who joined. Each heir has their own verification words. */
-function Heirs({ one, heirs }: Props & { readonly heirs: NonNullable<CaseView['heirs']> }): React.JSX.Element {
+export function JoinedHeirs({ one }: Props): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
   return (
     <>
-      <SectionCard title={t('heirs.dead')} text={t('heirs.deadText')}>
-        {heirs.names.map(({ digest, identity }) => (
-          <IdentityFacts key={digest} identity={identity} hasContact={false} />
-        ))}
-        <Differs one={one} />
-      </SectionCard>
-      <SectionCard title={t('heirs.claimant')} text={t('case.whoText')}>
-        <IdentityFacts identity={heirs.claimant}>
-          <Opened one={one} />
-        </IdentityFacts>
-        <details className="ward-details ward-no-print">
-          <summary>{t('heirs.lost')}</summary>
-          <Text size="sm">{t('heirs.lostText')}</Text>
-          <CopyText text={encodeClaimCode(one.claimId)} label={t('heirs.code')} />
-        </details>
-      </SectionCard>
-      {heirs.joins.map(({ joinId, identity, words, joinedAt }) => (
+      {' '}
+      {one.heirs?.joins.map(({ joinId, identity, words, joinedAt }) => (
         <SectionCard
           key={joinId}
           title={t('heirs.joined', { name: identity?.display ?? t('case.nameUnreadable') })}
@@ -121,6 +95,31 @@ function Heirs({ one, heirs }: Props & { readonly heirs: NonNullable<CaseView['h
   );
 }
 
+/** The deceased, the claimant and the heirs who joined. Each heir has their own verification words. */
+function Heirs({ one, heirs }: Props & { readonly heirs: NonNullable<CaseView['heirs']> }): React.JSX.Element {
+  const { t } = useTranslation();
+  return (
+    <>
+      <SectionCard title={t('heirs.dead')} text={t('heirs.deadText')}>
+        {heirs.names.map(({ digest, identity }) => (
+          <IdentityFacts key={digest} identity={identity} hasContact={false} />
+        ))}
+      </SectionCard>
+      <SectionCard title={t('heirs.claimant')} text={t('case.whoText')}>
+        <IdentityFacts identity={heirs.claimant}>
+          <Opened one={one} />
+        </IdentityFacts>
+        <details className="ward-details ward-no-print">
+          <summary>{t('heirs.lost')}</summary>
+          <Text size="sm">{t('heirs.lostText')}</Text>
+          <CopyText text={encodeClaimCode(one.claimId)} label={t('heirs.code')} />
+        </details>
+      </SectionCard>
+      <JoinedHeirs one={one} />
+    </>
+  );
+}
+
 /** The people in a case, and the verification words that they read aloud. */
 export function CasePersons({ one }: Props): React.JSX.Element {
   const { t } = useTranslation();
@@ -135,7 +134,6 @@ export function CasePersons({ one }: Props): React.JSX.Element {
           <IdentityFacts identity={one.identity}>
             <Opened one={one} />
           </IdentityFacts>
-          <Differs one={one} />
         </SectionCard>
       ) : (
         <Heirs one={one} heirs={one.heirs} />

@@ -2,6 +2,7 @@
 import {
   type CaseBackup,
   type CaseView,
+  findLookupGap,
   isFinalClaimStatus,
   LIMITS,
   progressOfCase,
@@ -36,6 +37,28 @@ export const isGuessed = ({ guesses }: CaseBackup): boolean => guesses.limit <= 
 export function backupsWithTask(one: CaseView, kind: 'unlock' | 'override'): readonly CaseBackup[] {
   const ids = progressOfCase(one).tasks.find((task) => task.kind === kind)?.backupIds ?? [];
   return ids.flatMap((id) => one.backups.findLast((each) => each.backupId === id && !each.isSuperseded) ?? []);
+}
+
+const outranks = (a: CaseBackup, b: CaseBackup): boolean =>
+  a.isSuperseded === b.isSuperseded ? a.backupVersion > b.backupVersion : b.isSuperseded;
+
+/** The version of each backup that can be claimed, which after an override need not be the latest. */
+export const currentVersions = ({ backups }: Pick<CaseView, 'backups'>): readonly CaseBackup[] =>
+  backups.filter((one) => !backups.some((other) => other.backupId === one.backupId && outranks(other, one)));
+
+/** The message that says why a case lists no backup. */
+export function noBackupMessage(one: CaseView): string {
+  const gap = findLookupGap(one);
+  if (gap !== null) return `backup.gap.${gap}`;
+  return one.heirs === null ? 'backup.noneText' : 'match.none';
+}
+
+/** The message that explains a case's stage. */
+export function meaningOf(one: CaseView): string {
+  const { stage } = progressOfCase(one);
+  if (stage === 'approved' && one.practice) return 'case.practiceOver';
+  if (one.wills !== undefined && (stage === 'approved' || stage === 'matching')) return 'wills.meaning';
+  return stage === 'approved' && findLookupGap(one) !== null ? noBackupMessage(one) : `case.meaning.${stage}`;
 }
 
 /** Local noon of a calendar day (YYYY-MM-DD). `Date.parse` gives UTC midnight, which is the day before in America. */

@@ -1,52 +1,51 @@
-import { Alert, Text } from '@mantine/core';
-import { type CaseView, progressOfCase, type CaseBackup } from '@wardkeep/protocol/internal';
-import { Icon, SectionCard } from '@wardkeep/ui';
+import { Alert, Stack, Text } from '@mantine/core';
+import { type CaseView, progressOfCase } from '@wardkeep/protocol/internal';
+import { Icon } from '@wardkeep/ui';
+import { useContext } from 'react';
 import { useTranslation } from 'react-i18next';
-import { backupsWithTask } from './case-state.js';
-import { OverrideForm } from './override-form.js';
-import { UnlockForm } from './unlock-form.js';
+import { taskFlows } from './case-screens.js';
+import { OpenScreens, ScreenLink } from './screen-link.js';
 
-/** Says what waits for this guardian. The forms follow it. */
+/** Says what waits for this guardian, and leads to it. */
 export function TaskNotice(props: { readonly one: CaseView; readonly mayAct: boolean }): React.JSX.Element | null {
   const { t } = useTranslation();
   const { tasks } = progressOfCase(props.one);
+  const [first] = taskFlows(props.one, useContext(OpenScreens));
   if (tasks.length === 0) return null;
   return (
     <Alert color="orange" role="status" icon={<Icon name="flag" />} title={t('task.title')}>
-      {tasks.map(({ kind }) => (
-        <Text key={kind} size="sm">
-          {t(`task.text.${kind}`)}
-        </Text>
-      ))}
-      {props.mayAct ? null : <Text size="sm">{t('vote.viewer')}</Text>}
+      <Stack gap="xs" align="flex-start">
+        {tasks.map(({ kind }) => (
+          <Text key={kind} size="sm">
+            {t(`task.text.${kind}`)}
+          </Text>
+        ))}
+        {props.mayAct ? null : <Text size="sm">{t('vote.viewer')}</Text>}
+        {first === undefined ? null : <ScreenLink to={first.screen} variant="filled" label={t('steps.next')} />}
+      </Stack>
     </Alert>
   );
 }
 
-/** The unlocks or overrides that other guardians have signed and this one has not. */
-export function CosignForms(props: {
-  readonly one: CaseView;
-  readonly kind: 'unlock' | 'override';
-}): React.JSX.Element {
+export function OwnVote({ one: { ownDecision } }: { readonly one: CaseView }): React.JSX.Element | null {
   const { t } = useTranslation();
-  const { one, kind } = props;
-  const SignForm = kind === 'unlock' ? UnlockForm : OverrideForm;
-  const asked = backupsWithTask(one, kind);
-  const isCoveredAbove = ({ backupId }: CaseBackup, at: number): boolean =>
-    kind === 'override' && asked.slice(0, at).some(({ toOverride }) => toOverride?.backupIds.includes(backupId));
+  if (ownDecision === null) return null;
+  return (
+    <Alert color={ownDecision === 'approve' ? 'green' : 'red'} icon={<Icon name="check" />} role="status">
+      {t(`vote.done.${ownDecision}`)}
+    </Alert>
+  );
+}
+
+/** Links to what this guardian can sign about the whole claim, asked or not. */
+export function CaseActions({ one }: { readonly one: CaseView }): React.JSX.Element {
+  const { t } = useTranslation();
   return (
     <>
-      {asked
-        .filter((backup, at) => !isCoveredAbove(backup, at))
-        .map((backup) => (
-          <SectionCard
-            key={backup.manifestId}
-            title={t(kind === 'unlock' ? 'unlock.open' : 'override.open')}
-            text={t('backup.version', { id: backup.backupId.slice(0, 8), version: backup.backupVersion })}
-          >
-            <SignForm one={one} backup={backup} />
-          </SectionCard>
-        ))}
+      {(['vote', 'match', 'confirm-name', 'confirm-death'] as const).map((screen) => (
+        <ScreenLink key={screen} to={screen} label={t(`screens.${screen}`)} />
+      ))}
+      <ScreenLink to="reject" label={t(one.ownDecision === null ? 'vote.reject' : 'vote.takeBack')} />
     </>
   );
 }

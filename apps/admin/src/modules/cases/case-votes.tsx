@@ -8,10 +8,7 @@ import { useVerdicts } from './use-verdicts.js';
 import { VerdictBadge } from './verdict-badge.js';
 import { VoteReasonText } from './vote-reason.js';
 
-/** Every guardian's vote, with its signature verified in this browser. */
-export function CaseVotes({ one }: { readonly one: CaseView }): React.JSX.Element {
-  const { t } = useTranslation();
-  const format = useFormat();
+export function useVoteVerdicts(one: CaseView): ReturnType<typeof useVerdicts> {
   const statements = useMemo(
     () =>
       one.votes.map(({ id, text, guardian, decision, method, documents, death, reason }) => ({
@@ -30,7 +27,14 @@ export function CaseVotes({ one }: { readonly one: CaseView }): React.JSX.Elemen
       })),
     [one],
   );
-  const verdicts = useVerdicts(statements);
+  return useVerdicts(statements);
+}
+
+/** Every guardian's vote, with its signature verified in this browser. */
+export function CaseVotes({ one }: { readonly one: CaseView }): React.JSX.Element {
+  const { t } = useTranslation();
+  const format = useFormat();
+  const verdicts = useVoteVerdicts(one);
   return (
     <SectionCard title={t('votes.title')} text={t('votes.text')}>
       {one.votes.length === 0 ? <Text c="dimmed">{t('votes.none')}</Text> : null}
@@ -71,6 +75,11 @@ export function CaseVotes({ one }: { readonly one: CaseView }): React.JSX.Elemen
           </li>
         ))}
       </ul>
+      {one.heirs?.laterChecks?.map(({ id, name, check, issuedAt }) => (
+        <Text key={id} size="sm">
+          {t('votes.later', { name, time: format.time(issuedAt), check: t(`death.checks.${check}`) })}
+        </Text>
+      ))}
     </SectionCard>
   );
 }

@@ -1,15 +1,13 @@
-import { Alert, Button, Group, Stack, Text } from '@mantine/core';
+import { Alert, Fieldset, Group, Stack, Text } from '@mantine/core';
 import type { CaseView, CaseWill } from '@wardkeep/protocol/internal';
 import { Icon, SectionCard, useFormat, useNow } from '@wardkeep/ui';
-import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Fact } from '../../shell/facts.js';
 import { EnrolmentDates } from './enrolment-dates.js';
-import { type WillAction, WillForm } from './will-form.js';
+import { ScreenLink } from './screen-link.js';
 
 interface Props {
   readonly one: CaseView;
-  readonly mayDecide: boolean;
 }
 
 function WillFacts({ one, will }: { readonly one: CaseView; readonly will: CaseWill }): React.JSX.Element {
@@ -54,10 +52,33 @@ function WillFacts({ one, will }: { readonly one: CaseView; readonly will: CaseW
   );
 }
 
-function WillRow({ one, will, mayDecide }: Props & { readonly will: CaseWill }): React.JSX.Element {
+/** All that a guardian must see of some wills before signing anything about them. */
+export function WillsEvidence({
+  one,
+  wills,
+}: Props & { readonly wills: readonly CaseWill[] }): React.JSX.Element | null {
+  const { t } = useTranslation();
+  if (wills.length === 0) return null;
+  return (
+    <>
+      <Text>{t('wills.text')}</Text>
+      {wills.map((will) => (
+        <Fieldset
+          key={will.backupId}
+          legend={t('wills.version', { id: will.backupId.slice(0, 8), version: will.backupVersion })}
+        >
+          <Stack gap="sm">
+            <WillFacts one={one} will={will} />
+          </Stack>
+        </Fieldset>
+      ))}
+    </>
+  );
+}
+
+function WillRow({ one, will }: Props & { readonly will: CaseWill }): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
-  const [action, setAction] = useState<WillAction | null>(null);
   return (
     <li className="admin-row">
       <Stack gap="sm">
@@ -66,37 +87,24 @@ function WillRow({ one, will, mayDecide }: Props & { readonly will: CaseWill }):
           {t(`wills.status.${will.status}`, { time: will.readyAt === null ? '' : format.time(will.readyAt) })}
         </Text>
         <WillFacts one={one} will={will} />
-        {mayDecide && action === null && one.ownDecision === 'approve' ? (
-          <Group gap="sm">
-            {will.mayMatch ? (
-              <Button size="sm" variant="default" onClick={() => setAction('matchWill')}>
-                {t('wills.match')}
-              </Button>
-            ) : null}
-            {will.toOverride === null ? null : (
-              <Button size="sm" variant="default" onClick={() => setAction('override')}>
-                {t('override.open')}
-              </Button>
-            )}
-          </Group>
-        ) : null}
-        {action === null ? null : (
-          <WillForm claimId={one.claimId} will={will} action={action} onClose={() => setAction(null)} />
-        )}
+        <Group gap="sm">
+          <ScreenLink to={`will-match.${will.backupId}`} label={t('wills.match')} />
+          <ScreenLink to={`will-override.${will.backupId}`} label={t('override.open')} />
+        </Group>
       </Stack>
     </li>
   );
 }
 
 /** The wills that a recovery can take over, with their matches and overrides. */
-export function CaseWills({ one, mayDecide }: Props): React.JSX.Element | null {
+export function CaseWills({ one }: Props): React.JSX.Element | null {
   const { t } = useTranslation();
   if (one.wills === undefined) return null;
   return (
     <SectionCard title={t('wills.title')} text={t('wills.text')}>
       <ul className="admin-list">
         {one.wills.map((will) => (
-          <WillRow key={will.backupId} one={one} will={will} mayDecide={mayDecide} />
+          <WillRow key={will.backupId} one={one} will={will} />
         ))}
       </ul>
     </SectionCard>

@@ -1,6 +1,7 @@
 import { Checkbox, Radio, Stack, TextInput } from '@mantine/core';
 import { VOTE_METHODS, type VoteRequest } from '@wardkeep/protocol/internal';
 import { useTranslation } from 'react-i18next';
+import { Fold } from './fold.js';
 
 interface CheckDraft {
   readonly method: NonNullable<VoteRequest['method']> | '';
@@ -10,7 +11,7 @@ interface CheckDraft {
 export const EMPTY_CHECK: CheckDraft = { method: '', documents: [], other: '' };
 
 /** Signed in English whatever the UI language, because all guardians read them. */
-const DOCUMENTS = ['passport', 'identity card', 'driving licence', 'residence permit', 'death certificate'] as const;
+const DOCUMENTS = ['passport', 'identity card', 'driving licence', 'residence permit'] as const;
 
 /** Maximum length of a document name in a vote. */
 const DOCUMENT_CHARACTERS = 80;
@@ -25,22 +26,27 @@ interface Props {
   readonly onChange: (value: CheckDraft) => void;
 }
 
-/** How the claimant was met, and which documents were checked. */
-export function CheckFields({ value, onChange }: Props): React.JSX.Element {
+export function MethodField({ value, onChange }: Props): React.JSX.Element {
   const { t } = useTranslation();
   return (
-    <Stack>
-      <Radio.Group
-        label={t('vote.method')}
-        value={value.method}
-        onChange={(method) => onChange({ ...value, method: VOTE_METHODS.find((one) => one === method) ?? '' })}
-      >
-        <Stack gap="xs" mt="xs">
-          {VOTE_METHODS.map((method) => (
-            <Radio key={method} value={method} label={t(`method.${method}`)} />
-          ))}
-        </Stack>
-      </Radio.Group>
+    <Radio.Group
+      label={t('vote.method')}
+      value={value.method}
+      onChange={(method) => onChange({ ...value, method: VOTE_METHODS.find((one) => one === method) ?? '' })}
+    >
+      <Stack gap="xs" mt="xs">
+        {VOTE_METHODS.map((method) => (
+          <Radio key={method} value={method} label={t(`method.${method}`)} />
+        ))}
+      </Stack>
+    </Radio.Group>
+  );
+}
+
+export function DocumentFields({ value, onChange }: Props): React.JSX.Element {
+  const { t } = useTranslation();
+  return (
+    <Stack gap={0}>
       <Checkbox.Group
         label={t('vote.documents')}
         value={[...value.documents]}
@@ -52,13 +58,15 @@ export function CheckFields({ value, onChange }: Props): React.JSX.Element {
           ))}
         </Stack>
       </Checkbox.Group>
-      <TextInput
-        label={t('vote.otherDocument')}
-        description={t('vote.otherDocumentHint')}
-        maxLength={DOCUMENT_CHARACTERS}
-        value={value.other}
-        onChange={(event) => onChange({ ...value, other: event.currentTarget.value })}
-      />
+      <Fold label={t('vote.other')} isOpen={value.other !== ''}>
+        <TextInput
+          label={t('vote.otherDocument')}
+          description={t('vote.otherDocumentHint')}
+          maxLength={DOCUMENT_CHARACTERS}
+          value={value.other}
+          onChange={(event) => onChange({ ...value, other: event.currentTarget.value })}
+        />
+      </Fold>
     </Stack>
   );
 }

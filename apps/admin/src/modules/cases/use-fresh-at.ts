@@ -1,11 +1,15 @@
 import { useQueryClient } from '@tanstack/react-query';
 import type { CaseView } from '@wardkeep/protocol/internal';
 import { useEffect } from 'react';
+import { isDecidable } from './case-state.js';
 
 /** Maximum delay of `setTimeout`. */
 const LONGEST_MS = 2 ** 31 - 1;
 /** Margin for a node whose clock is slightly behind. */
 const LATER_MS = 1000;
+
+/** The end of the lookup and an owner's changes raise no event for the case, but bear on the decision. */
+const POLL_MS = 5000;
 
 /** The next time at which a case changes without any event, in milliseconds since 1970. */
 export function nextChange(one: CaseView, now: number): number | null {
@@ -18,9 +22,18 @@ export function nextChange(one: CaseView, now: number): number | null {
   return coming.length === 0 ? null : Math.min(...coming) + LATER_MS;
 }
 
-/** Refetches a case when its delay ends or it expires. Nothing is signed then, so the node sends no event. */
+/** Refetches a case while it is live, and when its delay ends or it expires, for which the node sends no event. */
 export function useFreshAt(one: CaseView | undefined): void {
   const queries = useQueryClient();
+  const isLive = one !== undefined && (isDecidable(one) || one.status === 'released');
+  useEffect(() => {
+    if (!isLive) return undefined;
+    const refresh = (): void => {
+      if (!document.hidden) void queries.invalidateQueries({ queryKey: ['case'] }, { cancelRefetch: false });
+    };
+    const timer = setInterval(refresh, POLL_MS);
+    return () => clearInterval(timer);
+  }, [isLive, queries]);
   useEffect(() => {
     const at = one === undefined ? null : nextChange(one, Date.now());
     if (at === null || at - Date.now() > LONGEST_MS) return undefined;

@@ -1,6 +1,6 @@
 import { Alert, Button, Checkbox, Fieldset, Radio, Stack, TextInput } from '@mantine/core';
 import { DEATH_CHECKS, type VoteRequest } from '@wardkeep/protocol/internal';
-import { Hint, Icon } from '@wardkeep/ui';
+import { Icon } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { EMPTY_IDENTITY, type IdentityDraft, IdentityFields, identityOf, isIdentityTyped } from '../identity-fields.js';
 
@@ -41,7 +41,6 @@ export function DeathFields({ claimedNames, value, onChange }: Props): React.JSX
   const { names } = value;
   return (
     <Stack>
-      <Hint>{t('death.text')}</Hint>
       {claimedNames > 1 ? (
         <Alert color="yellow" role="note">
           {t('death.severalNames', { number: claimedNames })}
@@ -93,7 +92,6 @@ export function DeathFields({ claimedNames, value, onChange }: Props): React.JSX
       />
       <Radio.Group
         label={t('death.check')}
-        description={t('death.checkText')}
         value={value.check}
         onChange={(chosen) => onChange({ ...value, check: DEATH_CHECKS.find((one) => one === chosen) ?? '' })}
       >

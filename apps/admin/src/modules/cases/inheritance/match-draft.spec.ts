@@ -52,9 +52,11 @@ describe('when an operator drafts a match of backups and heirs', () => {
     });
   });
 
-  it('builds no match until a person is chosen, unless the owner named no executor', () => {
+  it('omits a ticked backup that names no participant, and matches the claimant if it names nobody', () => {
     const draft = draftOfMatch(ONE, undefined);
-    expect(matchOf(ONE, tick(draft, 'will', { claim: '' }))).toBeNull();
+    expect(matchOf(ONE, tick(tick(draft, 'open'), 'will', { claim: '' })).backups).toMatchObject([
+      { backupId: 'open' },
+    ]);
     expect(matchOf(ONE, tick(draft, 'open'))?.backups[0]?.persons).toEqual([
       { personId: 'claim', executorDigest: null },
     ]);

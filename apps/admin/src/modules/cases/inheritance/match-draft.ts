@@ -1,4 +1,5 @@
 import type { CaseBackup, CaseView } from '@wardkeep/protocol/internal';
+import { currentVersions } from '../case-state.js';
 
 type Heirs = NonNullable<CaseView['heirs']>;
 type Match = Heirs['matches'][number];
@@ -38,15 +39,8 @@ export interface BackupToMatch extends CaseBackup {
   readonly heirs: NonNullable<CaseBackup['heirs']>;
 }
 
-const outranks = (a: CaseBackup, b: CaseBackup): boolean =>
-  a.isSuperseded === b.isSuperseded ? a.backupVersion > b.backupVersion : b.isSuperseded;
-
-/** The version of each backup that heirs can claim, which after an override need not be the latest. */
-export const backupsToMatch = ({ backups }: Pick<CaseView, 'backups'>): readonly BackupToMatch[] =>
-  backups.filter(
-    (one): one is BackupToMatch =>
-      one.heirs !== null && !backups.some((other) => other.backupId === one.backupId && outranks(other, one)),
-  );
+export const backupsToMatch = (one: Pick<CaseView, 'backups'>): readonly BackupToMatch[] =>
+  currentVersions(one).filter((each): each is BackupToMatch => each.heirs !== null);
 
 /** Starts from this guardian's previous match, or else preselects people whose name equals an executor's. */
 export function draftOfMatch(one: CaseView, before: Match | undefined): MatchDraft {
@@ -68,16 +62,15 @@ function matchedPersons(one: CaseView, { heirs }: BackupToMatch, { persons }: Ba
   });
 }
 
-/** Builds the request body. Returns null while a ticked backup has no person selected. */
+/** Builds the request body. It omits a backup that names no participant, such as a sibling's. */
 export function matchOf(one: CaseView, { seen, backups }: MatchDraft) {
   const ticked = backupsToMatch(one).flatMap((backup) => {
     const draft = backups[backup.backupId];
     return draft?.isTicked === true ? [{ backupId: backup.backupId, persons: matchedPersons(one, backup, draft) }] : [];
   });
-  if (ticked.some(({ persons }) => persons.length === 0)) return null;
   const papers = seen.map((paper) => {
     const [kind, digest = ''] = paper.split('/');
     return { kind, digest: digest === '' ? null : digest };
   });
-  return { seen: papers, backups: ticked };
+  return { seen: papers, backups: ticked.filter(({ persons }) => persons.length > 0) };
 }

@@ -1,0 +1,123 @@
+import { Alert, Fieldset, List, Stack, Text } from '@mantine/core';
+import type { CaseBackup, CaseView } from '@wardkeep/protocol/internal';
+import { Icon, useFormat } from '@wardkeep/ui';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { currentVersions, noBackupMessage } from './case-state.js';
+import { WillsEvidence } from './case-wills.js';
+import { EnrolmentDates } from './enrolment-dates.js';
+import { OwnerChanges } from './owner-changes.js';
+
+/** The owner's instructions to guardians, and the facts that help to match the backup to the deceased. */
+function OwnerWords({
+  backup,
+  heirs,
+}: {
+  readonly backup: CaseBackup;
+  readonly heirs: NonNullable<CaseBackup['heirs']>;
+}): React.JSX.Element {
+  const { t } = useTranslation();
+  const format = useFormat();
+  const named = heirs.named.filter(({ change }) => change === undefined);
+  const papers = heirs.papers.map((kind) => t(`evidence.kinds.${kind}`));
+  const facts: readonly (readonly [label: string, value: ReactNode])[] = [
+    [
+      t('backup.committed'),
+      backup.backupVersion === 1 || backup.committedAt === null ? null : format.date(backup.committedAt),
+    ],
+    [t('match.invite'), heirs.invite ?? t('match.inviteNone')],
+    [t('match.facts'), heirs.facts],
+    [t('match.instruction'), heirs.instruction],
+    [t('match.papers'), format.list(papers)],
+    ...(heirs.together === 1 || named.length < heirs.together
+      ? []
+      : ([[t('match.together'), t('case.of', { count: heirs.together, needed: named.length })]] as const)),
+  ];
+  return (
+    <>
+      <dl className="admin-facts">
+        <EnrolmentDates item={backup} />
+        {facts.map(([label, value]) =>
+          value === null || value === '' ? null : (
+            <div key={label}>
+              <dt>{label}</dt>
+              <dd style={{ whiteSpace: 'pre-wrap' }}>{value}</dd>
+            </div>
+          ),
+        )}
+      </dl>
+      {heirs.informed.length === 0 ? null : (
+        <div>
+          <Text fw={600}>{t('match.askFirst')}</Text>
+          <List size="sm">
+            {heirs.informed.map(({ name, contact }) => (
+              <List.Item key={`${name} ${contact}`}>
+                {name}: {contact === '' ? t('case.contactNone') : contact}
+              </List.Item>
+            ))}
+          </List>
+        </div>
+      )}
+    </>
+  );
+}
+
+/** All that a guardian must see of a backup before signing anything about it. */
+export function BackupEvidence({ backup }: { readonly backup: CaseBackup }): React.JSX.Element {
+  const { t } = useTranslation();
+  const { heirs, contact } = backup;
+  return (
+    <Stack gap="sm">
+      {backup.isVetoed ? <Alert color="red">{t('heirs.missing.CLAIM_VETOED')}</Alert> : null}
+      {contact === null ? null : (
+        <Text fw={600} style={{ overflowWrap: 'anywhere' }}>
+          {t('backup.contact')}: {contact}
+        </Text>
+      )}
+      <OwnerChanges backup={backup} />
+      {heirs === null ? (
+        <dl className="admin-facts">
+          <EnrolmentDates item={backup} />
+        </dl>
+      ) : (
+        <OwnerWords backup={backup} heirs={heirs} />
+      )}
+    </Stack>
+  );
+}
+
+/** What {@link BackupEvidence} shows that the owner key can change. */
+export const ownerActsOn = ({ manifestId, contact, deletedAt, isVetoed, heirs }: CaseBackup): unknown => [
+  [manifestId, contact, deletedAt, isVetoed],
+  heirs && [heirs.named.map(({ digest }) => digest), heirs.change, heirs.facts, heirs.instruction, heirs.informed],
+  heirs && [heirs.papers, heirs.together, heirs.standIn],
+];
+
+/** Tells the guardian to try the owner first. It goes above the backups. */
+export function AskTheOwner({ one }: { readonly one: CaseView }): React.JSX.Element | null {
+  const { t } = useTranslation();
+  if (one.heirs === null)
+    return one.backups.some(({ contact }) => contact !== null) ? <Text>{t('steps.askOwner')}</Text> : null;
+  return (
+    <Alert color="yellow" icon={<Icon name="warning" />} title={t('match.alive')}>
+      {t('match.anybody')}
+    </Alert>
+  );
+}
+
+/** What a signature would help to open, as far as this guardian may know it yet. */
+export function AtStake({ one }: { readonly one: CaseView }): React.JSX.Element {
+  const { t } = useTranslation();
+  if (!one.holdsBackup) return <Text>{t(noBackupMessage(one))}</Text>;
+  return (
+    <>
+      <AskTheOwner one={one} />
+      {currentVersions(one).map((backup, at) => (
+        <Fieldset key={backup.backupId} legend={t('steps.backup', { number: at + 1 })}>
+          <BackupEvidence backup={backup} />
+        </Fieldset>
+      ))}
+      <WillsEvidence one={one} wills={one.wills ?? []} />
+    </>
+  );
+}

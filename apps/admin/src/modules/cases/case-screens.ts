@@ -1,0 +1,86 @@
+import { type CaseTaskKind, type CaseView, LIMITS, progressOfCase } from '@wardkeep/protocol/internal';
+import { backupsWithTask, isUnderWay } from './case-state.js';
+
+/** A screen of one case, as the `show` parameter of its address names it. A flow about one item ends with that item's id. */
+export type CaseScreen =
+  | 'overview'
+  | 'all'
+  | 'backups'
+  | 'hold'
+  | 'admit'
+  | 'vote'
+  | 'reject'
+  | 'match'
+  | 'confirm-name'
+  | 'confirm-death'
+  | `${'override' | 'unlock' | 'will-match' | 'will-override'}.${string}`;
+
+export const linkTo = (screen: CaseScreen, step = 1): { readonly search: string } => ({
+  search: `?show=${screen}${step === 1 ? '' : `&step=${String(step)}`}`,
+});
+
+/** What a guardian's standing approval says of the death. */
+export const deathStatedBy = (guardian: number | null | undefined, { votes }: CaseView) =>
+  votes.find((vote) => vote.guardian === guardian && vote.decision === 'approve' && vote.counts)?.death ?? null;
+
+const when = (isOpen: boolean, screen: CaseScreen): CaseScreen[] => (isOpen ? [screen] : []);
+
+function approverFlows(one: CaseView, self: number | null): CaseScreen[] {
+  const { names = [], laterChecks = [], mayMatch = false } = one.heirs ?? {};
+  const omitsName = names.some(
+    ({ isSearched, confirmedBy = [] }) => isSearched === false && confirmedBy.every((index) => index !== self),
+  );
+  const sawOnlyCopy =
+    deathStatedBy(self, one)?.check === 'copy' && laterChecks.every(({ guardian }) => guardian !== self);
+  return [
+    ...when(mayMatch && one.backups.length > 0, 'match'),
+    ...when(omitsName, 'confirm-name'),
+    ...when(sawOnlyCopy, 'confirm-death'),
+    ...one.backups
+      .filter(({ isSuperseded, unclaimable }) => !isSuperseded || unclaimable === 'deleted')
+      .flatMap(({ manifestId, status, toOverride }) =>
+        when(status !== 'released' && toOverride !== null, `override.${manifestId}`),
+      ),
+    ...(one.wills ?? []).flatMap((will) => [
+      ...when(will.mayMatch, `will-match.${will.backupId}`),
+      ...when(will.toOverride !== null, `will-override.${will.backupId}`),
+    ]),
+  ];
+}
+
+/** The flows that this guardian could sign now, whether or not a task asks for them. */
+export function openFlows(one: CaseView, self: number | null, now: number): CaseScreen[] {
+  if (!isUnderWay(one, now)) return [];
+  return [
+    ...when(progressOfCase(one).stage === 'unadmitted', 'admit'),
+    ...when(one.ownDecision === null, 'vote'),
+    ...(one.ownDecision === 'approve' ? approverFlows(one, self) : []),
+    ...when(one.ownDecision !== 'reject', 'reject'),
+    ...one.backups.flatMap(({ manifestId, isSuperseded, guesses }) =>
+      when(
+        one.approvedAt !== null && !isSuperseded && guesses.limit < LIMITS.guessLimitMaximum,
+        `unlock.${manifestId}`,
+      ),
+    ),
+  ];
+}
+
+function flowsOfTask(one: CaseView, kind: CaseTaskKind, backupIds: readonly string[]): CaseScreen[] {
+  // Only approvers confirm a death or override, so the others vote first.
+  if (kind === 'check-death') return ['vote', 'confirm-death'];
+  if (kind === 'rematch' || kind === 'documents') return ['match'];
+  if (kind === 'match-will') return backupIds.map((id) => `will-match.${id}` as const);
+  if (kind !== 'override' && kind !== 'unlock') return [kind];
+  const ofBackups = backupsWithTask(one, kind).map(({ manifestId }) => `${kind}.${manifestId}` as const);
+  return kind === 'unlock'
+    ? ofBackups
+    : ['vote', ...ofBackups, ...backupIds.map((id) => `will-override.${id}` as const)];
+}
+
+/** Each waiting task with the flow that does it, in the order in which to do them. */
+export function taskFlows(one: CaseView, open: readonly CaseScreen[]) {
+  return progressOfCase(one).tasks.flatMap(({ kind, backupIds }) => {
+    const screen = flowsOfTask(one, kind, backupIds).find((each) => open.includes(each));
+    return screen === undefined ? [] : [{ kind, screen }];
+  });
+}

@@ -1,0 +1,90 @@
+import { Alert } from '@mantine/core';
+import { type CaseView, progressOfCase } from '@wardkeep/protocol/internal';
+import { Icon, useFormat, useNow } from '@wardkeep/ui';
+import { useTranslation } from 'react-i18next';
+import { Link } from 'react-router';
+import { useVoteVerdicts } from './case-votes.js';
+import { VerdictBadge } from './verdict-badge.js';
+import { VoteReasonText } from './vote-reason.js';
+
+export function PracticeNotice({ one }: { readonly one: CaseView }): React.JSX.Element | null {
+  const { t } = useTranslation();
+  if (!one.practice) return null;
+  return (
+    <Alert color="grape" icon={<Icon name="info" />} title={t('case.practice')}>
+      {t('case.practiceText')}
+    </Alert>
+  );
+}
+
+function OtherClaims(props: {
+  readonly title: string;
+  readonly claims: CaseView['earlierClaims'];
+}): React.JSX.Element | null {
+  const { t } = useTranslation();
+  const format = useFormat();
+  if (props.claims.length === 0) return null;
+  return (
+    <Alert color="yellow" icon={<Icon name="info" />} title={props.title}>
+      <ul>
+        {props.claims.map(({ claimId, openedAt, status }) => (
+          <li key={claimId}>
+            <Link to={`/cases/${claimId}`}>
+              {format.time(openedAt)}, {t(`status.${status}`)}
+            </Link>
+          </li>
+        ))}
+      </ul>
+    </Alert>
+  );
+}
+
+/** Everything that speaks against a claim. It is empty for an ordinary one. */
+export function CaseWarnings({ one }: { readonly one: CaseView }): React.JSX.Element {
+  const { t } = useTranslation();
+  const format = useFormat();
+  const now = useNow(60_000);
+  const { hasVeto } = progressOfCase(one);
+  const vetoedAt = one.vetoes.at(-1)?.issuedAt;
+  const { rivals = [], holds = [] } = one.heirs ?? {};
+  const earlier = one.earlierClaims.filter(({ claimId }) => rivals.every((rival) => rival.claimId !== claimId));
+  const verdicts = useVoteVerdicts(one);
+  const doubtful = one.votes.filter(
+    ({ id, decision }) => decision === 'reject' || (verdicts.get(id) ?? 'good') !== 'good',
+  );
+  return (
+    <>
+      {one.identityStatus === 'differs' ? (
+        <Alert color="red" icon={<Icon name="warning" />} title={t('case.identityDiffers')}>
+          {t('case.identityDiffersText')}
+        </Alert>
+      ) : null}
+      {hasVeto && vetoedAt !== undefined ? (
+        <Alert color="red" icon={<Icon name="warning" />} title={t('case.vetoed')}>
+          {t('case.vetoedText', { time: format.time(vetoedAt) })}
+        </Alert>
+      ) : null}
+      {one.equivocations.map((found) => (
+        <Alert key={found.firstId} color="red" icon={<Icon name="warning" />} title={t('case.equivocation')}>
+          {t('case.equivocationText', { guardian: found.guardian ?? '?' })}
+        </Alert>
+      ))}
+
+      {doubtful.map(({ id, name, decision, reason }) => (
+        <Alert key={id} color="red" icon={<Icon name="warning" />} title={`${name}: ${t(`votes.${decision}`)}`}>
+          {reason === null ? null : <VoteReasonText reason={reason} />}
+          {verdicts.get(id) === 'good' ? null : <VerdictBadge verdict={verdicts.get(id)} />}
+        </Alert>
+      ))}
+      {holds
+        .filter(({ until }) => until > now)
+        .map(({ id, name, reason, until }) => (
+          <Alert key={id} color="yellow" icon={<Icon name="clock" />} title={t('heirs.missing.HELD')}>
+            {t('hold.said', { name, time: format.time(until), reason })}
+          </Alert>
+        ))}
+      <OtherClaims title={t('heirs.rivals')} claims={rivals} />
+      <OtherClaims title={t('case.earlier', { count: earlier.length })} claims={earlier} />
+    </>
+  );
+}

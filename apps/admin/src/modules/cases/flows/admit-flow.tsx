@@ -1,0 +1,22 @@
+import { Button, Text } from '@mantine/core';
+import type { CaseView } from '@wardkeep/protocol/internal';
+import { ErrorNotice } from '@wardkeep/ui';
+import { useTranslation } from 'react-i18next';
+import { ClaimantCard } from './meeting.js';
+import { Steps, useSigning } from './steps.js';
+
+export function AdmitFlow({ one }: { readonly one: CaseView }): React.JSX.Element {
+  const { t } = useTranslation();
+  const { sign, error, isPending } = useSigning('admit', one);
+  const content = (
+    <>
+      <ClaimantCard one={one} />
+      <Text>{t('heirs.admit.askText')}</Text>
+      <ErrorNotice error={error} />
+      <Button size="lg" loading={isPending} onClick={() => sign()}>
+        {t('heirs.admit.ask')}
+      </Button>
+    </>
+  );
+  return <Steps one={one} steps={[{ title: t('heirs.admit.askTitle'), content }]} />;
+}

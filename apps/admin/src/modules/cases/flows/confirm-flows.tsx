@@ -1,0 +1,92 @@
+import { Checkbox, Radio, Stack, Text } from '@mantine/core';
+import { type CaseView, FULL_DEATH_CHECKS } from '@wardkeep/protocol/internal';
+import { useFormat } from '@wardkeep/ui';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useFederation } from '../../../api/queries.js';
+import { AtStake } from '../backup-evidence.js';
+import { Uploads } from '../case-evidence.js';
+import { deathStatedBy } from '../case-screens.js';
+import { noonOf } from '../case-state.js';
+import { Fold } from '../fold.js';
+import { NameProofField } from '../former-name-fields.js';
+import { EMPTY_IDENTITY, IdentityFields, identityOf, isIdentityTyped } from '../identity-fields.js';
+import { Checklist } from '../inheritance/checklist.js';
+import { NamesPanel } from '../inheritance/names-panel.js';
+import { Signature, type Step, Steps, useSigning } from './steps.js';
+
+/** Adds a name of the deceased that this guardian's approval omitted. */
+export function ConfirmNameFlow({ one }: { readonly one: CaseView }): React.JSX.Element {
+  const { t } = useTranslation();
+  const [identity, setIdentity] = useState(EMPTY_IDENTITY);
+  const [proof, setProof] = useState('');
+  const signing = useSigning('confirmName', one, t('names.done'));
+  const review: Step = {
+    title: t('screens.confirm-name'),
+    evidence: one.evidence,
+    content: (
+      <>
+        <NamesPanel one={one} />
+        <Uploads one={one} items={one.evidence} />
+      </>
+    ),
+  };
+  const content = (
+    <>
+      <Text>{t('names.form')}</Text>
+      <IdentityFields value={identity} onChange={setIdentity} />
+      <NameProofField value={proof} onChange={setProof} />
+      <Signature
+        signing={signing}
+        label={t('names.submit')}
+        body={{ identity: identityOf(identity), proof }}
+        parts={{ person: isIdentityTyped(identity), nameProof: proof !== '' }}
+      />
+    </>
+  );
+  return <Steps one={one} steps={[review, { title: t('steps.name'), hidesName: true, content }]} />;
+}
+
+/** Adds a check of the death to an approval that rests on a copy. It can start the waiting period. */
+export function ConfirmDeathFlow({ one }: { readonly one: CaseView }): React.JSX.Element {
+  const { t } = useTranslation();
+  const format = useFormat();
+  const stated = deathStatedBy(useFederation().data?.self, one);
+  const [check, setCheck] = useState('');
+  const [independent, setIndependent] = useState(false);
+  const signing = useSigning('confirmDeath', one, t('death.confirmed'));
+  const uploads = one.evidence.filter(({ kind }) => kind === 'death');
+  const verify: Step = {
+    title: t('steps.death'),
+    parts: { deathCheck: check !== '', checks: independent },
+    evidence: uploads,
+    content: (
+      <>
+        <Uploads one={one} items={uploads} />
+        <Fold label={t('checklist.open')}>
+          <Checklist />
+        </Fold>
+        {stated === null ? null : <Text>{t('death.same', { date: format.date(noonOf(stated.date)) })}</Text>}
+        <Radio.Group label={t('death.check')} value={check} onChange={setCheck}>
+          <Stack gap="xs" mt="xs">
+            {FULL_DEATH_CHECKS.map((each) => (
+              <Radio key={each} value={each} label={t(`death.checks.${each}`)} />
+            ))}
+          </Stack>
+        </Radio.Group>
+        <Checkbox
+          label={t('death.independent')}
+          checked={independent}
+          onChange={(event) => setIndependent(event.currentTarget.checked)}
+        />
+      </>
+    ),
+  };
+  const content = (
+    <>
+      <AtStake one={one} />
+      <Signature signing={signing} label={t('death.submit')} body={{ check, independent }} />
+    </>
+  );
+  return <Steps one={one} steps={[verify, { title: t('screens.confirm-death'), content }]} />;
+}

@@ -1,0 +1,66 @@
+import { Alert, Stack, Text } from '@mantine/core';
+import { type CaseView, parseClaimContact } from '@wardkeep/protocol/internal';
+import { PublicWords } from '@wardkeep/ui';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { Fact } from '../../../shell/facts.js';
+import { DocumentFields, documentsOf, EMPTY_CHECK, MethodField } from '../check-fields.js';
+import { type FormerNameDraft, FormerNameFields, formerNameOf, isFormerNameTyped } from '../former-name-fields.js';
+import { EMPTY_IDENTITY, IdentityFields, identityOf, isIdentityTyped } from '../identity-fields.js';
+
+/** How to reach the claimant, and the words that they must read. */
+export function ClaimantCard({ one }: { readonly one: CaseView }): React.JSX.Element {
+  const { t } = useTranslation();
+  const claimant = one.heirs === null ? one.identity : one.heirs.claimant;
+  const contact = parseClaimContact(claimant?.contact ?? '').text;
+  return (
+    <Stack gap="sm">
+      {claimant === null ? (
+        <Alert color="red">{t('case.identityMissing')}</Alert>
+      ) : (
+        <dl className="admin-facts">
+          {one.heirs === null ? null : (
+            <Fact label={t('heirs.claimant')} value={`${claimant.givenNames} ${claimant.surname}`} />
+          )}
+          <Fact label={t('case.contact')} value={contact === '' ? t('case.contactNone') : contact} />
+        </dl>
+      )}
+      <PublicWords kind="verification" words={one.words} label={t('case.words')} />
+      <Text size="sm" fw={600}>
+        {t('case.neverAsk')}
+      </Text>
+    </Stack>
+  );
+}
+
+/** The fields that record a meeting with the claimant, and their part of a request. */
+export function useMeeting() {
+  const { t } = useTranslation();
+  const [identity, setIdentity] = useState(EMPTY_IDENTITY);
+  const [former, setFormer] = useState<FormerNameDraft | null>(null);
+  const [check, setCheck] = useState(EMPTY_CHECK);
+  const documents = documentsOf(check);
+  return {
+    body: { identity: identityOf(identity), ...formerNameOf(former), method: check.method, documents },
+    method: { parts: { method: check.method !== '' }, fields: <MethodField value={check} onChange={setCheck} /> },
+    papers: {
+      parts: {
+        identity: isIdentityTyped(identity),
+        formerName: isFormerNameTyped(former),
+        documents: documents.length > 0,
+      },
+      fields: (
+        <>
+          <div>
+            <Text fw={600} mb="xs">
+              {t('vote.identityText')}
+            </Text>
+            <IdentityFields value={identity} onChange={setIdentity} />
+            <FormerNameFields present={identity} value={former} onChange={setFormer} />
+          </div>
+          <DocumentFields value={check} onChange={setCheck} />
+        </>
+      ),
+    },
+  };
+}

@@ -1,0 +1,49 @@
+import { Radio, Stack, Text, TextInput } from '@mantine/core';
+import { type CaseView, REASON_CHARACTERS, VOTE_REASONS, type VoteReason } from '@wardkeep/protocol/internal';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { Signature, Steps, useSigning } from './steps.js';
+
+/** Rejects a claim or revokes an approval. The reason is signed with the vote. */
+export function RejectFlow({ one }: { readonly one: CaseView }): React.JSX.Element {
+  const { t } = useTranslation();
+  const [kind, setKind] = useState<VoteReason['kind'] | ''>('');
+  const [note, setNote] = useState('');
+  const signing = useSigning('vote', one, t('vote.sent'));
+  const isTakenBack = one.ownDecision === 'approve';
+  const reasons = VOTE_REASONS.filter((each) => isTakenBack || each !== 'mistake');
+  const text = note.trim().normalize('NFC');
+  const reason = { kind, text: text === '' ? null : text };
+  const content = (
+    <>
+      <Radio.Group
+        label={t('vote.reason')}
+        value={kind}
+        onChange={(chosen) => setKind(reasons.find((each) => each === chosen) ?? '')}
+        description={t('vote.reasonText')}
+      >
+        <Stack gap="xs" mt="xs">
+          {reasons.map((each) => (
+            <Radio key={each} value={each} label={t(`reasons.${each}`)} />
+          ))}
+        </Stack>
+      </Radio.Group>
+      <TextInput
+        label={t('vote.reasonNote')}
+        maxLength={REASON_CHARACTERS}
+        value={note}
+        onChange={(event) => setNote(event.currentTarget.value)}
+      />
+      <Text size="sm">{t('vote.rejectFinal')}</Text>
+
+      <Signature
+        signing={signing}
+        label={t(isTakenBack ? 'vote.takeBackNow' : 'vote.rejectNow')}
+        body={{ decision: 'reject', reason }}
+        parts={{ reason: kind !== '' }}
+        isGrave
+      />
+    </>
+  );
+  return <Steps one={one} steps={[{ title: t(isTakenBack ? 'vote.takeBack' : 'steps.reject'), content }]} />;
+}

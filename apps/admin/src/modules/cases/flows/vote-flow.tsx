@@ -1,0 +1,136 @@
+import { Button, Checkbox, Stack, TextInput } from '@mantine/core';
+import type { CaseView } from '@wardkeep/protocol/internal';
+import { Form } from '@wardkeep/ui';
+import { type ReactNode, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { AtStake } from '../backup-evidence.js';
+import { AskForDocuments, Uploads } from '../case-evidence.js';
+import { Fold } from '../fold.js';
+import { Checklist } from '../inheritance/checklist.js';
+import { DeathFields, deathOf, emptyDeath } from '../inheritance/death-fields.js';
+import { ClaimantCard, useMeeting } from './meeting.js';
+import { Signature, type Step, Steps, useSigning } from './steps.js';
+
+const CALL_CHECKS = ['person', 'words', 'alone'] as const;
+
+function wordsMatch(typed: string, words: readonly string[]): boolean {
+  return (
+    typed
+      .trim()
+      .toLowerCase()
+      .split(/[\s,]+/)
+      .join(' ') === words.join(' ')
+  );
+}
+
+/** For operators who cannot hold a button. */
+function ApproveByWords(props: {
+  readonly words: readonly string[];
+  readonly isPending: boolean;
+  readonly onConfirm: () => void;
+}): React.JSX.Element {
+  const { t } = useTranslation();
+  const [typed, setTyped] = useState('');
+  const isRight = wordsMatch(typed, props.words);
+  const isMistyped = typed.trim().split(/[\s,]+/).length >= props.words.length && !isRight;
+  return (
+    <Fold label={t('vote.cannotHold')}>
+      <Form
+        onSubmit={() => {
+          if (isRight) props.onConfirm();
+        }}
+      >
+        <Stack gap="sm">
+          <TextInput
+            label={t('vote.typeWords')}
+            error={isMistyped ? t('vote.typeWordsWrong') : null}
+            autoComplete="off"
+            autoCapitalize="none"
+            spellCheck={false}
+            value={typed}
+            onChange={(event) => setTyped(event.currentTarget.value)}
+          />
+          <Button type="submit" variant="light" disabled={!isRight} loading={props.isPending}>
+            {t('vote.approveByWords')}
+          </Button>
+        </Stack>
+      </Form>
+    </Fold>
+  );
+}
+
+export function VoteFlow({ one }: { readonly one: CaseView }): React.JSX.Element {
+  const { t } = useTranslation();
+  const { method, papers, body: met } = useMeeting();
+  const claimedNames = one.heirs?.names.length ?? 1;
+  const [death, setDeath] = useState(emptyDeath(claimedNames));
+  const [ticked, setTicked] = useState<Readonly<Record<string, boolean>>>({});
+  const signing = useSigning('vote', one, t('vote.sent'));
+  const proof = deathOf(death);
+  const body = { decision: 'approve', ...met, ...(proof !== null && { death: proof }) };
+  const tick = (name: string): ReactNode => (
+    <Checkbox
+      key={name}
+      label={t(`vote.checks.${name}`)}
+      checked={ticked[name] === true}
+      onChange={(event) => setTicked({ ...ticked, [name]: event.currentTarget.checked })}
+    />
+  );
+  const ofClaimant = one.evidence.filter(({ kind }) => one.heirs === null || kind === 'identity');
+  const ofDeath = one.evidence.filter((item) => !ofClaimant.includes(item));
+  const meet: Step = {
+    title: t('steps.meet'),
+    parts: { ...method.parts, checks: CALL_CHECKS.every((name) => ticked[name] === true) },
+    content: (
+      <>
+        <ClaimantCard one={one} />
+        {method.fields}
+        {CALL_CHECKS.map(tick)}
+      </>
+    ),
+  };
+  const identify: Step = {
+    title: t('steps.identify'),
+    hidesName: true,
+    parts: { ...papers.parts, checks: ticked.face === true },
+    evidence: ofClaimant,
+    content: (
+      <>
+        <Uploads one={one} items={ofClaimant} />
+        {papers.fields}
+        {tick('face')}
+        {one.isAdmittedHere ? null : (
+          <Fold label={t('evidence.need')}>
+            <AskForDocuments one={one} />
+          </Fold>
+        )}
+      </>
+    ),
+  };
+  const verifyDeath: Step = {
+    title: t('steps.death'),
+    hidesName: true,
+    parts: { death: proof !== null },
+    evidence: ofDeath,
+    content: (
+      <>
+        <Uploads one={one} items={ofDeath} />
+        <Fold label={t('checklist.open')}>
+          <Checklist />
+        </Fold>
+        <DeathFields claimedNames={claimedNames} value={death} onChange={setDeath} />
+      </>
+    ),
+  };
+  const sign: Step = {
+    title: t('vote.title'),
+    content: (
+      <>
+        <AtStake one={one} />
+        <Signature signing={signing} label={t('vote.approveNow')} body={body} />
+        <ApproveByWords words={one.words} isPending={signing.isPending} onConfirm={() => signing.sign(body)} />
+      </>
+    ),
+  };
+  return <Steps one={one} steps={[meet, identify, ...(one.heirs === null ? [] : [verifyDeath]), sign]} />;
+}
