@@ -100,6 +100,7 @@ export const LISTED = Object.freeze({
     ...modules(`
       monitoring/conditions/outages
       notifications/mail/slow-server notifications/queue/rejected-warnings
+      inheritance/death-confirmation
       records/owner-history reshare/histories reshare/incomplete-histories reshare/mismatched-shares
     `),
     ...node(`node/first-run/first-run`),
@@ -134,7 +135,7 @@ export const LISTED = Object.freeze({
     // Screens and their states
     ...browser(`
       access admin-tasks admin-unsaved-input claim-states client-federation client-worker death-notices
-      several-backups whole-life
+      case-journeys several-backups whole-life
       will-match enrolment-navigation false-inheritance-claim fedimint-wallet founding guardian-change heirs heirs-case inbox
       inheritance-policy installed-portal letters life-events links names notifications operator-states owner-states paper-kit copy paste portal-input renewal
       overrides owner-changes protect-states rehearsal reshare restore rollback screens sealed secret-input settings transfer veto-from-mail warnings wrong-clock

@@ -41,7 +41,6 @@ export {
   outageCauseOf,
   VERSION_2_CONDITION_IDS,
 } from './monitoring/conditions.js';
-export { NAME_PROOFS } from './statements/inheritance.js';
 export {
   type PasskeyProof,
   passkeySetup,
@@ -52,6 +51,10 @@ export {
   type SetupCodeQuery,
 } from './api/admin/operators.js';
 export { ACTIVE_HEADER } from './api/admin/routes.js';
+export { deathConfirmationRequest, type DeathConfirmationRequest } from './api/admin/case-actions.js';
+export { findLookupGap, type LookupGap } from './api/admin/case-lookup.js';
+export { effectiveLaterChecks, isMoreThanCopy, type LaterCheck } from './inheritance/death-checks.js';
+export { FULL_DEATH_CHECKS, NAME_PROOFS } from './statements/inheritance.js';
 export { HOLDINGS_AT_ONCE, holdingsBody, holdingsResponse } from './api/peer-versions.js';
 export {
   droppedVersions,
