@@ -60,10 +60,12 @@ export class ShippedProxy {
     await this.#untilListening(site.includes(' ssl;') ? this.ports.https : this.ports.http);
   }
 
+  /** Starts Caddy with the portal's site. The tests of the Debian package run both sites. */
   async caddy(): Promise<void> {
     const site = shipped('Caddyfile')
-      .replace('127.0.0.1:8420', `127.0.0.1:${this.ports.node}`)
-      .replace('guardian.example {', `${this.url} {\nbind 127.0.0.1\ntls ${this.tls.cert} ${this.tls.key}`);
+      .replace(/^admin\..*?^\}/ms, '')
+      .replace(':8420', `:${this.ports.node}`)
+      .replace(/^\{\$WARDKEEP_DOMAIN.*/m, `${this.url} {\nbind 127.0.0.1\ntls ${this.tls.cert} ${this.tls.key}`);
     const file = join(this.folder, 'Caddyfile');
     writeFileSync(file, `{\n${CADDY_OPTIONS.join('\n')}\n}\n${site}`);
     this.#spawn('caddy', 'run', '--config', file);
