@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { moduleListOf } from './bundled-packages.mjs';
 import { ROOT, run } from './processes.mjs';
 import { fingerprintContent, listFiles, readStamp, STAMPS, writeStamp } from './stamp.mjs';
 import { step, TO_STDERR } from './step.mjs';
@@ -44,8 +45,12 @@ export async function ensurePages() {
     const folders = [app, `${app}/${SINGLE}`].filter((folder) => existsSync(join(ROOT, folder, 'vite.config.js')));
     if (readStamp(stamp) === wanted && folders.every((folder) => existsSync(join(ROOT, folder, 'dist/index.html'))))
       continue;
+    // An interrupted build must not pass for the earlier one.
+    writeStamp(stamp, '');
+    const list = moduleListOf(app);
+    writeStamp(list, '');
     for (const folder of folders) {
-      const options = { cwd: join(ROOT, folder), stdio: TO_STDERR, env };
+      const options = { cwd: join(ROOT, folder), stdio: TO_STDERR, env: { ...env, BUNDLED_MODULES_FILE: list } };
       await step(`building ${folder}`, () => run(process.execPath, args, options));
     }
     writeStamp(stamp, wanted);

@@ -13,7 +13,7 @@ function find(packages, from, name) {
 }
 
 /** Every package below some others, by its path; what all platforms need comes first. */
-function reachable(packages, names) {
+export function reachable(packages, names) {
   const found = new Map();
   const optional = [];
   const visit = (from, wantedBy, kind) => {

@@ -1,5 +1,9 @@
 import react from '@vitejs/plugin-react';
+import { appendFileSync } from 'node:fs';
+import { isAbsolute, relative, sep } from 'node:path';
+import { fileURLToPath } from 'node:url';
 
+const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 const WEB_CRYPTO = '\0web-crypto';
 
 /** `@hpke/common` falls back to `import('crypto')` for Node.js 18. In a browser, that import gets the browser's Web Crypto. */
@@ -13,6 +17,17 @@ export const hpkeWebCrypto = () => ({
   load: { filter: { id: /^\0web-crypto$/ }, handler: () => 'export const webcrypto = globalThis.crypto;' },
 });
 
+/** Adds the modules of a page or worker to the list that `scripts/pages.mjs` names, for the SBOM. */
+export const listModules = () => ({
+  name: 'list-modules',
+  generateBundle(_, bundle) {
+    const list = process.env.BUNDLED_MODULES_FILE;
+    if (!list) return;
+    const files = Object.values(bundle).flatMap(({ moduleIds = [] }) => moduleIds.filter(isAbsolute));
+    appendFileSync(list, files.map((file) => `${relative(ROOT, file).replaceAll(sep, '/')}\n`).join(''));
+  },
+});
+
 /** Rolldown warns about the time that plugins take whenever the machine is slow or busy. That says nothing about the sources. */
 export const checks = { bundlerTimings: false };
 
@@ -24,8 +39,8 @@ export const checks = { bundlerTimings: false };
 export function appConfig({ port, proxy = {} }) {
   return {
     base: './',
-    plugins: [react(), hpkeWebCrypto()],
-    worker: { format: 'es', plugins: () => [hpkeWebCrypto()], rolldownOptions: { checks } },
+    plugins: [react(), hpkeWebCrypto(), listModules()],
+    worker: { format: 'es', plugins: () => [hpkeWebCrypto(), listModules()], rolldownOptions: { checks } },
     build: {
       target: 'es2022',
       outDir: 'dist',

@@ -109,7 +109,7 @@ export const LISTED = Object.freeze({
     'test/compatibility/released-postgresql.',
     // Packaging and deploy files
     ...e2e(`
-      archive deploy documented-install fresh-clone git-install packages proxies runbook
+      archive debian-package deploy documented-install fresh-clone git-install packages proxies runbook
     `),
     // Further rules and faults
     ...e2e(`

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -23,7 +23,12 @@ const installed = (name: string): string => join(folder, 'prefix', name);
 
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'wardkeep-archive-'));
-  const { stdout, stderr } = await execute(process.execPath, [join(ROOT, 'scripts/pack.mjs'), '--no-build', folder]);
+  const { stdout, stderr } = await execute(process.execPath, [
+    join(ROOT, 'scripts/pack.mjs'),
+    '--no-build',
+    '--no-deb',
+    folder,
+  ]);
   told = stderr;
   const registry = await startLocalRegistry(folder);
   try {
@@ -41,6 +46,60 @@ afterAll(async () => {
 async function wardkeep(...args: readonly string[]): Promise<string> {
   return (await execute(process.execPath, [installed('bin/wardkeep'), ...args], { cwd: folder })).stdout;
 }
+
+describe('the files beside the archive', () => {
+  const packed = (path: string): string => installed(`lib/node_modules/wardkeep/${path}`);
+
+  /** What the SBOM lists for one part, each as `name@version`. */
+  async function listedFor(part: string): Promise<string[]> {
+    const { components, dependencies } = JSON.parse(await readFile(join(folder, 'wardkeep.cdx.json'), 'utf8')) as {
+      components: { 'bom-ref': string; name: string; version: string }[];
+      dependencies: { ref: string; dependsOn: string[] }[];
+    };
+    const { dependsOn } = dependencies.find(({ ref }) => ref === part)!;
+    return components
+      .filter((each) => dependsOn.includes(each['bom-ref']))
+      .map(({ name, version }) => `${name}@${version}`);
+  }
+
+  async function packageAt(path: string): Promise<string> {
+    const { name, version } = JSON.parse(await readFile(join(ROOT, path, 'package.json'), 'utf8'));
+    return `${name}@${version}`;
+  }
+
+  it('give its digest and a copy of the SBOM in it', async () => {
+    const digest = createHash('sha256').update(await readFile(join(folder, 'wardkeep.tgz')));
+    expect(await readFile(join(folder, 'SHA256SUMS'), 'utf8')).toContain(`${digest.digest('hex')}  wardkeep.tgz\n`);
+    expect(await readFile(join(folder, 'wardkeep.cdx.json'), 'utf8')).toBe(
+      await readFile(packed('sbom.cdx.json'), 'utf8'),
+    );
+  });
+
+  it('list every package that npm installs', async () => {
+    const { dependencies, optionalDependencies } = JSON.parse(await readFile(packed('package.json'), 'utf8'));
+    const pinned = Object.entries({ ...dependencies, ...optionalDependencies }).map((pair) => pair.join('@'));
+    expect(await listedFor('wardkeep')).toEqual(expect.arrayContaining(pinned));
+  });
+
+  it.each(['apps/guardian', 'apps/cli'])('list every package whose code is in the bundle of %s', async (app) => {
+    const bundle = packed(`${app}/dist/bundle`);
+    const code = await Promise.all((await readdir(bundle)).map((name) => readFile(join(bundle, name), 'utf8')));
+    // esbuild puts each module's path in a comment before its code.
+    const paths = new Set(
+      code.join('\n').match(/(?<=^\/\/ )((apps|libs)\/\w+\/)?(node_modules\/(@[\w-]+\/)?\w[\w.-]*\/)+/gm),
+    );
+    expect(paths.size).toBeGreaterThan(10);
+    expect(await listedFor(app)).toEqual(expect.arrayContaining(await Promise.all([...paths].map(packageAt))));
+  });
+
+  it.each([
+    ['apps/admin', 'react-dom'],
+    ['apps/portal', 'hash-wasm'],
+  ])('list for %s its package %s, and no build tool', async (app, name) => {
+    expect(await listedFor(app)).toContain(await packageAt(`node_modules/${name}`));
+    expect(await listedFor(app)).not.toContain(await packageAt('node_modules/vite'));
+  });
+});
 
 describe('when npm installs the archive into an empty prefix', () => {
   it('pins every dependency to an exact version', async () => {

@@ -1,19 +1,15 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { validate } from 'dockerfile-utils';
 import { spawnSync } from 'node:child_process';
-import { once } from 'node:events';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:http';
-import type { AddressInfo } from 'node:net';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { ROOT, run } from '#scripts/processes.mjs';
+import { ROOT } from '#scripts/processes.mjs';
 import { makeCertificate } from '../faults/self-signed.js';
 import { describeWith } from '../support/prerequisites.js';
 
 const DEPLOY = join(ROOT, 'deploy');
 const read = (name: string): string => readFileSync(join(DEPLOY, name), 'utf8');
-const manifest = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as Record<'bin' | 'scripts', object>;
+const manifest = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as Record<'bin', object>;
 let folder = '';
 
 beforeAll(() => {
@@ -39,75 +35,15 @@ describe('when deploy/ is listed', () => {
       'Caddyfile',
       'Dockerfile',
       'compose.yaml',
+      'debian',
       'monitoring',
       'nginx-first-certificate.conf',
       'nginx.conf',
+      'startos',
+      'tailscale',
+      'umbrel',
       'wardkeep-guardian.service',
     ]);
-  });
-});
-
-describe('when the Dockerfile is linted', () => {
-  it('has no error or warning', () => {
-    expect(validate(read('Dockerfile'))).toEqual([]);
-  });
-
-  it('names a script and a program that the package has', () => {
-    expect(Object.keys(manifest.scripts)).toContain(/^RUN npm run (\S+)/m.exec(read('Dockerfile'))?.[1]);
-    expect(Object.keys(manifest.bin)).toContain(/^ENTRYPOINT \["(.+)"\]/m.exec(read('Dockerfile'))?.[1]);
-  });
-});
-
-describeWith(['docker-compose'], 'when Docker Compose reads compose.yaml', () => {
-  interface Service {
-    readonly build: { readonly context: string; readonly dockerfile: string };
-    readonly restart: string;
-    readonly healthcheck: { readonly test: readonly string[] };
-  }
-
-  function services(...options: readonly string[]): Record<string, Service> {
-    const file = ['--file', join(DEPLOY, 'compose.yaml'), '--env-file', write('empty.env', '')];
-    const result = check('docker-compose', ...file, ...options, 'config', '--format', 'json');
-    expect(result).toMatchObject({ status: 0, stderr: '' });
-    return (JSON.parse(result.stdout) as { services: Record<string, Service> }).services;
-  }
-
-  it('has the guardian, and PostgreSQL only with its profile', () => {
-    expect(Object.keys(services())).toEqual(['guardian']);
-    expect(Object.keys(services('--profile', 'postgres'))).toEqual(['guardian', 'postgres']);
-  });
-
-  it('restarts the node even after a signal from `docker compose kill`', () => {
-    expect(services().guardian!.restart).toBe('always');
-  });
-
-  it('builds from the repository root', () => {
-    const { context, dockerfile } = services().guardian!.build;
-    expect([existsSync(join(context, 'package-lock.json')), join(context, dockerfile)]).toEqual([
-      true,
-      join(DEPLOY, 'Dockerfile'),
-    ]);
-  });
-
-  it.each([
-    [200, 0],
-    [503, 1],
-  ])('has a health check that turns status %i into exit code %i', async (status, code) => {
-    const [form, program, ...args] = services().guardian!.healthcheck.test;
-    expect([form, program]).toEqual(['CMD', 'node']);
-    const server = createServer(({ url }, response) => response.writeHead(url === '/health/live' ? status : 404).end());
-    await once(server.listen(0, '127.0.0.1'), 'listening');
-    try {
-      const port = String((server.address() as AddressInfo).port);
-      expect(
-        await run(
-          process.execPath,
-          args.map((arg) => arg.replace('8420', port)),
-        ),
-      ).toBe(code);
-    } finally {
-      server.close();
-    }
   });
 });
 

@@ -1,9 +1,11 @@
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import { existsSync } from 'node:fs';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { copyFile, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { findDebObstacle } from '#scripts/pack/deb.mjs';
+import { ROOT } from '#scripts/processes.mjs';
 import { copyCheckout, runAsUser } from './packaging/as-a-user.js';
 
 jest.setTimeout(900_000);
@@ -76,10 +78,23 @@ describe('when the demo is the first command in a fresh clone', () => {
       'building apps/portal',
       'building apps/portal/emergency',
       'packing',
+      ...(findDebObstacle() === null ? ['packing for Debian'] : []),
+      expect.stringMatching(/^Debian package: /),
       expect.stringMatching(/^emergency page: SHA-256 /),
     ]);
     const packed = (await runAsUser(clone, 'tar', '--list', '--file', stdout.trim())).stdout.split('\n');
     expect(packed).toContain('package/deploy/compose.yaml');
     expect(packed.filter((path) => /\.(env|wkshare)$/.test(path))).toEqual([]);
+  });
+
+  it("packs the same bytes as this checkout's build, despite another folder, umask, time zone and locale", async () => {
+    // The copy has no git history to take the commit from.
+    await copyFile(join(ROOT, 'apps/guardian/dist/commit'), join(clone, 'apps/guardian/dist/commit'));
+    const pack = 'chmod -R go= . && umask 077 && TZ=Pacific/Auckland LC_ALL=C node scripts/pack.mjs --no-build';
+    await runAsUser(clone, 'sh', '-c', pack);
+    await runAsUser(ROOT, 'node', 'scripts/pack.mjs', '--no-build', join(folder, 'other'));
+    const sums = await readFile(join(clone, 'dist/SHA256SUMS'), 'utf8');
+    expect(sums).toMatch(/^[\da-f]{64} {2}wardkeep\.tgz$/m);
+    expect(await readFile(join(folder, 'other/SHA256SUMS'), 'utf8')).toBe(sums);
   });
 });

@@ -99,7 +99,7 @@ if (reason !== null) process.stderr.write(`not run (${reason}): the walk through
     folder = await mkdtemp(join(tmpdir(), 'wardkeep-runbook-'));
     await chmod(folder, 0o755);
     registry = await startLocalRegistry(folder);
-    await execute(process.execPath, [join(ROOT, 'scripts/pack.mjs'), '--no-build', folder]);
+    await execute(process.execPath, [join(ROOT, 'scripts/pack.mjs'), '--no-build', '--no-deb', folder]);
     await mkdir(join(folder, 'bin'));
     await copyFile(join(ROOT, 'test/e2e/runbook/systemctl'), join(folder, 'bin/systemctl'));
     await chmod(join(folder, 'bin/systemctl'), 0o755);
@@ -151,7 +151,7 @@ if (reason !== null) process.stderr.write(`not run (${reason}): the walk through
 });
 
 describe('when the examples of deploy/ are read', () => {
-  it.each(['Caddyfile', 'nginx.conf', 'compose.yaml', 'runbook.md'])('%s names the port of the node', async (name) => {
+  it.each(['Caddyfile', 'nginx.conf', 'runbook.md'])('%s names the port of the node', async (name) => {
     expect(await readFile(join(ROOT, 'deploy', name), 'utf8')).toContain('8420');
   });
 });

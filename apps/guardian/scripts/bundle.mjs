@@ -4,6 +4,9 @@ import { chmod, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { moduleListOf } from '../../../scripts/bundled-packages.mjs';
+import { ROOT } from '../../../scripts/processes.mjs';
+import { writeStamp } from '../../../scripts/stamp.mjs';
 import { LEFT_OUT } from './left-out.mjs';
 
 /** Program names by package folder. */
@@ -47,7 +50,9 @@ for (const [folder, program] of Object.entries(PROGRAMS)) {
   const dist = fileURLToPath(new URL(`../../${folder}/dist/`, import.meta.url));
   const outdir = join(dist, 'bundle');
   await rm(outdir, { recursive: true, force: true });
-  await build({
+  const { metafile } = await build({
+    absWorkingDir: ROOT,
+    metafile: true,
     entryPoints: { [program]: join(dist, 'main.js') },
     outdir,
     bundle: true,
@@ -68,6 +73,8 @@ for (const [folder, program] of Object.entries(PROGRAMS)) {
     },
     logLevel: 'warning',
   });
+  const modules = Object.values(metafile.outputs).flatMap(({ inputs }) => Object.keys(inputs));
+  writeStamp(moduleListOf(`apps/${folder}`), modules.join('\n'));
   for (const name of await readdir(outdir)) {
     const file = join(outdir, name);
     await writeFile(file, skipArrowNames(escapeComments(await readFile(file, 'utf8'))));

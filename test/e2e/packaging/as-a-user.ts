@@ -49,7 +49,12 @@ export function linkBuiltClone(target: string): void {
   };
   for (const name of ['pack', 'pack:libs']) manifest.scripts[name] = `${manifest.scripts[name]!} --no-build`;
   writeFileSync(join(target, 'package.json'), JSON.stringify(manifest));
-  const linked = new Set(['libs', 'package-lock.json', ...manifest.files.map((path) => path.split('/')[0]!)]);
+  const linked = new Set([
+    'libs',
+    'node_modules',
+    'package-lock.json',
+    ...manifest.files.map((path) => path.split('/')[0]!),
+  ]);
   linked.delete('scripts');
   for (const name of linked) symlinkSync(join(ROOT, name), join(target, name));
 }

@@ -1,0 +1,78 @@
+/* Gives the node its domain: through presets until its first run is finished, and in node.json afterwards. */
+import { existsSync } from 'node:fs';
+import { isDeepStrictEqual } from 'node:util';
+import { findProblem, waitUntilServed } from './probe.mjs';
+import { findFile, run, SetupError, succeeds } from './system.mjs';
+
+export const SERVICE = 'wardkeep-guardian';
+const FOLDER = '/var/lib/wardkeep';
+const SETTINGS = `${FOLDER}/node.json`;
+const PRESETS = '/etc/wardkeep/setup.env';
+const SEE_LOG = `See "journalctl -u ${SERVICE}".`;
+
+const presetsOf = (
+  domain,
+) => `# Written by wardkeep-setup. These apply only during the node's first run; node.json holds its settings.
+WARDKEEP_DOMAIN=${domain}
+WARDKEEP_TRUSTED_PROXIES=127.0.0.1
+WARDKEEP_SHARE_FILES_DIR=/var/backups/wardkeep
+`;
+
+const internetAdminOf = (domain) => ({ host: '127.0.0.1', port: 8422, url: `https://admin.${domain}` });
+
+function findSettings() {
+  const text = findFile(SETTINGS)?.content.toString();
+  try {
+    // trim() also removes a byte order mark.
+    return text === undefined ? null : JSON.parse(text.trim());
+  } catch ({ message }) {
+    throw new SetupError('CONFIG_INVALID', `${SETTINGS} is not JSON in UTF-8: ${message}`);
+  }
+}
+
+/** Other guardians and owners know a node by its address, and passkeys belong to theirs, so neither is ever replaced. */
+function requireFitting(settings, domain) {
+  const wanted = internetAdminOf(domain);
+  const { publicUrl, behindProxy, tls, internetAdmin = wanted } = settings;
+  const show = (value) => JSON.stringify(value) ?? 'absent';
+  const faults = [
+    ['publicUrl', publicUrl?.replace(/\/$/, ''), `https://${domain}`],
+    ['public.port', settings.public?.port, 8420],
+    ['behindProxy', behindProxy, true],
+    ['tls', tls, undefined],
+    ['internetAdmin.url', internetAdmin.url?.replace(/\/$/, ''), wanted.url],
+    ['internetAdmin.port', internetAdmin.port, wanted.port],
+  ]
+    .filter(([, found, needed]) => !isDeepStrictEqual(found, needed))
+    .map(([name, found, needed]) => `\n  ${name} is ${show(found)}, not ${show(needed)}`);
+  if (faults.length > 0)
+    throw new SetupError('NODE_DIFFERS', `This node is already set up differently. In ${SETTINGS}:${faults.join('')}`);
+}
+
+/** Returns the file to write, if any, and whether the node has to read it. Changes nothing. */
+export function planNode(domain) {
+  const settings = findSettings();
+  const internetAdmin = internetAdminOf(domain);
+  if (settings === null || existsSync(`${FOLDER}/first-run.json`))
+    return { file: [PRESETS, presetsOf(domain)], isChanged: settings?.internetAdmin?.url !== internetAdmin.url };
+  requireFitting(settings, domain);
+  if (settings.internetAdmin !== undefined) return { isChanged: false };
+  return { file: [SETTINGS, `${JSON.stringify({ ...settings, internetAdmin }, null, 2)}\n`], isChanged: true };
+}
+
+/** Restarts a node only if it has to, because one with a passphrase starts sealed. */
+export async function configureNode(domain, { file, isChanged }, changes) {
+  if (file !== undefined) changes.write(...file);
+  const adminApp = { port: 8422, name: `admin.${domain}`, path: '/' };
+  const isActive = () => succeeds('systemctl', 'is-active', SERVICE);
+  if (!isChanged && isActive() && (await findProblem(adminApp)) === null) return;
+  changes.onUndo('systemctl', isActive() ? 'restart' : 'stop', SERVICE);
+  run(['systemctl', 'restart', SERVICE], 'NODE_FAILED', `The node did not start. ${SEE_LOG}`);
+  const problem = await waitUntilServed(adminApp, 300, isActive);
+  if (problem !== null) throw new SetupError('NODE_FAILED', `The node does not answer (${problem}). ${SEE_LOG}`);
+}
+
+export function createSetupCode() {
+  const command = ['runuser', '-u', 'wardkeep', '--', '/usr/bin/wardkeep-guardian', 'setup-code', '--dir', FOLDER];
+  return JSON.parse(run(command, 'NODE_FAILED', 'The node runs, but gave no setup code.')).code;
+}
