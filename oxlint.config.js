@@ -76,7 +76,15 @@ export default {
   plugins: ['typescript', 'react', 'jest'],
   categories: { correctness: 'off' },
   options: { typeAware: true, denyWarnings: true, reportUnusedDisableDirectives: 'error' },
-  ignorePatterns: ['**/dist/**', '**/node_modules/**', '**/generated/**', '**/coverage/**', '**/.wardkeep/**'],
+  ignorePatterns: [
+    '**/dist/**',
+    '**/node_modules/**',
+    '**/generated/**',
+    '**/coverage/**',
+    '**/.wardkeep/**',
+    // Its types come from the StartOS SDK, which has a linter of its own.
+    'deploy/startos/**',
+  ],
   rules: CORE_RULES,
   overrides: [
     {

@@ -4,7 +4,7 @@ WORKDIR /src
 COPY . .
 # The build context has no git history, so `--version` shows the commit that this names.
 ARG WARDKEEP_COMMIT
-RUN npm run pack -- /archive
+RUN npm run pack -- --no-deb /archive
 
 FROM node:24-bookworm-slim
 ENV NODE_ENV=production WARDKEEP_DIR=/data
