@@ -22,6 +22,7 @@ export function useInstalledPrerequisites(env) {
   const fixtures = join(ROOT, '../shared/fixtures');
   env['PATH'] = [...pathOf(env), join(tools, 'bin')].join(delimiter);
   env['WARDKEEP_NODES'] ||= join(tools, 'nodes');
+  env['WARDKEEP_STARTOS_MODULES'] ||= join(tools, 'startos/node_modules');
   if (existsSync(fixtures)) env['WARDKEEP_FIXTURES'] ||= fixtures;
 }
 

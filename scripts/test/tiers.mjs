@@ -111,6 +111,8 @@ export const LISTED = Object.freeze({
     ...e2e(`
       archive deploy documented-install fresh-clone git-install packages proxies runbook
     `),
+    // Containers and home servers
+    ...e2e('containers startos tunnels umbrel'),
     // Further rules and faults
     ...e2e(`
       access address-change attempts bad-requests byzantine-claim-responses certificate-expiry changes claims-and-reshares

@@ -30,7 +30,10 @@ const time = (ms: number): Buffer => der(TAG.time, Buffer.from(new Date(ms).toIS
  *
  * @param path - beginning of both paths
  */
-export async function makeCertificate(path: string): Promise<CertificateFiles> {
+export async function makeCertificate(
+  path: string,
+  hosts: readonly string[] = ['localhost'],
+): Promise<CertificateFiles> {
   const { publicKey, privateKey } = generateKeyPairSync('ec', { namedCurve: 'prime256v1' });
   const algorithm = sequence(oid(OID.ecdsaWithSha256));
   const name = sequence(
@@ -38,9 +41,9 @@ export async function makeCertificate(path: string): Promise<CertificateFiles> {
   );
   const day = 86_400_000;
   const address = der(0x87, Buffer.from([127, 0, 0, 1]));
-  const host = der(0x82, Buffer.from('localhost'));
+  const names = hosts.map((host) => der(0x82, Buffer.from(host)));
   const extensions = sequence(
-    sequence(oid(OID.subjectAltName), der(TAG.bytes, sequence(address, host))),
+    sequence(oid(OID.subjectAltName), der(TAG.bytes, sequence(address, ...names))),
     sequence(oid(OID.basicConstraints), der(TAG.bytes, sequence(der(0x01, Buffer.from([0xff]))))),
   );
   const body = sequence(

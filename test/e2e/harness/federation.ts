@@ -40,7 +40,7 @@ const CLIENT_TIMEOUTS: Partial<RetryPolicy> = { timeoutMs: 10_000, retries: 1, b
 
 /** Running guardians, after the ceremony. */
 export class RunningFederation {
-  private constructor(
+  constructor(
     readonly world: World,
     /** In the order of their indexes. */
     readonly nodes: readonly GuardianNode[],

@@ -43,6 +43,8 @@ export interface NodePlan {
   readonly behindProxy?: boolean | undefined;
   /** Path of the guardian bundle to run, such as an earlier release's; this checkout's when left out. */
   readonly program?: string | undefined;
+  /** A command that executes the rest of its arguments, such as `nsenter`. */
+  readonly launcher?: readonly string[] | undefined;
   /** Runs it in the test's process, for tests that are about rules or pages and not about crashes. */
   readonly inProcess?: boolean | undefined;
 }
@@ -285,7 +287,8 @@ export class GuardianNode {
   #spawn(args: string[]): ChildProcess {
     const log = openSync(this.plan.logFile, 'a', 0o600);
     try {
-      return spawn(process.execPath, [this.plan.program ?? MAIN, ...args], {
+      const [program, ...prefix] = [...(this.plan.launcher ?? []), process.execPath];
+      return spawn(program, [...prefix, this.plan.program ?? MAIN, ...args], {
         stdio: ['ignore', log, log],
         env: this.#environment(),
       });
