@@ -5,6 +5,7 @@ import { setInterval } from 'node:timers';
  * no process behind.
  */
 const parent = process.ppid;
+const everyMs = Number(process.env.WARDKEEP_TEST_PARENT_MS ?? 1000);
 setInterval(() => {
   if (process.ppid !== parent) process.kill(process.pid, 'SIGKILL');
-}, 1000).unref();
+}, everyMs).unref();

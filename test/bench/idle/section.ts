@@ -15,6 +15,8 @@ const HOUR_MS = 60 * MINUTE_MS;
 const STARTED_MS = 45_000;
 /** By then it has run each of its hourly jobs once. */
 const FIRST_ROUND_MS = 4 * MINUTE_MS;
+/** V8 shrinks the heap for some minutes after a start. */
+const SETTLE_MS = 4 * MINUTE_MS;
 
 type Usage = Readonly<Record<'at' | 'cpuMs' | 'diskBytes' | 'trafficBytes', number>>;
 
@@ -26,7 +28,7 @@ export const idle: Section = {
     const federation = await BenchFederation.found(4);
     try {
       const steadyMs = (quick ? 3 : 10) * MINUTE_MS;
-      say(`  idling for ${String((FIRST_ROUND_MS + steadyMs) / MINUTE_MS)} minutes`);
+      say(`  idling for ${String((2 * FIRST_ROUND_MS + SETTLE_MS + steadyMs) / MINUTE_MS)} minutes`);
       await Promise.all(federation.nodes.map((node) => node.stop()));
       const nodes = await Promise.all(federation.nodes.map((node) => watch(node, steadyMs)));
       const figures = [
@@ -35,8 +37,8 @@ export const idle: Section = {
         ['traffic in and out', 'trafficBytes', 24 / 1e6, 'MB a day', null],
       ] as const;
       return figures.flatMap(([what, key, factor, unit, goal]) => {
-        const hours = nodes.map(({ start, first, last }) => {
-          const rate = (last[key] - first[key]) / (last.at - first.at);
+        const hours = nodes.map(({ start, first, settled, last }) => {
+          const rate = (last[key] - settled[key]) / (last.at - settled.at);
           return { whole: first[key] - start[key] + rate * (HOUR_MS - (first.at - start.at)), steady: rate * HOUR_MS };
         });
         const valueOf = (part: 'whole' | 'steady'): number => factor * median(hours.map((hour) => hour[part]));
@@ -51,23 +53,36 @@ export const idle: Section = {
   },
 };
 
-async function watch(node: GuardianNode, steadyMs: number): Promise<Record<'start' | 'first' | 'last', Usage>> {
+async function watch(
+  node: GuardianNode,
+  steadyMs: number,
+): Promise<Record<'start' | 'first' | 'settled' | 'last', Usage>> {
   node.plan = {
     ...node.plan,
-    environment: { ...node.plan.environment, WARDKEEP_PORTAL_APP: join(ROOT, 'apps/portal/dist') },
+    environment: {
+      ...node.plan.environment,
+      WARDKEEP_PORTAL_APP: join(ROOT, 'apps/portal/dist'),
+      WARDKEEP_TEST_PARENT_MS: '30000',
+    },
     preloads: [`--import=${new URL('./count-traffic.js', import.meta.url).href}`],
   };
+  await node.start();
+  // Some work happens only once, such as the download of each peer's whole portal.
+  await sleep(FIRST_ROUND_MS);
+  await node.stop();
   await node.start();
   await sleep(STARTED_MS);
   // Writes count from the launch, because the hourly ones first happen then.
   const start = { ...(await usageOf(node)), diskBytes: 0 };
   await sleep(FIRST_ROUND_MS - STARTED_MS);
   const first = await usageOf(node);
+  await sleep(SETTLE_MS);
+  const settled = await usageOf(node);
   await sleep(steadyMs);
   const last = await usageOf(node);
   await node.untilReady();
   if (last.diskBytes === 0) throw new Error('no disk writes were counted: set TMPDIR to a folder on a disk');
-  return { start, first, last };
+  return { start, first, settled, last };
 }
 
 async function usageOf(node: GuardianNode): Promise<Usage> {

@@ -56,7 +56,12 @@ export const slowGuardians: Section = {
       await last.stop();
       const bytes = SecretBytes.from(Uint8Array.from(randomBytes(maxSecretBytes(payloadBytes))));
       const secrets = [{ label: 'archive', kind: 'file', bytes }];
-      await enrol(device, { identity: newIdentity(), memorable: 'the blue boat at Arosa', secrets });
+      await enrol(device, {
+        identity: newIdentity(),
+        memorable: 'the blue boat at Arosa',
+        secrets,
+        minReceipts: 4,
+      });
       for (const lane of [line.up, line.down]) lane.bitsPerSecond = BITS_PER_SECOND;
       await last.start();
       await untilHeld('delivery to a guardian that was absent', [last]);

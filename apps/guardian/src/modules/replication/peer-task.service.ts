@@ -2,7 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import type { Rng } from '@wardkeep/crypto/internal';
 import { RNG } from '../../platform/clock/rng.js';
 import { LOG, type Log } from '../../platform/logging/logger.js';
-import { RepeatingTask } from '../../platform/tasks/repeating-task.js';
+import { RepeatingTask, type TaskOptions } from '../../platform/tasks/repeating-task.js';
 import { FederationService } from '../membership/federation.service.js';
 import { ReadinessGuardService } from '../peers/readiness-guard.service.js';
 import { DepartureService } from '../peers/departure.service.js';
@@ -34,17 +34,24 @@ export class PeerTaskService {
     @Inject(LOG) private readonly log: Log,
   ) {}
 
-  /** @param slowdown - Multiplier on the pull and hello intervals. */
-  create(index: number, slowdown: number): PeerTasks {
+  /**
+   * @param slowdown - Multiplier on the pull and hello intervals.
+   * @param findPause - Gives a pause that replaces such an interval.
+   */
+  create(index: number, slowdown: number, findPause: (task: 'pull' | 'probe') => number | null): PeerTasks {
+    const every = (task: 'pull' | 'probe', ms: number) => ({
+      everyMs: ms * slowdown,
+      findPause: () => findPause(task),
+    });
     return {
-      push: this.#task(index, 'push', null, async (signal) => {
+      push: this.#task(index, 'push', { everyMs: null }, async (signal) => {
         if (await this.lease.isHeld()) await this.pushes.push(index, signal);
       }),
-      pull: this.#task(index, 'pull', PULL_EVERY_MS * slowdown, async (signal) => {
+      pull: this.#task(index, 'pull', every('pull', PULL_EVERY_MS), async (signal) => {
         // Until it has caught up, every process pulls for itself.
         if (!this.readiness.isInformed || (await this.lease.isHeld())) await this.pulls.pull(index, signal);
       }),
-      probe: this.#task(index, 'probe', HELLO_EVERY_MS * slowdown, async () => {
+      probe: this.#task(index, 'probe', every('probe', HELLO_EVERY_MS), async () => {
         const keys = (await this.federation.current()).keysOfMember(index);
         try {
           await this.status.noteSuccess(index, await this.hello.probe(keys, HELLO_TIMEOUT_MS));
@@ -59,14 +66,14 @@ export class PeerTaskService {
   #task(
     index: number,
     name: keyof PeerTasks,
-    everyMs: number | null,
+    timing: Pick<TaskOptions, 'everyMs' | 'findPause'>,
     work: (signal: AbortSignal) => Promise<void>,
   ): RepeatingTask {
     return new RepeatingTask({
       work: async (signal) => {
         if (!(await this.departures.isGone(await this.federation.current(), index))) await work(signal);
       },
-      everyMs,
+      ...timing,
       chance: () => (this.rng.bytes(1)[0] ?? 0) / 256,
       onFailure: (error, failures) => {
         this.log[failures === 1 ? 'info' : 'debug']({ peer: index, task: name, failures, err: error }, 'peer failed');

@@ -7,6 +7,7 @@ import { LogService } from '../log/log.service.js';
 import type { PeerCaller } from '../peers/peer-auth.service.js';
 import { StatementRepository } from '../statements/statement.repository.js';
 import { BackupCountService } from './backup-count.service.js';
+import { IdleRhythmService } from './idle-rhythm.service.js';
 import { SharedStatementService } from './shared-statement.service.js';
 import { type IntakeResult, StatementIntakeService } from './statement-intake.service.js';
 
@@ -24,6 +25,7 @@ export class ReplicationController {
     private readonly shared: SharedStatementService,
     private readonly logService: LogService,
     private readonly backupCounts: BackupCountService,
+    private readonly rhythm: IdleRhythmService,
   ) {}
 
   @Post('offer')
@@ -57,9 +59,10 @@ export class ReplicationController {
   @Post('pull')
   @HttpCode(200)
   async pull(
-    @Caller() { isGone }: PeerCaller,
+    @Caller() { index, isGone }: PeerCaller,
     @ZodBody(pullBody) { after, limit }: z.infer<typeof pullBody>,
   ): Promise<z.infer<typeof pullResponse>> {
+    this.rhythm.notePullBy(index);
     // Everything recorded must be in the log first: it may include a ticket that a restored node must learn about.
     await this.logService.integrate();
     // The size is read first. Later appends are left to the next pull.

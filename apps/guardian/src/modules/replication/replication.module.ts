@@ -1,6 +1,7 @@
 import { Module } from '@nestjs/common';
 import { QuorumReadService } from './quorum-read.service.js';
 import { BackupCountService } from './backup-count.service.js';
+import { IdleRhythmService } from './idle-rhythm.service.js';
 import { ParkedStatementRepository } from './parked-statement.repository.js';
 import { ParkedStatementService } from './parked-statement.service.js';
 import { PullService } from './pull.service.js';
@@ -29,6 +30,7 @@ const EXPORTED = [
     ...EXPORTED,
     ParkedStatementRepository,
     PeerTaskService,
+    IdleRhythmService,
     PushService,
     SharedStatementService,
     ReplicationHorizonService,

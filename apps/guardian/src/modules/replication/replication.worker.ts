@@ -10,6 +10,7 @@ import type { Priority } from '../statements/statement-store.service.js';
 import { slowdownOf } from '../peers/pace.js';
 import { ReadinessGuardService } from '../peers/readiness-guard.service.js';
 import { PeerStatusService } from '../peers/peer-status.service.js';
+import { IdleRhythmService } from './idle-rhythm.service.js';
 import { PeerTaskService, type PeerTasks } from './peer-task.service.js';
 
 /** Delay between appending non-urgent statements to the log and pushing them. */
@@ -39,6 +40,7 @@ export class ReplicationWorker implements OnApplicationBootstrap, BeforeApplicat
     private readonly readiness: ReadinessGuardService,
     private readonly outbox: OutboxService,
     private readonly peerTasks: PeerTaskService,
+    private readonly rhythm: IdleRhythmService,
     @Inject(LOG) private readonly log: Log,
   ) {}
 
@@ -70,7 +72,7 @@ export class ReplicationWorker implements OnApplicationBootstrap, BeforeApplicat
     const slowdown = slowdownOf(others.length);
     for (const { index } of others) {
       if (this.#tasks.has(index)) continue;
-      const tasks = this.peerTasks.create(index, slowdown);
+      const tasks = this.peerTasks.create(index, slowdown, (task) => this.rhythm.findPause(index, task, slowdown));
       this.#tasks.set(index, tasks);
       for (const task of [tasks.pull, tasks.push, tasks.probe]) task.poke();
     }

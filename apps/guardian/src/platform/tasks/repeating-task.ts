@@ -1,8 +1,10 @@
-interface TaskOptions {
+export interface TaskOptions {
   /** Throws to be retried later. */
   readonly work: (signal: AbortSignal) => Promise<void>;
   /** Pause after a successful run; null to run only when poked. */
   readonly everyMs: number | (() => number) | null;
+  /** Gives an exact pause in place of `everyMs`, or null. */
+  readonly findPause?: () => number | null;
   /** Source of jitter, uniform in [0, 1). Without it there is no jitter. */
   readonly chance?: () => number;
   /** Pause after a failure. Defaults to exponential backoff from half a second to a minute. */
@@ -72,12 +74,12 @@ export class RepeatingTask {
 
   /** Returns the pause before the next run, or null if none is due. */
   async #work(): Promise<number | null> {
-    const { work, everyMs, chance = () => 0.5, retryMs, onFailure } = this.options;
+    const { work, everyMs, findPause, chance = () => 0.5, retryMs, onFailure } = this.options;
     try {
       await work(this.#stop.signal);
       this.#failures = 0;
       if (everyMs === null) return null;
-      return (typeof everyMs === 'number' ? everyMs : everyMs()) * (0.8 + 0.4 * chance());
+      return findPause?.() ?? (typeof everyMs === 'number' ? everyMs : everyMs()) * (0.8 + 0.4 * chance());
     } catch (error) {
       if (this.#stop.signal.aborted) return null;
       this.#failures += 1;

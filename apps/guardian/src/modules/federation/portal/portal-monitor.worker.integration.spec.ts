@@ -28,10 +28,10 @@ describe('peers’ portals', () => {
     await rm(folder, { recursive: true });
   });
 
-  const checkPortal = async (index: number) => {
+  const checkPortal = async (index: number, round?: number) => {
     const [node] = federation.nodes;
     const { current } = await node!.get(FederationService).current();
-    await node!.get(PortalMonitorWorker).check(getGuardian(current, index));
+    await node!.get(PortalMonitorWorker).check(getGuardian(current, index), undefined, round);
     const { peers, node: own } = await node!.admin('GET', '/federation');
     const { portal } = peers.find((peer: { index: number }) => peer.index === index);
     const alarms = node!.lines.filter((line) => line.includes('serves a different portal'));
@@ -57,5 +57,14 @@ describe('peers’ portals', () => {
   it('raise no alarm for a node that serves no portal', async () => {
     await rm(portalOf(2), { recursive: true });
     expect(await checkPortal(3)).toEqual({ matches: null, isOwn: false, alarms: 2 });
+  });
+
+  it('show a changed asset within twelve partial checks, and keep showing it', async () => {
+    await writeFile(join(portalOf(1), 'index.html'), PAGE);
+    expect((await checkPortal(2, 2)).matches).toBe(true);
+    await writeFile(join(portalOf(1), 'assets/main-AbCdEf12.js'), 'steal();');
+    const matches: boolean[] = [];
+    for (let round = 3; round < 16; round++) matches.push((await checkPortal(2, round)).matches);
+    expect([matches[0], ...matches.slice(-2)]).toEqual([true, false, false]);
   });
 });

@@ -24,6 +24,8 @@ import { PortalService } from './portal.service.js';
 /** Checks are staggered and start late, so that a node catches up with its peers first. */
 const STAGGER_MS = 60_000;
 const EVERY_MS = 3_600_000;
+/** The assets of a portal that has matched are spread over this many checks. All of them would double an idle node's work. */
+const ROUNDS = 12;
 
 const Listed = z.object({ files: portalFiles });
 
@@ -58,15 +60,25 @@ export class PortalMonitorWorker implements OnApplicationBootstrap, BeforeApplic
     await Promise.all(tasks.map((task) => task.stop()));
   }
 
-  /** Checks one guardian's portal, and stores and returns its digest: null if the guardian serves no portal. */
-  async check({ index, name }: Guardian, signal?: AbortSignal): Promise<string | null> {
+  /**
+   * Checks one guardian's portal, and stores and returns its digest: null if the guardian serves no portal.
+   *
+   * @param round - Selects the assets to download, if the portal matched last time. Without it, all are downloaded.
+   */
+  async check({ index, name }: Guardian, signal?: AbortSignal, round?: number): Promise<string | null> {
     const keys = (await this.federation.current()).keysOfMember(index);
     const urls = (await this.announcements.findFirst(keys))?.body.urls ?? [];
     const own = await this.portal.find();
     const listed = await this.#list(urls, signal);
     const digest = listed === null ? null : portalDigest(listed);
+    const hasMatched = (await this.peers.list()).some(
+      (row) => row.guardian_index === index && row.portal_digest === digest,
+    );
+    const isDue = (path: string, at: number): boolean =>
+      round === undefined || !hasMatched || path.endsWith('.html') || at % ROUNDS === round % ROUNDS;
     // The files are downloaded only if their list matches this node's.
-    const served = listed !== null && digest === own?.digest ? await this.#serve(urls, listed, signal) : digest;
+    const served =
+      listed !== null && digest === own?.digest ? await this.#serve(urls, own.files, isDue, signal) : digest;
     await this.peers.save(index, { portal_digest: served, portal_checked_at: this.clock.now() });
     if (own !== null && served !== null && served !== own.digest) {
       this.log.warn({ peer: index, name, own: own.digest, served }, 'another guardian serves a different portal');
@@ -83,9 +95,11 @@ export class PortalMonitorWorker implements OnApplicationBootstrap, BeforeApplic
     const former = this.#tasks;
     this.#watched = others;
     this.#tasks = others.map((guardian, position) => {
+      let [round = 0] = this.rng.bytes(1);
       const task = new RepeatingTask({
         work: async (signal) => {
-          await this.check(guardian, signal);
+          await this.check(guardian, signal, round);
+          round += 1;
         },
         everyMs: EVERY_MS,
         chance: () => (this.rng.bytes(1)[0] ?? 0) / 256,
@@ -110,14 +124,19 @@ export class PortalMonitorWorker implements OnApplicationBootstrap, BeforeApplic
     }
   }
 
-  /** Downloads the listed files and returns the digest of their actual content. */
+  /** Downloads the files that are due, and returns the portal's digest with their actual content. */
   async #serve(
     urls: readonly string[],
     files: readonly PortalFile[],
+    isDue: (path: string, at: number) => boolean,
     signal: AbortSignal | undefined,
   ): Promise<string> {
     const found: PortalFile[] = [];
-    for (const { path } of files) {
+    for (const [at, { path, sha256 }] of files.entries()) {
+      if (!isDue(path, at)) {
+        found.push({ path, sha256 });
+        continue;
+      }
       const content = await this.nodes.download(urls, `/${path}`, signal);
       if (content === null) continue;
       const built = path.endsWith('.html') ? pageAsBuilt(Buffer.from(content).toString('utf8')) : content;
