@@ -44,6 +44,7 @@ export class DeliveryStoppedError extends RetryLaterError {
 const LANES = {
   prompt: { slots: 16, limitMs: 55_000, isOnePerDestination: false },
   mail: { slots: 16, limitMs: 30 * 60_000, isOnePerDestination: false },
+  'bulk-mail': { slots: 4, limitMs: 30 * 60_000, isOnePerDestination: false },
   // Four uploads on a 1 Mbit/s line each get nearly twice the minimum rate. That rate limits them, not this time.
   transfers: { slots: 4, limitMs: 2 * 3_600_000, isOnePerDestination: true },
 } as const;

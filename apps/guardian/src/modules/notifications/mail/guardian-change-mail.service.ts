@@ -40,7 +40,7 @@ export class GuardianChangeMailService {
     private readonly changes: GuardianChangeService,
     private readonly records: GuardianChangeRepository,
   ) {
-    this.outbox.register('change-mail', (delivery) => this.#send(delivery), { lane: 'mail' });
+    this.outbox.register('change-mail', (delivery) => this.#send(delivery), { lane: 'bulk-mail' });
   }
 
   /** Queues the mail for the next owners and advances the cursor in the same transaction. */
