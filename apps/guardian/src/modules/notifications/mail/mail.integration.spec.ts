@@ -72,7 +72,7 @@ describe('mail to operators', () => {
       'Waiting for this guardian:',
       '- Vote on a claim (1 case)\n\nOpen it in the admin app of Guardian 1:',
       `http://localhost:${node.get(NodeConfig).file.admin.port}/#/waiting?case=${caseReference(claimId)}`,
-      'This link works on the machine of the node, or while your SSH tunnel to it is open.',
+      'This link works on the machine of the node, or through an SSH tunnel.',
     ].join('\r\n');
     const [headers = '', ...paragraphs] = mail.trim().split(/\r?\n\r?\n/);
     expect(paragraphs.join('\n\n')).toBe(text);

@@ -29,7 +29,7 @@ export const operatorEn = {
   waiting: 'Waiting for this guardian:',
   cases: (count: number): string => (count === 1 ? '1 case' : `${String(count)} cases`),
   open: (guardian: string): string => `Open it in the admin app of ${guardian}:`,
-  tunnel: 'This link works on the machine of the node, or while your SSH tunnel to it is open.',
+  tunnel: 'This link works on the machine of the node, or through an SSH tunnel.',
 };
 
 export type OperatorMessages = typeof operatorEn;
