@@ -17,6 +17,23 @@ export {
   nameStateOf,
   requireClaimedName,
 } from './inheritance/names.js';
+export {
+  cardCheckRequest,
+  type CardCheckRequest,
+  cardCheckResponse,
+  type CardCheckResponse,
+  chosenRestoreRequest,
+  type ChosenRestoreRequest,
+  firstRunRequest,
+  type FirstRunRequest,
+  firstRunResponse,
+  type FirstRunResponse,
+  firstRunStep,
+  type FirstRunStep,
+  restoreChoices,
+  type RestoreChoices,
+  UNSET_NODE,
+} from './api/admin/first-run.js';
 export { conditionsQuery, type ConditionsQuery } from './api/admin/conditions.js';
 export {
   OUTAGE_CONDITION_IDS,
@@ -24,7 +41,20 @@ export {
   outageCauseOf,
   VERSION_2_CONDITION_IDS,
 } from './monitoring/conditions.js';
-export { NAME_PROOFS } from './statements/inheritance.js';
+export {
+  type PasskeyProof,
+  passkeySetup,
+  type PasskeySetup,
+  passkeySetupOptions,
+  type PasskeySetupOptions,
+  setupCodeQuery,
+  type SetupCodeQuery,
+} from './api/admin/operators.js';
+export { ACTIVE_HEADER } from './api/admin/routes.js';
+export { deathConfirmationRequest, type DeathConfirmationRequest } from './api/admin/case-actions.js';
+export { findLookupGap, type LookupGap } from './api/admin/case-lookup.js';
+export { effectiveLaterChecks, isMoreThanCopy, type LaterCheck } from './inheritance/death-checks.js';
+export { FULL_DEATH_CHECKS, NAME_PROOFS } from './statements/inheritance.js';
 export { HOLDINGS_AT_ONCE, holdingsBody, holdingsResponse } from './api/peer-versions.js';
 export {
   droppedVersions,
