@@ -1,7 +1,8 @@
 /** A guardian without a mail server, whose operators use a real ntfy server. */
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
-import { caseReference } from '@wardkeep/protocol/internal';
+import { caseReference, type ConditionsResponse } from '@wardkeep/protocol/internal';
 import { once } from 'node:events';
+import { existsSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
@@ -9,7 +10,7 @@ import { describeWith } from '../support/prerequisites.js';
 import { claimAs, newIdentity } from './claims/index.js';
 import { callConsole, type GuardianNode, RunningFederation, waitFor } from './harness/index.js';
 import { NtfyServer } from './ntfy-server.js';
-import { restoreElsewhere } from './wardkeep.js';
+import { restoreElsewhere, wardkeepText } from './wardkeep.js';
 
 const TOPIC = 'topic-of-the-operators';
 
@@ -91,5 +92,22 @@ describeWith(['ntfy'], 'when operators use ntfy', () => {
     await federation.startAll([3]);
     await sendTest();
     expect((await ntfy.read(TOPIC)).map(({ title }) => title)).toContain('Wardkeep: Test notification');
+  });
+
+  it('counts as a channel for alerts in doctor', async () => {
+    expect((await wardkeepText(['guardian', 'doctor', '--dir', node.folder])).stdout).toContain('Alerts go to ntfy.');
+  });
+
+  it('publishes an urgent alert, without a name, while the node is sealed', async () => {
+    await waitFor('the copy of the topic', () => existsSync(join(node.folder, 'alert-secrets')));
+    await admin('POST', '/seal', {});
+    await waitFor('the cause to be recorded', async () => {
+      const { pending, checkedAt }: ConditionsResponse = await admin('GET', '/conditions');
+      return pending.some(({ id, since }) => id === 'node-sealed' && since < checkedAt);
+    });
+    node.shiftClock(11 * 60_000);
+    const alert = await ntfy.until(TOPIC, 'sealed');
+    expect(alert).toMatchObject({ priority: 4, click: expect.stringContaining('#/conditions') });
+    expect(JSON.stringify(alert)).not.toContain(node.name);
   });
 });

@@ -14,6 +14,7 @@ const ROUTINE: readonly AdminRoute[] = [
   'scrub',
   'setFirstRun',
   'testMail',
+  'testNtfy',
   'verifyKey',
 ];
 
