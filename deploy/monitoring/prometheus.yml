@@ -1,4 +1,4 @@
-# Scrapes a node on this machine whose node.json has "metrics": { "port": 8422 } (docs/operations/monitoring.md).
+# Scrapes a node on this machine whose node.json has "metrics": { "port": 8423 } (docs/operations/monitoring.md).
 global:
   scrape_interval: 15s
   evaluation_interval: 15s
@@ -16,4 +16,4 @@ scrape_configs:
   # The rules and the dashboard expect this name.
   - job_name: wardkeep
     static_configs:
-      - targets: ['127.0.0.1:8422']
+      - targets: ['127.0.0.1:8423']

@@ -58,7 +58,7 @@ describeWith(['prometheus', 'promtool'], 'when Prometheus scrapes a guardian', (
       .replace(/^alerting:\n( .*\n)+/m, '')
       .replaceAll('15s', '1s')
       .replace('- alerts.yml', `- ${join(FOLDER, 'alerts.yml')}`)
-      .replace('127.0.0.1:8422', `127.0.0.1:${metricsPort}`);
+      .replace('127.0.0.1:8423', `127.0.0.1:${metricsPort}`);
     expect(config).not.toContain('alertmanagers');
     const { world } = federation;
     writeFileSync(world.path('prometheus.yml'), config);

@@ -1,4 +1,4 @@
-import { expect, it } from '@jest/globals';
+import { expect, it, jest } from '@jest/globals';
 import pg from 'pg';
 import { describeOnBothEngines } from '../../testing/databases.js';
 import { findRow, insertRow } from '../../testing/tables.js';
@@ -48,6 +48,14 @@ describeOnBothEngines('database readiness', (databases) => {
     expect(await readinessOf(database, location).check()).toBe(false);
     await setReadOnly(location, database, false);
     expect(await readinessOf(await databases.open(location), location).check()).toBe(true);
+  });
+
+  it('is false for a slow check, which is no fault', async () => {
+    const location = await databases.create();
+    const database = await databases.open(location);
+    const readiness = readinessOf(database, location);
+    jest.spyOn(database, 'freeBytes').mockReturnValueOnce(new Promise(() => undefined));
+    expect(await Promise.all([readiness.check(), readiness.findFault()])).toEqual([false, null]);
   });
 
   it('costs one write for repeated checks', async () => {

@@ -12,8 +12,10 @@ import { codeOf } from '../system-fault.js';
 const SUCCESS_TTL_MS = 10_000;
 /** How long a failed write check is cached. */
 const RETRY_MS = 1000;
-/** A database that takes longer counts as failed, so that a monitor gets a response while connections hang. */
+/** Nobody waits longer for a check, so that a monitor gets a response while connections hang. */
 const DEADLINE_MS = 3000;
+/** A check that is still running after this time has failed. */
+const HUNG_MS = 60_000;
 /** With less, small writes succeed now and then, in the space that the truncated log has freed. */
 const MIN_FREE_BYTES = 1024 * 1024;
 
@@ -32,7 +34,7 @@ const faultOf = (error: unknown): StorageFault =>
 @Injectable()
 export class DatabaseReadiness {
   #write: { readonly at: number; readonly faults: number; readonly fault: StorageFault | null } | undefined;
-  #checking: Promise<StorageFault | null> | undefined;
+  #checking: { readonly since: number; readonly done: Promise<void> } | undefined;
   #fault: StorageFault | null = null;
   #freeBytes = Number.POSITIVE_INFINITY;
 
@@ -47,22 +49,33 @@ export class DatabaseReadiness {
     return this.#fault ?? (this.#freeBytes < this.config.file.freeBytesFloor ? 'DISK_FULL' : null);
   }
 
+  /** @returns Whether the database can be read and written, and responds in time. */
   async check(): Promise<boolean> {
-    return (await this.findFault()) === null;
+    return (await this.#refresh()) && this.#fault === null;
   }
 
-  /** @returns Null if the database can be read and written. */
+  /** @returns Null if the database can be read and written. A busy machine is no fault: a late check leaves the last result. */
   async findFault(): Promise<StorageFault | null> {
-    const checking = (this.#checking ??= this.#examine()
-      .catch(faultOf)
-      .finally(() => {
-        this.#checking = undefined;
-      }));
-    this.#fault = await new Promise<StorageFault | null>((resolve) => {
-      const timer = setTimeout(() => resolve('DATABASE_UNAVAILABLE'), DEADLINE_MS);
-      void checking.then(resolve).finally(() => clearTimeout(timer));
-    });
+    await this.#refresh();
     return this.#fault;
+  }
+
+  /** @returns Whether the check ended in time. */
+  #refresh(): Promise<boolean> {
+    const { since, done } = (this.#checking ??= {
+      since: performance.now(),
+      done: this.#examine()
+        .catch(faultOf)
+        .then((fault) => {
+          this.#fault = fault;
+          this.#checking = undefined;
+        }),
+    });
+    if (performance.now() - since > HUNG_MS) this.#fault = 'DATABASE_UNAVAILABLE';
+    return new Promise((resolve) => {
+      const timer = setTimeout(resolve, DEADLINE_MS, false);
+      void done.then(() => resolve(true)).finally(() => clearTimeout(timer));
+    });
   }
 
   async #examine(): Promise<StorageFault | null> {

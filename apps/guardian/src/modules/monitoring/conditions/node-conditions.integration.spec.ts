@@ -87,6 +87,7 @@ describe('a node without a federation', () => {
   });
 
   it('keeps no copy with alertsWhileSealed off, and alerts once it is unsealed', async () => {
+    await inbox.addNtfy('en');
     await configure(node, { alertsWhileSealed: false });
     await eventually(() => !existsSync(join(node.folder, 'alert-secrets')));
     await node.admin('POST', '/seal', {});

@@ -129,7 +129,7 @@ describe('a federation of three', () => {
 });
 
 async function withNode(databaseUrl: string | undefined, work: (node: FederationNode, inbox: Inbox) => Promise<void>) {
-  const { nodes, stop } = await startTestNodes(1, () => ({ clock, databaseUrl }));
+  const { nodes, stop } = await startTestNodes(1, () => ({ clock, ...(databaseUrl && { databaseUrl }) }));
   const inbox = await startInbox(nodes[0]!);
   try {
     await inbox.addNtfy('es');
