@@ -100,8 +100,12 @@ export const LISTED = Object.freeze({
     ...modules(`
       monitoring/conditions/outages
       notifications/mail/slow-server notifications/queue/rejected-warnings
+      inheritance/death-confirmation
       records/owner-history reshare/histories reshare/incomplete-histories reshare/mismatched-shares
     `),
+    ...node(`node/first-run/first-run`),
+    ...e2e(`first-run`),
+    ...browser(`first-run`),
     // Only on PostgreSQL
     ...node(`
       modules/replication/processes node/failover node/other-engine node/shared-database
@@ -111,8 +115,10 @@ export const LISTED = Object.freeze({
     'test/compatibility/released-postgresql.',
     // Packaging and deploy files
     ...e2e(`
-      archive deploy documented-install fresh-clone git-install packages proxies runbook
+      archive debian-package deploy documented-install fresh-clone git-install packages proxies runbook
     `),
+    // Containers and home servers
+    ...e2e('containers startos tunnels umbrel'),
     // Further rules and faults
     ...e2e(`
       access address-change attempts bad-requests byzantine-claim-responses certificate-expiry changes claims-and-reshares
@@ -131,7 +137,7 @@ export const LISTED = Object.freeze({
     // Screens and their states
     ...browser(`
       access admin-tasks admin-unsaved-input claim-states client-federation client-worker death-notices
-      several-backups whole-life
+      case-journeys several-backups whole-life
       will-match enrolment-navigation false-inheritance-claim fedimint-wallet founding guardian-change heirs heirs-case inbox
       inheritance-policy installed-portal letters life-events links names notifications operator-states owner-states paper-kit copy paste portal-input renewal
       overrides owner-changes protect-states rehearsal reshare restore rollback screens sealed secret-input settings transfer veto-from-mail warnings wrong-clock

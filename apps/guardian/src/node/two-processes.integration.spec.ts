@@ -30,7 +30,7 @@ const COVERED = {
   accounts: ['createSetupCode', 'setUp', 'createOperator', 'setOperatorRole', 'resetOperator', 'disableOperator'],
   logins: ['logIn', 'setOwnMail', 'setOwnPassword', 'stepUp', 'revokeLogin', 'logOut'],
   passkeys: ['passkeyOptions', 'addPasskey', 'passkeyLoginOptions', 'logInByPasskey', 'stepUpOptions', 'removePasskey'],
-  ceremony: ['setNode', 'propose', 'abandon', 'sign'],
+  ceremony: ['setNode', 'checkCard', 'propose', 'abandon', 'sign'],
   settings: [
     'setUrls',
     'signTerms',
@@ -47,7 +47,7 @@ const COVERED = {
   ],
   shareFiles: ['makeShareFile', 'recordShareFile', 'scheduleShareFiles'],
   cases: ['createAdmissionCode', 'practise', 'tellDeath', 'admit', 'assign', 'addNote', 'removeNote'],
-  decisions: ['vote', 'unlock', 'override', 'confirmName', 'hold', 'match', 'bounce', 'matchWill'],
+  decisions: ['vote', 'unlock', 'override', 'confirmName', 'confirmDeath', 'hold', 'match', 'bounce', 'matchWill'],
   health: ['scrub', 'setAutomaticRepair', 'repair'],
   rollback: ['claimInstance'],
   reshare: [
@@ -63,8 +63,14 @@ const COVERED = {
   keySource: ['changeKeySource', 'cancelKeyChange', 'verifyKey'],
 } as const satisfies Record<string, readonly AdminRoute[]>;
 
-/** An upload lives in one process, and the operator stops the guardian's other processes before a restore. */
-const SINGLE_PROCESS: readonly AdminRoute[] = ['startRestore', 'sendRestorePiece', 'cancelRestore'];
+/** A first run and an upload live in one process, and the operator stops the guardian's other processes before a restore. */
+const SINGLE_PROCESS: readonly AdminRoute[] = [
+  'setFirstRun',
+  'createRestoreCode',
+  'startRestore',
+  'sendRestorePiece',
+  'cancelRestore',
+];
 
 describe('operator actions', () => {
   it('are all tested with two processes', () => {
@@ -174,6 +180,7 @@ describeOnPostgres('when requests alternate between two processes of one guardia
       await ada.act('setNode', { name: 'Ada & Co', contact: 'ada@example.org', urls });
       expect(await ada.read('/card')).toMatchObject({ name: 'Ada & Co' });
       const cards = await Promise.all([ada.other, second, third].map(cardOf));
+      expect(await ada.act('checkCard', { card: cards[1] })).toEqual({ problem: null });
       const dropped = await ada.act('propose', { name: 'Dropped', cards });
       await ada.act('abandon', { configId: dropped.configId });
       const { configId } = await second.admin('POST', '/federation/propose', {
@@ -318,15 +325,20 @@ describeOnPostgres('when requests alternate between two processes of one guardia
 
       const maiden = { ...HEIR, givenNames: 'Ada' };
       const heirs = await openClaim({ heir: { identity: HEIR, otherNames: [maiden] } });
-      await approve(heirs, { ...APPROVE, death: { ...DEATH, date: new Date().toISOString().slice(0, 10) } });
+      await approve(heirs, {
+        ...APPROVE,
+        death: { ...DEATH, check: 'copy', date: new Date().toISOString().slice(0, 10) },
+      });
       const seen = ['death', 'identity', 'appointment'].map((kind) => ({ kind, digest: null }));
       const backups = [{ backupId, persons: [{ personId: heirs, executorDigest: null }] }];
       await ada.act('match', { seen, backups }, { params: [heirs] });
       await ada.act('confirmName', { identity: maiden, proof: 'civil-record' }, { params: [heirs] });
+      await ada.act('confirmDeath', { check: 'original', independent: true }, { params: [heirs] });
       await ada.act('hold', { reason: 'a second will' }, { params: [heirs] });
       expect((await ada.read(`/cases/${heirs}`)).heirs).toMatchObject({
         names: [{ isSearched: true }, { isSearched: false, confirmedBy: [expect.any(Number)] }],
         matches: [{}],
+        laterChecks: [{ check: 'original' }],
         holds: [{ reason: 'a second will' }],
       });
       await ada.act('bounce', { backupId }, { params: [heirs] });

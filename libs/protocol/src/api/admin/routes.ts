@@ -1,5 +1,7 @@
 /** Header required on every non-GET request that is authenticated by cookie. Other origins cannot set it. */
 export const CSRF_HEADER = 'wardkeep-csrf';
+/** Marks a GET request as made while the operator was at the page. Other GET requests do not keep a cookie login alive. */
+export const ACTIVE_HEADER = 'wardkeep-active';
 
 const route = <M extends 'GET' | 'POST' | 'PUT' | 'DELETE', P extends string>(method: M, path: P) =>
   Object.freeze({ method, path: `/admin/v1${path}` as const });
@@ -9,10 +11,14 @@ export const ADMIN_ROUTES = Object.freeze({
   setup: route('GET', '/setup'),
   setUp: route('POST', '/setup'),
   createSetupCode: route('POST', '/setup/code'),
+  passkeySetupOptions: route('POST', '/setup/passkey/options'),
+  setUpPasskey: route('POST', '/setup/passkey'),
   startRestore: route('POST', '/setup/restore'),
   sendRestorePiece: route('PUT', '/setup/restore'),
   restoreStatus: route('GET', '/setup/restore'),
   cancelRestore: route('DELETE', '/setup/restore'),
+  restoreChoices: route('GET', '/setup/restore/choices'),
+  createRestoreCode: route('POST', '/setup/restore/code'),
   logIn: route('POST', '/login'),
   passkeyLoginOptions: route('POST', '/login/passkey/options'),
   logInByPasskey: route('POST', '/login/passkey'),
@@ -38,6 +44,9 @@ export const ADMIN_ROUTES = Object.freeze({
   audit: route('GET', '/audit'),
   events: route('GET', '/events'),
   card: route('GET', '/card'),
+  checkCard: route('POST', '/card/check'),
+  firstRun: route('GET', '/first-run'),
+  setFirstRun: route('PUT', '/first-run'),
   setNode: route('PUT', '/node'),
   claimInstance: route('POST', '/node/claim-instance'),
   sealStatus: route('GET', '/seal'),
@@ -83,6 +92,7 @@ export const ADMIN_ROUTES = Object.freeze({
   match: route('POST', '/cases/:claimId/match'),
   bounce: route('POST', '/cases/:claimId/bounce'),
   confirmName: route('POST', '/cases/:claimId/name-confirmation'),
+  confirmDeath: route('POST', '/cases/:claimId/death-confirmation'),
   hold: route('POST', '/cases/:claimId/hold'),
   assign: route('PUT', '/cases/:claimId/assignee'),
   addNote: route('POST', '/cases/:claimId/notes'),
