@@ -98,6 +98,7 @@ export const LISTED = Object.freeze({
     // The slowest unit and integration tests
     'libs/protocol/src/owner/long-histories.',
     ...modules(`
+      auth/internet-listener auth/login-limits seal/key-export
       records/owner-history reshare/histories reshare/incomplete-histories reshare/mismatched-shares
     `),
     // Only on PostgreSQL
@@ -129,7 +130,7 @@ export const LISTED = Object.freeze({
     // Screens and their states
     ...browser(`
       access admin-tasks admin-unsaved-input claim-states client-federation client-worker death-notices
-      several-backups whole-life
+      internet-admin several-backups whole-life
       will-match enrolment-navigation false-inheritance-claim fedimint-wallet founding guardian-change heirs heirs-case inbox
       inheritance-policy installed-portal letters life-events links names operator-states owner-states paper-kit copy paste portal-input renewal
       overrides owner-changes protect-states rehearsal reshare restore rollback screens sealed secret-input settings transfer veto-from-mail warnings wrong-clock

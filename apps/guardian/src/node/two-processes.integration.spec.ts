@@ -28,6 +28,7 @@ const COVERED = {
   accounts: ['createSetupCode', 'setUp', 'createOperator', 'setOperatorRole', 'resetOperator', 'disableOperator'],
   logins: ['logIn', 'setOwnMail', 'setOwnPassword', 'stepUp', 'revokeLogin', 'logOut'],
   passkeys: ['passkeyOptions', 'addPasskey', 'passkeyLoginOptions', 'logInByPasskey', 'stepUpOptions', 'removePasskey'],
+  setupCodes: ['passkeySetupOptions', 'setUpPasskey'],
   ceremony: ['setNode', 'propose', 'abandon', 'sign'],
   settings: [
     'setUrls',
@@ -159,6 +160,22 @@ describeOnPostgres('when requests alternate between two processes of one guardia
       expect(await me(login)).toMatchObject({ passkeys: 1 });
       await ada.act('removePasskey', undefined, { ...bearer(login), params: [passkeyId] });
       expect(await me(login)).toMatchObject({ passkeys: 0 });
+    }),
+  );
+
+  it(
+    'registers a passkey with a setup code of the other process',
+    covering('setupCodes', async () => {
+      const { code } = await ada.act('createSetupCode');
+      const { challengeId, options } = await ada.act('passkeySetupOptions', { code }, { headers: page });
+      const body = {
+        code,
+        challengeId,
+        label: 'key',
+        response: new SoftwareAuthenticator(ADMIN_URL).create(options.challenge),
+      };
+      expect(await ada.act('setUpPasskey', body, { headers: page })).toMatchObject({ name: 'ann' });
+      expect((await ada.attempt('setUpPasskey', body, { headers: page })).body.code).toBe('SETUP_REFUSED');
     }),
   );
 

@@ -27,10 +27,12 @@ export class SoftwareAuthenticator {
   readonly id = randomBytes(16);
   readonly #key: KeyObject;
   readonly #coordinates: { readonly x: Buffer; readonly y: Buffer };
+  /** Synced passkeys keep no signature counter. */
+  hasCounter = true;
   #counter = 0;
 
   constructor(
-    private readonly origin: string,
+    public origin: string,
     private readonly flags = USER_PRESENT | USER_VERIFIED,
   ) {
     const { privateKey, publicKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
@@ -67,7 +69,7 @@ export class SoftwareAuthenticator {
 
   /** Responds to a login or step-up challenge. */
   get(challenge: string): object {
-    this.#counter += 1;
+    if (this.hasCounter) this.#counter += 1;
     const authData = this.#head(0);
     const clientDataJSON = this.#client('webauthn.get', challenge);
     const signed = Buffer.concat([authData, sha256(Buffer.from(clientDataJSON, 'base64url'))]);

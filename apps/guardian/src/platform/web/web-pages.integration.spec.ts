@@ -19,6 +19,7 @@ describe('web apps', () => {
       await writeFile(join(folder, app, 'assets/main-AbCdEf12.js'), SCRIPT);
       await writeFile(join(folder, app, 'assets/client.worker-AbCdEf12.js'), SCRIPT);
       await writeFile(join(folder, app, 'only.txt'), app);
+      await writeFile(join(folder, app, 'ada.wkshare'), 'root key');
     }
     await writeFile(join(folder, 'secret.txt'), 'secret');
     node = await startTestNode({ portalApp: join(folder, 'portal'), adminApp: join(folder, 'admin') });
@@ -65,6 +66,10 @@ describe('web apps', () => {
       'if-none-match': worker.headers.etag ?? '',
     });
     expect([again.status, again.body]).toEqual([304, '']);
+  });
+
+  it('serve no share file that a schedule wrote into their folder', async () => {
+    for (const listener of ['public', 'admin'] as const) expect((await get(listener, '/ada.wkshare')).status).toBe(404);
   });
 
   it('serve no file outside their folder', async () => {
