@@ -99,8 +99,14 @@ export const LISTED = Object.freeze({
     'libs/protocol/src/owner/long-histories.',
     ...modules(`
       auth/internet-listener auth/login-limits seal/key-export
+      monitoring/conditions/outages
+      notifications/mail/slow-server notifications/queue/rejected-warnings
+      inheritance/death-confirmation
       records/owner-history reshare/histories reshare/incomplete-histories reshare/mismatched-shares
     `),
+    ...node(`node/first-run/first-run`),
+    ...e2e(`first-run`),
+    ...browser(`first-run`),
     // Only on PostgreSQL
     ...node(`
       modules/replication/processes node/failover node/other-engine node/shared-database
@@ -110,8 +116,10 @@ export const LISTED = Object.freeze({
     'test/compatibility/released-postgresql.',
     // Packaging and deploy files
     ...e2e(`
-      archive deploy documented-install fresh-clone git-install packages proxies runbook
+      archive debian-package deploy documented-install fresh-clone git-install packages proxies runbook
     `),
+    // Containers and home servers
+    ...e2e('containers startos tunnels umbrel'),
     // Further rules and faults
     ...e2e(`
       access address-change attempts bad-requests byzantine-claim-responses certificate-expiry changes claims-and-reshares
@@ -119,7 +127,7 @@ export const LISTED = Object.freeze({
       cli-system-errors cli-warnings clocks cloned-guardian coordinator-equivocation damaged-data demo disputed-reshare
       evidence full-disk guardian-process guesses-and-reshares harness heirs-restarts hostile identities rehearsal
       interrupted-init interrupted-shares invites key-source life-events killed-claimant killed-restore locked-path log
-      many-epochs minimum-receipts monitoring old-share-files outdated-kits-and-devices partitioned-reshare reload
+      many-epochs minimum-receipts monitoring ntfy old-share-files outdated-kits-and-devices partitioned-reshare reload
       wills reshare-failures reshare-freeze restarts restore-during-freeze rollback slow-network stale-former-guardian
       several-backups theft tls vault-shares warning-address wrong-clock
     `),
@@ -130,9 +138,10 @@ export const LISTED = Object.freeze({
     // Screens and their states
     ...browser(`
       access admin-tasks admin-unsaved-input claim-states client-federation client-worker death-notices
-      internet-admin several-backups whole-life
+      internet-admin
+      case-journeys several-backups whole-life
       will-match enrolment-navigation false-inheritance-claim fedimint-wallet founding guardian-change heirs heirs-case inbox
-      inheritance-policy installed-portal letters life-events links names operator-states owner-states paper-kit copy paste portal-input renewal
+      inheritance-policy installed-portal letters life-events links names notifications operator-states owner-states paper-kit copy paste portal-input renewal
       overrides owner-changes protect-states rehearsal reshare restore rollback screens sealed secret-input settings transfer veto-from-mail warnings wrong-clock
     `),
   ],

@@ -17,7 +17,30 @@ export {
   nameStateOf,
   requireClaimedName,
 } from './inheritance/names.js';
-export { NAME_PROOFS } from './statements/inheritance.js';
+export {
+  cardCheckRequest,
+  type CardCheckRequest,
+  cardCheckResponse,
+  type CardCheckResponse,
+  chosenRestoreRequest,
+  type ChosenRestoreRequest,
+  firstRunRequest,
+  type FirstRunRequest,
+  firstRunResponse,
+  type FirstRunResponse,
+  firstRunStep,
+  type FirstRunStep,
+  restoreChoices,
+  type RestoreChoices,
+  UNSET_NODE,
+} from './api/admin/first-run.js';
+export { conditionsQuery, type ConditionsQuery } from './api/admin/conditions.js';
+export {
+  OUTAGE_CONDITION_IDS,
+  type OutageCause,
+  outageCauseOf,
+  VERSION_2_CONDITION_IDS,
+} from './monitoring/conditions.js';
 export {
   type PasskeyProof,
   passkeySetup,
@@ -28,6 +51,10 @@ export {
   type SetupCodeQuery,
 } from './api/admin/operators.js';
 export { ACTIVE_HEADER } from './api/admin/routes.js';
+export { deathConfirmationRequest, type DeathConfirmationRequest } from './api/admin/case-actions.js';
+export { findLookupGap, type LookupGap } from './api/admin/case-lookup.js';
+export { effectiveLaterChecks, isMoreThanCopy, type LaterCheck } from './inheritance/death-checks.js';
+export { FULL_DEATH_CHECKS, NAME_PROOFS } from './statements/inheritance.js';
 export { HOLDINGS_AT_ONCE, holdingsBody, holdingsResponse } from './api/peer-versions.js';
 export {
   droppedVersions,
@@ -86,6 +113,18 @@ export {
 export type { CaseWill } from './api/admin/case-will.js';
 export { willMatchRequest, type WillMatchRequest } from './api/admin/case-actions.js';
 export { overrideScope, type OverrideScope } from './recovery/override-scope.js';
+export { isSignInRefusal, SIGN_IN_REMEDY } from './api/admin/mail.js';
+export {
+  caseReference,
+  ntfyRequest,
+  type NtfyRequest,
+  ntfyResponse,
+  type NtfyResponse,
+  operatorLanguage,
+  type OperatorLanguage,
+  ownLanguageRequest,
+  type OwnLanguageRequest,
+} from './api/admin/operator-notifications.js';
 export { rehearsalMailBody, rehearsalMailResponse, rehearsalQueryResponse } from './api/rehearsal.js';
 export {
   countedRehearsals,
