@@ -87,7 +87,7 @@ describe('when operators use the internet listener', () => {
     expect((await page.getByRole('main').innerText()).split(/\s+/).length).toBeLessThan(20);
     await reviewer.look(page, 'passkey-sign-in');
     await tap('Sign in with a passkey');
-    await expect(page.getByText(identity.surname).first()).toBeVisible();
+    await expect(page.getByText(identity.surname).filter({ visible: true }).first()).toBeVisible();
     expect(page.url()).toContain(`#/cases/${claimId}`);
   });
 

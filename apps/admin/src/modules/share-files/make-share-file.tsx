@@ -1,19 +1,15 @@
 import { Alert, Button, Checkbox, List, Stack } from '@mantine/core';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { shareFileRequest } from '@wardkeep/protocol/internal';
-import { ErrorNotice, Form, Icon, saveFile, SectionCard } from '@wardkeep/ui';
+import { ErrorNotice, Form, Icon, SectionCard } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { send } from '../../api/request.js';
 import { useStepUp } from '../auth/step-up.js';
 import { useKeyProof } from '../seal/key-proof.js';
+import { downloadShareFile } from './download-share-file.js';
 import { PassphraseField } from './passphrase-field.js';
 
 const RULES = ['apart', 'reach', 'passphrase', 'old'] as const;
-
-const nameOf = (response: Response): string =>
-  decodeURIComponent(/filename\*=UTF-8''([^;]+)/.exec(response.headers.get('content-disposition') ?? '')?.[1] ?? '') ||
-  'guardian.wkshare';
 
 export function MakeShareFile(): React.JSX.Element {
   const { t } = useTranslation();
@@ -26,8 +22,7 @@ export function MakeShareFile(): React.JSX.Element {
   const make = useMutation({
     mutationFn: async (wanted: string | null) => {
       const body = { passphrase: wanted, ...(await keyProof.prove()) };
-      const response = await withProof(() => send('makeShareFile', { body }));
-      saveFile(nameOf(response), 'application/octet-stream', await response.blob());
+      await withProof(() => downloadShareFile(body));
       keyProof.clear();
     },
     onSuccess: () => queries.invalidateQueries({ queryKey: ['shareFiles'] }),
