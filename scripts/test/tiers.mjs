@@ -98,6 +98,7 @@ export const LISTED = Object.freeze({
     // The slowest unit and integration tests
     'libs/protocol/src/owner/long-histories.',
     ...modules(`
+      auth/internet-listener auth/login-limits seal/key-export
       monitoring/conditions/outages
       notifications/mail/slow-server notifications/queue/rejected-warnings
       inheritance/death-confirmation
@@ -137,6 +138,7 @@ export const LISTED = Object.freeze({
     // Screens and their states
     ...browser(`
       access admin-tasks admin-unsaved-input claim-states client-federation client-worker death-notices
+      internet-admin
       case-journeys several-backups whole-life
       will-match enrolment-navigation false-inheritance-claim fedimint-wallet founding guardian-change heirs heirs-case inbox
       inheritance-policy installed-portal letters life-events links names notifications operator-states owner-states paper-kit copy paste portal-input renewal
