@@ -69,7 +69,7 @@ describeOnBothEngines('the first run', (databases) => {
   });
 
   it('follows a corrected preset, and rejects an address with which the node could not start', async () => {
-    await prepareFirstRun(options, { publicUrl: url, internetAdminUrl: 'http://mistyped.localhost:1' });
+    await prepareFirstRun(options, { publicUrl: url, internetAdminUrl: 'https://mistyped.localhost' });
     const internetAdminUrl = `http://localhost:${await findFreePort()}`;
     await start({ publicUrl: url, internetAdminUrl });
     expect(await requestSetupCode(options.folder)).toMatchObject({ url: internetAdminUrl });
