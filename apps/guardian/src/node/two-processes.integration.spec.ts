@@ -1,3 +1,5 @@
+import { once } from 'node:events';
+import { createServer } from 'node:http';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -28,7 +30,7 @@ const COVERED = {
   accounts: ['createSetupCode', 'setUp', 'createOperator', 'setOperatorRole', 'resetOperator', 'disableOperator'],
   logins: ['logIn', 'setOwnMail', 'setOwnPassword', 'stepUp', 'revokeLogin', 'logOut'],
   passkeys: ['passkeyOptions', 'addPasskey', 'passkeyLoginOptions', 'logInByPasskey', 'stepUpOptions', 'removePasskey'],
-  ceremony: ['setNode', 'propose', 'abandon', 'sign'],
+  ceremony: ['setNode', 'checkCard', 'propose', 'abandon', 'sign'],
   settings: [
     'setUrls',
     'signTerms',
@@ -37,6 +39,9 @@ const COVERED = {
     'setMail',
     'checkMail',
     'testMail',
+    'setOwnLanguage',
+    'setNtfy',
+    'testNtfy',
     'setWebhook',
     'resumeWebhook',
   ],
@@ -58,8 +63,14 @@ const COVERED = {
   keySource: ['changeKeySource', 'cancelKeyChange', 'verifyKey'],
 } as const satisfies Record<string, readonly AdminRoute[]>;
 
-/** An upload lives in one process, and the operator stops the guardian's other processes before a restore. */
-const SINGLE_PROCESS: readonly AdminRoute[] = ['startRestore', 'sendRestorePiece', 'cancelRestore'];
+/** A first run and an upload live in one process, and the operator stops the guardian's other processes before a restore. */
+const SINGLE_PROCESS: readonly AdminRoute[] = [
+  'setFirstRun',
+  'createRestoreCode',
+  'startRestore',
+  'sendRestorePiece',
+  'cancelRestore',
+];
 
 describe('operator actions', () => {
   it('are all tested with two processes', () => {
@@ -169,6 +180,7 @@ describeOnPostgres('when requests alternate between two processes of one guardia
       await ada.act('setNode', { name: 'Ada & Co', contact: 'ada@example.org', urls });
       expect(await ada.read('/card')).toMatchObject({ name: 'Ada & Co' });
       const cards = await Promise.all([ada.other, second, third].map(cardOf));
+      expect(await ada.act('checkCard', { card: cards[1] })).toEqual({ problem: null });
       const dropped = await ada.act('propose', { name: 'Dropped', cards });
       await ada.act('abandon', { configId: dropped.configId });
       const { configId } = await second.admin('POST', '/federation/propose', {
@@ -213,6 +225,15 @@ describeOnPostgres('when requests alternate between two processes of one guardia
       }
       expect(inbox.mails).toHaveLength(1);
       await ada.act('setMail', { settings: null });
+      await ada.act('setOwnLanguage', { language: 'es' });
+      const ntfy = createServer((_, response) =>
+        response.writeHead(200, { 'content-type': 'application/json' }).end('{}'),
+      );
+      await once(ntfy.listen(port, '127.0.0.1'), 'listening');
+      await ada.act('setNtfy', { settings: { url: `http://127.0.0.1:${port}/topic` } });
+      await ada.act('testNtfy').finally(() => ntfy.close());
+      await ada.act('setNtfy', { settings: null });
+      expect(await ada.read('/ntfy')).toMatchObject({ settings: null });
       for (const url of [`${urls[0]}/hook`, null]) {
         await ada.act('setWebhook', { url });
         if (url !== null) await ada.act('resumeWebhook');

@@ -9,6 +9,7 @@ import { z } from 'zod';
 import { parseJsonFile } from '@wardkeep/protocol/json-file';
 import type { DatabaseLocation } from '../database/index.js';
 import { parseDatabaseUrl } from '../database/database-url.js';
+import { writeFileAtomically } from '../files/atomic-file.js';
 import { StartError } from '../start-error.js';
 import { codeOf, toStartError } from '../system-fault.js';
 
@@ -26,6 +27,14 @@ const typedLine = (maximum: number) => z.string().trim().normalize('NFC').pipe(l
 /** The rule for URLs on cards, except that non-loopback http gets its own error later. */
 const isUrl = (text: string): boolean => text.length <= 200 && isNodeUrl(text.replace(/^http:/, 'https:'));
 
+/** Browsers offer passkeys only to a host name, and only over https or on localhost. */
+function isPasskeyOrigin(text: string): boolean {
+  if (!URL.canParse(text)) return false;
+  const { protocol, hostname, origin, href } = new URL(text);
+  const isSecure = protocol === 'https:' || (protocol === 'http:' && /(^|\.)localhost$/.test(hostname));
+  return isSecure && href === `${origin}/` && isIP(hostname) === 0 && !hostname.startsWith('[');
+}
+
 /** Schema of `node.json`. Fields that appear on the node's card follow the rules for cards. */
 export const NodeFile = z.strictObject({
   /** The guardian's display name. */
@@ -42,7 +51,7 @@ export const NodeFile = z.strictObject({
   internetAdmin: listener
     .extend({
       /** Its external URL, with a host name of its own. */
-      url: z.url({ protocol: /^https?$/ }),
+      url: z.string().refine(isPasskeyOrigin, 'must be https:// and a host name, without a path'),
     })
     .optional(),
   /** The listener for Prometheus metrics. Without it, the node collects none. */
@@ -156,7 +165,7 @@ export class NodeConfig {
   /** Path of the offline page that opens backups, absolute; it need not exist. */
   readonly emergencyPage: string;
   readonly database: DatabaseLocation;
-  #file: NodeFile;
+  readonly #file: NodeFile;
 
   /**
    * @throws StartError `TLS_REQUIRED` if a password or a claim could cross a network unencrypted, `DATABASE_DIFFERS`,
@@ -174,11 +183,12 @@ export class NodeConfig {
     this.database = locateDatabase(options);
     const [insecure] = listInsecureSettings(file);
     if (insecure !== undefined) throw insecure;
+    assertOwnAdminHost(file);
     assertSameEngine(file, this.database);
     assertSocketFits(this.consoleSocket);
   }
 
-  /** Content of `node.json` with command-line overrides. A reload changes some settings. */
+  /** Content of `node.json` with command-line overrides. A reload or save changes some settings in place. */
   get file(): NodeFile {
     return this.#file;
   }
@@ -194,8 +204,20 @@ export class NodeConfig {
     const before: Readonly<Record<string, unknown>> = this.#file;
     const differing = Object.entries(next).filter(([name, value]) => !isDeepStrictEqual(before[name], value));
     const isReloadable = (name: string): boolean => (RELOADABLE as readonly string[]).includes(name);
-    this.#file = { ...this.#file, ...pick(next) };
+    Object.assign(this.#file, pick(next));
     return differing.map(([name]) => name).filter((name) => !isReloadable(name));
+  }
+
+  /**
+   * Changes settings in `node.json` and in this process.
+   *
+   * @throws StartError as {@link loadConfig}. Nothing changes then.
+   */
+  async save(changes: Partial<NodeFile>): Promise<void> {
+    const stored = await loadConfig(this.place);
+    const { file } = new NodeConfig(parseSettings({ ...stored.file, ...changes }), this.place);
+    await writeFileAtomically(join(this.folder, CONFIG_FILE), `${JSON.stringify(file, null, 2)}\n`);
+    Object.assign(this.#file, changes);
   }
 
   /** The node's folder and database, without the overrides of this start. */
@@ -231,12 +253,18 @@ export function listInsecureSettings(file: Partial<NodeFile>): StartError[] {
   const faults: string[] = [];
   if (file.publicUrl !== undefined && !isNodeUrl(file.publicUrl))
     faults.push('publicUrl must be https unless its host is 127.0.0.1, localhost or [::1]');
-  for (const name of ['public', 'admin'] as const) {
+  for (const name of ['public', 'admin', 'internetAdmin'] as const) {
     const host = file[name]?.host;
     if (file.tls === undefined && file.behindProxy === false && host !== undefined && !isLoopback(host))
       faults.push(`${name} listener on a non-loopback address needs tls files or behindProxy`);
   }
   return faults.map((fault) => new StartError('TLS_REQUIRED', fault));
+}
+
+/** Cookies and passkeys belong to a host name, whatever the port, so the portal's pages could use them too. */
+export function assertOwnAdminHost({ internetAdmin, publicUrl }: Pick<NodeFile, 'internetAdmin' | 'publicUrl'>): void {
+  if (internetAdmin === undefined || new URL(internetAdmin.url).hostname !== new URL(publicUrl).hostname) return;
+  throw new StartError('CONFIG_INVALID', 'internetAdmin.url needs a host name other than that of publicUrl');
 }
 
 export function assertSameEngine({ database }: Pick<NodeFile, 'database'>, { provider }: DatabaseLocation): void {
@@ -259,7 +287,7 @@ export function assertSocketFits(path: string): void {
 
 /** @throws StartError `NOT_INITIALISED` without a `node.json`, `CONFIG_INVALID`, `TLS_REQUIRED`. */
 export async function loadConfig(options: StartOptions): Promise<NodeConfig> {
-  const file = parseNodeFile(await readConfigFile(options.folder), join(options.folder, CONFIG_FILE));
+  const file = await loadNodeFile(options.folder);
   const { metricsPort } = options;
   return new NodeConfig(
     {
@@ -280,12 +308,21 @@ export function readConfigFile(folder: string): Promise<Buffer> {
   return readFile(path).catch((cause: unknown) => {
     if (codeOf(cause) !== 'ENOENT') throw toStartError(cause, 'configuration cannot be read');
     const isBegun = existsSync(join(folder, 'root.key'));
-    const what = isBegun ? 'init was interrupted: run the same init again' : 'run init first';
+    const what = isBegun ? 'init was interrupted: run the same init again' : 'run start or init first';
     throw new StartError('NOT_INITIALISED', `${path} does not exist: ${what}`, { cause });
   });
 }
 
-function parseNodeFile(bytes: Uint8Array, path: string): NodeFile {
+/** @throws StartError `CONFIG_INVALID`. */
+export function parseSettings(content: unknown): NodeFile {
+  const parsed = NodeFile.safeParse(content);
+  if (!parsed.success) throw new StartError('CONFIG_INVALID', z.prettifyError(parsed.error));
+  return parsed.data;
+}
+
+/** @throws StartError `NOT_INITIALISED`, `CONFIG_INVALID`. */
+export async function loadNodeFile(folder: string): Promise<NodeFile> {
+  const [bytes, path] = [await readConfigFile(folder), join(folder, CONFIG_FILE)];
   try {
     // Earlier releases accepted repeated keys, and an upgrade must not keep a node from starting.
     return parseJsonFile(bytes, NodeFile, path, { allowsRepeatedKeys: true });
