@@ -102,6 +102,7 @@ export const LISTED = Object.freeze({
       monitoring/conditions/outages
       notifications/mail/slow-server notifications/queue/rejected-warnings
       inheritance/death-confirmation
+      records/idle-pass
       records/owner-history reshare/histories reshare/incomplete-histories reshare/mismatched-shares
     `),
     ...node(`node/first-run/first-run`),
