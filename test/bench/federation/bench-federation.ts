@@ -22,7 +22,7 @@ const WITHOUT_FAULTS = { WARDKEEP_TEST_CLOCK_FILE: '', WARDKEEP_TEST_DIE_FILE: '
  * A node checks each peer's portal hourly, but one a minute just after it starts, which is when it is measured. A portal of
  * one page keeps those downloads out of the figures.
  */
-const ENVIRONMENT = { ...WITHOUT_FAULTS, WARDKEEP_PORTAL_APP: join(ROOT, 'test/e2e/harness/small-portal') };
+export const ENVIRONMENT = { ...WITHOUT_FAULTS, WARDKEEP_PORTAL_APP: join(ROOT, 'test/e2e/harness/small-portal') };
 /** Without it, the 1,274 simultaneous requests of a recovery at 26-of-50 outlast the time limit of a quorum read. */
 const STRETCHED_TIMERS = `--import=${pathToFileURL(join(ROOT, 'test/support/stretched-timers.mjs')).href}`;
 

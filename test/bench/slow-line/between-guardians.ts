@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { clientContext, enrol, join, memoryStore } from '@wardkeep/client/internal';
 import { SecretBytes } from '@wardkeep/crypto/internal';
+import { SqliteDatabase } from '@wardkeep/guardian/dist/platform/database/sqlite-database.js';
 import { LIMITS, maxSecretBytes } from '@wardkeep/protocol/internal';
 import { newIdentity } from '../../e2e/claims/index.js';
 import {
@@ -12,8 +13,9 @@ import {
   startNewcomers,
   untilStage,
 } from '../../e2e/harness/index.js';
-import { openNode, queryNode } from '../../faults/corrupt-guardian.js';
+import { openNode } from '../../faults/corrupt-guardian.js';
 import { ThrottledLink } from '../../faults/throttled-link.js';
+import { ENVIRONMENT } from '../federation/bench-federation.js';
 import { rowOf, type Row } from '../frame/row.js';
 import type { Section } from '../frame/section.js';
 
@@ -28,14 +30,14 @@ export const slowGuardians: Section = {
   name: 'slow-guardians',
   async measure({ quick, say }) {
     const payloadBytes = quick ? MEBIBYTE : LIMITS.payloadBytes;
-    const federation = await RunningFederation.found({ guardians: 5, inProcess: true });
+    const federation = await RunningFederation.found({ guardians: 5, environment: ENVIRONMENT });
     const line = new ThrottledLink(Infinity);
     const rows: Row[] = [];
     const untilHeld = async (name: string, nodes: readonly GuardianNode[]): Promise<void> => {
       say(`  ${name}`);
       const [begun, before] = [performance.now(), line.up.bytes + line.down.bytes];
       for (const node of nodes)
-        while ((await queryNode(node, 'SELECT manifest_id FROM payloads')).length === 0) {
+        while (!(await hasPayload(node))) {
           if (performance.now() - begun > LIMIT_MS) throw new Error(`${name}: the backup did not reach ${node.name}`);
           await sleep(2000);
         }
@@ -70,7 +72,9 @@ export const slowGuardians: Section = {
       await last.post('/admin/v1/backup-health/scrub');
       await untilHeld('repair of a lost payload', [last]);
 
-      const newcomers = await startNewcomers(world, ['Newcomer 1', 'Newcomer 2', 'Newcomer 3']);
+      const newcomers = await startNewcomers(world, ['Newcomer 1', 'Newcomer 2', 'Newcomer 3'], {
+        environment: ENVIRONMENT,
+      });
       const reshareId = await agreeAll(nodes, { reason: 'routine', leaving: [], joining: newcomers.cards });
       await acceptAll(newcomers.nodes, reshareId);
       await untilHeld('reshare to three newcomers at once', newcomers.nodes);
@@ -82,6 +86,16 @@ export const slowGuardians: Section = {
     }
   },
 };
+
+/** Read-only, because a second writer must not open the database of a running node. */
+async function hasPayload({ folder }: GuardianNode): Promise<boolean> {
+  const database = new SqliteDatabase(`${folder}/guardian.db`, 'read');
+  try {
+    return (await database.query('SELECT manifest_id FROM payloads', [], {})).length > 0;
+  } finally {
+    await database.close();
+  }
+}
 
 async function losePayloads(node: GuardianNode): Promise<void> {
   await node.stop();
