@@ -85,6 +85,7 @@ export async function dealBatch(batch: Batch, dealer: Dealer): Promise<Dealing> 
     const plaintext = utf8(JSON.stringify(box.map(toParcelFields)));
     parcels.set(index, await sealTo(parcelContext(batch, dealer.index, index), plaintext, dealer.seed.reveal()));
     plaintext.fill(0);
+    await batch.pause();
   }
   const digests = [...parcels].map(([index, sealed]) => ({ index, digest: sealedDigest(sealed) }));
   const content = { backups: commitments, parcels: digests };

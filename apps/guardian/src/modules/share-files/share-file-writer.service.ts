@@ -19,14 +19,13 @@ import type { SqlExecutor } from '../../platform/database/transaction.js';
 import { Keystore } from '../../platform/keystore/keystore.js';
 import { SettingsRepository } from '../../platform/settings/settings.repository.js';
 import { pagesOf } from '../../platform/database/whole-tables.js';
-import { Pacer } from '../../platform/tasks/pacer.js';
+import { paced } from '../../platform/tasks/pacer.js';
 import { BackupRepository } from '../backups/storage/backup.repository.js';
 import { FederationService } from '../membership/federation.service.js';
 import { SOFTWARE_VERSION } from '../membership/software-version.js';
 import { LARGE_ROWS, type SettingKind, SHARED_SETTINGS, SHARED_TABLES } from './share-contents.js';
 
 const ROWS_AT_ONCE = 200;
-const STEP_BYTES = 128 * 1024;
 type Cells = readonly ShareCell[];
 
 /** Response header with a share file's name and header line as percent-encoded JSON; the body may be encrypted. */
@@ -128,16 +127,6 @@ export class ShareFileWriterService {
       rootKey.wipe();
     }
   }
-}
-
-/** Gives way to requests between pieces. A step includes what the reader does with its piece, such as encrypting it. */
-async function* paced(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
-  const pacer = new Pacer();
-  for await (const piece of pieces)
-    for (let at = 0; at < piece.length; at += STEP_BYTES) {
-      yield piece.subarray(at, at + STEP_BYTES);
-      await pacer.giveWay();
-    }
 }
 
 function tablesOf(snapshot: SqlExecutor): ShareTable[] {

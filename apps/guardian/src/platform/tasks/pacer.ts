@@ -8,6 +8,7 @@ const MAX_STEP_MS = 250;
 const IDLE_TURN_MS = 0.1;
 /** One short turn proves nothing: it may only have accepted a connection. */
 const IDLE_TURNS = 3;
+const STEP_BYTES = 128 * 1024;
 
 /**
  * Lets a long background task give way to requests. Yielding for one turn of the event loop is not enough, because the
@@ -34,4 +35,13 @@ export class Pacer {
     } while (idleTurns < IDLE_TURNS && time < until);
     this.#resumedAt = time;
   }
+}
+
+/** Gives way to requests between pieces. A step includes what the reader does with its piece, such as encrypting it. */
+export async function* paced(pieces: AsyncIterable<Uint8Array>, pacer = new Pacer()): AsyncGenerator<Uint8Array> {
+  for await (const piece of pieces)
+    for (let at = 0; at < piece.length; at += STEP_BYTES) {
+      yield piece.subarray(at, at + STEP_BYTES);
+      await pacer.giveWay();
+    }
 }

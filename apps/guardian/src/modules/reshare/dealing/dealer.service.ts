@@ -38,6 +38,7 @@ export class DealerService {
         return;
       }
       const { content, root, parcels } = await dealBatch(whole, secrets);
+      await whole.pause();
       const name = encodeBase64url(root);
       await this.signer.sign('reshare-dealing', { ...about, root: name, lacking: [] }, undefined, async (tx) => {
         await this.contents.save(tx, reshareId, name, JSON.stringify(content));

@@ -78,6 +78,7 @@ export class NewShareService {
     // The keys of the new epoch are dropped if the reshare is aborted.
     const epoch = this.keystore.opensEpoch(oldEpoch) ? oldEpoch : batch.successor.epoch;
     for (const { manifest, epochPart } of batch.backups) {
+      await batch.pause();
       const { id } = manifest;
       const [row, lookup] = [rows.get(id), dealt.get(id)];
       if (row === undefined || lookup === undefined) continue;

@@ -101,6 +101,7 @@ export class RecipientService {
     const bytes = decodeBase64url(root);
     const content = await this.contents.obtain(reshareId, root, from, (text) => isDealing(text, bytes));
     if (content === null) return null;
+    await batch.pause();
     try {
       const dealing = await verifyDealing(batch, dealer, bytes, JSON.parse(content));
       const digest = dealing.parcels.get(index) ?? '';
