@@ -57,7 +57,8 @@ beforeAll(async () => {
   const path = join(node.folder, 'node.json');
   const file = JSON.parse(await readFile(path, 'utf8')) as object;
   await writeFile(path, JSON.stringify({ ...file, internetAdmin: { host: '127.0.0.1', port, url } }));
-  await node.restart();
+  await node.stop();
+  await node.start();
   await node.untilReady();
 });
 afterAll(async () => {
@@ -115,7 +116,8 @@ describe('when operators use the internet listener', () => {
   it('unseals the node after a restart', async () => {
     const { change } = await node.post('/admin/v1/key-source', { next: { kind: 'passphrase', passphrase: SECRET } });
     await node.post('/admin/v1/key-source/verify', { nonce: change.nonce, secret: SECRET });
-    await node.restart();
+    await node.stop();
+    await node.start();
     await page.reload();
     await page.locator('input[type=password]').fill(SECRET);
     await page.keyboard.press('Enter');
