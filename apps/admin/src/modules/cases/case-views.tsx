@@ -45,7 +45,7 @@ export function InboxLink(): React.JSX.Element {
 export function CaseOverview({ one, mayAct }: Props): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
-  const { waitEndsAt } = progressOfCase(one);
+  const { stage, waitEndsAt } = progressOfCase(one);
   return (
     <Stack maw="38rem" mx="auto">
       <Page title={one.name ?? t('case.nameUnreadable')}>
@@ -53,10 +53,11 @@ export function CaseOverview({ one, mayAct }: Props): React.JSX.Element {
         <TaskNotice one={one} mayAct={mayAct} />
         <OwnVote one={one} />
         <Text>
-          {waitEndsAt !== null && progressOfCase(one).stage === 'waiting'
+          {waitEndsAt !== null && stage === 'waiting'
             ? t('case.until', { time: format.time(waitEndsAt) })
             : t(meaningOf(one))}
         </Text>
+        {one.heirs !== null && waitEndsAt !== null ? <Text>{t('bounce.reminder')}</Text> : null}
         <CaseWarnings one={one} />
         <Fold label={t('screens.more')} isOpen={one.ownDecision === null}>
           <ScreenLink to="backups" label={t('backup.title')} />

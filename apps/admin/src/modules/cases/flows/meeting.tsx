@@ -22,7 +22,7 @@ export function ClaimantCard({ one }: { readonly one: CaseView }): React.JSX.Ele
           {one.heirs === null ? null : (
             <Fact label={t('heirs.claimant')} value={`${claimant.givenNames} ${claimant.surname}`} />
           )}
-          <Fact label={t('case.contact')} value={contact === '' ? t('case.contactNone') : contact} />
+          <Fact label={t('steps.contact')} value={contact === '' ? t('case.contactNone') : contact} />
         </dl>
       )}
       <PublicWords kind="verification" words={one.words} label={t('case.words')} />
