@@ -69,7 +69,11 @@ describeWithDebian('the Debian package', () => {
   const send = async (method: string, target: string, body: object) =>
     JSON.parse(await run(`${CURL} -X ${method} --json '${JSON.stringify(body)}' ${target}`));
   const postAsBrowser = (path: string, body: object) =>
-    send('POST', `-H 'Origin: https://admin.guardian.example' https://admin.guardian.example/admin/v1/${path}`, body);
+    send(
+      'POST',
+      `-H 'wardkeep-csrf: 1' -H 'Origin: https://admin.guardian.example' https://admin.guardian.example/admin/v1/${path}`,
+      body,
+    );
   const CONSOLE = '--unix-socket /var/lib/wardkeep/node.sock http://localhost/admin/v1';
   const identity = () => run(`${AS_NODE} wardkeep guardian card`);
 
@@ -97,7 +101,7 @@ describeWithDebian('the Debian package', () => {
       expect(await run('stat --format "%U %a" /var/lib/wardkeep /usr/lib/wardkeep')).toBe('wardkeep 700\nroot 755');
       expect(await run('dpkg --verify wardkeep; systemd-analyze verify wardkeep-guardian.service 2>&1')).toBe('');
       expect([await nodePid(), has('/usr/bin/node')]).toEqual(['0', false]);
-      await run(caddyWith('blog.example {\n respond "my blog"\n}'));
+      await run(caddyWith('blog.example {\n respond / "my blog"\n reverse_proxy /endless 127.0.0.1:9000\n}'));
       expect(await getOnceUp('https://blog.example')).toBe('my blog');
     });
 
@@ -192,6 +196,14 @@ describeWithDebian('the Debian package', () => {
       const before = [await settings(), await nodePid()];
       await expectWorkingCode(await run(SET_UP));
       expect([await settings(), await nodePid()]).toEqual(before);
+    });
+
+    it('prints a code while Caddy has an endless request, as from an open admin app', async () => {
+      await run(`
+        systemd-run --unit endless --socket-property ListenStream=127.0.0.1:9000 sleep infinity
+        systemd-run curl --cacert /srv/pebble/root.pem https://blog.example/endless
+        until systemctl is-active endless.service; do sleep 0.1; done`);
+      await expectWorkingCode(await run(SET_UP));
     });
 
     it('comes back after a reboot', async () => {

@@ -73,7 +73,7 @@ export function configureCaddy(domain, changes) {
 
   const wasActive = succeeds('systemctl', 'is-active', 'caddy');
   const advice = `Caddy did not load the sites. Another program may be using port 80 or 443: see "journalctl -u caddy". ${OWN_PROXY}`;
-  changes.onUndo('systemctl', wasActive ? 'reload' : 'stop', 'caddy');
+  changes.onUndo('systemctl', wasActive ? 'reload-or-restart' : 'stop', 'caddy');
   // Also without a change: a reload makes Caddy ask for a missing certificate at once.
   run(['systemctl', 'reload-or-restart', 'caddy'], 'CADDY_FAILED', advice);
 }
