@@ -184,15 +184,17 @@ describeWithDebian('the Debian package', () => {
       expect(has('/var/backups/wardkeep/first.wkshare')).toBe(true);
     });
 
-    it('keeps the name after the first run, and prints a new code without a restart', async () => {
+    it('keeps the name from founding on, and prints a new code without a restart', async () => {
       await send('PUT', `${CONSOLE}/node`, {
         name: 'Notary Ada',
         contact: 'Mill Lane',
         urls: ['https://guardian.example'],
       });
-      await get(`-X PUT --json '{"step":null}' ${CONSOLE}/first-run`);
       card = await identity();
-      await expectRefusal('wardkeep-setup mistyped.example', 'NODE_DIFFERS');
+      for (const step of ['found', null]) {
+        await get(`-X PUT --json '${JSON.stringify({ step })}' ${CONSOLE}/first-run`);
+        await expectRefusal('wardkeep-setup mistyped.example', 'NODE_DIFFERS');
+      }
       const before = [await settings(), await nodePid()];
       await expectWorkingCode(await run(SET_UP));
       expect([await settings(), await nodePid()]).toEqual(before);

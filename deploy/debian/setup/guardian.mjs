@@ -1,6 +1,4 @@
-/* Gives the node its domain: through presets until its first run is finished, and in node.json afterwards. */
-import { existsSync } from 'node:fs';
-import { isDeepStrictEqual } from 'node:util';
+/* Gives the node its domain: through presets early in its first run, and in node.json afterwards. */
 import { findProblem, waitUntilServed } from './probe.mjs';
 import { findFile, run, SetupError, succeeds } from './system.mjs';
 
@@ -8,6 +6,8 @@ export const SERVICE = 'wardkeep-guardian';
 const FOLDER = '/var/lib/wardkeep';
 const SETTINGS = `${FOLDER}/node.json`;
 const PRESETS = '/etc/wardkeep/setup.env';
+/** The wizard's steps before the node's address goes to other guardians. */
+const EARLY_STEPS = ['node', 'address', 'alerts', 'federation'];
 const SEE_LOG = `See "journalctl -u ${SERVICE}".`;
 
 const presetsOf = (
@@ -20,13 +20,13 @@ WARDKEEP_SHARE_FILES_DIR=/var/backups/wardkeep
 
 const internetAdminOf = (domain) => ({ host: '127.0.0.1', port: 8422, url: `https://admin.${domain}` });
 
-function findSettings() {
-  const text = findFile(SETTINGS)?.content.toString();
+function findJson(path) {
+  const text = findFile(path)?.content.toString();
   try {
     // trim() also removes a byte order mark.
     return text === undefined ? null : JSON.parse(text.trim());
   } catch ({ message }) {
-    throw new SetupError('CONFIG_INVALID', `${SETTINGS} is not JSON in UTF-8: ${message}`);
+    throw new SetupError('CONFIG_INVALID', `${path} is not JSON in UTF-8: ${message}`);
   }
 }
 
@@ -43,7 +43,7 @@ function requireFitting(settings, domain) {
     ['internetAdmin.url', internetAdmin.url?.replace(/\/$/, ''), wanted.url],
     ['internetAdmin.port', internetAdmin.port, wanted.port],
   ]
-    .filter(([, found, needed]) => !isDeepStrictEqual(found, needed))
+    .filter(([, found, needed]) => found !== needed)
     .map(([name, found, needed]) => `\n  ${name} is ${show(found)}, not ${show(needed)}`);
   if (faults.length > 0)
     throw new SetupError('NODE_DIFFERS', `This node is already set up differently. In ${SETTINGS}:${faults.join('')}`);
@@ -51,9 +51,9 @@ function requireFitting(settings, domain) {
 
 /** Returns the file to write, if any, and whether the node has to read it. Changes nothing. */
 export function planNode(domain) {
-  const settings = findSettings();
+  const settings = findJson(SETTINGS);
   const internetAdmin = internetAdminOf(domain);
-  if (settings === null || existsSync(`${FOLDER}/first-run.json`))
+  if (settings === null || EARLY_STEPS.includes(findJson(`${FOLDER}/first-run.json`)?.step))
     return { file: [PRESETS, presetsOf(domain)], isChanged: settings?.internetAdmin?.url !== internetAdmin.url };
   requireFitting(settings, domain);
   if (settings.internetAdmin !== undefined) return { isChanged: false };
