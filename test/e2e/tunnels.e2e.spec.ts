@@ -13,7 +13,7 @@ import {
 } from './claims/index.js';
 import { holdCeremony } from './harness/ceremony.js';
 import { RunningFederation, waitFor } from './harness/index.js';
-import { agreeAll, untilStage } from './harness/reshares.js';
+import { agreeAll, reshareViewOn, untilStage } from './harness/reshares.js';
 import { describeWithNetwork, type Host, Network } from './home/network.js';
 import { TunnelledHome } from './home/tunnelled-home.js';
 
@@ -107,6 +107,7 @@ describeWithNetwork(PROGRAMS, 'when three guardians at home are reachable only t
       const reshareId = await agreeAll(federation.nodes, { reason: 'routine' });
       for (const home of homes) home.drop();
       for (const home of homes) await home.untilTunnelDies();
+      expect((await reshareViewOn(ada.node, reshareId)).stage).not.toBe('done');
       for (const home of homes) await home.reconnect();
       await untilStage(federation.nodes, reshareId, 'done');
       expect(await recoverSeed(people[2]!, [1, 3])).toBe(people[2]!.seed);
