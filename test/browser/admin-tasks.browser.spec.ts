@@ -15,6 +15,8 @@ import {
   launchChromium,
   Person,
   Reviewer,
+  showDetails,
+  showSigned,
   signIn,
   stepUpIfAsked,
 } from './harness/index.js';
@@ -67,9 +69,11 @@ describe('when two guardians practise', () => {
   it('opens a practice claim, which is marked as a drill', async () => {
     await page.getByRole('link', { name: 'Practise' }).click();
     await page.getByRole('button', { name: 'Open practice claim' }).click();
+    await showDetails(page);
     await expect(page.getByRole('heading', { name: /^PRACTICE, PENELOPE/ })).toBeVisible();
     await expectText('This is a drill');
     await expectText('A practice claim has no backup.');
+    await page.goBack();
   });
 
   it('approves the practice claim like a real one, and shows the waiting period', async () => {
@@ -81,6 +85,7 @@ describe('when two guardians practise', () => {
     await approveCase(other, identity);
     await other.close();
     await approveCase(page, identity);
+    await showSigned(page);
     await expect(page.getByRole('timer')).toBeVisible();
     await reviewer.look(page, 'practice-approved');
     await goTo('Cases');
@@ -118,18 +123,22 @@ describe('when owners are invited', () => {
     await reviewer.look(page, 'invites');
   });
 
-  it('shows the number of backups on the Members page', async () => {
-    await goTo('Members');
-    await expectText('This node has found no problems with its backups.');
+  it('shows the number of backups on the Health page, and the figures at the former Members address', async () => {
+    await goTo('Health');
+    await expectText('1 backup of 1 person.');
+    await expect(page.getByRole('main').getByRole('link', { name: 'Create a share file' })).toBeVisible();
+    await page.goto(page.url().replace('#/conditions', '#/members'));
+    await expect(section('Storage')).toBeVisible();
     const backups = page.locator('dl > div').filter({ hasText: /^Backups/ });
     expect(await backups.locator('dd').innerText()).toBe('1');
     await reviewer.look(page, 'members');
   });
 
   it('finds damaged shares in a scrub, and lets the operator agree to a repair', async () => {
-    await goTo('Backup health');
-    await page.getByRole('button', { name: 'Scrub now' }).click();
-    await expectText('Every guardian holds every backup intact.');
+    await goTo('Health');
+    await page.getByText('Backup checks').click();
+    await page.getByRole('button', { name: 'Check now' }).click();
+    await expectText('Every guardian held every backup intact.');
     await reviewer.look(page, 'health');
     const node = federation.at(2);
     await node.stop();
@@ -140,11 +149,15 @@ describe('when owners are invited', () => {
     await node.untilReady();
     await node.post('/admin/v1/backup-health/scrub', {});
     await waitFor('its scrub to end', async () => !(await node.get('/admin/v1/backup-health')).isChecking);
-    await page.getByRole('button', { name: 'Scrub now' }).click();
-    await expectText('1 backup is under-replicated');
+    await node.post('/admin/v1/backup-health/repair', {});
+    await expectText('Guardian 2 has agreed to a repair, and is waiting for you.');
+    await expectText('Guardian 2 lacks 1 backup');
     await reviewer.look(page, 'health-proposed');
     await page.getByRole('button', { name: 'Agree to repair' }).click();
-    await stepUpIfAsked(page, page.getByText('You have agreed to the refresh.'));
+    const folded = section('After that').getByText('Some backups need a repair');
+    await stepUpIfAsked(page, folded);
+    await folded.click();
+    await expectText('You have agreed to the repair.');
     await reviewer.look(page, 'health-agreed');
   });
 });
@@ -190,7 +203,7 @@ describe('when an admin manages operators', () => {
     await goTo('Operators');
     await page.getByLabel('Role of paul').selectOption('admin');
     await expectText('Role changed.');
-    await expect(theirs.getByRole('navigation').getByRole('link', { name: 'Email' })).toBeVisible();
+    await expect(theirs.getByRole('navigation').getByRole('link', { name: 'Notifications' })).toBeVisible();
     await theirs.close();
   });
 
@@ -248,7 +261,7 @@ describe('when mail is set up', () => {
   afterAll(() => new Promise<void>((resolve) => server.close(resolve)));
 
   it('rejects a remote mail server without encryption', async () => {
-    await goTo('Email');
+    await goTo('Notifications');
     await page.getByLabel('Host').fill('mail.example.org');
     await page.getByLabel('Encryption').selectOption('none');
     await page.getByLabel('Sender').fill('node@example.org');
@@ -288,7 +301,7 @@ describe('when mail is set up', () => {
 
 describe('when a webhook is configured', () => {
   it('requires an HTTPS URL, shows the signing secret, and resumes a disabled webhook', async () => {
-    await goTo('Email');
+    await goTo('Notifications');
     const address = page.getByLabel('Webhook URL');
     await address.fill('http://hooks.example.org');
     await page.getByRole('button', { name: 'Save webhook' }).click();

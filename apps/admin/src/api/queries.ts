@@ -17,6 +17,7 @@ import {
   equivocationsResponse,
   federationStatus,
   type FederationStatus,
+  firstRunResponse,
   invitationResponse,
   invitesResponse,
   keySourceView,
@@ -25,6 +26,7 @@ import {
   membersResponse,
   meResponse,
   type MeResponse,
+  ntfyResponse,
   officersResponse,
   operatorsResponse,
   passkeysResponse,
@@ -44,6 +46,7 @@ const RESPONSES = {
   setup: setupResponse,
   me: meResponse,
   card: cardResponse,
+  firstRun: firstRunResponse,
   federation: federationStatus,
   configHistory: configHistoryResponse,
   proposals: proposalsResponse,
@@ -67,6 +70,7 @@ const RESPONSES = {
   operatorPasskeys: passkeysResponse,
   audit: auditResponse,
   mail: mailResponse,
+  ntfy: ntfyResponse,
   webhook: webhookResponse,
   shareFiles: shareFilesResponse,
   keySource: keySourceView,
@@ -96,9 +100,15 @@ export function useAdminQuery<K extends CachedRoute>(
 }
 
 export const useMe = (): UseQueryResult<MeResponse> => useAdminQuery('me');
+/** Whether this operator has the wizard to finish; undefined until that is known. */
+export function useIsFirstRun(): boolean | undefined {
+  const isAdmin = useMe().data?.role === 'admin';
+  const { data, isPending } = useAdminQuery('firstRun');
+  return isPending ? undefined : isAdmin && (data?.step ?? null) !== null;
+}
 export const useCard = (): UseQueryResult<CardResponse> => useAdminQuery('card');
 export const useFederation = (everyMs?: number): UseQueryResult<FederationStatus> =>
   useAdminQuery('federation', everyMs === undefined ? {} : { everyMs });
 export const useConditions = (everyMs = 30_000): UseQueryResult<ConditionsResponse> =>
-  useAdminQuery('conditions', { everyMs });
+  useAdminQuery('conditions', { everyMs, query: { version: 2 } });
 export const useCase = (claimId: string): UseQueryResult<CaseView> => useAdminQuery('case', { params: { claimId } });

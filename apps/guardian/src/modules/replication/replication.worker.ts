@@ -1,5 +1,6 @@
 import { type BeforeApplicationShutdown, Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import type { Membership } from '@wardkeep/protocol/internal';
+import { Database } from '../../platform/database/index.js';
 import { LOG, type Log } from '../../platform/logging/logger.js';
 import { OutboxService } from '../../platform/outbox/outbox.service.js';
 import { RepeatingTask } from '../../platform/tasks/repeating-task.js';
@@ -9,12 +10,15 @@ import type { Priority } from '../statements/statement-store.service.js';
 import { slowdownOf } from '../peers/pace.js';
 import { ReadinessGuardService } from '../peers/readiness-guard.service.js';
 import { PeerStatusService } from '../peers/peer-status.service.js';
+import { IdleRhythmService } from './idle-rhythm.service.js';
 import { PeerTaskService, type PeerTasks } from './peer-task.service.js';
 
 /** Delay between appending non-urgent statements to the log and pushing them. */
 const DEBOUNCE_MS = 400;
 /** Interval at which the database is polled for changes made by this guardian's other processes. */
 const POLL_MS = 1000;
+/** SQLite admits no other process, so there the poll only repeats a reload that has failed. */
+const ALONE_POLL_MS = 15_000;
 
 /** Schedules push, pull and hello requests. Each peer has its own tasks, so a slow peer delays no other. */
 @Injectable()
@@ -22,19 +26,21 @@ export class ReplicationWorker implements OnApplicationBootstrap, BeforeApplicat
   readonly #tasks = new Map<number, PeerTasks>();
   readonly #watch = new RepeatingTask({
     work: () => this.#poll(),
-    everyMs: POLL_MS,
+    everyMs: () => (this.db.provider === 'sqlite' ? ALONE_POLL_MS : POLL_MS),
     retryMs: POLL_MS,
     onFailure: (error) => this.log.error({ err: error }, 'cannot poll the database for changes'),
   });
   #seenSize = 0;
 
   constructor(
+    private readonly db: Database,
     private readonly federation: FederationService,
     private readonly logService: LogService,
     private readonly status: PeerStatusService,
     private readonly readiness: ReadinessGuardService,
     private readonly outbox: OutboxService,
     private readonly peerTasks: PeerTaskService,
+    private readonly rhythm: IdleRhythmService,
     @Inject(LOG) private readonly log: Log,
   ) {}
 
@@ -66,7 +72,7 @@ export class ReplicationWorker implements OnApplicationBootstrap, BeforeApplicat
     const slowdown = slowdownOf(others.length);
     for (const { index } of others) {
       if (this.#tasks.has(index)) continue;
-      const tasks = this.peerTasks.create(index, slowdown);
+      const tasks = this.peerTasks.create(index, slowdown, (task) => this.rhythm.findPause(index, task, slowdown));
       this.#tasks.set(index, tasks);
       for (const task of [tasks.pull, tasks.push, tasks.probe]) task.poke();
     }

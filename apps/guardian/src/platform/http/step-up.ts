@@ -5,13 +5,16 @@ import type { AccessRule } from './access.js';
 const ROUTINE: readonly AdminRoute[] = [
   'callOffReshare',
   'cancelKeyChange',
+  'checkCard',
   'checkMail',
   'createInvite',
   'practise',
   'resumeWebhook',
   'revokeInvite',
   'scrub',
+  'setFirstRun',
   'testMail',
+  'testNtfy',
   'verifyKey',
 ];
 

@@ -62,6 +62,10 @@ export type SettingName =
   | 'last-write-check'
   /** Changes with every piece of evidence. */
   | 'newest-evidence'
+  /** The operators' ntfy topic. */
+  | 'ntfy'
+  /** The language of each operator's mail. */
+  | 'operator-languages'
   /** Marks a passkey, by its id, that a password was enough to register. */
   | `password-passkey/${string}`
   /** Marks a claim, or a backup, by its id, whose record is still to be fetched. */
