@@ -19,7 +19,7 @@ const TEXT = {
     open: 'Open your guardian',
     advice: [
       'Turn on Tailscale on this device first. Bookmark the address.',
-      'Your setup code is the password that Umbrel shows for this app. Enter it only at an address of your own tailnet.',
+      'Your setup code is the password that Umbrel shows for this app. Enter it only at an address of your own tailnet. If it has expired, restart the app.',
       `In ${link('machines', 'Machines')}, disable key expiry for wardkeep and wardkeep-admin, or your guardian will go offline in a few months. Then revoke the auth key.`,
     ],
     trouble: 'The address does not open',
@@ -38,7 +38,7 @@ const TEXT = {
     open: 'Abra su guardián',
     advice: [
       'Active primero Tailscale en este dispositivo. Guarde la dirección en sus marcadores.',
-      'Su código de configuración es la contraseña que Umbrel muestra para esta aplicación. Escríbalo solo en una dirección de su propia tailnet.',
+      'Su código de configuración es la contraseña que Umbrel muestra para esta aplicación. Escríbalo solo en una dirección de su propia tailnet. Si ha caducado, reinicie la aplicación.',
       `En ${link('machines', 'Machines')}, desactive la caducidad de las claves de wardkeep y wardkeep-admin, o su guardián se desconectará en unos meses. Después revoque la clave de autenticación.`,
     ],
     trouble: 'La dirección no se abre',
