@@ -64,7 +64,8 @@ describeWith(['ntfy'], 'when operators use ntfy', () => {
     await ntfy.stop();
     const { claimId } = await claimAs(federation, newIdentity());
     await waitFor('the failure', async () => (await admin('GET', '/ntfy')).lastError?.includes('ECONNREFUSED'));
-    await node.restart();
+    await node.stop();
+    await node.start();
     await ntfy.start();
     expect(await ntfy.until(TOPIC, 'your vote')).toMatchObject({
       title: 'Wardkeep: A case needs your vote',
