@@ -154,7 +154,7 @@ describe('when owners are invited', () => {
     await expectText('Guardian 2 lacks 1 backup');
     await reviewer.look(page, 'health-proposed');
     await page.getByRole('button', { name: 'Agree to repair' }).click();
-    const folded = section('After that').getByText('Some backups need a repair');
+    const folded = section('After that').getByText('Repair agreed');
     await stepUpIfAsked(page, folded);
     await folded.click();
     await expectText('You have agreed to the repair.');

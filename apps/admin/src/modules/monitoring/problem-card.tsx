@@ -3,11 +3,11 @@ import { type ConditionId, CONDITIONS, type ConditionView, outageCauseOf } from 
 import { Icon, SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
-import { useMe } from '../../api/queries.js';
+import { useAdminQuery, useMe } from '../../api/queries.js';
 import { Facts } from '../../shell/facts.js';
 import { RepairAdvice } from '../backups/repair.js';
 import { useGuardianName } from '../backups/use-guardian-name.js';
-import type { Problem } from './problems.js';
+import { isRepairAgreed, type Problem } from './problems.js';
 
 const SCREENS: Readonly<Record<string, { readonly action: string; readonly isForAdmins: boolean }>> = {
   '/federation': { action: 'conditions.actions.guardians', isForAdmins: false },
@@ -97,6 +97,8 @@ function Advice({ kind, state, conditions }: Problem): React.JSX.Element {
 
 function useTitle({ kind, conditions: [worst] }: Problem): string {
   const { t } = useTranslation();
+  const repair = useAdminQuery('backupHealth').data?.repair;
+  if (kind === 'repair' && isRepairAgreed(repair)) return t('health.repair.agreedTitle');
   if (kind !== 'outage') return t(`conditions.list.${worst?.id ?? 'under-replicated-backups'}.summary`);
   const count = worst?.guardians.length ?? 0;
   return count === 0 ? t('conditions.outage.own') : t('conditions.outage.title', { count });

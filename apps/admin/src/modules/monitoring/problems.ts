@@ -25,8 +25,12 @@ function kindOf({ id }: ConditionView): Problem['kind'] {
   return REPAIR_IDS.includes(id) ? 'repair' : id;
 }
 
+/** Whether the operator has done their part. */
+export const isRepairAgreed = (repair?: BackupHealthResponse['repair']): boolean =>
+  repair?.stage === 'agreed' || repair?.stage === 'running';
+
 /** Whether this node proposes a repair, or another guardian waits for its consent. */
-export const isRepairOpen = ({ stage, agreedBy = [] }: BackupHealthResponse['repair']): boolean =>
+const isRepairOpen = ({ stage, agreedBy = [] }: BackupHealthResponse['repair']): boolean =>
   stage !== 'none' || agreedBy.length > 0;
 
 /**
@@ -52,8 +56,7 @@ export function listProblems(
     return { kind, conditions, state: conditions[0]?.severity ?? 'warning', isPending };
   });
   const rankOf = ({ kind, state, conditions: [first] }: Problem): number => {
-    // The operator has done their part.
-    if (kind === 'repair' && (repair?.stage === 'agreed' || repair?.stage === 'running')) return RANKS.clearing - 1;
+    if (kind === 'repair' && isRepairAgreed(repair)) return RANKS.clearing - 1;
     // A shortage of guardians that this node causes comes after the reason for it.
     return RANKS[state] + Number(kind === 'outage' && first?.guardians.length === 0);
   };
