@@ -92,10 +92,11 @@ describe('when operators use the internet listener', () => {
     expect(page.url()).toContain(`#/cases/${claimId}`);
   });
 
-  it('gives a further operator a first passkey', async () => {
+  it('gives a further operator a first passkey, and keeps the form while they switch apps', async () => {
     await openOnNewPhone();
     await tap('Use a setup code');
     await enterNewCode('--operator', 'paul', '--role', 'case-officer');
+    await page.evaluate(() => window.dispatchEvent(new Event('visibilitychange')));
     await tap('Create a passkey');
     await expectSignedIn('paul');
   });
@@ -108,7 +109,7 @@ describe('when operators use the internet listener', () => {
     await tap('Create a passkey');
     await expect(page.getByText('The code is right, but the username is not')).toBeVisible();
     await reviewer.look(page, 'passkey-by-code');
-    await page.getByLabel('Username').clear();
+    await page.getByRole('textbox', { name: 'Username' }).clear();
     await tap('Create a passkey');
     await expectSignedIn('maria');
   });

@@ -28,6 +28,8 @@ const queries: QueryClient = new QueryClient({
   mutationCache: new MutationCache({ onError: noticeEnd }),
   defaultOptions: { queries: { retry: isWorthRetrying, staleTime: 5000 } },
 });
+// Before sign-in, a refetch replaces the form with a spinner, so fetching a code from another app would lose the input.
+queries.setQueryDefaults(['me'], { refetchOnWindowFocus: ({ state }) => state.data !== undefined });
 
 const root = document.getElementById('root');
 if (root !== null) {
