@@ -93,7 +93,16 @@ class Friend {
 
   field = (label: string): Locator => this.page.getByLabel(label).and(this.page.locator('input, textarea'));
   tap = (name: string): Promise<void> => this.page.getByRole('button', { name, exact: true }).tap();
-  sees = (text: string): Promise<void> => expect(this.page.getByText(text).first()).toBeVisible();
+
+  /** A step often waits for another friend, so a failure shows every phone. */
+  async sees(text: string): Promise<void> {
+    try {
+      await expect(this.page.getByText(text).first()).toBeVisible();
+    } catch (cause) {
+      const screens = await Promise.all(friends.map(({ page }) => page.locator('body').innerText()));
+      throw new Error(`${this.name} does not see "${text}": ${JSON.stringify(screens, null, 1)}`, { cause });
+    }
+  }
 
   async review(state: string): Promise<void> {
     await dismissNotifications(this.page);
@@ -133,7 +142,7 @@ class Friend {
   async sign(button: string): Promise<void> {
     await this.page.getByRole('checkbox', { name: /I have compared/ }).check();
     await hold(this.page, button);
-    await this.page.getByRole('button', { name: button }).waitFor({ state: 'hidden' });
+    await expect(this.field('I have compared')).toBeDetached();
   }
 
   /** @returns The path of the downloaded share file. */

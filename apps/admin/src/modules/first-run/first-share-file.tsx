@@ -12,7 +12,6 @@ import { Loading } from '../../shell/loading.js';
 import { useStepUp } from '../auth/step-up.js';
 import { findSelf } from '../federation/find-self.js';
 import { EVERY_MS } from '../federation/founding-page.js';
-import { isUnderWay } from '../reshare/reshare-progress.js';
 import { downloadShareFile } from '../share-files/download-share-file.js';
 import { PassphraseField } from '../share-files/passphrase-field.js';
 
@@ -84,8 +83,9 @@ export function FirstShareFile({ onDone }: { readonly onDone: () => void }): Rea
   if (files.isPending || reshares.isPending) return <Loading />;
   if (files.data === undefined) return <ErrorNotice error={files.error} />;
   const newest = reshares.data?.reshares[0];
-  const isJoining =
-    findSelf(config) === undefined || (newest !== undefined && (isUnderWay(newest) || newest.transfer !== undefined));
+  const self = findSelf(config)?.index;
+  const isMoving = newest?.stage === 'moving' && newest.active.every((index) => index !== self);
+  const isJoining = self === undefined || isMoving || newest?.transfer !== undefined;
   const { last, schedule } = files.data;
   const isDone = last?.isOutdated === false && (folder === null || schedule?.folder === folder);
   return (
