@@ -170,5 +170,5 @@ describeWithNetwork(['docker-compose'], 'when the Umbrel app is packed', () => {
     await waitFor('the restore to finish', async () => (await callRestore(restored, '', token)).result);
     expect(readFileSync(join(restored.folder, 'root.key'))).toEqual(readFileSync(join(node.folder, 'root.key')));
     expect(await offerPasskey(client, restored.url, ADMIN.origin, APP_PASSWORD)).toBe(ADMIN.host);
-  });
+  }, 300_000);
 });

@@ -117,7 +117,7 @@ export class Host {
       this.#dials.set(id, (socket, code) =>
         socket ? resolve(socket) : reject(Object.assign(new Error(`${host}:${port}: ${code}`), { code })),
       );
-      this.holder.send({ id, host, port });
+      this.holder.send({ id, host, port }, (error) => error && reject(error));
     });
   }
 
