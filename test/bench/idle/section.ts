@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ROOT } from '#scripts/processes.mjs';
-import { type GuardianNode, waitFor } from '../../e2e/harness/index.js';
+import { type Answer, type GuardianNode, waitFor } from '../../e2e/harness/index.js';
 import { BenchFederation } from '../federation/bench-federation.js';
 import { canReadCpuTime, cpuTimeOf } from '../frame/cpu-time.js';
 import { median } from '../frame/median.js';
@@ -29,7 +29,10 @@ export const idle: Section = {
     try {
       const steadyMs = (quick ? 3 : 10) * MINUTE_MS;
       say(`  idling for ${String((2 * FIRST_ROUND_MS + SETTLE_MS + steadyMs) / MINUTE_MS)} minutes`);
-      await Promise.all(federation.nodes.map((node) => node.stop()));
+      const stopAll = () => Promise.all(federation.nodes.map((node) => node.stop()));
+      await stopAll();
+      await Promise.all(federation.nodes.map(runFirstChecks));
+      await stopAll();
       const nodes = await Promise.all(federation.nodes.map((node) => watch(node, steadyMs)));
       const figures = [
         ['CPU time', 'cpuMs', 100 / HOUR_MS, '% of a core', { atMost: 0.3 }],
@@ -53,10 +56,8 @@ export const idle: Section = {
   },
 };
 
-async function watch(
-  node: GuardianNode,
-  steadyMs: number,
-): Promise<Record<'start' | 'first' | 'settled' | 'last', Usage>> {
+/** Starts a node with the real portal, and waits for its first downloads of its peers' portals, which happen only once. */
+async function runFirstChecks(node: GuardianNode): Promise<void> {
   node.plan = {
     ...node.plan,
     environment: {
@@ -67,9 +68,16 @@ async function watch(
     preloads: [`--import=${new URL('./count-traffic.js', import.meta.url).href}`],
   };
   await node.start();
-  // Some work happens only once, such as the download of each peer's whole portal.
   await sleep(FIRST_ROUND_MS);
-  await node.stop();
+  const haveMatched = async (): Promise<boolean> =>
+    (await node.get('/admin/v1/federation')).peers.every(({ portal }: Answer) => portal.matches === true);
+  await waitFor('the portals to match', haveMatched, FIRST_ROUND_MS);
+}
+
+async function watch(
+  node: GuardianNode,
+  steadyMs: number,
+): Promise<Record<'start' | 'first' | 'settled' | 'last', Usage>> {
   await node.start();
   await sleep(STARTED_MS);
   // Writes count from the launch, because the hourly ones first happen then.

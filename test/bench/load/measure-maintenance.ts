@@ -84,19 +84,25 @@ async function prepare({ nodes }: BenchFederation, { backups, vetoes }: Maintena
 
 async function whileWritingShareFiles<T>(node: GuardianNode, work: () => Promise<T>): Promise<T> {
   const done = new AbortController();
+  const first = await startShareFile(node);
   const write = async (): Promise<void> => {
-    while (!done.signal.aborted) {
-      const sent = request({
-        socketPath: join(node.folder, 'node.sock'),
-        method: 'POST',
-        path: '/admin/v1/share-file',
-        headers: { 'content-type': 'application/json' },
-      }).end(JSON.stringify({ passphrase: 'orbit lantern pepper glacier violin meadow' }));
-      const [response] = (await once(sent, 'response')) as [IncomingMessage];
-      if (response.statusCode !== 200) throw new Error(`share file failed with ${String(response.statusCode)}`);
-      await finished(response.resume());
-    }
+    await finished(first);
+    while (!done.signal.aborted) await finished(await startShareFile(node));
   };
   const [, result] = await Promise.all([write(), work().finally(() => done.abort())]);
   return result;
+}
+
+/** Resolves with the first bytes, which follow scrypt. Until then the node's main thread has nothing to do. */
+async function startShareFile({ folder }: GuardianNode): Promise<IncomingMessage> {
+  const sent = request({
+    socketPath: join(folder, 'node.sock'),
+    method: 'POST',
+    path: '/admin/v1/share-file',
+    headers: { 'content-type': 'application/json' },
+  }).end(JSON.stringify({ passphrase: 'orbit lantern pepper glacier violin meadow' }));
+  const [response] = (await once(sent, 'response')) as [IncomingMessage];
+  if (response.statusCode !== 200) throw new Error(`share file failed with ${String(response.statusCode)}`);
+  await once(response, 'data');
+  return response;
 }

@@ -126,8 +126,6 @@ describe('when a batch is verified and opened', () => {
     const batch = { ...made.batch, pause: () => Promise.resolve(pauses++) };
     const { content, root, parcels } = await made.deal(1);
     const dealing = await verifyDealing(batch, 1, root, content);
-    // Dealing also pauses after sealing each parcel.
-    pauses -= batch.successor.guardians.length;
     expect(pauses).toBe(2);
     await openDealing(batch, dealing, 2, made.keys.get(2)!, parcels.get(2)!);
     expect(pauses).toBe(4);
