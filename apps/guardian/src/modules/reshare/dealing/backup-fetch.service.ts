@@ -9,6 +9,7 @@ import {
 } from '@wardkeep/protocol/internal';
 import { Database } from '../../../platform/database/index.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';
+import { Pacer } from '../../../platform/tasks/pacer.js';
 import { TaskGroup } from '../../../platform/tasks/task-group.js';
 import { BackupRepository } from '../../backups/storage/backup.repository.js';
 import { type VerifiedBackupCopy, CopyImportService } from '../../backups/storage/copy-import.service.js';
@@ -100,8 +101,10 @@ export class BackupFetchService {
   ): Promise<boolean> {
     const from = { dealers, reportsOn: this.handover.reportsFor(record, backups) };
     const group = new TaskGroup();
+    const pacer = new Pacer();
     let hasAll = true;
     for (const [manifestId, lookup] of lookups) {
+      await pacer.giveWay();
       if ((await this.backups.findCommitted(this.db, manifestId)) !== null) continue;
       const download = await this.#download(record, manifestId, from);
       if (download === false) {
