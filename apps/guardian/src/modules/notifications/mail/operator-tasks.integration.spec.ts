@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
+import { ClockWatch } from '../../../platform/clock/clock.js';
 import { describeOnBothEngines } from '../../../testing/databases.js';
 import { APPROVE, heirsOn } from '../../../testing/heirs.fixture.js';
 import { operatorOf } from '../../../testing/claimants.fixture.js';
@@ -10,6 +11,8 @@ import { headerOf, type MailingNode, startMailingNode } from '../mailing-node.fi
 describeOnBothEngines('mail about the tasks in an inheritance', (databases) => {
   let notified: MailingNode;
   beforeEach(async () => {
+    // The fake clock stands still. After two seconds the outbox would take it as set back, and end every quiet time.
+    jest.spyOn(ClockWatch.prototype, 'wasSetBack').mockReturnValue(false);
     notified = await startMailingNode(await databases.open());
   });
   afterEach(async () => {

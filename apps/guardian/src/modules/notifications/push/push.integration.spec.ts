@@ -1,9 +1,10 @@
 import { createServer, type IncomingHttpHeaders, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
+import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { encodeBase64url, systemRng } from '@wardkeep/crypto/internal';
 import { EMPTY_PLAN, pushEndpointField, type SealedBackup } from '@wardkeep/protocol/internal';
 import { originOf, signAsOwner } from '@wardkeep/testing';
+import { ClockWatch } from '../../../platform/clock/clock.js';
 import { OutboxService } from '../../../platform/outbox/outbox.service.js';
 import { describeOnBothEngines } from '../../../testing/databases.js';
 import { OWN_INDEX } from '../../../testing/node-under-test.js';
@@ -40,6 +41,8 @@ describeOnBothEngines('when owners get push notifications', (databases) => {
   let headers: Record<string, string>;
   const taken: { readonly headers: IncomingHttpHeaders; readonly bytes: number; readonly path: string }[] = [];
   beforeEach(async () => {
+    // The fake clock stands still. After two seconds the outbox would take it as set back, and end every pause.
+    jest.spyOn(ClockWatch.prototype, 'wasSetBack').mockReturnValue(false);
     taken.length = 0;
     status = 201;
     headers = {};
@@ -57,6 +60,7 @@ describeOnBothEngines('when owners get push notifications', (databases) => {
     endpoint = `http://127.0.0.1:${String((server.address() as AddressInfo).port)}/send`;
   });
   afterEach(async () => {
+    jest.restoreAllMocks();
     await node.stop();
     server.closeAllConnections();
     await new Promise((resolve) => server.close(resolve));
