@@ -159,7 +159,7 @@ describe('when operators use the internet listener', () => {
     await expectSignedIn('maria');
     const pollsWith = async (active: string | undefined, afterMs: number): Promise<void> => {
       const polled = page.waitForResponse(
-        (each) => each.url().endsWith('/conditions') && each.request().headers()['wardkeep-active'] === active,
+        (each) => each.url().includes('/v1/conditions') && each.request().headers()['wardkeep-active'] === active,
       );
       await page.clock.fastForward(afterMs);
       expect((await polled).status()).toBe(200);

@@ -6,7 +6,7 @@ export function SetupCodeHint(): React.JSX.Element {
   const { t } = useTranslation();
   return (
     <Hint>
-      {t('setup.codeLost')} <Code>{'wardkeep-guardian setup-code'}</Code>
+      {t('setup.codeLost')} <Code>{'wardkeep-guardian setup-code --dir DIR'}</Code>
     </Hint>
   );
 }
