@@ -43,8 +43,8 @@ export class TestBrowser {
 
   /** @returns The error code, or else the status. */
   async outcome(...request: Parameters<TestBrowser['send']>): Promise<string | number> {
-    const { status, body } = await this.send(...request);
-    return (body as { code?: string }).code ?? status;
+    const response = await this.send(...request);
+    return (response.body as { code?: string }).code ?? response.status;
   }
 
   /** Answers a new challenge with the passkey. */
