@@ -4,13 +4,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { cryptoReady, systemRng } from '@wardkeep/crypto/internal';
 import { type OpenShareFile, openShareFile, type ShareFileHeader, UNSET_NODE } from '@wardkeep/protocol/internal';
-import { setImmediate } from 'node:timers/promises';
 import { protectEarlyFolder } from '../early-format/protect-early-folder.js';
-import { BackupRepository } from '../modules/backups/storage/backup.repository.js';
-import { EpochPartRepository } from '../modules/backups/storage/epoch-part.repository.js';
-import { PayloadRepository } from '../modules/backups/storage/payload.repository.js';
-import { StoredVersionRepository } from '../modules/backups/storage/stored-version.repository.js';
-import { VersionIntegrityService } from '../modules/backups/storage/version-integrity.service.js';
 import { importShareFile } from '../modules/share-files/import-share-file.js';
 import { SystemClock } from '../platform/clock/clock.js';
 import { findFirstRun, saveFirstRunStep } from '../platform/config/first-run-file.js';
@@ -40,8 +34,9 @@ import { noteOfRestore } from '../platform/rollback/rollback.service.js';
 import { SettingsRepository } from '../platform/settings/settings.repository.js';
 import { StartError } from '../platform/start-error.js';
 import { toStartError } from '../platform/system-fault.js';
+import { type CheckedParts, checkParts } from './check-parts.js';
 import { makeFolder } from './make-folder.js';
-import { type OfflineNode, openOffline } from './offline-node.js';
+import { openOffline } from './offline-node.js';
 import { type HeldShares, requireKeysKept, requirePlace, requireSharesKept } from './present-guardian.js';
 import { findDatabaseToMove, replaceMovingAside } from './unusable-database.js';
 
@@ -274,46 +269,4 @@ function newConfig(node: object, header: ShareFileHeader, options: StartOptions)
 function fileOf(node: object, { guardian }: ShareFileHeader): NodeFile {
   const named = 'name' in node && node.name !== undefined ? node : { ...node, name: guardian };
   return parseSettings(named);
-}
-
-interface CheckedParts {
-  /** Number of backup versions checked. */
-  readonly versions: number;
-  /** Versions whose shares, payload, manifest or current epoch part fail verification. */
-  readonly damaged: number;
-}
-
-const VERSIONS_AT_ONCE = 200;
-
-/** Verifies every version held in the current epoch against what its owner signed or the guardians certified. */
-async function checkParts(
-  { database, keystore, federation }: OfflineNode,
-  onChecked: (done: number) => void,
-): Promise<CheckedParts> {
-  const membership = await federation.find();
-  const self = membership === null ? null : federation.findSelf(membership.current);
-  if (membership === null || self === null) return { versions: 0, damaged: 0 };
-  const stored = new StoredVersionRepository();
-  const checks = new VersionIntegrityService(
-    database,
-    keystore,
-    stored,
-    new EpochPartRepository(),
-    new PayloadRepository(),
-  );
-  const all = await new BackupRepository().countHeld(database);
-  let [versions, damaged, last] = [0, 0, ''];
-  for (;;) {
-    const page = await stored.pageIds(database, ['committed', 'staged'], last, VERSIONS_AT_ONCE);
-    for (const id of page) {
-      const checked = await checks.check(id, membership, self.index);
-      if (checked?.damage.some((each) => each !== 'earlier-part') === true) damaged++;
-      // Database calls resolve synchronously, and native modules free memory only between turns of the event loop.
-      await setImmediate();
-    }
-    versions += page.length;
-    if (all > 0) onChecked(versions / all);
-    last = page.at(-1) ?? last;
-    if (page.length < VERSIONS_AT_ONCE) return { versions, damaged };
-  }
 }
