@@ -161,7 +161,6 @@ describe('from the first screen after sign-in to the result', () => {
     await holdByTouch(page, 'Hold to approve');
     await expectText('The owner can object until');
     const { screens, words } = await journey.end(page);
-    console.log('COUNT', journey.screens, words);
     await look('result');
     expect(screens).toBeLessThanOrEqual(4);
     expect(words).toBeLessThanOrEqual(250);
@@ -206,7 +205,6 @@ describe('from the first screen after sign-in to the result', () => {
     await repeatMatch(claimId);
     await expectText('The owner can object until');
     const { screens, words } = await journey.end(page);
-    console.log('COUNT', journey.screens, words);
     expect(screens).toBeLessThanOrEqual(9);
     expect(words).toBeLessThanOrEqual(600);
   });
