@@ -93,7 +93,7 @@ it('shows a deletion to guardians, who can override it, to the owner’s other d
   await time.pass(31 * 86_400_000);
   const [claim, admin] = await openCase('rita');
   await admin.getByText('More actions').click();
-  await admin.getByRole('main').getByRole('link', { name: 'Backups' }).click();
+  await admin.getByRole('main').getByRole('link', { name: 'Backups', exact: true }).click();
   await expectText(admin, 'Deleted with the owner key on');
   await expect(admin.getByRole('link', { name: 'Override the owner key' })).toBeVisible();
   await reviewer.look(admin, 'case-deleted');
