@@ -57,7 +57,8 @@ beforeAll(async () => {
   const path = join(node.folder, 'node.json');
   const file = JSON.parse(await readFile(path, 'utf8')) as object;
   await writeFile(path, JSON.stringify({ ...file, internetAdmin: { host: '127.0.0.1', port, url } }));
-  await node.restart();
+  await node.stop();
+  await node.start();
   await node.untilReady();
 });
 afterAll(async () => {
@@ -91,10 +92,11 @@ describe('when operators use the internet listener', () => {
     expect(page.url()).toContain(`#/cases/${claimId}`);
   });
 
-  it('gives a further operator a first passkey', async () => {
+  it('gives a further operator a first passkey, and keeps the form while they switch apps', async () => {
     await openOnNewPhone();
     await tap('Use a setup code');
     await enterNewCode('--operator', 'paul', '--role', 'case-officer');
+    await page.evaluate(() => window.dispatchEvent(new Event('visibilitychange')));
     await tap('Create a passkey');
     await expectSignedIn('paul');
   });
@@ -107,7 +109,7 @@ describe('when operators use the internet listener', () => {
     await tap('Create a passkey');
     await expect(page.getByText('The code is right, but the username is not')).toBeVisible();
     await reviewer.look(page, 'passkey-by-code');
-    await page.getByLabel('Username').clear();
+    await page.getByRole('textbox', { name: 'Username' }).clear();
     await tap('Create a passkey');
     await expectSignedIn('maria');
   });
@@ -115,7 +117,8 @@ describe('when operators use the internet listener', () => {
   it('unseals the node after a restart', async () => {
     const { change } = await node.post('/admin/v1/key-source', { next: { kind: 'passphrase', passphrase: SECRET } });
     await node.post('/admin/v1/key-source/verify', { nonce: change.nonce, secret: SECRET });
-    await node.restart();
+    await node.stop();
+    await node.start();
     await page.reload();
     await page.locator('input[type=password]').fill(SECRET);
     await page.keyboard.press('Enter');
