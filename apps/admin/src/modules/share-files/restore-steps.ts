@@ -65,7 +65,7 @@ function inContainer(setup: Setup): RestoreStep[] {
     { name: 'look', lines: [`${restore} --check`] },
     { name: 'restore', lines: [`${restore} ${setup.options}`] },
     ...membersStep(setup),
-    { name: 'start', lines: [`${COMPOSE} up -d guardian`] },
+    { name: 'start', lines: [`${COMPOSE} up -d`] },
     ...(setup.tls === 'proxy' ? [{ name: 'proxy' } as const] : []),
     { name: 'status', lines: [`${COMPOSE} exec guardian wardkeep guardian status`] },
     { name: 'key', lines: [`${COMPOSE} exec guardian wardkeep guardian key-source set passphrase`] },

@@ -22,10 +22,11 @@ function RestoreCard({
     text: t(`shareFiles.steps.${name}`, values),
     commands: lines.join('\n'),
   }));
+  const inBrowser = t('shareFiles.restoreInBrowser', values);
   const save = (): void => {
     const numbered = steps.map(({ text, commands }, at) => `${String(at + 1)}. ${text}\n\n${commands}`.trim());
     const page = emergencyDigest === null ? [] : [t('shareFiles.emergencyKept', { digest: emergencyDigest })];
-    const parts = [t('shareFiles.restoreTitle', values), ...numbered, t('shareFiles.afterRestore'), ...page];
+    const parts = [t('shareFiles.restoreTitle', values), inBrowser, ...numbered, t('shareFiles.afterRestore'), ...page];
     saveFile('wardkeep-restore.txt', 'text/plain', `${parts.join('\n\n')}\n`);
   };
   return (
@@ -36,6 +37,7 @@ function RestoreCard({
             {t('shareFiles.restoreSave')}
           </Button>
         </div>
+        <Text size="sm">{inBrowser}</Text>
         <List type="ordered" size="sm" spacing="sm" styles={{ itemWrapper: { display: 'block' } }}>
           {steps.map(({ text, commands }) => (
             <List.Item key={text}>
