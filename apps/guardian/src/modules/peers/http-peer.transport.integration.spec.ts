@@ -4,6 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { gzipSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { encodeBodyWhole } from '@wardkeep/protocol/internal';
+import { AllowedAddresses } from './allowed-addresses.js';
 import { HttpPeerTransport } from './http-peer.transport.js';
 
 const at = (publicUrl: string, guardianNetworks: readonly string[] = []) =>
@@ -184,9 +185,10 @@ describe('when a request is sent to another node', () => {
       const sent = abroad.send({ method: 'GET', url: `http://${host}:${port}/x`, ...LIMITS });
       await expect(sent).rejects.toMatchObject({ code: 'ADDRESS_REFUSED' });
     }
+    // Without the transport, so that a broken check cannot make this test leave the machine.
+    const allowed = new AllowedAddresses({ publicUrl: 'https://self.example', guardianNetworks: [] });
     for (const host of ['10.1.2.3', '169.254.169.254', '192.168.1.1', '[fd00::1]', '[fe80::1]', '[64:ff9b::7f00:1]']) {
-      const sent = abroad.send({ method: 'GET', url: `http://${host}:${port}/x`, ...LIMITS });
-      await expect(sent).rejects.toMatchObject({ code: 'ADDRESS_REFUSED' });
+      expect(() => allowed.requireLiteral(host)).toThrow('not a public address');
     }
     expect(connections).toBe(0);
     const inNetwork = at('https://self.example', ['127.0.0.0/8', '::1/128']);
