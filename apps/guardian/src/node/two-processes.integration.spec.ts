@@ -24,54 +24,7 @@ import { SoftwareAuthenticator } from '../testing/software-authenticator.js';
 import { eventually, type FederationNode, isActing, startTestNodes } from '../testing/test-federation.js';
 import type { NodeFederation } from '../testing/test-federation.js';
 import { ADMIN_URL, TwoProcesses } from './two-processes.fixture.js';
-
-/** The operator actions that each test below performs. A new admin route has to be added to one of the tests, and here. */
-const COVERED = {
-  accounts: ['createSetupCode', 'setUp', 'createOperator', 'setOperatorRole', 'resetOperator', 'disableOperator'],
-  logins: ['logIn', 'setOwnMail', 'setOwnPassword', 'stepUp', 'revokeLogin', 'logOut'],
-  passkeys: ['passkeyOptions', 'addPasskey', 'passkeyLoginOptions', 'logInByPasskey', 'stepUpOptions', 'removePasskey'],
-  setupCodes: ['passkeySetupOptions', 'setUpPasskey'],
-  ceremony: ['setNode', 'checkCard', 'propose', 'abandon', 'sign'],
-  settings: [
-    'setUrls',
-    'signTerms',
-    'createInvite',
-    'revokeInvite',
-    'setMail',
-    'checkMail',
-    'testMail',
-    'setOwnLanguage',
-    'setNtfy',
-    'testNtfy',
-    'setWebhook',
-    'resumeWebhook',
-  ],
-  shareFiles: ['makeShareFile', 'recordShareFile', 'scheduleShareFiles'],
-  cases: ['createAdmissionCode', 'practise', 'tellDeath', 'admit', 'assign', 'addNote', 'removeNote'],
-  decisions: ['vote', 'unlock', 'override', 'confirmName', 'confirmDeath', 'hold', 'match', 'bounce', 'matchWill'],
-  health: ['scrub', 'setAutomaticRepair', 'repair'],
-  rollback: ['claimInstance'],
-  reshare: [
-    'proposeReshare',
-    'callOffReshare',
-    'agreeToReshare',
-    'acceptInvitation',
-    'consentToReshare',
-    'settleReshare',
-  ],
-  end: ['windDown'],
-  seal: ['seal', 'unseal'],
-  keySource: ['changeKeySource', 'cancelKeyChange', 'verifyKey'],
-} as const satisfies Record<string, readonly AdminRoute[]>;
-
-/** A first run and an upload live in one process, and the operator stops the guardian's other processes before a restore. */
-const SINGLE_PROCESS: readonly AdminRoute[] = [
-  'setFirstRun',
-  'createRestoreCode',
-  'startRestore',
-  'sendRestorePiece',
-  'cancelRestore',
-];
+import { COVERED, SINGLE_PROCESS } from './two-processes-actions.fixture.js';
 
 describe('operator actions', () => {
   it('are all tested with two processes', () => {

@@ -51,6 +51,7 @@ export const FULL_DEATH_CHECKS = ['issuer', 'register', 'original'] as const;
  */
 export const deathConfirmation = defineStatement('death-confirmation', 'guardian', {
   claimId: statementIdField,
+  /** How the guardian verified the death: with the certificate's issuer, in a register, or from the original. */
   check: z.enum(FULL_DEATH_CHECKS),
 });
 

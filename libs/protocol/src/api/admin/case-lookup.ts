@@ -1,3 +1,4 @@
+/** Whether a case's list of backups is complete, for the admin app and the command line. */
 import type { CaseSummary, CaseView } from './cases.js';
 
 /** Why a case may list no backups although the node has some. */
