@@ -5,7 +5,8 @@ import { logResponse, type LogResponse, STATEMENT_SCHEMAS } from '@wardkeep/prot
 import { EmptyState, ErrorNotice, Hint, Icon, Page, SectionCard, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useAdminQuery, useCard } from '../../api/queries.js';
+import { useGuardianKeys } from '../../api/guardian-keys.js';
+import { useAdminQuery, useCard, useFederation } from '../../api/queries.js';
 import { addressOf, call, send } from '../../api/request.js';
 import { Loading } from '../../shell/loading.js';
 import { type LogVerdict, verifyLog } from './verify-log.js';
@@ -53,10 +54,12 @@ function LogVerification(): React.JSX.Element {
   const checkpoint = useAdminQuery('checkpoint');
   const [done, setDone] = useState(0);
   const key = card.data?.signingKey ?? '';
+  const self = useFederation().data?.self;
+  const laterKeys = useGuardianKeys()?.get(self ?? 0) ?? [];
   const verify = useMutation({
     mutationFn: async () => {
       const text = await (await send('exportLog')).text();
-      return verifyLog(text.trimEnd().split('\n'), key, setDone);
+      return verifyLog(text.trimEnd().split('\n'), [key, ...laterKeys], setDone);
     },
   });
   return (

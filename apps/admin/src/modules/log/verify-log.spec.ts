@@ -44,7 +44,7 @@ function makeExport() {
 describe('verifyLog', () => {
   it('accepts an intact log', async () => {
     const { lines, publicKey } = makeExport();
-    const verdict = await verifyLog(lines, publicKey, () => undefined);
+    const verdict = await verifyLog(lines, [makeExport().publicKey, publicKey], () => undefined);
     expect(verdict).toEqual({ size: 3, rootMatches: true, checkpointSigned: true, badStatements: [] });
   });
 
@@ -54,19 +54,19 @@ describe('verifyLog', () => {
       line.replace('"limit\\":12', '"limit\\":29').replace('\\"limit\\":12', '\\"limit\\":29'),
     );
     expect(altered).not.toEqual(lines);
-    const verdict = await verifyLog(altered, publicKey, () => undefined);
+    const verdict = await verifyLog(altered, [publicKey], () => undefined);
     expect(verdict).toMatchObject({ rootMatches: false, badStatements: [1] });
   });
 
   it('detects a missing last leaf', async () => {
     const { lines, publicKey } = makeExport();
-    const verdict = await verifyLog(lines.slice(0, -1), publicKey, () => undefined);
+    const verdict = await verifyLog(lines.slice(0, -1), [publicKey], () => undefined);
     expect(verdict).toMatchObject({ size: 2, rootMatches: false });
   });
 
   it('rejects a checkpoint signed by another key', async () => {
     const { lines } = makeExport();
-    const verdict = await verifyLog(lines, makeExport().publicKey, () => undefined);
+    const verdict = await verifyLog(lines, [makeExport().publicKey], () => undefined);
     expect(verdict).toMatchObject({ checkpointSigned: false, rootMatches: false });
   });
 });

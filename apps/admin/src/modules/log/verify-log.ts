@@ -5,7 +5,7 @@ export interface LogVerdict {
   readonly size: number;
   /** Whether the checkpoint's root equals the root recomputed from the leaves. */
   readonly rootMatches: boolean;
-  /** Whether the checkpoint is signed by this node's key. */
+  /** Whether the checkpoint is signed by one of this node's keys. */
   readonly checkpointSigned: boolean;
   /** Indexes of leaves with a malformed statement or an invalid signature. */
   readonly badStatements: readonly number[];
@@ -34,12 +34,12 @@ function rootOf(note: string, key: string): Uint8Array | null {
 /**
  * Recomputes the root of an exported log and checks every signature in it.
  *
- * @param key - the node's signing key, base64url
+ * @param keys - the node's signing keys, base64url; each reshare and restore adds one
  * @param onProgress - receives the number of leaves checked
  */
 export async function verifyLog(
   lines: readonly string[],
-  key: string,
+  keys: readonly string[],
   onProgress: (done: number) => void,
 ): Promise<LogVerdict> {
   const [first = '', ...rest] = lines;
@@ -57,7 +57,7 @@ export async function verifyLog(
       await new Promise((resolve) => setTimeout(resolve, 0));
     }
   }
-  const root = rootOf(note, key);
+  const root = keys.map((key) => rootOf(note, key)).find((found) => found !== null) ?? null;
   const isWhole = 'size' in head && head.size === rest.length;
   return {
     size: rest.length,

@@ -40,7 +40,8 @@ export class ConfigViewService {
       sealedAt: sealedAt.get(config.id) ?? null,
       text: config.statement.text,
     }));
-    return { configs: await Promise.all(configs) };
+    const instances = membership?.instances.map(({ index, key }) => ({ index, signingKey: key })) ?? [];
+    return { configs: await Promise.all(configs), instances };
   }
 
   /** Lists all configs of the ceremony, including conflicting ones. Only unsealed ones get a preflight. */

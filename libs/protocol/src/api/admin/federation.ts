@@ -218,6 +218,8 @@ export type FederationStatus = ReadonlyView<z.infer<typeof federationStatus>>;
 
 /** GET /admin/v1/federation/history: every config that was in force, the newest first. */
 export const configHistoryResponse = z.object({
+  /** The keys with which restored guardians sign, which no config lists. */
+  instances: z.array(z.object({ index: z.int(), signingKey: z.string() })).optional(),
   configs: z.array(
     configView.extend({
       sealedAt: timestampField.nullable(),

@@ -83,6 +83,12 @@ describe('when two machines restored from one share file claim the same generati
     expect(await isActing(other)).toBe(false);
   });
 
+  it('lists the key with which the restored guardian signs, so that browsers can verify it', async () => {
+    const [one] = machines as [FederationNode];
+    const { signingKey } = one.get(FederationService).ownPosition(await one.get(FederationService).current());
+    expect((await one.admin('GET', '/federation/history')).instances).toEqual([{ index: 1, signingKey }]);
+  });
+
   it('supersedes a third machine from an earlier restore, until that one is restored again', async () => {
     const [one] = machines as [FederationNode];
     await forgotten.start();
