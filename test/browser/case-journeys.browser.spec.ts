@@ -263,6 +263,24 @@ describe('when guardians saw copies, and the deceased also left a backup to a si
   });
 });
 
+it('warns before the vote of a recovery by the deceased, and of a date of death that others contradict', async () => {
+  const dead = { ...DEAD, surname: 'Lazarus' };
+  const { claimId } = await claimAs(federation, dead, { heir: { identity: HEIR } });
+  await untilKnown(federation, claimId, [1, 2]);
+  await approveOnCopy(2, claimId, dead);
+  await claimAs(federation, dead, { approvedBy: [1, 2] });
+  await openLink(`${claimId}?show=vote`);
+  await meetAndIdentify(HEIR);
+  await continueTo('Verify the death');
+  await copyName(dead);
+  await page.getByLabel('Date of death').fill('2025-01-05');
+  await tick('I saw the original', 'I verified this myself');
+  await continueTo('Your vote');
+  for (const text of ['identified this person alive', /Date of death: .*2025/, 'a different date'])
+    await expectText(text);
+  await look('contradictions');
+});
+
 it('goes no further while any check of a step is missing', async () => {
   const identity = { ...DEAD, surname: 'Unchecked' };
   const { claimId } = await claimAs(federation, identity);

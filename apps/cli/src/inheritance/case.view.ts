@@ -30,6 +30,9 @@ export function heirsCaseLines(view: CaseView): string[] {
       return `    ${String(number)}  ${displayOf(identity)}; contact: ${contactOf(identity)}`;
     }),
     ...heirs.holds.map(({ name, reason, until }) => `  ${name} placed a hold until ${formatTime(until)}: ${reason}`),
+    ...(heirs.recoveries ?? []).map(({ claimId, openedAt }) => {
+      return `  SEEN ALIVE: guardians approved this person's recovery ${claimId}, opened ${formatTime(openedAt)}`;
+    }),
     ...(heirs.rivals.length === 0 ? [] : [`  ${String(heirs.rivals.length)} other active claim(s) on the same person`]),
   ];
 }

@@ -17,21 +17,29 @@ export function PracticeNotice({ one }: { readonly one: CaseView }): React.JSX.E
   );
 }
 
+type Claims = CaseView['earlierClaims'];
+
+const without = (claims: Claims, shown: Claims): Claims =>
+  claims.filter(({ claimId }) => shown.every((other) => other.claimId !== claimId));
+
 function OtherClaims(props: {
   readonly title: string;
-  readonly claims: CaseView['earlierClaims'];
+  readonly claims: Claims;
+  readonly warning?: string;
 }): React.JSX.Element | null {
   const { t } = useTranslation();
   const format = useFormat();
   if (props.claims.length === 0) return null;
   return (
-    <Alert color="yellow" icon={<Icon name="info" />} title={props.title}>
+    <Alert color={props.warning === undefined ? 'yellow' : 'red'} icon={<Icon name="info" />} title={props.title}>
+      {props.warning}
       <ul>
-        {props.claims.map(({ claimId, openedAt, status }) => (
+        {props.claims.map(({ claimId, kind, openedAt, status }) => (
           <li key={claimId}>
             <Link to={`/cases/${claimId}`}>
               {format.time(openedAt)}, {t(`status.${status}`)}
             </Link>
+            {kind === undefined ? null : `. ${t(`case.kind.${kind}`)}`}
           </li>
         ))}
       </ul>
@@ -46,14 +54,15 @@ export function CaseWarnings({ one }: { readonly one: CaseView }): React.JSX.Ele
   const now = useNow(60_000);
   const { hasVeto } = progressOfCase(one);
   const vetoedAt = one.vetoes.at(-1)?.issuedAt;
-  const { rivals = [], holds = [] } = one.heirs ?? {};
-  const earlier = one.earlierClaims.filter(({ claimId }) => rivals.every((rival) => rival.claimId !== claimId));
+  const { rivals = [], recoveries = [], holds = [] } = one.heirs ?? {};
+  const earlier = without(one.earlierClaims, [...rivals, ...recoveries]);
   const verdicts = useVoteVerdicts(one);
   const doubtful = one.votes.filter(
     ({ id, decision }) => decision === 'reject' || (verdicts.get(id) ?? 'good') !== 'good',
   );
   return (
     <>
+      <OtherClaims title={t('heirs.seenAlive')} warning={t('heirs.seenAliveText')} claims={recoveries} />
       {one.identityStatus === 'differs' ? (
         <Alert color="red" icon={<Icon name="warning" />} title={t('case.identityDiffers')}>
           {t('case.identityDiffersText')}
@@ -83,7 +92,7 @@ export function CaseWarnings({ one }: { readonly one: CaseView }): React.JSX.Ele
             {t('hold.said', { name, time: format.time(until), reason })}
           </Alert>
         ))}
-      <OtherClaims title={t('heirs.rivals')} claims={rivals} />
+      <OtherClaims title={t('heirs.rivals')} claims={without(rivals, recoveries)} />
       <OtherClaims title={t('case.earlier', { count: earlier.length })} claims={earlier} />
     </>
   );

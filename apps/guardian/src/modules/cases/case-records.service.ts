@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { type CaseView, parseEnvelopeOf } from '@wardkeep/protocol/internal';
 import { Database } from '../../platform/database/index.js';
+import type { ClaimRow } from '../claims/claim.repository.js';
 import { EvidenceRepository } from '../claims/evidence/evidence.repository.js';
 import { EquivocationRepository } from '../statements/equivocation.repository.js';
 import { StatementRepository, type StatementRow } from '../statements/statement.repository.js';
@@ -51,6 +52,10 @@ export class CaseRecordsService {
     }
     return [...views.values()];
   }
+}
+
+export function otherClaimOf({ claim_id, kind, status, opened_at }: ClaimRow): CaseView['earlierClaims'][number] {
+  return { claimId: claim_id, kind, status, openedAt: opened_at };
 }
 
 /** Converts a statement to a timeline entry. */

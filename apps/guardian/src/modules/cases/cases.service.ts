@@ -21,7 +21,7 @@ import { ClaimStatusService } from '../claims/status/claim-status.service.js';
 import { acceptedOf } from '../statements/accepted-statements.js';
 import { CaseBackupService } from './case-backup.service.js';
 import { CaseNotesService } from './case-notes.service.js';
-import { CaseRecordsService, entryOf } from './case-records.service.js';
+import { CaseRecordsService, entryOf, otherClaimOf } from './case-records.service.js';
 import { CaseTasksService } from './case-tasks.service.js';
 import {
   admissionViews,
@@ -91,7 +91,7 @@ export class CasesService {
       ...(await this.backups.describeAll(snapshot, people)),
       earlierClaims: others
         .filter((other) => other.claim_id !== claimId && other.opened_at <= claim.opened_at)
-        .map((other) => ({ claimId: other.claim_id, status: other.status, openedAt: other.opened_at })),
+        .map(otherClaimOf),
       votes: voteViews(snapshot),
       unlocks: unlockViews(
         unlocks.map((row) => unlockOf(acceptedOf(row, 'unlock'))),

@@ -24,6 +24,7 @@ import { InvitesRepository } from '../federation/invites/invites.repository.js';
 import { BounceService } from '../inheritance/bounce.service.js';
 import { inheritanceFactsOf, laterChecksOf } from '../inheritance/inheritance-facts.js';
 import { InheritanceIdentityService } from '../inheritance/inheritance-identity.service.js';
+import { otherClaimOf } from './case-records.service.js';
 import { signerOf } from './decision-views.js';
 import { ExecutorNameService } from './executor-name.service.js';
 import { contactOf, identityView } from './identity-view.js';
@@ -96,7 +97,8 @@ export class InheritanceCaseService {
         return { id, ...signerOf(by, membership), issuedAt: body.issuedAt, reason: body.reason, until };
       }),
       mayMatch: state.approvedAt !== null,
-      rivals: rivals.map((other) => ({ claimId: other.claim_id, status: other.status, openedAt: other.opened_at })),
+      rivals: rivals.map(otherClaimOf),
+      recoveries: (await this.claims.listApprovedRecoveries(this.db, claim.claim_id)).map(otherClaimOf),
       ...(claim.continues_id === null ? {} : { continues: claim.continues_id }),
     };
   }

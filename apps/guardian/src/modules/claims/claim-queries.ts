@@ -24,6 +24,14 @@ const unended = (now: number) =>
     eb.or([eb('status', 'in', LIVE), eb('status', 'in', ['released', 'withdrawn']).and('expires_at', '>', now)]),
   );
 
+function othersOnPerson(claimId: string) {
+  const tags = kysely.selectFrom('claim_names').select('lookup_tag').where('claim_id', '=', claimId);
+  const naming = kysely.selectFrom('claim_names').select('claim_id').where('lookup_tag', 'in', tags);
+  return selectRows('claims')
+    .where('claim_id', '<>', claimId)
+    .where((eb) => eb.or([eb('lookup_tag', 'in', tags), eb('claim_id', 'in', naming)]));
+}
+
 export const queries = {
   unended,
   recoveries: precompile((lookupTag: Uint8Array, now: number) =>
@@ -55,15 +63,13 @@ export const queries = {
       .where(lacksVoteBy([signingKey]))
       .orderBy('claim_id'),
 
-  rivals: (claimId: string) => {
-    const tags = kysely.selectFrom('claim_names').select('lookup_tag').where('claim_id', '=', claimId);
-    const naming = kysely.selectFrom('claim_names').select('claim_id').where('lookup_tag', 'in', tags);
-    return selectRows('claims')
-      .where('claim_id', '<>', claimId)
-      .where('status', 'in', LIVE)
-      .where((eb) => eb.or([eb('lookup_tag', 'in', tags), eb('claim_id', 'in', naming)]))
-      .orderBy('opened_at');
-  },
+  rivals: (claimId: string) => othersOnPerson(claimId).where('status', 'in', LIVE).orderBy('opened_at'),
+
+  approvedRecoveries: (claimId: string) =>
+    othersOnPerson(claimId)
+      .where('kind', '=', 'recovery')
+      .where('approved_at', 'is not', null)
+      .orderBy('opened_at', 'desc'),
 
   votedOn: precompile((lookupTag: Uint8Array, limit: number) => {
     const voted = selectRows('claims')

@@ -74,6 +74,11 @@ export class ClaimRepository {
     return reader.all(queries.rivals(claimId).limit(MAX_RIVALS), CLAIM);
   }
 
+  /** That person's recoveries that a quorum approved, also those that have ended, newest first. */
+  listApprovedRecoveries(reader: Reads, claimId: string): Promise<ClaimRow[]> {
+    return reader.all(queries.approvedRecoveries(claimId).limit(MAX_RIVALS), CLAIM);
+  }
+
   /**
    * Claims on an identity that have a vote: approved ones first, then other live ones, each by number of voters. A claimant
    * cannot push the relevant claim off the list by opening more.

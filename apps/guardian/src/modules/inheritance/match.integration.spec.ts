@@ -95,6 +95,19 @@ describeOnBothEngines('when an operator signs a match', (databases) => {
       expect([await match(), await hold()]).toEqual(['CLAIM_CLOSED', 'CLAIM_CLOSED']);
     });
 
+    it('shows a recovery by the deceased from its approval on, also after it has ended', async () => {
+      await approveBelowQuorum();
+      await node.identityChecked(built.claim.id);
+      const recovery = await node.openClaim();
+      const about = { claimId: recovery.claim.id, kind: 'recovery' };
+      const shown = async () => (await node.cases.get(built.claim.id)).heirs;
+      expect(await shown()).toMatchObject({ rivals: [about], recoveries: [] });
+      await node.approve(recovery.claim.id);
+      expect(await shown()).toMatchObject({ recoveries: [{ ...about, status: 'approved' }] });
+      await node.markReleased(recovery, sealed);
+      expect(await shown()).toMatchObject({ rivals: [], recoveries: [{ ...about, status: 'released' }] });
+    });
+
     it('shows the owner’s plan only after a quorum has approved', async () => {
       const other = await heirs.claim({ ...HEIR, givenNames: 'Clara' });
       await heirs.admitAs(node.others[0]!, other);

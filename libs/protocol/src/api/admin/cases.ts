@@ -116,6 +116,13 @@ const voteView = decision.extend({
   text: z.string(),
 });
 
+const otherClaim = z.object({
+  claimId: idText,
+  kind: z.enum(['recovery', 'inheritance']).optional(),
+  status,
+  openedAt: timestampField,
+});
+
 /** A backup of the claimed identity. */
 const caseBackup = z.object({
   manifestId: idText,
@@ -223,7 +230,7 @@ export const caseView = caseSummary.extend({
   /** The wills that an approved recovery can take over; absent if there are none. */
   wills: z.array(caseWill).optional(),
   /** Earlier claims on this identity. */
-  earlierClaims: z.array(z.object({ claimId: idText, status, openedAt: timestampField })),
+  earlierClaims: z.array(otherClaim),
   votes: z.array(voteView),
   unlocks: z.array(decision.extend({ manifestId: idText, path: pathField, limit: z.int() })),
   overrides: z.array(
@@ -283,7 +290,9 @@ export const caseView = caseSummary.extend({
       /** Whether q guardians have approved, so that backups may be matched. */
       mayMatch: z.boolean(),
       /** Other live claims on the same person. */
-      rivals: z.array(z.object({ claimId: idText, status, openedAt: timestampField })),
+      rivals: z.array(otherClaim),
+      /** Recoveries in which a quorum identified this person, who was therefore alive. Newest first. */
+      recoveries: z.array(otherClaim).optional(),
       /** The same heir's earlier claim from another device. It ends when this one is certified. */
       continues: idText.optional(),
     })

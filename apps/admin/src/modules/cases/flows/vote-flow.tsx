@@ -1,10 +1,11 @@
-import { Button, Checkbox, Stack, TextInput } from '@mantine/core';
+import { Alert, Button, Checkbox, Stack, Text, TextInput } from '@mantine/core';
 import type { CaseView } from '@wardkeep/protocol/internal';
-import { Form } from '@wardkeep/ui';
+import { Form, useFormat } from '@wardkeep/ui';
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { AtStake } from '../backup-evidence.js';
 import { AskForDocuments, Uploads } from '../case-evidence.js';
+import { noonOf } from '../case-state.js';
 import { Fold } from '../fold.js';
 import { Checklist } from '../inheritance/checklist.js';
 import { DeathFields, deathOf, emptyDeath } from '../inheritance/death-fields.js';
@@ -56,6 +57,19 @@ function ApproveByWords(props: {
         </Stack>
       </Form>
     </Fold>
+  );
+}
+
+/** Repeats what was typed, because a vote cannot be corrected. */
+function DateOfDeath({ one, date }: { readonly one: CaseView; readonly date: string }): React.JSX.Element {
+  const { t } = useTranslation();
+  const text = `${t('death.date')}: ${useFormat().date(noonOf(date))}`;
+  if (!one.votes.some(({ counts, death }) => counts && death !== null && death.date !== date))
+    return <Text>{text}</Text>;
+  return (
+    <Alert color="yellow" title={text}>
+      {t('death.dateDiffers')}
+    </Alert>
   );
 }
 
@@ -126,6 +140,7 @@ export function VoteFlow({ one }: { readonly one: CaseView }): React.JSX.Element
     title: t('vote.title'),
     content: (
       <>
+        {proof === null ? null : <DateOfDeath one={one} date={proof.date} />}
         <AtStake one={one} />
         <Signature signing={signing} label={t('vote.approveNow')} body={body} />
         <ApproveByWords words={one.words} isPending={signing.isPending} onConfirm={() => signing.sign(body)} />
