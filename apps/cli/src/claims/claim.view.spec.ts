@@ -166,3 +166,18 @@ describe('when an approved claim can open nothing', () => {
     expect(text).not.toContain('Next: wait');
   });
 });
+
+it.each([[[]], [[2]]])(
+  'tells heirs of an unmatched backup about a new claim only after a rejection: %j',
+  (rejections) => {
+    const heirs = [{ backupId: 'b', committedAt: 0, missing: 'NOT_MATCHED', at: null, joined: null, together: null }];
+    const lists = { words: [], approvals: [], decisions: [], backups: [], culprits: [], guardians: [] };
+    const evidence = { documents: [], admittedBy: [] };
+    const report = { ...lists, status: 'approved', sent: null, delayEndsAt: null, evidence, rejections, heirs };
+    expect(
+      claimStatusLines(report as never)
+        .join()
+        .includes('open a new claim now'),
+    ).toBe(rejections.length > 0);
+  },
+);

@@ -43,6 +43,11 @@ export function claimStatusLines(report: ClaimStatusReport): string[] {
     ...(delayEndsAt === null ? [] : [`The waiting time ends ${formatTime(delayEndsAt)}.`]),
     ...(status === 'open' ? [`It expires ${formatTime(expiresAt)}.`] : []),
     ...(report.heirs === null ? backups.map(backupLine) : heirsLines(report.heirs)),
+    ...(['approved', 'released'].includes(status) &&
+    rejections.length > 0 &&
+    report.heirs?.some(({ missing }) => missing === 'NOT_MATCHED')
+      ? ['A rejection is final. Ask the guardians whether a backup needs that approval; if so, open a new claim now.']
+      : []),
     ...unconfirmedLines(report),
     ...unavailableLines(report.progress?.unavailable ?? report.unavailable),
     ...restoreLines(report),

@@ -39,7 +39,7 @@ export function heirsCaseLines(view: CaseView): string[] {
 
 /** A backup's release conditions, the unmet one, and the owner's notes for guardians. */
 export function heirsBackupLines(
-  { heirs, status, isSuperseded }: CaseBackup,
+  { heirs, path, status, isSuperseded }: CaseBackup,
   named: ReturnType<typeof executorsOf>,
   isOver: boolean,
 ): string[] {
@@ -71,6 +71,7 @@ export function heirsBackupLines(
           `the owner changed ${change.fields.join(', ')} ${formatTime(change.changedAt)}; that counts only for claims opened from ${formatTime(change.effectiveAt)}`,
         ]),
     ...(papers.length === 0 ? [] : [`documents required besides death and identity: ${papers.join(', ')}`]),
+    ...(path === 'recovery' ? ['it has no inheritance plan, so it requires an appointment or a court order'] : []),
     ...optionalLine('identifying details', facts),
     ...optionalLine("owner's instruction", instruction),
     ...informed.map(({ name, contact }) => `informed person: ${name}, ${contact}`),

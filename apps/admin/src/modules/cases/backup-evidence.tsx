@@ -20,6 +20,7 @@ function OwnerWords({
   const format = useFormat();
   const named = heirs.named.filter(({ change }) => change === undefined);
   const papers = heirs.papers.map((kind) => t(`evidence.kinds.${kind}`));
+  if (backup.path === 'recovery') papers.push(t('match.appointed'));
   const facts: readonly (readonly [label: string, value: ReactNode])[] = [
     [
       t('backup.committed'),

@@ -45,7 +45,9 @@ function ClaimOfHeirs(props: {
     );
   }
   const needs = (condition: Item['condition']): boolean => items.some((item) => item.condition === condition);
+  const mayBeBlocked = needs('NOT_MATCHED') && report !== undefined && report.rejections.length > 0;
   const needsNewClaim =
+    mayBeBlocked ||
     items.some(({ claimAgainAt = Infinity }) => claimAgainAt <= query.dataUpdatedAt) ||
     report?.unavailable?.some(({ reason }) => reason === 'after-release') === true;
   const isComplete = (stage === 'waiting' || stage === 'open') && items.every((item) => item.isComplete);
@@ -61,6 +63,7 @@ function ClaimOfHeirs(props: {
           <ReplacedNotice claims={overview.data?.claims ?? []} />
           <StaleStatusNotice status={query} onRetry={refresh} />
           {stage === 'open' ? form : null}
+          {mayBeBlocked ? <p>{t('heirs.rejectedByOne')}</p> : null}
           {!isLive || stage === 'nothing-found' || needsNewClaim ? (
             <Button size="lg" variant="default" component={Link} to="/heirs">
               {t('heirs.newClaim')}
