@@ -25,7 +25,14 @@ function problemsOf(changes: readonly ConditionChange[]): Problem[] {
     .flatMap((change): Problem[] => {
       if (!isOutage(change)) return [[change]];
       const [first, ...others] = changes.filter((each) => isOutage(each) && each.event === change.event);
-      return first === change ? [[change, ...others]] : [];
+      if (first !== change) return [];
+      const ids = change.consequences ?? [change, ...others].map(({ id }) => id);
+      // "No guardian to spare" would understate a lost quorum.
+      const isLost = change.event === 'raised' && ids.includes('quorum-lost');
+      const [worst = change, ...rest] = ids
+        .filter((id) => !isLost || id !== 'quorum-at-risk')
+        .map((id) => ({ ...change, id }));
+      return [[worst, ...rest]];
     })
     .toSorted((a, b) => rankOf(a) - rankOf(b));
 }
@@ -78,7 +85,10 @@ export function renderAlertNtfy(
   { language, link, now }: Omit<AlertContext, 'guardian'>,
 ): NtfyMessage {
   const [problems, texts] = [problemsOf(changes), ALERT_TEXTS[language]];
-  const raised = changes.filter(({ event }) => event === 'raised').map(({ id }) => id);
+  const raised = problems
+    .flat()
+    .filter(({ event }) => event === 'raised')
+    .map(({ id }) => id);
   const remedies = raised.filter((id) => id === 'database-failure').map((id) => texts.conditions[id].remedy);
   return {
     title: titleOf(problems, texts),

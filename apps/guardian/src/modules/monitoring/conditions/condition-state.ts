@@ -6,6 +6,7 @@ import {
   conditionFinding,
   type ConditionId,
   CONDITIONS,
+  OUTAGE_CONDITION_IDS,
 } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 
@@ -67,13 +68,34 @@ export interface ConditionChange {
   readonly since: number;
   /** The last finding. */
   readonly finding: ConditionFinding;
+  /** For a raised outage: all its present conditions, the most severe first, including those announced earlier. */
+  readonly consequences?: readonly ConditionId[];
 }
 
-export function advance(
+interface Advance {
+  readonly states: ConditionStates;
+  readonly changes: readonly ConditionChange[];
+}
+
+const isOutageAlert = ({ id, event }: ConditionChange): boolean =>
+  event === 'raised' && OUTAGE_CONDITION_IDS.includes(id);
+
+/** An outage's alert names every guardian that is down, so it also ends the hold-down of every consequence. */
+export function advance(before: ConditionStates, observations: Observations, observer: Observer): Advance {
+  const next = advanceEach(before, observations, observer, []);
+  if (!next.changes.some(isOutageAlert)) return next;
+  const consequences = OUTAGE_CONDITION_IDS.filter((id) => next.states[id]?.goneAt === null);
+  const { states, changes } = advanceEach(before, observations, observer, consequences);
+  return { states, changes: changes.map((change) => (isOutageAlert(change) ? { ...change, consequences } : change)) };
+}
+
+/** @param due - Conditions to raise whatever their age. */
+function advanceEach(
   before: ConditionStates,
   observations: Observations,
   observer: Observer,
-): { readonly states: ConditionStates; readonly changes: readonly ConditionChange[] } {
+  due: readonly ConditionId[],
+): Advance {
   const states: ConditionStates = {};
   const changes: ConditionChange[] = [];
   for (const id of CONDITION_IDS) {
@@ -81,7 +103,9 @@ export function advance(
     let next = old;
     if (found === null) next = old && whenAbsent(id, old, observer);
     else if (found !== undefined) next = whenPresent(id, old, found, observer);
-    if (id === 'peer-down' && next !== undefined && found !== undefined) next = withOutages(old, next, observer);
+    if (due.includes(id)) next &&= { ...next, isRaised: true };
+    if (id === 'peer-down' && next !== undefined && found !== undefined)
+      next = withOutages(old, next, observer, due.includes(id));
     if (next !== undefined) states[id] = next;
     if (next?.isRaised === true && (old?.isRaised !== true || hasNewOutage(old, next)))
       changes.push({ id, event: 'raised', since: next.since, finding: next.finding });
@@ -96,6 +120,7 @@ function withOutages(
   old: ConditionState | undefined,
   next: ConditionState,
   { now, startedAt }: Observer,
+  isAlerting: boolean,
 ): ConditionState {
   const { raiseAfterMinutes, clearAfterMinutes } = CONDITIONS['peer-down'];
   const before = outagesOf(old);
@@ -111,7 +136,7 @@ function withOutages(
     now - sinceOf(index) >= raiseAfterMinutes * MINUTE_MS &&
     now - startedAt >= WARM_UP_MS;
   // An alert names every guardian that is down.
-  const isAnnounced = next.isRaised && (old?.isRaised !== true || down.some(isDue));
+  const isAnnounced = isAlerting || (next.isRaised && down.some(isDue));
   for (const index of down)
     outages[index] = { since: sinceOf(index), isRaised: isAnnounced || before[index]?.isRaised === true, goneAt: null };
   return { ...next, outages };
