@@ -6,6 +6,7 @@ import { cryptoReady, systemRng } from '@wardkeep/crypto/internal';
 import { type OpenShareFile, openShareFile, type ShareFileHeader, UNSET_NODE } from '@wardkeep/protocol/internal';
 import { protectEarlyFolder } from '../early-format/protect-early-folder.js';
 import { importShareFile } from '../modules/share-files/import-share-file.js';
+import { noteKeptEpoch, noteOf } from '../modules/share-files/share-file-note.js';
 import { SystemClock } from '../platform/clock/clock.js';
 import { findFirstRun, saveFirstRunStep } from '../platform/config/first-run-file.js';
 import { FolderLock } from '../platform/config/folder-lock.js';
@@ -233,6 +234,7 @@ async function fillDatabase(
   return importShareFile(location, file, async (tx) => {
     if (held !== null) for (const check of [requireSharesKept, requireKeysKept]) await check(tx, held);
     await SettingsRepository.saveIn(tx, 'database-put-back', noteOfRestore(new SystemClock().now()));
+    await noteKeptEpoch(tx, noteOf(file.header, null));
     if (code !== null) await keepSetupCode(tx, code);
     onProgress?.('check', 0);
     const database = new UncommittedDatabase(location.provider, tx);

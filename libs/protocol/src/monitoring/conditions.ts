@@ -192,7 +192,7 @@ export const CONDITIONS: Readonly<Record<ConditionId, ConditionDefinition>> = {
     raiseAfterMinutes: 30,
     clearAfterMinutes: 0,
   },
-  /** The node holds backups and has no share file; the last one predates a reshare, or is over 30 days old and lacks backups; or the scheduled one failed. A longer schedule extends the 30 days. */
+  /** The node holds backups and has no share file; the last one predates a reshare, or is over 30 days old and lacks backups; the last one that an operator made or restored from predates a reshare; or the scheduled one failed. A longer schedule extends the 30 days. */
   'stale-share-file': {
     severity: 'warning',
     scope: 'node',

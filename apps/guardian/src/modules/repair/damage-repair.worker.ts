@@ -1,9 +1,11 @@
 import { setImmediate } from 'node:timers/promises';
 import { type BeforeApplicationShutdown, Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
+import { FOUNDING_EPOCH } from '@wardkeep/protocol/internal';
 import { LOG, type Log } from '../../platform/logging/logger.js';
 import { RepeatingTask } from '../../platform/tasks/repeating-task.js';
 import { SerialQueue } from '../../platform/tasks/serial-queue.js';
 import { DamageMarkService, type MarkKind } from '../backups/storage/damage-mark.service.js';
+import { FederationService } from '../membership/federation.service.js';
 import { ReplicationLeaseService } from '../replication/replication-lease.service.js';
 import { DamageCheckService } from './damage-check.service.js';
 import { RecordRepairService } from './record-repair.service.js';
@@ -26,6 +28,7 @@ export class DamageRepairWorker implements OnApplicationBootstrap, BeforeApplica
     private readonly replicas: ReplicaRepairService,
     private readonly records: RecordRepairService,
     private readonly lease: ReplicationLeaseService,
+    private readonly federation: FederationService,
     @Inject(LOG) private readonly log: Log,
   ) {
     this.#task = new RepeatingTask({
@@ -39,6 +42,13 @@ export class DamageRepairWorker implements OnApplicationBootstrap, BeforeApplica
 
   onApplicationBootstrap(): void {
     this.marks.onMarked(() => this.#task.poke(DEBOUNCE_MS));
+    let known = 0;
+    this.federation.onChanged(({ current }) => {
+      // A reshare replaces damaged shares, whose marks would otherwise stay until the next pass.
+      const epoch = this.federation.lacksParts ? 0 : current.epoch;
+      if (epoch > known && epoch > FOUNDING_EPOCH) this.#task.poke();
+      known = epoch;
+    });
     this.#task.poke(EVERY_MS);
   }
 

@@ -102,6 +102,7 @@ export const SHARED_SETTINGS: Readonly<Record<SettingKind, Place>> = Object.free
   'record-cursor': 'in the file',
   'setup-code': 'not needed: a restore must not revive a used code',
   'share-file': 'not needed: it describes files on the old machine',
+  'share-file-kept': 'not needed: a restore sets it',
   'share-schedule': 'in the file',
   starts: 'not needed: they are specific to one folder',
   'sync-lease': 'not needed: it is specific to one process',

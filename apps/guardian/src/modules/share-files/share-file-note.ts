@@ -2,7 +2,7 @@
 import { FOUNDING_EPOCH, type ShareFileHeader } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import type { Tx } from '../../platform/database/index.js';
-import type { SettingsRepository } from '../../platform/settings/settings.repository.js';
+import { SettingsRepository } from '../../platform/settings/settings.repository.js';
 
 export const ShareFileNote = z.strictObject({
   /** Time of the snapshot, in milliseconds since the Unix epoch. */
@@ -20,8 +20,23 @@ export const noteOf = ({ createdAt, place }: ShareFileHeader, to: string | null)
   epoch: place?.epoch ?? FOUNDING_EPOCH,
 });
 
-/** Records a share file. Call it once the file is complete. */
-export function noteShareFile(settings: SettingsRepository, tx: Tx, note: ShareFileNote): Promise<void> {
+/** Records a share file that an operator made. Call it once the file is complete. */
+export async function noteShareFile(settings: SettingsRepository, tx: Tx, note: ShareFileNote): Promise<void> {
+  await noteLatestFile(settings, tx, note);
+  await noteKeptEpoch(tx, note);
+}
+
+export const noteKeptEpoch = (tx: Tx, { epoch }: ShareFileNote): Promise<void> =>
+  SettingsRepository.saveIn(tx, 'share-file-kept', String(epoch));
+
+/** The epoch of the operator's own copy; null if they rely on the schedule alone. */
+export async function findKeptEpoch(settings: SettingsRepository): Promise<number | null> {
+  const text = await settings.find('share-file-kept');
+  return text === null ? null : z.coerce.number().int().parse(text);
+}
+
+/** Enough for a scheduled file: it may never leave this machine, so it does not replace the operator's own copy. */
+export function noteLatestFile(settings: SettingsRepository, tx: Tx, note: ShareFileNote): Promise<void> {
   return settings.save(tx, 'share-file', JSON.stringify(note));
 }
 

@@ -23,7 +23,7 @@ import { RepeatingTask } from '../../platform/tasks/repeating-task.js';
 import { FederationService } from '../membership/federation.service.js';
 import { ReplicationLeaseService } from '../replication/replication-lease.service.js';
 import { ShareFileWriterService } from './share-file-writer.service.js';
-import { noteOf, noteShareFile } from './share-file-note.js';
+import { noteLatestFile, noteOf } from './share-file-note.js';
 
 const reject = defineProblems({
   /** The folder for scheduled share files is missing or not writable. */
@@ -164,7 +164,7 @@ export class ShareScheduleWorker implements OnApplicationBootstrap, OnApplicatio
       await removePartialFilesOf(folder, (partial) => partial.startsWith(`${stem}.`));
       const to = join(folder, `${stem}.generation${generation}.${time}${SHARE_FILE_SUFFIX}`);
       await writeNewFile(to, bytes);
-      await this.db.write((tx) => noteShareFile(this.settings, tx, noteOf(header, to)));
+      await this.db.write((tx) => noteLatestFile(this.settings, tx, noteOf(header, to)));
       await this.#rotate(folder, stem, generation, keep);
       return { ...stored, problem: null, madeAt: header.createdAt, epoch: header.place?.epoch ?? FOUNDING_EPOCH };
     } catch (cause) {

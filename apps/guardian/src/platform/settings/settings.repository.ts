@@ -82,6 +82,8 @@ export type SettingName =
   | `setup-code/${string}`
   /** When the last share file was made, and where it went. */
   | 'share-file'
+  /** The epoch of the last share file that an operator made or restored from. */
+  | 'share-file-kept'
   /** How often share files are made, where they go, and their passphrase. */
   | 'share-schedule'
   /** How often a folder was started, by its id. */

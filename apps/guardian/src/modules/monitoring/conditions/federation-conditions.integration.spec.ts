@@ -157,11 +157,23 @@ describe('when stored data needs attention', () => {
     }
     for (const node of [first, second, third])
       await eventually(async () => (await newestReshareOn(node))?.erased.length === 3);
+    expect(await foundOn(first, 'under-replicated-backups')).toMatchObject({ isClearing: true });
+    await eventually(async () => (await foundOn(first, 'damaged-backups'))?.isClearing === true);
     await scrub(first);
     await pass(clock, 60, first);
     expect((await conditionsOf(first)).raised).toMatchObject([
       { id: 'stale-share-file', detail: 'The last share file predates a reshare.' },
     ]);
+  });
+
+  it('asks for a new copy despite a scheduled file, if the operator made one or restored from one', async () => {
+    const folder = join(first.folder, '../same-disk');
+    await mkdir(folder);
+    const schedule = { folder, everyHours: 24, keep: 1, passphrase: 'a long passphrase' };
+    for (const node of [first, second, third]) await node.admin('PUT', '/share-file/schedule', { schedule });
+    for (const node of [first, third])
+      expect((await foundOn(node, 'stale-share-file'))?.detail).toContain('Only scheduled files are newer');
+    expect(await foundOn(second, 'stale-share-file')).toBeUndefined();
     await backUp(first);
     expect(await raisedOn(first)).toEqual([]);
   });

@@ -6,7 +6,7 @@ import { SettingsRepository } from '../../../platform/settings/settings.reposito
 import { HealthService } from '../../repair/health.service.js';
 import { BackupRepository } from '../../backups/storage/backup.repository.js';
 import { FederationService } from '../../membership/federation.service.js';
-import { findShareFileNote } from '../../share-files/share-file-note.js';
+import { findKeptEpoch, findShareFileNote } from '../../share-files/share-file-note.js';
 import { ShareScheduleWorker } from '../../share-files/share-schedule.worker.js';
 import { type ConditionCheck, finding, type Observations } from './condition-state.js';
 import { findServedMembership } from './federation-check.service.js';
@@ -46,8 +46,8 @@ export class StorageCheckService implements ConditionCheck {
       'incomplete-records': counted('Backups and claims with an incomplete record', incompleteRecords),
       'stale-share-file': await this.#findStaleShareFile(membership),
     };
-    // Unknown until the first comparison in this epoch.
-    if (replication === null) return observations;
+    // A reshare replaces every share, so a finding from before it no longer holds.
+    if (replication === null) return { ...observations, 'under-replicated-backups': null };
     const lacking = replication.lacking.map(({ index }) => index);
     const found = counted('Backups that some guardian lacks', replication.underReplicated, lacking);
     return { ...observations, 'under-replicated-backups': found };
@@ -63,6 +63,8 @@ export class StorageCheckService implements ConditionCheck {
       return hasBackups ? finding('This node holds backups, and no share file was made on this machine.') : null;
     }
     if (note.epoch < current.epoch) return finding('The last share file predates a reshare.', { at });
+    if (((await findKeptEpoch(this.settings)) ?? current.epoch) < current.epoch)
+      return finding('Your own copy of the share file predates a reshare. Only scheduled files are newer.');
     const maxAgeMs = Math.max(MAX_SHARE_FILE_AGE_MS, (schedule?.everyHours ?? 0) * HOUR_MS);
     if (this.clock.now() - note.at <= maxAgeMs || !(await this.backups.hasCommitted(this.database, note.at)))
       return null;
