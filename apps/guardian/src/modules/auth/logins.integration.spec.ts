@@ -169,7 +169,8 @@ describe('browser logins', () => {
       expect((await remove(vic)).body.code).toBe('PASSKEY_NOT_FOUND');
       expect((await list(eva)).body.passkeys).toMatchObject([{ passkeyId }]);
       expect((await remove(eva)).status).toBe(204);
-      expect((await get('/passkeys')).body.passkeys).toEqual([]);
+      expect((await list(eva)).body.passkeys).toEqual([]);
+      expect((await get('/passkeys')).body.code).toBe('UNAUTHENTICATED');
     });
 
     it('remove and register a passkey only once, and reject it after an account reset', async () => {

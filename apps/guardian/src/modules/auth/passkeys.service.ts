@@ -14,6 +14,7 @@ import type { OperatorCaller } from '../../platform/http/index.js';
 import { Keystore } from '../../platform/keystore/keystore.js';
 import { authProblem } from './auth-problems.js';
 import { LastAdminService } from './last-admin.service.js';
+import { LoginsRepository } from './logins.repository.js';
 import { NO_PASSWORD, type OperatorRow, OperatorsRepository } from './operators.repository.js';
 import { PasskeyChallengeService, passkeyRefused } from './passkey-challenge.service.js';
 import { type PasskeyRow, PasskeysRepository } from './passkeys.repository.js';
@@ -36,6 +37,7 @@ export class PasskeysService {
     private readonly database: Database,
     private readonly passkeys: PasskeysRepository,
     private readonly operators: OperatorsRepository,
+    private readonly logins: LoginsRepository,
     private readonly challenges: PasskeyChallengeService,
     private readonly lastAdmin: LastAdminService,
     private readonly audit: AuditRepository,
@@ -97,14 +99,17 @@ export class PasskeysService {
 
   /**
    * Removes one of the caller's passkeys. An admin can remove anyone's, for example after a phone is lost.
+   * Logins do not record their passkey, so all of its owner's end, except the caller's.
    *
    * @throws ProblemError `PASSKEY_NOT_FOUND`, `LAST_ADMIN`.
    */
   async remove(operator: OperatorCaller, id: string): Promise<void> {
+    const passkey = await this.passkeys.find(id);
     await this.database.write(async (tx) => {
       const owner = operator.role === 'admin' ? null : operator.name;
       const isRemoved = await this.lastAdmin.protect(tx, operator, () => this.passkeys.remove(tx, id, owner));
-      if (!isRemoved) throw authProblem('PASSKEY_NOT_FOUND', 'no such passkey');
+      if (passkey === null || !isRemoved) throw authProblem('PASSKEY_NOT_FOUND', 'no such passkey');
+      await this.logins.revokeOthers(tx, passkey.operator_name, operator.loginId ?? '', this.clock.now());
       await this.audit.record(tx, operator, 'passkey.remove', id);
     });
   }
