@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';
 import { type GuardianNode, World } from '../e2e/harness/index.js';
-import { hold, launchChromium, PASSWORD, passwordOf, Person } from './harness/index.js';
+import { hold, launchChromium, PASSWORD, passwordOf, Person, Reviewer } from './harness/index.js';
 
 const INDEXES = [1, 2, 3, 4, 5];
 
@@ -127,6 +127,23 @@ describe('when five operators found a federation in their browsers', () => {
     await expect(tab.getByRole('button', { name: 'Abandon this proposal' })).toBeVisible();
   });
 
+  it('warns both sides that an abandoned proposal can still be founded, and shows its replacement', async () => {
+    const [first, second] = [tabAt(0), tabAt(1)];
+    const { proposals } = await nodes[0]!.get('/admin/v1/federation/proposal?preflight=false');
+    await nodes[0]!.post('/admin/v1/federation/abandon', { configId: proposals[0].configId });
+    const cards = await Promise.all(nodes.map(async (node) => (await node.get('/admin/v1/card')).card));
+    await nodes[0]!.post('/admin/v1/federation/propose', { name: 'Hill mint', cards });
+    await expect(first.getByText('You abandoned “Valley mint”, but')).toBeVisible();
+    await all((tab) => expect(tab.getByRole('heading', { name: 'Proposal: Hill mint' })).toBeVisible());
+    const choice = second.getByRole('alert', { name: 'There is more than one proposal' });
+    await choice.getByRole('radio', { name: 'Valley mint' }).check();
+    await expect(second.getByRole('heading', { name: 'Proposal: Valley mint' })).toBeVisible();
+    const reviewer = new Reviewer();
+    await reviewer.look(second, 'several-proposals');
+    expect(reviewer.faults).toEqual([]);
+    await choice.getByRole('radio', { name: 'Hill mint' }).check();
+  });
+
   it('signs only after the fingerprint is compared, and not on a short click', async () => {
     const sign = tabAt(1).getByRole('button', { name: 'Hold to sign' });
     expect(await sign.isDisabled()).toBe(true);
@@ -146,7 +163,7 @@ describe('when five operators found a federation in their browsers', () => {
     await expect(tabAt(4).getByText('4 of 5 have signed')).toBeVisible();
     await compare(tabAt(4));
     await hold(tabAt(4), 'Hold to sign');
-    await all((tab) => expect(tab.getByText('Valley mint is founded')).toBeVisible());
+    await all((tab) => expect(tab.getByText('Hill mint is founded')).toBeVisible());
   });
 
   it('logged no browser error and contacted no external host', () => {

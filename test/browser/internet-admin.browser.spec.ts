@@ -114,6 +114,18 @@ describe('when operators use the internet listener', () => {
     await expectSignedIn('maria');
   });
 
+  it('tells the new passkey from the lost one, and signs the lost phone out with its removal', async () => {
+    const rows = page.getByRole('listitem').filter({ hasText: 'localhost' });
+    await expect(rows.nth(1).getByText('used on this device')).toBeVisible();
+    const session = page.getByRole('listitem').filter({ hasText: 'maria' }).getByRole('button').first();
+    await expect(session).toBeVisible();
+    await rows.filter({ hasNotText: 'used on this device' }).getByRole('button').tap();
+    await reviewer.look(page, 'passkey-lost');
+    await tap('Remove passkey');
+    await expect(session).toBeDetached();
+    await expectSignedIn('maria');
+  });
+
   it('unseals the node after a restart', async () => {
     const { change } = await node.post('/admin/v1/key-source', { next: { kind: 'passphrase', passphrase: SECRET } });
     await node.post('/admin/v1/key-source/verify', { nonce: change.nonce, secret: SECRET });
@@ -167,6 +179,15 @@ describe('when operators use the internet listener', () => {
     await pollsWith(undefined, 120_000);
     await page.keyboard.press('Shift');
     await pollsWith('1', 25_000);
+  });
+
+  it('shows the way back in to a sealed node on a phone without a passkey', async () => {
+    await node.post('/admin/v1/seal', {});
+    await openOnNewPhone();
+    await page.locator('input[type=password]').fill(SECRET);
+    await page.keyboard.press('Enter');
+    await expect(page.getByText('wardkeep guardian unseal --dir DIR')).toBeVisible();
+    await reviewer.look(page, 'unseal-lost-passkey');
   });
 
   it('found no overflow, axe violation, browser error or external request', () => {

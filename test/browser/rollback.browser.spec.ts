@@ -143,6 +143,39 @@ describe('when another guardian was restored without a quorum (attended restore)
   });
 });
 
+describe('when a node does not act', () => {
+  it.each([
+    ['This node has outdated keys', { outdatedKeysEpoch: 1 }, false],
+    ['Another machine has replaced this node', { superseded: true }, true],
+    ['This node is no longer a guardian', {}, false],
+    ['This node is catching up', {}, true],
+    ['This node is not a guardian yet', { sealed: false, config: null }, false],
+  ])('says on Health: %s', async (title, state, isListed) => {
+    const status = await statusOf(1);
+    const guardians = status.config.guardians.map((each: object) => (isListed ? each : { ...each, self: false }));
+    const json = { ...status, config: { ...status.config, guardians }, acting: false, ...state };
+    const tab = await page.context().newPage();
+    await tab.route('**/admin/v1/federation', (route) => route.fulfill({ json }));
+    await tab.goto(new URL('#/conditions', page.url()).href);
+    await expect(tab.getByRole('heading', { level: 1, name: 'Health' })).toBeVisible();
+    await expect(tab.getByText(title)).toBeVisible();
+    await reviewer.look(tab, `health-${title.split(' ').at(-1)}`);
+    expect(await tab.getByText('No problems found').count()).toBe(0);
+    if ('outdatedKeysEpoch' in state) {
+      expect(await tab.getByText('Invite the people').count()).toBe(0);
+      const firstRun = { step: 'share-file', shareFilesFolder: null };
+      await tab.route('**/admin/v1/first-run', (route) => route.fulfill({ json: firstRun }));
+      await tab.reload();
+      await tab.goto(new URL('#/first-run', page.url()).href);
+      await expect(tab.getByRole('heading', { name: 'Save your share file' })).toBeVisible();
+      await tab.getByRole('link', { name: 'See how to restore' }).click();
+      await expect(tab.getByRole('button', { name: 'Download these steps' })).toBeVisible();
+      expect(await tab.getByRole('button', { name: 'Download share file' }).count()).toBe(0);
+    }
+    await tab.close();
+  });
+});
+
 describe('when an administrator makes a share file', () => {
   it('warns that there is no share file yet, and links to the backup page', async () => {
     await page.getByRole('link', { name: 'No share file yet' }).click();

@@ -1,16 +1,17 @@
-import { Group, Text } from '@mantine/core';
+import { Badge, Group, Text } from '@mantine/core';
 import type { PasskeyView } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Hint, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { nothing } from '../../api/request.js';
 import { useAction } from '../../api/use-action.js';
 import { ConfirmButton } from '../../shell/confirm-button.js';
+import { isUsedHere } from './prove.js';
 
 export function PasskeyList({ passkeys }: { readonly passkeys: readonly PasskeyView[] }): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
   const remove = useAction('removePasskey', nothing, {
-    refetch: ['passkeys', 'operatorPasskeys', 'operators', 'me'],
+    refetch: ['passkeys', 'operatorPasskeys', 'operators', 'me', 'logins'],
     done: t('passkeys.removed'),
   });
   return (
@@ -22,7 +23,11 @@ export function PasskeyList({ passkeys }: { readonly passkeys: readonly PasskeyV
             <Group justify="space-between" gap="xs">
               <div>
                 <Text fw={600}>{passkey.label}</Text>
-                <Hint>{t('passkeys.created', { time: format.date(passkey.createdAt) })}</Hint>
+                {isUsedHere(passkey.passkeyId) ? <Badge>{t('passkeys.here')}</Badge> : null}
+                <Hint>{t('passkeys.created', { time: format.time(passkey.createdAt) })}</Hint>
+                {passkey.lastUsedAt === null ? null : (
+                  <Hint>{t('passkeys.used', { time: format.time(passkey.lastUsedAt) })}</Hint>
+                )}
               </div>
               <ConfirmButton
                 label={t('passkeys.remove')}

@@ -15,13 +15,18 @@ type CreationOptions = Parameters<typeof startRegistration>[0]['optionsJSON'];
 export const hasPasskeys = (): boolean =>
   window.isSecureContext && 'PublicKeyCredential' in window && !/^([\d.]+|\[.*\])$/.test(window.location.hostname);
 
-async function byAuthenticator<T>(work: () => Promise<T>): Promise<T> {
-  try {
-    return await work();
-  } catch (cause) {
+const usedKeyOf = (passkeyId: string): string => `wardkeep.passkey.${passkeyId}`;
+
+/** Whether this browser has created or used the passkey. */
+export const isUsedHere = (passkeyId: string): boolean => localStorage.getItem(usedKeyOf(passkeyId)) !== null;
+
+async function byAuthenticator<T extends { readonly id: string }>(work: () => Promise<T>): Promise<T> {
+  const credential = await work().catch((cause: unknown) => {
     if (cause instanceof ApiError) throw cause;
     throw new ApiError('PASSKEY_CANCELLED', 0, '');
-  }
+  });
+  localStorage.setItem(usedKeyOf(credential.id), '1');
+  return credential;
 }
 
 async function sign({ challengeId, options }: WebauthnOptions): Promise<object> {

@@ -11,9 +11,9 @@ import { Fact } from '../../shell/facts.js';
 import { Loading } from '../../shell/loading.js';
 import { ReshareSection } from '../reshare/reshare-notices.js';
 import { ConfigFacts } from './config-facts.js';
-import { findSelf, hasLeft } from './find-self.js';
+import { findSelf } from './find-self.js';
+import { InactiveNotice } from './inactive-notice.js';
 import { PeerRow } from './peer-row.js';
-import { isExplained, RollbackNotice } from './rollback-notice.js';
 import { TermsSection } from './terms-section.js';
 import { WindingDown } from './winding-down.js';
 
@@ -121,22 +121,11 @@ export default function FederationPage(): React.JSX.Element {
   const federation = useFederation(EVERY_MS);
   const found = federation.data;
   const self = findSelf(found?.config);
-  const isOver = hasLeft(found?.config);
   return (
     <Page title={found?.config?.name ?? t('federation.title')} text={t('federation.text')}>
       <ErrorNotice error={federation.error} />
       {found === undefined ? <Loading /> : null}
-      {found === undefined ? null : <RollbackNotice status={found} isAdmin={isAdmin} />}
-      {found?.acting === false && !isExplained(found) ? (
-        <Alert
-          color="yellow"
-          icon={<Icon name="clock" />}
-          title={t(isOver ? 'federation.over' : 'federation.notActing')}
-          role="status"
-        >
-          {t(isOver ? 'federation.overText' : 'federation.notActingText')}
-        </Alert>
-      ) : null}
+      {found === undefined ? null : <InactiveNotice status={found} />}
       {found === undefined ? null : <AttendedNotice {...found} />}
       {found?.peers.some((peer) => peer.portal.matches === false) === true ? (
         <Alert color="red" icon={<Icon name="warning" />} title={t('federation.portalAlarm')}>

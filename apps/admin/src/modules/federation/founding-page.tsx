@@ -1,5 +1,5 @@
-import { Alert, Button, Group, SimpleGrid, Stack, Text, Title } from '@mantine/core';
-import type { CardResponse } from '@wardkeep/protocol/internal';
+import { Alert, Button, Group, Radio, SimpleGrid, Stack, Text, Title } from '@mantine/core';
+import type { CardResponse, ProposalView } from '@wardkeep/protocol/internal';
 import {
   CopyText,
   ErrorNotice,
@@ -10,8 +10,9 @@ import {
   QrCode,
   SectionCard,
   UnsavedInputGuard,
+  useFormat,
 } from '@wardkeep/ui';
-import { type ReactNode, useEffect } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, Navigate } from 'react-router';
 import { useAdminQuery, useCard, useFederation, useIsFirstRun, useMe } from '../../api/queries.js';
@@ -129,19 +130,57 @@ function Sealed(): React.JSX.Element {
   );
 }
 
+/** Other nodes are not told that a proposal was abandoned, so its replacement arrives beside it. */
+function OpenProposals({ open }: { readonly open: readonly ProposalView[] }): React.JSX.Element | null {
+  const { t } = useTranslation();
+  const format = useFormat();
+  const [chosen, setChosen] = useState('');
+  const newestFirst = open.toSorted((a, b) => b.proposedAt - a.proposedAt);
+  const shown =
+    open.find(({ configId }) => configId === chosen) ??
+    open.find(({ status }) => status === 'signed') ??
+    newestFirst[0];
+  if (shown === undefined) return null;
+  return (
+    <>
+      {open.length === 1 ? null : (
+        <Alert color="orange" icon={<Icon name="warning" />} title={t('proposal.several')} role="alert">
+          <Text size="sm">{t('proposal.severalText')}</Text>
+          <Radio.Group mt="sm" label={t('proposal.show')} value={shown.configId} onChange={setChosen}>
+            {newestFirst.map(({ configId, name, proposedAt }) => (
+              <Radio key={configId} mt="sm" value={configId} label={`${name} (${format.time(proposedAt)})`} />
+            ))}
+          </Radio.Group>
+        </Alert>
+      )}
+      <ProposalPanel key={shown.configId} proposal={shown} />
+    </>
+  );
+}
+
+const isAbandonedAfterSigning = ({ status, guardians, signedBy }: ProposalView): boolean =>
+  status === 'refused' && guardians.some(({ self, index }) => self && signedBy.includes(index));
+
 /** The proposal or invitation that this node has received, or else `children`, which prepare one. */
 export function Ceremony({ children }: { readonly children: ReactNode }): React.JSX.Element {
+  const { t } = useTranslation();
   const proposals = useAdminQuery('proposals', { query: { preflight: true }, everyMs: EVERY_MS });
   const invitation = useAdminQuery('invitation', { everyMs: EVERY_MS }).data?.invitation ?? null;
   const isAdmin = useMe().data?.role === 'admin';
-  const running = proposals.data?.proposals.find(({ status }) => status === 'proposed' || status === 'signed');
+  const all = proposals.data?.proposals ?? [];
+  const open = all.filter(({ status }) => status === 'proposed' || status === 'signed');
   return (
     <>
       <ErrorNotice error={proposals.error} />
       {proposals.isPending ? <Loading /> : null}
       {invitation === null ? null : <Invitation invitation={invitation} isAdmin={isAdmin} />}
-      {running === undefined ? null : <ProposalPanel key={running.configId} proposal={running} />}
-      {running === undefined && invitation?.isAccepted !== true && proposals.isSuccess ? children : null}
+      {all.filter(isAbandonedAfterSigning).map(({ configId, name }) => (
+        <Alert key={configId} color="orange" icon={<Icon name="warning" />} role="alert">
+          {t('proposal.stillSigned', { name })}
+        </Alert>
+      ))}
+      <OpenProposals open={open} />
+      {open.length === 0 && invitation?.isAccepted !== true && proposals.isSuccess ? children : null}
     </>
   );
 }

@@ -13,6 +13,8 @@ import { useFederation } from '../../api/queries.js';
 import { useAction } from '../../api/use-action.js';
 import { guardianName } from './find-self.js';
 
+const PAGES_WITH_NOTICE = new Set(['/federation', '/conditions', '/members', '/backup-health', '/first-run']);
+
 interface Props {
   readonly status: FederationStatus;
   readonly isAdmin: boolean;
@@ -26,6 +28,7 @@ export function RollbackNotice({ status, isAdmin }: Props): React.JSX.Element | 
     return (
       <Alert color="red" icon={<Icon name="warning" />} title={titleOf(status, t)} role="alert">
         <Text size="sm">{t('putBack.outdatedText', { epoch: outdatedKeysEpoch })}</Text>
+        {isAdmin ? <Link to="/share-files">{t('putBack.toRestore')}</Link> : null}
       </Alert>
     );
   }
@@ -112,7 +115,7 @@ function ClaimForm({ isSuperseded }: { isSuperseded: boolean }): React.JSX.Eleme
 export function RollbackBanner(): React.JSX.Element | null {
   const { t } = useTranslation();
   const status = useFederation().data;
-  const isHere = useLocation().pathname === '/federation';
+  const isHere = PAGES_WITH_NOTICE.has(useLocation().pathname);
   if (isHere || status === undefined || !isExplained(status)) return null;
   return (
     <Alert color="red" mb="md" icon={<Icon name="warning" />} title={titleOf(status, t)} role="alert">

@@ -12,6 +12,7 @@ import { Loading } from '../../shell/loading.js';
 import { useStepUp } from '../auth/step-up.js';
 import { findSelf } from '../federation/find-self.js';
 import { EVERY_MS } from '../federation/founding-page.js';
+import { isExplained, RollbackNotice } from '../federation/rollback-notice.js';
 import { downloadShareFile } from '../share-files/download-share-file.js';
 import { PassphraseField } from '../share-files/passphrase-field.js';
 
@@ -79,9 +80,10 @@ export function FirstShareFile({ onDone }: { readonly onDone: () => void }): Rea
   const folder = useAdminQuery('firstRun').data?.shareFilesFolder ?? null;
   const files = useAdminQuery('shareFiles');
   const reshares = useAdminQuery('reshares', { everyMs: EVERY_MS });
-  const { config = null, putBack = null } = useFederation().data ?? {};
-  if (files.isPending || reshares.isPending) return <Loading />;
+  const status = useFederation(EVERY_MS).data;
+  if (status === undefined || files.isPending || reshares.isPending) return <Loading />;
   if (files.data === undefined) return <ErrorNotice error={files.error} />;
+  const { config } = status;
   const newest = reshares.data?.reshares[0];
   const self = findSelf(config)?.index;
   const isMoving = newest?.stage === 'moving' && newest.active.every((index) => index !== self);
@@ -90,7 +92,9 @@ export function FirstShareFile({ onDone }: { readonly onDone: () => void }): Rea
   const isDone = last?.isOutdated === false && (folder === null || schedule?.folder === folder);
   return (
     <>
-      {isJoining || putBack !== null ? (
+      {isExplained(status) ? (
+        <RollbackNotice status={status} isAdmin />
+      ) : isJoining || !status.acting ? (
         <Alert color="gray" icon={<Icon name="clock" />} role="status">
           <Text size="sm">{t('firstRun.share-file.waiting')}</Text>
           <Link to={isJoining ? '/renewal' : '/federation'}>{t('firstRun.share-file.progress')}</Link>

@@ -7,6 +7,8 @@ import { useAdminQuery, useConditions, useFederation, useMe } from '../../api/qu
 import { Loading } from '../../shell/loading.js';
 import { HoldersCard } from '../backups/holders-card.js';
 import { ScrubCard } from '../backups/repair.js';
+import { isOutOfService } from '../federation/find-self.js';
+import { InactiveNotice } from '../federation/inactive-notice.js';
 import { ProblemCard, ProblemLine } from './problem-card.js';
 import { listProblems, type Problem } from './problems.js';
 import { UsageCards, UsageSummary } from './usage-cards.js';
@@ -60,31 +62,42 @@ function Problems({ problems: [first, ...others] }: { readonly problems: readonl
   );
 }
 
+/** Counting is slow on a large node, so it keeps pace with the other findings only while backups are missing. */
+function useMembers() {
+  const missing = useAdminQuery('members', { isWanted: false }).data?.missing ?? 0;
+  return useAdminQuery('members', { everyMs: missing > 0 ? 5000 : 30_000 });
+}
+
 /** What is wrong and what to do next; then the backups and share file, with their figures folded. */
 export default function HealthPage(): React.JSX.Element {
   const { t } = useTranslation();
-  const isFounded = useFederation().data?.sealed === true;
+  const federation = useFederation(10_000);
+  const status = federation.data;
+  const isOut = isOutOfService(status);
   const conditions = useConditions(5000);
   const health = useAdminQuery('backupHealth', { everyMs: 5000 });
-  const members = useAdminQuery('members', { everyMs: 30_000 });
-  const queries = [conditions, health, members];
+  const members = useMembers();
+  const queries = [federation, conditions, health, members];
   const problems = listProblems(
     conditions.data ?? { raised: [], pending: [] },
     health.data?.repair,
     members.data?.missing,
-  );
-  const isFine = problems.length === 0 && queries.every(({ isSuccess }) => isSuccess);
-  const usage = isFounded ? members.data : undefined;
+  ).filter(({ kind }) => !isOut || kind !== 'repair');
+  const isFine = status?.acting === true && problems.length === 0 && queries.every(({ isSuccess }) => isSuccess);
+  const usage = status?.sealed === true && !isOut ? members.data : undefined;
   return (
     <Page title={t('conditions.title')}>
       <ErrorNotice error={queries.find(({ isError }) => isError)?.error ?? null} />
       {isFine ? <Alert color="ward" role="status" icon={<Icon name="check" />} title={t('conditions.none')} /> : null}
+      {status === undefined ? null : <InactiveNotice status={status} />}
       <Problems problems={problems} />
       {queries.some(({ isPending }) => isPending) ? <Loading /> : null}
-      <SectionCard title={t('members.kept')}>
-        {usage === undefined ? null : <UsageSummary members={usage} />}
-        <ShareFileSummary />
-      </SectionCard>
+      {isOut ? null : (
+        <SectionCard title={t('members.kept')}>
+          {usage === undefined ? null : <UsageSummary members={usage} />}
+          <ShareFileSummary />
+        </SectionCard>
+      )}
       {usage === undefined || health.data === undefined ? null : (
         <>
           <Section path="/backup-health" title={t('health.title')}>

@@ -94,6 +94,15 @@ function UnsealForm(props: {
         <Button type="submit" disabled={secret.trim() === ''} loading={give.isPending}>
           {t(`unseal.submit.${kind}`)}
         </Button>
+        {errorCode(give.error).startsWith('PASSKEY_') ? (
+          <>
+            <Text>{t('unseal.lostPasskey')}</Text>
+            <Code block className="admin-command">
+              {'wardkeep guardian unseal --dir DIR\nwardkeep operator setup-code --dir DIR'}
+            </Code>
+            <Hint>{t('unseal.lostPasskeyWhere')}</Hint>
+          </>
+        ) : null}
         {kind === 'unseal-keys' ? <Hint>{t('unseal.forgotten')}</Hint> : null}
       </Stack>
     </Form>

@@ -4,7 +4,7 @@ import { encodeHex, sha256 } from '@wardkeep/crypto/internal';
 import type { ShareFilesResponse } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Icon, Page, saveFile, SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
-import { useAdminQuery } from '../../api/queries.js';
+import { useAdminQuery, useFederation } from '../../api/queries.js';
 import { send } from '../../api/request.js';
 import { Loading } from '../../shell/loading.js';
 import { MakeShareFile } from './make-share-file.js';
@@ -98,11 +98,13 @@ export default function ShareFilesPage(): React.JSX.Element {
   const format = useFormat();
   const files = useAdminQuery('shareFiles', { everyMs: 30_000 });
   const found = files.data;
+  // A file made with outdated keys would restore nothing.
+  const isOutdated = useFederation().data?.outdatedKeysEpoch !== undefined;
   return (
     <Page title={t('shareFiles.title')} text={t('shareFiles.text')}>
       <ErrorNotice error={files.error} />
       {files.isPending ? <Loading /> : null}
-      {found === undefined ? null : (
+      {found === undefined || isOutdated ? null : (
         <>
           {found.problem === null ? null : (
             <Alert color="red" icon={<Icon name="warning" />} title={t('shareFiles.failed')} role="alert">

@@ -78,6 +78,12 @@ describeOnBothEngines('the first run', (databases) => {
     expect(await loadNodeFile(options.folder)).toMatchObject({ publicUrl: url });
   });
 
+  it('names the unseal command when a sealed node is asked for a setup code', async () => {
+    await start({ publicUrl: url });
+    await atConsole('POST', '/seal', {});
+    await expect(requestSetupCode(options.folder)).rejects.toThrow(`wardkeep guardian unseal --dir ${options.folder}`);
+  });
+
   it('never takes what is left of a node for an empty folder', async () => {
     await prepareFirstRun(options, {});
     // On PostgreSQL the folder ends up empty, and only the database is left.

@@ -53,6 +53,10 @@ async function askConsole(folder: string): Promise<SetupCode> {
   });
   if (status < 300) return { ...setupCodeResponse.parse(body), url: findAdminUrl(file) };
   const { code, detail } = problemResponse.parse(body);
-  if (code === 'SEALED') throw new StartError(code, 'the node is sealed: unseal it first');
+  if (code === 'SEALED')
+    throw new StartError(
+      code,
+      `the node is sealed: as its user, run “wardkeep guardian unseal --dir ${folder}”, which needs no passkey, then try again`,
+    );
   throw new StartError('NOT_RUNNING', `the node cannot create a code now: ${detail ?? code}`);
 }
