@@ -67,7 +67,10 @@ export class Guardian {
 
   get #nodeFile(): object {
     const listener = { host: '127.0.0.1', port: 0 };
-    return { name: this.name, publicUrl: this.url, public: listener, admin: listener, freeBytesFloor: 0 };
+    // All simulated people connect from loopback, which a node with a public URL counts as one client.
+    const crowd = { perMinute: 2000, burst: 2000 };
+    const rateLimits = { claim: crowd, 'claim-place': crowd, 'claim-network': crowd };
+    return { name: this.name, publicUrl: this.url, public: listener, admin: listener, freeBytesFloor: 0, rateLimits };
   }
 
   /** A provider of its application. */
