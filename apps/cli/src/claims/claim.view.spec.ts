@@ -31,6 +31,7 @@ const linesOf = (...backups: ClaimedBackupStatus[]): string => {
     delayEndsAt: null,
     heirs: null,
     culprits: [],
+    guardians: [],
   };
   const evidence = { documents: [], admittedBy: [] };
   return claimStatusLines({ ...report, evidence, backups } as unknown as ClaimStatusReport).join('\n');
@@ -71,6 +72,7 @@ describe('when a guardian has rejected a claim', () => {
       heirs: null,
       evidence: { documents: [], admittedBy: [] },
       culprits: [],
+      guardians: [],
     };
     const lines = claimStatusLines(report as unknown as ClaimStatusReport);
     expect(lines).toContain('Guardian 2 rejected the claim: the claimant could not be reached ("Please call 555").');
@@ -96,7 +98,14 @@ describe('when heirs claim', () => {
   const about = { backupId: 'b', committedAt: 0, joined: null, together: null };
   const linesFor = (...heirs: object[]): string => {
     const report = { claimId: 'c', words: [], sent: null, status: 'approved', approvals: [1], rejections: [] };
-    const rest = { delayEndsAt: null, culprits: [], backups: [], evidence: { documents: [], admittedBy: [] }, heirs };
+    const rest = {
+      delayEndsAt: null,
+      culprits: [],
+      guardians: [],
+      backups: [],
+      evidence: { documents: [], admittedBy: [] },
+      heirs,
+    };
     return claimStatusLines({ ...report, ...rest } as unknown as ClaimStatusReport).join('\n');
   };
 
@@ -126,7 +135,14 @@ describe('when heirs try to recover too early', () => {
 
 describe('when an approved claim can open nothing', () => {
   const textOf = (changes: object): string => {
-    const votes = { status: 'approved', approvals: [1, 2], rejections: [], culprits: [], delayEndsAt: null };
+    const votes = {
+      status: 'approved',
+      approvals: [1, 2],
+      rejections: [],
+      culprits: [],
+      guardians: [],
+      delayEndsAt: null,
+    };
     const report = { ...votes, words: [], sent: null, heirs: null, backups: [], evidence: { documents: [] } };
     return claimStatusLines({ ...report, ...changes } as unknown as ClaimStatusReport).join('\n');
   };
@@ -157,6 +173,15 @@ describe('when an approved claim can open nothing', () => {
     const items = [{ status: 'restored', isFinished: true }, item];
     const text = textOf({ status: 'released', backups: [version(1, 1, true)], items });
     expect(text).toContain(isSuggested ? 'Next: wardkeep claim recover' : 'Next: follow the advice above.');
+  });
+
+  it.each([
+    [['ok', 'ok', 'skipped'], undefined],
+    [['ok', 'ok', 'unreachable'], 'No status from guardian 3.'],
+    [['ok', 'refused', 'unreachable'], expect.stringMatching(/guardian 2, 3\. .*may be incomplete/)],
+  ])('reports outages among %j', (outcomes, expected) => {
+    const guardians = outcomes.map((outcome, at) => ({ index: at + 1, outcome }));
+    expect(/^No status.*/m.exec(textOf({ guardians, approvalsNeeded: 2 }))?.[0]).toEqual(expected);
   });
 
   it('tells a new beneficiary when to claim again', () => {

@@ -54,8 +54,18 @@ export function claimStatusLines(report: ClaimStatusReport): string[] {
     ...versionLines(backups),
     ...evidenceLines(report.evidence),
     ...culprits.map(({ index, reason }) => `Guardian ${String(index)} sent an invalid response: ${reason}.`),
+    ...outageLines(report),
     nextStep(report),
   ];
+}
+
+/** Without a quorum, the report may lack backups that exist. */
+function outageLines({ guardians, approvalsNeeded }: ClaimStatusReport): string[] {
+  const absent = guardians.filter(({ outcome }) => outcome === 'unreachable' || outcome === 'refused');
+  if (absent.length === 0) return [];
+  const line = `No status from guardian ${absent.map(({ index }) => index).join(', ')}.`;
+  if (guardians.length - absent.length >= approvalsNeeded) return [line];
+  return [`${line} Too few responded, so this status may be incomplete. If that lasts, call them.`];
 }
 
 function sentLines({ claimId, sent, status, decisions, heirs }: ClaimStatusReport): string[] {
