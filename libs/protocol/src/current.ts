@@ -640,6 +640,7 @@ export {
   type UnlockRequest,
   type VoteRequest,
 } from './api/admin/case-actions.js';
+export type { CaseBackup } from './api/admin/case-backup.js';
 export {
   CASE_FILTERS,
   casesQuery,
@@ -647,7 +648,6 @@ export {
   caseView,
   openedEvidence,
   progressOfCase,
-  type CaseBackup,
   type CasesQuery,
   type CasesResponse,
   type CaseSummary,
