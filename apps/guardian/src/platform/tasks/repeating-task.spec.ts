@@ -116,3 +116,20 @@ describe('when a task fails', () => {
     await task.stop();
   });
 });
+
+it('coalesces the wake-ups of periodic tasks, and never lengthens a pause', async () => {
+  const starts: number[][] = [[], [], []];
+  const tasks = starts.map((times, at) => {
+    const work = async () => {
+      times.push(performance.now());
+    };
+    const task = new RepeatingTask({ work, everyMs: 5000, onFailure: jest.fn() });
+    task.poke(700 + 1900 * at);
+    return task;
+  });
+  await after(62_000);
+  await Promise.all(tasks.map((task) => task.stop()));
+  expect(new Set(starts.map((times) => times.at(-1))).size).toBe(1);
+  const pauses = starts.flatMap((times) => times.slice(1).map((time, at) => time - times[at]!));
+  expect([Math.min(...pauses), Math.max(...pauses)]).toEqual([4500, 5000]);
+});

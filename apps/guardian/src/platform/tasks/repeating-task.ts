@@ -17,6 +17,9 @@ const MAX_BACKOFF_MS = 5 * 60_000;
 const MAX_TASK_BACKOFF_MS = 60_000;
 /** Minimum delay of a poke after a failure, so that urgent work does not hammer an unreachable peer. */
 const MIN_RETRY_MS = 1000;
+const TICK_MS = 5000;
+/** A timer can fire this much before its tick. */
+const EARLY_MS = 20;
 
 /** A background task that runs periodically or on request, and never concurrently with itself. */
 export class RepeatingTask {
@@ -79,7 +82,8 @@ export class RepeatingTask {
       await work(this.#stop.signal);
       this.#failures = 0;
       if (everyMs === null) return null;
-      return findPause?.() ?? (typeof everyMs === 'number' ? everyMs : everyMs()) * (0.8 + 0.4 * chance());
+      const periodMs = typeof everyMs === 'number' ? everyMs : everyMs();
+      return findPause?.() ?? (this.options.chance ? periodMs * (0.8 + 0.4 * chance()) : coalesce(periodMs));
     } catch (error) {
       if (this.#stop.signal.aborted) return null;
       this.#failures += 1;
@@ -87,6 +91,13 @@ export class RepeatingTask {
       return retryMs ?? Math.min(MAX_TASK_BACKOFF_MS, backoff(this.#failures, chance()));
     }
   }
+}
+
+/** Shortens a pause by up to a tenth, until tasks share their ticks. On an idle node, waking up costs more than their work. */
+function coalesce(periodMs: number): number {
+  if (periodMs < TICK_MS || periodMs % TICK_MS !== 0) return periodMs;
+  const lateMs = ((performance.now() + EARLY_MS) % TICK_MS) - EARLY_MS;
+  return periodMs - Math.min(lateMs, periodMs / 10);
 }
 
 /**
