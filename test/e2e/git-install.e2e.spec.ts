@@ -63,7 +63,8 @@ describe.each([
     // Chunk names depend on the path of the build.
     const paths = (await readManifest(ROOT)).files.filter((path) => !path.endsWith('/bundle'));
     expect(listFiles(installed, paths)).toEqual(listFiles(ROOT, paths).filter((path) => path !== 'deploy/.env'));
-    expect(listFiles(installed, ['.'], /\.tsx?$/)).toEqual([]);
+    // A StartOS package is defined in TypeScript.
+    expect(listFiles(installed, ['.'], /\.tsx?$/).filter((path) => !path.startsWith('deploy/startos/'))).toEqual([]);
     expect(await readdir(join(prefix, modules))).toEqual(
       isGlobal ? ['wardkeep'] : ['.bin', '.package-lock.json', 'wardkeep'],
     );

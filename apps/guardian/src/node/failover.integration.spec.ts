@@ -25,7 +25,7 @@ describeOnPostgres('a node whose database is lost during a commit', () => {
     const isReady = async (): Promise<boolean> =>
       (await node.call('admin', 'GET', '/health/ready')).body.checks.database;
     expect(await isReady()).toBe(true);
-    const sprung = proxy.silenceAt({ after: 'node.card', text: 'COMMIT', loses: 'response' });
+    const sprung = proxy.silenceAt({ after: 'node.card', text: 'COMMIT\0', loses: 'response' });
     const body = { name: 'Renamed', contact: 'at the harbour', urls: ['http://127.0.0.1:1'] };
     const renaming = node.call('console', 'PUT', '/admin/v1/node', { body });
     await sprung;

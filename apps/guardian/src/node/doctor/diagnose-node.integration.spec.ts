@@ -84,10 +84,11 @@ describeOnBothEngines('the doctor', (databases) => {
     await node.admin('PUT', '/webhook', { url: `http://127.0.0.1:${await findFreePort()}` });
     const healthy = await diagnose();
     expect(healthy.checks.filter(({ status }) => status !== 'ok').map(({ check, status }) => [check, status])).toEqual([
-      ...(isSqlite ? [] : ['warning', 'skipped'].map((status) => ['database', status])),
+      ...(isSqlite ? [] : ['warning', 'warning', 'skipped'].map((status) => ['database', status])),
       ['mail', 'skipped'],
     ]);
-    // The tests' PostgreSQL server runs without fsync.
+    // The tests' PostgreSQL server runs without fsync and synchronous commits.
+    expect(healthy.of('database').join().includes('synchronous_commit off')).toBe(!isSqlite);
     expect([healthy.ok, healthy.of('database').join().includes('fsync off')]).toEqual([isSqlite, !isSqlite]);
     expect(healthy.of('public-url')).toEqual(like(/^ok: .* reaches this node\.$/));
 

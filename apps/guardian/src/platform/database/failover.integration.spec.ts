@@ -75,8 +75,9 @@ describeOnPostgres('when connections go silent', () => {
   it.each([
     ['before a statement', { text: 'insert into', loses: 'request' }, 0],
     ['in the middle of a statement', { text: 'insert into', loses: 'half' }, 0],
-    ['before the commit arrives', { text: 'COMMIT', loses: 'request' }, 0],
-    ['after the commit', { text: 'COMMIT', loses: 'response' }, 1],
+    // With its terminator, because a transaction begins with READ COMMITTED.
+    ['before the commit arrives', { text: 'COMMIT\0', loses: 'request' }, 0],
+    ['after the commit', { text: 'COMMIT\0', loses: 'response' }, 1],
   ] as const)(
     'rejects a write that is cut off %s, and resumes although its session lives on',
     async (_, trap, rows) => {
