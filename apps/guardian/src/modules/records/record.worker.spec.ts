@@ -24,7 +24,8 @@ async function countPassesInAnHour(guardians: number, { hasWork = true, hasDue =
   const given = [Date, federation, readiness, lease, transfer, sweeper, console, { find: async () => Date.now() }];
   const worker = new RecordWorker(...(given as unknown as ConstructorParameters<typeof RecordWorker>));
   worker.onApplicationBootstrap();
-  await jest.advanceTimersByTimeAsync(HOUR);
+  // A pass on the hour belongs to the next one.
+  await jest.advanceTimersByTimeAsync(HOUR - 1);
   await worker.beforeApplicationShutdown();
   return sweeper.allow.mock.calls.length;
 }
