@@ -7,7 +7,8 @@ export const TOUCH_PHONE = { viewport: SIZES.phone, hasTouch: true, isMobile: tr
 /** Holds a button with a finger, which slips a little as real ones do. */
 export async function holdByTouch(page: Page, name: string): Promise<void> {
   const button = page.getByRole('button', { name });
-  await button.scrollIntoViewIfNeeded();
+  // Raw touches skip Playwright's checks, so wait until the button is still and no notification covers it.
+  await button.tap({ trial: true });
   const box = await button.boundingBox();
   if (box === null) throw new Error(`${name} is not shown`);
   const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
