@@ -13,7 +13,6 @@ import { hasPendingMigrations, isEmptyDatabase, openDatabase } from '../platform
 import { readAsMigrated } from '../platform/database/read-older.js';
 import { StartError } from '../platform/start-error.js';
 import { toStartError } from '../platform/system-fault.js';
-import { SettingsRepository } from '../platform/settings/settings.repository.js';
 import { exportEarlyNode, isEarlyNode } from '../early-format/export-early-node.js';
 import { BackupRepository } from '../modules/backups/storage/backup.repository.js';
 import {
@@ -72,9 +71,7 @@ async function record(config: NodeConfig, note: ShareFileNote): Promise<void> {
   }
   try {
     const database = await openDatabase(config.database);
-    await database
-      .write((tx) => noteShareFile(new SettingsRepository(database), tx, note))
-      .finally(() => database.close());
+    await database.write((tx) => noteShareFile(tx, note)).finally(() => database.close());
   } finally {
     lock?.release();
   }

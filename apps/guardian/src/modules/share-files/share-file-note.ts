@@ -21,8 +21,8 @@ export const noteOf = ({ createdAt, place }: ShareFileHeader, to: string | null)
 });
 
 /** Records a share file that an operator made. Call it once the file is complete. */
-export async function noteShareFile(settings: SettingsRepository, tx: Tx, note: ShareFileNote): Promise<void> {
-  await noteLatestFile(settings, tx, note);
+export async function noteShareFile(tx: Tx, note: ShareFileNote): Promise<void> {
+  await noteLatestFile(tx, note);
   await noteKeptEpoch(tx, note);
 }
 
@@ -36,8 +36,8 @@ export async function findKeptEpoch(settings: SettingsRepository): Promise<numbe
 }
 
 /** Enough for a scheduled file: it may never leave this machine, so it does not replace the operator's own copy. */
-export function noteLatestFile(settings: SettingsRepository, tx: Tx, note: ShareFileNote): Promise<void> {
-  return settings.save(tx, 'share-file', JSON.stringify(note));
+export function noteLatestFile(tx: Tx, note: ShareFileNote): Promise<void> {
+  return SettingsRepository.saveIn(tx, 'share-file', JSON.stringify(note));
 }
 
 export async function findShareFileNote(settings: SettingsRepository): Promise<ShareFileNote | null> {

@@ -86,7 +86,7 @@ export class ShareFilesController {
     });
     if (!(await streamResponse(response, bytes))) return;
     // Recorded before the response ends, so that a client with the complete file also sees the updated status.
-    await this.db.write((tx) => noteShareFile(this.settings, tx, noteOf(header, null)));
+    await this.db.write((tx) => noteShareFile(tx, noteOf(header, null)));
     response.end();
   }
 
@@ -95,7 +95,7 @@ export class ShareFilesController {
   @HttpCode(204)
   @Access({ listener: 'console' })
   async note(@ZodBody(ShareFileNote) note: ShareFileNote): Promise<void> {
-    await this.db.write((tx) => noteShareFile(this.settings, tx, note));
+    await this.db.write((tx) => noteShareFile(tx, note));
   }
 
   @Put('schedule')

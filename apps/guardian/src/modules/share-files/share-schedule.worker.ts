@@ -164,7 +164,7 @@ export class ShareScheduleWorker implements OnApplicationBootstrap, OnApplicatio
       await removePartialFilesOf(folder, (partial) => partial.startsWith(`${stem}.`));
       const to = join(folder, `${stem}.generation${generation}.${time}${SHARE_FILE_SUFFIX}`);
       await writeNewFile(to, bytes);
-      await this.db.write((tx) => noteLatestFile(this.settings, tx, noteOf(header, to)));
+      await this.db.write((tx) => noteLatestFile(tx, noteOf(header, to)));
       await this.#rotate(folder, stem, generation, keep);
       return { ...stored, problem: null, madeAt: header.createdAt, epoch: header.place?.epoch ?? FOUNDING_EPOCH };
     } catch (cause) {
