@@ -19,6 +19,7 @@ export { listUnrestored, type Unrestored } from './browser/unrestored.js';
 export { checkText, needsWordLists } from './secret-check/check-text.js';
 export { loadWordLists } from './secret-check/word-lists.js';
 export { checkSeedPhrase, isSeed, mayBeForeign, type SeedPhraseCheck } from './secret-check/seed-phrase.js';
+export { mayBeBlockedByRejection } from './claimant/claim/blocking-rejection.js';
 export { recoverReviewed } from './claimant/recover.js';
 export { findObstacle, findRenewalAtStake } from './owner/enrolment/stored-enrolment.js';
 export { lacksMailSender } from './owner/check-up/result.js';

@@ -1,4 +1,9 @@
-import type { ClaimedBackupStatus, ClaimStatusReport, EvidenceReport } from '@wardkeep/client/internal';
+import {
+  mayBeBlockedByRejection,
+  type ClaimedBackupStatus,
+  type ClaimStatusReport,
+  type EvidenceReport,
+} from '@wardkeep/client/internal';
 import type { VoteReason } from '@wardkeep/protocol/internal';
 import { versionLine } from '../command/advice.js';
 import { heirsLines } from '../inheritance/claim.view.js';
@@ -43,9 +48,7 @@ export function claimStatusLines(report: ClaimStatusReport): string[] {
     ...(delayEndsAt === null ? [] : [`The waiting time ends ${formatTime(delayEndsAt)}.`]),
     ...(status === 'open' ? [`It expires ${formatTime(expiresAt)}.`] : []),
     ...(report.heirs === null ? backups.map(backupLine) : heirsLines(report.heirs)),
-    ...(['approved', 'released'].includes(status) &&
-    rejections.length > 0 &&
-    report.heirs?.some(({ missing }) => missing === 'NOT_MATCHED')
+    ...(mayBeBlockedByRejection(report)
       ? ['A rejection is final. Ask the guardians whether a backup needs that approval; if so, open a new claim now.']
       : []),
     ...unconfirmedLines(report),

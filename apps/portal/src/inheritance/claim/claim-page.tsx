@@ -1,5 +1,6 @@
 import { Button } from '@mantine/core';
 import type { ClaimOverview, FederationView } from '@wardkeep/client/browser';
+import { mayBeBlockedByRejection } from '@wardkeep/client/internal';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, Navigate, useParams } from 'react-router';
@@ -45,7 +46,7 @@ function ClaimOfHeirs(props: {
     );
   }
   const needs = (condition: Item['condition']): boolean => items.some((item) => item.condition === condition);
-  const mayBeBlocked = needs('NOT_MATCHED') && report !== undefined && report.rejections.length > 0;
+  const mayBeBlocked = report !== undefined && mayBeBlockedByRejection(report);
   const needsNewClaim =
     mayBeBlocked ||
     items.some(({ claimAgainAt = Infinity }) => claimAgainAt <= query.dataUpdatedAt) ||
