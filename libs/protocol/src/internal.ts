@@ -155,3 +155,4 @@ export {
 } from './reshare/consent.js';
 export { indexNewcomers, successorDecision, successorEpochs, type SuccessorEpochs } from './reshare/successor-rules.js';
 export { findCarriedPolicy, fitToGuardians } from './backups/carried-policy.js';
+export { cardVersionOf, findKemDigest, suiteOf, type Suite } from './membership/suite.js';

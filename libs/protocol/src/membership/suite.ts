@@ -1,0 +1,20 @@
+/** Cipher suites, and the suite that a config's cards select (docs/protocol/suites.md). */
+import type { GuardianCard } from './card.js';
+
+export type Suite = 'wardkeep-1' | 'wardkeep-2';
+
+/** Released programs reject a new field in a card, so the digest follows its software version. */
+const KEM_DIGEST = /\+([\w-]{32})$/;
+
+/** The digest of the card's X-Wing keys; null if it offers only suite 1. */
+export function findKemDigest({ body }: GuardianCard): string | null {
+  return KEM_DIGEST.exec(body.softwareVersion)?.[1] ?? null;
+}
+
+/** The software version in a card, without the digest. */
+export const cardVersionOf = ({ body }: GuardianCard): string => body.softwareVersion.replace(KEM_DIGEST, '');
+
+/** A config has suite 2 if all its cards offer it. */
+export function suiteOf({ guardians }: { readonly guardians: readonly { readonly card: GuardianCard }[] }): Suite {
+  return guardians.every(({ card }) => findKemDigest(card) !== null) ? 'wardkeep-2' : 'wardkeep-1';
+}
