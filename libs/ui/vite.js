@@ -4,18 +4,6 @@ import { isAbsolute, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
-const WEB_CRYPTO = '\0web-crypto';
-
-/** `@hpke/common` falls back to `import('crypto')` for Node.js 18. In a browser, that import gets the browser's Web Crypto. */
-export const hpkeWebCrypto = () => ({
-  name: 'hpke-web-crypto',
-  enforce: 'pre',
-  resolveId: {
-    filter: { id: /^crypto$/ },
-    handler: (_, importer) => (importer?.includes('/node_modules/@hpke/common/') ? WEB_CRYPTO : null),
-  },
-  load: { filter: { id: /^\0web-crypto$/ }, handler: () => 'export const webcrypto = globalThis.crypto;' },
-});
 
 /** Adds the modules of a page or worker to the list that `scripts/pages.mjs` names, for the SBOM. */
 export const listModules = () => ({
@@ -39,8 +27,8 @@ export const checks = { bundlerTimings: false };
 export function appConfig({ port, proxy = {} }) {
   return {
     base: './',
-    plugins: [react(), hpkeWebCrypto(), listModules()],
-    worker: { format: 'es', plugins: () => [hpkeWebCrypto(), listModules()], rolldownOptions: { checks } },
+    plugins: [react(), listModules()],
+    worker: { format: 'es', plugins: () => [listModules()], rolldownOptions: { checks } },
     build: {
       target: 'es2022',
       outDir: 'dist',

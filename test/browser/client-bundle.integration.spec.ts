@@ -58,22 +58,19 @@ async function bundleForBrowsers(): Promise<Bundle> {
   return { text: loadedAtOnce(result.metafile, texts), metafile: result.metafile, nodeImports };
 }
 
-/** These ask for it only where there is no `globalThis.crypto`, which every browser has; nothing is loaded at the start. */
-const GUARDED = /^(require-call|dynamic-import) of crypto from node_modules\/@hpke\/common\//;
-
 describe('when the client is bundled for browsers', () => {
   beforeAll(async () => {
     bundle = await bundleForBrowsers();
   }, 60_000);
 
   it('imports no Node module', () => {
-    expect(bundle.nodeImports.filter((entry) => !GUARDED.test(entry))).toEqual([]);
+    expect(bundle.nodeImports).toEqual([]);
     expect(bundle.text).not.toMatch(/["']node:/);
   });
 
   it("bundles the crypto package's browser implementations, and no Node.js-only code", () => {
     const inputs = Object.keys(bundle.metafile.inputs);
-    for (const name of ['curve25519', 'ed25519', 'argon2id']) {
+    for (const name of ['curve25519', 'ed25519', 'argon2id', 'x-wing']) {
       expect(inputs.some((path) => path.endsWith(`${name}/browser.js`))).toBe(true);
     }
     const foreign =

@@ -1,5 +1,5 @@
 import react from '@vitejs/plugin-react';
-import { checks, hpkeWebCrypto, listModules } from '@wardkeep/ui/vite';
+import { checks, listModules } from '@wardkeep/ui/vite';
 import { defineConfig } from 'vite';
 
 /** What ends a script in HTML, or keeps one from ending, stands in strings only. */
@@ -35,7 +35,7 @@ const oneFile = {
 
 export default defineConfig({
   base: './',
-  plugins: [react(), hpkeWebCrypto(), listModules(), oneFile],
+  plugins: [react(), listModules(), oneFile],
   // Icons and manifest are the portal's.
   publicDir: false,
   build: {

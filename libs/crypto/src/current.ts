@@ -43,7 +43,14 @@ export {
 export { hkdfSha512, hmacSha256, sha256, sha512 } from './hash.js';
 export { runningSha256 } from '#sha2';
 export type { RunningHash } from './sha2/types.js';
-export { generateSealingKeyPair, hpkeOpen, hpkeSeal, sealingKeyPairFromSeed, type SealingKeyPair } from './hpke.js';
+export {
+  generateKemKeyPair,
+  generateSealingKeyPair,
+  hpkeOpen,
+  hpkeSeal,
+  sealingKeyPairFromSeed,
+  type SealingKeyPair,
+} from './hpke.js';
 export { canonicalize, parseCanonical } from './jcs.js';
 export { inclusionProof, leafHash, MerkleFrontier, merkleRoot, MerkleTree, verifyInclusion } from './merkle.js';
 export { padmeLength, padPadme, padToBlock, unpadBlock, unpadPadme } from './padme.js';

@@ -1,7 +1,8 @@
 /**
  * Feldman verifiable secret sharing over ristretto255, in our own implementation. The secret is f(0) for a polynomial f
  * of degree threshold − 1, a part (share) is f(index), and the commitments are the coefficients times the base point,
- * constant term first.
+ * constant term first. With a blinding polynomial they are Pedersen commitments a·B + b·H, which hide the secret even
+ * from someone who can compute logarithms.
  */
 import { equalBytes, type Bytes } from './bytes.js';
 import { CryptoError } from './errors.js';
@@ -20,6 +21,7 @@ import {
   type ScalarBytes,
 } from './group.js';
 import { requireIndexes, weightsAtZero, type Weights } from './lagrange.js';
+import { pedersenGenerator } from './pedersen-generator.js';
 import type { Rng } from './rng.js';
 import { readyCurve } from './ready.js';
 
@@ -29,6 +31,8 @@ const MAX_DENOMINATOR = 0xffff_ffffn;
 export interface ScalarSharing {
   /** Secret shares, by holder index. */
   readonly parts: ReadonlyMap<number, ScalarBytes>;
+  /** The shares of the blinding, in a Pedersen sharing. */
+  readonly blindingParts?: ReadonlyMap<number, ScalarBytes>;
   /** Public; `commitments[0]` commits to the secret itself. */
   readonly commitments: readonly PointBytes[];
 }
@@ -41,6 +45,7 @@ interface ScalarPart {
 /**
  * @param threshold - parts needed, 1 to the number of indexes
  * @param indexes - of the holders: distinct, 1 to 255
+ * @param blinding - makes it a Pedersen sharing: the constant term and randomness of the blinding polynomial
  * @throws CryptoError INDEX_INVALID, PARAMETER_INVALID, SCALAR_INVALID
  */
 export function shareScalar(
@@ -48,17 +53,36 @@ export function shareScalar(
   threshold: number,
   indexes: readonly number[],
   rng: Rng,
+  blinding?: { readonly secret: ScalarBytes; readonly rng: Rng },
 ): ScalarSharing {
   requireIndexes(indexes);
   if (!Number.isInteger(threshold) || threshold < 1 || threshold > indexes.length) {
     throw new CryptoError('PARAMETER_INVALID', `parts needed must be 1 to ${indexes.length}, got ${threshold}`);
   }
-  const coefficients = [secret];
-  while (coefficients.length < threshold) coefficients.push(randomScalar(rng));
-  const parts = new Map(indexes.map((index) => [index, evaluateAt(coefficients, index)] as const));
-  const commitments = coefficients.map((coefficient) => multiplyBase(coefficient));
-  for (const coefficient of coefficients.slice(1)) coefficient.fill(0);
-  return { parts, commitments };
+  const draw = (constant: ScalarBytes, source: Rng) => {
+    const coefficients = [constant];
+    while (coefficients.length < threshold) coefficients.push(randomScalar(source));
+    return { coefficients, parts: new Map(indexes.map((index) => [index, evaluateAt(coefficients, index)] as const)) };
+  };
+  const { coefficients, parts } = draw(secret, rng);
+  const blinded = blinding && draw(blinding.secret, blinding.rng);
+  const commitments = coefficients.map((coefficient, at) => commitScalar(coefficient, blinded?.coefficients[at]));
+  for (const drawn of [coefficients, blinded?.coefficients ?? []]) for (const each of drawn.slice(1)) each.fill(0);
+  return { parts, commitments, ...(blinded && { blindingParts: blinded.parts }) };
+}
+
+/**
+ * value·B, plus blinding·H if there is one.
+ *
+ * @throws CryptoError POINT_IDENTITY
+ */
+export function commitScalar(value: ScalarBytes, blinding?: ScalarBytes): PointBytes {
+  const bare = multiplyBase(value);
+  if (blinding === undefined) return bare;
+  const mask = multiplyPoint(blinding, pedersenGenerator());
+  const commitment = addPoints(bare, mask);
+  for (const term of [bare, mask]) term.fill(0);
+  return commitment;
 }
 
 /**
@@ -88,9 +112,14 @@ function multiplyByIndex(index: number, point: PointBytes): PointBytes {
  * @returns whether the part lies on the committed polynomial
  * @throws CryptoError INDEX_INVALID, PARAMETER_INVALID
  */
-export function verifyPart(part: ScalarBytes, index: number, commitments: readonly PointBytes[]): boolean {
+export function verifyPart(
+  part: ScalarBytes,
+  index: number,
+  commitments: readonly PointBytes[],
+  blindingPart?: ScalarBytes,
+): boolean {
   try {
-    return equalBytes(multiplyBase(part), commitmentAt(commitments, index));
+    return equalBytes(commitScalar(part, blindingPart), commitmentAt(commitments, index));
   } catch (error) {
     // A zero part or cancelling commitments indicate a malicious dealer.
     if (error instanceof CryptoError && error.code === 'POINT_IDENTITY') return false;

@@ -1,62 +1,31 @@
-/** Public-key encryption with HPKE (RFC 9180) in base mode. */
-import { Chacha20Poly1305 } from '@hpke/chacha20poly1305';
-import { CipherSuite, DhkemX25519HkdfSha256, HkdfSha256 } from '@hpke/core';
-import { concatBytes, requireLength, type Bytes } from './bytes.js';
+/** Public-key encryption with HPKE (RFC 9180) in base mode: X25519 or X-Wing, HKDF-SHA256 and ChaCha20-Poly1305. */
+import { chacha20poly1305 } from '@noble/ciphers/chacha.js';
+import { CipherSuite, type AEAD, type KDF, type KEM, type Key } from 'hpke';
+import { concatBytes, decodeHex, requireLength, type Bytes } from './bytes.js';
 import { CryptoError } from './errors.js';
-import { hmacSha256 } from './hash.js';
-import { drawBytes, type Rng } from './rng.js';
-import { requireSealingKey } from './sealing-key.js';
+import { hkdfSha256, kemOf, SECRET_BYTES, X25519_KEM, X_WING_KEM, type Kem } from './kem.js';
+import { cryptoReady } from './ready.js';
+import { drawBytes, systemRng, type Rng } from './rng.js';
 import { SecretBytes } from './secret-bytes.js';
-import { readyCurve } from './ready.js';
 
-const KEY_BYTES = 32;
 const TAG_BYTES = 16;
+/** The DER before the bytes of an X25519 private key (RFC 8410 §7). */
+const PKCS8_PREFIX = '302e020100300506032b656e04220420';
 
-type KdfInput = Parameters<HkdfSha256['extract']>[0];
+/** Bytes that {@link hpkeSeal} adds to a plaintext with X25519: encapsulated key and tag. */
+export const hpkeOverhead = X25519_KEM.encBytes + TAG_BYTES;
 
-const bytesOf = (input: KdfInput): Uint8Array =>
-  ArrayBuffer.isView(input) ? new Uint8Array(input.buffer, input.byteOffset, input.byteLength) : new Uint8Array(input);
-
-/** HKDF (RFC 5869) for the key schedule. WebCrypto would import a key and wait for another thread at each of five steps. */
-class InlineHkdfSha256 extends HkdfSha256 {
-  /** An empty salt needs no special case, because HMAC pads its key with zeros. */
-  override async extract(salt: KdfInput, ikm: KdfInput): Promise<ArrayBuffer> {
-    return hmacSha256(bytesOf(salt), bytesOf(ikm)).buffer;
-  }
-
-  override async extractAndExpand(salt: KdfInput, ikm: KdfInput, info: KdfInput, length: number): Promise<ArrayBuffer> {
-    // The suite derives nothing longer than one block.
-    if (length > this.hashSize) return super.extractAndExpand(salt, ikm, info, length);
-    const key = hmacSha256(bytesOf(salt), bytesOf(ikm));
-    const block = hmacSha256(key, concatBytes(bytesOf(info), Uint8Array.of(1)));
-    const output = block.slice(0, length);
-    for (const used of [key, block]) used.fill(0);
-    return output.buffer;
-  }
-}
-
-/** HPKE base mode, single shot (RFC 9180): DHKEM(X25519, HKDF-SHA256), HKDF-SHA256, ChaCha20-Poly1305. */
-const suite = new CipherSuite({
-  kem: new DhkemX25519HkdfSha256(),
-  kdf: new InlineHkdfSha256(),
-  aead: new Chacha20Poly1305(),
-});
-
-/** Bytes that {@link hpkeSeal} adds to a plaintext: encapsulated key and tag. */
-export const hpkeOverhead = KEY_BYTES + TAG_BYTES;
-
-/** An X25519 key pair whose private key is redacted when printed. */
+/** An X25519 or X-Wing key pair whose private key is redacted when printed. */
 export class SealingKeyPair {
-  /** 32 bytes. */
+  /** 32 bytes for X25519, 1,216 for X-Wing. */
   readonly publicKey: Bytes;
   readonly #secretKey: SecretBytes;
-  #imported: Promise<CryptoKey> | undefined;
 
-  /** @param seed - 32 bytes, copied; the X25519 private key itself */
-  constructor(seed: Uint8Array) {
-    requireLength(seed, KEY_BYTES, 'hpke seed');
+  /** @param seed - 32 bytes, copied; the private key itself */
+  constructor(seed: Uint8Array, kem: 'x25519' | 'x-wing' = 'x25519') {
+    requireLength(seed, SECRET_BYTES, 'hpke seed');
     this.#secretKey = SecretBytes.from(seed);
-    this.publicKey = readyCurve().x25519PublicKey(seed);
+    this.publicKey = (kem === 'x-wing' ? X_WING_KEM : X25519_KEM).publicKeyOf(seed);
   }
 
   /** @returns a copy of the 32-byte seed, to be stored */
@@ -64,18 +33,25 @@ export class SealingKeyPair {
     return SecretBytes.from(this.#secretKey.reveal());
   }
 
-  /** @returns the private key as a `CryptoKey`, imported once */
-  recipientKey(): Promise<CryptoKey> {
-    this.#imported ??= suite.kem.importKey('raw', this.#secretKey.reveal().buffer, false);
-    return this.#imported;
+  /** @returns an X25519 private key as a `CryptoKey`. Only this method needs WebCrypto, and sealing does not use it */
+  async recipientKey(): Promise<CryptoKey> {
+    requireUnwiped(this);
+    const der = concatBytes(decodeHex(PKCS8_PREFIX), this.#secretKey.reveal());
+    return crypto.subtle.importKey('pkcs8', der, 'X25519', true, ['deriveBits']).finally(() => der.fill(0));
   }
 
   /** Overwrites the private key. Decryption fails afterwards. */
   wipe(): void {
     this.#secretKey.wipe();
-    this.#imported = Promise.reject(new CryptoError('HPKE_FAILED', 'sealing key is wiped'));
-    this.#imported.catch(() => undefined);
+    wiped.add(this);
   }
+}
+
+const wiped = new WeakSet<SealingKeyPair>();
+
+/** Anyone can seal to the zeros that a wiped key consists of. */
+function requireUnwiped(keyPair: SealingKeyPair): void {
+  if (wiped.has(keyPair)) throw new CryptoError('HPKE_FAILED', 'sealing key is wiped');
 }
 
 /**
@@ -86,11 +62,25 @@ export function sealingKeyPairFromSeed(seed: Uint8Array): SealingKeyPair {
   return new SealingKeyPair(seed);
 }
 
+/** As {@link sealingKeyPairFromSeed}, for X-Wing. Never pass an X25519 private key, which a quantum computer can find. */
+export function kemKeyPairFromSeed(seed: Uint8Array): SealingKeyPair {
+  return new SealingKeyPair(seed, 'x-wing');
+}
+
 /** @throws CryptoError NOT_READY */
 export function generateSealingKeyPair(rng: Rng): SealingKeyPair {
-  const seed = drawBytes(rng, KEY_BYTES);
+  return generate(sealingKeyPairFromSeed, rng);
+}
+
+/** As {@link generateSealingKeyPair}, for X-Wing. */
+export function generateKemKeyPair(rng: Rng): SealingKeyPair {
+  return generate(kemKeyPairFromSeed, rng);
+}
+
+function generate(fromSeed: (seed: Uint8Array) => SealingKeyPair, rng: Rng): SealingKeyPair {
+  const seed = drawBytes(rng, SECRET_BYTES);
   try {
-    return new SealingKeyPair(seed);
+    return fromSeed(seed);
   } finally {
     seed.fill(0);
   }
@@ -99,10 +89,10 @@ export function generateSealingKeyPair(rng: Rng): SealingKeyPair {
 /**
  * Encrypts to a public key.
  *
- * @param recipientPublicKey - 32 bytes
+ * @param recipientPublicKey - 32 bytes for X25519, or 1,216 for X-Wing
  * @param info - context that the ciphertext is bound to
- * @param ephemeralSeed - `ikmE` of RFC 9180, for deterministic output; random when omitted. It must be secret, and
- *   never be reused with another plaintext.
+ * @param ephemeralSeed - `ikmE` of RFC 9180, or 64 bytes for X-Wing, for deterministic output; random when omitted. It
+ *   must be secret, and never be reused with another plaintext.
  * @returns enc ‖ ciphertext
  * @throws CryptoError HPKE_FAILED when the public key is malformed or of small order
  */
@@ -113,16 +103,17 @@ export async function hpkeSeal(
   plaintext: Uint8Array,
   ephemeralSeed?: Uint8Array,
 ): Promise<Bytes> {
+  await cryptoReady();
+  const kem = kemOf(recipientPublicKey);
+  const randomness = new Uint8Array(ephemeralSeed ?? systemRng.bytes(kem.randomBytes));
   try {
-    // RFC 9180 §7.1.4 forbids an all-zero shared secret. The library leaves that check to the runtime's WebCrypto.
-    requireSealingKey(recipientPublicKey);
-    const key = await suite.kem.importKey('raw', bufferOf(recipientPublicKey), true);
-    const ekm = ephemeralSeed === undefined ? {} : { ekm: bufferOf(ephemeralSeed) };
-    const params = { recipientPublicKey: key, info: bufferOf(info), ...ekm };
-    const sealed = await suite.seal(params, bufferOf(plaintext), bufferOf(aad));
-    return concatBytes(new Uint8Array(sealed.enc), new Uint8Array(sealed.ct));
+    const key = keyOf('public', recipientPublicKey, randomness);
+    const { encapsulatedSecret, ciphertext } = await suiteOf(kem).Seal(key, plaintext, { info, aad });
+    return concatBytes(encapsulatedSecret, ciphertext);
   } catch (cause) {
-    throw new CryptoError('HPKE_FAILED', 'x25519 public key is malformed or of small order', { cause });
+    throw new CryptoError('HPKE_FAILED', 'public key is malformed or of small order', { cause });
+  } finally {
+    randomness.fill(0);
   }
 }
 
@@ -138,20 +129,57 @@ export async function hpkeOpen(
   aad: Uint8Array,
   sealed: Uint8Array,
 ): Promise<Bytes> {
-  if (sealed.length < hpkeOverhead) throw new CryptoError('HPKE_FAILED', 'sealed bytes are too short');
+  requireUnwiped(keyPair);
+  const kem = kemOf(keyPair.publicKey);
+  if (sealed.length < kem.encBytes + TAG_BYTES) throw new CryptoError('HPKE_FAILED', 'sealed bytes are too short');
+  const seed = keyPair.seed();
   try {
-    const enc = sealed.subarray(0, KEY_BYTES);
-    requireSealingKey(enc);
-    const params = { recipientKey: await keyPair.recipientKey(), enc: bufferOf(enc), info: bufferOf(info) };
-    return new Uint8Array(await suite.open(params, bufferOf(sealed.subarray(KEY_BYTES)), bufferOf(aad)));
+    const [enc, ciphertext] = [sealed.subarray(0, kem.encBytes), sealed.subarray(kem.encBytes)];
+    const key = keyOf('private', keyPair.publicKey, seed.reveal());
+    return (await suiteOf(kem).Open(key, enc, ciphertext, { info, aad })) as Bytes;
   } catch (cause) {
     throw new CryptoError('HPKE_FAILED', 'sealed bytes do not open under this key, info and associated data', {
       cause,
     });
+  } finally {
+    seed.wipe();
   }
 }
 
-/** WebCrypto's types require an `ArrayBuffer`. */
-function bufferOf(bytes: Uint8Array): ArrayBuffer {
-  return new Uint8Array(bytes).buffer;
+/** What the library passes on to the KEM. `secret` is a sender's randomness, or a recipient's seed. */
+interface KemInput extends Key {
+  readonly recipient: Uint8Array;
+  readonly secret: Uint8Array;
 }
+
+function keyOf(type: 'public' | 'private', recipient: Uint8Array, secret: Uint8Array): KemInput {
+  return { type, algorithm: { name: 'kem' }, extractable: false, recipient, secret };
+}
+
+/** The library's own algorithms need WebCrypto. These have only the members that `Seal` and `Open` use. */
+function suiteOf(kem: Kem): CipherSuite<KemInput> {
+  const adapted: Pick<KEM<KemInput>, 'type' | 'id' | 'Nenc' | 'Encap' | 'Decap'> = {
+    type: 'KEM',
+    id: kem.id,
+    Nenc: kem.encBytes,
+    async Encap(key) {
+      const { enc, secret } = await kem.encapsulate(key.recipient, key.secret);
+      return { enc, shared_secret: secret };
+    },
+    Decap: (enc, key) => kem.decapsulate(enc, key.secret, key.recipient),
+  };
+  return new CipherSuite(() => adapted as KEM<KemInput>, kdf, aead);
+}
+
+const kdf = () => ({ type: 'KDF', id: 0x0001, Nh: 32, stages: 2, ...hkdfSha256 }) as KDF;
+
+const aead = (): AEAD => ({
+  type: 'AEAD',
+  id: 0x0003,
+  name: 'ChaCha20Poly1305',
+  Nk: 32,
+  Nn: 12,
+  Nt: TAG_BYTES,
+  Seal: async (key, nonce, aad, plaintext) => chacha20poly1305(key, nonce, aad).encrypt(plaintext),
+  Open: async (key, nonce, aad, ciphertext) => chacha20poly1305(key, nonce, aad).decrypt(ciphertext),
+});

@@ -6,3 +6,7 @@
  */
 export * from './current.js';
 export { isBech32Of, isExtendedKey } from './wallet-keys.js';
+export { commitScalar } from './feldman.js';
+export { kemKeyPairFromSeed } from './hpke.js';
+export { kemOf, X_WING_KEM } from './kem.js';
+export { KEM_KEY_BYTES, requireKemKey } from './sealing-key.js';

@@ -1,13 +1,14 @@
 /**
  * Schnorr proof of knowledge of x with X = xB, made non-interactive by Fiat–Shamir. Our own implementation and
  * transcript, in the pattern of RFC 8235: the challenge hashes the statement and a context, and the proof is c ‖ s.
+ * For a Pedersen commitment X = xB + bH it is Okamoto's proof of x and b, with a second nonce and response.
  */
 import { concatBytes, equalBytes, utf8, type Bytes } from './bytes.js';
 import { CryptoError } from './errors.js';
+import { commitScalar } from './feldman.js';
 import {
   addPoints,
   addScalars,
-  multiplyBase,
   multiplyPoint,
   multiplyScalars,
   parseScalar,
@@ -25,28 +26,47 @@ const SCALAR_BYTES = 32;
 /** Domain separation for the challenge of a Schnorr proof. */
 const tag = utf8('wardkeep/1/schnorr');
 
+/** Domain separation for the challenge of an Okamoto proof. */
+const blindedTag = utf8('wardkeep/2/okamoto');
+
 /**
- * Proves knowledge of the `secret` x with `publicPoint` = xB.
+ * Proves knowledge of the `secret` x with `publicPoint` = xB, or of x and the `blinding` b with xB + bH.
  *
  * @param context - the purpose and the verifier's nonce; the proof is valid only for this context
- * @returns the proof, 64 bytes
+ * @returns the proof: 64 bytes, or 96 with a blinding
  */
-export function proveScalar(secret: ScalarBytes, publicPoint: PointBytes, context: Uint8Array, rng: Rng): Bytes {
+export function proveScalar(
+  secret: ScalarBytes,
+  publicPoint: PointBytes,
+  context: Uint8Array,
+  rng: Rng,
+  blinding?: ScalarBytes,
+): Bytes {
   const r = randomScalar(rng);
-  const c = challenge(publicPoint, multiplyBase(r), context);
-  const s = addScalars(r, multiplyScalars(c, secret));
-  r.fill(0);
-  return concatBytes(c, s);
+  const second = blinding && { blinding, r: randomScalar(rng) };
+  const c = challenge(second !== undefined, publicPoint, commitScalar(r, second?.r), context);
+  const respond = (nonce: ScalarBytes, witness: ScalarBytes): ScalarBytes => {
+    const response = addScalars(nonce, multiplyScalars(c, witness));
+    nonce.fill(0);
+    return response;
+  };
+  return concatBytes(c, respond(r, secret), ...(second ? [respond(second.r, second.blinding)] : []));
 }
 
-/** Verifies a proof from {@link proveScalar}. False if it is invalid or malformed. */
-export function verifyScalarProof(publicPoint: PointBytes, context: Uint8Array, proof: Uint8Array): boolean {
-  if (proof.length !== 2 * SCALAR_BYTES) return false;
+/** Verifies a proof from {@link proveScalar}. False if it is invalid, malformed or not of the expected kind. */
+export function verifyScalarProof(
+  publicPoint: PointBytes,
+  context: Uint8Array,
+  proof: Uint8Array,
+  isBlinded = false,
+): boolean {
+  if (proof.length !== (isBlinded ? 3 : 2) * SCALAR_BYTES) return false;
+  const scalarAt = (at: number) => parseScalar(proof.subarray(at * SCALAR_BYTES, (at + 1) * SCALAR_BYTES));
   try {
-    const c = parseScalar(proof.subarray(0, SCALAR_BYTES));
-    const s = parseScalar(proof.subarray(SCALAR_BYTES));
-    const commitment = addPoints(multiplyBase(s), multiplyPoint(subtractScalars(scalarFromNumber(0), c), publicPoint));
-    return equalBytes(challenge(publicPoint, commitment, context), c);
+    const c = scalarAt(0);
+    const responses = commitScalar(scalarAt(1), isBlinded ? scalarAt(2) : undefined);
+    const commitment = addPoints(responses, multiplyPoint(subtractScalars(scalarFromNumber(0), c), publicPoint));
+    return equalBytes(challenge(isBlinded, publicPoint, commitment, context), c);
   } catch (error) {
     if (error instanceof CryptoError && (error.code === 'SCALAR_INVALID' || error.code === 'POINT_IDENTITY'))
       return false;
@@ -55,6 +75,12 @@ export function verifyScalarProof(publicPoint: PointBytes, context: Uint8Array, 
 }
 
 /** Only the last input has variable length, so the encoding is unambiguous. */
-function challenge(publicPoint: PointBytes, commitment: PointBytes, context: Uint8Array): ScalarBytes {
-  return scalarFromWide(sha512(Uint8Array.of(tag.length), tag, publicPoint, commitment, context));
+function challenge(
+  isBlinded: boolean,
+  publicPoint: PointBytes,
+  commitment: PointBytes,
+  context: Uint8Array,
+): ScalarBytes {
+  const label = isBlinded ? blindedTag : tag;
+  return scalarFromWide(sha512(Uint8Array.of(label.length), label, publicPoint, commitment, context));
 }

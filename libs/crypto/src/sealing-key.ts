@@ -1,4 +1,4 @@
-/** Validation of X25519 public keys. */
+/** Validation of X25519 and X-Wing public keys. */
 import { requireLength } from './bytes.js';
 import { CryptoError } from './errors.js';
 
@@ -26,4 +26,25 @@ export function requireSealingKey(publicKey: Uint8Array): void {
   // X25519 ignores the highest bit.
   const u = publicKey.reduceRight((sum, byte) => (sum << 8n) | BigInt(byte), 0n) & (2n ** 255n - 1n);
   if (SMALL_ORDER.has(u)) throw new CryptoError('POINT_INVALID', 'sealing key must not be of small order');
+}
+
+/** An ML-KEM-768 encapsulation key, then an X25519 public key. */
+export const KEM_KEY_BYTES = 1216;
+const COEFFICIENT_BYTES = 1152;
+const MODULUS = 3329;
+
+/**
+ * Rejects an X-Wing key to which nobody could seal: by the modulus check of FIPS 203 §7.2, or for its X25519 half.
+ *
+ * @throws CryptoError BYTES_MALFORMED, POINT_INVALID
+ */
+export function requireKemKey(publicKey: Uint8Array): void {
+  requireLength(publicKey, KEM_KEY_BYTES, 'x-wing key');
+  const view = new DataView(publicKey.buffer, publicKey.byteOffset);
+  // Three bytes hold two coefficients.
+  for (let at = 0; at < COEFFICIENT_BYTES; at += 3) {
+    if ((view.getUint16(at, true) & 0xfff) >= MODULUS || view.getUint16(at + 1, true) >> 4 >= MODULUS)
+      throw new CryptoError('BYTES_MALFORMED', 'coefficients of an x-wing key must be reduced');
+  }
+  requireSealingKey(publicKey.subarray(-KEY_BYTES));
 }

@@ -55,7 +55,7 @@ function wardkeep(seed: Uint8Array): Library {
   const pair = sealingKeyPairFromSeed(seed);
   const aad = new Uint8Array();
   return {
-    name: '@wardkeep/crypto (@hpke/core)',
+    name: '@wardkeep/crypto (hpke + libsodium)',
     seal: (plaintext) => hpkeSeal(pair.publicKey, info, aad, plaintext),
     open: (sealed) => hpkeOpen(pair, info, aad, sealed),
   };

@@ -33,6 +33,7 @@ export const curve25519: Curve25519 = Object.freeze({
   addPoints: (a: Uint8Array, b: Uint8Array) => Point.fromBytes(a).add(Point.fromBytes(b)).toBytes() as Bytes,
   subtractPoints: (a: Uint8Array, b: Uint8Array) => Point.fromBytes(a).subtract(Point.fromBytes(b)).toBytes() as Bytes,
   x25519PublicKey: (seed: Uint8Array) => x25519.getPublicKey(seed) as Bytes,
+  x25519: (seed: Uint8Array, publicKey: Uint8Array) => x25519.getSharedSecret(seed, publicKey) as Bytes,
 });
 
 /** The library refuses to multiply by zero. */

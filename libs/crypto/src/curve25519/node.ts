@@ -22,6 +22,7 @@ export const curve25519: Curve25519 = Object.freeze({
   addPoints: (a: Uint8Array, b: Uint8Array) => own(sodium.crypto_core_ristretto255_add(a, b)),
   subtractPoints: (a: Uint8Array, b: Uint8Array) => own(sodium.crypto_core_ristretto255_sub(a, b)),
   x25519PublicKey: (seed: Uint8Array) => own(sodium.crypto_scalarmult_base(seed)),
+  x25519: (seed: Uint8Array, publicKey: Uint8Array) => own(sodium.crypto_scalarmult(seed, publicKey)),
 });
 
 /** A safe cast: the wrappers copy every result out of WebAssembly memory. */

@@ -24,4 +24,6 @@ export interface Curve25519 {
   addPoints(a: Uint8Array, b: Uint8Array): Bytes;
   /** @returns the X25519 public key of a private key, which is clamped first */
   x25519PublicKey(seed: Uint8Array): Bytes;
+  /** @returns the shared secret with a public key that is not of small order */
+  x25519(seed: Uint8Array, publicKey: Uint8Array): Bytes;
 }
