@@ -1033,3 +1033,8 @@ export {
   type SubmitStatementsRequest,
 } from './api/public.js';
 export { PUBLIC_ROUTES } from './api/public-routes.js';
+
+// Suite 2.
+export { buildKemOffer, type KemOffer } from './claims/session-kem.js';
+export { kemDigestsOf, withKemKeys, type KemKeys } from './membership/kem-keys.js';
+export { suiteOf, type Suite } from './membership/suite.js';

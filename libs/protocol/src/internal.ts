@@ -155,4 +155,17 @@ export {
 } from './reshare/consent.js';
 export { indexNewcomers, successorDecision, successorEpochs, type SuccessorEpochs } from './reshare/successor-rules.js';
 export { findCarriedPolicy, fitToGuardians } from './backups/carried-policy.js';
-export { cardVersionOf, findKemDigest, suiteOf, type Suite } from './membership/suite.js';
+export { cardVersionOf, findKemDigest } from './membership/suite.js';
+export {
+  byKemDigest,
+  getKemKeys,
+  kemDigestOf,
+  kemKeys,
+  kemKeysRequest,
+  kemKeysResponse,
+} from './membership/kem-keys.js';
+export { requestNonce, sessionKemKeyPair, verifyKemOffer } from './claims/session-kem.js';
+export { hasClassicalPlan } from './backups/plan.js';
+export { readHeldParts } from './encryption/at-rest.js';
+export type { OpeningKeys } from './encryption/hpke-seal.js';
+export { wipeParts } from './encryption/parcel.js';

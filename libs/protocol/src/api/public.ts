@@ -1,5 +1,6 @@
 /** Request and response schemas of the public API, which clients use. */
 import * as z from 'zod';
+import { kemOffer } from '../claims/session-kem.js';
 import { LIMITS } from '../limits.js';
 import { inviteUse } from '../membership/invite/invite-use.js';
 import { membershipRecord } from '../membership/verify-membership.js';
@@ -18,8 +19,8 @@ import {
 } from '../statements/fields.js';
 import { claimedBackup, claimedWill, unavailableBackup } from './claimed-items.js';
 
-/** A message sealed by HPKE, base64url. */
-export const sealedField = base64urlUpTo(4096);
+/** A message sealed by HPKE, base64url. X-Wing adds 1,088 bytes more than X25519. */
+export const sealedField = base64urlUpTo(4096 + 1088);
 
 /** GET /v1/federation */
 export const federationResponse = z.object({
@@ -79,7 +80,11 @@ const MAIL_CODE_RESULTS = ['sent', 'off', 'too-many', 'refused'] as const;
 export type MailCodeResult = (typeof MAIL_CODE_RESULTS)[number];
 
 /** POST /v1/owner/check-up */
-export const checkUpBody = z.strictObject({ request: envelopeTextField });
+export const checkUpBody = z.strictObject({
+  request: envelopeTextField,
+  /** Asks for suite 2 versions too, which released clients cannot parse. */
+  withSuite2: z.literal(true).optional(),
+});
 export const checkUpResponse = z.object({
   health: envelopeTextField,
   /** Manifests, epoch parts and standing policies of the owner's backups. */
@@ -212,7 +217,7 @@ const heirsBackup = z.object({
 export type HeirsBackup = z.infer<typeof heirsBackup>;
 
 /** POST /v1/claims/query: body is a `claim-query`. Backups are listed only after certificate and delay. */
-export const claimQueryBody = z.strictObject({ query: envelopeTextField });
+export const claimQueryBody = z.strictObject({ query: envelopeTextField, kem: kemOffer.optional() });
 export const CLAIM_STATUSES = ['open', 'approved', 'released', 'rejected', 'vetoed', 'withdrawn', 'expired'] as const;
 export const claimQueryResponse = z.object({
   status: z.enum(CLAIM_STATUSES),
@@ -235,7 +240,7 @@ export const claimQueryResponse = z.object({
   /** End of the delay by this node's clock; null before the certificate. */
   delayEndsAt: timestampField.nullable(),
   backups: z.array(claimedBackup).max(LIMITS.backupsPerClaim),
-  /** Backups that this claim cannot open, if any. `reason` is `deleted`, `left-behind`, `damaged`, `expired` or `after-release`. */
+  /** Backups that this claim cannot open, if any. `reason` is `deleted`, `left-behind`, `damaged`, `expired`, `after-release` or `upgrade`. */
   unavailable: z.array(unavailableBackup).max(LIMITS.backupsPerClaim).optional(),
   /** The wills that an approved recovery can take over. Absent from releases that take over none. */
   wills: z.array(claimedWill).max(LIMITS.backupsPerClaim).optional(),
@@ -271,6 +276,7 @@ export const releaseBody = z.strictObject({
   request: envelopeTextField,
   /** Whether to append the payload C as raw bytes. One node's copy is enough. */
   withPayload: z.boolean(),
+  kem: kemOffer.optional(),
 });
 export const releaseResponse = z.object({
   release: envelopeTextField,

@@ -2,6 +2,7 @@
 import { hkdfSha512, SecretBytes, utf8, type Rng, type SigningKey } from '@wardkeep/crypto/internal';
 import type { ClaimParcel } from '../encryption/attached-parcels.js';
 import type { Membership } from '../membership/membership.js';
+import type { Suite } from '../membership/suite.js';
 import type { InheritancePolicy } from '../statements/backups.js';
 import { commonFields, signStatement, type ParsedStatement } from '../statements/envelope.js';
 import { publicKeyText, type BackupId } from '../statements/fields.js';
@@ -38,6 +39,8 @@ interface PolicyInput {
   readonly membership: Membership;
   readonly ownerKey: SigningKey;
   readonly backupId: BackupId;
+  /** The backup's suite, which selects the plan key. Defaults to suite 1. */
+  readonly suite?: Suite;
   readonly policy: PolicyToSign;
   /** Milliseconds since 1970. */
   readonly issuedAt: number;
@@ -55,7 +58,7 @@ export async function buildPolicy(input: PolicyInput, rng: Rng): Promise<BuiltPo
   const { number, paths, plan } = input.policy;
   const { current: config } = membership;
   const key = publicKeyText(ownerKey);
-  const planKey = planKeyOf(ownerKey, backupId);
+  const planKey = planKeyOf(ownerKey, backupId, input.suite);
   const context = { config, backupId, number, ownerKey: key };
   const sealed =
     plan === undefined
@@ -83,9 +86,11 @@ export async function buildPolicy(input: PolicyInput, rng: Rng): Promise<BuiltPo
  *
  * @returns 32 bytes; the caller wipes them
  */
-export function planKeyOf(ownerKey: SigningKey, backupId: string): SecretBytes {
+export function planKeyOf(ownerKey: SigningKey, backupId: string, suite: Suite = 'wardkeep-1'): SecretBytes {
   const seed = ownerKey.seed();
-  const key = hkdfSha512(seed.reveal(), utf8(backupId), utf8('wardkeep/1/plan-key'), 32);
+  // The plan key. Suite 2 has its own, because a quantum computer can read the one in a suite 1 bundle.
+  const label = suite === 'wardkeep-2' ? 'wardkeep/2/plan-key' : 'wardkeep/1/plan-key';
+  const key = hkdfSha512(seed.reveal(), utf8(backupId), utf8(label), 32);
   seed.wipe();
   return SecretBytes.from(key);
 }

@@ -29,7 +29,7 @@ export interface ProofContext {
   readonly index: number;
 }
 
-/** Proves possession of kᵢ and sᵢ by Schnorr proofs against the commitments, and reports the shard's digest. */
+/** Proves possession of kᵢ and sᵢ (and bᵢ, in suite 2) against the commitments, and reports the shard's digest. */
 export function proveHeld(context: ProofContext, held: HeldParts, epochPart: VerifiedEpochPart, rng: Rng): HeldPath {
   const { path, index } = context;
   const commitments = epochPart.paths.get(path);
@@ -39,7 +39,9 @@ export function proveHeld(context: ProofContext, held: HeldParts, epochPart: Ver
     path,
     shardDigest: encodeBase64url(sha256(held.shard.reveal())),
     oprfProof: encodeBase64url(proveScalar(held.oprfPart, commitmentAt(commitments.oprf, index), bound, rng)),
-    releaseProof: encodeBase64url(proveScalar(held.releasePart, commitmentAt(commitments.release, index), bound, rng)),
+    releaseProof: encodeBase64url(
+      proveScalar(held.releasePart, commitmentAt(commitments.release, index), bound, rng, held.blindingPart),
+    ),
   };
 }
 
@@ -58,7 +60,12 @@ export function isHeld(context: ProofContext, claimed: HeldPath, epochPart: Veri
   const bound = bytesOf(context);
   return (
     verifyScalarProof(commitmentAt(commitments.oprf, index), bound, decodeBase64url(claimed.oprfProof)) &&
-    verifyScalarProof(commitmentAt(commitments.release, index), bound, decodeBase64url(claimed.releaseProof))
+    verifyScalarProof(
+      commitmentAt(commitments.release, index),
+      bound,
+      decodeBase64url(claimed.releaseProof),
+      commitments.isBlinded,
+    )
   );
 }
 

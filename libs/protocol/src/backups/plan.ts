@@ -13,10 +13,10 @@ import {
   unpadBlock,
   utf8,
   type Rng,
-  type SealingKeyPair,
+  X_WING_KEM,
 } from '@wardkeep/crypto/internal';
-import { sealToEach, type NamedParcels } from '../encryption/attached-parcels.js';
-import { openSealed, sealTo, type SealContext } from '../encryption/hpke-seal.js';
+import { sealToEach, type NamedParcels, type ClaimParcel } from '../encryption/attached-parcels.js';
+import { openSealed, sealTo, type SealContext, type OpeningKeys } from '../encryption/hpke-seal.js';
 import { typedIdentity, typedText } from '../encryption/identity/typed-identity.js';
 import { ProtocolError } from '../errors.js';
 import { LIMITS } from '../limits.js';
@@ -124,6 +124,10 @@ export async function sealPlan(
   return { plan: { content: encodeBase64url(content), keyForOwner }, parcels, parcelDigests };
 }
 
+/** Whether a plan's content key is sealed to any guardian with X25519 alone. The key is so short that the length tells. */
+export const hasClassicalPlan = (parcels: readonly ClaimParcel[]): boolean =>
+  parcels.some(({ sealed }) => decodeBase64url(sealed).length < X_WING_KEM.encBytes);
+
 /**
  * Opens the content key that the owner sealed to a guardian.
  *
@@ -135,7 +139,7 @@ export async function sealPlan(
 export async function openPlanKey(
   policy: Body<'policy'>,
   recipient: string,
-  keyPair: SealingKeyPair,
+  keyPair: OpeningKeys,
   sealed: string | undefined,
 ): Promise<SecretBytes | null> {
   if (sealed === undefined) return null;
@@ -157,11 +161,10 @@ export function copyPlanKey(policy: ParsedStatement<'policy'>, recipient: string
 /** Opens a copy from {@link copyPlanKey}. The copy is unauthenticated, so this is null unless it opens the plan. */
 export function openPlanKeyCopy(
   policy: ParsedStatement<'policy'>,
-  keyPair: SealingKeyPair,
+  keyPair: OpeningKeys,
   sealed: string,
 ): Promise<SecretBytes | null> {
-  const context = copyContext(policy, encodeBase64url(keyPair.publicKey));
-  return openKey(policy.body, () => openSealed(context, keyPair, sealed));
+  return openKey(policy.body, () => openSealed(copyContext(policy, ''), [keyPair].flat(), sealed));
 }
 
 /** Decrypts an untrusted plan with its content key; null if it is absent or malformed, or the key is wrong. */

@@ -25,7 +25,9 @@ import {
 } from '../encryption/seal-path.js';
 import { ProtocolError } from '../errors.js';
 import type { Guardian } from '../membership/config.js';
+import { recipientKeyOf } from '../membership/kem-keys.js';
 import type { Membership } from '../membership/membership.js';
+import type { Suite } from '../membership/suite.js';
 import type { BackupOrigin, ManifestHeader } from '../statements/backups.js';
 import { commonFields, signStatement, type ParsedStatement } from '../statements/envelope.js';
 import { pathEntries, perPathOf, publicKeyText, type Path } from '../statements/fields.js';
@@ -34,7 +36,7 @@ import { backupIdOf } from './backup-id.js';
 import { buildPolicy, DEFAULT_INHERITANCE, planKeyOf, type PolicyToSign } from './build-policy.js';
 
 export interface BackupToSeal {
-  /** Supplies the current guardians and policies. */
+  /** Supplies the current guardians and policies. The backup has suite 2 if they have their keys from `withKemKeys`. */
   readonly membership: Membership;
   readonly ownerKey: SigningKey;
   /** The same in every version. Use `newOrigin` for a new backup. */
@@ -83,6 +85,7 @@ export async function sealBackupWithClaimKey(
   rng: Rng,
 ): Promise<{ readonly sealed: SealedBackup; readonly claimKey: SigningKey | null }> {
   const { current: config } = input.membership;
+  const suite = suiteToSeal(input.membership);
   const asked = pathEntries(input.paths);
   if (asked.length === 0) throw new ProtocolError('MANIFEST_INVALID', 'a backup must have at least one path');
   requireDistinctMemorables(asked.map(([, path]) => path.memorable));
@@ -91,7 +94,7 @@ export async function sealBackupWithClaimKey(
   const dek = SecretBytes.random(rng, KEY_BYTES);
   const nonce = rng.bytes(NONCE_BYTES);
   // Argon2id runs off this thread, while the secret sharing runs on it.
-  const preparing = Promise.all(asked.map(async ([path, wanted]) => preparePath(path, wanted, config, rng)));
+  const preparing = Promise.all(asked.map(async ([path, wanted]) => preparePath(path, wanted, config, rng, suite)));
   const [prepared, lookupId] = await Promise.all([preparing, input.lookupId]);
   const locked = prepared.map((path) => lockPath(path));
   const header = headerOf(input, lookupId, nonce, locked);
@@ -103,13 +106,16 @@ export async function sealBackupWithClaimKey(
   const manifest = signManifest(input, header, split, payload);
   const epochPart = signEpochPart(input, manifest, split);
   const [{ policy, parcels: policyParcels }, parcels] = await Promise.all([
-    buildPolicy({ ...input, backupId: header.backupId, policy: policyWithAllPaths(input) }, rng),
+    buildPolicy({ ...input, suite, backupId: header.backupId, policy: policyWithAllPaths(input) }, rng),
     Promise.all(config.guardians.map((guardian) => parcelFor(guardian, input, manifest, { lookupId, nonce }, split))),
   ]);
   for (const path of split) path.wipe();
   const sealed = { manifest, epochPart, policy, policyParcels, parcels: new Map(parcels), payload };
   return { sealed, claimKey: locked.find(({ path }) => path === 'recovery')?.claimKey ?? null };
 }
+
+const suiteToSeal = ({ current }: Membership): Suite =>
+  current.guardians.every(({ kemKey }) => kemKey !== undefined) ? 'wardkeep-2' : 'wardkeep-1';
 
 function headerOf(
   input: BackupToSeal,
@@ -118,7 +124,7 @@ function headerOf(
   paths: readonly LockedPath[],
 ): ManifestHeader {
   return {
-    suite: 'wardkeep-1',
+    suite: suiteToSeal(input.membership),
     backupId: backupIdOf(input.origin),
     origin: input.origin,
     backupVersion: input.backupVersion,
@@ -139,7 +145,7 @@ function paddedBundle({ ownerKey, origin, paths, secrets, label, issuedAt, membe
       `the secrets have ${size} bytes; a single secret may have ${maxSecretBytes(maxBytes)}, and several a little less together`,
     );
   if (size > maxBytes) throw tooLarge();
-  const planKey = planKeyOf(ownerKey, backupIdOf(origin));
+  const planKey = planKeyOf(ownerKey, backupIdOf(origin), suiteToSeal(membership));
   const { inheritance } = paths;
   const executorPhrase = inheritance?.unlock === 'phrase' ? inheritance.memorable : null;
   const bundle = encodeBundle({ secrets, label, planKey, executorPhrase, createdAt: issuedAt });
@@ -197,18 +203,19 @@ function policyWithAllPaths({ paths, policy }: BackupToSeal): PolicyToSign {
 }
 
 async function parcelFor(
-  { index, sealingKey }: Guardian,
+  guardian: Guardian,
   input: BackupToSeal,
   manifest: ParsedStatement<'manifest'>,
   identity: { readonly lookupId: LookupId; readonly nonce: Uint8Array },
   paths: readonly SplitPath[],
 ): Promise<readonly [number, string]> {
   const { federationId, epoch } = input.membership.current;
+  const { index } = guardian;
   const context = {
     federationId,
     epoch,
     sender: publicKeyText(input.ownerKey),
-    recipient: sealingKey,
+    recipient: recipientKeyOf(guardian),
     subject: manifest.id,
   };
   const held = paths.map(({ path, partsOf }): readonly [Path, HeldParts] => [path, partsOf(index)]);

@@ -9,6 +9,7 @@ import { getGuardian } from '../membership/config.js';
 import type { Membership } from '../membership/membership.js';
 import type { ParsedStatement } from '../statements/envelope.js';
 import type { Path } from '../statements/fields.js';
+import { hasClassicalPlan } from './plan.js';
 import { verifyEpochPart, type PathCommitments, type VerifiedEpochPart } from './verify-epoch-part.js';
 import { verifyManifest, type VerifiedManifest } from './verify-manifest.js';
 import { verifyPolicy, type VerifiedPolicy } from './verify-policy.js';
@@ -30,6 +31,8 @@ export interface EnrollingGuardian {
   readonly membership: Membership;
   readonly index: number;
   readonly sealingKey: SealingKeyPair;
+  /** Its X-Wing key pair, without which it accepts no suite 2 backup. */
+  readonly kemKey?: SealingKeyPair | undefined;
 }
 
 declare const verified: unique symbol;
@@ -77,6 +80,8 @@ export async function verifyEnrolment(
   const epochPart = verifyEpochPart(request.epochPart, manifest, membership);
   membership.requireCurrent(epochPart.configId);
   const policy = verifyPolicy(request.policy, request.policyParcels, membership, header);
+  if (header.suite === 'wardkeep-2' && hasClassicalPlan(request.policyParcels))
+    throw new ProtocolError('POLICY_INVALID', 'the plan of a suite 2 backup must be sealed with X-Wing');
   requirePayload(payload, manifest.body.payload);
   const context = {
     federationId,
@@ -85,7 +90,8 @@ export async function verifyEnrolment(
     recipient: getGuardian(config, guardian.index).sealingKey,
     subject: manifest.id,
   };
-  const parcel = await openParcel(context, guardian.sealingKey, request.parcel);
+  const keys = header.suite === 'wardkeep-2' ? [guardian.kemKey ?? []].flat() : guardian.sealingKey;
+  const parcel = await openParcel(context, keys, request.parcel);
   requireParcel(parcel, manifest, epochPart.paths, guardian.index);
   return { manifest, epochPart, policy, parcel, payload } as unknown as VerifiedEnrolment;
 }
@@ -116,8 +122,8 @@ export function requireParcel(
 }
 
 /**
- * Verifies a guardian's shares of one path: the shard against its digest, and kᵢ and sᵢ against the Feldman
- * commitments.
+ * Verifies a guardian's shares of one path: the shard against its digest, and kᵢ and sᵢ against the
+ * commitments. bᵢ is required in suite 2, and forbidden in suite 1, whose clients would reject it.
  *
  * @throws ProtocolError SHARD_DIGEST_MISMATCH, COMMITMENT_MISMATCH
  */
@@ -129,8 +135,9 @@ export function requireParts(path: Path, held: HeldParts, commitments: PathCommi
     );
   }
   if (
+    (held.blindingPart !== undefined) !== (commitments.isBlinded ?? false) ||
     !verifyPart(held.oprfPart, index, commitments.oprf) ||
-    !verifyPart(held.releasePart, index, commitments.release)
+    !verifyPart(held.releasePart, index, commitments.release, held.blindingPart)
   ) {
     throw new ProtocolError('COMMITMENT_MISMATCH', `shares of path ${path} do not match the commitments`);
   }

@@ -16,6 +16,7 @@ import { ProtocolError } from '../errors.js';
 import { LIMITS } from '../limits.js';
 import type { SealedConfig } from '../membership/config.js';
 import type { Membership } from '../membership/membership.js';
+import { suiteOf } from '../membership/suite.js';
 import { epochPartFields, type PathHeader } from '../statements/backups.js';
 import { parseEnvelopeOf, type VerifiedStatement } from '../statements/envelope.js';
 import { digestField, pathEntries, samePaths, type Path, type StatementId } from '../statements/fields.js';
@@ -23,12 +24,14 @@ import { verifyParsed } from '../statements/verify.js';
 import type { VerifiedManifest } from './verify-manifest.js';
 import * as z from 'zod';
 
-/** One path's Feldman commitments and shard digests, checked against its header. */
+/** One path's commitments and shard digests, checked against its header. */
 export interface PathCommitments {
   /** t commitments to k. The first is the OPRF public key K. */
   readonly oprf: readonly PointBytes[];
   /** t commitments to s. The first is the release key S₀. */
   readonly release: readonly PointBytes[];
+  /** Set in suite 2, where `release` holds Pedersen commitments. */
+  readonly isBlinded?: true;
   /** SHA-256 of each guardian's shard, base64url, by index. */
   readonly shardDigests: ReadonlyMap<number, string>;
 }
@@ -104,8 +107,12 @@ export function verifyEpochPart(text: string, manifest: VerifiedManifest, member
     throw new ProtocolError('MANIFEST_INVALID', 'manifest and epoch part must name the same paths');
   }
   const { config } = membership.getConfig(part.configId);
+  const isBlinded = header.suite === 'wardkeep-2';
+  if (isBlinded && suiteOf(config) !== 'wardkeep-2')
+    throw new ProtocolError('MANIFEST_INVALID', 'a suite 2 backup needs a federation that uses suite 2');
   const paths = pathEntries(part.paths).map(([path, each]) => {
-    return [path, readCommitments(path, each, header.paths[path] as PathHeader, config)] as const;
+    const commitments = readCommitments(path, each, header.paths[path] as PathHeader, config);
+    return [path, { ...commitments, ...(isBlinded && { isBlinded }) }] as const;
   });
   const { id: configId, epoch } = config;
   return { id, text, statement, configId, epoch, paths: new Map(paths) } as unknown as VerifiedEpochPart;

@@ -8,9 +8,8 @@ import {
   unpadBlock,
   utf8,
   type Rng,
-  type SealingKeyPair,
 } from '@wardkeep/crypto/internal';
-import { openSealed, sealTo } from '../encryption/hpke-seal.js';
+import { openSealed, sealTo, type OpeningKeys } from '../encryption/hpke-seal.js';
 import { identityDigest, lookupId, type LookupId } from '../encryption/identity/lookup-id.js';
 import { isTruncationOf } from '../encryption/identity/mrz-name.js';
 import {
@@ -73,7 +72,7 @@ export async function sealClaimParcel(context: ClaimParcelContext, details: Clai
  */
 export async function openClaimParcel(
   context: ClaimParcelContext,
-  keyPair: SealingKeyPair,
+  keyPair: OpeningKeys,
   sealed: string,
 ): Promise<ClaimantDetails> {
   let content: unknown;

@@ -1,12 +1,12 @@
 /** The `evidence` statement, which lists a claim's documents, and their keys sealed to each guardian. */
-import { fromUtf8, utf8, type SealingKeyPair, type SigningKey } from '@wardkeep/crypto/internal';
+import { fromUtf8, utf8, type SigningKey } from '@wardkeep/crypto/internal';
 import {
   requireParcelForEach,
   sealToEach,
   verifyClaimParcels,
   type ClaimParcel,
 } from '../encryption/attached-parcels.js';
-import { openSealed, sealTo } from '../encryption/hpke-seal.js';
+import { openSealed, sealTo, type OpeningKeys } from '../encryption/hpke-seal.js';
 import { ProtocolError } from '../errors.js';
 import { LIMITS } from '../limits.js';
 import type { SealedConfig } from '../membership/config.js';
@@ -109,7 +109,7 @@ export function verifyEvidenceList(
  */
 export async function openEvidenceKeys(
   context: EvidenceKeysContext,
-  keyPair: SealingKeyPair,
+  keyPair: OpeningKeys,
   sealed: string,
 ): Promise<EvidenceKeyList> {
   let content: unknown;

@@ -21,7 +21,7 @@ import { openHeldParts } from '../encryption/at-rest.js';
 import type { BackupSecret } from '../encryption/bundle.js';
 import { encryptedKeyAad, payloadAad } from '../encryption/header.js';
 import { combineEncryptedKey } from '../encryption/open-backup.js';
-import type { HeldParts } from '../encryption/parcel.js';
+import { type HeldParts, wipeParts } from '../encryption/parcel.js';
 import { deriveKek, derivePathKeys } from '../encryption/path-keys.js';
 import { stretchMemorable, wipeStretched } from '../encryption/stretch.js';
 import { isProtocolError, ProtocolError } from '../errors.js';
@@ -104,12 +104,6 @@ export async function openEarlyVersion(
 }
 
 type IndexedParts = HeldParts & { readonly index: number };
-
-function wipeParts({ shard, oprfPart, releasePart }: HeldParts): void {
-  shard.wipe();
-  oprfPart.fill(0);
-  releasePart.fill(0);
-}
 
 /** @param valid - receives the parts that verify; the caller wipes them, also after an error */
 function collectParts(version: EarlyVersion, path: Path, valid: IndexedParts[]): void {

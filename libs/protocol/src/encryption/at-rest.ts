@@ -2,7 +2,15 @@
  * Keys and associated data for encryption at rest, in a guardian's database and share files. Nodes write this format,
  * and emergency recovery reads it without a node.
  */
-import { concatBytes, hkdfSha512, openAead, parseScalar, SecretBytes, utf8 } from '@wardkeep/crypto/internal';
+import {
+  concatBytes,
+  hkdfSha512,
+  openAead,
+  parseScalar,
+  SecretBytes,
+  utf8,
+  CryptoError,
+} from '@wardkeep/crypto/internal';
 import type { Path } from '../statements/fields.js';
 import type { HeldParts } from './parcel.js';
 
@@ -40,19 +48,53 @@ export const nodeKeyAad = ({ kind, epoch, generation }: NodeKeyName): Uint8Array
 export const atRestAad = (epoch: number | 'none', context: string): Uint8Array =>
   utf8(`wardkeep/1/at-rest/${String(epoch)}/${context}`);
 
-/** The at-rest context of the shares of one path. */
-export const partsContext = (manifestId: string, path: Path): string => `backup_parts/sealed/${manifestId}/${path}`;
+/** The at-rest context of the shares of one path. It authenticates their layout: with a blinding (suite 2), or without. */
+export const partsContext = (manifestId: string, path: Path, isBlinded = false): string =>
+  `backup_parts/sealed/${manifestId}/${path}${isBlinded ? '/blinded' : ''}`;
 
-/** Encodes shares for encryption as kᵢ (32) ‖ sᵢ (32) ‖ shard. The caller wipes the result. */
-export const encodeHeldParts = ({ oprfPart, releasePart, shard }: HeldParts): Uint8Array =>
-  concatBytes(oprfPart, releasePart, shard.reveal());
+/** Encodes shares for encryption as kᵢ (32) ‖ sᵢ (32) ‖ bᵢ (32, if any) ‖ shard. The caller wipes the result. */
+export const encodeHeldParts = ({ oprfPart, releasePart, blindingPart, shard }: HeldParts): Uint8Array =>
+  concatBytes(oprfPart, releasePart, blindingPart ?? new Uint8Array(), shard.reveal());
 
-/** @throws CryptoError SCALAR_INVALID */
-export const decodeHeldParts = (plain: Uint8Array): HeldParts => ({
-  oprfPart: parseScalar(plain.subarray(0, KEY_BYTES)),
-  releasePart: parseScalar(plain.subarray(KEY_BYTES, 2 * KEY_BYTES)),
-  shard: SecretBytes.from(plain.subarray(2 * KEY_BYTES)),
-});
+/**
+ * Decodes shares without a blinding.
+ *
+ * @throws CryptoError SCALAR_INVALID
+ */
+export const decodeHeldParts = (plain: Uint8Array): HeldParts => decodeParts(plain, false);
+
+function decodeParts(plain: Uint8Array, isBlinded: boolean): HeldParts {
+  const scalarAt = (at: number) => parseScalar(plain.subarray(at * KEY_BYTES, (at + 1) * KEY_BYTES));
+  return {
+    oprfPart: scalarAt(0),
+    releasePart: scalarAt(1),
+    ...(isBlinded && { blindingPart: scalarAt(2) }),
+    shard: SecretBytes.from(plain.subarray((isBlinded ? 3 : 2) * KEY_BYTES)),
+  };
+}
+
+/**
+ * Reads stored shares of either layout.
+ *
+ * @param decrypt - opens them under a context; its result is wiped
+ * @throws CryptoError AEAD_FAILED, SCALAR_INVALID
+ */
+export function readHeldParts(manifestId: string, path: Path, decrypt: (context: string) => Uint8Array): HeldParts {
+  const read = (isBlinded: boolean): HeldParts => {
+    const plain = decrypt(partsContext(manifestId, path, isBlinded));
+    try {
+      return decodeParts(plain, isBlinded);
+    } finally {
+      plain.fill(0);
+    }
+  };
+  try {
+    return read(true);
+  } catch (error) {
+    if (error instanceof CryptoError && error.code === 'AEAD_FAILED') return read(false);
+    throw error;
+  }
+}
 
 /**
  * Decrypts the shares of one path with a storage key.
@@ -64,10 +106,5 @@ export function openHeldParts(
   { epoch, manifestId, path }: { readonly epoch: number; readonly manifestId: string; readonly path: Path },
   sealed: Uint8Array,
 ): HeldParts {
-  const plain = openAead(storageKey, sealed, atRestAad(epoch, partsContext(manifestId, path)));
-  try {
-    return decodeHeldParts(plain);
-  } finally {
-    plain.fill(0);
-  }
+  return readHeldParts(manifestId, path, (context) => openAead(storageKey, sealed, atRestAad(epoch, context)));
 }

@@ -1,6 +1,7 @@
 /** Parcels attached to a statement, one sealed to each guardian. It signs only their digests, so they are erasable. */
 import { ProtocolError } from '../errors.js';
 import type { SealedConfig } from '../membership/config.js';
+import { recipientKeyOf } from '../membership/kem-keys.js';
 import type { VerifiedStatement } from '../statements/envelope.js';
 import type { Body } from '../statements/registry.js';
 import { sealedDigest } from './hpke-seal.js';
@@ -28,7 +29,7 @@ export async function sealToEach(
   sealFor: (recipient: string) => Promise<string>,
 ): Promise<NamedParcels> {
   const parcels = await Promise.all(
-    guardians.map(async ({ index, sealingKey }) => ({ index, sealed: await sealFor(sealingKey) })),
+    guardians.map(async (each) => ({ index: each.index, sealed: await sealFor(recipientKeyOf(each)) })),
   );
   return { parcels, parcelDigests: parcels.map(({ index, sealed }) => ({ index, digest: sealedDigest(sealed) })) };
 }

@@ -12,9 +12,12 @@ import {
   unpadPadme,
   utf8,
   type SealingKeyPair,
+  kemOf,
+  CryptoError,
 } from '@wardkeep/crypto/internal';
 
-const EPHEMERAL_BYTES = 32;
+/** A recipient's key pair, or all those to which a message may be sealed, the likeliest first. */
+export type OpeningKeys = SealingKeyPair | readonly SealingKeyPair[];
 
 /** The context of a sealed message. Every field goes into the HPKE `info`. */
 export interface SealContext {
@@ -24,7 +27,7 @@ export interface SealContext {
   readonly epoch: number;
   /** Key of the sender, base64url. */
   readonly sender: string;
-  /** Sealing key of the recipient, base64url. */
+  /** X25519 or X-Wing key of the recipient, base64url. */
   readonly recipient: string;
   /** Id of the statement that the message belongs to. */
   readonly subject: string;
@@ -40,19 +43,31 @@ export interface SealContext {
  */
 export async function sealTo(context: SealContext, plaintext: Uint8Array, seed?: Uint8Array): Promise<string> {
   const [info, padded] = [infoOf(context), padPadme(plaintext)];
+  const recipient = decodeBase64url(context.recipient);
   // Derive from the plaintext too: two plaintexts under one ephemeral key would leak both.
-  const ephemeral = seed && hkdfSha512(seed, sha256(padded), info, EPHEMERAL_BYTES);
-  const sealed = await hpkeSeal(decodeBase64url(context.recipient), info, new Uint8Array(), padded, ephemeral);
+  const ephemeral = seed && hkdfSha512(seed, sha256(padded), info, kemOf(recipient).randomBytes);
+  const sealed = await hpkeSeal(recipient, info, new Uint8Array(), padded, ephemeral);
   return encodeBase64url(sealed);
 }
 
 /**
- * Decrypts the output of {@link sealTo}.
+ * Decrypts the output of {@link sealTo}. Given several key pairs, it tries each as the context's recipient.
  *
  * @throws CryptoError HPKE_FAILED if the key, the context or the bytes differ
  */
-export async function openSealed(context: SealContext, keyPair: SealingKeyPair, sealed: string): Promise<Uint8Array> {
-  return unpadPadme(await hpkeOpen(keyPair, infoOf(context), new Uint8Array(), decodeBase64url(sealed)));
+export async function openSealed(context: SealContext, keys: OpeningKeys, sealed: string): Promise<Uint8Array> {
+  if ('publicKey' in keys)
+    return unpadPadme(await hpkeOpen(keys, infoOf(context), new Uint8Array(), decodeBase64url(sealed)));
+  let cause: unknown;
+  for (const keyPair of keys) {
+    try {
+      return await openSealed({ ...context, recipient: encodeBase64url(keyPair.publicKey) }, keyPair, sealed);
+    } catch (error) {
+      if (!(error instanceof CryptoError) || error.code !== 'HPKE_FAILED') throw error;
+      cause = error;
+    }
+  }
+  throw new CryptoError('HPKE_FAILED', 'sealed bytes open under none of the keys', { cause });
 }
 
 /** SHA-256 of a sealed message, base64url. */

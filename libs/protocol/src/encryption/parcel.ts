@@ -7,7 +7,8 @@ import {
   SecretBytes,
   utf8,
   type ScalarBytes,
-  type SealingKeyPair,
+  combineParts,
+  type ScalarSharing,
 } from '@wardkeep/crypto/internal';
 import { ProtocolError } from '../errors.js';
 import {
@@ -20,7 +21,7 @@ import {
   scalarField,
   type Path,
 } from '../statements/fields.js';
-import { openSealed, sealTo, type SealContext } from './hpke-seal.js';
+import { openSealed, sealTo, type SealContext, type OpeningKeys } from './hpke-seal.js';
 import { parseLookupId, type LookupId } from './identity/lookup-id.js';
 import * as z from 'zod';
 
@@ -37,6 +38,33 @@ export interface HeldParts {
   readonly oprfPart: ScalarBytes;
   /** sᵢ, the share of the release secret. */
   readonly releasePart: ScalarBytes;
+  /** bᵢ, the share of the blinding in the commitments to s. Only suite 2 has it. */
+  readonly blindingPart?: ScalarBytes;
+}
+
+export function wipeParts({ shard, oprfPart, releasePart, blindingPart }: HeldParts): void {
+  shard.wipe();
+  for (const part of [oprfPart, releasePart, blindingPart]) part?.fill(0);
+}
+
+/** One holder's part of a sharing of s, with its blinding if there is one. */
+export function releasePartsAt(
+  { parts, blindingParts }: ScalarSharing,
+  index: number,
+): Pick<HeldParts, 'releasePart' | 'blindingPart'> {
+  const blindingPart = blindingParts?.get(index);
+  return { releasePart: parts.get(index) as ScalarBytes, ...(blindingPart && { blindingPart }) };
+}
+
+/** Interpolates verified parts of s, and of the blinding if they have one. */
+export function combineReleaseParts(
+  held: readonly ({ readonly index: number } & Pick<HeldParts, 'releasePart' | 'blindingPart'>)[],
+): Pick<HeldParts, 'releasePart' | 'blindingPart'> {
+  const blindings = held.flatMap(({ index, blindingPart }) => (blindingPart ? [{ index, part: blindingPart }] : []));
+  return {
+    releasePart: combineParts(held.map(({ index, releasePart }) => ({ index, part: releasePart }))),
+    ...(blindings.length > 0 && { blindingPart: combineParts(blindings) }),
+  };
 }
 
 /** A "parcel" is a message encrypted to one guardian with HPKE. This is the plaintext of an enrolment parcel. */
@@ -51,18 +79,21 @@ export interface Parcel {
 export const parcelFields = z.strictObject({
   lookupId: base64urlOf(32),
   nonce: nonceField,
-  paths: perPath(z.strictObject({ shard: base64urlUpTo(SHARD_MAXIMUM), k: scalarField, s: scalarField })),
+  paths: perPath(
+    z.strictObject({ shard: base64urlUpTo(SHARD_MAXIMUM), k: scalarField, s: scalarField, b: scalarField.optional() }),
+  ),
 });
 
 type ParcelFields = z.infer<typeof parcelFields>;
 
 /** Converts a parcel to its JSON form. The result is secret. */
 export function toParcelFields({ lookupId, nonce, paths }: Parcel): ParcelFields {
-  const held = [...paths].map(([path, { shard, oprfPart, releasePart }]) => {
+  const held = [...paths].map(([path, { shard, oprfPart, releasePart, blindingPart }]) => {
     const parts = {
       shard: encodeBase64url(shard.reveal()),
       k: encodeBase64url(oprfPart),
       s: encodeBase64url(releasePart),
+      ...(blindingPart && { b: encodeBase64url(blindingPart) }),
     };
     return [path, parts] as const;
   });
@@ -71,11 +102,12 @@ export function toParcelFields({ lookupId, nonce, paths }: Parcel): ParcelFields
 
 /** @throws CryptoError SCALAR_INVALID */
 export function fromParcelFields(fields: ParcelFields): Parcel {
-  const paths = pathEntries(fields.paths).map(([path, { shard, k, s }]) => {
+  const paths = pathEntries(fields.paths).map(([path, { shard, k, s, b }]) => {
     const held: HeldParts = {
       shard: SecretBytes.from(decodeBase64url(shard)),
       oprfPart: parseScalar(decodeBase64url(k)),
       releasePart: parseScalar(decodeBase64url(s)),
+      ...(b !== undefined && { blindingPart: parseScalar(decodeBase64url(b)) }),
     };
     return [path, held] as const;
   });
@@ -104,7 +136,7 @@ export async function sealParcel(context: ParcelContext, parcel: Parcel): Promis
  *
  * @throws ProtocolError PARCEL_UNREADABLE if decryption fails; PARTS_INVALID if the plaintext is malformed
  */
-export async function openParcel(context: ParcelContext, keyPair: SealingKeyPair, sealed: string): Promise<Parcel> {
+export async function openParcel(context: ParcelContext, keyPair: OpeningKeys, sealed: string): Promise<Parcel> {
   let plaintext: Uint8Array;
   try {
     plaintext = await openSealed({ ...context, type: 'parcel' }, keyPair, sealed);

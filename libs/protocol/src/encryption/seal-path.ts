@@ -1,4 +1,4 @@
-/** Encrypts one path: shares k and s with Feldman VSS, derives the keys and splits E (docs/protocol/encryption.md). */
+/** Encrypts one path: shares k and s verifiably, derives the keys and splits E (docs/protocol/encryption.md). */
 import {
   encodeBase64url,
   evaluateWhole,
@@ -15,11 +15,12 @@ import {
 import { ProtocolError } from '../errors.js';
 import { LIMITS } from '../limits.js';
 import type { SealedConfig } from '../membership/config.js';
+import type { Suite } from '../membership/suite.js';
 import type { PathHeader } from '../statements/backups.js';
 import { publicKeyText, type Path } from '../statements/fields.js';
 import type { Body } from '../statements/registry.js';
 import { encryptedKeyAad } from './header.js';
-import type { HeldParts } from './parcel.js';
+import { type HeldParts, releasePartsAt, wipeParts } from './parcel.js';
 import { deriveKek, derivePathKeys, type PathKeys } from './path-keys.js';
 import { PATH_KDF, stretchMemorable, wipeStretched, type StretchedMemorable } from './stretch.js';
 
@@ -67,12 +68,13 @@ export interface SplitPath {
   readonly wipe: () => void;
 }
 
-/** Starts Argon2id, and meanwhile generates k and s and shares them t-of-n with Feldman VSS. */
+/** Starts Argon2id, and meanwhile generates k and s and shares them t-of-n. Suite 2 blinds the commitments to s. */
 export async function preparePath(
   path: Path,
   wanted: PathToSeal,
   config: SealedConfig,
   rng: Rng,
+  suite: Suite = 'wardkeep-1',
 ): Promise<PreparedPath> {
   const salt = new Uint8Array(wanted.salt ?? rng.bytes(SALT_BYTES));
   const stretching = stretchMemorable(wanted.memorable, salt);
@@ -81,7 +83,9 @@ export async function preparePath(
   const oprfKey = randomScalar(rng);
   const releaseSecret = randomScalar(rng);
   const oprf = shareScalar(oprfKey, recoverThreshold, indexes, rng);
-  const release = shareScalar(releaseSecret, recoverThreshold, indexes, rng);
+  const blinding = suite === 'wardkeep-2' ? { secret: randomScalar(rng), rng } : undefined;
+  const release = shareScalar(releaseSecret, recoverThreshold, indexes, rng, blinding);
+  blinding?.secret.fill(0);
   return { path, wanted, salt, oprfKey, releaseSecret, oprf, release, stretched: await stretching };
 }
 
@@ -137,22 +141,17 @@ export async function splitKey(
     partsOf: (index) => held.get(index) ?? missing(index),
     wipe: () => {
       manifestKey.wipe();
-      for (const { shard, oprfPart, releasePart } of held.values()) {
-        shard.wipe();
-        oprfPart.fill(0);
-        releasePart.fill(0);
-      }
+      for (const parts of held.values()) wipeParts(parts);
     },
   };
 }
 
 function partsAt(index: number, shard: Uint8Array | undefined, oprf: ScalarSharing, release: ScalarSharing): HeldParts {
   const oprfPart = oprf.parts.get(index);
-  const releasePart = release.parts.get(index);
-  if (shard === undefined || oprfPart === undefined || releasePart === undefined) return missing(index);
+  if (shard === undefined || oprfPart === undefined) return missing(index);
   const secret = SecretBytes.from(shard);
   shard.fill(0);
-  return { shard: secret, oprfPart, releasePart };
+  return { shard: secret, oprfPart, ...releasePartsAt(release, index) };
 }
 
 function missing(index: number): never {

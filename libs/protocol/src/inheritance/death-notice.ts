@@ -1,7 +1,8 @@
 /** Death notices: a guardian reports a death before any heir has opened a claim (docs/protocol/inheritance.md). */
-import type { Rng, SealingKeyPair } from '@wardkeep/crypto/internal';
+import type { Rng } from '@wardkeep/crypto/internal';
 import { openClaimParcel, sealPerson, type ClaimantDetails } from '../claims/claim-parcel.js';
 import { requireParcelForEach, verifyClaimParcels, type ClaimParcel } from '../encryption/attached-parcels.js';
+import type { OpeningKeys } from '../encryption/hpke-seal.js';
 import type { IdentityInput } from '../encryption/identity/normalize-identity.js';
 import { LIMITS } from '../limits.js';
 import { getGuardian, type SealedConfig } from '../membership/config.js';
@@ -61,7 +62,7 @@ export function verifyDeathNotice(
 export function openDeathNotice(
   { by, body }: GuardianStatement<'death-notice'>,
   config: SealedConfig,
-  own: { readonly index: number; readonly keyPair: SealingKeyPair; readonly sealed: string },
+  own: { readonly index: number; readonly keyPair: OpeningKeys; readonly sealed: string },
 ): Promise<ClaimantDetails> {
   const { federationId, epoch } = config;
   const { identityDigest } = body;

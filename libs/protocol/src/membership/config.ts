@@ -19,6 +19,8 @@ export interface Guardian {
   readonly signingKey: string;
   /** X25519 key, base64url. */
   readonly sealingKey: string;
+  /** X-Wing key, base64url. A config holds only its digest, so it is present only after `withKemKeys`. */
+  readonly kemKey?: string;
   readonly contact: string;
   readonly card: GuardianCard;
 }

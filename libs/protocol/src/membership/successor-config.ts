@@ -11,6 +11,7 @@ import {
 } from './config.js';
 import { parseGuardianIndex, type GuardianIndex } from './federation-size.js';
 import { Membership } from './membership.js';
+import { findKemDigest, suiteOf } from './suite.js';
 
 interface ReadSuccessor {
   /**
@@ -52,6 +53,10 @@ function readSuccessor(text: string, membership: Membership, { superseded = fals
   const known = superseded ? new Membership({ chain: membership.chain }) : membership;
   if (guardians.some(({ signingKey, sealingKey }) => known.hasKey(signingKey) || known.hasKey(sealingKey)))
     throw new ProtocolError('CONFIG_INVALID', 'keys of guardians must be new in every epoch');
+  if (suiteOf(before) === 'wardkeep-2' && suiteOf({ guardians }) !== 'wardkeep-2') {
+    const names = guardians.filter(({ card }) => findKemDigest(card) === null).map(({ name }) => name);
+    throw new ProtocolError('CONFIG_INVALID', `the federation uses suite 2: upgrade the node of ${names.join(', ')}`);
+  }
   const keysOf = (guardian: Guardian): readonly string[] =>
     membership.keysOf(before, guardian).slice(0, superseded ? undefined : 1);
   const signers = before.guardians.filter((guardian) => keysOf(guardian).some((key) => isSignedBy(statement, key)));

@@ -1,7 +1,8 @@
 /** Cipher suites, and the suite that a config's cards select (docs/protocol/suites.md). */
+import type { ManifestHeader } from '../statements/backups.js';
 import type { GuardianCard } from './card.js';
 
-export type Suite = 'wardkeep-1' | 'wardkeep-2';
+export type Suite = ManifestHeader['suite'];
 
 /** Released programs reject a new field in a card, so the digest follows its software version. */
 const KEM_DIGEST = /\+([\w-]{32})$/;

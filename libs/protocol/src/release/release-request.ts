@@ -1,5 +1,6 @@
 /** Release requests and owner key changes, which a claimant signs with both the session key and the claim key. */
-import { encodeBase64url, type Rng, type SigningKey } from '@wardkeep/crypto/internal';
+import type { Rng, SigningKey } from '@wardkeep/crypto/internal';
+import { requestNonce, type KemOffer } from '../claims/session-kem.js';
 import { ProtocolError } from '../errors.js';
 import type { SealedConfig } from '../membership/config.js';
 import { requireEpochStarted } from '../membership/guardian-statement.js';
@@ -27,6 +28,8 @@ interface ReleaseRequestFields {
   /** The attempt that produced the claim key. */
   readonly attempt: number;
   readonly guardianIndex: number;
+  /** The X-Wing key that is sent beside the request. Suite 2 shares are released only to one. */
+  readonly kem?: KemOffer | undefined;
 }
 
 /** The keys and subject that a claimant's statement must have. */
@@ -57,7 +60,7 @@ export function buildReleaseRequest(
   rng: Rng,
 ): ParsedStatement<'release-request'> {
   const { claimId, manifestId, path, attempt, guardianIndex } = wanted;
-  const body = { claimId, manifestId, path, attempt, guardianIndex, nonce: encodeBase64url(rng.bytes(32)) };
+  const body = { claimId, manifestId, path, attempt, guardianIndex, nonce: requestNonce(wanted.kem, rng) };
   return signStatement<'release-request'>(
     { type: 'release-request', ...commonFields(config, 'claimant', keys.session, now), ...body },
     keys.session,

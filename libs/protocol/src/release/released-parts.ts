@@ -1,12 +1,10 @@
 /** Seals guardians' shares to a claimant, and verifies and combines them on the claimant's device. */
 import {
-  combineParts,
   CryptoError,
   decodeBase64url,
   encodeBase64url,
   equalBytes,
   fromUtf8,
-  multiplyBase,
   parseScalar,
   sha256,
   utf8,
@@ -14,9 +12,10 @@ import {
   type PointBytes,
   type ScalarBytes,
   type SealingKeyPair,
-  type SecretBytes,
+  commitScalar,
 } from '@wardkeep/crypto/internal';
 import { openSealed, sealedDigest, sealTo, type SealContext } from '../encryption/hpke-seal.js';
+import { combineReleaseParts, type HeldParts } from '../encryption/parcel.js';
 import { ProtocolError } from '../errors.js';
 import type { FederationSize, GuardianIndex } from '../membership/federation-size.js';
 import { verifyGuardianStatement, type GuardianStatement } from '../membership/guardian-statement.js';
@@ -24,7 +23,7 @@ import type { Membership } from '../membership/membership.js';
 import { base64urlUpTo, scalarField, type Path } from '../statements/fields.js';
 import * as z from 'zod';
 
-const partsSchema = z.strictObject({ shard: base64urlUpTo(256), s: scalarField });
+const partsSchema = z.strictObject({ shard: base64urlUpTo(256), s: scalarField, b: scalarField.optional() });
 
 /** The context that released shares are bound to. */
 interface ReleaseContext {
@@ -32,18 +31,19 @@ interface ReleaseContext {
   readonly epoch: number;
   /** Signing key of the guardian, base64url. */
   readonly guardianKey: string;
-  /** The claim's X25519 session key, base64url. */
+  /** The request's X-Wing key, or else the claim's X25519 session key, base64url. */
   readonly recipient: string;
   /** Id of the release request. */
   readonly requestId: string;
 }
 
 /** Seals a guardian's shard and share of s to a claim's session key, in base64url. kᵢ is never released. */
-export async function sealReleasedParts(
-  context: ReleaseContext,
-  parts: { readonly shard: SecretBytes; readonly releasePart: ScalarBytes },
-): Promise<string> {
-  const content = { shard: encodeBase64url(parts.shard.reveal()), s: encodeBase64url(parts.releasePart) };
+export async function sealReleasedParts(context: ReleaseContext, parts: Omit<HeldParts, 'oprfPart'>): Promise<string> {
+  const content = {
+    shard: encodeBase64url(parts.shard.reveal()),
+    s: encodeBase64url(parts.releasePart),
+    ...(parts.blindingPart && { b: encodeBase64url(parts.blindingPart) }),
+  };
   const plaintext = utf8(JSON.stringify(content));
   try {
     return await sealTo(sealContext(context), plaintext);
@@ -61,8 +61,10 @@ export interface ExpectedRelease {
   readonly requestId: string;
   /** Digest of this guardian's shard, from the epoch part, base64url. */
   readonly shardDigest: string;
-  /** The Feldman commitments to s for this path and epoch. */
+  /** The commitments to s for this path and epoch. */
   readonly commitments: readonly PointBytes[];
+  /** Set in suite 2, where they are Pedersen commitments. */
+  readonly isBlinded?: boolean | undefined;
 }
 
 /** One guardian's verified shard and share of s. Only {@link openReleasedParts} creates them. */
@@ -70,6 +72,8 @@ export interface ReleasedParts {
   readonly guardian: GuardianIndex;
   readonly shard: Uint8Array;
   readonly releasePart: ScalarBytes;
+  /** Only in suite 2. */
+  readonly blindingPart?: ScalarBytes;
   readonly statement: GuardianStatement<'release'>;
 }
 
@@ -97,14 +101,18 @@ export async function openReleasedParts(
   }
   const recipient = encodeBase64url(keyPair.publicKey);
   const context = { federationId, epoch, guardianKey: body.signer.key, recipient, requestId };
-  const { shard, releasePart } = await openParts(context, keyPair, response.sealed, index);
+  const parts = await openParts(context, keyPair, response.sealed, index);
+  const { shard, releasePart, blindingPart } = parts;
   if (encodeBase64url(sha256(shard)) !== expected.shardDigest) {
     throw new ProtocolError('SHARD_DIGEST_MISMATCH', `shard of guardian ${index} does not match its digest`);
   }
-  if (!verifyPart(releasePart, index, expected.commitments)) {
+  if (
+    (blindingPart !== undefined) !== (expected.isBlinded ?? false) ||
+    !verifyPart(releasePart, index, expected.commitments, blindingPart)
+  ) {
     throw new ProtocolError('COMMITMENT_MISMATCH', `share of guardian ${index} does not match the commitments`);
   }
-  return { guardian: statement.by.index, shard, releasePart, statement };
+  return { guardian: statement.by.index, ...parts, statement };
 }
 
 /**
@@ -125,8 +133,12 @@ export function combineReleasedParts(
     throw new ProtocolError('RELEASE_INVALID', `${size.recoverThreshold} distinct guardians must release their shares`);
   }
   const used = [...distinct.values()].slice(0, size.recoverThreshold);
-  const releaseSecret = combineParts(used.map(({ guardian, releasePart }) => ({ index: guardian, part: releasePart })));
-  if (!equalBytes(multiplyBase(releaseSecret), releaseKey)) {
+  const { releasePart: releaseSecret, blindingPart: blinding } = combineReleaseParts(
+    used.map((each) => ({ ...each, index: each.guardian })),
+  );
+  const commitment = commitScalar(releaseSecret, blinding);
+  blinding?.fill(0);
+  if (!equalBytes(commitment, releaseKey)) {
     throw new ProtocolError('RELEASE_INVALID', 'shares do not combine to the release key of the manifest');
   }
   return { releaseSecret, shards: used.map(({ shard }) => shard) };
@@ -136,8 +148,12 @@ async function openParts(context: ReleaseContext, keyPair: SealingKeyPair, seale
   let plaintext: Uint8Array | undefined;
   try {
     plaintext = await openSealed(sealContext(context), keyPair, sealed);
-    const { shard, s } = partsSchema.parse(JSON.parse(fromUtf8(plaintext)));
-    return { shard: decodeBase64url(shard), releasePart: parseScalar(decodeBase64url(s)) };
+    const { shard, s, b } = partsSchema.parse(JSON.parse(fromUtf8(plaintext)));
+    return {
+      shard: decodeBase64url(shard),
+      releasePart: parseScalar(decodeBase64url(s)),
+      ...(b !== undefined && { blindingPart: parseScalar(decodeBase64url(b)) }),
+    };
   } catch (error) {
     const isForeign = error instanceof CryptoError || error instanceof z.ZodError || error instanceof SyntaxError;
     if (!isForeign) throw error;

@@ -17,7 +17,7 @@ export interface Batch {
   /** Position among the reshare's batches, from 1. */
   readonly number: number;
   readonly successor: SealedConfig;
-  /** The new guardians' X25519 keys for this reshare only, by index. */
+  /** The new guardians' keys for this reshare only, by index: X-Wing if the successor has suite 2, else X25519. */
   readonly reshareKeys: ReadonlyMap<number, SealingKeyText>;
   /** In dealing order; at most `MAX_BATCH_BACKUPS`. */
   readonly backups: readonly KnownBackup[];

@@ -7,12 +7,11 @@ import {
   fromUtf8,
   parsePoint,
   type PointBytes,
-  type SealingKeyPair,
 } from '@wardkeep/crypto/internal';
 import { requireParcel } from '../backups/verify-enrolment.js';
 import type { PathCommitments } from '../backups/verify-epoch-part.js';
 import type { VerifiedManifest } from '../backups/verify-manifest.js';
-import { openSealed, sealedDigest } from '../encryption/hpke-seal.js';
+import { openSealed, sealedDigest, type OpeningKeys } from '../encryption/hpke-seal.js';
 import { fromParcelFields, parcelFields, type Parcel } from '../encryption/parcel.js';
 import { isProtocolError, ProtocolError } from '../errors.js';
 import { pathEntries, samePaths, type Path, type StatementId } from '../statements/fields.js';
@@ -107,6 +106,7 @@ function readCommitments(
     const digest = old.shardDigests.get(dealer) ?? '';
     const shardDigests = new Map(successor.guardians.map(({ index }) => [index, digest] as const));
     const commitments = {
+      ...old,
       oprf: read(oprfCommitments, old.oprf),
       release: read(releaseCommitments, old.release),
       shardDigests,
@@ -136,7 +136,7 @@ export async function openDealing(
   batch: Batch,
   dealing: VerifiedDealing,
   recipient: number,
-  reshareKey: SealingKeyPair,
+  reshareKey: OpeningKeys,
   sealed: string,
 ): Promise<OpenedDealing> {
   const dealer = String(dealing.dealer);
@@ -187,7 +187,7 @@ async function readParcels(
   batch: Batch,
   dealer: number,
   recipient: number,
-  reshareKey: SealingKeyPair,
+  reshareKey: OpeningKeys,
   sealed: string,
 ): Promise<readonly unknown[]> {
   let plaintext: Uint8Array | undefined;

@@ -1,6 +1,6 @@
 /**
  * The dealer's side of verifiable secret redistribution: an old guardian shares each of its own shares among the new
- * guardians with Feldman VSS (docs/protocol/reshare.md).
+ * guardians with Feldman or Pedersen VSS (docs/protocol/reshare.md).
  */
 import {
   canonicalize,
@@ -15,7 +15,7 @@ import {
   type SecretBytes,
 } from '@wardkeep/crypto/internal';
 import { sealedDigest, sealTo } from '../encryption/hpke-seal.js';
-import { toParcelFields, type HeldParts, type Parcel } from '../encryption/parcel.js';
+import { toParcelFields, type HeldParts, type Parcel, releasePartsAt } from '../encryption/parcel.js';
 import {
   digestField,
   perPath,
@@ -140,12 +140,14 @@ function dealPath(
   indexes: readonly number[],
 ) {
   const threshold = successor.size.recoverThreshold;
-  const share = (kind: 'oprf' | 'release', part: ScalarBytes) => {
+  const rngOf = (kind: 'oprf' | 'release' | 'blinding') => {
     // Derives a polynomial's coefficients from the dealer's seed, so that dealing again gives the same sub-shares.
     const label = `wardkeep/1/deal/${reshareId}/${String(number)}/${String(dealer)}/${manifestId}/${path}/${kind}`;
-    return shareScalar(part, threshold, indexes, derivedRng(seed.reveal(), label));
+    return derivedRng(seed.reveal(), label);
   };
-  const [oprf, release] = [share('oprf', parts.oprfPart), share('release', parts.releasePart)];
+  const blinding = parts.blindingPart && { secret: parts.blindingPart, rng: rngOf('blinding') };
+  const oprf = shareScalar(parts.oprfPart, threshold, indexes, rngOf('oprf'));
+  const release = shareScalar(parts.releasePart, threshold, indexes, rngOf('release'), blinding);
   return {
     points: {
       oprfCommitments: oprf.commitments.map(encodeBase64url),
@@ -155,7 +157,7 @@ function dealPath(
       // Shards are not reshared: each recipient combines t of them into E and derives the same new shards.
       shard: parts.shard,
       oprfPart: oprf.parts.get(index) as ScalarBytes,
-      releasePart: release.parts.get(index) as ScalarBytes,
+      ...releasePartsAt(release, index),
     }),
   };
 }

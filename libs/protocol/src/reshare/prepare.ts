@@ -11,7 +11,7 @@ import {
 } from '@wardkeep/crypto/internal';
 import type { EpochPartFields, PathCommitments } from '../backups/verify-epoch-part.js';
 import { combineEncryptedKey } from '../encryption/open-backup.js';
-import type { HeldParts, Parcel } from '../encryption/parcel.js';
+import { type HeldParts, type Parcel, combineReleaseParts } from '../encryption/parcel.js';
 import { isProtocolError } from '../errors.js';
 import { perPathOf, type Path } from '../statements/fields.js';
 import type { Batch, KnownBackup } from './batch.js';
@@ -124,7 +124,7 @@ async function preparePath(
     parts: {
       shard,
       oprfPart: combineParts(dealt.map((each) => ({ index: each.index, part: each.held.oprfPart }))),
-      releasePart: combineParts(dealt.map((each) => ({ index: each.index, part: each.held.releasePart }))),
+      ...combineReleaseParts(dealt.map((each) => ({ ...each.held, index: each.index }))),
     },
     commitments: { oprfCommitments: combine('oprf'), releaseCommitments: combine('release'), shardDigests },
   };

@@ -41,7 +41,7 @@ const pathHeader = z.strictObject({
   normalization: z.literal('memorable-2'),
   /** K = C₀, the public key of the threshold OPRF. */
   oprfKey: pointField,
-  /** S₀, the public key of the release secret s. */
+  /** S₀, the commitment to the release secret s. */
   releaseKey: pointField,
   /** Ed25519 key that proves knowledge of the memorable information. */
   claimKey: signingKeyField,
@@ -59,7 +59,8 @@ export type BackupOrigin = z.infer<typeof backupOrigin>;
 
 /** The manifest header. Its hash is in the AEAD associated data of the encrypted key E and the payload C. */
 const manifestHeader = z.strictObject({
-  suite: z.literal('wardkeep-1'),
+  /** `wardkeep-2` commits to s with Pedersen commitments, and seals with X-Wing. */
+  suite: z.enum(['wardkeep-1', 'wardkeep-2']),
   /** A hash of `origin`. */
   backupId: backupIdField,
   origin: backupOrigin,
@@ -88,7 +89,7 @@ export const manifest = defineStatement('manifest', 'owner', {
   macs: perPath(base64urlOf(32)),
 });
 
-/** The public data of a backup's sharing in one epoch: Feldman VSS commitments and shard digests. */
+/** The public data of a backup's sharing in one epoch: commitments and shard digests. */
 const epochPartShape = {
   manifestId: statementIdField,
   configId: statementIdField,
@@ -96,13 +97,13 @@ const epochPartShape = {
     z.strictObject({
       /** Feldman commitments to the OPRF key k; t points. */
       oprfCommitments: z.array(pointField).min(1).max(50),
-      /** Feldman commitments to the release secret s; t points. */
+      /** Feldman or Pedersen commitments to the release secret s; t points. */
       releaseCommitments: z.array(pointField).min(1).max(50),
       shardDigests: perGuardian({ digest: digestField }),
     }),
   ),
 };
-/** The owner publishes the Feldman commitments and shard digests of a backup version for the epoch of its enrolment. */
+/** The owner publishes the commitments and shard digests of a backup version for the epoch of its enrolment. */
 export const epochPart = defineStatement('epoch-part', 'owner', epochPartShape);
 /** An epoch part without a signer, as a reshare produces it. The reshare's commit certificate authenticates it. */
 export const epochPartFields = z.strictObject(epochPartShape);
@@ -252,8 +253,8 @@ const heldPath = z.strictObject({
   shardDigest: digestField,
   /** Schnorr proof of the share kᵢ. */
   oprfProof: base64urlOf(64),
-  /** Schnorr proof of the share sᵢ. */
-  releaseProof: base64urlOf(64),
+  /** Schnorr proof of the share sᵢ, or in suite 2 Okamoto proof of sᵢ and bᵢ. */
+  releaseProof: z.union([base64urlOf(64), base64urlOf(96)]),
 });
 
 /** A guardian's response to a check-up: the owner's backups that it knows, with proofs that it holds its shares. */

@@ -1,5 +1,5 @@
 /** Field schemas of statements, and accessors for per-path fields. Every value has exactly one encoding. */
-import { encodeBase64url, type SigningKey } from '@wardkeep/crypto/internal';
+import { encodeBase64url, type SigningKey, KEM_KEY_BYTES } from '@wardkeep/crypto/internal';
 import { LIMITS } from '../limits.js';
 import * as z from 'zod';
 
@@ -50,6 +50,8 @@ export const publicKeyText = ({ publicKey }: SigningKey): SigningKeyText =>
 /** X25519 public key (RFC 7748). */
 export const sealingKeyField = base64urlOf(32).brand<'SealingKeyText'>();
 export type SealingKeyText = z.infer<typeof sealingKeyField>;
+/** X-Wing public key. */
+export const kemKeyField = base64urlOf(KEM_KEY_BYTES);
 /** Ed25519 signature. */
 export const signatureField = base64urlOf(64);
 /** Encoding of a ristretto255 point (RFC 9496); decoded and checked where it is used. */

@@ -29,7 +29,7 @@ export const guardianCard = defineStatement(
     reshareKey: sealingKeyField.optional(),
     /** How claimants contact the guardian for the identity check. */
     contact: lineField(200),
-    /** The node's software version when it signed the card. */
+    /** The node's software version when it signed the card. To offer suite 2, then `+` and the digest of its X-Wing keys. */
     softwareVersion: lineField(40),
     protocolVersion: z.literal(1),
   },
