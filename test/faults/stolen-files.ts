@@ -1,11 +1,11 @@
 import { cryptoReady, encodeBase64url, systemRng } from '@wardkeep/crypto/internal';
-import { decryptParts, wipeParts } from '@wardkeep/guardian/dist/modules/backups/storage/parts-at-rest.js';
+import { decryptParts } from '@wardkeep/guardian/dist/modules/backups/storage/parts-at-rest.js';
 import type { Database } from '@wardkeep/guardian/dist/platform/database/database.js';
 import { openDatabase } from '@wardkeep/guardian/dist/platform/database/open-database.js';
 import { selectRows } from '@wardkeep/guardian/dist/platform/database/query.js';
 import { Keystore } from '@wardkeep/guardian/dist/platform/keystore/keystore.js';
 import { RootKey } from '@wardkeep/guardian/dist/platform/keystore/root-key.js';
-import { type Path, PATHS, verifyFoundingConfig } from '@wardkeep/protocol/internal';
+import { type Path, PATHS, verifyFoundingConfig, wipeParts } from '@wardkeep/protocol/internal';
 import { join } from 'node:path';
 
 /*

@@ -226,6 +226,7 @@ export const ROUTE_TABLE: readonly Row[] = [
   ['POST /v1/enrolments/commit | public | owner (statement)', api.commitResponse, 'Commit a staged backup version'],
   ['POST /v1/enrolments/stage | public | invited (statement)', api.stageResponse, 'Stage a backup version'],
   ['GET /v1/federation | public | anyone', api.federationResponse, 'Get the membership and guardian URLs'],
+  ['POST /v1/federation/kem-keys | public | anyone', api.kemKeysResponse, "Get guardians' X-Wing keys by digest"],
   ['POST /v1/federation/currency | public | anyone', api.freshnessProofResponse, 'Get a freshness proof'],
   ['POST /v1/owner/check-up | public | owner (statement)', api.checkUpResponse, 'Prove possession and list claims'],
   ['GET /v1/portal | public | anyone', PORTAL, 'Get the digests of the portal’s files'],

@@ -155,7 +155,7 @@ export {
 } from './reshare/consent.js';
 export { indexNewcomers, successorDecision, successorEpochs, type SuccessorEpochs } from './reshare/successor-rules.js';
 export { findCarriedPolicy, fitToGuardians } from './backups/carried-policy.js';
-export { cardVersionOf, findKemDigest } from './membership/suite.js';
+export { cardVersionOf, findKemDigest, suiteOfManifest } from './membership/suite.js';
 export {
   byKemDigest,
   getKemKeys,

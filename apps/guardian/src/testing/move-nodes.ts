@@ -3,7 +3,6 @@ import { encodeBase64url } from '@wardkeep/crypto/internal';
 import {
   type Body,
   Membership,
-  PROTOCOL_VERSION,
   signStatement,
   type StatementId,
   verifyCommitCertificate,
@@ -147,23 +146,5 @@ function keyOf(node: FederationNode, epoch: number) {
 
 /** Creates a node's keys and card for an epoch. */
 async function cardFor(node: FederationNode, epoch: number): Promise<string> {
-  const keystore = node.get(Keystore);
-  await node.get(Database).write((tx) => keystore.createEpochKeys(tx, epoch, Date.now()));
-  await keystore.refresh();
-  const { name, contact, softwareVersion } = node.get(OwnCardService).card.body;
-  const key = keystore.signingKey(epoch);
-  const body = {
-    type: 'guardian-card',
-    version: 1,
-    federationId: null,
-    epoch,
-    signer: { role: 'node', key: encodeBase64url(key.publicKey) },
-    issuedAt: Date.now(),
-    name,
-    contact,
-    softwareVersion,
-    protocolVersion: PROTOCOL_VERSION,
-    sealingKey: encodeBase64url(keystore.sealingKeyPair(epoch).publicKey),
-  };
-  return signStatement(body as unknown as Body<'guardian-card'>, key).text;
+  return (await node.get(OwnCardService).prepareNextEpoch(epoch)).card.text;
 }

@@ -25,6 +25,7 @@ import {
   type JoinedFederation,
   type Outcome,
   type StoredClaim,
+  membershipForSealing,
 } from '../internal/index.js';
 import { dropClaim } from './drop-claim.js';
 import { saveDocuments, requireDocumentLimit, sealDocuments, type DocumentInput } from './claim/documents.js';
@@ -103,12 +104,10 @@ async function buildAndStore(
   input: OpenClaimInput,
 ): Promise<BuiltClaim> {
   const { identity, contact = '', heir } = input;
+  const { current: config } = await membershipForSealing(context, federation);
   const now = context.clock.now();
   const built = await withProgress(context, 'derive-keys', () =>
-    buildClaim(
-      { config: federation.config, identity, contact, heir, now, signedAt: () => context.clock.now() },
-      context.rng,
-    ),
+    buildClaim({ config, identity, contact, heir, now, signedAt: () => context.clock.now() }, context.rng),
   );
   const { claim, parcels, session, lookupId } = built;
   const entry = {

@@ -29,6 +29,7 @@ import {
   type PathHeader,
   type VerifiedManifest,
   type StretchedMemorable,
+  wipeParts,
 } from '@wardkeep/protocol/internal';
 import { InputError, requireManifestMac } from '../internal/index.js';
 import { partKey, type HeldVersion, type ReadShare } from './read-share.js';
@@ -92,10 +93,7 @@ export async function openVersion(
     return { secrets, createdAt, federation, backupVersion: manifest.body.header.backupVersion };
   } finally {
     wipeStretched(stretched);
-    for (const { shard, oprfPart, releasePart } of parts) {
-      shard.wipe();
-      for (const part of [oprfPart, releasePart]) part.fill(0);
-    }
+    for (const held of parts) wipeParts(held);
   }
 }
 

@@ -21,6 +21,7 @@ import {
   type GuardianOutcome,
   type JoinedFederation,
   type StoredJoin,
+  membershipForSealing,
 } from '../internal/index.js';
 import { submitToQuorum } from '../internal/submit.js';
 
@@ -94,10 +95,11 @@ async function sendJoin(
 /** Stored before it is sent, because guardians will ask for the verification words of exactly this join. */
 async function buildAndStore(
   context: ClientContext,
-  { federationId, config }: JoinedFederation,
+  federation: JoinedFederation,
   claimId: StatementId,
   { identity, contact = '' }: JoinClaimInput,
 ): Promise<StoredJoin> {
+  const { federationId, current: config } = await membershipForSealing(context, federation);
   const now = context.clock.now();
   const built = await buildJoin({ config, claimId, identity, contact, now }, context.rng);
   const entry = {

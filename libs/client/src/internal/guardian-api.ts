@@ -10,6 +10,7 @@ import { TransportError, type GuardianTransport, type TransportResponse } from '
 const RESPONSE_SCHEMAS = {
   federation: protocol.federationResponse,
   currency: protocol.freshnessProofResponse,
+  kemKeys: protocol.kemKeysResponse,
   stage: protocol.stageResponse,
   commit: protocol.commitResponse,
   checkUp: protocol.checkUpResponse,
@@ -102,6 +103,11 @@ export class GuardianApi {
     options?: RequestOptions,
   ): Promise<ResponseOf<'currency'>> {
     return this.#call('currency', body, options);
+  }
+
+  /** Fetches guardians' X-Wing keys by the digests in their cards. */
+  kemKeys(body: z.input<typeof protocol.kemKeysRequest>, options?: RequestOptions): Promise<ResponseOf<'kemKeys'>> {
+    return this.#call('kemKeys', body, options);
   }
 
   /** Stages a backup version and returns the receipt. */

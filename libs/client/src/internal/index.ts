@@ -47,3 +47,4 @@ export {
 export { changeState, memoryStore, readState, withEntry, type DeviceStore } from './state/store.js';
 export { Transfer } from './transfer.js';
 export { type GuardianTransport } from './transport.js';
+export { membershipForSealing } from './kem-keys.js';

@@ -17,6 +17,7 @@ import {
   type ClientContext,
   type GuardianOutcome,
   type StoredBackup,
+  membershipForSealing,
 } from '../internal/index.js';
 import { submitToQuorum } from '../internal/submit.js';
 import { findContentKey } from './bundle-plan-key.js';
@@ -75,7 +76,7 @@ export async function amendPolicy(
   const committing = enrolments.find((each) => isSameBackup(each, stored) && each.commit !== null);
   // The plan is sealed to the current guardians, so it is rebuilt after an epoch transition.
   const { text, outcomes } = await acrossEpochs(context, joined, async (federation) => {
-    const { membership, config } = federation;
+    const { config } = federation;
     // Another device of the owner may have set a newer policy.
     const latest = await fetchLatestVersion(context, federation, owner, backupId);
     const number = Math.max(highestPolicyNumber(stored) + 1, latest?.numbers.policyNumber ?? 0);
@@ -84,13 +85,16 @@ export async function amendPolicy(
     if (committing !== undefined && newest.manifest === stored.manifest && isSealedFor(committing, config))
       throw new InputError('INPUT_INVALID', 'a renewal of this backup was interrupted: resume it first');
     const { paths: asked, plan } = amend(parseEnvelopeOf(newest.policy, 'policy').body, await readPlan(newest, owner));
-    const unlock = parseEnvelopeOf(newest.manifest, 'manifest').body.header.paths.inheritance?.unlock;
+    const { suite, paths: enrolled } = parseEnvelopeOf(newest.manifest, 'manifest').body.header;
+    const unlock = enrolled.inheritance?.unlock;
+    const membership = await membershipForSealing(context, federation);
     const issuedAt = context.clock.now();
     const signed = [newest, ...backups].map(({ policy }) => policy);
     const inheritance = asked.inheritance && prepareForHeirs(asked.inheritance, signed, config, { issuedAt, unlock });
     const paths = { ...asked, ...(inheritance && { inheritance }) };
-    const contentKey = await findContentKey(stored, owner, number);
-    const input = { membership, ownerKey: key, backupId, policy: { number, paths, plan }, issuedAt, contentKey };
+    // After another device's renewal, the recovered bundle must not open the plan.
+    const contentKey = newest.manifest === stored.manifest ? await findContentKey(stored, owner, number) : undefined;
+    const input = { membership, ownerKey: key, backupId, suite, policy: { number, paths, plan }, issuedAt, contentKey };
     const { policy, parcels } = await buildPolicy(input, context.rng).finally(() => contentKey?.wipe());
     const statement = { text: policy.text, parcels: [...parcels] };
     return { text: policy.text, outcomes: await submitToQuorum(context, federation, statement) };

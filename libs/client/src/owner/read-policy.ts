@@ -31,11 +31,15 @@ export async function readPlan(
   owner: DeviceOwnerKey,
 ): Promise<Plan | null> {
   const { body } = parseEnvelopeOf(stored.policy, 'policy');
-  const planKey = planKeyOf(owner.key, stored.backupId);
-  const plan = await openOwnPlan(body, planKey).finally(() => planKey.wipe());
-  if (plan === null && stored.formerContentKey !== undefined) return decryptPlan(body, stored.formerContentKey);
-  const bundlePlanKey = plan === null ? await findBundlePlanKey(stored, owner) : null;
-  return bundlePlanKey === null ? plan : openOwnPlan(body, bundlePlanKey).finally(() => bundlePlanKey.wipe());
+  // Another device may have renewed the backup, so the stored version does not tell the policy's suite.
+  for (const suite of ['wardkeep-2', 'wardkeep-1'] as const) {
+    const planKey = planKeyOf(owner.key, stored.backupId, suite);
+    const plan = await openOwnPlan(body, planKey).finally(() => planKey.wipe());
+    if (plan !== null) return plan;
+  }
+  if (stored.formerContentKey !== undefined) return decryptPlan(body, stored.formerContentKey);
+  const bundlePlanKey = await findBundlePlanKey(stored, owner);
+  return bundlePlanKey === null ? null : openOwnPlan(body, bundlePlanKey).finally(() => bundlePlanKey.wipe());
 }
 
 export async function policyOf(stored: StoredBackup, owner: DeviceOwnerKey): Promise<OwnPolicy> {

@@ -6,6 +6,7 @@ import {
   planKeyOf,
   type BackupId,
   type FederationId,
+  suiteOfManifest,
 } from '@wardkeep/protocol/internal';
 import type { ClientContext } from '../internal/index.js';
 import { textsToTry } from '../secret-phrase.js';
@@ -48,7 +49,10 @@ export async function testSecretPhrase(context: ClientContext, test: SecretPhras
   if (isUnopenedWill(newest)) return 'unknown';
   const phrases = textsToTry(path.unlock, test.phrase).map(normalizeMemorable);
   // Between a recovery and the renewal, the version still has the former owner's plan key.
-  const keys = [planKeyOf(owner.key, backupId), await findBundlePlanKey(stored, owner)].filter((key) => key !== null);
+  const keys = [
+    planKeyOf(owner.key, backupId, suiteOfManifest(newest.manifest)),
+    await findBundlePlanKey(stored, owner),
+  ].filter((key) => key !== null);
   try {
     for (const phrase of phrases) {
       const matches = await matchesCheckedSalt(decodeBase64url(path.salt), keys, phrase);

@@ -2,6 +2,7 @@
 export const PUBLIC_ROUTES = Object.freeze({
   federation: { method: 'GET', path: '/v1/federation' },
   currency: { method: 'POST', path: '/v1/federation/currency' },
+  kemKeys: { method: 'POST', path: '/v1/federation/kem-keys' },
   stage: { method: 'POST', path: '/v1/enrolments/stage' },
   commit: { method: 'POST', path: '/v1/enrolments/commit' },
   checkUp: { method: 'POST', path: '/v1/owner/check-up' },

@@ -240,7 +240,7 @@ export const claimQueryResponse = z.object({
   /** End of the delay by this node's clock; null before the certificate. */
   delayEndsAt: timestampField.nullable(),
   backups: z.array(claimedBackup).max(LIMITS.backupsPerClaim),
-  /** Backups that this claim cannot open, if any. `reason` is `deleted`, `left-behind`, `damaged`, `expired`, `after-release` or `upgrade`. */
+  /** Backups that this claim cannot open, if any. `reason` is `deleted`, `left-behind`, `damaged`, `expired` or `after-release`. */
   unavailable: z.array(unavailableBackup).max(LIMITS.backupsPerClaim).optional(),
   /** The wills that an approved recovery can take over. Absent from releases that take over none. */
   wills: z.array(claimedWill).max(LIMITS.backupsPerClaim).optional(),

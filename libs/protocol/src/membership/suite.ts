@@ -19,3 +19,7 @@ export const cardVersionOf = ({ body }: GuardianCard): string => body.softwareVe
 export function suiteOf({ guardians }: { readonly guardians: readonly { readonly card: GuardianCard }[] }): Suite {
   return guardians.every(({ card }) => findKemDigest(card) !== null) ? 'wardkeep-2' : 'wardkeep-1';
 }
+
+/** The suite of a stored manifest. It has no free text and is canonical, so this needs no parser and never fails on a damaged row. */
+export const suiteOfManifest = (manifest: string): Suite =>
+  manifest.includes('"suite":"wardkeep-2"') ? 'wardkeep-2' : 'wardkeep-1';

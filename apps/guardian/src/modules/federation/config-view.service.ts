@@ -9,6 +9,7 @@ import {
   type ProposedConfig,
   signersOfConfig,
   type UrlAnnouncement,
+  cardVersionOf,
 } from '@wardkeep/protocol/internal';
 import { AnnouncementRepository } from '../membership/announcement.repository.js';
 import { ConfigRepository, type StoredConfig } from '../membership/config.repository.js';
@@ -98,7 +99,7 @@ export function viewConfig(
       contact,
       signingKey,
       sealingKey,
-      softwareVersion: card.body.softwareVersion,
+      softwareVersion: cardVersionOf(card),
       urls,
       self: isSelf(guardian),
     };

@@ -1,10 +1,17 @@
 import { Controller, Get, HttpCode, Post } from '@nestjs/common';
-import { freshnessProofRequest, type FederationResponse, toMembershipRecord } from '@wardkeep/protocol/internal';
+import {
+  freshnessProofRequest,
+  type FederationResponse,
+  toMembershipRecord,
+  kemKeysRequest,
+  type KemKeys,
+} from '@wardkeep/protocol/internal';
 import type { z } from 'zod';
 import { Clock } from '../../platform/clock/clock.js';
 import { Access, ZodBody } from '../../platform/http/index.js';
 import { AnnouncementRepository } from '../membership/announcement.repository.js';
 import { FederationService } from '../membership/federation.service.js';
+import { KemKeyRepository } from '../membership/kem-key.repository.js';
 import { WindingDownService } from './winding-down/winding-down.service.js';
 import { SOFTWARE_VERSION } from '../membership/software-version.js';
 
@@ -17,6 +24,7 @@ export class FederationController {
     private readonly announcements: AnnouncementRepository,
     private readonly clock: Clock,
     private readonly winding: WindingDownService,
+    private readonly kemKeys: KemKeyRepository,
   ) {}
 
   @Get()
@@ -36,6 +44,12 @@ export class FederationController {
         time: this.clock.now(),
       },
     };
+  }
+
+  @Post('kem-keys')
+  @HttpCode(200)
+  async keys(@ZodBody(kemKeysRequest) { digests }: z.infer<typeof kemKeysRequest>): Promise<{ keys: KemKeys[] }> {
+    return { keys: [...(await this.kemKeys.list(digests)).values()] };
   }
 
   @Post('currency')

@@ -4,6 +4,7 @@ import { hasGuardian, type Membership } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database, type Tx } from '../../platform/database/index.js';
 import { Keystore } from '../../platform/keystore/keystore.js';
+import { NODE_KEY_KINDS } from '../../platform/keystore/node-key.repository.js';
 import { Pacer } from '../../platform/tasks/pacer.js';
 import { type EpochContents, HoldsEpochContents } from './epoch-contents.js';
 import { FederationService } from './federation.service.js';
@@ -75,7 +76,11 @@ export class EpochTransitionService implements OnApplicationBootstrap {
     await this.db.writeBulk(async (tx) => {
       for (const contents of this.contents()) await contents.drop(tx, epoch);
       if (this.findDepartedEpoch(membership) === epoch) await this.depart(tx);
-      await this.keystore.eraseEpochKeys(tx, epoch, isLast ? ['sealing', 'reshare', 'storage'] : undefined);
+      await this.keystore.eraseEpochKeys(
+        tx,
+        epoch,
+        isLast ? NODE_KEY_KINDS.filter((kind) => kind !== 'signing') : undefined,
+      );
       await this.memberships.mark(tx, `erased/${epoch}`);
     });
     await this.federation.refresh();

@@ -5,6 +5,7 @@ import { EpochTransitionService } from './epoch-transition.service.js';
 import { ConfigRepository } from './config.repository.js';
 import { FederationService } from './federation.service.js';
 import { FreezeService } from './freeze.service.js';
+import { KemKeyRepository } from './kem-key.repository.js';
 import { MembershipRepository } from './membership.repository.js';
 import { OwnCardService } from './own-card.service.js';
 
@@ -14,6 +15,7 @@ const PROVIDERS = [
   EpochTransitionService,
   FederationService,
   FreezeService,
+  KemKeyRepository,
   MembershipRepository,
   OwnCardService,
 ];

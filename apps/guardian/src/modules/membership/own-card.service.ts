@@ -13,6 +13,8 @@ import {
   type UrlsRequest,
   verifyCard,
   verifyUrlAnnouncement,
+  kemDigestOf,
+  suiteOf,
 } from '@wardkeep/protocol/internal';
 import { AuditRepository } from '../../platform/audit/audit.repository.js';
 import { Clock } from '../../platform/clock/clock.js';
@@ -26,6 +28,7 @@ import { SettingsRepository } from '../../platform/settings/settings.repository.
 import { StartError } from '../../platform/start-error.js';
 import { AnnouncementRepository } from './announcement.repository.js';
 import { ConfigRepository } from './config.repository.js';
+import { KemKeyRepository } from './kem-key.repository.js';
 import { federationProblem } from './membership-problems.js';
 import { FederationService } from './federation.service.js';
 import { SOFTWARE_VERSION } from './software-version.js';
@@ -45,6 +48,7 @@ export class OwnCardService implements OnModuleInit {
     private readonly configs: ConfigRepository,
     private readonly announcements: AnnouncementRepository,
     private readonly audit: AuditRepository,
+    private readonly kemKeys: KemKeyRepository,
   ) {}
 
   /** @throws StartError CONFIG_INVALID if the name, contact or URL is not valid in a card. */
@@ -78,10 +82,10 @@ export class OwnCardService implements OnModuleInit {
   /** @throws ProblemError NODE_FIXED once this node has signed a config. */
   async replace(operator: OperatorCaller, { name, contact, urls }: NodeRequest): Promise<void> {
     const announcements = await fromInput(() => this.announce({ urls, contact }));
-    const card = this.#makeCard(name, contact);
     const fixed = () =>
       federationProblem('NODE_FIXED', 'the card cannot be changed after this node has signed a config');
     if (await this.isFixed()) throw fixed();
+    const card = await this.#makeCard(name, contact);
     const publicUrl = urls[0] ?? '';
     const isSaved = await this.configure({ name, contact, publicUrl });
     await this.db.write(async (tx) => {
@@ -161,14 +165,10 @@ export class OwnCardService implements OnModuleInit {
 
   /** Creates any missing keys of a proposed epoch. Returns the card for its config, and an announcement by that key. */
   async prepareNextEpoch(epoch: number): Promise<CardBundle> {
-    if (!this.keystore.epochs.includes(epoch)) {
-      await this.db.write((tx) => this.keystore.createEpochKeys(tx, epoch, this.clock.now()));
-      await this.federation.refresh();
-    }
     const { card: last, announcement } = await this.bundle();
     const { name } = last.body;
     const { urls, contact = last.body.contact } = ((await this.findAnnouncement()) ?? announcement).body;
-    const card = verifyCard(this.#makeCard(name, contact, epoch).text);
+    const card = verifyCard((await this.#makeCard(name, contact, epoch)).text);
     const announced = (await this.announce({ urls })).find(({ body }) => body.signer.key === card.body.signer.key);
     if (announced === undefined) throw new Error('node has no key for the epoch of the new card');
     await this.db.write((tx) => this.announcements.save(tx, announced));
@@ -187,17 +187,33 @@ export class OwnCardService implements OnModuleInit {
     return verifyCard((await this.settings.find('guardian-card')) ?? made.text);
   }
 
-  #makeCard(name: string, contact: string, epoch = FOUNDING_EPOCH) {
-    const keyText = ({ publicKey }: { readonly publicKey: Uint8Array }) => encodeBase64url(publicKey);
+  /** Creates the epoch's missing keys first. If an earlier release has made them, those are the X-Wing keys. */
+  async #makeCard(name: string, contact: string, epoch = FOUNDING_EPOCH) {
+    if (this.keystore.findKemKeyPair(epoch) === undefined) {
+      await this.db.write((tx) => this.keystore.createEpochKeys(tx, epoch, this.clock.now()));
+      await this.federation.refresh();
+    }
+    const digest = await this.#publishKemKeys(epoch);
     return this.#sign('guardian-card', epoch, {
       issuedAt: this.clock.now(),
       name,
       sealingKey: keyText(this.keystore.sealingKeyPair(epoch)),
       ...(epoch === FOUNDING_EPOCH ? {} : { reshareKey: keyText(this.keystore.sealingKeyPair(epoch, 'reshare')) }),
       contact,
-      softwareVersion: SOFTWARE_VERSION,
+      softwareVersion: digest === null ? SOFTWARE_VERSION : `${SOFTWARE_VERSION}+${digest}`,
       protocolVersion: PROTOCOL_VERSION,
     });
+  }
+
+  /** @returns The digest under which anyone can now fetch them; null if this node does not offer suite 2. */
+  async #publishKemKeys(epoch: number): Promise<string | null> {
+    const membership = await this.federation.find();
+    if (!this.config.offersSuite2 && (membership === null || suiteOf(membership.current) === 'wardkeep-1')) return null;
+    const [sealing, reshare] = [this.keystore.findKemKeyPair(epoch), this.keystore.findKemKeyPair(epoch, 'reshare')];
+    if (sealing === undefined || reshare === undefined) throw new Error(`node has no X-Wing keys of epoch ${epoch}`);
+    const keys = { sealing: keyText(sealing), reshare: keyText(reshare) };
+    await this.db.write((tx) => this.kemKeys.save(tx, keys));
+    return kemDigestOf(keys);
   }
 
   #sign(
@@ -220,3 +236,5 @@ export class OwnCardService implements OnModuleInit {
     }
   }
 }
+
+const keyText = ({ publicKey }: { readonly publicKey: Uint8Array }): string => encodeBase64url(publicKey);

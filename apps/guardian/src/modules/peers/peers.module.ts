@@ -1,4 +1,5 @@
 import { Global, Module } from '@nestjs/common';
+import { KemKeyService } from './kem-key.service.js';
 import { ReadinessGuardService } from './readiness-guard.service.js';
 import { DepartureService } from './departure.service.js';
 import { FeatureService } from './feature.service.js';
@@ -20,6 +21,7 @@ const EXPORTED = [
   DepartureService,
   FeatureService,
   HelloClient,
+  KemKeyService,
   NodeClient,
   NonceRepository,
   PeerClient,

@@ -83,7 +83,7 @@ export class BackupRecordService {
     for (const { statement, planKeys } of entries) {
       if (statement.body.type !== 'policy' || planKeys.length === 0) continue;
       const policy = statementOf(statement.text, 'policy');
-      const key = await this.planKeys.openCopy(policy, planKeys, this.keystore.sealingKeyPair(epoch), epoch);
+      const key = await this.planKeys.openCopy(policy, planKeys, this.keystore.openingKeys(epoch), epoch);
       if (key !== null) keys.push(key);
     }
     return keys;

@@ -8,6 +8,7 @@ import {
 } from '@wardkeep/protocol/internal';
 import type { z } from 'zod';
 import { Access, Caller, ZodBody } from '../../platform/http/index.js';
+import { KemKeyService } from '../peers/kem-key.service.js';
 import type { PeerCaller } from '../peers/peer-auth.service.js';
 import { EvidenceTransferService } from './evidence-transfer.service.js';
 import { RecordReportService, type SignedReport } from './record-report.service.js';
@@ -19,6 +20,7 @@ export class RecordsController {
   constructor(
     private readonly reports: RecordReportService,
     private readonly files: EvidenceTransferService,
+    private readonly kemKeys: KemKeyService,
   ) {}
 
   @Post('changes')
@@ -33,7 +35,7 @@ export class RecordsController {
     @Caller() { guardian }: PeerCaller,
     @ZodBody(recordReportsBody) body: z.infer<typeof recordReportsBody>,
   ): Promise<SignedReport> {
-    return this.reports.sign(body, await this.reports.page(body, guardian.sealingKey));
+    return this.reports.sign(body, await this.reports.page(body, await this.kemKeys.recipientKeyOf(guardian)));
   }
 
   @Post('related')
@@ -44,10 +46,10 @@ export class RecordsController {
 
   @Post('evidence')
   @HttpCode(200)
-  evidence(
+  async evidence(
     @Caller() { guardian }: PeerCaller,
     @ZodBody(evidenceCopyBody) body: z.infer<typeof evidenceCopyBody>,
   ): Promise<EvidenceCopy> {
-    return this.files.pieceOf(body, guardian.sealingKey);
+    return this.files.pieceOf(body, await this.kemKeys.recipientKeyOf(guardian));
   }
 }

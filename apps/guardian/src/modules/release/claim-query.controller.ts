@@ -12,6 +12,6 @@ export class ClaimQueryController {
   @HttpCode(200)
   @Post(PUBLIC_ROUTES.queryClaim.path)
   query(@ZodBody(claimQueryBody) body: z.infer<typeof claimQueryBody>): Promise<ClaimQueryResponse> {
-    return this.queries.query(body.query);
+    return this.queries.query(body.query, body.kem);
   }
 }

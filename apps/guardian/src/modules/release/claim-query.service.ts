@@ -9,12 +9,17 @@ import {
   LIMITS,
   expiredBackups,
   unopenedBackups,
+  type KemOffer,
+  verifyKemOffer,
+  suiteOfManifest,
+  type Membership,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';
 import { fromInput } from '../../platform/problem/index.js';
+import { upgradeNeeded } from '../backups/storage/backup-problems.js';
 import { EvidenceRepository } from '../claims/evidence/evidence.repository.js';
-import { type ClaimSnapshot, visibleBackups } from '../claims/status/claim-snapshot.js';
+import { type ClaimSnapshot, visibleBackups, type BackupSnapshot } from '../claims/status/claim-snapshot.js';
 import { ClaimStatusService } from '../claims/status/claim-status.service.js';
 import { hasJoined, heirsProgressOf } from '../inheritance/claim-progress.js';
 import { FederationService } from '../membership/federation.service.js';
@@ -41,9 +46,10 @@ export class ClaimQueryService {
 
   /**
    * @param text - A `claim-query`, signed by the claim's session key in any epoch that has begun.
-   * @throws ProblemError CLAIM_NOT_FOUND, FEDERATION_MOVED, SIGNATURE_INVALID, CLOCK_SKEW, …
+   * @param kem - Without it, suite 2 backups are not listed.
+   * @throws ProblemError UPGRADE_NEEDED, CLAIM_NOT_FOUND, FEDERATION_MOVED, SIGNATURE_INVALID, CLOCK_SKEW, …
    */
-  async query(text: string): Promise<ClaimQueryResponse> {
+  async query(text: string, kem?: KemOffer): Promise<ClaimQueryResponse> {
     const query = await fromInput(() => parseEnvelopeOf(text, 'claim-query'));
     const snapshot = await this.claimStatus.getForClaimant(query.body.claimId);
     const { membership, claim, state, facts, ballot } = snapshot;
@@ -52,16 +58,18 @@ export class ClaimQueryService {
     // An heir who joined the claim may query its status, but does not receive its backups.
     const isJoined = hasJoined(facts, query.body.signer.key);
     const signerKey = isJoined ? query.body.signer.key : claim.session_key;
-    await fromInput(() => {
+    const kemKey = await fromInput(() => {
       requireEpochStarted(query.body, membership);
       verifyParsed(query, { federationId: membership.federationId, signerKey });
       // A leaked query must not let its holder follow the claim for weeks.
       requireFresh(query.body.issuedAt, this.clock.now());
+      return verifyKemOffer(kem, query.body.nonce);
     });
     const reached = claim.status === 'released' ? 'released' : state.status;
     // The claimant must learn that anything more needs a new claim. Owners and guardians still see the release.
     const hasExpired = reached === 'released' && this.clock.now() > state.expiresAt;
-    const visible = isJoined || hasExpired ? [] : visibleBackups(snapshot, this.clock.now());
+    const due = isJoined || hasExpired ? [] : visibleBackups(snapshot, this.clock.now());
+    const visible = kemKey === null ? await fromInput(() => suite1Backups(due, membership, query.body.epoch)) : due;
     // A ticket request comes next, so start the quorum read while the claimant's device derives its keys.
     for (const {
       row,
@@ -73,7 +81,7 @@ export class ClaimQueryService {
     const [described, lost, wills] = await Promise.all([
       Promise.all(visible.map((backup) => this.items.describeBackup(backup, snapshot))),
       this.unavailable.list(snapshot, this.clock.now()),
-      isJoined ? [] : this.items.listWills(snapshot, this.clock.now()),
+      isJoined ? [] : this.items.listWills(snapshot, this.clock.now(), kemKey),
     ]);
     const unusable = visible.filter((_, at) => described[at]?.length === 0);
     // They stay in `backups`, so that clients of earlier releases try them and get CLAIM_EXPIRED.
@@ -109,4 +117,17 @@ export class ClaimQueryService {
     if (approvedAt === null || delayEndsAt === null) return claim.expires_at;
     return this.clock.now() < delayEndsAt ? delayEndsAt + LIMITS.claimLifetimeSeconds * 1000 : expiresAt;
   }
+}
+
+/**
+ * The versions for a client without suite 2. A backup that has moved to it is omitted whole, because its replaced version would
+ * pass for the current one. Anyone can plant a suite 2 backup, so that is an error only if nothing remains.
+ */
+function suite1Backups(due: readonly BackupSnapshot[], membership: Membership, clientEpoch: number): BackupSnapshot[] {
+  const moved = due.filter(({ row }) => suiteOfManifest(row.manifest) === 'wardkeep-2').map(({ backupId }) => backupId);
+  const readable = due.filter(({ backupId }) => !moved.includes(backupId));
+  if (readable.length > 0 || moved.length === 0) return readable;
+  // A current client may only have missed the switch.
+  membership.requireCurrentEpoch(clientEpoch);
+  throw upgradeNeeded();
 }

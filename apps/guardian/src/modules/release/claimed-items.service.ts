@@ -8,6 +8,7 @@ import {
   willStatusOf,
   type ClaimedBackup,
   highestAttempt,
+  suiteOfManifest,
 } from '@wardkeep/protocol/internal';
 import { Database } from '../../platform/database/index.js';
 import { PlanKeyService } from '../backups/policies/plan-key.service.js';
@@ -55,10 +56,11 @@ export class ClaimedItemsService {
     ];
   }
 
-  /** A recovery's claimant gets a will's conditions and plan only once she owns it. */
-  async listWills(snapshot: ClaimSnapshot, now: number): Promise<ReportedWill[]> {
+  /** A recovery's claimant gets a will's conditions and plan only once she owns it, and a suite 2 will only with an X-Wing key. */
+  async listWills(snapshot: ClaimSnapshot, now: number, kemKey: string | null): Promise<ReportedWill[]> {
     // Anyone can plant wills under her name, and they must not crowd out hers.
     const wills = visibleWills(snapshot.state, snapshot.wills, now)
+      .filter(({ row }) => kemKey !== null || suiteOfManifest(row.manifest) === 'wardkeep-1')
       .sort((a, b) => Number(isWillAtStake(b)) - Number(isWillAtStake(a)))
       .slice(0, LIMITS.backupsPerClaim);
     if (wills.length === 0) return [];
@@ -70,19 +72,23 @@ export class ClaimedItemsService {
         ...{ backupId, manifestId, readyAt, approvalsNeeded: state.approvalsNeeded },
         status: willStatusOf(snapshot.state, will, now, isSupported),
         committedAt: row.committed_at ?? 0,
-        ...(takenBy === row.owner_key && (await this.describeOwned(will, snapshot))),
+        ...(takenBy === row.owner_key && (await this.describeOwned(will, snapshot, kemKey))),
       });
     }
     return found;
   }
 
-  private async describeOwned({ row }: WillSnapshot, snapshot: ClaimSnapshot): Promise<Pick<ReportedWill, 'owned'>> {
+  private async describeOwned(
+    { row }: WillSnapshot,
+    snapshot: ClaimSnapshot,
+    kemKey: string | null,
+  ): Promise<Pick<ReportedWill, 'owned'>> {
     const contents = await this.commitments.find(this.db, row, 'inheritance', snapshot.membership);
     if (contents === null) return {};
     const policy = (await this.policies.findPolicies([row])).get(row.manifest_id) ?? row.policy;
     const { id, body } = parseEnvelopeOf(policy, 'policy');
     const { sealingKey } = await this.identities.bodyOf(snapshot.claim);
-    const sealedKey = body.signer.key === row.owner_key ? null : await this.planKeys.sealFor(id, sealingKey);
+    const sealedKey = body.signer.key === row.owner_key ? null : await this.planKeys.sealFor(id, kemKey ?? sealingKey);
     return {
       owned: { ownerKey: row.owner_key, manifest: row.manifest, epochPart: contents.epochPart, policy, sealedKey },
     };

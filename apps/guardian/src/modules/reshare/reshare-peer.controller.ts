@@ -21,6 +21,7 @@ import { BackupCopyService } from '../backups/enrolment/backup-copy.service.js';
 import { DetailsTransferService } from '../claims/identity/details-transfer.service.js';
 import { FederationService } from '../membership/federation.service.js';
 import { OwnCardService } from '../membership/own-card.service.js';
+import { KemKeyService } from '../peers/kem-key.service.js';
 import type { PeerCaller } from '../peers/peer-auth.service.js';
 import { RecordReportService } from '../records/record-report.service.js';
 import { ConsentQuorumService } from './consensus/consent-quorum.service.js';
@@ -51,6 +52,7 @@ export class ResharePeerController {
     private readonly batches: ReshareBatchRepository,
     private readonly consents: ConsentQuorumService,
     private readonly reshares: ReshareRecordService,
+    private readonly kemKeys: KemKeyService,
   ) {}
 
   @Post('seat')
@@ -73,9 +75,10 @@ export class ResharePeerController {
     @ZodBody(backupCopiesBody) { manifestIds }: z.infer<typeof backupCopiesBody>,
   ): Promise<{ copies: readonly BackupCopy[] }> {
     const copies: BackupCopy[] = [];
+    const recipient = await this.kemKeys.recipientKeyOf(guardian);
     let size = 0;
     for (const id of manifestIds) {
-      const copy = await this.copies.copyOf(id, guardian.sealingKey);
+      const copy = await this.copies.copyOf(id, recipient);
       if (copy === null) continue;
       size += JSON.stringify(copy).length;
       if (copies.length > 0 && size > MAX_RESPONSE_CHARACTERS) break;
@@ -92,18 +95,18 @@ export class ResharePeerController {
     @ZodBody(historiesBody) { backupIds, skip }: HistoriesBody,
   ): Promise<HistoriesResponse> {
     const subjects = backupIds.map((id) => ({ kind: 'backup', id }) as const);
-    const { reports, isCut } = await this.reports.page({ subjects, skip }, guardian.sealingKey);
+    const { reports, isCut } = await this.reports.page({ subjects, skip }, await this.kemKeys.recipientKeyOf(guardian));
     return { histories: reports, isCut };
   }
 
   /** New guardians take over open claims, so they need the people that the claims name. */
   @Post('people')
   @HttpCode(200)
-  people(
+  async people(
     @Caller() { guardian }: PeerCaller,
     @ZodBody(namedPeopleBody) { after }: z.infer<typeof namedPeopleBody>,
   ): Promise<z.infer<typeof namedPeopleResponse>> {
-    return this.named.page(after, guardian.sealingKey);
+    return this.named.page(after, await this.kemKeys.recipientKeyOf(guardian));
   }
 
   @Post('payload')

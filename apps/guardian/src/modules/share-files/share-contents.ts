@@ -31,6 +31,7 @@ export const SHARED_TABLES: Readonly<Record<TableName, Place>> = Object.freeze({
   checkpoints: 'in the file',
   federation_configs: 'in the file',
   announcements: 'in the file',
+  kem_keys: 'in the file',
   reshare_contents: 'not needed: a restored node does not join a reshare in progress',
   reshare_batches: 'not needed: they are derived from reshare_contents',
   peers: 'in the file',

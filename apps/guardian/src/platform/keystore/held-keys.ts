@@ -4,6 +4,7 @@ import {
   SecretBytes,
   type SigningKey,
   signingKeyPairFromSeed,
+  kemKeyPairFromSeed,
 } from '@wardkeep/crypto/internal';
 import type { NodeKeyRow } from './node-key.repository.js';
 
@@ -14,6 +15,9 @@ export type EpochKeys = {
   /** Opens the parcels of the reshare that leads to this epoch. */
   reshare?: SealingKeyPair;
   storage?: SecretBytes;
+  /** The X-Wing counterparts of `sealing` and `reshare`. Earlier releases made none. */
+  kem?: SealingKeyPair;
+  'reshare-kem'?: SealingKeyPair;
 };
 
 /** The keys in an unsealed node's memory: those derived from the root key, and the unwrapped keys of each epoch. */
@@ -35,6 +39,7 @@ export function holdKey(
   const keys: EpochKeys = epochs.get(epoch) ?? { signing: new Map() };
   if (kind === 'signing') keys.signing.set(generation, signingKeyPairFromSeed(secret));
   if (kind === 'sealing' || kind === 'reshare') keys[kind] = sealingKeyPairFromSeed(secret);
+  if (kind === 'kem' || kind === 'reshare-kem') keys[kind] = kemKeyPairFromSeed(secret);
   if (kind === 'storage') keys.storage = SecretBytes.from(secret);
   epochs.set(epoch, keys);
 }

@@ -167,6 +167,16 @@ export class Keystore {
     return this.#get(epoch, kind);
   }
 
+  /** @returns The X-Wing counterpart of {@link sealingKeyPair}, unless an earlier release made the epoch's keys. */
+  findKemKeyPair(epoch: number, kind: 'sealing' | 'reshare' = 'sealing'): SealingKeyPair | undefined {
+    return this.#keys.epochs.get(epoch)?.[kind === 'sealing' ? 'kem' : 'reshare-kem'];
+  }
+
+  /** @returns Both key pairs, because released programs seal with X25519 in either suite. */
+  openingKeys(epoch: number, kind: 'sealing' | 'reshare' = 'sealing'): SealingKeyPair[] {
+    return [this.findKemKeyPair(epoch, kind) ?? [], this.sealingKeyPair(epoch, kind)].flat();
+  }
+
   /** The 32-byte seed of this guardian's dealings in a reshare: deterministic, and lost with the old storage key. */
   dealingSeed(epoch: number, reshareId: string): SecretBytes {
     // Derives a dealer's secret seed for one reshare from the epoch's storage key (HMAC-SHA-256).
@@ -220,9 +230,11 @@ export class Keystore {
       await this.#insert(tx, nameOf(kind), seed.reveal(), pair.publicKey, createdAt);
       seed.wipe();
     }
-    const storage = SecretBytes.random(this.rng, KEY_BYTES);
-    await this.#insert(tx, nameOf('storage'), storage.reveal(), null, createdAt);
-    storage.wipe();
+    for (const kind of ['storage', 'kem', 'reshare-kem'] as const) {
+      const secret = SecretBytes.random(this.rng, KEY_BYTES);
+      await this.#insert(tx, nameOf(kind), secret.reveal(), null, createdAt);
+      secret.wipe();
+    }
   }
 
   /**

@@ -4,7 +4,14 @@ import type { NewRow, Reads, RowOf, Tx } from '../database/index.js';
 import { SettingsRepository } from '../settings/settings.repository.js';
 
 /** Kinds of node keys: one of each per epoch, and a signing key per generation of it. */
-export const NODE_KEY_KINDS = Object.freeze(['signing', 'sealing', 'reshare', 'storage'] as const);
+export const NODE_KEY_KINDS = Object.freeze([
+  'signing',
+  'sealing',
+  'reshare',
+  'storage',
+  'kem',
+  'reshare-kem',
+] as const);
 export type NodeKeyKind = (typeof NODE_KEY_KINDS)[number];
 
 const NODE_KEY = { ...TABLES.node_keys.columns, kind: NODE_KEY_KINDS } as const;

@@ -6,6 +6,8 @@ import {
   type ParsedStatement,
   type SigningKeyText,
   type StatementId,
+  requestNonce,
+  type KemOffer,
 } from '@wardkeep/protocol/internal';
 import {
   changeState,
@@ -75,7 +77,12 @@ export async function changeClaim(
 }
 
 /** Signs a claim query with a fresh nonce. `now` is in milliseconds since 1970. */
-export function buildClaimQuery(participant: ClaimParticipant, now: number, rng: Rng): ParsedStatement<'claim-query'> {
+export function buildClaimQuery(
+  participant: ClaimParticipant,
+  now: number,
+  rng: Rng,
+  kem?: KemOffer,
+): ParsedStatement<'claim-query'> {
   const { config } = participant.federation;
   const { signing } = participant.session;
   return signStatement<'claim-query'>(
@@ -87,7 +94,7 @@ export function buildClaimQuery(participant: ClaimParticipant, now: number, rng:
       signer: { role: 'claimant', key: encodeBase64url(signing.publicKey) as SigningKeyText },
       issuedAt: now,
       claimId: participant.claimId,
-      nonce: encodeBase64url(rng.bytes(32)),
+      nonce: requestNonce(kem, rng),
     },
     signing,
   );

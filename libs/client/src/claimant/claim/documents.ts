@@ -12,7 +12,13 @@ import {
   type GuardianIndex,
   type SealedEvidence,
 } from '@wardkeep/protocol/internal';
-import type { ClientContext, StoredClaim, StoredDocument, StoredEvidenceList } from '../../internal/index.js';
+import {
+  type ClientContext,
+  type StoredClaim,
+  type StoredDocument,
+  type StoredEvidenceList,
+  membershipForSealing,
+} from '../../internal/index.js';
 import { changeClaim, type OpenedClaim } from './claim-session.js';
 import type { QueriedClaim } from './query-claim.js';
 import type { VerifiedClaimResponse } from './claim-response.js';
@@ -99,7 +105,7 @@ export async function buildPendingEvidenceList(context: ClientContext, claim: Op
   const unnamed = claim.stored.documents.filter(({ item }) => !named.has(item.digest));
   if (unnamed.length === 0) return claim.stored;
   const { evidence, parcels } = await buildEvidenceList({
-    config,
+    config: (await membershipForSealing(context, claim.federation)).current,
     claimId: claim.claimId,
     sessionKey: claim.session.signing,
     documents: unnamed.map(({ item, key }) => ({ item, key: encodeBase64url(key.reveal()) })),

@@ -8,6 +8,9 @@ import {
   type VerifiedManifest,
   type Vote,
   type Vouch,
+  buildKemOffer,
+  sessionKemKeyPair,
+  suiteOf,
 } from '@wardkeep/protocol/internal';
 import {
   groupByAgreement,
@@ -61,14 +64,16 @@ export async function queryClaim(
   isEnough?: (responses: ReadonlyMap<GuardianIndex, VerifiedClaimResponse>) => boolean,
 ): Promise<QueriedClaim> {
   const { config } = claim.federation;
+  const kemKey = suiteOf(config) === 'wardkeep-2' ? sessionKemKeyPair(claim.session.signing) : undefined;
   const check = responseVerifier(claim.federation, claim.claimId);
   const { outcomes, ok } = await collect<VerifiedClaimResponse>(
     context,
     claim.federation.guardians,
     async (guardian, options) => {
+      const kem = kemKey && buildKemOffer(kemKey, context.rng);
       // Signed per request, because guardians reject a query older than a minute.
-      const query = buildClaimQuery(claim, context.clock.now(), context.rng).text;
-      const response = await guardian.queryClaim({ query }, options);
+      const query = buildClaimQuery(claim, context.clock.now(), context.rng, kem).text;
+      const response = await guardian.queryClaim({ query, ...(kem && { kem }) }, options);
       // Before the first vote, nothing that is signed in a response reveals an epoch change.
       if ((response.epoch ?? 0) > config.epoch) throw new MovedError(guardian.index, 'EPOCH_OVER');
       return check(response);

@@ -1,5 +1,5 @@
 /** The release phase: collects the parts of t guardians and decrypts the backup. */
-import { decodeBase64url, parsePoint } from '@wardkeep/crypto/internal';
+import { decodeBase64url, parsePoint, generateKemKeyPair } from '@wardkeep/crypto/internal';
 import {
   buildReleaseRequest,
   combineReleasedParts,
@@ -8,6 +8,8 @@ import {
   requirePayload,
   type Bundle,
   type ReleasedParts,
+  buildKemOffer,
+  suiteOf,
 } from '@wardkeep/protocol/internal';
 import {
   collect,
@@ -106,9 +108,8 @@ function downloadOf(context: ClientContext, { guess }: CorrectGuess, concurrency
   return Transfer.of(context, { step: 'release', bytes, copies: 1, concurrency });
 }
 
-function wipeParts({ shard, releasePart }: ReleasedParts): void {
-  shard.fill(0);
-  releasePart.fill(0);
+function wipeParts({ shard, releasePart, blindingPart }: ReleasedParts): void {
+  for (const part of [shard, releasePart, blindingPart]) part?.fill(0);
 }
 
 async function askOne(
@@ -123,13 +124,15 @@ async function askOne(
   const { membership, config } = claim.federation;
   const { index } = guardian;
   const { manifest } = backup;
-  const wanted = { claimId: claim.claimId, manifestId: manifest.id, path, attempt, guardianIndex: index };
+  const kemKey = suiteOf(config) === 'wardkeep-2' ? generateKemKeyPair(context.rng) : undefined;
+  const kem = kemKey && buildKemOffer(kemKey, context.rng);
+  const wanted = { claimId: claim.claimId, manifestId: manifest.id, path, attempt, guardianIndex: index, kem };
   const signers = { session: claim.session.signing, claimKey: keys.claimKey };
   const request = buildReleaseRequest(wanted, config, signers, context.clock.now(), context.rng);
   const turn = payload.claim(index);
   const withPayload = turn !== null;
   try {
-    const response = await guardian.release({ request: request.text, withPayload }, options);
+    const response = await guardian.release({ request: request.text, withPayload, ...(kem && { kem }) }, options);
     const expected = {
       membership,
       index,
@@ -139,8 +142,9 @@ async function askOne(
       requestId: request.id,
       shardDigest: commitments.shardDigests.get(index) ?? '',
       commitments: commitments.release,
+      isBlinded: commitments.isBlinded,
     };
-    const parts = await openReleasedParts(response, expected, claim.session.sealing);
+    const parts = await openReleasedParts(response, expected, kemKey ?? claim.session.sealing);
     try {
       if (withPayload) payload.bytes = checkedPayload(response.payload, correct);
     } catch (error) {
@@ -149,6 +153,7 @@ async function askOne(
     }
     return parts;
   } finally {
+    kemKey?.wipe();
     if (turn !== null) payload.giveUp(turn, index);
   }
 }

@@ -13,6 +13,7 @@ import {
   signingKeyField,
   verifyEpochPart,
   verifyManifest,
+  sessionKemKeyPair,
 } from '@wardkeep/protocol/internal';
 import {
   changeState,
@@ -113,8 +114,9 @@ async function openContentKey(
   policy: string,
   offered: readonly string[],
 ): Promise<SecretBytes | null> {
+  const keys = [sessionKemKeyPair(session.signing), session.sealing];
   for (const sealed of offered) {
-    const key = await openPlanKeyCopy(parseEnvelopeOf(policy, 'policy'), session.sealing, sealed);
+    const key = await openPlanKeyCopy(parseEnvelopeOf(policy, 'policy'), keys, sealed);
     if (key !== null) return key;
   }
   return null;

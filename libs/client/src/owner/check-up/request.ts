@@ -1,6 +1,12 @@
 /** Signs and sends check-up requests. */
 import { encodeBase64url } from '@wardkeep/crypto/internal';
-import { signStatement, verifyGuardianStatement, type Body, type SealedConfig } from '@wardkeep/protocol/internal';
+import {
+  signStatement,
+  verifyGuardianStatement,
+  type Body,
+  type SealedConfig,
+  suiteOf,
+} from '@wardkeep/protocol/internal';
 import type { ClientContext, GuardianApi, JoinedFederation, RequestOptions } from '../../internal/index.js';
 import type { DeviceOwnerKey } from '../owner-key.js';
 
@@ -42,7 +48,8 @@ export async function requestHealth(
   more: Pick<Body<'check-up-request'>, 'push'> = {},
 ) {
   const { request, nonce } = signCheckUp(context, config, owner, guardian.index, more);
-  const response = await guardian.checkUp({ request }, options);
+  const withSuite2 = suiteOf(config) === 'wardkeep-2';
+  const response = await guardian.checkUp({ request, ...(withSuite2 && { withSuite2 }) }, options);
   const expected = { index: guardian.index, configId: config.id };
   const { body } = verifyGuardianStatement(response.health, 'health', membership, expected);
   return { response, body, isFresh: body.nonce === nonce };

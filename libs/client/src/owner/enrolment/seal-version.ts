@@ -24,6 +24,8 @@ import {
   type Plan,
   type PolicyToSign,
   type RecoveryPolicy,
+  suiteOf,
+  type Suite,
 } from '@wardkeep/protocol/internal';
 import {
   changeState,
@@ -35,6 +37,7 @@ import {
   type DeviceState,
   type StoredEnrolment,
   type JoinedFederation,
+  membershipForSealing,
 } from '../../internal/index.js';
 import { canonicalPhrase } from '../../secret-phrase.js';
 import { contentsOf } from '../changes/contents.js';
@@ -133,7 +136,7 @@ export async function sealVersion(
   { secrets, vaultShares }: NamedSecrets,
   numbers: VersionNumbers,
 ): Promise<SealedVersion> {
-  const { membership, federationId } = federation;
+  const { federationId } = federation;
   const state = await readState(context);
   const known = numbers.origin === null ? null : backupIdOf(numbers.origin);
   const owner = ownerOf(context, state, federation, known);
@@ -156,12 +159,12 @@ export async function sealVersion(
   const { sealed, claimKey } = await withProgress(context, 'seal-parts', async () =>
     sealBackupWithClaimKey(
       {
-        membership,
+        membership: await membershipForSealing(context, federation),
         ownerKey: owner.key,
         origin,
         backupVersion: numbers.backupVersion,
         lookupId,
-        paths: await withPhraseCheck(context, paths, owner, backupId),
+        paths: await withPhraseCheck(context, paths, owner, backupId, suiteOf(federation.config)),
         secrets,
         label: toLabel(version.label ?? ''),
         policy: policyOf(version, forHeirs, numbers.policyNumber),
@@ -251,10 +254,11 @@ async function withPhraseCheck(
   paths: Partial<Record<Path, PathToSeal>>,
   owner: DeviceOwnerKey,
   backupId: BackupId,
+  suite: Suite,
 ): Promise<Partial<Record<Path, PathToSeal>>> {
   const { inheritance } = paths;
   if (inheritance?.unlock !== 'phrase') return paths;
-  const planKey = planKeyOf(owner.key, backupId);
+  const planKey = planKeyOf(owner.key, backupId, suite);
   const salt = await buildCheckedSalt(planKey, inheritance.memorable, rng).finally(() => planKey.wipe());
   return { ...paths, inheritance: { ...inheritance, salt } };
 }

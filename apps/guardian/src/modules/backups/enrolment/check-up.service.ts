@@ -11,6 +11,7 @@ import {
   deletionTakesEffectAt,
   statementIdField,
   versionsOf,
+  suiteOfManifest,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, together } from '../../../platform/database/index.js';
@@ -47,12 +48,13 @@ export class CheckUpService {
   /**
    * Reports shares of the current epoch only, because earlier ones are useless.
    *
+   * @param withSuite2 - Without it, suite 2 versions are omitted. The claims on them are not, so that any client can veto.
    * @returns The signed health report, the backups' statements, the claims on them, and the backups that the key lost
    *   to a claim. The lists are empty for an unknown owner key.
    * @throws ProblemError with a code of `verifyParsed`, WRONG_SUBJECT, CLOCK_SKEW, CHECK_UP_EXPIRED, NONCE_USED,
    *   NOT_SEALED, FEDERATION_MOVED.
    */
-  async respond(text: string): Promise<CheckUpResponse> {
+  async respond(text: string, withSuite2 = false): Promise<CheckUpResponse> {
     const membership = await this.federation.current();
     const request = await fromInput(() => this.verify(text, membership));
     const rows = await this.backups.listOwned(this.db, request.signer.key);
@@ -61,7 +63,8 @@ export class CheckUpService {
       if (request.push !== undefined) await this.channels.subscribe(request.signer.key, request.push);
     }
     const versions = [];
-    for (const row of rows) versions.push({ ...(await this.proofs.prove(row, request.nonce, membership)), row });
+    const readable = withSuite2 ? rows : rows.filter(({ manifest }) => suiteOfManifest(manifest) === 'wardkeep-1');
+    for (const row of readable) versions.push({ ...(await this.proofs.prove(row, request.nonce, membership)), row });
     const backups = versions.map(({ held }) => held);
     const health = await this.federation.sign('health', { nonce: request.nonce, backups });
     const standing = await this.claims.findPolicies(rows);

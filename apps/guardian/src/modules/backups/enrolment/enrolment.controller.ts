@@ -58,7 +58,7 @@ export class EnrolmentController {
   @HttpCode(200)
   @Access({ listener: 'public', who: 'owner' })
   async checkUp(@ZodBody(checkUpBody) body: z.infer<typeof checkUpBody>): Promise<CheckUpResponse> {
-    return this.checkUps.respond(body.request);
+    return this.checkUps.respond(body.request, body.withSuite2);
   }
 
   /** Stages and commits a version for an owner's device that could not reach this node. Idempotent. */

@@ -1,6 +1,13 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { Rng } from '@wardkeep/crypto/internal';
-import { backupIdField, type Body, type Membership, proveHeld, statementIdField } from '@wardkeep/protocol/internal';
+import {
+  backupIdField,
+  type Body,
+  type Membership,
+  proveHeld,
+  statementIdField,
+  wipeParts,
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { RNG } from '../../../platform/clock/rng.js';
 import { Database } from '../../../platform/database/index.js';
@@ -9,7 +16,7 @@ import { FederationService } from '../../membership/federation.service.js';
 import { BackupPartRepository } from '../storage/backup-part.repository.js';
 import type { BackupRow } from '../storage/backup.repository.js';
 import { DamageMarkService } from '../storage/damage-mark.service.js';
-import { decryptParts, wipeParts } from '../storage/parts-at-rest.js';
+import { decryptParts } from '../storage/parts-at-rest.js';
 import { type CheckedVersion, VersionIntegrityService } from '../storage/version-integrity.service.js';
 
 type Held = Body<'health'>['backups'][number];

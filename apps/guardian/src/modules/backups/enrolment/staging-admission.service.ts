@@ -8,6 +8,7 @@ import {
   stagingCutoffs,
   type GuardianIndex,
   Membership,
+  suiteOfManifest,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, together, type Tx } from '../../../platform/database/index.js';
@@ -15,7 +16,7 @@ import { requireAllowed } from '../../../platform/problem/index.js';
 import { OwnerRightsService } from '../policies/owner-rights.service.js';
 import { requireNewer, requireNewerPolicy, requireSmallStep } from '../policies/sequence-numbers.js';
 import type { NewBackup } from '../storage/backup-content.service.js';
-import { backupProblem } from '../storage/backup-problems.js';
+import { backupProblem, upgradeNeeded } from '../storage/backup-problems.js';
 import { BackupRepository, type VersionRow } from '../storage/backup.repository.js';
 import { QuotaService } from '../storage/quota.service.js';
 import { WindingDownService } from '../../federation/winding-down/winding-down.service.js';
@@ -66,7 +67,7 @@ export class StagingAdmissionService {
    *
    * @param versions - The backup's stored versions, newest first.
    * @throws ProblemError VERSION_TAKEN, VERSION_STALE, VERSION_TOO_HIGH, POLICY_STALE, POLICY_TOO_HIGH,
-   *   BACKUPS_TOO_MANY, VERSIONS_TOO_MANY, OWNER_KEY_REPLACED, OWNER_KEY_OVERRIDDEN, OWNER_NOT_SHOWN, and as
+   *   BACKUPS_TOO_MANY, VERSIONS_TOO_MANY, OWNER_KEY_REPLACED, OWNER_KEY_OVERRIDDEN, OWNER_NOT_SHOWN, UPGRADE_NEEDED, and as
    *   `QuotaService.reserve`.
    */
   async admit(
@@ -107,11 +108,19 @@ export class StagingAdmissionService {
       return;
     }
     await this.rights.require(tx, versions, header.ownerKey, now);
+    // A delivered version is committed already, and may only be late.
+    if (rights.kind === 'owner' && header.suite === 'wardkeep-1') await this.requireSuite1(tx, header.backupId);
     requireNewer(versions, header.backupVersion);
     requireSmallStep(versions, policy.body.number);
     // A delivered version comes with its enrolment policy, which may be older than the stored one.
     if (rights.kind === 'owner') requireNewerPolicy(versions, policy);
     await this.requireFewVersions(tx, backup, now);
+  }
+
+  /** A suite 1 version would expose the secrets of a suite 2 backup. */
+  private async requireSuite1(tx: Tx, backupId: string): Promise<void> {
+    const committed = (await this.backups.listLive(tx, backupId)).filter((row) => row.committed_at !== null);
+    if (committed.some(({ manifest }) => suiteOfManifest(manifest) === 'wardkeep-2')) throw upgradeNeeded();
   }
 
   /**

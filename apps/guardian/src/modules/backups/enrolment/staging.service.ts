@@ -90,7 +90,10 @@ export class StagingService {
     const { epoch } = membership.current;
     const sealingKey = this.keystore.sealingKeyPair(epoch);
     const enrolment = await fromInput(() =>
-      verifyEnrolment({ ...statements, payload }, { membership, index, sealingKey }),
+      verifyEnrolment(
+        { ...statements, payload },
+        { membership, index, sealingKey, kemKey: this.keystore.findKemKeyPair(epoch) },
+      ),
     );
     const { header } = enrolment.manifest.body;
     const receipt = await this.federation.sign('receipt', {

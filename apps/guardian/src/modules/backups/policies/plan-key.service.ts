@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { CryptoError, type SealingKeyPair, type SecretBytes } from '@wardkeep/crypto/internal';
+import { CryptoError, type SecretBytes } from '@wardkeep/crypto/internal';
 import {
   copyPlanKey,
   openPlanKey,
@@ -7,6 +7,7 @@ import {
   parseEnvelopeOf,
   type Body,
   type ParsedStatement,
+  type OpeningKeys,
 } from '@wardkeep/protocol/internal';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
@@ -75,18 +76,18 @@ export class PlanKeyService implements EpochContents {
    * Opens keys that peers sealed with {@link sealFor}. Peers are not trusted: only a key that decrypts the plan is
    * accepted.
    *
-   * @param keyPair - The key pair that they were sealed to.
+   * @param keys - The key pairs that they may be sealed to.
    * @param epoch - The epoch whose storage key encrypts the result.
    * @returns The row for {@link store}; null if no offered key decrypts the plan.
    */
   async openCopy(
     policy: ParsedStatement<'policy'>,
     offered: readonly string[],
-    keyPair: SealingKeyPair,
+    keys: OpeningKeys,
     epoch: number,
   ): Promise<PlanKeyRow | null> {
     for (const sealed of offered) {
-      const key = await openPlanKeyCopy(policy, keyPair, sealed);
+      const key = await openPlanKeyCopy(policy, keys, sealed);
       if (key !== null) return this.encrypt(policy.id, epoch, key);
     }
     return null;
@@ -141,7 +142,7 @@ export class PlanKeyService implements EpochContents {
     const self = config === null ? null : this.federation.findSelf(config);
     if (policy.plan === null || self === null || !this.keystore.opensEpoch(epoch)) return null;
     const sealed = sealedParcel(attachments, self.index);
-    return openPlanKey(policy, self.sealingKey, this.keystore.sealingKeyPair(epoch), sealed);
+    return openPlanKey(policy, self.sealingKey, this.keystore.openingKeys(epoch), sealed);
   }
 
   private encrypt(policyId: string, epoch: number, key: SecretBytes): PlanKeyRow {

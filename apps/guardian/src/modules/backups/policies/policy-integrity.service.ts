@@ -55,7 +55,7 @@ export class PolicyIntegrityService {
         ? undefined
         : offered.map((entry) => entry.parcels).find((each) => each !== undefined && areNamedParcels(policy, each));
       const sealed = this.#isKeyIntact(row) ? [] : offered.flatMap(({ planKey }) => planKey ?? []);
-      const key = await this.planKeys.openCopy(policy, sealed, this.keystore.sealingKeyPair(epoch), epoch);
+      const key = await this.planKeys.openCopy(policy, sealed, this.keystore.openingKeys(epoch), epoch);
       await this.db.write(async (tx) => {
         await this.statements.restore(tx, policy, parcels === undefined ? null : JSON.stringify(parcels));
         if ((await this.backups.find(tx, manifestId))?.policy_id === row.id)

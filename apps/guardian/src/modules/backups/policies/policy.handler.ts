@@ -8,6 +8,7 @@ import {
   looserThanKept,
   TAKE_OVER_TYPES,
   versionsOf,
+  hasClassicalPlan,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, type Tx } from '../../../platform/database/index.js';
@@ -21,7 +22,7 @@ import {
 } from '../../statements/statement-handler.js';
 import { StatementRepository } from '../../statements/statement.repository.js';
 import { BackupRepository, type VersionRow } from '../storage/backup.repository.js';
-import { backupProblem } from '../storage/backup-problems.js';
+import { backupProblem, upgradeNeeded } from '../storage/backup-problems.js';
 import { VersionColumnsService } from '../storage/version-columns.service.js';
 import { OwnerRightsService } from './owner-rights.service.js';
 import { PendingRecordService } from '../storage/pending-record.service.js';
@@ -70,12 +71,13 @@ export class PolicyHandler implements StatementHandler<'policy'> {
     const versions = await this.rights.getLive(this.db, backupId, signer.key, this.clock.now());
     // A staged renewal may have other paths, and changes nothing until it is committed.
     const newest = versions.find(({ status }) => status !== 'staged') ?? versions[0];
-    const { paths, ownerKey: madeBy } = await this.#getOwnHeader(newest);
+    const { paths, ownerKey: madeBy, suite } = await this.#getOwnHeader(newest);
     const expected = { backupId, ownerKey: newest.owner_key, paths };
     const membership = await this.federation.current();
     const verified = verifyPolicy(policy, wire.parcels ?? [], membership, expected);
     // The plan must be sealed to the current epoch: newer guardians lack old keys, and others may have erased them.
     if (policy.body.plan !== null && !isFromPeer(origin)) membership.requireCurrentEpoch(policy.body.epoch);
+    if (suite === 'wardkeep-2' && !isFromPeer(origin) && hasClassicalPlan(wire.parcels ?? [])) throw upgradeNeeded();
     requireSmallStep(versions, number);
     const latestPolicy = latestPolicyOf(versions);
     if (number <= latestPolicy && !isFromPeer(origin)) {

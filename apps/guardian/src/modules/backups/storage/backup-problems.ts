@@ -45,3 +45,12 @@ export const backupProblem = defineProblems({
   /** The backup already has the maximum number of live versions. */
   VERSIONS_TOO_MANY: 409,
 });
+
+const suiteProblem = defineProblems({
+  /** The backup uses suite 2, which this client does not support. */
+  UPGRADE_NEEDED: 409,
+});
+
+/** Released clients show the detail as it is. */
+export const upgradeNeeded = (): Error =>
+  suiteProblem('UPGRADE_NEEDED', 'the backup has post-quantum protection: upgrade this app to Wardkeep 0.8 or later');

@@ -1,6 +1,5 @@
 import { concatBytes, CryptoError } from '@wardkeep/crypto/internal';
 import {
-  decodeHeldParts,
   encodeHeldParts,
   type HeldParts,
   type LookupId,
@@ -8,6 +7,8 @@ import {
   partsContext,
   type Path,
   type Parcel,
+  readHeldParts,
+  wipeParts,
 } from '@wardkeep/protocol/internal';
 import type { Keystore } from '../../../platform/keystore/keystore.js';
 import type { LookupRow } from './backup-rows.js';
@@ -31,7 +32,7 @@ export function encryptParts(
 ): Uint8Array {
   const plain = encodeHeldParts(held);
   try {
-    return keystore.encryptAtRest(epoch, partsContext(manifestId, path), plain);
+    return keystore.encryptAtRest(epoch, partsContext(manifestId, path, held.blindingPart !== undefined), plain);
   } finally {
     plain.fill(0);
   }
@@ -54,18 +55,7 @@ export function decryptParts(
   path: Path,
   sealed: Uint8Array,
 ): HeldParts {
-  const secret = keystore.decryptAtRest(epoch, partsContext(manifestId, path), sealed);
-  try {
-    return decodeHeldParts(secret.reveal());
-  } finally {
-    secret.wipe();
-  }
-}
-
-export function wipeParts({ shard, oprfPart, releasePart }: HeldParts): void {
-  shard.wipe();
-  oprfPart.fill(0);
-  releasePart.fill(0);
+  return readHeldParts(manifestId, path, (context) => keystore.decryptAtRest(epoch, context, sealed).reveal());
 }
 
 /** Encrypts the owner's lookup id and its nonce under an epoch's storage key. */

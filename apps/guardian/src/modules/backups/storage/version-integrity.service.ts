@@ -8,11 +8,12 @@ import {
   type Parcel,
   type Path,
   PATHS,
+  wipeParts,
 } from '@wardkeep/protocol/internal';
 import { Database, together } from '../../../platform/database/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
 import { EpochPartRepository } from './epoch-part.repository.js';
-import { decryptLookup, decryptParts, wipeParts } from './parts-at-rest.js';
+import { decryptLookup, decryptParts } from './parts-at-rest.js';
 import { PayloadRepository } from './payload.repository.js';
 import { type StoredRow, StoredVersionRepository } from './stored-version.repository.js';
 

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { encodeBase64url, fromUtf8, utf8 } from '@wardkeep/crypto/internal';
+import { fromUtf8, utf8 } from '@wardkeep/crypto/internal';
 import {
   isProtocolError,
   openEvidence,
@@ -51,7 +51,7 @@ export class EvidenceKeyService implements EpochContents {
       if (self === null || sealed === undefined) continue;
       const context = { federationId, epoch, sessionKey, recipient: self.sealingKey, claimId };
       try {
-        const keys = await openEvidenceKeys(context, this.keystore.sealingKeyPair(epoch), sealed);
+        const keys = await openEvidenceKeys(context, this.keystore.openingKeys(epoch), sealed);
         const found = keys.find((each) => each.digest === digest);
         if (found !== undefined) return found.key;
       } catch (error) {
@@ -74,9 +74,9 @@ export class EvidenceKeyService implements EpochContents {
    */
   async take(file: Pick<EvidenceKeyRow, 'claim_id' | 'digest'>, sealed: string, content: Uint8Array) {
     const membership = await this.federation.current();
-    const keyPair = this.keystore.sealingKeyPair(this.federation.ownPosition(membership).epoch);
-    const context = copyContextOf(membership.federationId, file, encodeBase64url(keyPair.publicKey));
-    const key = fromUtf8(await openSealed(context, keyPair, sealed));
+    const keys = this.keystore.openingKeys(this.federation.ownPosition(membership).epoch);
+    const context = copyContextOf(membership.federationId, file);
+    const key = fromUtf8(await openSealed(context, keys, sealed));
     openEvidence(content, key).fill(0);
     return this.encrypt(file.claim_id, file.digest, key);
   }
@@ -112,7 +112,7 @@ export class EvidenceKeyService implements EpochContents {
   }
 }
 
-const copyContextOf = (federationId: string, file: Pick<EvidenceKeyRow, 'claim_id' | 'digest'>, recipient: string) => ({
+const copyContextOf = (federationId: string, file: Pick<EvidenceKeyRow, 'claim_id' | 'digest'>, recipient = '') => ({
   type: 'evidence-key-copy',
   federationId,
   epoch: 0,

@@ -170,7 +170,7 @@ export class ClaimIdentityService implements EpochContents {
     const context = { federationId, epoch, recipient: self.sealingKey, ...about };
     try {
       // The parcel's digest was verified when the statement was accepted.
-      return await openClaimParcel(context, this.keystore.sealingKeyPair(epoch), sealed);
+      return await openClaimParcel(context, this.keystore.openingKeys(epoch), sealed);
     } catch (error) {
       if (!isProtocolError(error)) throw error;
       return null;

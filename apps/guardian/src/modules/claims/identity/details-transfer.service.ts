@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { Injectable } from '@nestjs/common';
-import { CryptoError, encodeBase64url, fromUtf8, utf8 } from '@wardkeep/crypto/internal';
+import { CryptoError, fromUtf8, utf8 } from '@wardkeep/crypto/internal';
 import {
   type Body,
   claimantDetails,
@@ -110,10 +110,10 @@ export class DetailsTransferService {
   /** @returns Null if the value does not decrypt to valid details. */
   async #open(statementId: string, sealed: string): Promise<ClaimantDetails | null> {
     const membership = await this.federation.current();
-    const keyPair = this.keystore.sealingKeyPair(this.federation.ownPosition(membership).epoch);
-    const context = contextOf(membership.federationId, statementId, encodeBase64url(keyPair.publicKey));
+    const keys = this.keystore.openingKeys(this.federation.ownPosition(membership).epoch);
+    const context = contextOf(membership.federationId, statementId);
     try {
-      return claimantDetails.safeParse(JSON.parse(fromUtf8(await openSealed(context, keyPair, sealed)))).data ?? null;
+      return claimantDetails.safeParse(JSON.parse(fromUtf8(await openSealed(context, keys, sealed)))).data ?? null;
     } catch (error) {
       if (error instanceof CryptoError || error instanceof SyntaxError) return null;
       throw error;
@@ -145,7 +145,7 @@ export class DetailsTransferService {
   }
 }
 
-const contextOf = (federationId: FederationId, subject: string, recipient: string) => ({
+const contextOf = (federationId: FederationId, subject: string, recipient = '') => ({
   type: 'named-people',
   federationId,
   epoch: 0,

@@ -12,6 +12,7 @@ import { RNG } from '../../../platform/clock/rng.js';
 import type { OperatorCaller } from '../../../platform/http/index.js';
 import { fromInput } from '../../../platform/problem/index.js';
 import { FederationService } from '../../membership/federation.service.js';
+import { KemKeyService } from '../../peers/kem-key.service.js';
 import { StatementService } from '../../statements/statement.service.js';
 
 /**
@@ -26,6 +27,7 @@ export class PracticeService {
     private readonly federation: FederationService,
     private readonly statements: StatementService,
     private readonly audit: AuditRepository,
+    private readonly kemKeys: KemKeyService,
   ) {}
 
   /**
@@ -37,7 +39,7 @@ export class PracticeService {
     const membership = await this.federation.current();
     const { name: contact } = this.federation.self(membership);
     const now = this.clock.now();
-    const input = { config: membership.current, identity, contact, now, practice: true };
+    const input = { config: await this.kemKeys.configForSealing(membership), identity, contact, now, practice: true };
     const { claim, parcels, lookupId } = await fromInput(() => buildClaim(input, this.rng));
     lookupId.fill(0);
     await this.statements.publish(claim, [...parcels], (tx) =>

@@ -16,6 +16,7 @@ import { AnnouncementRepository } from '../../membership/announcement.repository
 import { OwnCardService } from '../../membership/own-card.service.js';
 import { verifyProposedConfigCached } from '../../membership/memoized-verifiers.js';
 import { ConfigRepository, type StoredConfig } from '../../membership/config.repository.js';
+import { KemKeyService } from '../../peers/kem-key.service.js';
 import { StatementService } from '../../statements/statement.service.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { ceremonyProblem } from './ceremony-problems.js';
@@ -40,6 +41,7 @@ export class CeremonyService {
     private readonly intake: StatementService,
     private readonly federation: FederationService,
     @Inject(LOG) private readonly log: Log,
+    private readonly kemKeys: KemKeyService,
   ) {}
 
   onChanged(listener: () => void): void {
@@ -108,6 +110,8 @@ export class CeremonyService {
     if (!isNew) return false;
     this.log.info({ federationId: config.federationId, guardians: config.guardians.length }, 'federation sealed');
     await this.federation.refresh();
+    // The proposer signed without contacting anyone.
+    await this.kemKeys.collect(config);
     return true;
   }
 

@@ -63,7 +63,7 @@ export class DeathNoticeHandler implements StatementHandler<'death-notice'> {
     const index = this.federation.findSelf(current)?.index;
     const parcel = parcels.find((each) => each.index === index);
     if (index === undefined || parcel === undefined) return null;
-    const own = { index, keyPair: this.keystore.sealingKeyPair(current.epoch), sealed: parcel.sealed };
+    const own = { index, keyPair: this.keystore.openingKeys(current.epoch), sealed: parcel.sealed };
     try {
       const { identity, nonce } = await openDeathNotice(notice, current, own);
       const found = await this.identities.compare(identityInputOf(identity), notice.body.identityDigest, nonce);

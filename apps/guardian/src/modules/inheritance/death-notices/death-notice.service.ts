@@ -7,6 +7,7 @@ import { RNG } from '../../../platform/clock/rng.js';
 import type { OperatorCaller } from '../../../platform/http/index.js';
 import { fromInput } from '../../../platform/problem/index.js';
 import { FederationService } from '../../membership/federation.service.js';
+import { KemKeyService } from '../../peers/kem-key.service.js';
 import { ReadinessGuardService } from '../../peers/readiness-guard.service.js';
 import { StatementService } from '../../statements/statement.service.js';
 
@@ -20,6 +21,7 @@ export class DeathNoticeService {
     private readonly federation: FederationService,
     private readonly statements: StatementService,
     private readonly audit: AuditRepository,
+    private readonly kemKeys: KemKeyService,
   ) {}
 
   /**
@@ -31,7 +33,7 @@ export class DeathNoticeService {
     await this.readiness.ensure();
     const membership = await this.federation.current();
     const { index: guardian } = this.federation.self(membership);
-    const heard = { config: membership.current, guardian, identity, contact };
+    const heard = { config: await this.kemKeys.configForSealing(membership), guardian, identity, contact };
     const { fields, parcels } = await fromInput(() => sealDeathNotice({ ...heard, now: this.clock.now() }, this.rng));
     const notice = await this.federation.sign('death-notice', fields);
     await this.statements.publish(notice, [...parcels], (tx) =>

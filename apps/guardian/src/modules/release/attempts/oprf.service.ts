@@ -1,10 +1,15 @@
 import { Injectable, Inject } from '@nestjs/common';
 import { type Rng, type PointBytes, commitmentAt, evaluate, encodeBase64url } from '@wardkeep/crypto/internal';
-import type { AttemptFields, GuardianStatement, Membership, Path } from '@wardkeep/protocol/internal';
+import {
+  type AttemptFields,
+  type GuardianStatement,
+  type Membership,
+  type Path,
+  wipeParts,
+} from '@wardkeep/protocol/internal';
 import { RNG } from '../../../platform/clock/rng.js';
 import { Database } from '../../../platform/database/index.js';
 import type { BackupRow } from '../../backups/storage/backup.repository.js';
-import { wipeParts } from '../../backups/storage/parts-at-rest.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { attemptProblem } from '../attempt-problems.js';
 import { HeldPartsService } from '../held-parts.service.js';

@@ -4,10 +4,14 @@ import {
   sealReleasedParts,
   verifyReleaseRequest,
   type ReleaseResponse,
+  wipeParts,
+  type KemOffer,
+  verifyKemOffer,
+  suiteOfManifest,
 } from '@wardkeep/protocol/internal';
 import { Database } from '../../../platform/database/index.js';
 import { fromInput } from '../../../platform/problem/index.js';
-import { wipeParts } from '../../backups/storage/parts-at-rest.js';
+import { upgradeNeeded } from '../../backups/storage/backup-problems.js';
 import { PayloadRepository } from '../../backups/storage/payload.repository.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { ReadinessGuardService } from '../../peers/readiness-guard.service.js';
@@ -41,7 +45,7 @@ export class ReleaseService {
    * @param withPayload - Whether to include the encrypted payload.
    * @throws ProblemError as `requireReleasable`, PARTS_NOT_HELD, PEERS_NOT_ASKED, SIGNATURE_MISSING, …
    */
-  async release(text: string, withPayload: boolean): Promise<ReleaseResponse> {
+  async release(text: string, withPayload: boolean, kem?: KemOffer): Promise<ReleaseResponse> {
     await this.readiness.ensure();
     const parsed = await fromInput(() => parseEnvelopeOf(text, 'release-request'));
     const { manifestId, claimId, path } = parsed.body;
@@ -51,6 +55,8 @@ export class ReleaseService {
     const expected = { membership, claimId, manifestId, path: backup.on, ...keys };
     const self = this.federation.self(membership);
     const request = await fromInput(() => verifyReleaseRequest(parsed, expected, self.index));
+    const kemKey = await fromInput(() => verifyKemOffer(kem, request.body.nonce));
+    if (kemKey === null && suiteOfManifest(backup.row.manifest) === 'wardkeep-2') throw upgradeNeeded();
     await this.quorumRead.ensure({ claimId, backupId: backup.row.backup_id, manifestId });
     const { federationId, epoch, id: configId } = membership.current;
     const payload = withPayload ? await this.payloads.find(this.db, manifestId) : null;
@@ -58,7 +64,7 @@ export class ReleaseService {
     try {
       // The client binds the parts to the key that signs the release, which after a restore is not the config's key.
       const { signingKey: guardianKey } = this.federation.ownPosition(membership);
-      const context = { federationId, epoch, guardianKey, recipient: claim.sealing_key };
+      const context = { federationId, epoch, guardianKey, recipient: kemKey ?? claim.sealing_key };
       const sealed = await sealReleasedParts({ ...context, requestId: request.id }, held);
       const release = await this.db.write((tx) => this.records.record(tx, request, sealed, configId));
       return { release, sealed, ...(payload === null ? {} : { payload }) };

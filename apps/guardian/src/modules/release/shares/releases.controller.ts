@@ -12,8 +12,8 @@ export class ReleasesController {
   @HttpCode(200)
   @Post(PUBLIC_ROUTES.release.path)
   async release(
-    @ZodBody(releaseBody) { request, withPayload }: z.infer<typeof releaseBody>,
+    @ZodBody(releaseBody) { request, withPayload, kem }: z.infer<typeof releaseBody>,
   ): Promise<ReleaseResponse | StreamableFile> {
-    return framedResponse(await this.releases.release(request, withPayload));
+    return framedResponse(await this.releases.release(request, withPayload, kem));
   }
 }

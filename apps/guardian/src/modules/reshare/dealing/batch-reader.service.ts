@@ -20,6 +20,7 @@ import {
   type StatementId,
   verifyEpochPart,
   verifyManifest,
+  wipeParts,
 } from '@wardkeep/protocol/internal';
 import { Database } from '../../../platform/database/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
@@ -29,7 +30,8 @@ import { BackupPartRepository } from '../../backups/storage/backup-part.reposito
 import type { LookupRow } from '../../backups/storage/backup-rows.js';
 import { BackupRepository } from '../../backups/storage/backup.repository.js';
 import { EpochPartRepository } from '../../backups/storage/epoch-part.repository.js';
-import { decryptParts, findLookup, wipeParts } from '../../backups/storage/parts-at-rest.js';
+import { decryptParts, findLookup } from '../../backups/storage/parts-at-rest.js';
+import { KemKeyService } from '../../peers/kem-key.service.js';
 import { StatementRepository } from '../../statements/statement.repository.js';
 
 /** Enough for the batches being dealt and those selected but not yet prepared. */
@@ -54,6 +56,7 @@ export class BatchReaderService {
     private readonly parts: BackupPartRepository,
     private readonly statements: StatementRepository,
     @Inject(LOG) private readonly log: Log,
+    private readonly kemKeys: KemKeyService,
   ) {}
 
   /** @returns The backups that this node has intact, with their commitments in the old epoch, by manifest. */
@@ -98,6 +101,23 @@ export class BatchReaderService {
       },
     );
     return new Map(found.flat());
+  }
+
+  /** @returns A batch as it is dealt and checked; null while some of its backups are not known. */
+  async batchOf(
+    { id: reshareId }: ReshareRecord,
+    { number, manifestIds }: BatchRecord,
+    successor: SealedConfig,
+    known: Known,
+  ): Promise<Batch | null> {
+    const backups = manifestIds.flatMap((id) => known.get(id) ?? []);
+    if (backups.length < manifestIds.length) return null;
+    const kemKeys = await this.kemKeys.get(successor);
+    const keys = successor.guardians.map(
+      ({ index, card }) => [index, (kemKeys.get(index)?.reshare ?? card.body.reshareKey) as SealingKeyText] as const,
+    );
+    const pacer = new Pacer();
+    return { reshareId, number, successor, reshareKeys: new Map(keys), backups, pause: () => pacer.giveWay() };
   }
 
   /** Evicts one batch from the cache. */
@@ -176,18 +196,4 @@ export class BatchReaderService {
     if (!isProtocolError(error) && !(error instanceof CryptoError)) throw error;
     this.log.warn({ manifestId, err: error }, 'stored backup is damaged: this guardian cannot deal it');
   }
-}
-
-/** @returns A batch as it is dealt and checked; null while some of its backups are not known. */
-export function batchOf(
-  { id: reshareId }: ReshareRecord,
-  { number, manifestIds }: BatchRecord,
-  successor: SealedConfig,
-  known: Known,
-): Batch | null {
-  const backups = manifestIds.flatMap((id) => known.get(id) ?? []);
-  if (backups.length < manifestIds.length) return null;
-  const keys = successor.guardians.map(({ index, card }) => [index, card.body.reshareKey as SealingKeyText] as const);
-  const pacer = new Pacer();
-  return { reshareId, number, successor, reshareKeys: new Map(keys), backups, pause: () => pacer.giveWay() };
 }

@@ -19,7 +19,7 @@ import { DisputeService } from '../state/dispute.service.js';
 import { ReshareContentRepository } from '../state/reshare-content.repository.js';
 import { nameOf, ReshareContentService } from '../state/reshare-content.service.js';
 import { ReshareSignerService } from '../state/reshare-signer.service.js';
-import { batchOf, BatchReaderService } from './batch-reader.service.js';
+import { BatchReaderService } from './batch-reader.service.js';
 
 /** Resolves a complaint about a dealing: the dealer reveals the disputed shares, and every guardian verifies them. */
 @Injectable()
@@ -44,7 +44,12 @@ export class ComplaintService {
   async judge(record: ReshareRecord, agreed: SealedConfig): Promise<void> {
     for (const batch of record.batches.values())
       for (const complaint of batch.answered) {
-        const known = batchOf(record, batch, agreed, await this.backups.find(record, batch.manifestIds));
+        const known = await this.backups.batchOf(
+          record,
+          batch,
+          agreed,
+          await this.backups.find(record, batch.manifestIds),
+        );
         const revealed = known === null ? undefined : await this.#revealed(record, known, batch, complaint);
         if (revealed === undefined) continue;
         batch.judge(complaint, revealed !== null);
@@ -75,7 +80,7 @@ export class ComplaintService {
     batch: BatchRecord,
     { id: checkId, bad, recipient, dealer }: ComplaintRecord,
   ): Promise<void> {
-    const known = batchOf(record, batch, agreed, await this.backups.find(record, batch.manifestIds));
+    const known = await this.backups.batchOf(record, batch, agreed, await this.backups.find(record, batch.manifestIds));
     if (known === null) return;
     const text = await this.backups.asDealer(record, known.backups, dealer, (secrets) =>
       Promise.resolve(

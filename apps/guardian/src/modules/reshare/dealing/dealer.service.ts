@@ -7,7 +7,7 @@ import {
   type SealedConfig,
   sealedDigest,
 } from '@wardkeep/protocol/internal';
-import { batchOf, BatchReaderService } from './batch-reader.service.js';
+import { BatchReaderService } from './batch-reader.service.js';
 import { ReshareSignerService } from '../state/reshare-signer.service.js';
 import { ReshareContentRepository } from '../state/reshare-content.repository.js';
 
@@ -30,7 +30,7 @@ export class DealerService {
     const { id: reshareId } = record;
     const known = await this.backups.find(record, batch.manifestIds);
     const about = { reshareId, batchId: batch.id };
-    const whole = batchOf(record, batch, agreed, known);
+    const whole = await this.backups.batchOf(record, batch, agreed, known);
     await this.backups.asDealer(record, [...known.values()], index, async (secrets) => {
       const lacking = batch.manifestIds.filter((id) => !secrets.held.has(id));
       if (whole === null || lacking.length > 0) {

@@ -22,7 +22,7 @@ import { ReshareBatchRepository } from '../state/reshare-batch.repository.js';
 import { ReshareContentService } from '../state/reshare-content.service.js';
 import { ReshareSignerService } from '../state/reshare-signer.service.js';
 import { BackupFetchService } from './backup-fetch.service.js';
-import { batchOf, BatchReaderService } from './batch-reader.service.js';
+import { BatchReaderService } from './batch-reader.service.js';
 import { ComplaintService } from './complaint.service.js';
 import { NewShareService } from './new-share.service.js';
 
@@ -74,7 +74,7 @@ export class RecipientService {
     const own = await this.backups.find(record, batch.manifestIds);
     const missing = batch.manifestIds.filter((id) => !own.has(id));
     const others = missing.length === 0 ? own : await this.fetcher.fetchCopies(record, missing);
-    return batchOf(record, batch, agreed, new Map([...others, ...own]));
+    return this.backups.batchOf(record, batch, agreed, new Map([...others, ...own]));
   }
 
   async #check(record: ReshareRecord, batch: Batch, dealing: DealingRecord, index: number): Promise<void> {
@@ -110,7 +110,7 @@ export class RecipientService {
       const { epoch } = batch.successor;
       return {
         dealing,
-        opened: await openDealing(batch, dealing, index, this.keystore.sealingKeyPair(epoch, 'reshare'), sealed),
+        opened: await openDealing(batch, dealing, index, this.keystore.openingKeys(epoch, 'reshare'), sealed),
       };
     } catch (error) {
       if (isProtocolError(error, 'DEALING_INVALID')) return 'wrong';

@@ -64,7 +64,7 @@ export class EpochErasureService {
     for (const epoch of epochs)
       if (epoch < agreed.epoch && this.keystore.opensEpoch(epoch)) await this.epochs.eraseEpoch(epoch);
     await this.db.writeBulk(async (tx) => {
-      await this.keystore.eraseEpochKeys(tx, agreed.epoch, ['reshare']);
+      await this.keystore.eraseEpochKeys(tx, agreed.epoch, ['reshare', 'reshare-kem']);
       await this.#forget(tx, record.id);
     });
     await this.db.scrub();

@@ -20,6 +20,7 @@ import { SettingsRepository } from '../../../platform/settings/settings.reposito
 import { viewConfig } from '../../federation/config-view.service.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { OwnCardService } from '../../membership/own-card.service.js';
+import { KemKeyService } from '../../peers/kem-key.service.js';
 import { type VerifiedInvitation, NewcomerService, verifyInvitation, announcementOf } from './newcomer.service.js';
 
 const invitationProblem = defineProblems<
@@ -55,6 +56,7 @@ export class InvitationService {
     private readonly audit: AuditRepository,
     private readonly newcomer: NewcomerService,
     @Inject(LOG) private readonly log: Log,
+    private readonly kemKeys: KemKeyService,
   ) {}
 
   /**
@@ -93,6 +95,11 @@ export class InvitationService {
       return { signatures: [], isJoined: false };
     }
     if (!known.isAccepted) return { signatures: [], isJoined: false };
+    // Anyone can send an invitation, so only addresses that the accepted config's guardians have signed are contacted.
+    const announced = (await fromInput(() => body.announcements.map(announcementOf))).filter((each) =>
+      successor.guardians.some(({ signingKey }) => signingKey === each.body.signer.key),
+    );
+    await this.kemKeys.get(successor, announced);
     if (body.agreed !== null) await this.newcomer.join(body, { membership, proposal }, body.agreed);
     const key = this.keystore.signingKey(successor.epoch);
     const own = encodeBase64url(key.publicKey);
