@@ -10,6 +10,7 @@ import { LIMITS } from '../limits.js';
 import type { SealedConfig } from '../membership/config.js';
 import { requireEpochStarted } from '../membership/guardian-statement.js';
 import type { Membership } from '../membership/membership.js';
+import { suiteOf } from '../membership/suite.js';
 import type { InheritancePolicy, PathHeader } from '../statements/backups.js';
 import { statementOf, type ParsedStatement, type VerifiedStatement } from '../statements/envelope.js';
 import { samePaths, type BackupId, type PerPath } from '../statements/fields.js';
@@ -17,7 +18,7 @@ import type { Body } from '../statements/registry.js';
 import { verifyParsed } from '../statements/verify.js';
 
 /** Upper bound on a sealed, padded key. It keeps an owner from storing other data in the parcels. */
-const SEALED_KEY_CHARACTERS = 160;
+const SEALED_KEY_CHARACTERS = { 'wardkeep-1': 160, 'wardkeep-2': 1600 } as const;
 
 declare const sound: unique symbol;
 /** A policy signed by the owner key in force, for exactly the backup's paths. Only {@link verifyPolicy} creates one. */
@@ -48,7 +49,8 @@ export function verifyPolicy(
   if (!samePaths(statement.body.paths, expected.paths)) throw invalid('policy must name the paths of the backup');
   requirePlanForEach(statement.body, configOf(statement, membership));
   verifyClaimParcels(statement, parcels);
-  if (!areKeys(parcels)) throw invalid('parcels of a policy must contain only the key of its plan');
+  if (!areKeys(parcels, configOf(statement, membership)))
+    throw invalid('parcels of a policy must contain only the key of its plan');
   requireConditions(statement, membership, expected.paths.inheritance?.unlock);
   return statement as VerifiedPolicy;
 }
@@ -70,7 +72,11 @@ export function verifyStoredPolicy(
   const statement = verifySigned(policy, membership, expected);
   requirePlanForEach(statement.body, configOf(statement, membership));
   requireConditions(statement, membership, undefined);
-  return offered.find((parcels) => areKeys(parcels) && areNamedParcels(statement, parcels)) ?? null;
+  return (
+    offered.find(
+      (parcels) => areKeys(parcels, configOf(statement, membership)) && areNamedParcels(statement, parcels),
+    ) ?? null
+  );
 }
 
 function verifySigned(
@@ -88,8 +94,8 @@ function verifySigned(
 const configOf = ({ body }: ParsedStatement<'policy'>, membership: Membership): SealedConfig =>
   membership.findEpoch(body.epoch) ?? membership.current;
 
-const areKeys = (parcels: readonly ClaimParcel[]): boolean =>
-  parcels.every(({ sealed }) => sealed.length <= SEALED_KEY_CHARACTERS);
+const areKeys = (parcels: readonly ClaimParcel[], config: SealedConfig): boolean =>
+  parcels.every(({ sealed }) => sealed.length <= SEALED_KEY_CHARACTERS[suiteOf(config)]);
 
 function requireConditions(
   policy: ParsedStatement<'policy'>,
