@@ -5,6 +5,7 @@ import {
   toMembershipRecord,
   type FederationId,
   type UrlAnnouncement,
+  suiteOf,
 } from '@wardkeep/protocol/internal';
 import { confirmCurrent } from './internal/confirm-current.js';
 import {
@@ -20,6 +21,8 @@ import {
   type DeviceState,
   type FederationState,
   type JoinedFederation,
+  TooFewGuardiansError,
+  hasEpochMismatch,
 } from './internal/index.js';
 
 /**
@@ -108,4 +111,18 @@ export async function refreshIfStale(context: ClientContext, federation: JoinedF
   const { checkedAt } = getFederationState(await readState(context), federation.federationId);
   const age = context.clock.now() - checkedAt;
   return age >= 0 && age < CURRENT_FOR_MS ? federation : refreshFederation(context, federation.federationId);
+}
+
+/**
+ * Opens a federation in order to send it an identity. Guardians that have switched to suite 2 would refuse X25519 parcels,
+ * but only after those were exposed, so a stale suite 1 config is confirmed first.
+ */
+export async function openForClaim(context: ClientContext, federationId?: FederationId): Promise<JoinedFederation> {
+  const federation = await openFederation(context, federationId);
+  if (suiteOf(federation.config) === 'wardkeep-2') return federation;
+  return refreshIfStale(context, federation).catch((error: unknown) => {
+    // One guardian is enough to open a claim, which reports the others itself.
+    if (error instanceof TooFewGuardiansError && !hasEpochMismatch(error.outcomes)) return federation;
+    throw error;
+  });
 }

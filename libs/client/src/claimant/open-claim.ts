@@ -16,7 +16,6 @@ import {
   collect,
   culpritsOf,
   withProgress,
-  openFederation,
   summarizeOutcomes,
   quorumError,
   hasEpochMismatch,
@@ -27,6 +26,7 @@ import {
   type StoredClaim,
   membershipForSealing,
 } from '../internal/index.js';
+import { openForClaim } from '../refresh-federation.js';
 import { dropClaim } from './drop-claim.js';
 import { saveDocuments, requireDocumentLimit, sealDocuments, type DocumentInput } from './claim/documents.js';
 import { acrossEpochs } from '../internal/across-epochs.js';
@@ -75,7 +75,7 @@ const GRACE_MS = 1000;
  */
 export async function openClaim(context: ClientContext, input: OpenClaimInput): Promise<ClaimOpened> {
   await cryptoReady();
-  const federation = await openFederation(context, input.federationId);
+  const federation = await openForClaim(context, input.federationId);
   const documents = await sealDocuments(context, input.evidence ?? []);
   requireDocumentLimit(documents.length);
   let abandoned: StatementId | null = null;

@@ -24,6 +24,7 @@ import {
   membershipForSealing,
 } from '../internal/index.js';
 import { submitToQuorum } from '../internal/submit.js';
+import { openForClaim } from '../refresh-federation.js';
 
 /** Input to {@link joinClaim}. */
 export interface JoinClaimInput {
@@ -62,7 +63,7 @@ export async function joinClaim(context: ClientContext, input: JoinClaimInput): 
   await cryptoReady();
   const claimId = findClaimCode(input.claim) ?? statementIdField.safeParse(input.claim.trim()).data;
   if (claimId === undefined) throw new InputError('INPUT_INVALID', 'not a valid claim code');
-  const federation = await openFederation(context, input.federationId);
+  const federation = await openForClaim(context, input.federationId);
   const known = (await readState(context)).joins?.find((each) => each.claimId === claimId);
   const stored = known ?? (await buildAndStore(context, federation, claimId, input));
   try {
