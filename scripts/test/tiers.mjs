@@ -115,6 +115,8 @@ export const LISTED = Object.freeze({
     `),
     'test/compatibility/early-format-postgresql.',
     'test/compatibility/released-postgresql.',
+    // The upgrade from every other release
+    'test/compatibility/upgrade-others.',
     // Packaging and deploy files
     ...e2e(`
       archive debian-package deploy documented-install fresh-clone git-install packages proxies runbook

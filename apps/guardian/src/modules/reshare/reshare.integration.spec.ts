@@ -60,7 +60,7 @@ describe('when a federation refreshes its keys', () => {
     await untilDone(2);
     for (const [at, node] of nodes.entries()) {
       const kept = new Set((await keysOf(node)).map(({ kind, epoch }) => `${kind} ${String(epoch)}`));
-      expect([...kept].sort()).toEqual(['sealing 2', 'signing 2', 'storage 2']);
+      expect([...kept].sort()).toEqual(['kem 2', 'sealing 2', 'signing 2', 'storage 2']);
       const disk = await bytesOf(node.folder);
       const found = before[at]!.filter(({ wrapped }) => disk.includes(Buffer.from(wrapped)));
       expect(found.map(({ kind, epoch }) => `${kind} ${String(epoch)}`).sort()).toEqual([...kept].sort());

@@ -124,7 +124,7 @@ export class NodeConfig {
 
   /** Whether new cards offer suite 2 even though the federation does not have it yet. */
   get offersSuite2(): boolean {
-    // With `wardkeep-1`, the node does not offer suite 2 to a federation that lacks it. For benchmarks and for rehearsing the switch.
+    // WARDKEEP_SUITE: With `wardkeep-1`, the node does not offer suite 2 to a federation that lacks it. For benchmarks and for rehearsing the switch.
     return process.env.WARDKEEP_SUITE !== 'wardkeep-1';
   }
 
