@@ -107,13 +107,13 @@ function labelOf(literal: ts.StringLiteralLike | ts.TemplateExpression): string 
 }
 
 export function labelsPage(): string {
-  const uses = sourcesOf('', /wardkeep\/1\//)
+  const uses = sourcesOf('', /wardkeep\/\d\//)
     .flatMap((file) => findNodes(file, (node) => ts.isStringLiteralLike(node) || ts.isTemplateExpression(node)))
     .map((node) => ({ node, label: labelOf(node) }))
     // The admin app and the early-format reader only verify what is defined elsewhere.
     .filter(
       ({ node, label }) =>
-        label.startsWith('wardkeep/1/') && !/^apps\/admin|\/early-format\//.test(node.getSourceFile().fileName),
+        /^wardkeep\/\d\//.test(label) && !/^apps\/admin|\/early-format\//.test(node.getSourceFile().fileName),
     );
   const rows = uses
     .filter(({ label }, at) => uses.findIndex((other) => other.label === label) === at)

@@ -7,6 +7,7 @@ import {
   type SigningKey,
   systemRng,
   utf8,
+  generateKemKeyPair,
 } from '@wardkeep/crypto/internal';
 import {
   type BackupId,
@@ -34,6 +35,8 @@ import {
   signStatement,
   stretchMemorable,
   verifyReceipt,
+  buildKemOffer,
+  withKemKeys,
 } from '@wardkeep/protocol/internal';
 import { originOf } from '@wardkeep/testing';
 import { Database } from '../../platform/database/index.js';
@@ -54,6 +57,7 @@ import { inheritanceFactsOf } from '../inheritance/inheritance-facts.js';
 import { MatchService } from '../inheritance/match.service.js';
 import { OwnerNotificationRepository } from '../inheritance/owner-notification.repository.js';
 import { FederationService } from '../membership/federation.service.js';
+import { KemKeyService } from '../peers/kem-key.service.js';
 import { HeldPartsService } from '../release/held-parts.service.js';
 import { ReleaseService } from '../release/shares/release.service.js';
 import { StatementService } from '../statements/statement.service.js';
@@ -115,8 +119,10 @@ export class Owner {
       : { ...originOf(this.key), nonce: this.item.repeat(22) as never };
   }
 
-  #membership() {
-    return this.life.first.get(FederationService).current();
+  async #membership() {
+    const membership = await this.life.first.get(FederationService).current();
+    const keys = await this.life.first.get(KemKeyService).get(membership.current);
+    return withKemKeys(membership, [...keys.values()]);
   }
 
   /** Enrols the first version or renews the backup. The plan's instruction names the policy's number. */
@@ -161,7 +167,7 @@ export class Owner {
   /** Changes policy and plan without a new version. */
   async change(will?: InheritancePolicy, issuedAt = this.life.clock.now()): Promise<this> {
     const about = { membership: await this.#membership(), ownerKey: this.key, backupId: this.backupId };
-    const input = { ...about, policy: this.#nextPolicy(will), issuedAt };
+    const input = { ...about, suite: this.sealed.manifest.body.header.suite, policy: this.#nextPolicy(will), issuedAt };
     const { policy, parcels } = await buildPolicy(input, systemRng);
     await this.#submit({ text: policy.text, parcels: [...parcels] });
     return this;
@@ -260,10 +266,11 @@ export class Owner {
       },
       release: () =>
         this.#onEach(async (node) => {
-          const fields = { ...wanted, attempt: 1, guardianIndex: await indexOf(node) };
+          const kem = buildKemOffer(generateKemKeyPair(systemRng), systemRng);
+          const fields = { ...wanted, kem, attempt: 1, guardianIndex: await indexOf(node) };
           const { current } = await this.#membership();
           const request = buildReleaseRequest(fields, current, keys, life.clock.now(), systemRng);
-          return codeOf(() => node.get(ReleaseService).release(request.text, false));
+          return codeOf(() => node.get(ReleaseService).release(request.text, false, kem));
         }),
       takeOver: async () => {
         this.key = keyOf(`${this.name} after ${claimId}`);
