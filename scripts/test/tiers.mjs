@@ -103,7 +103,7 @@ export const LISTED = Object.freeze({
       notifications/mail/slow-server notifications/queue/rejected-warnings
       inheritance/death-confirmation
       records/idle-pass
-      records/owner-history reshare/histories reshare/incomplete-histories reshare/mismatched-shares
+      records/owner-history reshare/histories reshare/incomplete-histories reshare/mismatched-shares reshare/sealed-answers
     `),
     ...node(`node/first-run/first-run`),
     ...e2e(`first-run`),

@@ -211,6 +211,7 @@ export const ROUTE_TABLE: readonly Row[] = [
   ['POST /peer/v1/rehearsal-mail | public | peer (header)', api.rehearsalMailResponse, 'Ask if a rehearsal was mailed'],
   ['POST /peer/v1/reshare/backups | public | peer (header)', api.backupCopiesResponse, 'Get backups without parts'],
   ['POST /peer/v1/reshare/consent | public | peer (header)', api.reshareConsentResponse, 'Ask for operator consent'],
+  ['POST /peer/v1/reshare/answer | public | peer (header)', api.sealedAnswerResponse, 'Get a complaint’s answer'],
   ['POST /peer/v1/reshare/content | public | peer (header)', api.reshareContentResponse, 'Get a text by its digest'],
   ['POST /peer/v1/reshare/histories | public | peer (header)', api.historiesResponse, 'Get records (older releases)'],
   ['POST /peer/v1/reshare/parts | public | peer (header)', api.resharePartsResponse, 'Count finished batches'],

@@ -169,3 +169,10 @@ export { hasClassicalPlan } from './backups/plan.js';
 export { readHeldParts } from './encryption/at-rest.js';
 export type { OpeningKeys } from './encryption/hpke-seal.js';
 export { wipeParts } from './encryption/parcel.js';
+export {
+  openAnswer,
+  sealAnswer,
+  sealedAnswerBody,
+  sealedAnswerResponse,
+  type SealedAnswerBody,
+} from './reshare/sealed-answer.js';

@@ -93,7 +93,7 @@ export async function dealBatch(batch: Batch, dealer: Dealer): Promise<Dealing> 
 }
 
 /**
- * Answers a complaint by publishing the sub-shares dealt to one recipient, which can then use them.
+ * Answers a complaint with the sub-shares dealt to one recipient, which can then use them. Only guardians may see it.
  *
  * @param dealer - must have the seed that it dealt with
  * @returns the text that `readAnswer` verifies

@@ -8,7 +8,6 @@ import {
   type namedPeopleResponse,
   namedPeopleBody,
   payloadPieceBody,
-  reshareContentBody,
   resharePartsBody,
   nextEpochKeysBody,
   reshareConsentBody,
@@ -26,10 +25,9 @@ import type { PeerCaller } from '../peers/peer-auth.service.js';
 import { RecordReportService } from '../records/record-report.service.js';
 import { ConsentQuorumService } from './consensus/consent-quorum.service.js';
 import { ReshareBatchRepository } from './state/reshare-batch.repository.js';
-import { ReshareContentRepository } from './state/reshare-content.repository.js';
 import { ReshareRecordService } from './state/reshare-record.service.js';
 
-const peerProblem = defineProblems<'CONTENT_NOT_FOUND' | 'EPOCH_REFUSED'>({
+export const peerProblem = defineProblems<'CONTENT_NOT_FOUND' | 'EPOCH_REFUSED'>({
   /** The node does not have the requested payload or reshare data. */
   CONTENT_NOT_FOUND: 404,
   EPOCH_REFUSED: 409,
@@ -45,7 +43,6 @@ export class ResharePeerController {
     private readonly db: Database,
     private readonly federation: FederationService,
     private readonly own: OwnCardService,
-    private readonly contents: ReshareContentRepository,
     private readonly copies: BackupCopyService,
     private readonly reports: RecordReportService,
     private readonly named: DetailsTransferService,
@@ -117,14 +114,6 @@ export class ResharePeerController {
     const piece = await this.copies.pieceOf(manifestId, from);
     if (piece === null) throw peerProblem('CONTENT_NOT_FOUND', 'this node does not have that payload');
     return piece;
-  }
-
-  @Post('content')
-  @HttpCode(200)
-  async content(@ZodBody(reshareContentBody) { name }: z.infer<typeof reshareContentBody>): Promise<{ text: string }> {
-    const text = await this.contents.find(name);
-    if (text === null) throw peerProblem('CONTENT_NOT_FOUND', 'this node does not have that reshare content');
-    return { text };
   }
 
   @Post('parts')

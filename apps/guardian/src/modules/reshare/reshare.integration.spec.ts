@@ -20,8 +20,7 @@ import { ReshareSignerService } from './state/reshare-signer.service.js';
 import { RecipientService } from './dealing/recipient.service.js';
 import { type Nodes, refresh, newestReshareOn } from './refresh.fixture.js';
 import { ReshareBatchRepository } from './state/reshare-batch.repository.js';
-import { ReshareContentRepository } from './state/reshare-content.repository.js';
-import { nameOf } from './state/reshare-content.service.js';
+import { nameOf, ReshareContentService } from './state/reshare-content.service.js';
 import { ReshareRecordService } from './state/reshare-record.service.js';
 
 /** Everything that a running node has on its disk. */
@@ -89,12 +88,12 @@ describe('when a federation refreshes its keys', () => {
 
   it('excludes a dealer whose answer does not match its commitment, and keeps the proof', async () => {
     const liar = nodes[1]!;
-    const [signer, contents] = [liar.get(ReshareSignerService), liar.get(ReshareContentRepository)];
+    const [signer, contents] = [liar.get(ReshareSignerService), liar.get(ReshareContentService)];
     liar.get(ComplaintService).answer = async (record, _, index) => {
       const asked = [...record.batches.values()].flatMap(({ complaints }) => [...complaints.values()]);
       for (const { id: checkId } of asked.filter(({ dealer, answer }) => dealer === index && answer === null))
         await signer.sign('reshare-answer', { reshareId: record.id, checkId, digest: nameOf('{}') }, undefined, (tx) =>
-          contents.save(tx, record.id, nameOf('{}'), '{}'),
+          contents.saveAnswer(tx, record, '{}'),
         );
     };
     await refresh(nodes);

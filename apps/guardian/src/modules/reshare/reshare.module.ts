@@ -10,6 +10,7 @@ import { ReshareStateModule } from './state/reshare-state.module.js';
 import { TransitionModule } from './transition/transition.module.js';
 import { ReshareActionsService } from './reshare-actions.service.js';
 import { ReshareAdminController } from './reshare-admin.controller.js';
+import { ReshareContentController } from './reshare-content.controller.js';
 import { ResharePeerController } from './reshare-peer.controller.js';
 import { ReshareViewService } from './reshare-view.service.js';
 import { ReshareWaitService } from './reshare-wait.service.js';
@@ -33,7 +34,7 @@ import { ReshareWorker } from './reshare.worker.js';
     ConsensusModule,
     TransitionModule,
   ],
-  controllers: [ReshareAdminController, ResharePeerController],
+  controllers: [ReshareContentController, ReshareAdminController, ResharePeerController],
   providers: [ReshareActionsService, ReshareViewService, ReshareWaitService, ReshareWorker],
   exports: [DealingModule, ProposalModule, ReshareStateModule],
 })

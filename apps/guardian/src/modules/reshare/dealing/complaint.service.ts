@@ -16,7 +16,6 @@ import {
   verifyDealing,
 } from '@wardkeep/protocol/internal';
 import { DisputeService } from '../state/dispute.service.js';
-import { ReshareContentRepository } from '../state/reshare-content.repository.js';
 import { nameOf, ReshareContentService } from '../state/reshare-content.service.js';
 import { ReshareSignerService } from '../state/reshare-signer.service.js';
 import { BatchReaderService } from './batch-reader.service.js';
@@ -26,7 +25,6 @@ import { BatchReaderService } from './batch-reader.service.js';
 export class ComplaintService {
   constructor(
     private readonly backups: BatchReaderService,
-    private readonly stored: ReshareContentRepository,
     private readonly contents: ReshareContentService,
     private readonly signer: ReshareSignerService,
     private readonly disputes: DisputeService,
@@ -93,7 +91,7 @@ export class ComplaintService {
     if (text === null) return;
     const digest = nameOf(text);
     await this.signer.sign('reshare-answer', { reshareId: record.id, checkId, digest }, undefined, (tx) =>
-      this.stored.save(tx, record.id, digest, text),
+      this.contents.saveAnswer(tx, record, text),
     );
   }
 
@@ -104,8 +102,9 @@ export class ComplaintService {
     batch: BatchRecord,
     { dealingId, dealer, recipient, bad, answer }: ComplaintRecord,
   ): Promise<ReadonlyMap<StatementId, Parcel> | null | undefined> {
+    if (answer === null) return undefined;
     const from = [dealer, ...record.membership.current.guardians.map(({ index }) => index)];
-    const text = await this.contents.obtain(record.id, answer?.digest ?? '', from);
+    const text = await this.contents.obtainAnswer(record, answer.digest, from);
     const dealing = await this.#dealing(record, known, batch, dealingId, from);
     if (text === null || dealing === undefined) return undefined;
     return dealing === null ? null : readAnswer(known, dealing, recipient, bad, text);

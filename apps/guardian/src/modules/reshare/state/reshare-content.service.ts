@@ -1,7 +1,23 @@
-import { Injectable } from '@nestjs/common';
-import { encodeBase64url, sha256, utf8 } from '@wardkeep/crypto/internal';
-import { reshareContentResponse } from '@wardkeep/protocol/internal';
-import { Database } from '../../../platform/database/index.js';
+import { Inject, Injectable } from '@nestjs/common';
+import {
+  decodeBase64url,
+  encodeBase64url,
+  generateKemKeyPair,
+  type Rng,
+  sha256,
+  utf8,
+} from '@wardkeep/crypto/internal';
+import {
+  openAnswer,
+  reshareContentResponse,
+  type ReshareRecord,
+  sealedAnswerBody,
+  sealedAnswerResponse,
+  suiteOf,
+} from '@wardkeep/protocol/internal';
+import { Database, type Tx } from '../../../platform/database/index.js';
+import { Keystore } from '../../../platform/keystore/keystore.js';
+import { RNG } from '../../../platform/clock/rng.js';
 import { DOWNLOAD } from '../../peers/node.client.js';
 import { PeerClient } from '../../peers/peer.client.js';
 import { isPeerFailure } from '../../peers/transport.js';
@@ -10,13 +26,19 @@ import { ReshareContentRepository } from './reshare-content.repository.js';
 /** The content address of a text: SHA-256, base64url. */
 export const nameOf = (text: string): string => encodeBase64url(sha256(utf8(text)));
 
-/** Obtains the dealings, parcels and freeze lists that statements refer to. */
+/** Not a digest, so that no request for other content reaches an answer's row. */
+const answerName = (digest: string): string => `answer/${digest}`;
+const answerContext = (reshareId: string, digest: string): string => `reshare_contents/text/${reshareId}/${digest}`;
+
+/** Obtains the dealings, parcels, answers and freeze lists that statements refer to. */
 @Injectable()
 export class ReshareContentService {
   constructor(
     private readonly db: Database,
     private readonly contents: ReshareContentRepository,
     private readonly peers: PeerClient,
+    private readonly keystore: Keystore,
+    @Inject(RNG) private readonly rng: Rng,
   ) {}
 
   /**
@@ -44,10 +66,59 @@ export class ReshareContentService {
     return null;
   }
 
+  /** Like {@link obtain}, for the answer to a complaint, which is secret. */
+  async obtainAnswer(record: ReshareRecord, digest: string, from: readonly number[]): Promise<string | null> {
+    const own = await this.findAnswer(record, digest);
+    if (own !== null) return own;
+    for await (const text of this.#requestAnswers(record, digest, [...new Set(from)])) {
+      if (text === null || nameOf(text) !== digest) continue;
+      await this.db.write((tx) => this.saveAnswer(tx, record, text));
+      return text;
+    }
+    return null;
+  }
+
+  /** Encrypts under the old epoch's key, which is erased first. A newcomer has only the successor's. */
+  async saveAnswer(tx: Tx, { id, membership: { current }, proposal }: ReshareRecord, text: string): Promise<void> {
+    const { epoch } = this.keystore.opensEpoch(current.epoch) ? current : proposal.successor;
+    const digest = nameOf(text);
+    const sealed = this.keystore.encryptAtRest(epoch, answerContext(id, digest), utf8(text));
+    await this.contents.save(tx, id, answerName(digest), `${String(epoch)}.${encodeBase64url(sealed)}`);
+  }
+
+  async findAnswer({ id }: ReshareRecord, digest: string): Promise<string | null> {
+    const stored = await this.contents.find(answerName(digest), id);
+    // An earlier release stored it in plaintext, if this node was upgraded during the reshare.
+    if (stored === null) return this.contents.find(digest, id);
+    const [epoch, sealed = ''] = stored.split('.');
+    if (!this.keystore.opensEpoch(Number(epoch))) return null;
+    return this.keystore.decryptTextAtRest(Number(epoch), answerContext(id, digest), decodeBase64url(sealed));
+  }
+
+  async *#requestAnswers(
+    { id: reshareId, membership, proposal }: ReshareRecord,
+    digest: string,
+    from: readonly number[],
+  ): AsyncGenerator<string | null> {
+    const keyPair = generateKemKeyPair(this.rng);
+    const request = sealedAnswerBody.parse({ reshareId, digest, key: encodeBase64url(keyPair.publicKey) });
+    for (const index of from) {
+      const { data } = sealedAnswerResponse.safeParse(await this.#post(index, '/peer/v1/reshare/answer', request));
+      if (data !== undefined) yield await openAnswer(proposal.successor, request, keyPair, data.sealed);
+    }
+    // A dealer on an earlier release cannot seal. Without this, one false complaint would exclude its dealing.
+    if (suiteOf(membership.current) === 'wardkeep-1')
+      for (const index of from) yield await this.#request(index, digest);
+  }
+
   async #request(index: number, name: string): Promise<string | null> {
+    const response = await this.#post(index, '/peer/v1/reshare/content', { name });
+    return reshareContentResponse.safeParse(response).data?.text ?? null;
+  }
+
+  async #post(index: number, path: string, body: object): Promise<unknown> {
     try {
-      const response = await this.peers.post(index, '/peer/v1/reshare/content', { name }, DOWNLOAD);
-      return reshareContentResponse.safeParse(response).data?.text ?? null;
+      return await this.peers.post(index, path, body, DOWNLOAD);
     } catch (error) {
       if (isPeerFailure(error)) return null;
       throw error;
