@@ -102,6 +102,7 @@ export const LISTED = Object.freeze({
       monitoring/conditions/outages
       notifications/mail/slow-server notifications/queue/rejected-warnings
       inheritance/death-confirmation
+      reshare/suite-switch
       records/idle-pass
       records/owner-history reshare/histories reshare/incomplete-histories reshare/mismatched-shares reshare/sealed-answers
     `),
@@ -141,7 +142,7 @@ export const LISTED = Object.freeze({
     // Screens and their states
     ...browser(`
       access admin-tasks admin-unsaved-input claim-states client-federation client-worker death-notices
-      internet-admin
+      internet-admin suite-switch
       case-journeys several-backups whole-life
       will-match enrolment-navigation false-inheritance-claim fedimint-wallet founding guardian-change heirs heirs-case inbox
       inheritance-policy installed-portal letters life-events links names notifications operator-states owner-states paper-kit copy paste portal-input renewal

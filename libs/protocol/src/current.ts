@@ -1037,4 +1037,4 @@ export { PUBLIC_ROUTES } from './api/public-routes.js';
 // Suite 2.
 export { buildKemOffer, type KemOffer } from './claims/session-kem.js';
 export { kemDigestsOf, withKemKeys, type KemKeys } from './membership/kem-keys.js';
-export { suiteOf, type Suite } from './membership/suite.js';
+export { suiteOf, type PostQuantumProtection, type Suite } from './membership/suite.js';

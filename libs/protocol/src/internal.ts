@@ -155,7 +155,13 @@ export {
 } from './reshare/consent.js';
 export { indexNewcomers, successorDecision, successorEpochs, type SuccessorEpochs } from './reshare/successor-rules.js';
 export { findCarriedPolicy, fitToGuardians } from './backups/carried-policy.js';
-export { cardVersionOf, findKemDigest, suiteOfManifest } from './membership/suite.js';
+export {
+  cardVersionOf,
+  findKemDigest,
+  postQuantumProtectionOf,
+  SUITE_2_MARK,
+  suiteOfManifest,
+} from './membership/suite.js';
 export {
   byKemDigest,
   getKemKeys,

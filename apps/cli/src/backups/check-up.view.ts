@@ -3,6 +3,7 @@ import { isClosedStatus, verificationWords } from '@wardkeep/protocol/internal';
 import { CliError } from '../command/cli-error.js';
 import { formatTime } from '../terminal/time.js';
 import { shownLabel } from './choose-backup.js';
+import { postQuantumAdvice, postQuantumLines } from './post-quantum.view.js';
 
 /** Whether a veto would change nothing for this backup. */
 const isOver = (status: string): boolean => isClosedStatus(status) || status === 'released';
@@ -36,6 +37,7 @@ export function checkUpLines(
     ...(moved !== null && areAllHeld ? ['The current guardians hold your backup; you need not do anything.'] : []),
     ...(attended === null ? [] : attendedLines(attended)),
     ...checked.flatMap((backup) => backupLines({ ...backup, label: shownLabel(backup, willIds) })),
+    ...postQuantumAdvice(checked),
     ...[...notices.values()].flatMap(deathLines),
     ...otherReleases.flatMap(({ claimId, backupId }) => [
       `RELEASED: claim ${claimId} has opened or taken over your item ${backupId}, which is not on this device.`,
@@ -135,6 +137,7 @@ function backupLines(backup: CheckUpView['backups'][number]): string[] {
         ]),
     ...(recoverable ? [] : ['  The backup cannot be recovered in this state.']),
     ...(underHeld ? ['  If they do not come back: wardkeep rotate'] : []),
+    ...postQuantumLines(backup),
   ];
 }
 

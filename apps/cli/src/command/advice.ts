@@ -32,6 +32,10 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   STATE_EARLY_FORMAT:
     'Nothing was changed. To open the backups: wardkeep emergency recover. For anything else, choose a new folder with --state.',
   SHARE_FILE_EARLY_FORMAT: 'Nothing was changed. To set up a new node: wardkeep guardian init',
+  GUARDIAN_OUTDATED:
+    'Nothing was proposed. They must upgrade to Wardkeep 0.8 or later, with WARDKEEP_SUITE unset. Or propose without them.',
+  KEM_KEYS_MISSING: 'Check that those guardians are running and reachable, then try again.',
+  UPGRADE_NEEDED: 'Upgrade Wardkeep on this machine, then try again. The backup is unchanged.',
   NODE_NOT_RUNNING: 'Start it with: wardkeep guardian start --dir DIR',
   SEALED: 'Unseal it with its passphrase or enough unseal keys: wardkeep guardian unseal --dir DIR',
   UNSEAL_REFUSED:

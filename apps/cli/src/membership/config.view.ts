@@ -8,6 +8,7 @@ import {
 } from '@wardkeep/protocol/internal';
 import { formatDuration, formatTime } from '../terminal/time.js';
 import { table } from '../terminal/table.js';
+import { suiteLines } from './suite.view.js';
 
 /** The full config, which every guardian must review before signing. */
 export function configLines(config: ConfigView): string[] {
@@ -17,6 +18,7 @@ export function configLines(config: ConfigView): string[] {
     `${config.name}: ${count} guardians, epoch ${String(config.epoch)}`,
     `  Recovery threshold: ${String(recoverThreshold)} of ${count} shares. Approval threshold: ${String(approvalThreshold)} of ${count} guardians.`,
     ...policyLines(policies),
+    ...suiteLines(config),
     '',
     ...table(
       guardians.map(({ index, name, contact, urls, self }) => [

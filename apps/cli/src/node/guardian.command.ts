@@ -7,6 +7,8 @@ import {
   nodeRequest,
   parseNodeAddress,
   type FederationStatus,
+  ADMIN_ROUTES,
+  membersResponse,
 } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
@@ -16,6 +18,7 @@ import { CliError } from '../command/cli-error.js';
 import { defineCommand, type Session } from '../command/define-command.js';
 import { writeNewFile } from '../input/out-file.js';
 import { windingDownLines } from '../membership/config.view.js';
+import { backupsBySuite, suiteStatusLines } from '../membership/suite.view.js';
 import { conditionLines, findConditions } from '../monitoring/conditions.view.js';
 import { mailProblemLines, mailStatusLines } from '../notifications/mail-queue.view.js';
 import { defineWebhookCommand } from '../notifications/webhook.command.js';
@@ -150,11 +153,21 @@ export function addGuardianCommands(program: Command, session: Session): void {
       const mail = await node.send(MAIL_STATUS);
       const backupHealth = await findBackupHealth(node);
       const health = backupHealth === null || !federation.sealed ? [] : healthLines(backupHealth);
+      const suites =
+        federation.config?.suite === undefined
+          ? null
+          : backupsBySuite(await node.send({ ...ADMIN_ROUTES.members, answer: membersResponse }));
       // Last, because the request for the federation's status has just probed every peer.
       const conditions = await findConditions(node);
       return {
-        json: { ...federation, backupHealth, conditions },
-        text: [...statusLines(federation), ...health, ...mailProblemLines(mail), ...conditionLines(conditions)],
+        json: { ...federation, backupHealth, backupsBySuite: suites, conditions },
+        text: [
+          ...statusLines(federation),
+          ...suiteStatusLines(federation, suites),
+          ...health,
+          ...mailProblemLines(mail),
+          ...conditionLines(conditions),
+        ],
       };
     },
   });

@@ -14,6 +14,7 @@ import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';
 import { defineCommand, oneOf, type Session, wholeNumber } from '../command/define-command.js';
 import { type NodeConsole, DIR_OPTION, dirField, consoleOf } from '../node/node-console.js';
+import { maySwitchLines } from '../membership/suite.view.js';
 import { matchesWords, confirmFingerprint, confirmSigning } from '../terminal/confirm.js';
 import type { Terminal } from '../terminal/terminal.js';
 import {
@@ -37,6 +38,7 @@ import {
   reshareLines,
   sizeOf,
   stageLine,
+  switchLines,
 } from './reshare.view.js';
 import { addSettleCommand } from './settle.command.js';
 import { waitLines } from './waits.view.js';
@@ -68,6 +70,7 @@ export function addReshareCommands(program: Command, session: Session): void {
         'number of shares needed to reconstruct a key (default: as now, adjusted to the new size)',
       '--approval-threshold <q>':
         'number of approvals that a claim needs (default: t if they are equal now, else as now, adjusted)',
+      '--require-suite-2': 'propose nothing unless the result has suite 2 (post-quantum)',
       ...YES_OPTION,
     },
     schema: z.strictObject({
@@ -77,6 +80,7 @@ export function addReshareCommands(program: Command, session: Session): void {
       joining: z.array(z.string()).default([]),
       recoverThreshold: wholeNumber(1, 50).optional(),
       approvalThreshold: wholeNumber(1, 50).optional(),
+      requireSuite2: z.boolean().optional(),
       yes: z.boolean().default(false),
     }),
     async run({ options: { dir, yes, joining, ...asked }, terminal }) {
@@ -123,7 +127,7 @@ export function addReshareCommands(program: Command, session: Session): void {
       const reshare = await sendDecision(node, 'agreeToReshare', found);
       const done =
         reshare.stage === 'proposed' ? 'Signed. Waiting for other guardians' : 'Signed. The reshare has started';
-      return { json: { reshare }, text: [`${done}: wardkeep reshare show --dir DIR`] };
+      return { json: { reshare }, text: [...switchLines(reshare), `${done}: wardkeep reshare show --dir DIR`] };
     },
   });
 
@@ -207,7 +211,7 @@ async function plannedLines(node: NodeConsole, request: ReshareRequest): Promise
   if (unknown !== undefined)
     throw new ProtocolError('GUARDIAN_UNKNOWN', `federation has no guardian ${String(unknown)}`);
   const staying = present.filter((index) => !leaving.includes(index));
-  return changeLines({
+  const change = changeLines({
     reason,
     leaving: leaving.map(guardianNamer(names)),
     joining: joining.map((card) => parseCardBundle(card).card.body.name),
@@ -215,6 +219,7 @@ async function plannedLines(node: NodeConsole, request: ReshareRequest): Promise
     before: sizeOf(current),
     after: successorSize(sizeOf(current), staying.length + joining.length, request),
   });
+  return [...change, ...maySwitchLines(current)];
 }
 
 async function linesOf(node: NodeConsole, reshare: ReshareView): Promise<string[]> {

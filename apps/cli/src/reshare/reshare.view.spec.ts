@@ -25,6 +25,14 @@ describe('when a reshare is proposed', () => {
     expect(text).toContain('12 accident');
   });
 
+  it('says that a switch of suites cannot be undone, unless it is aborted', () => {
+    const view = reshareWith({ switchesSuite: true });
+    for (const text of [linesOf(view), textOf(view), invitationLines({ ...view, isAccepted: false }).join()])
+      expect(text).toContain('The switch cannot be undone');
+    for (const text of [linesOf(reshareWith()), textOf({ ...view, stage: 'aborted' })])
+      expect(text).not.toContain('suite 2');
+  });
+
   it('compares thresholds that change', () => {
     const view = reshareWith({ successor: configWith([1, 2, 3], 2), leaving: [4, 5], joining: [] });
     expect(linesOf(view)).toContain(

@@ -8,6 +8,7 @@ import {
   type ReshareView,
 } from '@wardkeep/protocol/internal';
 import { configLines } from '../membership/config.view.js';
+import { SWITCHES } from '../membership/suite.view.js';
 import { formatDuration, formatTime } from '../terminal/time.js';
 import { disputeLines, misconductLines } from './dispute.view.js';
 import { leftBehindLines, waitLines, transferLines, type GuardianNamer } from './waits.view.js';
@@ -89,6 +90,9 @@ const toleranceLines = ({ guardians, recoverThreshold, tolerableLiars }: Federat
   `  Fault tolerance: ${String(guardians - recoverThreshold)} permanently lost, ${String(tolerableLiars)} Byzantine.`,
 ];
 
+export const switchLines = ({ switchesSuite }: Pick<ReshareView, 'switchesSuite'>): string[] =>
+  switchesSuite === true ? [SWITCHES] : [];
+
 /** The changes of a proposal, the resulting config and its fingerprint. */
 export function proposedLines(view: ReshareView, before: ConfigView, names: Names): string[] {
   const { reason, leaving, joining, successor } = view;
@@ -102,14 +106,15 @@ export function proposedLines(view: ReshareView, before: ConfigView, names: Name
     before: sizeOf(before),
     after: sizeOf(successor),
   };
-  return [...changeLines(change), '', ...configLines(successor)];
+  return [...changeLines(change), ...switchLines(view), '', ...configLines(successor)];
 }
 
-export function invitationLines({ reason, proposedBy, successor }: InvitationView): string[] {
+export function invitationLines({ reason, proposedBy, successor, switchesSuite }: InvitationView): string[] {
   const by = guardianNamer(new Map(successor.guardians.map(({ index, name }) => [index, name])))(proposedBy);
   return [
     `Guardian ${by} invites this node to join. Reason: ${REASONS[reason]}.`,
     ...toleranceLines(sizeOf(successor)),
+    ...switchLines({ switchesSuite }),
     '',
     ...configLines(successor),
   ];
@@ -162,6 +167,7 @@ export function reshareLines(view: ReshareView, names: Names, pace: DealingRate 
   return [
     `Reshare into epoch ${String(successor.epoch)}: ${REASONS[reason]}. Proposed by ${nameOf(proposedBy)}, ${formatTime(proposedAt)}; id ${reshareId}`,
     stageLine(view, pace),
+    ...(stage === 'aborted' ? [] : switchLines(view)),
     ...agreementLines(view, nameOf),
     ...view.troubles.map(({ index, trouble }) => `  ${nameOf(index)} has not joined: ${TROUBLES[trouble]}.`),
     ...(stage === 'aborted' ? [] : reached).map(([, what, done, all]) => stepLine(what, done, all, nameOf)),

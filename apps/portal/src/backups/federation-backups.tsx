@@ -17,6 +17,7 @@ import { CheckIns } from './check-ins.js';
 import { ClaimAlarm } from './claim-alarm.js';
 import { GuardianContacts } from './enrolment/federation-check.js';
 import { NameChanges } from './name-changes.js';
+import { PostQuantum } from './post-quantum.js';
 import { RehearsalLink } from './rehearsal/rehearsal-link.js';
 import { liveClaims, recoveredElsewhere } from './seen-claims.js';
 import { useCheckUp } from './use-check-up.js';
@@ -220,6 +221,9 @@ export function FederationBackups({ federation, overview }: FederationBackupsPro
             {health === undefined || endsAt !== null || takenOver !== null ? null : (
               <BackupHealthList health={health} federation={federation} />
             )}
+            {endsAt === null && takenOver === null && health?.deletedFrom === undefined ? (
+              <PostQuantum backup={backup} />
+            ) : null}
             {takenOver === null ? <RehearsalLink backup={backup} /> : null}
             {takenOver === null ? (
               <Group gap="sm">

@@ -8,6 +8,8 @@ import {
   type FederationPolicies,
   type Membership,
   type StatementId,
+  suiteOf,
+  type Suite,
 } from '@wardkeep/protocol/internal';
 import { earlierFingerprints, type EpochFingerprint } from '../fingerprints.js';
 import { readState, type ClientContext, type DeviceState, type JoinedFederation } from '../internal/index.js';
@@ -18,6 +20,8 @@ export interface FederationView {
   readonly configId: StatementId;
   readonly epoch: number;
   readonly name: string;
+  /** The suite of new backups and renewals. */
+  readonly suite?: Suite;
   readonly size: {
     readonly guardians: number;
     readonly recoverThreshold: number;
@@ -76,6 +80,7 @@ export function membershipView(
     configId: config.id,
     epoch: config.epoch,
     name,
+    suite: suiteOf(config),
     size: { ...size.toJSON(), rejectionsToClose: size.rejectionsToClose, minReceipts: size.minReceipts },
     policies,
     mostSecretBytes: maxSecretBytes(policies.payloadBytes),

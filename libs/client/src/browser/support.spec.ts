@@ -56,15 +56,9 @@ describe('when a page checks browser support', () => {
 });
 
 describe('when a page checks whether its browser is modern', () => {
-  it('decides by feature detection: key generation and AbortSignal.any', async () => {
-    const generateKey = (works: boolean) => ({
-      subtle: { generateKey: async () => works || Promise.reject(new Error()) },
-    });
-    const globals = (key: boolean, any: boolean) =>
-      ({ crypto: generateKey(key), AbortSignal: any ? { any: () => null } : {} }) as unknown as BrowserGlobals;
-    expect(await isModernBrowser(globals(true, true))).toBe(true);
-    expect(await isModernBrowser(globals(false, true))).toBe(false);
-    expect(await isModernBrowser(globals(true, false))).toBe(false);
+  it('requires AbortSignal.any, but not X25519 in WebCrypto', async () => {
+    expect(await isModernBrowser({ AbortSignal: { any: () => null } })).toBe(true);
+    expect(await isModernBrowser({ AbortSignal: {} })).toBe(false);
     expect(await isModernBrowser({})).toBe(false);
   });
 });

@@ -44,16 +44,9 @@ export function browserSupport(globals: BrowserGlobals = globalThis): BrowserSup
   };
 }
 
-/** Generates a key to check for X25519 and `AbortSignal.any`. Call it once {@link browserSupport} has passed. */
-export async function isModernBrowser(globals: BrowserGlobals = globalThis): Promise<boolean> {
-  const { subtle } = globals.crypto ?? {};
-  if (typeof globals.AbortSignal?.any !== 'function' || subtle === undefined) return false;
-  try {
-    await subtle.generateKey('X25519', false, ['deriveBits']);
-    return true;
-  } catch {
-    return false;
-  }
+/** Checks for `AbortSignal.any`, the newest feature that the client needs. Call it once {@link browserSupport} has passed. */
+export function isModernBrowser(globals: BrowserGlobals = globalThis): Promise<boolean> {
+  return Promise.resolve(typeof globals.AbortSignal?.any === 'function');
 }
 
 /**

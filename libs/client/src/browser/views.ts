@@ -9,6 +9,9 @@ import {
   type Membership,
   type PathHeader,
   type StatementId,
+  postQuantumProtectionOf,
+  suiteOf,
+  type PostQuantumProtection,
 } from '@wardkeep/protocol/internal';
 import {
   openFederation,
@@ -46,6 +49,8 @@ export interface BackupOverview extends Readonly<Pick<StoredBackup, 'identity' |
   readonly label: string;
   /** The labels of its secrets. Missing if this device has not seen them. */
   readonly holds?: readonly string[];
+  /** Its post-quantum protection, and whether a renewal would add it. */
+  readonly postQuantum?: PostQuantumProtection;
   readonly committedAt: number;
   /** Guardians whose receipts this device has. Empty for a backup that was recovered but not yet rotated. */
   readonly holders: readonly number[];
@@ -129,15 +134,13 @@ export async function deviceOverview(context: ClientContext): Promise<DeviceOver
     state.federations.map(async (stored) => ({ stored, ...(await openFederation(context, stored.federationId)) })),
   );
   const federations = joined.map(({ stored, ...each }) => membershipView(each.membership, each, stored));
-  const guardiansOf = (backup: StoredBackup): number => {
-    const membership = joined.find((each) => each.federationId === backup.federationId)?.membership;
-    return membership === undefined ? 0 : guardianCountAtEnrolment(backup, membership);
-  };
+  const membershipOf = (backup: StoredBackup): Membership | undefined =>
+    joined.find((each) => each.federationId === backup.federationId)?.membership;
   return {
     federations,
     backups: await Promise.all(
       state.backups.map(async (backup) => ({
-        ...backupOverview(backup, guardiansOf(backup)),
+        ...backupOverview(backup, membershipOf(backup)),
         signedAt: lastSignedAt(backup, state),
         hasLaterRound: hasLaterRound(backup, state.backups),
         mail: await mailOf(state, backup),
@@ -185,11 +188,13 @@ function guardianCountAtEnrolment({ receipts: [first] }: StoredBackup, membershi
 
 function backupOverview(
   backup: StoredBackup,
-  guardians: number,
+  membership: Membership | undefined,
 ): Omit<BackupOverview, 'mail' | 'hasLaterRound' | 'signedAt'> {
   const { federationId, backupId, backupVersion, label, committedAt, receipts } = backup;
   const holders = receipts.map(({ index }) => index);
-  const { recovery, inheritance } = parseEnvelopeOf(backup.manifest, 'manifest').body.header.paths;
+  const guardians = membership === undefined ? 0 : guardianCountAtEnrolment(backup, membership);
+  const { header } = parseEnvelopeOf(backup.manifest, 'manifest').body;
+  const { recovery, inheritance } = header.paths;
   const policy = parseEnvelopeOf(backup.policy, 'policy').body;
   const { silenceSeconds = 0 } = policy.paths.inheritance ?? {};
   return {
@@ -200,6 +205,7 @@ function backupOverview(
     identity: backup.identity,
     newIdentity: backup.newIdentity,
     ...(backup.contents?.secrets && { holds: backup.contents.secrets.map((secret) => secret.label) }),
+    ...(membership && { postQuantum: postQuantumProtectionOf(header, suiteOf(membership.current)) }),
     committedAt,
     holders,
     guardians,

@@ -5,6 +5,7 @@ const FIRST_RELEASES = {
   addedNames: [0, 6],
   deathConfirmation: [0, 7],
   rehearsal: [0, 6],
+  suite2: [0, 8],
   willTakeOver: [0, 6],
 } as const;
 

@@ -20,6 +20,28 @@ export function suiteOf({ guardians }: { readonly guardians: readonly { readonly
   return guardians.every(({ card }) => findKemDigest(card) !== null) ? 'wardkeep-2' : 'wardkeep-1';
 }
 
+/** What only the text of a suite 2 manifest contains. */
+export const SUITE_2_MARK = '"suite":"wardkeep-2"';
+
 /** The suite of a stored manifest. It has no free text and is canonical, so this needs no parser and never fails on a damaged row. */
 export const suiteOfManifest = (manifest: string): Suite =>
-  manifest.includes('"suite":"wardkeep-2"') ? 'wardkeep-2' : 'wardkeep-1';
+  manifest.includes(SUITE_2_MARK) ? 'wardkeep-2' : 'wardkeep-1';
+
+/**
+ * A backup's post-quantum protection.
+ *
+ * - `unavailable`: none, and a renewal adds none until the federation switches.
+ * - `renewable`: none; a renewal adds it.
+ * - `this-version`: the current version has it. Earlier ones may have lacked it, and copies of those stay exposed.
+ * - `from-start`: the backup's first version, which has it.
+ */
+export type PostQuantumProtection = 'unavailable' | 'renewable' | 'this-version' | 'from-start';
+
+/** Nothing records the suites of earlier versions, and a released client can enrol with suite 1 in any federation. */
+export function postQuantumProtectionOf(
+  { suite, backupVersion }: { readonly suite: Suite; readonly backupVersion: number },
+  federationSuite: Suite,
+): PostQuantumProtection {
+  if (suite === 'wardkeep-2') return backupVersion === 1 ? 'from-start' : 'this-version';
+  return federationSuite === 'wardkeep-2' ? 'renewable' : 'unavailable';
+}

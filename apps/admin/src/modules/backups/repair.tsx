@@ -8,6 +8,7 @@ import { useAction } from '../../api/use-action.js';
 import { Facts } from '../../shell/facts.js';
 import { Gaps } from './holders-card.js';
 import { useGuardianName } from './use-guardian-name.js';
+import { MaySwitchHint } from '../federation/suite-notices.js';
 
 type Repair = BackupHealthResponse['repair'];
 
@@ -44,6 +45,7 @@ function AutomaticRepair(props: { readonly isAutomatic: boolean; readonly isAdmi
         disabled={!props.isAdmin}
         onChange={(event) => automate.mutate({ body: { isAutomatic: event.currentTarget.checked } })}
       />
+      <MaySwitchHint />
     </>
   );
 }
@@ -106,6 +108,7 @@ function RepairAction({ stage }: Pick<Repair, 'stage'>): React.JSX.Element | nul
   if (stage === 'none') return <ScrubButton variant="filled" />;
   return (
     <>
+      <MaySwitchHint />
       <ErrorNotice error={agree.error} />
       <Group>
         <Button leftSection={<Icon name="refresh" />} loading={agree.isPending} onClick={() => agree.mutate({})}>

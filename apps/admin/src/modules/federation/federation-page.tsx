@@ -10,6 +10,7 @@ import { tidyAddress, validateWith } from '../../api/validate.js';
 import { Fact } from '../../shell/facts.js';
 import { Loading } from '../../shell/loading.js';
 import { ReshareSection } from '../reshare/reshare-notices.js';
+import { SuiteSection } from '../reshare/suite-section.js';
 import { ConfigFacts } from './config-facts.js';
 import { findSelf } from './find-self.js';
 import { InactiveNotice } from './inactive-notice.js';
@@ -174,6 +175,7 @@ export default function FederationPage(): React.JSX.Element {
             <Text fw={600}>{t('federation.fingerprint')}</Text>
             <PublicWords kind="fingerprint" words={found.config.fingerprint} label={t('federation.fingerprint')} />
           </SectionCard>
+          <SuiteSection config={found.config} lacking={found.lackingSuite2 ?? []} isAdmin={isAdmin} />
           <ReshareSection />
           <TermsSection config={found.config} isAdmin={isAdmin} />
           <ConfigHistory />

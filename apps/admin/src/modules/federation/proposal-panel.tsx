@@ -9,6 +9,7 @@ import { ConfirmButton } from '../../shell/confirm-button.js';
 import { ConfigFacts } from './config-facts.js';
 import { ConfirmFingerprint } from './confirm-fingerprint.js';
 import { guardianName } from './find-self.js';
+import { OldCardsNotice } from './suite-notices.js';
 
 interface Props {
   readonly proposal: ProposalView;
@@ -94,6 +95,7 @@ export function ProposalPanel({ proposal }: Props): React.JSX.Element {
         title={t('proposal.title', { name: proposal.name })}
         text={t('proposal.by', { name: guardianName(proposal.guardians, proposal.proposedBy) })}
       >
+        <OldCardsNotice config={proposal} />
         <ConfigFacts config={proposal} />
       </SectionCard>
       {proposal.status === 'proposed' || proposal.preflight !== null ? (

@@ -6,6 +6,7 @@ import { nothing } from '../../api/request.js';
 import { useAction } from '../../api/use-action.js';
 import { ConfirmFingerprint } from '../federation/confirm-fingerprint.js';
 import { SizeFacts } from '../federation/size-facts.js';
+import { SwitchNotice } from '../federation/suite-notices.js';
 
 interface Props {
   readonly invitation: InvitationView;
@@ -46,6 +47,7 @@ export function Invitation({ invitation, isAdmin }: Props): React.JSX.Element {
           </li>
         ))}
       </ul>
+      {invitation.switchesSuite === true ? <SwitchNotice /> : null}
       <SizeFacts size={FederationSize.of(guardians.length, recoverThreshold, approvalThreshold)} />
       <Text fw={600}>{t('reshare.words')}</Text>
       <Hint>{t('reshare.wordsText')}</Hint>

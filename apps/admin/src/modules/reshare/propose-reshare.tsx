@@ -15,6 +15,7 @@ import { OtherCards } from '../federation/other-cards.js';
 import { ThresholdFields } from '../federation/threshold-fields.js';
 import { changesOf, type ReshareDraft, requestOf } from './reshare-draft.js';
 import { WhoFacts } from './who-facts.js';
+import { MaySwitchHint } from '../federation/suite-notices.js';
 
 interface Props {
   readonly config: ConfigView;
@@ -94,6 +95,7 @@ export function ProposeReshare({ config, peers, onDone }: Props): React.JSX.Elem
               />
             </>
           )}
+          <MaySwitchHint />
           <ErrorNotice error={propose.error} />
           <div>
             <Button type="submit" disabled={size === null} loading={propose.isPending}>

@@ -14,6 +14,7 @@ import { guardiansBefore } from './reshare-progress.js';
 import { ReshareSteps } from './reshare-steps.js';
 import { useNames } from './use-names.js';
 import { WhoFacts } from './who-facts.js';
+import { SwitchNotice } from '../federation/suite-notices.js';
 
 /** Names each backup that would be left behind, and the guardians that cannot deal it. */
 function LeftBehindBackups({ reshare }: { readonly reshare: ReshareView }): React.JSX.Element | null {
@@ -150,6 +151,7 @@ export function ResharePanel({ reshare, isAdmin }: Props): React.JSX.Element {
         title={t('reshare.by', { name: namesOf([proposedBy])[0] })}
         text={isDisputed ? undefined : t('reshare.byText', times)}
       >
+        {reshare.switchesSuite === true ? <SwitchNotice /> : null}
         <WhoFacts joins={namesOf(joining)} leaves={namesOf(leaving)} stays={namesOf(staying)} />
         <Facts
           facts={[

@@ -10,6 +10,8 @@ import {
   signersOfConfig,
   type UrlAnnouncement,
   cardVersionOf,
+  findKemDigest,
+  suiteOf,
 } from '@wardkeep/protocol/internal';
 import { AnnouncementRepository } from '../membership/announcement.repository.js';
 import { ConfigRepository, type StoredConfig } from '../membership/config.repository.js';
@@ -100,6 +102,7 @@ export function viewConfig(
       signingKey,
       sealingKey,
       softwareVersion: cardVersionOf(card),
+      offersSuite2: findKemDigest(card) !== null,
       urls,
       self: isSelf(guardian),
     };
@@ -114,6 +117,7 @@ export function viewConfig(
     approvalThreshold,
     policies,
     guardians,
+    suite: suiteOf(config),
     fingerprint,
   };
 }

@@ -2,12 +2,13 @@ import { expect, it } from '@jest/globals';
 import { describeOnBothEngines } from '../../testing/databases.js';
 import { insertRow } from '../../testing/tables.js';
 import { InvitesRepository } from '../federation/invites/invites.repository.js';
+import { StoredCountsRepository } from './metrics/stored-counts.repository.js';
 import { UsageRepository } from './usage.repository.js';
 
 describeOnBothEngines('figures and invites', (databases) => {
   it('count nothing in an empty database', async () => {
     const figures = new UsageRepository(await databases.open());
-    expect(Object.values(await figures.count())).toEqual(Array.from({ length: 8 }, () => 0));
+    expect(Object.values(await figures.count())).toEqual(Array.from({ length: 9 }, () => 0));
     expect(await figures.countByInvite()).toEqual([]);
   });
 
@@ -36,7 +37,7 @@ describeOnBothEngines('figures and invites', (databases) => {
         const [id, tag] = [String(at), new Uint8Array([person])];
         const ids = { manifest_id: id, backup_id: id, backup_version: 1, policy_id: id, policy_number: 1 };
         const content = {
-          manifest: '',
+          manifest: JSON.stringify({ suite: owner_key === 'd' ? 'wardkeep-1' : 'wardkeep-2' }),
           policy: '',
           lookup_sealed: tag,
           lookup_epoch: 1,
@@ -47,7 +48,11 @@ describeOnBothEngines('figures and invites', (databases) => {
       }
     });
     const figures = new UsageRepository(database);
-    expect(await figures.count()).toMatchObject({ owners: 2, backups: 4 });
+    expect(await figures.count()).toMatchObject({ owners: 2, backups: 4, suite2Backups: 3 });
+    expect(await new StoredCountsRepository(database).countSuites()).toEqual([
+      ['wardkeep_backups', 1, 'wardkeep-1'],
+      ['wardkeep_backups', 3, 'wardkeep-2'],
+    ]);
     expect(new Set(await figures.countByInvite())).toEqual(
       new Set([
         { inviteId: 'i', owners: 1, backups: 2, storedBytes: 10 },

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { BackupStatus } from '@wardkeep/protocol/internal';
+import { type BackupStatus, SUITE_2_MARK } from '@wardkeep/protocol/internal';
 import { countRows, Database, kysely, type RowOf } from '../../platform/database/index.js';
 
 const MAX_INVITES = 1000;
@@ -7,6 +7,7 @@ const MAX_INVITES = 1000;
 const FIGURES = {
   backups: 'integer',
   owners: 'integer',
+  suite2Backups: 'integer',
   committedVersions: 'integer',
   stagedVersions: 'integer',
   quarantined: 'integer',
@@ -22,6 +23,10 @@ const committedBackups = kysely
   .selectFrom('backups as b')
   .where('b.status', '=', 'committed')
   .select((eb) => eb.fn.count('b.backup_id').distinct().as('n'));
+const suite2Backups = committedBackups.where('b.manifest', 'like', `%${SUITE_2_MARK}%`);
+
+/** One statement, so that both counts are of the same moment. */
+export const backupsBySuite = kysely.selectNoFrom([committedBackups.as('backups'), suite2Backups.as('suite2Backups')]);
 
 /** Storage usage across tables. Uses Kysely, because Prisma's client cannot count distinct values over joins. */
 @Injectable()
@@ -32,8 +37,7 @@ export class UsageRepository {
     const undelivered = committedBackups
       .innerJoin('absent_parcels as a', 'a.manifest_id', 'b.manifest_id')
       .where('a.delivered_at', 'is', null);
-    const query = kysely.selectNoFrom([
-      committedBackups.as('backups'),
+    const query = backupsBySuite.select([
       // By identity: a person has a new key after each recovery, and may have one on each device.
       committedBackups
         .clearSelect()

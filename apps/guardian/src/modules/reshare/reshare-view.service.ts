@@ -4,6 +4,7 @@ import {
   type ReshareStage,
   type ReshareView,
   parseGuardianIndex,
+  suiteOf,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { viewConfig } from '../federation/config-view.service.js';
@@ -79,6 +80,7 @@ export class ReshareViewService {
       proposedAt: body.issuedAt,
       deadline: body.deadline,
       successor: viewConfig(successor, ({ signingKey }) => signingKey === next?.signingKey, byKey),
+      switchesSuite: suiteOf(successor) !== suiteOf(membership.current),
       leaving: before.filter((index) => !after.includes(index)),
       joining: after.filter((index) => !before.includes(index)),
       agreeing: [...standing.agreeing],

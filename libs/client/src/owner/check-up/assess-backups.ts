@@ -12,6 +12,8 @@ import {
   type Membership,
   type VerifiedEpochPart,
   type VerifiedManifest,
+  postQuantumProtectionOf,
+  suiteOf,
 } from '@wardkeep/protocol/internal';
 import { UnreachableError, type StoredBackup, type JoinedFederation, type Outcome } from '../../internal/index.js';
 import { mailSendersOf, takeOverOf, deletedFromOf } from './findings.js';
@@ -65,6 +67,7 @@ export function assessBackups(
       backupId,
       backupVersion,
       label,
+      postQuantum: postQuantumProtectionOf(manifest.body.header, suiteOf(federation.config)),
       ...(holds && { holds }),
       ...(deletedFrom !== null && { deletedFrom }),
     };

@@ -1,5 +1,5 @@
 /** Result types of a check-up. */
-import type { Body, CheckUpResponse } from '@wardkeep/protocol/internal';
+import type { Body, CheckUpResponse, PostQuantumProtection } from '@wardkeep/protocol/internal';
 import type { GuardianOutcome } from '../../internal/index.js';
 
 /** One guardian's status for one backup, as verified by the owner's device. */
@@ -24,6 +24,8 @@ export interface BackupHealth {
   readonly label: string;
   /** The labels of its secrets. Missing if this device has not seen them. */
   readonly holds?: readonly string[];
+  /** Its post-quantum protection, and whether a renewal would add it. */
+  readonly postQuantum?: PostQuantumProtection;
   readonly guardians: ReadonlyMap<number, HoldingStatus>;
   /** Number of healthy guardians. */
   readonly healthy: number;

@@ -103,6 +103,8 @@ const guardianView = z.object({
   signingKey: idText,
   sealingKey: z.string(),
   softwareVersion: z.string(),
+  /** Whether its card in this config has X-Wing keys. Absent from nodes before 0.8. */
+  offersSuite2: z.boolean().optional(),
   urls: z.array(z.string()),
   /** Whether it is this node. */
   self: z.boolean(),
@@ -117,6 +119,8 @@ export const configView = z.object({
   approvalThreshold: z.int(),
   policies: federationPolicies,
   guardians: z.array(guardianView),
+  /** Absent from nodes before 0.8. */
+  suite: z.enum(['wardkeep-1', 'wardkeep-2']).optional(),
   /** Twelve words to be read aloud. */
   fingerprint: z.array(z.string()),
 });
@@ -211,6 +215,8 @@ export const federationStatus = z.object({
   self: indexField.nullable(),
   config: configView.nullable(),
   peers: z.array(peerView),
+  /** In a suite 1 federation, the guardians that must upgrade before it can switch. */
+  lackingSuite2: z.array(indexField).optional(),
   node: z.object({ softwareVersion: z.string(), time: timestampField, portal: portalStatus }),
   windingDown: windingDownView.nullable(),
 });
@@ -243,6 +249,8 @@ export const membersResponse = z.object({
   backups: z.int(),
   /** Distinct identities among them. */
   owners: z.int(),
+  /** Backups whose committed version has suite 2; the rest have suite 1. Absent from nodes before 0.8. */
+  suite2Backups: z.int().optional(),
   committedVersions: z.int(),
   stagedVersions: z.int(),
   quarantined: z.int(),

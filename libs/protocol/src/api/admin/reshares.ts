@@ -18,6 +18,8 @@ export const reshareRequest = z.strictObject({
   recoverThreshold: z.int().min(1).max(255).optional(),
   /** Defaults to `recoverThreshold` if the two are equal now; otherwise it is carried over in the same way. */
   approvalThreshold: z.int().min(1).max(255).optional(),
+  /** Fail with GUARDIAN_OUTDATED rather than propose a config with suite 1. */
+  requireSuite2: z.boolean().optional(),
 });
 export type ReshareRequest = z.input<typeof reshareRequest>;
 
@@ -71,6 +73,8 @@ export const reshareView = z.object({
   /** Time after which guardians abort. */
   deadline: timestampField,
   successor: configView,
+  /** Whether it switches the federation to suite 2, which cannot be undone. */
+  switchesSuite: z.boolean().optional(),
   leaving: indexes,
   joining: indexes,
   /** Current guardians that have agreed. `needed` is the number required. */
@@ -160,6 +164,8 @@ export const invitationView = z.object({
   proposedBy: indexField,
   deadline: timestampField,
   successor: configView,
+  /** Whether it switches the federation to suite 2, which cannot be undone. */
+  switchesSuite: z.boolean().optional(),
   isAccepted: z.boolean(),
 });
 export type InvitationView = ReadonlyView<z.infer<typeof invitationView>>;

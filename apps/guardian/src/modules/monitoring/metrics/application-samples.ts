@@ -1,6 +1,6 @@
 // Gauges that come from the current application, which is replaced when the node is sealed or unsealed.
 import type { INestApplicationContext } from '@nestjs/common';
-import { CONDITION_IDS } from '@wardkeep/protocol/internal';
+import { CONDITION_IDS, suiteOf } from '@wardkeep/protocol/internal';
 import { ReadinessService } from '../../../platform/health/readiness.service.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { PeerStatusService } from '../../peers/peer-status.service.js';
@@ -28,6 +28,7 @@ export async function readFederation(app: INestApplicationContext): Promise<Samp
     ['wardkeep_federation_epoch', current.epoch],
     ['wardkeep_federation_guardians', current.size.guardians],
     ['wardkeep_federation_quorum', current.size.approvalThreshold],
+    ['wardkeep_federation_suite', suiteOf(current) === 'wardkeep-2' ? 2 : 1],
   ];
   const self = federation.findSelf(current)?.index;
   const others = current.guardians.map(({ index }) => index).filter((index) => index !== self);

@@ -59,6 +59,7 @@ export class NodeMetrics {
       { name: 'federation', read: stored(async () => (node.isSealed ? [] : readFederation(node.app))) },
       { name: 'disk', read: stored(readDisk) },
       { name: 'backups', read: stored((database) => counts(database).countBackups()), isCached: true },
+      { name: 'suites', read: stored((database) => counts(database).countSuites()), isCached: true },
       { name: 'claims', read: stored((database) => counts(database).countClaims()), isCached: true },
       { name: 'outbox', read: stored((database) => counts(database).countOutbox()), isCached: true },
     ].map((each) => new Collector(each, (err) => log.warn({ err, collector: each.name }, 'cannot collect metrics')));

@@ -1,7 +1,9 @@
 import { BACKUP_STATUSES, CLAIM_STATUSES } from '@wardkeep/protocol/internal';
 import { countRows, kysely, type Reads } from '../../../platform/database/index.js';
+import { backupsBySuite } from '../usage.repository.js';
 import type { Sample } from './gauges.js';
 
+const SUITES = { backups: 'integer', suite2Backups: 'integer' } as const;
 const OUTBOX = { kind: 'text', queued: 'integer', failing: 'integer' } as const;
 
 /** Counts rows for the metrics. No key is needed, so it works on a sealed node. */
@@ -16,6 +18,14 @@ export class StoredCountsRepository {
       samples.push(['wardkeep_backup_versions', count, status]);
     }
     return samples;
+  }
+
+  async countSuites(): Promise<Sample[]> {
+    const rows = await this.database.all(backupsBySuite, SUITES);
+    return rows.flatMap(({ backups, suite2Backups }): Sample[] => [
+      ['wardkeep_backups', backups - suite2Backups, 'wardkeep-1'],
+      ['wardkeep_backups', suite2Backups, 'wardkeep-2'],
+    ]);
   }
 
   async countClaims(): Promise<Sample[]> {

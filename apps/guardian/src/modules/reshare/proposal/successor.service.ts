@@ -14,6 +14,8 @@ import {
   proposeSuccessor,
   type ProposedSuccessor,
   cosignConfig,
+  findKemDigest,
+  suiteOf,
 } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { Clock } from '../../../platform/clock/clock.js';
@@ -33,7 +35,12 @@ const UNFIT = {
 } as const;
 
 const successorProblem = defineProblems<
-  keyof typeof UNFIT | 'CARD_NOT_INCLUDED' | 'GUARDIAN_ABSENT' | 'GUARDIAN_UNKNOWN' | 'QUORUM_ABSENT'
+  | keyof typeof UNFIT
+  | 'CARD_NOT_INCLUDED'
+  | 'GUARDIAN_ABSENT'
+  | 'GUARDIAN_OUTDATED'
+  | 'GUARDIAN_UNKNOWN'
+  | 'QUORUM_ABSENT'
 >({
   ALREADY_SEALED: 409,
   CARD_NOT_INCLUDED: 422,
@@ -41,6 +48,8 @@ const successorProblem = defineProblems<
   EPOCH_REFUSED: 409,
   /** A guardian of the next epoch is unreachable. */
   GUARDIAN_ABSENT: 409,
+  /** The next epoch must have suite 2, and one of its guardians does not offer it. */
+  GUARDIAN_OUTDATED: 409,
   /** The federation has no guardian with this index. */
   GUARDIAN_UNKNOWN: 404,
   /** Too few guardians are available to agree to a reshare. */
@@ -66,7 +75,7 @@ export class SuccessorService {
    * Collects the next-epoch keys and signs a first version of the successor config.
    *
    * @returns The config, its guardians' cards, and the time of signing.
-   * @throws ProblemError GUARDIAN_UNKNOWN, QUORUM_ABSENT, GUARDIAN_ABSENT, ALREADY_SEALED, EPOCH_REFUSED, and as
+   * @throws ProblemError GUARDIAN_UNKNOWN, QUORUM_ABSENT, GUARDIAN_ABSENT, GUARDIAN_OUTDATED, ALREADY_SEALED, EPOCH_REFUSED, and as
    *   `proposeSuccessor`.
    */
   async propose(request: z.output<typeof reshareRequest>, membership: Membership, epoch: number) {
@@ -92,6 +101,7 @@ export class SuccessorService {
     const cards = await fromInput(() => request.joining.map(parseCardBundle));
     const newcomers = await Promise.all(cards.map((bundle) => this.#cardOfNewcomer(bundle, epoch)));
     const guardians = [...members, ...(await fromInput(() => indexNewcomers(newcomers, membership)))];
+    if (request.requireSuite2 === true || suiteOf(current) === 'wardkeep-2') requireSuite2(guardians);
     const key = this.keystore.signingKey(current.epoch);
     const generation = this.keystore.generationOf(current.epoch);
     const now = this.clock.now();
@@ -147,6 +157,12 @@ export class SuccessorService {
       }
     }, `${name} is not responding as a node that can join: start it and check its address`);
   }
+}
+
+/** Judges the new cards, because a reported version can be stale and a node can be set to offer suite 1. */
+function requireSuite2(guardians: readonly CardBundle[]): void {
+  const names = guardians.filter(({ card }) => findKemDigest(card) === null).map(({ card }) => card.body.name);
+  if (names.length > 0) throw successorProblem('GUARDIAN_OUTDATED', `suite 2 is not offered by ${names.join(', ')}`);
 }
 
 const isUnfit = (code: string): code is keyof typeof UNFIT => Object.hasOwn(UNFIT, code);

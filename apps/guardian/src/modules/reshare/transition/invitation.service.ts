@@ -8,6 +8,7 @@ import {
   invitationBody,
   type PeerInvitationResponse,
   type InvitationView,
+  suiteOf,
 } from '@wardkeep/protocol/internal';
 import { AuditRepository } from '../../../platform/audit/audit.repository.js';
 import { Clock } from '../../../platform/clock/clock.js';
@@ -111,7 +112,7 @@ export class InvitationService {
   async view(): Promise<InvitationView | null> {
     const found = await this.#find();
     if (found === null) return null;
-    const { proposal, isAccepted, body } = found;
+    const { membership, proposal, isAccepted, body } = found;
     const { successor } = proposal;
     const announced = body.announcements.map(announcementOf);
     const byKey = new Map(announced.map((each) => [each.body.signer.key as string, each]));
@@ -122,6 +123,7 @@ export class InvitationService {
       proposedBy: proposal.by.index,
       deadline: proposal.body.deadline,
       successor: viewConfig(successor, ({ signingKey }) => signingKey === own, byKey),
+      switchesSuite: suiteOf(successor) !== suiteOf(membership.current),
       isAccepted,
     };
   }

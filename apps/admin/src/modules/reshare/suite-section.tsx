@@ -1,0 +1,73 @@
+import { Button, Text } from '@mantine/core';
+import { type ConfigView, reshareView } from '@wardkeep/protocol/internal';
+import { ErrorNotice, Hint, SectionCard, useFormat } from '@wardkeep/ui';
+import { useTranslation } from 'react-i18next';
+import { useNavigate } from 'react-router';
+import { useAdminQuery } from '../../api/queries.js';
+import { useAction } from '../../api/use-action.js';
+import { Facts } from '../../shell/facts.js';
+import { findSelf } from '../federation/find-self.js';
+import { isUnderWay } from './reshare-progress.js';
+
+interface Props {
+  readonly config: ConfigView;
+  /** Indexes of the guardians that must upgrade first. */
+  readonly lacking: readonly number[];
+  readonly isAdmin: boolean;
+}
+
+function SwitchSuite({ config, lacking, isAdmin }: Props): React.JSX.Element {
+  const { t } = useTranslation();
+  const format = useFormat();
+  const navigate = useNavigate();
+  const running = useAdminQuery('reshares').data?.reshares.find(isUnderWay);
+  const propose = useAction('proposeReshare', reshareView, {
+    refetch: ['reshares'],
+    done: t('reshare.proposed'),
+    onDone: () => void navigate('/renewal'),
+  });
+  const names = config.guardians.filter(({ index }) => lacking.includes(index)).map(({ name }) => name);
+  if (running !== undefined) return <Text>{t(running.switchesSuite === true ? 'suite.switching' : 'suite.busy')}</Text>;
+  if (names.length > 0) return <Text>{t('suite.upgrade', { names: format.list(names) })}</Text>;
+  if (!isAdmin) return <Text>{t('reshare.onlyAdmin')}</Text>;
+  return (
+    <>
+      <Text>
+        {t('suite.ready')} {t('suite.permanent')}
+      </Text>
+      <ErrorNotice error={propose.error} />
+      <div>
+        <Button
+          size="sm"
+          loading={propose.isPending}
+          onClick={() => propose.mutate({ body: { reason: 'routine', requireSuite2: true } })}
+        >
+          {t('suite.switch')}
+        </Button>
+      </div>
+    </>
+  );
+}
+
+/** The federation's suite, the number of backups in each, and the switch. */
+export function SuiteSection(props: Props): React.JSX.Element {
+  const { t } = useTranslation();
+  const format = useFormat();
+  const { data: usage, error } = useAdminQuery('members');
+  const hasSuite2 = props.config.suite === 'wardkeep-2';
+  return (
+    <SectionCard title={t('suite.title')} text={t(hasSuite2 ? 'suite.on' : 'suite.off')}>
+      <ErrorNotice error={error} />
+      {usage?.suite2Backups === undefined ? null : (
+        <Facts
+          facts={[
+            [t('suite.backups', { suite: 1 }), format.number(usage.backups - usage.suite2Backups)],
+            [t('suite.backups', { suite: 2 }), format.number(usage.suite2Backups)],
+          ]}
+        />
+      )}
+      {hasSuite2 || findSelf(props.config) === undefined ? null : <SwitchSuite {...props} />}
+      <Hint>{t('suite.limits')}</Hint>
+    </SectionCard>
+  );
+}

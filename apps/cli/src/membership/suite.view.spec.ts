@@ -1,0 +1,27 @@
+import { expect, it } from '@jest/globals';
+import { configWith } from '../reshare/reshare.fixture.js';
+import { configLines } from './config.view.js';
+import { backupsBySuite, suiteStatusLines } from './suite.view.js';
+
+const config = { ...configWith([1, 2, 3], 1), suite: 'wardkeep-1' } as const;
+
+it('names the cards that keep a config at suite 1', () => {
+  const guardians = config.guardians.map((each) => ({ ...each, offersSuite2: each.index !== 2 }));
+  expect(configLines({ ...config, guardians }).join()).toContain('do not offer suite 2: Bruno.');
+});
+
+it('offers the switch only once nobody must upgrade', () => {
+  const textOf = (lackingSuite2: number[]) =>
+    suiteStatusLines({ config, lackingSuite2 }, backupsBySuite({ backups: 5, suite2Backups: 0 })).join();
+  expect(textOf([3])).toContain('must upgrade to 0.8 or later: Chen.');
+  expect(textOf([3])).not.toContain('--require-suite-2');
+  expect(textOf([])).toContain('--require-suite-2');
+});
+
+it('counts the backups of each suite, unless the node reports none', () => {
+  const status = { config: { ...config, suite: 'wardkeep-2' } } as const;
+  expect(suiteStatusLines(status, backupsBySuite({ backups: 5, suite2Backups: 2 }))).toEqual([
+    'Suite 2 (post-quantum). Backups: 3 with suite 1, 2 with suite 2.',
+  ]);
+  expect(suiteStatusLines(status, backupsBySuite({ backups: 5 }))).toEqual([]);
+});

@@ -1,0 +1,41 @@
+import type { ConfigView, FederationStatus, MembersResponse } from '@wardkeep/protocol/internal';
+
+export const SWITCHES = 'This reshare switches the federation to suite 2 (post-quantum). The switch cannot be undone.';
+
+/** For a reshare whose cards do not exist yet. */
+export const maySwitchLines = (config: ConfigView | null): string[] =>
+  config?.suite === 'wardkeep-1'
+    ? [
+        'If all its guardians run 0.8 or later, any reshare or repair switches the federation to suite 2. The switch cannot be undone.',
+      ]
+    : [];
+
+/** Empty for a node before 0.8, which reports no suite. */
+export function suiteLines({ suite, guardians }: ConfigView): string[] {
+  if (suite === undefined) return [];
+  if (suite === 'wardkeep-2') return ['  Suite 2: new backups get post-quantum protection.'];
+  const names = guardians.filter(({ offersSuite2 }) => offersSuite2 === false).map(({ name }) => name);
+  return [`  Suite 1: no post-quantum protection, because these cards do not offer suite 2: ${names.join(', ')}.`];
+}
+
+/** The number of backups in each suite; null for a node before 0.8. */
+export const backupsBySuite = ({ backups, suite2Backups }: Pick<MembersResponse, 'backups' | 'suite2Backups'>) =>
+  suite2Backups === undefined ? null : { 'wardkeep-1': backups - suite2Backups, 'wardkeep-2': suite2Backups };
+
+/** The federation's suite, its backups, and the next step towards a switch. */
+export function suiteStatusLines(
+  { config, lackingSuite2 = [] }: Pick<FederationStatus, 'config' | 'lackingSuite2'>,
+  counts: ReturnType<typeof backupsBySuite>,
+): string[] {
+  if (config === null || counts === null) return [];
+  const backups = `Backups: ${String(counts['wardkeep-1'])} with suite 1, ${String(counts['wardkeep-2'])} with suite 2.`;
+  if (config.suite === 'wardkeep-2') return [`Suite 2 (post-quantum). ${backups}`];
+  const names = config.guardians.filter(({ index }) => lackingSuite2.includes(index)).map(({ name }) => name);
+  return [
+    `Suite 1 (not post-quantum). ${backups}`,
+    names.length === 0
+      ? 'To switch: wardkeep reshare propose --reason routine --require-suite-2 --dir DIR'
+      : `Before a switch, these guardians must upgrade to 0.8 or later: ${names.join(', ')}.`,
+    ...maySwitchLines(config),
+  ];
+}

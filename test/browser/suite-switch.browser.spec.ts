@@ -1,0 +1,125 @@
+/** A suite 1 federation switches in the admin app, and an owner renews and recovers. */
+import { afterAll, beforeAll, expect, it } from '@jest/globals';
+import type { Browser, Page } from 'playwright-core';
+import { claimAs, enrolPerson, newIdentity, untilApproved } from '../e2e/claims/index.js';
+import { RunningFederation, waitFor } from '../e2e/harness/index.js';
+import { mustSucceed } from '../e2e/wardkeep.js';
+import {
+  addOperator,
+  dismissNotifications,
+  enrolNote,
+  goToPath,
+  importDeviceState,
+  launchChromium,
+  openBackups,
+  Person,
+  Reviewer,
+  signIn,
+  stepUp,
+  typeMemorable,
+  typeNote,
+} from './harness/index.js';
+
+const identity = newIdentity();
+const memorable = 'the blue boat at Arosa sank in a dry winter';
+const note = 'under the third stone';
+const reviewer = new Reviewer();
+let browser: Browser;
+let federation: RunningFederation;
+let owner: Page;
+let admin: Page;
+
+const expectText = (page: Page, text: string): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
+const renewals = () => owner.getByRole('link', { name: 'Renew to add it' });
+const pressSwitch = () => admin.getByRole('button', { name: 'Switch to suite 2' }).click();
+
+beforeAll(async () => {
+  process.env.WARDKEEP_SUITE = 'wardkeep-1';
+  [browser, federation] = await Promise.all([
+    launchChromium(),
+    RunningFederation.found({ inProcess: true, guardians: 3 }),
+  ]);
+  await Promise.all([1, 2].map((index) => addOperator(federation.at(index))));
+  owner = await (await Person.with(browser)).open(federation.at(1).url);
+  await enrolNote(owner, (await federation.createInvite()).code, { identity, memorable, note });
+  await enrolPerson(federation);
+  await goToPath(owner, '/');
+  await owner.getByRole('link', { name: /^Protect a secret/ }).click();
+  await owner.getByRole('button', { name: 'Valley mint' }).click();
+  await typeNote(owner, 'behind the clock');
+  await typeMemorable(owner, memorable);
+  await owner.getByRole('button', { name: 'Protect it now' }).click();
+  await expectText(owner, 'Your backup is protected');
+});
+afterAll(async () => {
+  delete process.env.WARDKEEP_SUITE;
+  await browser?.close();
+  await federation?.close();
+}, 30_000);
+
+it('offers no renewal in a suite 1 federation', async () => {
+  await goToPath(owner, '/backups');
+  await expectText(owner, 'Post-quantum protection: not available yet');
+  expect(await renewals().count()).toBe(0);
+});
+
+it('explains why a refresh would not switch', async () => {
+  admin = await signIn(await Person.with(browser), federation.at(1), '/federation');
+  await pressSwitch();
+  await stepUp(admin);
+  await expectText(admin, 'A guardian’s node does not offer suite 2');
+  await reviewer.look(admin, 'suite-refused');
+});
+
+it('switches with one button, and tells the other guardians that it is permanent', async () => {
+  delete process.env.WARDKEEP_SUITE;
+  await pressSwitch();
+  await expectText(admin, 'This reshare switches to suite 2');
+  const other = await signIn(await Person.with(browser), federation.at(2), '/renewal');
+  await expectText(other, 'The switch cannot be undone');
+  await dismissNotifications(other);
+  await reviewer.look(other, 'suite-proposed');
+  await other.close();
+  for (const node of [federation.at(2), federation.at(3)]) {
+    const { reshareId } = await waitFor('the proposal', async () => (await node.get('/admin/v1/reshares')).reshares[0]);
+    await node.post('/admin/v1/reshares/agree', { reshareId });
+  }
+  await waitFor(
+    'the switch',
+    async () => (await federation.at(1).get('/admin/v1/reshares')).reshares[0].stage === 'done',
+  );
+  await admin.close();
+});
+
+it('renews one item without asking for the name, and still says that earlier copies stay exposed', async () => {
+  await owner.reload();
+  await renewals().nth(1).click();
+  await typeNote(owner, 'behind the clock');
+  await typeMemorable(owner, memorable);
+  await owner.getByRole('button', { name: 'Protect it now' }).click();
+  await expectText(owner, 'Your backup is protected');
+  await goToPath(owner, '/backups');
+  await expectText(owner, 'copies of that stay exposed');
+  await owner.getByText('Post-quantum protection: for this version').click();
+  expect(await renewals().count()).toBe(1);
+  await reviewer.look(owner, 'suite-renewed');
+  expect(await mustSucceed('guardian', 'status', '--dir', federation.at(1).folder)).toMatchObject({
+    backupsBySuite: { 'wardkeep-1': 2, 'wardkeep-2': 1 },
+  });
+});
+
+it('recovers the items of both suites', async () => {
+  const claim = await claimAs(federation, identity, { approvedBy: [1, 2] });
+  await untilApproved(federation, claim, [1, 2, 3], 2);
+  const page = await importDeviceState(await Person.with(browser), federation.at(1).url, claim.device);
+  await page.getByRole('link', { name: /Continue your recovery/ }).click();
+  await openBackups(page, memorable);
+  await expectText(page, '2 of 2 restored');
+  const hidden = await page.getByRole('button', { name: 'Show', exact: true }).all();
+  for (const button of hidden.reverse()) await button.click();
+  for (const text of [note, 'behind the clock']) await expectText(page, text);
+});
+
+it('found no overflow and no serious axe violation', () => {
+  expect(reviewer.faults).toEqual([]);
+});
