@@ -31,10 +31,11 @@ export function checkUpLines(
   const checked = clockAheadMs === null ? backups : [];
   // A notice is reported once per backup, and a check-in on any of them answers it.
   const notices = new Map(deaths.filter(({ isAnswered }) => !isAnswered).map((death) => [death.heardAt, death]));
-  const areAllHeld = checked.length > 0 && checked.every(({ underHeld }) => !underHeld);
+  const needsNothing =
+    checked.length > 0 && checked.every(({ underHeld, postQuantum }) => !underHeld && postQuantum !== 'renewable');
   return [
     ...(moved === null ? [] : moveLines(moved)),
-    ...(moved !== null && areAllHeld ? ['The current guardians hold your backup; you need not do anything.'] : []),
+    ...(moved !== null && needsNothing ? ['The current guardians hold your backup; you need not do anything.'] : []),
     ...(attended === null ? [] : attendedLines(attended)),
     ...checked.flatMap((backup) => backupLines({ ...backup, label: shownLabel(backup, willIds) })),
     ...postQuantumAdvice(checked),

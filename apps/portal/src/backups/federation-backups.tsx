@@ -27,11 +27,13 @@ import { Warnings } from './warnings.js';
 function MovedNotice(props: {
   readonly move: EpochTransition;
   readonly federation: FederationView;
-  readonly areAllHeld: boolean;
+  readonly backups: CheckUpResult['backups'] | undefined;
 }): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
-  const { move, federation, areAllHeld } = props;
+  const { move, federation, backups } = props;
+  const isRenewable = backups?.some(({ postQuantum }) => postQuantum === 'renewable') === true;
+  const held = t(isRenewable ? 'backups.movedRenewable' : 'backups.movedText');
   const joined = federation.guardians.filter(({ index }) => move.joined.includes(index)).map(({ name }) => name);
   const changes = [
     joined.length === 0 ? '' : t('backups.movedJoined', { names: format.list(joined), count: joined.length }),
@@ -41,7 +43,7 @@ function MovedNotice(props: {
     <Alert color="blue" variant="light" icon={<Icon name="info" />} title={t('backups.moved')} role="status">
       <Stack gap="xs">
         {changes.length === 0 ? null : <Text size="sm">{changes.join(' ')}</Text>}
-        <Text size="sm">{t(areAllHeld ? 'backups.movedText' : 'backups.movedUnproven')}</Text>
+        <Text size="sm">{areAllHeld(backups) ? held : t('backups.movedUnproven')}</Text>
         <div>
           <Button
             size="sm"
@@ -177,9 +179,7 @@ export function FederationBackups({ federation, overview }: FederationBackupsPro
         </Alert>
       )}
       <WindingDownNotice federation={federation} />
-      {moved === null ? null : (
-        <MovedNotice move={moved} federation={federation} areAllHeld={areAllHeld(checkUp.data?.backups)} />
-      )}
+      {moved === null ? null : <MovedNotice move={moved} federation={federation} backups={checkUp.data?.backups} />}
       <AttendedNotice attended={checkUp.data?.attended ?? null} federation={federation} />
       {checkUp.data === undefined ? null : <UnheardNotice found={checkUp.data} />}
       {checkUp.isPending ? (

@@ -12,11 +12,13 @@ import {
   cardVersionOf,
   findKemDigest,
   suiteOf,
+  type FederationStatus,
 } from '@wardkeep/protocol/internal';
 import { AnnouncementRepository } from '../membership/announcement.repository.js';
 import { ConfigRepository, type StoredConfig } from '../membership/config.repository.js';
 import { FederationService } from '../membership/federation.service.js';
 import { OwnCardService } from '../membership/own-card.service.js';
+import { FeatureService } from '../peers/feature.service.js';
 import { PreflightService } from './ceremony/preflight.service.js';
 
 /** Unauthenticated clients can send proposals, so only this many get a preflight. */
@@ -31,6 +33,7 @@ export class ConfigViewService {
     private readonly configs: ConfigRepository,
     private readonly preflight: PreflightService,
     private readonly announcements: AnnouncementRepository,
+    private readonly features: FeatureService,
   ) {}
 
   /** @returns Every config of the chain, newest first. */
@@ -52,6 +55,11 @@ export class ConfigViewService {
     const stored = await this.configs.list();
     const tried = stored.filter(({ status }) => status === 'signed' || status === 'proposed').slice(-MAX_PREFLIGHTS);
     return Promise.all(stored.map((each) => this.viewProposal(each, withPreflight && tried.includes(each))));
+  }
+
+  /** Who keeps the current config from switching to suite 2. */
+  async viewSwitch({ current }: Membership): Promise<Pick<FederationStatus, 'lackingSuite2'>> {
+    return suiteOf(current) === 'wardkeep-1' ? { lackingSuite2: await this.features.listLacking('suite2') } : {};
   }
 
   async viewProposal(stored: StoredConfig, withPreflight = false): Promise<ProposalView> {

@@ -1,7 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { FederationStatus, Membership, PeerView } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
-import { FeatureService } from '../peers/feature.service.js';
 import { HelloClient, HelloError } from '../peers/hello.client.js';
 import { PeerStatusService } from '../peers/peer-status.service.js';
 import { ReadinessGuardService } from '../peers/readiness-guard.service.js';
@@ -30,7 +29,6 @@ export class FederationStatusService {
     private readonly clock: Clock,
     private readonly winding: WindingDownService,
     private readonly configs: ConfigViewService,
-    private readonly features: FeatureService,
   ) {}
 
   /** Probes every peer first. */
@@ -87,7 +85,7 @@ export class FederationStatusService {
       return generation === 1 ? [] : [{ guardian: index, generation, isAttended }];
     });
     const readiness = await this.#readiness(membership);
-    const lacking = view.suite === 'wardkeep-1' && { lackingSuite2: await this.features.listLacking('suite2') };
+    const lacking = await this.configs.viewSwitch(membership);
     return { sealed: true, ...readiness, ...lacking, instances, self, config: view, peers, node, windingDown };
   }
 
