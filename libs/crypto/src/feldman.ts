@@ -4,29 +4,23 @@
  * constant term first. With a blinding polynomial they are Pedersen commitments a·B + b·H, which hide the secret even
  * from someone who can compute logarithms.
  */
-import { equalBytes, type Bytes } from './bytes.js';
+import { equalBytes } from './bytes.js';
 import { CryptoError } from './errors.js';
 import {
   addPoints,
   addScalars,
-  invertScalar,
-  isIdentity,
   multiplyBase,
   multiplyPoint,
   multiplyScalars,
   randomScalar,
-  requireElement,
   scalarFromNumber,
   type PointBytes,
   type ScalarBytes,
 } from './group.js';
 import { requireIndexes, weightsAtZero, type Weights } from './lagrange.js';
 import { pedersenGenerator } from './pedersen-generator.js';
+import { addPublic, decodePublic, encodePublic, requireNonIdentity, sumMultiples } from './public-points/point.js';
 import type { Rng } from './rng.js';
-import { readyCurve } from './ready.js';
-
-/** The largest value that `scalarFromNumber` accepts. */
-const MAX_DENOMINATOR = 0xffff_ffffn;
 
 export interface ScalarSharing {
   /** Secret shares, by holder index. */
@@ -91,19 +85,21 @@ export function commitScalar(value: ScalarBytes, blinding?: ScalarBytes): PointB
  * @throws CryptoError INDEX_INVALID, PARAMETER_INVALID, POINT_IDENTITY
  */
 export function commitmentAt(commitments: readonly PointBytes[], index: number): PointBytes {
-  requireIndexes([index]);
-  let sum: PointBytes | undefined;
-  for (const commitment of commitments.toReversed()) {
-    sum = sum === undefined ? commitment : addPoints(multiplyByIndex(index, sum), commitment);
-  }
-  if (sum === undefined) throw new CryptoError('PARAMETER_INVALID', 'commitments must not be empty');
-  return sum;
+  return commitmentsAt(commitments)(index);
 }
 
-function multiplyByIndex(index: number, point: PointBytes): PointBytes {
-  const factors = [BigInt(index)];
-  if (countAdditions(factors) < MULTIPLICATION_COST) return sumMultiples(factors, [point]);
-  return multiplyPoint(scalarFromNumber(index), point);
+/** {@link commitmentAt} for several indexes. It decodes the commitments only once, which is most of the cost. */
+export function commitmentsAt(commitments: readonly PointBytes[]): (index: number) => PointBytes {
+  const points = commitments.map(decodePublic);
+  return (index) => {
+    requireIndexes([index]);
+    if (points.length === 0) throw new CryptoError('PARAMETER_INVALID', 'commitments must not be empty');
+    const factors = [BigInt(index)];
+    // Horner's rule. Earlier releases reject the identity at every step, and all guardians must reach one verdict.
+    return encodePublic(
+      points.reduceRight((sum, point) => requireNonIdentity(addPublic(sumMultiples(factors, [sum]), point))),
+    );
+  };
 }
 
 /**
@@ -163,16 +159,10 @@ export function combineCommitments(
   );
 }
 
-/** Σ λᵢ · pointᵢ. Where that is faster, it adds small integer multiples and divides by their common denominator. */
-function combinePoints({ byIndex, numerators, denominator }: Weights, points: readonly PointBytes[]): PointBytes {
-  const isWhole = denominator === 1n;
-  const additions = countAdditions(numerators) + (isWhole ? 0 : MULTIPLICATION_COST);
-  if (additions >= points.length * MULTIPLICATION_COST || denominator > MAX_DENOMINATOR)
-    return [...byIndex.values()]
-      .map((weight, at) => multiplyPoint(weight, points[at] as PointBytes))
-      .reduce((sum, term) => addPoints(sum, term));
-  const sum = sumMultiples(numerators, points);
-  return isWhole ? sum : multiplyPoint(invertScalar(scalarFromNumber(Number(denominator))), sum);
+/** Σ λᵢ · pointᵢ, as integer multiples, which are usually small, divided by their common denominator. */
+function combinePoints({ numerators, denominator, reciprocal }: Weights, points: readonly PointBytes[]): PointBytes {
+  const sum = encodePublic(sumMultiples(numerators, points.map(decodePublic)));
+  return denominator === 1n ? sum : multiplyPoint(reciprocal, sum);
 }
 
 function evaluateAt(coefficients: readonly ScalarBytes[], index: number): ScalarBytes {
@@ -181,37 +171,3 @@ function evaluateAt(coefficients: readonly ScalarBytes[], index: number): Scalar
   for (const coefficient of coefficients.toReversed()) value = addScalars(multiplyScalars(value, x), coefficient);
   return value;
 }
-
-/** The cost of one scalar multiplication, in point additions. */
-const MULTIPLICATION_COST = 5;
-
-/** Estimates the additions that {@link sumMultiples} needs for these factors. */
-function countAdditions(factors: readonly bigint[]): number {
-  const bits = factors.map((factor) => magnitudeOf(factor).toString(2));
-  const ones = bits.reduce((sum, each) => sum + each.replaceAll('0', '').length, 0);
-  return Math.max(...bits.map(({ length }) => length)) - 1 + ones - 1;
-}
-
-/**
- * Σ factorᵢ · pointᵢ for small factors of either sign. Variable time, so the factors must be public.
- *
- * @throws CryptoError POINT_IDENTITY when it is the identity; sums on the way may be
- */
-function sumMultiples(factors: readonly bigint[], points: readonly PointBytes[]): PointBytes {
-  const curve = readyCurve();
-  const highest = Math.max(...factors.map((factor) => magnitudeOf(factor).toString(2).length)) - 1;
-  let sum: Bytes = new Uint8Array(32);
-  // Double and add, from the highest bit down.
-  for (let bit = BigInt(highest); bit >= 0n; bit--) {
-    if (!isIdentity(sum)) sum = curve.addPoints(sum, sum);
-    for (const [at, factor] of factors.entries()) {
-      if (((magnitudeOf(factor) >> bit) & 1n) === 0n) continue;
-      const point = points[at] as PointBytes;
-      if (factor < 0n) sum = curve.subtractPoints(sum, point);
-      else sum = isIdentity(sum) ? point : curve.addPoints(sum, point);
-    }
-  }
-  return requireElement(sum, 'sum of multiples');
-}
-
-const magnitudeOf = (factor: bigint): bigint => (factor < 0n ? -factor : factor);

@@ -77,6 +77,11 @@ export function scalarFromNumber(value: number): ScalarBytes {
   return scalar as ScalarBytes;
 }
 
+/** Reduces a public integer that is not negative. */
+export function scalarFromBigInt(value: bigint): ScalarBytes {
+  return littleEndian(value % ORDER) as ScalarBytes;
+}
+
 export function addScalars(a: ScalarBytes, b: ScalarBytes): ScalarBytes {
   return readyCurve().addScalars(a, b) as ScalarBytes;
 }
@@ -136,4 +141,6 @@ function isBelowOrder(scalar: Uint8Array): boolean {
   return borrow === 1;
 }
 
-const orderBytes = Uint8Array.from({ length: ENCODED_BYTES }, (_, i) => Number((ORDER >> BigInt(8 * i)) & 255n));
+const littleEndian = (value: bigint): Bytes =>
+  Uint8Array.from({ length: ENCODED_BYTES }, (_, i) => Number((value >> BigInt(8 * i)) & 255n));
+const orderBytes = littleEndian(ORDER);

@@ -10,3 +10,6 @@ export { commitScalar } from './feldman.js';
 export { kemKeyPairFromSeed } from './hpke.js';
 export { kemOf, X_WING_KEM } from './kem.js';
 export { KEM_KEY_BYTES, requireKemKey } from './sealing-key.js';
+export { commitmentsAt } from './feldman.js';
+export { pedersenGenerator } from './pedersen-generator.js';
+export { addPoints, subtractScalars } from './group.js';

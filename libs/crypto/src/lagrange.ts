@@ -1,6 +1,13 @@
 /** Lagrange coefficients at zero: λᵢ = Π xⱼ / (xⱼ − xᵢ) over the other indexes j. They are public, and so cached. */
 import { CryptoError } from './errors.js';
-import { invertScalar, multiplyScalars, scalarFromNumber, subtractScalars, type ScalarBytes } from './group.js';
+import {
+  invertScalar,
+  multiplyScalars,
+  scalarFromBigInt,
+  scalarFromNumber,
+  subtractScalars,
+  type ScalarBytes,
+} from './group.js';
 import { memoize } from './memoize.js';
 
 const MAX_INDEX = 255;
@@ -13,6 +20,8 @@ export interface Weights {
   /** The same as fractions: integers, in the order of the indexes, over one denominator above zero. */
   readonly numerators: readonly bigint[];
   readonly denominator: bigint;
+  /** 1 / denominator. */
+  readonly reciprocal: ScalarBytes;
 }
 
 /** @throws CryptoError INDEX_INVALID */
@@ -24,7 +33,8 @@ export function weightsAtZero(indexes: readonly number[]): Weights {
 const weightsOf = memoize((text): Weights => {
   const indexes = text.split(' ').map(Number);
   const byIndex = new Map(indexes.map((index) => [index, weightAtZero(index, indexes)] as const));
-  return { byIndex, ...fractionsOf(indexes.map(BigInt)) };
+  const fractions = fractionsOf(indexes.map(BigInt));
+  return { byIndex, ...fractions, reciprocal: invertScalar(scalarFromBigInt(fractions.denominator)) };
 }, MAX_CACHED_SETS);
 
 function weightAtZero(own: number, indexes: readonly number[]): ScalarBytes {

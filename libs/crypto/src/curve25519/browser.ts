@@ -31,7 +31,6 @@ export const curve25519: Curve25519 = Object.freeze({
   multiplyBase: (scalar: Uint8Array) => multiply(Point.BASE, scalar),
   multiplyPoint: (scalar: Uint8Array, point: Uint8Array) => multiply(Point.fromBytes(point), scalar),
   addPoints: (a: Uint8Array, b: Uint8Array) => Point.fromBytes(a).add(Point.fromBytes(b)).toBytes() as Bytes,
-  subtractPoints: (a: Uint8Array, b: Uint8Array) => Point.fromBytes(a).subtract(Point.fromBytes(b)).toBytes() as Bytes,
   x25519PublicKey: (seed: Uint8Array) => x25519.getPublicKey(seed) as Bytes,
   x25519: (seed: Uint8Array, publicKey: Uint8Array) => x25519.getSharedSecret(seed, publicKey) as Bytes,
 });

@@ -54,8 +54,6 @@ describe('the Node and browser implementations of curve25519', () => {
         if (first === undefined || second === undefined) throw new Error('two points');
         if (first.every((byte) => byte === 0) || second.every((byte) => byte === 0)) return;
         both((curve) => curve.addPoints(first, second));
-        both((curve) => curve.subtractPoints(first, second));
-        both((curve) => curve.subtractPoints(zero, second));
         both((curve) => curve.multiplyPoint(b, first));
         expect(both((curve) => curve.multiplyPoint(a, second))).toEqual(node.multiplyBase(node.multiplyScalars(a, b)));
       }),
@@ -69,7 +67,6 @@ describe('the Node and browser implementations of curve25519', () => {
     expect(both((curve) => curve.multiplyBase(zero))).toEqual(zero);
     expect(both((curve) => curve.multiplyPoint(zero, base))).toEqual(zero);
     expect(both((curve) => curve.addPoints(base, minus))).toEqual(zero);
-    expect(both((curve) => curve.subtractPoints(base, base))).toEqual(zero);
   });
 
   it('agree on the validity of random bytes, valid points, and points with a flipped bit', () => {

@@ -20,7 +20,6 @@ export const curve25519: Curve25519 = Object.freeze({
   multiplyPoint: (scalar: Uint8Array, point: Uint8Array) =>
     orZeros(() => sodium.crypto_scalarmult_ristretto255(scalar, point)),
   addPoints: (a: Uint8Array, b: Uint8Array) => own(sodium.crypto_core_ristretto255_add(a, b)),
-  subtractPoints: (a: Uint8Array, b: Uint8Array) => own(sodium.crypto_core_ristretto255_sub(a, b)),
   x25519PublicKey: (seed: Uint8Array) => own(sodium.crypto_scalarmult_base(seed)),
   x25519: (seed: Uint8Array, publicKey: Uint8Array) => own(sodium.crypto_scalarmult(seed, publicKey)),
 });

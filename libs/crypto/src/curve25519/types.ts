@@ -18,8 +18,6 @@ export interface Curve25519 {
   multiplyBase(scalar: Uint8Array): Bytes;
   /** @returns scalar · point, zeros for the identity */
   multiplyPoint(scalar: Uint8Array, point: Uint8Array): Bytes;
-  /** @returns a − b, zeros for the identity, which either may be */
-  subtractPoints(a: Uint8Array, b: Uint8Array): Bytes;
   /** @returns a + b, zeros for the identity */
   addPoints(a: Uint8Array, b: Uint8Array): Bytes;
   /** @returns the X25519 public key of a private key, which is clamped first */

@@ -1,11 +1,21 @@
 /** Reshares of the specs: a federation, its backups, and all that its guardians deal to those that follow. */
-import { encodeBase64url, generateSealingKeyPair, SecretBytes, sha256, utf8 } from '@wardkeep/crypto/internal';
+import {
+  encodeBase64url,
+  generateKemKeyPair,
+  generateSealingKeyPair,
+  SecretBytes,
+  sha256,
+  utf8,
+  type SealingKeyPair,
+} from '@wardkeep/crypto/internal';
 import { newOrigin } from '../backups/backup-id.js';
 import { backupOf, federationOf, OWNER, seatOf, seededRng, type Federation } from '../backups/enrolment.fixture.js';
 import { openParcel, type Parcel } from '../encryption/parcel.js';
 import { sealBackup } from '../backups/seal-backup.js';
 import { verifyEpochPart } from '../backups/verify-epoch-part.js';
 import { verifyManifest } from '../backups/verify-manifest.js';
+import { upgraded } from '../membership/kem-keys.fixture.js';
+import { suiteOf } from '../membership/suite.js';
 import { successorMembers, successorText } from '../membership/members.fixture.js';
 import { verifySuccessorConfig } from '../membership/successor-config.js';
 import { normalizeMemorable } from '../encryption/memorable/normalize-memorable.js';
@@ -22,7 +32,11 @@ export interface HeldBackup {
 }
 
 /** Seals a backup with both paths, and opens the parcels of all guardians. */
-export async function heldBackup(federation: Federation, name: string): Promise<HeldBackup> {
+export async function heldBackup(
+  federation: Federation,
+  name: string,
+  kemKeys: readonly SealingKeyPair[] = [],
+): Promise<HeldBackup> {
   const { membership, config, indexes } = federation;
   const paths = {
     recovery: { unlock: 'memorable', memorable: normalizeMemorable(`of ${name}`) },
@@ -37,7 +51,7 @@ export async function heldBackup(federation: Federation, name: string): Promise<
     const { sealingKey } = seatOf(federation, index);
     const recipient = encodeBase64url(sealingKey.publicKey);
     const context = { federationId, epoch, sender: ownerKey, recipient, subject: manifest.id };
-    return [index, await openParcel(context, sealingKey, sealed.parcels.get(index)!)] as const;
+    return [index, await openParcel(context, [sealingKey, ...kemKeys], sealed.parcels.get(index)!)] as const;
   });
   const epochPart = verifyEpochPart(sealed.epochPart.text, manifest, membership);
   return { known: { manifest, epochPart }, parcels: new Map(await Promise.all(opened)) };
@@ -57,11 +71,16 @@ export interface ReshareChoices {
 export function reshareOf(before: Federation, backups: readonly HeldBackup[], choices: ReshareChoices) {
   const { leaving = [], joining = [], threshold, name = 'reshare' } = choices;
   const epoch = before.epoch + 1;
-  const seats = successorMembers(before, epoch, leaving, joining);
+  const isSuite2 = suiteOf(before.config) === 'wardkeep-2';
+  const members = successorMembers(before, epoch, leaving, joining);
+  const seats: typeof members = isSuite2
+    ? new Map([...members].map(([index, each]) => [index, upgraded(each)]))
+    : members;
+  const generate = isSuite2 ? generateKemKeyPair : generateSealingKeyPair;
   const body = { recoverThreshold: threshold, approvalThreshold: threshold };
   const successor = verifySuccessorConfig(successorText(before, seats, epoch, { body }), before.membership);
   const keys = new Map(
-    successor.guardians.map(({ index }) => [index, generateSealingKeyPair(seededRng(`${name} ${index}`))] as const),
+    successor.guardians.map(({ index }) => [index, generate(seededRng(`${name} ${index}`))] as const),
   );
   const reshareKeys = new Map(
     [...keys].map(([index, { publicKey }]) => [index, encodeBase64url(publicKey) as SealingKeyText] as const),
