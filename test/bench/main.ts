@@ -25,13 +25,14 @@ import { headlineShares, millionShares, shares } from './shares/section.js';
 import { slowGuardians } from './slow-line/between-guardians.js';
 import { slowLine } from './slow-line/section.js';
 import { stored } from './stored/section.js';
+import { suites } from './suites/section.js';
 import { headlineThroughput, throughput } from './throughput/section.js';
 
 /** The goals of docs/benchmarks.md that are quick to measure. Fifteen guardians alone take over a minute. */
 const HEADLINE = [headlineLatency, headlineThroughput, headlineShares, loadHeadline];
 const QUICK_SECTIONS = [memory, enrolment, inheritance, throughput, queries, stored, shares, reshare, peers, hostile];
 /** Every group that takes minutes rather than hours. */
-const STANDARD_SECTIONS = [...QUICK_SECTIONS, fifteenGuardians, fiftyGuardians];
+const STANDARD_SECTIONS = [...QUICK_SECTIONS, suites, fifteenGuardians, fiftyGuardians];
 const ALL_SECTIONS = [
   ...new Set([...HEADLINE, ...STANDARD_SECTIONS]),
   load,

@@ -20,6 +20,7 @@ interface Keystore {
   refresh(): Promise<void>;
   signingKey(epoch: number): SigningKey;
   sealingKeyPair(epoch: number): SealingKeyPair;
+  findKemKeyPair(epoch: number, kind: 'sealing' | 'reshare'): SealingKeyPair | undefined;
   decryptAtRest(epoch: number, context: string, sealed: Uint8Array): SecretBytes;
   lookupHmac(bytes: Uint8Array): Uint8Array;
 }

@@ -169,12 +169,13 @@ export {
   kemKeys,
   kemKeysRequest,
   kemKeysResponse,
+  recipientKeyOf,
 } from './membership/kem-keys.js';
 export { requestNonce, sessionKemKeyPair, verifyKemOffer } from './claims/session-kem.js';
 export { hasClassicalPlan } from './backups/plan.js';
 export { readHeldParts } from './encryption/at-rest.js';
 export type { OpeningKeys } from './encryption/hpke-seal.js';
-export { wipeParts } from './encryption/parcel.js';
+export { wipeParts, releasePartsAt } from './encryption/parcel.js';
 export {
   openAnswer,
   sealAnswer,

@@ -39,8 +39,13 @@ export class Person {
   }
 
   /** Enrols the seed, all guardians present. */
-  async enrol(device: ClientContext): Promise<void> {
-    const { missing } = await enrol(device, { secrets: [secret()], identity: this.identity, memorable: MEMORABLE });
+  async enrol(device: ClientContext, choices: Pick<Parameters<typeof enrol>[1], 'plan'> = {}): Promise<void> {
+    const { missing } = await enrol(device, {
+      secrets: [secret()],
+      identity: this.identity,
+      memorable: MEMORABLE,
+      ...choices,
+    });
     if (missing.length > 0) throw new Error(`guardians ${missing.join(', ')} gave no receipt`);
   }
 

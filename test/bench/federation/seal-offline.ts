@@ -2,17 +2,21 @@ import { join } from 'node:path';
 import { encodeBase64url, type SealingKeyPair, type SigningKey } from '@wardkeep/crypto/internal';
 import {
   cosignConfig,
+  kemDigestOf,
   LIMITS,
   proposeConfig,
   signStatement,
   verifyCard,
   type Body,
   type FederationPolicies,
+  type KemKeys,
   type ProposedConfig,
+  type Suite,
 } from '@wardkeep/protocol/internal';
 import Sqlite from 'libsql';
 import type { GuardianNode, ShownProposal } from '../../e2e/harness/index.js';
 import { openNode } from '../../faults/corrupt-guardian.js';
+import { softwareVersionOf } from '../solo/simulated-guardian.js';
 
 /** What all guardians agree on. */
 interface SealingPlan {
@@ -24,6 +28,7 @@ interface Member {
   readonly node: GuardianNode;
   readonly key: SigningKey;
   readonly keyText: string;
+  readonly kemKeys: KemKeys;
   readonly card: string;
   readonly announcement: string;
 }
@@ -38,20 +43,23 @@ interface Member {
 export async function sealOffline(
   nodes: readonly GuardianNode[],
   plan: SealingPlan,
+  suite: Suite,
 ): Promise<Pick<ShownProposal, 'federationId' | 'configId'>> {
   const members: Member[] = [];
-  for (const node of nodes) members.push(await memberOf(node));
+  for (const node of nodes) members.push(await memberOf(node, suite));
   const config = configOf(members, plan);
   for (const member of members) store(member, members, config);
   return { federationId: config.federationId, configId: config.id };
 }
 
-async function memberOf(node: GuardianNode): Promise<Member> {
+async function memberOf(node: GuardianNode, suite: Suite): Promise<Member> {
   const { keystore, database } = await openNode(node.folder);
   await database.close();
   const key = keystore.signingKey(1);
   const keyText = encodeBase64url(key.publicKey);
   const sealing: SealingKeyPair = keystore.sealingKeyPair(1);
+  const kemKeyOf = (kind: keyof KemKeys) => encodeBase64url(keystore.findKemKeyPair(1, kind)!.publicKey);
+  const kemKeys = { sealing: kemKeyOf('sealing'), reshare: kemKeyOf('reshare') };
   const signer = { role: 'node', key: keyText };
   const common = { version: 1, federationId: null, epoch: 1, signer, issuedAt: Date.now() };
   const card = {
@@ -60,7 +68,7 @@ async function memberOf(node: GuardianNode): Promise<Member> {
     name: node.name,
     sealingKey: encodeBase64url(sealing.publicKey),
     contact: 'none',
-    softwareVersion: '0.1.0',
+    softwareVersion: softwareVersionOf(suite, kemKeys),
     protocolVersion: 1,
   };
   const announcement = { ...common, type: 'url-announcement', urls: [node.url] };
@@ -68,6 +76,7 @@ async function memberOf(node: GuardianNode): Promise<Member> {
     node,
     key,
     keyText,
+    kemKeys,
     card: signStatement(card as unknown as Body<'guardian-card'>, key).text,
     announcement: signStatement(announcement as unknown as Body<'url-announcement'>, key).text,
   };
@@ -98,7 +107,9 @@ function store(self: Member, members: readonly Member[], config: ProposedConfig)
   ).run([config.id, config.statement.text, now, now, now]);
   const peer = db.prepare('INSERT INTO peers (guardian_index) VALUES (?)');
   const announced = db.prepare('INSERT INTO announcements (signer_key, text, issued_at) VALUES (?, ?, ?)');
+  const kem = db.prepare('INSERT OR IGNORE INTO kem_keys (digest, sealing, reshare) VALUES (?, ?, ?)');
   for (const [at, member] of members.entries()) {
+    kem.run([kemDigestOf(member.kemKeys), member.kemKeys.sealing, member.kemKeys.reshare]);
     announced.run([member.keyText, member.announcement, now]);
     if (member !== self) peer.run([at + 1]);
   }

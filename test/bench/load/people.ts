@@ -1,5 +1,13 @@
 // Owners and claimants of the load, and the requests that they send.
-import { blind, decodeBase64url, encodeBase64url, sha256, systemRng, utf8 } from '@wardkeep/crypto/internal';
+import {
+  blind,
+  decodeBase64url,
+  encodeBase64url,
+  generateKemKeyPair,
+  sha256,
+  systemRng,
+  utf8,
+} from '@wardkeep/crypto/internal';
 import * as protocol from '@wardkeep/protocol/internal';
 import { waitFor } from '../../e2e/harness/index.js';
 import { commitOf, type SyntheticBackup, makeBackup, signerOf } from '../solo/synthetic-backup.js';
@@ -30,6 +38,12 @@ export interface Claimant {
 
 export const newNonce = (): string => encodeBase64url(systemRng.bytes(32));
 
+/** A claimant's X-Wing key, and the nonce that binds it to a request. */
+export function newOffer() {
+  const kem = protocol.buildKemOffer(generateKemKeyPair(systemRng), systemRng);
+  return { kem, nonce: protocol.requestNonce(kem, systemRng) };
+}
+
 /** Makes an owner with a new identity, or the next version of an owner's backup. */
 export async function makeOwner({ config }: Pick<Signers, 'config'>, earlier?: Owner): Promise<Owner> {
   const surname = Array.from(systemRng.bytes(12), (byte) => String.fromCodePoint(97 + (byte % 26))).join('');
@@ -43,7 +57,7 @@ export async function makeOwner({ config }: Pick<Signers, 'config'>, earlier?: O
 export async function enrolmentOf({ config, peers }: Signers, { backup }: Owner): Promise<Prepared[]> {
   const { manifest, epochPart, policy, payload, parcels } = backup;
   const { federationId, epoch } = config;
-  const recipient = config.guardians.find(({ index }) => index === NODE_INDEX)!.sealingKey;
+  const recipient = protocol.recipientKeyOf(config.guardians.find(({ index }) => index === NODE_INDEX)!);
   const context = { federationId, epoch, sender: manifest.body.header.ownerKey, recipient, subject: manifest.id };
   const parcel = await protocol.sealParcel(context, parcels.get(NODE_INDEX)!);
   const statements = { manifest: manifest.text, epochPart: epochPart.text, policy: policy.text };
@@ -55,7 +69,10 @@ export async function enrolmentOf({ config, peers }: Signers, { backup }: Owner)
 
 export function checkUpOf({ config }: Signers, { backup }: Owner, nonce = newNonce()): Prepared {
   const sign = signerOf(config, backup.ownerKey, 'owner');
-  return prepare(ROUTES.checkUp.path, { request: sign('check-up-request', { guardianIndex: NODE_INDEX, nonce }).text });
+  return prepare(ROUTES.checkUp.path, {
+    request: sign('check-up-request', { guardianIndex: NODE_INDEX, nonce }).text,
+    withSuite2: true,
+  });
 }
 
 /** Submits an owner's statement about the backup. */
@@ -82,8 +99,9 @@ export function requireAccepted({ results }: Submitted): void {
 
 export function queryOf({ config }: Signers, { claim }: Claimant): Prepared {
   const sign = signerOf(config, claim.session.signing, 'claimant');
-  const query = sign('claim-query', { claimId: claim.claim.id, nonce: newNonce() }).text;
-  return prepare(ROUTES.queryClaim.path, { query });
+  const { kem, nonce } = newOffer();
+  const query = sign('claim-query', { claimId: claim.claim.id, nonce }).text;
+  return prepare(ROUTES.queryClaim.path, { query, kem });
 }
 
 /** The bodies of a recovery's three requests. The tickets are those of a quorum of the peers. */
@@ -96,16 +114,17 @@ export function recoveryOf({ config, peers }: Signers, { owner: { backup }, clai
   const tickets = peers
     .slice(0, config.size.approvalThreshold)
     .map(({ index, signing }) => signerOf(config, signing, 'guardian', index)('ticket', attempt).text);
+  const { kem, nonce } = newOffer();
   const { body } = sign<'release-request'>('release-request', {
     ...about,
     guardianIndex: NODE_INDEX,
-    nonce: newNonce(),
+    nonce,
   });
   const release = protocol.signStatement<'release-request'>(body, claim.session.signing, backup.claimKey).text;
   return {
     ticket: { request },
     evaluate: { request, alpha: encodeBase64url(alpha), tickets },
-    release: { request: release, withPayload: true },
+    release: { request: release, withPayload: true, kem },
   };
 }
 export type RecoveryBodies = ReturnType<typeof recoveryOf>;

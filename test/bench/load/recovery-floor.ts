@@ -82,7 +82,7 @@ export class RecoveryFloor {
     const { claimId, manifestId, path } = request.body;
     const keys = {
       guardianKey: encodeBase64url(this.#signingKey.publicKey),
-      recipient: claimant.claim.claim.body.sealingKey,
+      recipient: bodies.release.kem.key,
     };
     const sealed = await protocol.sealReleasedParts(
       { federationId, epoch, ...keys, requestId: request.id },
@@ -113,7 +113,7 @@ export class RecoveryFloor {
   }
 
   #open(stored: Uint8Array): protocol.HeldParts {
-    return protocol.decodeHeldParts(crypto.openAead(this.#storageKey, stored, CONTEXT));
+    return protocol.readHeldParts('', 'recovery', () => crypto.openAead(this.#storageKey, stored, CONTEXT));
   }
 
   #statementRow(

@@ -3,7 +3,7 @@ import {
   combineCommitments,
   combineParts,
   combineShards,
-  commitmentAt,
+  commitmentsAt,
   concatBytes,
   deriveShards,
   equalBytes,
@@ -29,6 +29,7 @@ const KINDS = ['oprf', 'release'] as const;
 /** One backup as one guardian has dealt it, to `self`. */
 interface BareBackup {
   readonly shard: Uint8Array;
+  /** Of k, s and the blinding. */
   readonly parts: readonly ScalarBytes[];
   readonly commitments: readonly (readonly PointBytes[])[];
 }
@@ -47,13 +48,14 @@ async function deal({ batch, recipients, self, heldBy }: HeldBatch, dealer: numb
   const held = heldBy(dealer);
   const boxes = new Map(indexes.map((index) => [index, [] as Uint8Array[]] as const));
   const backups = batch.backups.map(({ manifest }): BareBackup => {
-    const { shard, oprfPart, releasePart } = pathOf<HeldParts>(held.get(manifest.id)!.paths);
-    const shared = [oprfPart, releasePart].map((part) =>
-      shareScalar(part, batch.successor.size.recoverThreshold, indexes, systemRng),
-    );
-    for (const [index, box] of boxes) box.push(shard.reveal(), ...shared.map(({ parts }) => parts.get(index)!));
-    const parts = shared.map((each) => each.parts.get(self.index)!);
-    return { shard: shard.reveal(), parts, commitments: shared.map(({ commitments }) => commitments) };
+    const { shard, oprfPart, releasePart, blindingPart } = pathOf<HeldParts>(held.get(manifest.id)!.paths);
+    const threshold = batch.successor.size.recoverThreshold;
+    const oprf = shareScalar(oprfPart, threshold, indexes, systemRng);
+    const release = shareScalar(releasePart, threshold, indexes, systemRng, { secret: blindingPart!, rng: systemRng });
+    const partsAt = (index: number) =>
+      [oprf.parts, release.parts, release.blindingParts!].map((all) => all.get(index)!);
+    for (const [index, box] of boxes) box.push(shard.reveal(), ...partsAt(index));
+    return { shard: shard.reveal(), parts: partsAt(self.index), commitments: [oprf.commitments, release.commitments] };
   });
   const sealed = new Map<number, Uint8Array>();
   for (const { index, sealing } of recipients)
@@ -74,14 +76,17 @@ export async function runBareLoop(made: HeldBatch, dealings: readonly BareDealin
   const { batch, membership, self } = made;
   const { index, signing, sealing } = self;
   await deal(made, index);
+  const old = batch.backups.map(({ epochPart }) =>
+    KINDS.map((kind) => commitmentsAt(pathOf<PathCommitments>(epochPart.paths)[kind])),
+  );
   for (const { dealer, backups, sealed } of dealings) {
     await hpkeOpen(sealing, NOTHING, NOTHING, sealed);
     for (const [at, { parts, shard, commitments }] of backups.entries()) {
-      const old = pathOf<PathCommitments>(batch.backups[at]!.epochPart.paths);
       sha256(shard);
       const isSound = KINDS.every((kind, which) => {
         const points = commitments[which]!.map(parsePoint);
-        return equalBytes(points[0]!, commitmentAt(old[kind], dealer)) && verifyPart(parts[which]!, index, points);
+        const blinding = kind === 'release' ? parts[2] : undefined;
+        return equalBytes(points[0]!, old[at]![which]!(dealer)) && verifyPart(parts[which]!, index, points, blinding);
       });
       if (!isSound) throw new Error('the bare loop deals wrong');
     }
@@ -97,10 +102,11 @@ async function prepare({ batch, recipients, self }: HeldBatch, dealings: readonl
     const secret = await combineShards(dealt.map(({ shard }) => shard));
     const shards = deriveShards(secret, indexes, batch.successor.size.recoverThreshold, '');
     for (const shard of shards.values()) sha256(shard);
-    const parts = KINDS.map((_, which) => {
+    for (const which of KINDS.keys())
       combineCommitments(dealt.map(({ index, commitments }) => ({ index, commitments: commitments[which]!.slice(1) })));
-      return combineParts(dealt.map(({ index, parts: all }) => ({ index, part: all[which]! })));
-    });
+    const parts = dealt[0]!.parts.map((_, which) =>
+      combineParts(dealt.map(({ index, parts: all }) => ({ index, part: all[which]! }))),
+    );
     sealAead(KEY, concatBytes(...parts, shards.get(self.index)!), NOTHING, systemRng);
   }
 }

@@ -1,4 +1,11 @@
-import { verifyFoundingConfig, type ParsedStatement, type SealedConfig } from '@wardkeep/protocol/internal';
+import {
+  membershipOf,
+  suiteOf,
+  verifyFoundingConfig,
+  withKemKeys,
+  type ParsedStatement,
+  type SealedConfig,
+} from '@wardkeep/protocol/internal';
 import { encryptLookup, encryptParts } from '@wardkeep/guardian/dist/modules/backups/storage/parts-at-rest.js';
 import type { Database, Tx } from '@wardkeep/guardian/dist/platform/database/database.js';
 import { openDatabase } from '@wardkeep/guardian/dist/platform/database/open-database.js';
@@ -60,7 +67,10 @@ async function openPlace({ folder }: GuardianNode, at: number): Promise<Place> {
 async function configOf({ database }: Place): Promise<SealedConfig> {
   const [row] = await database.all(selectRows('federation_configs').where('status', '=', 'sealed'));
   if (row === undefined) throw new Error('node has no federation');
-  return verifyFoundingConfig(row.text);
+  const config = verifyFoundingConfig(row.text);
+  // An earlier release has no such table.
+  const keys = suiteOf(config) === 'wardkeep-2' ? await database.all(selectRows('kem_keys')) : [];
+  return withKemKeys(membershipOf(config), keys).current;
 }
 
 /** What newcomers are shown of a backup. */

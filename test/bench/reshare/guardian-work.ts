@@ -29,7 +29,13 @@ export async function dealAll({ batch, dealers, heldBy }: HeldBatch): Promise<Re
  * @param dealings - of all old guardians
  */
 export async function workAsGuardian(made: HeldBatch, dealings: ReadonlyMap<number, Dealing>): Promise<void> {
-  const { batch, membership, self, heldBy } = made;
+  const { membership, self, heldBy } = made;
+  // Copied, or a later round would find the old commitments already decoded.
+  const backups = made.batch.backups.map(({ manifest, epochPart }) => ({
+    manifest,
+    epochPart: { ...epochPart, paths: structuredClone(epochPart.paths) },
+  }));
+  const batch = { ...made.batch, backups };
   const { index, signing, sealing } = self;
   const own = await dealBatch(batch, { index, seed: seedOf(), held: heldBy(index) });
   signing.sign(own.root);

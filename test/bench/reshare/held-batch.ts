@@ -19,6 +19,7 @@ import {
   type SealedConfig,
   type SealingKeyText,
   type StatementId,
+  type Suite,
 } from '@wardkeep/protocol/internal';
 import { makeBackup } from '../solo/synthetic-backup.js';
 import { makeSimulatedGuardian, type SimulatedGuardian } from '../solo/simulated-guardian.js';
@@ -40,8 +41,13 @@ export interface HeldBatch {
 }
 
 /** Makes backups of a federation, and the config that another one is to follow it with. */
-export async function makeHeldBatch(from: Size, to: Size, backups: number): Promise<HeldBatch> {
-  const [dealers, recipients] = [guardiansOf(from, 1), guardiansOf(to, 2)];
+export async function makeHeldBatch(
+  from: Size,
+  to: Size,
+  backups: number,
+  suite: Suite = 'wardkeep-2',
+): Promise<HeldBatch> {
+  const [dealers, recipients] = [guardiansOf(from, 1, suite), guardiansOf(to, 2, suite)];
   const membership = found(from, dealers);
   const successor = follow(membership, to, dealers, recipients);
   const { federationId } = membership;
@@ -69,8 +75,8 @@ export async function makeHeldBatch(from: Size, to: Size, backups: number): Prom
   return { membership, batch, dealers, recipients, self, heldBy };
 }
 
-const guardiansOf = ([, guardians]: Size, epoch: number): SimulatedGuardian[] =>
-  Array.from({ length: guardians }, (_, at) => makeSimulatedGuardian(at + 1, 'http://127.0.0.1:1', epoch));
+const guardiansOf = ([, guardians]: Size, epoch: number, suite: Suite): SimulatedGuardian[] =>
+  Array.from({ length: guardians }, (_, at) => makeSimulatedGuardian(at + 1, 'http://127.0.0.1:1', epoch, suite));
 
 function found([threshold]: Size, guardians: readonly SimulatedGuardian[]): Membership {
   const { payloadBytes } = LIMITS;

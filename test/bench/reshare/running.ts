@@ -1,6 +1,7 @@
 /** A reshare of real nodes, from the proposal until every guardian has erased the old epoch. */
 import { readFile } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { Suite } from '@wardkeep/protocol/internal';
 import { acceptAll, agreeAll, RunningFederation, startNewcomers, type GuardianNode } from '../../e2e/harness/index.js';
 import { queryNode } from '../../faults/corrupt-guardian.js';
 import { peakMemoryOf } from '../frame/peak-memory.js';
@@ -27,13 +28,20 @@ export interface ResharePlan {
   readonly guardians: number;
   readonly joining: number;
   readonly backups: number;
+  readonly suite?: Suite;
   /** Path of the guardian bundle to run; this checkout's when left out. */
   readonly program?: string | undefined;
 }
 
 /** Leads a federation into its next epoch. */
-export async function reshareNodes({ guardians, joining, backups, program }: ResharePlan): Promise<ReshareFigures> {
-  const environment = { WARDKEEP_TEST_CLOCK_FILE: '' };
+export async function reshareNodes({
+  guardians,
+  joining,
+  backups,
+  program,
+  suite = 'wardkeep-2',
+}: ResharePlan): Promise<ReshareFigures> {
+  const environment = { WARDKEEP_TEST_CLOCK_FILE: '', WARDKEEP_SUITE: suite };
   const federation = await RunningFederation.found({ guardians, environment, ...(program && { program }) });
   try {
     const { nodes, world } = federation;

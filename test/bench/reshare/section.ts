@@ -95,7 +95,7 @@ async function measureNodes({ guardians, joining, backups }: NodesPlan, say: Ben
 
 async function compareWithRelease({ quick, say }: BenchOptions): Promise<Row[]> {
   await cryptoReady();
-  const plan = { guardians: 3, joining: 1, backups: quick ? 100 : 2000 };
+  const plan = { guardians: 3, joining: 1, backups: quick ? 100 : 2000, suite: 'wardkeep-1' } as const;
   const released = join(await buildCommit(RELEASE), 'apps/guardian/dist/bundle/wardkeep-guardian.js');
   const measure = async (name: string, program?: string) => {
     say(`  guardians of ${name} go over, 2-of-3 to 3-of-4 with ${plan.backups.toLocaleString('en')} backups`);

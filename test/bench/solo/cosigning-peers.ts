@@ -3,6 +3,7 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import {
   cosignConfig,
+  PUBLIC_ROUTES,
   verifyFoundingConfig,
   verifyProposedConfig,
   type SealedConfig,
@@ -49,7 +50,8 @@ export class CosigningPeers {
   }
 
   /** Signs whatever config it is shown. */
-  #answer(path: string, body: string): { config: string } | null {
+  #answer(path: string, body: string): object | null {
+    if (path === PUBLIC_ROUTES.kemKeys.path) return { keys: this.guardians.map(({ kemKeys }) => kemKeys) };
     if (!path.startsWith('/ceremony/')) return null;
     const { config: text } = JSON.parse(body) as { config: string };
     const shown = verifyProposedConfig(text);

@@ -1,5 +1,5 @@
 import { systemRng, type SigningKey } from '@wardkeep/crypto/internal';
-import { sealParcel, type SealedConfig, type StageRequest } from '@wardkeep/protocol/internal';
+import { recipientKeyOf, sealParcel, type SealedConfig, type StageRequest } from '@wardkeep/protocol/internal';
 import { commitOf, makeBackup } from './synthetic-backup.js';
 import type { SimulatedGuardian } from './simulated-guardian.js';
 
@@ -31,7 +31,7 @@ export async function prepareEnrolment(
   const made = await makeBackup(config, lookupId);
   const { ownerKey, manifest, epochPart, policy, payload } = made;
   const parcels = seats.map(async (seat) => {
-    const recipient = config.guardians.find(({ index }) => index === seat)?.sealingKey ?? '';
+    const recipient = recipientKeyOf(config.guardians.find(({ index }) => index === seat)!);
     const { federationId, epoch } = config;
     const context = { federationId, epoch, sender: manifest.body.header.ownerKey, recipient, subject: manifest.id };
     return [seat, await sealParcel(context, made.parcels.get(seat)!)] as const;

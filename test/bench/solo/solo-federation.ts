@@ -1,7 +1,8 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { encodeCardBundle, type SealedConfig } from '@wardkeep/protocol/internal';
+import { encodeCardBundle, kemKeys, membershipOf, withKemKeys, type SealedConfig } from '@wardkeep/protocol/internal';
 import { collectCards, propose, untilSealed, type GuardianNode, type World } from '../../e2e/harness/index.js';
+import { queryNode } from '../../faults/corrupt-guardian.js';
 import { CosigningPeers } from './cosigning-peers.js';
 import { useInstalledPostgres } from './installed-postgres.js';
 import type { SimulatedGuardian } from './simulated-guardian.js';
@@ -40,7 +41,9 @@ export async function foundSolo(world: World, database: 'sqlite' | 'postgresql' 
     const policies = { openEnrolment: true, recoveryDelaySeconds: 0, payloadBytes: 1024 * 1024 };
     const { configId } = await propose(node, cards, { name: 'Bench', policies });
     await untilSealed([node], configId);
-    return { node, config: await peers.sealed, peers: peers.guardians };
+    const keys = kemKeys.array().parse(await queryNode(node, 'SELECT sealing, reshare FROM kem_keys', []));
+    const { current: config } = withKemKeys(membershipOf(await peers.sealed), keys);
+    return { node, config, peers: peers.guardians };
   } finally {
     await peers.close();
   }

@@ -17,7 +17,9 @@ import {
   newOrigin,
   parseLookupId,
   PATH_KDF,
+  releasePartsAt,
   signStatement,
+  suiteOf,
   type Body,
   type Parcel,
   type ParsedStatement,
@@ -87,7 +89,7 @@ export async function makeBackup(
   });
   const parcels = [...parts.shards].map(([index, bytes]) => {
     const shard = SecretBytes.from(bytes);
-    const held = { shard, oprfPart: parts.oprf.parts.get(index)!, releasePart: parts.release.parts.get(index)! };
+    const held = { shard, oprfPart: parts.oprf.parts.get(index)!, ...releasePartsAt(parts.release, index) };
     return [index, { ...lookup, paths: new Map([['recovery' as const, held]]) }] as const;
   });
   return { ownerKey, claimKey, manifest, epochPart, policy, payload, parcels: new Map(parcels) };
@@ -125,7 +127,9 @@ async function makeManifest(
   const { guardians, recoverThreshold } = config.size;
   const [k, s] = [randomScalar(systemRng), randomScalar(systemRng)];
   const oprf = shareScalar(k, recoverThreshold, indexes, systemRng);
-  const release = shareScalar(s, recoverThreshold, indexes, systemRng);
+  const suite = suiteOf(config);
+  const blinding = suite === 'wardkeep-2' ? { secret: randomScalar(systemRng), rng: systemRng } : undefined;
+  const release = shareScalar(s, recoverThreshold, indexes, systemRng, blinding);
   const encryptedKey = systemRng.bytes(E_BYTES);
   const made = await splitShards(encryptedKey, guardians, recoverThreshold);
   const shards = new Map(indexes.map((index, at) => [index, made[at] ?? new Uint8Array()]));
@@ -136,7 +140,7 @@ async function makeManifest(
   const claimKey = generateSigningKeyPair(systemRng);
   const manifest = sign<'manifest'>('manifest', {
     header: {
-      suite: 'wardkeep-1',
+      suite,
       backupId: backupIdOf(origin),
       origin,
       backupVersion: (before?.backupVersion ?? 0) + 1,

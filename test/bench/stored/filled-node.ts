@@ -1,7 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { encodeBase64url, systemRng } from '@wardkeep/crypto/internal';
+import { systemRng } from '@wardkeep/crypto/internal';
 import { buildClaim, PUBLIC_ROUTES, type ClaimQueryResponse, type IdentityInput } from '@wardkeep/protocol/internal';
 import { ignoreCodes, waitFor, type World } from '../../e2e/harness/index.js';
+import { newOffer } from '../load/people.js';
 import { signerOf } from '../solo/synthetic-backup.js';
 import { prepareEnrolment } from '../solo/prepared-enrolment.js';
 import { foundSolo, NODE_INDEX, type SoloFederation } from '../solo/solo-federation.js';
@@ -76,9 +77,9 @@ export class FilledNode {
     await this.client.post(PUBLIC_ROUTES.carry.path, { statements: votes });
     const sign = signerOf(config, session.signing, 'claimant');
     const ask = async () => {
-      const nonce = encodeBase64url(systemRng.bytes(32));
+      const { kem, nonce } = newOffer();
       const query = sign<'claim-query'>('claim-query', { claimId: claim.id, nonce }).text;
-      return this.client.post(PUBLIC_ROUTES.queryClaim.path, { query });
+      return this.client.post(PUBLIC_ROUTES.queryClaim.path, { query, kem });
     };
     // The node first derives the lookup id by itself, which costs it an Argon2id call.
     await waitFor(

@@ -90,7 +90,7 @@ function floorPlan({ config, peers }: SoloFederation, databaseUrl: string, reque
   const guardian = config.guardians.find(({ index }) => index === FLOOR_INDEX);
   if (peer === undefined || guardian === undefined) throw new Error('federation has no guardian for the floor');
   const text = (seed: Uint8Array): string => Buffer.from(seed).toString('base64url');
-  const { signingKey, sealingKey } = guardian;
+  const [signingKey, sealingKey] = [guardian.signingKey, peer.kemKeys.sealing];
   const { federationId, epoch, id: configId } = config;
   const { recoverThreshold, minReceipts } = config.size;
   const guardians = Object.fromEntries(config.guardians.map((each) => [each.index, each.signingKey]));

@@ -1,4 +1,5 @@
 import { Buffer } from 'node:buffer';
+import { pedersenGenerator } from '@wardkeep/crypto/internal';
 import {
   commitRequest,
   decodeFrame,
@@ -33,14 +34,14 @@ export interface CheckedStage {
   readonly policy: Checked<'policy'>;
   readonly payload: Buffer;
   readonly lookup: Buffer;
-  /** kᵢ ‖ sᵢ ‖ shard. */
+  /** kᵢ ‖ sᵢ ‖ bᵢ ‖ shard. */
   readonly held: Buffer;
 }
 
 interface Parcel {
   readonly lookupId: string;
   readonly nonce: string;
-  readonly paths: Readonly<Record<string, { readonly shard: string; readonly k: string; readonly s: string }>>;
+  readonly paths: Readonly<Record<string, Readonly<Record<'shard' | 'k' | 's' | 'b', string>>>>;
 }
 
 const bytes = (text: string): Buffer => Buffer.from(text, 'base64url');
@@ -66,12 +67,12 @@ export async function checkStage(frame: Uint8Array, seat: FloorSeat, libraries: 
   const parcel = await openParcel(request.parcel, seat, ownerKey, manifest.id, libraries);
   const lookup = Buffer.concat([bytes(parcel.lookupId), bytes(parcel.nonce)]);
   require(sha256(lookup).toString('base64url') === manifest.body.header.identityDigest, 'identity');
-  const { shard, k, s } = parcel.paths.recovery!;
+  const { shard, k, s, b } = parcel.paths.recovery!;
   const digest = part.shardDigests.find(({ index }) => index === seat.index)?.digest;
   require(sha256(bytes(shard)).toString('base64url') === digest, 'shard');
   requirePart(bytes(k), seat.index, part.oprfCommitments);
-  requirePart(bytes(s), seat.index, part.releaseCommitments);
-  return { manifest, epochPart, policy, payload, lookup, held: Buffer.concat([bytes(k), bytes(s), bytes(shard)]) };
+  requirePart(bytes(s), seat.index, part.releaseCommitments, bytes(b));
+  return { manifest, epochPart, policy, payload, lookup, held: Buffer.concat([k, s, b, shard].map(bytes)) };
 }
 
 /** Every check that a node makes of a commit (docs/protocol/backups.md), its own receipt not being among those it carries. */
@@ -103,8 +104,8 @@ function requireCommitments(
   }
 }
 
-/** part · B = Σ indexʲ · Cⱼ, by Horner's rule. */
-function requirePart(part: Buffer, index: number, commitments: readonly string[]): void {
+/** part · B + blinding · H = Σ indexʲ · Cⱼ, by Horner's rule. */
+function requirePart(part: Buffer, index: number, commitments: readonly string[], blinding?: Buffer): void {
   const x = new Uint8Array(32);
   x[0] = index;
   const sum = commitments
@@ -113,7 +114,9 @@ function requirePart(part: Buffer, index: number, commitments: readonly string[]
     .reduce((total, next) =>
       sodium.crypto_core_ristretto255_add(sodium.crypto_scalarmult_ristretto255(x, total), next),
     );
-  require(Buffer.from(sodium.crypto_scalarmult_ristretto255_base(part)).equals(sum), 'part');
+  const bare = sodium.crypto_scalarmult_ristretto255_base(part);
+  const mask = blinding && sodium.crypto_scalarmult_ristretto255(blinding, pedersenGenerator());
+  require(Buffer.from(mask ? sodium.crypto_core_ristretto255_add(bare, mask) : bare).equals(sum), 'part');
 }
 
 async function openParcel(

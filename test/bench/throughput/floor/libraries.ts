@@ -1,5 +1,5 @@
 import { Buffer } from 'node:buffer';
-import { hpkeOpen, sealingKeyPairFromSeed } from '@wardkeep/crypto/internal';
+import { hpkeOpen, kemKeyPairFromSeed } from '@wardkeep/crypto/internal';
 import sodiumNative from 'sodium-native';
 
 /* The cryptographic libraries that a node uses to check an enrolment, called directly. */
@@ -23,7 +23,7 @@ export interface Libraries {
 
 /** Binds the libraries to a guardian's keys. */
 export function openLibraries(keys: SeatKeys): Libraries {
-  const sealingKey = sealingKeyPairFromSeed(keys.sealing);
+  const sealingKey = kemKeyPairFromSeed(keys.sealing);
   const [publicKey, secretKey] = [Buffer.alloc(32), Buffer.alloc(64)];
   sodiumNative.crypto_sign_seed_keypair(publicKey, secretKey, Buffer.from(keys.signing));
   return {
