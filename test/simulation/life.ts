@@ -155,6 +155,13 @@ export class Life {
     return { leaving, joining, onLeftBehind };
   }
 
+  /** All guardians install a release with suite 2, so that their next reshare switches. */
+  async upgrade(): Promise<void> {
+    await this.finishReshare();
+    this.federation.isUpgraded = true;
+    this.record('upgrade', 'everybody');
+  }
+
   async finishReshare(): Promise<void> {
     if (this.reshare === null) return;
     await this.#switchGuardians();
@@ -162,7 +169,9 @@ export class Life {
   }
 
   async #switchGuardians(): Promise<void> {
+    const { suite } = this.federation;
     const departed = await this.reshare!.finish();
+    if (this.federation.suite !== suite) this.record('switched', 'to suite 2');
     if (this.reshare!.plan.isForTheft === true) {
       checkMail(this);
       for (const owner of this.owners) noteTheft(this.situationOf(owner));

@@ -92,6 +92,7 @@ const coverage = new Coverage([
   'took-over-will',
   'inherited',
   'repair',
+  'switched',
 ]);
 const options = { folder, coverage, ignored, verbose, logs };
 const failures: string[] = [];

@@ -31,16 +31,22 @@ const LONG_LIFE = fc.tuple(
   // Every attempt at shrinking replays a life, so all attempts go to making it shorter.
   fc.noShrink(fc.array(commands.enrol.args, { minLength: FIRST_OWNERS, maxLength: FIRST_OWNERS })),
   fc.tuple(...Array.from({ length: PERIODS }, period)),
+  // The period before which the guardians upgrade; null founds with suite 2. The founders' retirement switches at the latest.
+  fc.noShrink(fc.constantFrom(null, 0, 1, 2, 3)),
 );
 
 export const RANDOM_LIFE = LONG_LIFE.map(toScript);
 
-function toScript([size, enrolments, periods]: typeof LONG_LIFE extends fc.Arbitrary<infer T> ? T : never): Script {
+function toScript([size, enrolments, periods, upgradeAt]: typeof LONG_LIFE extends fc.Arbitrary<infer T>
+  ? T
+  : never): Script {
   return {
     size,
+    beginsInSuite1: upgradeAt !== null,
     async play(life) {
       for (const [at, args] of enrolments.entries()) await perform(life, commands.enrol, OWNERS[at]!, args);
       for (const [at, steps] of periods.entries()) {
+        if (at === upgradeAt) await life.upgrade();
         await fc.asyncModelRun(() => ({ model: life, real: life }), steps);
         if (at >= PERIODS - 2) await retireFounders(life, PERIODS - at);
         await concludeClaims(life);

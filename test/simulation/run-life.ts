@@ -4,6 +4,7 @@ import { inspect } from 'node:util';
 import type { Coverage } from './coverage.js';
 import { Violation } from './invariants/violation.js';
 import { Life } from './life.js';
+import { clearMemoized } from './world/caches.js';
 import { Federation, type Size } from './world/federation.js';
 import { Network } from './world/network.js';
 import { seedRandomness } from './world/randomness.js';
@@ -11,6 +12,8 @@ import { resetTime } from './world/virtual-time.js';
 
 export interface Script {
   readonly size: Size;
+  /** Whether the federation is founded before its guardians upgrade. */
+  readonly beginsInSuite1?: boolean;
   play(life: Life): Promise<void>;
 }
 
@@ -36,6 +39,7 @@ export interface Outcome {
 /** Founds a federation, plays a script in it, and removes it. */
 export async function runLife(script: Script, seed: number, options: RunOptions): Promise<Outcome> {
   resetTime();
+  clearMemoized();
   seedRandomness(seed);
   options.coverage.beginLife();
   const folder = mkdtempSync(join(options.folder, 'life-'));
@@ -46,6 +50,7 @@ export async function runLife(script: Script, seed: number, options: RunOptions)
     network: new Network(),
     log: options.logs ? console.log : null,
   });
+  federation.isUpgraded = script.beginsInSuite1 !== true;
   const story: string[] = [];
   const onStep = (line: string): void => {
     if (story.push(line) > (options.maxEvents ?? Infinity)) throw new Error('the life is too long');

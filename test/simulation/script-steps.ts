@@ -17,6 +17,9 @@ export const script = (size: Size, ...steps: Step[]): Script => ({
   },
 });
 
+export const inSuite1 = (life: Script): Script => ({ ...life, beginsInSuite1: true });
+export const upgrade: Step = (life) => life.upgrade();
+
 export const on =
   <Target extends { name: string }, Args>(name: string, command: Command<Target, Args>, args = {} as Args): Step =>
   (life) =>

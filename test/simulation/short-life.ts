@@ -134,6 +134,11 @@ const WILL_TAKE_OVER = fc.tuple(
   oneOf({ 1: [the.changePlan, the.useReplacedKey, the.checkUp, the.renew] }),
 );
 
+/** A third of the lives begin in suite 1. They switch before the step of this number, or never if they have fewer. */
+const SWITCH = fc
+  .tuple(fc.nat(2), fc.nat(16), oneOf({ 1: [the.refresh, the.replace] }))
+  .map(([draw, at, reshare]) => (draw === 2 ? { at, reshare } : null));
+
 const SIZE = fc.nat(19).map((draw): Size => (draw < 17 ? '2-of-3' : draw < 19 ? '3-of-4' : '3-of-5'));
 
 /** Most faults need several events around one claim, which are rare in a long life. */
@@ -148,13 +153,21 @@ export const SHORT_LIFE: fc.Arbitrary<Script> = fc
     oneOf({ 1: [SHORTEN_DEFAULTS] }, 40),
     SOMETIMES_SLOW,
     WILL_TAKE_OVER,
+    SWITCH,
   )
-  .map(([size, item, before, claim, during, last, terms, slowClaim, wills]) => ({
+  .map(([size, item, before, claim, during, last, terms, slowClaim, wills, change]) => ({
     size,
+    beginsInSuite1: change !== null,
     async play(life) {
       const take = async (drawn: typeof last) => drawn.find((each) => each.check(life))?.run(life, life);
       await perform(life, the.enrol, 'Ada', { ...item, withWill: true });
-      for (const step of [...before, ...(slowClaim ?? [claim]), ...during, terms]) await take(step);
+      for (const [at, step] of [...before, ...(slowClaim ?? [claim]), ...during, terms].entries()) {
+        if (at === change?.at) {
+          await life.upgrade();
+          await take(change.reshare);
+        }
+        await take(step);
+      }
       await audit(life);
       await concludeClaims(life);
       await take(last);

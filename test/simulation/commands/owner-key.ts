@@ -3,6 +3,7 @@ import { enrol, type EnrolmentResult, nameExecutors, rotate } from '@wardkeep/cl
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { DEFAULT_INHERITANCE, EMPTY_PLAN } from '@wardkeep/protocol/internal';
 import fc from 'fast-check';
+import { checkVersionSuite } from '../invariants/suites.js';
 import type { Life } from '../life.js';
 import { type Act, DAY, type Policy, type Will } from '../oracle/history.js';
 import { overridesOf } from '../oracle/keys.js';
@@ -176,5 +177,6 @@ export function addVersion(
 export async function enrolVersion(life: Life, item: RealItem, terms: Terms, withWill: boolean): Promise<void> {
   const draft = await draftVersion(life, item, terms, withWill);
   addVersion(life, item, draft, await draft.send());
+  await checkVersionSuite(life, item);
   await life.settle();
 }

@@ -6,6 +6,7 @@ import fc from 'fast-check';
 import { checkAttachments } from '../invariants/cases.js';
 import { checkBeneficiaryIsTold } from '../invariants/mail.js';
 import { explain } from '../invariants/releases.js';
+import { checkVersionSuite } from '../invariants/suites.js';
 import { checkCases, checkClaimantsView } from '../invariants/truth.js';
 import type { Life } from '../life.js';
 import type { Policy } from '../oracle/history.js';
@@ -93,6 +94,7 @@ export async function takeOver(
   const policy = await readSignedPolicy(life, item);
   checkKeptConditions(life, claim, item, policy);
   addVersion(life, item, { ...version, policy }, ownership.rotation);
+  await checkVersionSuite(life, item);
 }
 
 /** The conditions that the client has chosen by itself. */

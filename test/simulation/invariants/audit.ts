@@ -3,12 +3,16 @@ import { checkVersionColumns } from './columns.js';
 import { checkHoldings } from './holdings.js';
 import { checkClaimantIsTold, checkMail } from './mail.js';
 import { checkReleases } from './releases.js';
+import { checkConfigSuite } from './suites.js';
 import { checkCases } from './truth.js';
 
 /** Compares every guardian that is up with the oracle. It runs whenever time has passed or a guardian has changed. */
 export async function audit(life: Life): Promise<void> {
   life.noteClosedClaims();
-  if (life.reshare === null) await checkHoldings(life);
+  if (life.reshare === null) {
+    await checkHoldings(life);
+    await checkConfigSuite(life);
+  }
   await checkVersionColumns(life);
   for (const claim of life.owners.flatMap(({ claims }) => claims)) {
     if (claim.closedAt !== null && claim.auditsLeft-- <= 0) continue;

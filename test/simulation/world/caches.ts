@@ -1,6 +1,7 @@
 // Caches that save processor time and change no result.
 import { register } from 'node:module';
 import { setFlagsFromString } from 'node:v8';
+import type { SealingKeyPair } from '@wardkeep/crypto/internal';
 
 const CAPACITY = 5000;
 
@@ -24,32 +25,34 @@ function remember<T>(cache: Map<string, T>, key: string, value: T): T {
 }
 
 /** For a pure function whose result is read-only. */
-export function cacheByText<T>(compute: (text: string) => T): (text: string) => T {
-  const cache = new Map<string, T>();
+export function cacheByText<T>(compute: (text: string) => T, cache = new Map<string, T>()): (text: string) => T {
   return (text) => cache.get(text) ?? remember(cache, text, compute(text));
 }
 
+const memoized: Map<string, unknown>[] = [];
+
 /** Replaces the product's LRU cache, which reorders its entries on every hit. */
-export const withoutRecency = () => cacheByText;
+export const withoutRecency = () => (compute: (text: string) => unknown) => {
+  memoized.push(new Map());
+  return cacheByText(compute, memoized.at(-1));
+};
+
+/** The client keeps guardians' X-Wing keys in memory, so a seed's second life would otherwise send fewer requests. */
+export function clearMemoized(): void {
+  for (const cache of memoized) cache.clear();
+}
 
 const keyOf = (values: readonly unknown[]): string =>
   JSON.stringify(values.map((each) => (each instanceof Uint8Array ? [Buffer.from(each).toString('base64')] : each)));
 
-type Open = (
-  keys: { publicKey: Uint8Array; recipientKey(): Promise<unknown> },
-  ...rest: Uint8Array[]
-) => Promise<Uint8Array>;
+type Open = (keys: SealingKeyPair, ...rest: Uint8Array[]) => Promise<Uint8Array>;
 
-/** Nodes decrypt the same plan key for every mail. A wiped key still fails. */
+/** Nodes decrypt the same plan key for every mail. A wiped key has another seed, so it still fails. */
 export function cacheOpened(open: Open): Open {
   const cache = new Map<string, Uint8Array>();
   return async (keys, ...rest) => {
-    const key = keyOf([keys.publicKey, ...rest]);
-    const known = await keys.recipientKey().then(
-      () => cache.get(key),
-      () => undefined,
-    );
-    return (known ?? remember(cache, key, await open(keys, ...rest))).slice();
+    const key = keyOf([keys.publicKey.length, keys.seed().reveal(), ...rest]);
+    return (cache.get(key) ?? remember(cache, key, await open(keys, ...rest))).slice();
   };
 }
 

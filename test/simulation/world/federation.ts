@@ -1,4 +1,5 @@
 import { type ClientContext, findFederation, join } from '@wardkeep/client/internal';
+import type { Suite } from '@wardkeep/protocol/internal';
 import { Violation } from '../invariants/violation.js';
 import type { FederationHistory } from '../oracle/history.js';
 import { Guardian, type Site } from './guardian.js';
@@ -29,6 +30,8 @@ export class Federation {
   guardians: Guardian[] = [];
   current = { epoch: 0, configId: '' };
   size: Thresholds;
+  /** When the first config of upgraded guardians began. */
+  suite2Since = Infinity;
   readonly history: FederationHistory;
   readonly #all: Guardian[] = [];
   /** The guardians whose addresses each device has. */
@@ -40,6 +43,20 @@ export class Federation {
   ) {
     this.size = SIZES[size];
     this.history = { configs: [], outages: [], terms: [{ at: 0, recovery: 1, inheritance: 30 }] };
+  }
+
+  /** The suite that the current config must have. */
+  get suite(): Suite {
+    return this.suite2Since === Infinity ? 'wardkeep-1' : 'wardkeep-2';
+  }
+
+  /** Whether nodes offer suite 2 in new cards. */
+  get isUpgraded(): boolean {
+    return process.env.WARDKEEP_SUITE !== 'wardkeep-1';
+  }
+
+  set isUpgraded(value: boolean) {
+    process.env.WARDKEEP_SUITE = value ? 'wardkeep-2' : 'wardkeep-1';
   }
 
   get up(): Guardian[] {
@@ -86,6 +103,7 @@ export class Federation {
   beginEpoch(guardians: Guardian[], config: Federation['current']): void {
     this.guardians = guardians;
     this.current = config;
+    if (this.isUpgraded) this.suite2Since = Math.min(this.suite2Since, Date.now());
     this.history.configs.push({
       epoch: config.epoch,
       guardians: guardians.map(({ name }) => name),

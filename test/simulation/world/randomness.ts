@@ -1,17 +1,7 @@
 // Makes a life repeatable: all randomness comes from its seed, and no cryptography waits for a thread whose timing varies.
-import nodeCrypto, {
-  createCipheriv,
-  createHash,
-  createHmac,
-  createPublicKey,
-  diffieHellman,
-  KeyObject,
-  type webcrypto,
-} from 'node:crypto';
+import nodeCrypto, { createCipheriv, createHash } from 'node:crypto';
 import { createRequire, syncBuiltinESMExports } from 'node:module';
 import { hashRawSync } from '@node-rs/argon2';
-
-const X25519_PKCS8_PREFIX = Buffer.from('302e020100300506032b656e04220420', 'hex');
 
 /** Nodes, clients and their libraries draw keys, nonces and jitter from these two functions. */
 export function seedRandomness(seed: number): void {
@@ -26,10 +16,7 @@ export function seedRandomness(seed: number): void {
   syncBuiltinESMExports();
 }
 
-type Key = webcrypto.CryptoKey;
-const bufferOf = (bytes: Uint8Array): ArrayBuffer => new Uint8Array(bytes).buffer;
-
-/** Computes Argon2id, at its lowest cost, and the WebCrypto operations of HPKE on the main thread. The algorithms stay the same. */
+/** Computes Argon2id on the main thread, at its lowest cost. */
 export function installSynchronousCrypto(): void {
   createRequire(import.meta.url)('argon2').hash = async (
     password: Buffer,
@@ -42,27 +29,4 @@ export function installSynchronousCrypto(): void {
       timeCost: 1,
       parallelism: 1,
     });
-
-  const { subtle } = crypto;
-  const { sign, deriveBits, generateKey } = Object.getPrototypeOf(subtle);
-  Object.assign(subtle, {
-    async sign(algorithm: unknown, key: Key, data: ArrayBuffer) {
-      const { name, hash } = key.algorithm as webcrypto.HmacKeyAlgorithm;
-      if (name !== 'HMAC') return sign.call(subtle, algorithm, key, data);
-      return bufferOf(
-        createHmac(hash.name.replace('-', ''), KeyObject.from(key)).update(new Uint8Array(data)).digest(),
-      );
-    },
-    async deriveBits(algorithm: { name: string; public: Key }, key: Key, length: number) {
-      if (algorithm.name !== 'X25519') return deriveBits.call(subtle, algorithm, key, length);
-      return bufferOf(diffieHellman({ privateKey: KeyObject.from(key), publicKey: KeyObject.from(algorithm.public) }));
-    },
-    async generateKey(algorithm: string, isExtractable: boolean, usages: webcrypto.KeyUsage[]) {
-      if (algorithm !== 'X25519') return generateKey.call(subtle, algorithm, isExtractable, usages);
-      const der = Buffer.concat([X25519_PKCS8_PREFIX, crypto.getRandomValues(new Uint8Array(32))]);
-      const privateKey = await subtle.importKey('pkcs8', der, algorithm, true, usages);
-      const jwk = createPublicKey(KeyObject.from(privateKey)).export({ format: 'jwk' });
-      return { privateKey, publicKey: await subtle.importKey('jwk', jwk, algorithm, true, []) };
-    },
-  });
 }
