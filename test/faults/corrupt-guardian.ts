@@ -1,6 +1,9 @@
 import { encodeBase64url, type SealingKeyPair, type SecretBytes, type SigningKey } from '@wardkeep/crypto/internal';
 import {
+  encodeBodyWhole,
   parseEnvelopeOf,
+  PEER_HEADER,
+  signResponse,
   signStatement,
   type Body,
   type GuardianStatementType,
@@ -10,6 +13,7 @@ import {
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { ROOT } from '#scripts/processes.mjs';
+import { parseBody, type Rule } from './lying-proxy.js';
 import { signPeerRequest } from './peer-request.js';
 
 /** What every statement has. */
@@ -97,6 +101,19 @@ export class CorruptGuardian {
   resign<T extends StatementType>(text: string, type: T, change: (body: Body<T>) => Body<T>): string {
     const { body } = parseEnvelopeOf(text, type);
     return signStatement(change(body as Body<T>), this.signing).text;
+  }
+
+  /** Signs the JSON responses of a proxy's rule, so that callers take them as this guardian's. */
+  signResponses(rule: Rule): Rule {
+    return async (request, forward) => {
+      const answer = await rule(request, forward);
+      const [sent, body] = [parseBody(request), answer && parseBody(answer)];
+      if (answer === null || !sent || !body) return answer;
+      const peerHeader = request.headers[PEER_HEADER];
+      const answered = { path: request.path, ...(typeof peerHeader === 'string' ? { peerHeader } : { body: sent }) };
+      const signed = signResponse(answered, { status: answer.status, body }, this.signing);
+      return { ...answer, body: Buffer.from(encodeBodyWhole(signed).bytes) };
+    };
   }
 
   /**

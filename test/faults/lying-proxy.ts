@@ -34,6 +34,30 @@ export type Rule = (
 /** Which requests a rule is about: those whose path begins with the text, or what a function picks. */
 type Which = string | ((request: ProxiedRequest) => boolean);
 
+// eslint-disable-next-line @typescript-eslint/no-explicit-any -- a liar cares for no types
+type Change = (body: any, request: ProxiedRequest) => unknown;
+
+/** The JSON object or frame in a message; undefined for anything else. */
+export function parseBody({ headers, body }: Pick<ProxiedAnswer, 'headers' | 'body'>): object | undefined {
+  if (headers?.['content-type'] === FRAME_TYPE) return decodeFrame(body) as object | undefined;
+  try {
+    const value: unknown = JSON.parse(body.toString());
+    return typeof value === 'object' && value !== null ? value : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Alters successful responses, and passes rejections. */
+export const altering =
+  (change: Change): Rule =>
+  async (request, forward) => {
+    const answer = await forward(request);
+    if (answer.status >= 400) return answer;
+    const { type, bytes } = encodeBodyWhole(await change(parseBody(answer), request));
+    return { status: answer.status, body: Buffer.from(bytes), headers: { 'content-type': type } };
+  };
+
 /** Stands before a node, so that everybody who thinks to talk to the node talks to it. */
 export class LyingProxy {
   readonly #rules: { readonly which: Which; readonly rule: Rule }[] = [];
@@ -110,17 +134,9 @@ export class LyingProxy {
     });
   }
 
-  /** Good answers are altered; refusals pass. */
-  // eslint-disable-next-line @typescript-eslint/no-explicit-any -- a liar cares for no types
-  alter(which: Which, change: (body: any, request: ProxiedRequest) => unknown): () => void {
-    return this.on(which, async (request, forward) => {
-      const answer = await forward(request);
-      if (answer.status >= 400) return answer;
-      const isFrame = answer.headers?.['content-type'] === FRAME_TYPE;
-      const honest: unknown = isFrame ? decodeFrame(answer.body) : JSON.parse(answer.body.toString());
-      const { type, bytes } = encodeBodyWhole(await change(honest, request));
-      return { status: answer.status, body: Buffer.from(bytes), headers: { 'content-type': type } };
-    });
+  /** Applies {@link altering}. A signature in the response becomes invalid. */
+  alter(which: Which, change: Change): () => void {
+    return this.on(which, altering(change));
   }
 
   /** The first good answer is given for ever. */

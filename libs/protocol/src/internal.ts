@@ -154,6 +154,16 @@ export {
   type OperatorConsent,
 } from './reshare/consent.js';
 export { indexNewcomers, successorDecision, successorEpochs, type SuccessorEpochs } from './reshare/successor-rules.js';
+export {
+  type AnsweredRequest,
+  checkResponse,
+  type ResponseCheck,
+  responseKeysOf,
+  signatureRequest,
+  signResponse,
+  withSignatureRequest,
+} from './api/signed-response.js';
+export { hasPayload } from './api/frame.js';
 export { findCarriedPolicy, fitToGuardians } from './backups/carried-policy.js';
 export {
   cardVersionOf,

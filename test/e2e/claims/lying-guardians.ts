@@ -2,7 +2,7 @@ import { recover, rotate, type Recovered } from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import type { StatementId } from '@wardkeep/protocol/internal';
 import type { CorruptGuardian } from '../../faults/corrupt-guardian.js';
-import type { LyingProxy, ProxiedRequest, Rule } from '../../faults/lying-proxy.js';
+import { altering, type LyingProxy, type ProxiedRequest, type Rule } from '../../faults/lying-proxy.js';
 import { RunningFederation } from '../harness/index.js';
 import { withResponsesFirstFrom } from './response-order.js';
 import { claimAs, enrolPerson, textOf, untilApproved, type Person, type TestClaim } from './people.js';
@@ -49,13 +49,15 @@ export class LyingGuardians {
   /** All liars alter their good answers on a route. */
   tell(route: string, lie: Lie): void {
     for (const [index, liar] of this.liars) {
-      this.federation.proxyAt(index).alter(route, (body, request) => lie(body, liar, request));
+      this.federation
+        .proxyAt(index)
+        .on(route, liar.signResponses(altering((body, request) => lie(body, liar, request))));
     }
   }
 
   /** All liars treat requests to a route by a rule. */
   apply(route: string, rule: Rule): void {
-    for (const proxy of this.proxies) proxy.on(route, rule);
+    for (const [index, liar] of this.liars) this.federation.proxyAt(index).on(route, liar.signResponses(rule));
   }
 
   /** All are honest again. */

@@ -64,7 +64,7 @@ class FanOut<T> {
   readonly #guardians: readonly GuardianApi[];
   readonly #unasked: GuardianApi[];
   readonly #outcomes = new Map<number, Outcome<T>>();
-  /** Invalid responses of guardians whose new address is being looked up. Reported if the fan-out ends first. */
+  /** Unusable responses of guardians whose new address is being looked up. Reported if the fan-out ends first. */
   readonly #invalid = new Map<number, Outcome<T>>();
   readonly #stop = new AbortController();
   readonly #signal: AbortSignal;
@@ -173,7 +173,7 @@ class FanOut<T> {
     } catch (error) {
       const outcome = outcomeOfError(guardian.index, error);
       if (outcome === null) throw error;
-      if (outcome.kind === 'invalid') this.#invalid.set(guardian.index, outcome);
+      if (outcome.kind === 'invalid' || outcome.kind === 'moved') this.#invalid.set(guardian.index, outcome);
       return outcome;
     }
   }
@@ -265,5 +265,6 @@ function withEpochChange<T>({ index, places }: GuardianApi, outcome: Outcome<T>)
 function mayHaveNewAddress(outcome: Outcome<unknown>): boolean {
   if (outcome.kind === 'unreachable') return outcome.error.problemCode === undefined;
   if (outcome.kind === 'refused') return WRONG_NODE_CODES.has(outcome.error.code);
+  if (outcome.kind === 'moved') return outcome.error.reason === 'WRONG_SIGNER';
   return outcome.kind === 'invalid';
 }

@@ -1,4 +1,5 @@
 /** A joined federation: its guardians, their addresses and an API client for each. */
+import { systemRng } from '@wardkeep/crypto/internal';
 import {
   hasGuardian,
   type FederationId,
@@ -45,14 +46,14 @@ export function guardiansOf(federation: JoinedFederation, indexes: Iterable<numb
  * @param windingDown - verified wind-down declarations
  */
 export function federationOf(
-  context: Pick<ClientContext, 'transport'>,
+  context: Pick<ClientContext, 'transport'> & Partial<Pick<ClientContext, 'rng'>>,
   membership: Membership,
   announcements: Map<string, UrlAnnouncement>,
   windingDown: readonly string[] = [],
 ): JoinedFederation {
   const config = membership.current;
   const known = guardianUrlsOf(membership, announcements);
-  const locator = new PeerLocator(membership, announcements);
+  const locator = new PeerLocator(membership, announcements, context.rng ?? systemRng);
   const call = (indexes: readonly number[]): readonly GuardianApi[] => locator.callsTo(indexes, context.transport);
   return {
     federationId: config.federationId,

@@ -1,9 +1,11 @@
 /** Typed client for one guardian's public API. */
+import type { Rng } from '@wardkeep/crypto/internal';
 import * as protocol from '@wardkeep/protocol/internal';
 import { refuseEarlyFederation } from '@wardkeep/protocol/early-format';
 import type * as z from 'zod';
 import type { ClientContext } from './context.js';
-import { InvalidAnswerError, RefusedError, UnreachableError } from './guardian-errors.js';
+import { InvalidAnswerError, UnreachableError } from './guardian-errors.js';
+import { problemOf, unverifiedError } from './response-errors.js';
 import { transferTimeMs } from './stall-timer.js';
 import { TransportError, type GuardianTransport, type TransportResponse } from './transport.js';
 
@@ -50,19 +52,28 @@ export interface GuardianLocator {
   save(context: Pick<ClientContext, 'store'>): Promise<void>;
 }
 
-const RETRYABLE_STATUSES = new Set([408, 429, 500, 502, 503, 504]);
+/** The key that must sign a guardian's responses, and the source of nonces. */
+interface ExpectedSigner {
+  readonly key: string;
+  readonly rng: Rng;
+}
+
+/** Their content verifies itself, and a device needs them to learn the guardians' keys. */
+const UNSIGNED_ROUTES: ReadonlySet<PublicRoute> = new Set(['federation', 'currency', 'kemKeys']);
 const DEFAULT_TIMEOUT_MS = 15_000;
 
 /**
  * Typed client for one guardian. Responses are parsed but not trusted: callers verify the signed statements in them.
- * Every method can throw RefusedError, UnreachableError, or InvalidAnswerError for a malformed response. `federation`
- * also throws ProtocolError NODE_EARLY_FORMAT.
+ * Every method can throw RefusedError, UnreachableError, MovedError, or InvalidAnswerError for a malformed response.
+ * `federation` also throws ProtocolError NODE_EARLY_FORMAT.
  */
 export class GuardianApi {
   readonly index: number;
   readonly transport: GuardianTransport;
   /** Finds the guardian's new address; null for a node of an invite. */
   readonly places: GuardianLocator | null;
+  /** Null in a suite 1 config. */
+  readonly #signer: ExpectedSigner | null;
   #urls: readonly string[];
   /** Position of the URL that last worked. */
   #preferred = 0;
@@ -73,7 +84,9 @@ export class GuardianApi {
     urls: readonly string[],
     transport: GuardianTransport,
     places: GuardianLocator | null = null,
+    signer: ExpectedSigner | null = null,
   ) {
+    this.#signer = signer;
     this.index = index;
     this.transport = transport;
     this.places = places;
@@ -198,7 +211,11 @@ export class GuardianApi {
     return this.#call('release', body, options);
   }
 
-  async #call<R extends PublicRoute>(route: R, body: unknown, options: RequestOptions = {}): Promise<ResponseOf<R>> {
+  async #call<R extends PublicRoute>(
+    route: R,
+    body: object | undefined,
+    options: RequestOptions = {},
+  ): Promise<ResponseOf<R>> {
     const response = await this.#send(route, body, options);
     if (response.status >= 400) throw problemOf(this.index, response);
     const parsed = RESPONSE_SCHEMAS[route].safeParse(response.body);
@@ -211,7 +228,7 @@ export class GuardianApi {
   }
 
   /** Tries each URL in turn, starting with the one that last worked. The timeout is divided among them. */
-  async #send(route: PublicRoute, body: unknown, options: RequestOptions): Promise<TransportResponse> {
+  async #send(route: PublicRoute, content: object | undefined, options: RequestOptions): Promise<TransportResponse> {
     const { method, path } = protocol.PUBLIC_ROUTES[route];
     const timeoutMs = Math.ceil((options.timeoutMs ?? DEFAULT_TIMEOUT_MS) / Math.max(1, this.#urls.length));
     const { payload, signal } = options;
@@ -222,18 +239,26 @@ export class GuardianApi {
             timeoutMs: timeoutMs + transferTimeMs(payload.bytes),
             transfer: { stallMs: timeoutMs, onBytes: payload.onBytes },
           };
+    const signer = UNSIGNED_ROUTES.has(route) ? null : this.#signer;
+    const body = signer && content ? protocol.withSignatureRequest(content, signer.key, signer.rng) : content;
     let last: unknown;
+    let unverified: Error | undefined;
     for (const [at, base] of this.#urlsInOrder()) {
       const url = `${base.replace(/\/+$/, '')}${path}`;
       try {
         const response = await this.transport.send({ url, method, path, body, signal, ...timing });
-        this.#preferred = at;
-        return response;
+        const check = signer ? protocol.checkResponse({ path, body: body ?? {} }, response, [signer.key]) : 'valid';
+        if (check === 'valid') {
+          this.#preferred = at;
+          return response;
+        }
+        unverified ??= unverifiedError(this.index, response, check);
       } catch (error) {
         last = error;
-        if (signal?.aborted === true) break;
       }
+      if (signal?.aborted === true) break;
     }
+    if (unverified !== undefined) throw unverified;
     const timedOut = last instanceof TransportError && last.kind === 'timeout';
     throw new UnreachableError(this.index, timedOut ? 'GUARDIAN_TIMEOUT' : 'GUARDIAN_UNREACHABLE', { cause: last });
   }
@@ -242,23 +267,4 @@ export class GuardianApi {
     const numbered = this.#urls.map((url, at) => [at, url] as const);
     return [...numbered.slice(this.#preferred), ...numbered.slice(0, this.#preferred)];
   }
-}
-
-function problemOf(index: number, response: TransportResponse): Error {
-  const parsed = protocol.problemResponse.safeParse(response.body);
-  const problem = parsed.success ? parsed.data : undefined;
-  // A claim's quota of attempts has status 429, but is never renewed.
-  if (RETRYABLE_STATUSES.has(response.status) && problem?.code !== 'ATTEMPTS_TOO_MANY') {
-    const { retryAfterMs } = response;
-    return new UnreachableError(index, 'GUARDIAN_BUSY', { retryAfterMs, problemCode: problem?.code });
-  }
-  if (problem === undefined) {
-    return new InvalidAnswerError(
-      index,
-      'ANSWER_MALFORMED',
-      `status ${String(response.status)} without problem details`,
-    );
-  }
-  const { type: _type, title, status: _status, code, detail, requestId: _requestId, ...extras } = problem;
-  return new RefusedError(index, code, response.status, detail ?? title, extras);
 }

@@ -1,10 +1,13 @@
 /** Finds guardians whose address changed while the device was offline. */
-import type {
-  FederationResponse,
-  FederationId,
-  Membership,
-  MembershipRecord,
-  UrlAnnouncement,
+import type { Rng } from '@wardkeep/crypto/internal';
+import {
+  type FederationResponse,
+  type FederationId,
+  hasGuardian,
+  type Membership,
+  type MembershipRecord,
+  responseKeysOf,
+  type UrlAnnouncement,
 } from '@wardkeep/protocol/internal';
 import { learnAnnouncements, guardianUrlsOf } from './announcements.js';
 import { collect, type GuardianCall } from './collect.js';
@@ -27,6 +30,7 @@ export class PeerLocator implements GuardianLocator {
   readonly #federationId: FederationId;
   readonly #membership: Membership;
   readonly #known: Map<string, UrlAnnouncement>;
+  readonly #rng: Rng;
   readonly #waiting = new Set<() => void>();
   #guardians: readonly GuardianApi[] = [];
   #search: Promise<void> | null = null;
@@ -34,10 +38,11 @@ export class PeerLocator implements GuardianLocator {
   #isOutdated = false;
 
   /** @param known - verified announcements by signing key; updated in place */
-  constructor(membership: Membership, known: Map<string, UrlAnnouncement>) {
+  constructor(membership: Membership, known: Map<string, UrlAnnouncement>, rng: Rng) {
     this.#federationId = membership.federationId;
     this.#membership = membership;
     this.#known = known;
+    this.#rng = rng;
   }
 
   get isOutdated(): boolean {
@@ -46,9 +51,18 @@ export class PeerLocator implements GuardianLocator {
 
   callsTo(indexes: readonly number[], transport: GuardianTransport): readonly GuardianApi[] {
     const urlsByIndex = guardianUrlsOf(this.#membership, this.#known);
-    const calls = indexes.map((index) => new GuardianApi(index, urlsByIndex.get(index) ?? [], transport, this));
+    const calls = indexes.map(
+      (index) => new GuardianApi(index, urlsByIndex.get(index) ?? [], transport, this, this.#signerOf(index)),
+    );
     this.#guardians = [...this.#guardians, ...calls];
     return calls;
+  }
+
+  /** Former guardians are asked only for the membership. */
+  #signerOf(index: number) {
+    if (!hasGuardian(this.#membership.current, index)) return null;
+    const { keys, isRequired } = responseKeysOf(this.#membership, index);
+    return isRequired ? { key: keys[0], rng: this.#rng } : null;
   }
 
   async findNewer(context: ClientContext, guardian: GuardianApi): Promise<boolean> {

@@ -38,6 +38,7 @@ export function decodeFrame(bytes: Uint8Array): unknown {
   }
 }
 
-function hasPayload(value: unknown): value is { readonly payload: Uint8Array } {
+/** Whether a body is sent as a frame. */
+export function hasPayload(value: unknown): value is { readonly payload: Uint8Array } {
   return typeof value === 'object' && value !== null && 'payload' in value && value.payload instanceof Uint8Array;
 }

@@ -6,6 +6,7 @@ import {
   type PeerRequest,
   PeerTransport,
   PeerUnreachableError,
+  PeerUnverifiedError,
 } from './transport.js';
 
 const TIMEOUT_MS = 10_000;
@@ -22,6 +23,8 @@ interface NodeCall {
   readonly body?: PeerRequest['body'];
   /** Called again for each URL that is tried. */
   readonly headers?: () => Readonly<Record<string, string>>;
+  /** Checks a response's signature. After a failure the next URL is tried. */
+  readonly isAuthentic?: ((response: PeerResponse) => boolean) | undefined;
   readonly timeoutMs?: number | undefined;
   readonly isDownload?: boolean | undefined;
   readonly signal?: AbortSignal | undefined;
@@ -45,11 +48,13 @@ export class NodeClient {
     for (const url of this.#ordered(urls)) {
       try {
         const response = await this.#send(url, path, call);
+        if (response.body !== undefined && call.isAuthentic?.(response) === false)
+          throw new PeerUnverifiedError(response.body, problemResponse.safeParse(response.body).data?.code);
         this.#prefer(urls, url);
         return requireSuccess(response);
       } catch (error) {
         if (!(error instanceof PeerUnreachableError) || call.signal?.aborted === true) throw error;
-        last = error;
+        if (!(last instanceof PeerUnverifiedError)) last = error;
       }
     }
     throw last ?? noUrl();

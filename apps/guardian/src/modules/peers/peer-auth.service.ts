@@ -111,7 +111,12 @@ export class PeerAuthService implements OnModuleInit {
     }
     this.status.noteRequest(index);
     const isGone = !membership.configsInUse.includes(sender.config);
-    return { caller: { kind: 'peer', index, guardian: sender.guardian, isGone }, bodyDigest: header.bodyDigest };
+    const signing = { request: { path, peerHeader: String(value) }, key: sender.recipientKey };
+    return {
+      caller: { kind: 'peer', index, guardian: sender.guardian, isGone },
+      bodyDigest: header.bodyDigest,
+      signing,
+    };
   }
 
   /**

@@ -1,6 +1,14 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { Rng } from '@wardkeep/crypto/internal';
-import { encodeBodyWhole, hasGuardian, type Membership, PEER_HEADER, PUBLIC_ROUTES } from '@wardkeep/protocol/internal';
+import {
+  checkResponse,
+  encodeBodyWhole,
+  hasGuardian,
+  type Membership,
+  PEER_HEADER,
+  PUBLIC_ROUTES,
+  responseKeysOf,
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { RNG } from '../../platform/clock/rng.js';
 import { Keystore } from '../../platform/keystore/keystore.js';
@@ -9,11 +17,13 @@ import { AnnouncementRepository } from '../membership/announcement.repository.js
 import { NodeClient } from './node.client.js';
 import { signPeerHeader } from './peer-header.js';
 import { PeerStatusService } from './peer-status.service.js';
-import { PeerRejectedError, PeerUnreachableError } from './transport.js';
+import { findAdvice, PeerUnreachableError } from './transport.js';
 
 interface PeerCallOptions {
   /** Applies to each URL that is tried. Defaults to 10 s. */
   readonly timeoutMs?: number;
+  /** Requires a signed response in a suite 1 config too. */
+  readonly mustSign?: boolean;
   readonly isDownload?: boolean;
   readonly signal?: AbortSignal | undefined;
 }
@@ -33,7 +43,8 @@ export class PeerClient {
 
   /**
    * Sends a signed POST to a guardian. If the peer rejects the keys, the request is repeated with those of the previous
-   * epoch: the peer may have reverted to that epoch, and this node may need to learn that from it.
+   * epoch: the peer may have reverted to that epoch, and this node may need to learn that from it. The keys that may
+   * sign the response stay the same, because a proxy can fake that rejection.
    *
    * @param path - Starts with `/peer/`.
    * @param content - The body. A `payload` member of bytes is sent raw.
@@ -42,14 +53,16 @@ export class PeerClient {
    */
   async post(index: number, path: string, content: unknown, options: PeerCallOptions = {}): Promise<unknown> {
     const membership = await this.federation.current();
+    const { keys, isRequired } = responseKeysOf(membership, index);
+    const call = { ...options, signers: isRequired || options.mustSign === true ? keys : null };
     try {
-      return await this.#postIn(membership, index, path, content, options);
+      return await this.#postIn(membership, index, path, content, call);
     } catch (error) {
       const before = membership.chain.at(-2)?.config;
-      const isKnown = error instanceof PeerRejectedError && error.code === 'PEER_UNAUTHENTICATED';
+      const isKnown = findAdvice(error) === 'PEER_UNAUTHENTICATED';
       if (!isKnown || before === undefined || !hasGuardian(before, index) || this.federation.findSelf(before) === null)
         throw error;
-      return this.#postIn(membership.asOf(before.id), index, path, content, options);
+      return this.#postIn(membership.asOf(before.id), index, path, content, call);
     }
   }
 
@@ -58,14 +71,14 @@ export class PeerClient {
     index: number,
     path: string,
     content: unknown,
-    options: PeerCallOptions,
+    { signers, ...options }: PeerCallOptions & { readonly signers: readonly string[] | null },
   ): Promise<unknown> {
     const { signingKey: recipientKey } = membership.getMember(index);
     const { index: own, epoch } = this.federation.ownPosition(membership);
     const key = this.keystore.signingKey(epoch);
     const body = encodeBodyWhole(content);
     const urls = await this.urlsOf(membership, index);
-    let [timestamp, signedAt] = [0, 0];
+    let [timestamp, signedAt, peerHeader] = [0, 0, ''];
     try {
       const response = await this.nodes.call(urls, path, {
         method: 'POST',
@@ -77,16 +90,19 @@ export class PeerClient {
         headers: () => {
           const request = { method: 'POST', path, recipientKey, body: body.bytes };
           [timestamp, signedAt] = [this.clock.now(), performance.now()];
-          const header = signPeerHeader(request, own, key, timestamp, this.rng.bytes(16));
-          return { [PEER_HEADER]: header };
+          peerHeader = signPeerHeader(request, own, key, timestamp, this.rng.bytes(16));
+          return { [PEER_HEADER]: peerHeader };
         },
+        isAuthentic: (received) =>
+          signers === null || checkResponse({ path, peerHeader }, received, signers) === 'valid',
       });
       this.status.noteTimestamp(index, timestamp, signedAt);
       await this.status.noteSuccess(index, { latencyMs: response.elapsedMs });
       return response.body;
     } catch (error) {
-      if (error instanceof PeerRejectedError) this.status.noteResponse(index);
-      if (error instanceof PeerUnreachableError && options.signal?.aborted !== true) this.status.noteFailure(index);
+      if (findAdvice(error) !== undefined) this.status.noteResponse(index);
+      else if (error instanceof PeerUnreachableError && options.signal?.aborted !== true)
+        this.status.noteFailure(index);
       throw error;
     }
   }

@@ -32,6 +32,8 @@ export type UnreachableCode =
   | 'PEER_TIMEOUT'
   /** The peer's response exceeds the size limit. */
   | 'ANSWER_TOO_LARGE'
+  /** The response lacks the peer's signature: an early rejection, another epoch's key, or a proxy that alters it. */
+  | 'ANSWER_UNVERIFIED'
   /** The peer has not announced a URL. */
   | 'NO_URL';
 
@@ -47,6 +49,31 @@ export class PeerUnreachableError extends Error {
   ) {
     super(message, options);
   }
+}
+
+/** A response that the peer has not signed. Anyone on the way may have written it, so it counts as no response. */
+export class PeerUnverifiedError extends PeerUnreachableError {
+  /** Private, so that it is never logged. */
+  readonly #body: unknown;
+
+  /** @param advice - The code of its problem document, if it is one. */
+  constructor(
+    body: unknown,
+    readonly advice: string | undefined,
+  ) {
+    super('ANSWER_UNVERIFIED', 'response is not signed with the expected key');
+    this.#body = body;
+  }
+
+  get body(): unknown {
+    return this.#body;
+  }
+}
+
+/** The code of a rejection, signed or not. It may choose a retry or a message, and must decide nothing else. */
+export function findAdvice(error: unknown): string | undefined {
+  if (error instanceof PeerUnverifiedError) return error.advice;
+  return error instanceof PeerRejectedError ? error.code : undefined;
 }
 
 /** The peer responded with a problem document. */

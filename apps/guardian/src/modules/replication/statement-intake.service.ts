@@ -1,6 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
-import type { PeerStatement } from '@wardkeep/protocol/internal';
+import { isProtocolError, parseEnvelope, type PeerStatement } from '@wardkeep/protocol/internal';
 import { LOG, type Log } from '../../platform/logging/logger.js';
+import { StatementRegistryService } from '../statements/statement-registry.service.js';
 import { StatementService } from '../statements/statement.service.js';
 import { ParkedStatementService } from './parked-statement.service.js';
 import { rejectionCode } from './rejections.js';
@@ -27,7 +28,18 @@ export class StatementIntakeService {
     private readonly parked: ParkedStatementService,
     private readonly horizon: ReplicationHorizonService,
     @Inject(LOG) private readonly log: Log,
+    private readonly registry: StatementRegistryService,
   ) {}
+
+  /** Whether a statement is about the federation itself. Only guardians sign those. */
+  isAboutFederation({ text }: PeerStatement): boolean {
+    try {
+      return this.registry.find(parseEnvelope(text).body.type)?.event === 'federation';
+    } catch (error) {
+      if (!isProtocolError(error)) throw error;
+      return false;
+    }
+  }
 
   /**
    * @param notBefore - The earliest time at which other guardians can have accepted it. Defaults to the replication

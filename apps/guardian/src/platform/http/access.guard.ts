@@ -16,13 +16,14 @@ import {
   TOKEN_KIND,
   type TokenKind,
 } from './access.js';
-import { AuthenticationService } from './authentication.service.js';
+import { type Admitted, AuthenticationService } from './authentication.service.js';
 import { BodyReaderService, DEFAULT_BODY_LIMIT } from './body-reader.service.js';
 import { callerOf, peerOf } from './client-address.js';
 import { ConnectionLimits } from './connection-limits.js';
 import { LoginCookieService } from './login-cookie.service.js';
 import { contextOf, type OperatorCaller, type RequestContext } from './request-context.js';
 import { RequestRateService } from './request-rate.service.js';
+import { takeSignatureRequest } from './response-signer.js';
 import { isAdminChange, isReading } from './step-up.js';
 import { BODY_SCHEMA } from './zod-parameters.js';
 
@@ -56,19 +57,21 @@ export class AccessGuard implements CanActivate {
       const bucket = this.reflector.getAllAndOverride<string | undefined>(RATE_BUCKET, targets) ?? defaultBucket(rule);
       this.rates.take(bucket, request);
     }
+    const { path } = request.route as { readonly path: string };
     if (rule.listener === 'admin' || rule.listener === 'console') {
       await this.#admitOperator(rule, request, context);
       const isMarked = this.reflector.get<true | undefined>(STEP_UP, execution.getHandler()) === true;
-      const { path } = request.route as { readonly path: string };
       if (isMarked || isAdminChange(rule, request.method, path)) this.#requireStepUp(context);
     }
     const tokenKind = this.reflector.get<TokenKind | undefined>(TOKEN_KIND, execution.getHandler());
     if (tokenKind !== undefined) await this.authentication.requireToken(tokenKind, findBearerToken(request) ?? '');
-    const digest =
+    const admitted =
       rule.listener === 'public' && rule.by === 'header'
         ? await this.#admitCaller(rule.who, request, context)
         : undefined;
-    if (Reflect.hasMetadata(BODY_SCHEMA, execution.getHandler())) await this.#readBody(execution, digest);
+    if (Reflect.hasMetadata(BODY_SCHEMA, execution.getHandler())) await this.#readBody(execution, admitted?.bodyDigest);
+    if (admitted?.signing !== undefined) context.signing = admitted.signing;
+    else if (rule.listener === 'public') takeSignatureRequest(request, path);
     return true;
   }
 
@@ -127,14 +130,14 @@ export class AccessGuard implements CanActivate {
     }
   }
 
-  async #admitCaller(who: string, request: Request, context: RequestContext): Promise<string> {
+  async #admitCaller(who: string, request: Request, context: RequestContext): Promise<Admitted> {
     const authenticator = this.authentication.find(who);
     if (authenticator === null) throw new Error(`no authenticator for ${who}`);
     const { method, originalUrl, headers } = request;
-    const { caller, bodyDigest } = await authenticator({ method, url: originalUrl, headers });
-    context.caller = caller;
+    const admitted = await authenticator({ method, url: originalUrl, headers });
+    context.caller = admitted.caller;
     this.connections.rememberPeer(peerOf(request));
-    return bodyDigest;
+    return admitted;
   }
 }
 

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { Request } from 'express';
 import type { TokenKind } from './access.js';
-import type { OperatorCaller } from './request-context.js';
+import type { OperatorCaller, RequestContext } from './request-context.js';
 
 /** The request data available to the authenticator of a public route. */
 export type AuthenticationRequest = {
@@ -16,6 +16,7 @@ export type Admitted = {
   readonly caller: unknown;
   /** SHA-256 of the body, base64url. */
   readonly bodyDigest: string;
+  readonly signing?: RequestContext['signing'];
 };
 
 /** Identifies the caller from the headers alone, or throws a ProblemError. */

@@ -9,6 +9,7 @@ import { LoginCookieService } from './login-cookie.service.js';
 import { ProblemFilter } from './problem.filter.js';
 import { RateLimitService } from './rate-limit.service.js';
 import { RequestRateService } from './request-rate.service.js';
+import { ResponseSigner } from './response-signer.js';
 import { TimeoutInterceptor } from './timeout.interceptor.js';
 
 /** Access control, limits and error handling for every route. */
@@ -22,8 +23,10 @@ import { TimeoutInterceptor } from './timeout.interceptor.js';
     LoginCookieService,
     RateLimitService,
     RequestRateService,
+    ResponseSigner,
     { provide: APP_GUARD, useClass: AccessGuard },
     { provide: APP_FILTER, useClass: ProblemFilter },
+    { provide: APP_INTERCEPTOR, useExisting: ResponseSigner },
     { provide: APP_INTERCEPTOR, useClass: TimeoutInterceptor },
     { provide: APP_INTERCEPTOR, useClass: QueueInterceptor },
   ],

@@ -22,5 +22,5 @@ export { callerOf, networkOf } from './client-address.js';
 export { type KnownDevice, LoginCookieService } from './login-cookie.service.js';
 export { RateLimitService } from './rate-limit.service.js';
 export { isFromInternet, type OperatorCaller } from './request-context.js';
-export { framedResponse, streamResponse } from './stream-response.js';
+export { streamResponse } from './stream-response.js';
 export { ZodBody, ZodParam, ZodQuery } from './zod-parameters.js';

@@ -4,6 +4,7 @@ import { LOG, type Log } from '../logging/logger.js';
 import { problem, ProblemError } from '../problem/index.js';
 import { codeOf } from '../system-fault.js';
 import { contextOf } from './request-context.js';
+import { ResponseSigner } from './response-signer.js';
 
 /** Maximum time spent draining a rejected body. */
 export const LINGER_MS = 2000;
@@ -25,8 +26,11 @@ function toProblem(error: unknown): ProblemError {
 }
 
 /** Encodes an error as an RFC 9457 problem document. */
-export function encodeProblem({ code, status, detail, extras }: ProblemError, requestId: string): string {
-  return JSON.stringify({
+export const encodeProblem = (error: ProblemError, requestId: string): string =>
+  JSON.stringify(documentOf(error, requestId));
+
+function documentOf({ code, status, detail, extras }: ProblemError, requestId: string) {
+  return {
     ...extras,
     type: `urn:wardkeep:problem:${code.toLowerCase().replaceAll('_', '-')}`,
     title: code.toLowerCase().replaceAll('_', ' '),
@@ -34,7 +38,7 @@ export function encodeProblem({ code, status, detail, extras }: ProblemError, re
     ...(detail === undefined ? {} : { detail: detail.slice(0, MAX_DETAIL) }),
     code,
     requestId,
-  });
+  };
 }
 
 /**
@@ -43,7 +47,10 @@ export function encodeProblem({ code, status, detail, extras }: ProblemError, re
  */
 @Catch()
 export class ProblemFilter implements ExceptionFilter {
-  constructor(@Inject(LOG) private readonly log: Log) {}
+  constructor(
+    @Inject(LOG) private readonly log: Log,
+    private readonly signer: ResponseSigner,
+  ) {}
 
   catch(error: unknown, host: ArgumentsHost): void {
     const request = host.switchToHttp().getRequest<Request>();
@@ -60,7 +67,7 @@ export class ProblemFilter implements ExceptionFilter {
     if (code === 'UNAUTHENTICATED') response.setHeader('WWW-Authenticate', 'Bearer');
     response.locals.code = code;
     response.status(status).type('application/problem+json');
-    const content = encodeProblem(found, id);
+    const content = JSON.stringify(this.signer.signProblem(contextOf(request), documentOf(found, id)));
     if (!request.complete) {
       respondAndLinger(request, response, content);
       return;

@@ -1,5 +1,5 @@
 import type { IncomingMessage } from 'node:http';
-import type { OperatorRole } from '@wardkeep/protocol/internal';
+import type { AnsweredRequest, OperatorRole } from '@wardkeep/protocol/internal';
 import type { Payload } from './body-reader.service.js';
 import type { RequestQueue } from './request-queue.js';
 
@@ -32,6 +32,8 @@ export type RequestContext = {
   caller?: unknown;
   /** Set by the access guard on routes with a raw payload. */
   payload?: Payload;
+  /** Set by the access guard once it has read the body: what the response's signature covers, and the key that the caller expects. */
+  signing?: { readonly request: AnsweredRequest; readonly key: string };
 };
 
 const CONTEXT = Symbol('request context');

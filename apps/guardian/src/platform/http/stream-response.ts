@@ -1,7 +1,7 @@
 import type { Response } from 'express';
 import { Readable } from 'node:stream';
 import { StreamableFile } from '@nestjs/common';
-import { encodeBody, FRAME_TYPE } from '@wardkeep/protocol/internal';
+import { encodeBody, hasPayload } from '@wardkeep/protocol/internal';
 
 /** Long, because a slow connection can take minutes to drain the kernel's buffer, and shows no progress until then. */
 const IDLE_TIMEOUT_MS = 5 * 60_000;
@@ -36,8 +36,8 @@ function drainedOrClosed(response: Response): Promise<void> {
 
 /** Prepares a handler's result for Nest. A `payload` member of bytes is streamed raw after the JSON. */
 export function framedResponse<T extends object>(value: T): T | StreamableFile {
+  if (!hasPayload(value)) return value;
   const { type, parts } = encodeBody(value);
-  if (type !== FRAME_TYPE) return value;
   const length = parts.reduce((sum, part) => sum + part.length, 0);
   return new StreamableFile(Readable.from(parts), { type, length });
 }

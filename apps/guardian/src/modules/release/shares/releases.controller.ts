@@ -1,7 +1,7 @@
-import { Controller, HttpCode, Post, type StreamableFile } from '@nestjs/common';
+import { Controller, HttpCode, Post } from '@nestjs/common';
 import { PUBLIC_ROUTES, releaseBody, type ReleaseResponse } from '@wardkeep/protocol/internal';
 import type { z } from 'zod';
-import { Access, framedResponse, ZodBody } from '../../../platform/http/index.js';
+import { Access, ZodBody } from '../../../platform/http/index.js';
 import { ReleaseService } from './release.service.js';
 
 @Controller()
@@ -11,9 +11,7 @@ export class ReleasesController {
   @Access({ listener: 'public', who: 'claimant', by: 'statement' })
   @HttpCode(200)
   @Post(PUBLIC_ROUTES.release.path)
-  async release(
-    @ZodBody(releaseBody) { request, withPayload, kem }: z.infer<typeof releaseBody>,
-  ): Promise<ReleaseResponse | StreamableFile> {
-    return framedResponse(await this.releases.release(request, withPayload, kem));
+  release(@ZodBody(releaseBody) { request, withPayload, kem }: z.infer<typeof releaseBody>): Promise<ReleaseResponse> {
+    return this.releases.release(request, withPayload, kem);
   }
 }

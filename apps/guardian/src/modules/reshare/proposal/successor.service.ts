@@ -1,5 +1,5 @@
-import { Injectable } from '@nestjs/common';
-import { encodeBase64url } from '@wardkeep/crypto/internal';
+import { Inject, Injectable } from '@nestjs/common';
+import { encodeBase64url, type Rng } from '@wardkeep/crypto/internal';
 import {
   type CardBundle,
   encodeBodyWhole,
@@ -14,11 +14,14 @@ import {
   proposeSuccessor,
   type ProposedSuccessor,
   cosignConfig,
-  findKemDigest,
   suiteOf,
+  checkResponse,
+  findKemDigest,
+  withSignatureRequest,
 } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { Clock } from '../../../platform/clock/clock.js';
+import { RNG } from '../../../platform/clock/rng.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
 import { defineProblems, fromInput } from '../../../platform/problem/index.js';
 import { FederationService } from '../../membership/federation.service.js';
@@ -26,7 +29,7 @@ import { OwnCardService } from '../../membership/own-card.service.js';
 import { NodeClient } from '../../peers/node.client.js';
 import { PeerStatusService } from '../../peers/peer-status.service.js';
 import { PeerClient } from '../../peers/peer.client.js';
-import { isPeerFailure, PeerRejectedError } from '../../peers/transport.js';
+import { findAdvice, isPeerFailure, PeerUnverifiedError } from '../../peers/transport.js';
 
 /** Explanations for the error codes of a node that cannot join. */
 const UNFIT = {
@@ -69,6 +72,7 @@ export class SuccessorService {
     private readonly clock: Clock,
     private readonly keystore: Keystore,
     private readonly peerStatus: PeerStatusService,
+    @Inject(RNG) private readonly rng: Rng,
   ) {}
 
   /**
@@ -139,20 +143,34 @@ export class SuccessorService {
     if (index === this.federation.self(await this.federation.current()).index) return this.own.prepareNextEpoch(epoch);
     const todo = 'must generate new keys to stay: wait for it, or remove it';
     return fetchCard(
-      () => this.peers.post(index, '/peer/v1/reshare/seat', { epoch }, { timeoutMs: TIMEOUT_MS }),
+      (mustSign) => this.peers.post(index, '/peer/v1/reshare/seat', { epoch }, { timeoutMs: TIMEOUT_MS, mustSign }),
       `guardian ${String(index)} is not responding and ${todo}`,
       { index },
     );
   }
 
+  /** The key in the card that the newcomer's operator handed over must sign the response with the new card. */
   #cardOfNewcomer({ card, announcement }: CardBundle, epoch: number): Promise<CardBundle> {
-    const call = { method: 'POST', body: encodeBodyWhole({ epoch }), timeoutMs: TIMEOUT_MS } as const;
-    const { name } = card.body;
-    return fetchCard(async () => {
+    const path = '/ceremony/v1/reshare/seat';
+    const { name, signer } = card.body;
+    return fetchCard(async (mustSign) => {
+      const signs = mustSign || findKemDigest(card) !== null;
+      const body = signs ? withSignatureRequest({ epoch }, signer.key, this.rng) : { epoch };
       try {
-        return (await this.nodes.call(announcement.body.urls, '/ceremony/v1/reshare/seat', call)).body;
+        const response = await this.nodes.call(announcement.body.urls, path, {
+          method: 'POST',
+          body: encodeBodyWhole(body),
+          timeoutMs: TIMEOUT_MS,
+          isAuthentic: (received) => !signs || checkResponse({ path, body }, received, [signer.key]) === 'valid',
+        });
+        return response.body;
       } catch (cause) {
-        const code = cause instanceof PeerRejectedError ? cause.code : '';
+        const code = findAdvice(cause) ?? '';
+        if (cause instanceof PeerUnverifiedError && code === '')
+          throw successorProblem(
+            'GUARDIAN_ABSENT',
+            `the node at the address of ${name} does not match the card: ask for its current card`,
+          );
         throw isUnfit(code) ? successorProblem(code, `${name} ${UNFIT[code]}`) : cause;
       }
     }, `${name} is not responding as a node that can join: start it and check its address`);
@@ -167,11 +185,20 @@ function requireSuite2(guardians: readonly CardBundle[]): void {
 
 const isUnfit = (code: string): code is keyof typeof UNFIT => Object.hasOwn(UNFIT, code);
 
-async function fetchCard(request: () => Promise<unknown>, detail: string, extras = {}): Promise<CardBundle> {
-  try {
-    const { card: text, announcement } = nextEpochKeysResponse.parse(await request());
+/** A node that offers suite 2 can sign, so such a card is taken only from a signed response, also before the switch. */
+async function fetchCard(
+  request: (mustSign: boolean) => Promise<unknown>,
+  detail: string,
+  extras = {},
+): Promise<CardBundle> {
+  const ask = async (mustSign: boolean): Promise<CardBundle> => {
+    const { card: text, announcement } = nextEpochKeysResponse.parse(await request(mustSign));
     const card = verifyCard(text);
     return { card, announcement: verifyUrlAnnouncement(announcement, card.body.signer.key) };
+  };
+  try {
+    const offered = await ask(false);
+    return findKemDigest(offered.card) === null ? offered : await ask(true);
   } catch (cause) {
     if (!isPeerFailure(cause)) throw cause;
     throw successorProblem('GUARDIAN_ABSENT', detail, extras);

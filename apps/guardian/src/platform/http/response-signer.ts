@@ -1,0 +1,62 @@
+import { type CallHandler, type ExecutionContext, Injectable, type NestInterceptor } from '@nestjs/common';
+import { encodeBase64url } from '@wardkeep/crypto/internal';
+import { signatureRequest, signResponse } from '@wardkeep/protocol/internal';
+import type { Request, Response } from 'express';
+import { map, type Observable } from 'rxjs';
+import { Keystore } from '../keystore/keystore.js';
+import { contextOf, type RequestContext } from './request-context.js';
+import { framedResponse } from './stream-response.js';
+
+/** A signature does not cover a request's payload, so a proxy could cause these by altering it. Shedding must stay cheap. */
+const UNSIGNED_CODES: ReadonlySet<string> = new Set([
+  'BODY_TOO_LARGE',
+  'BODY_TOO_SLOW',
+  'EVIDENCE_DIGEST_MISMATCH',
+  'OVERLOADED',
+  'PAYLOAD_DIGEST_MISMATCH',
+  'PAYLOAD_TOO_LARGE',
+  'REQUEST_INVALID',
+]);
+
+/** Moves a request for a signature from the body, whose schema is strict, to the context. A malformed one stays. */
+export function takeSignatureRequest(request: Request, path: string): void {
+  const body: unknown = request.body;
+  if (typeof body !== 'object' || body === null || !('signResponse' in body)) return;
+  const parsed = signatureRequest.safeParse(body);
+  if (!parsed.success) return;
+  const { signResponse: _, ...rest } = body;
+  request.body = rest;
+  contextOf(request).signing = { request: { path, body }, key: parsed.data.signResponse.key };
+}
+
+/** Signs and frames the responses of the public listener (docs/protocol/responses.md). */
+@Injectable()
+export class ResponseSigner implements NestInterceptor {
+  constructor(private readonly keystore: Keystore) {}
+
+  intercept(execution: ExecutionContext, next: CallHandler): Observable<unknown> {
+    const http = execution.switchToHttp();
+    const context = contextOf(http.getRequest<Request>());
+    if (context.listener !== 'public') return next.handle();
+    const finish = (body: unknown): unknown =>
+      typeof body === 'object' && body !== null
+        ? framedResponse(this.#sign(context, http.getResponse<Response>().statusCode, body))
+        : body;
+    return next.handle().pipe(map(finish));
+  }
+
+  signProblem(context: RequestContext, body: { readonly status: number; readonly code: string }): object {
+    const isFromPeer = context.caller !== undefined;
+    return !isFromPeer && UNSIGNED_CODES.has(body.code) ? body : this.#sign(context, body.status, body);
+  }
+
+  /** Prefers the key that the caller knows, because either side may be an epoch or a generation behind. */
+  #sign({ signing }: RequestContext, status: number, body: object): object {
+    const { keystore } = this;
+    if (signing === undefined || keystore.isSealed) return body;
+    const asked = keystore.epochs
+      .flatMap((epoch) => keystore.signingKeys(epoch))
+      .find(({ publicKey }) => encodeBase64url(publicKey) === signing.key);
+    return signResponse(signing.request, { status, body }, asked ?? keystore.signingKey(keystore.newestEpoch));
+  }
+}
