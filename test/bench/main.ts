@@ -1,6 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { parseArgs } from 'node:util';
 import { enrolment, fifteenGuardians, fiftyGuardians, headlineLatency } from './enrolment/section.js';
+import { signedResponses } from './enrolment/signed-responses.js';
 import { runSections } from './frame/run-sections.js';
 import type { Section } from './frame/section.js';
 import { formatTable } from './frame/table.js';
@@ -38,6 +39,7 @@ const ALL_SECTIONS = [
   load,
   loadMaintenance,
   idle,
+  signedResponses,
   scrub,
   antiEntropy,
   reshareOfNodes,

@@ -33,7 +33,7 @@ afterAll(() => federation?.close());
 function watching(device: ClientContext, path: string, onResponse: (body: string) => void): ClientContext {
   const send: ClientContext['transport']['send'] = async (request) => {
     const response = await device.transport.send(request);
-    if (request.path === path) onResponse(JSON.stringify(request.body));
+    if (request.path === path) onResponse(JSON.stringify({ ...(request.body as object), signResponse: undefined }));
     return response;
   };
   return { ...device, transport: { ...device.transport, send } };

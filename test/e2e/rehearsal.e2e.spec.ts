@@ -2,6 +2,7 @@
 import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
 import { changeOwnerContact, claimStatus, recover, rehearse, rotate } from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
+import { signResponse } from '@wardkeep/protocol/internal';
 import { writeFileSync } from 'node:fs';
 import { claimAs, enrolPerson, failureOf, newIdentity, textOf, untilReleasable, type Person } from './claims/index.js';
 import { acceptAll, agreeAll, RunningFederation, startNewcomers, untilStage, waitFor } from './harness/index.js';
@@ -54,10 +55,14 @@ it.each([
   [409, 'REHEARSAL_UNSUPPORTED'],
 ])('reports that guardians lack the feature after %i %s', async (status, code) => {
   const { transport } = person.device;
-  const send: typeof transport.send = async (request) =>
-    request.path.startsWith('/v1/rehearsals')
-      ? { status, body: { type: 'about:blank', title: code, status, code, requestId: 'r' } }
-      : transport.send(request);
+  const guardians = await Promise.all([1, 2, 3].map((index) => federation.corrupt(index)));
+  const send: typeof transport.send = async (request) => {
+    const { url, path } = request;
+    if (!path.startsWith('/v1/rehearsals')) return transport.send(request);
+    const { signing } = guardians.find(({ index }) => url === federation.at(index).url + path)!;
+    const body = { type: 'about:blank', title: code, status, code, requestId: 'r' };
+    return { status, body: signResponse({ path, body: request.body as object }, { status, body }, signing) };
+  };
   expect(await attempt({ ...person, device: { ...person.device, transport: { ...transport, send } } })).toBe(
     'unsupported 0',
   );

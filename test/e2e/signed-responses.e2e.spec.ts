@@ -48,7 +48,8 @@ describe('a proxy in front of every guardian', () => {
   describe('between an owner and her guardians', () => {
     let scene: Awaited<ReturnType<typeof claimed>>;
     beforeAll(async () => {
-      scene = await claimed();
+      scene = await claimed([1, 2]);
+      await untilApproved(federation, scene.claim, ALL, 2);
     });
 
     it.each<[string, Rule]>([

@@ -67,7 +67,9 @@ export class MutatingTransport implements GuardianTransport {
 
   async #spoil(request: TransportRequest): Promise<MutationResults> {
     const answers = [];
-    for (const { how, body } of mutateBody(request.body)) {
+    // A request stays valid with another nonce or none.
+    const { signResponse: _, ...content } = request.body as Record<string, unknown>;
+    for (const { how, body } of mutateBody(content)) {
       answers.push({ how, answer: await sendRaw(request.url, contentOf(body)) });
     }
     return { request, answers };

@@ -72,7 +72,9 @@ function withOddPart(device: ClientContext, { url }: Guardian, odd: number): Cli
       { ...body, paths: { ...body.paths, recovery: { ...recovery, shardDigests } } },
       key,
     );
-    return device.transport.send({ ...request, body: { ...staged, epochPart: text } });
+    // In place, because the client checks the response's signature against this object.
+    staged.epochPart = text;
+    return device.transport.send(request);
   };
   return { ...device, transport: { send } };
 }

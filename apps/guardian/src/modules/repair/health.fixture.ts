@@ -1,6 +1,14 @@
 // Damage to the databases of in-process nodes, and what operators and owners do to find it.
 import { encodeBase64url, systemRng } from '@wardkeep/crypto/internal';
-import { type BackupHealthResponse, type Body, parseEnvelopeOf, signStatement } from '@wardkeep/protocol/internal';
+import {
+  type BackupHealthResponse,
+  type Body,
+  parseEnvelopeOf,
+  PEER_HEADER,
+  signResponse,
+  signStatement,
+} from '@wardkeep/protocol/internal';
+import { Keystore } from '../../platform/keystore/keystore.js';
 import { Database } from '../../platform/database/index.js';
 import { eventually, type FederationNode } from '../../testing/test-federation.js';
 import { CheckUpService } from '../backups/enrolment/check-up.service.js';
@@ -77,6 +85,14 @@ export async function checkUp(
     ({ manifestId }) => manifestId === owner.sealed.manifest.id,
   );
   return held?.held !== true ? 'missing' : held.paths.length === 0 ? 'damaged' : 'proven';
+}
+
+/** Makes an invented response a node's own. */
+export function signedBy(node: FederationNode, { url, headers }: PeerRequest, response: PeerResponse): PeerResponse {
+  const keystore = node.get(Keystore);
+  const request = { path: new URL(url).pathname, peerHeader: headers?.[PEER_HEADER] ?? '' };
+  const key = keystore.signingKey(keystore.newestEpoch);
+  return { ...response, body: signResponse(request, { ...response, body: response.body as object }, key) };
 }
 
 /** Runs `work` while a node's requests to peers pass through `intercept`. */

@@ -19,7 +19,7 @@ import { Owner } from '../reshare/owners.fixture.js';
 import { newestReshareOn } from '../reshare/refresh.fixture.js';
 import { StatementService } from '../statements/statement.service.js';
 import { DamageCheckService } from './damage-check.service.js';
-import { checkUp, compareAfter, flipBit, healthOf, intercepting, scrub } from './health.fixture.js';
+import { checkUp, compareAfter, flipBit, healthOf, intercepting, signedBy, scrub } from './health.fixture.js';
 import { RepairWorker } from './repair.worker.js';
 import { ScrubWorker } from './scrub.worker.js';
 
@@ -195,13 +195,13 @@ describe('anti-entropy', () => {
   it('counts a peer without the routes as unknown, not as lacking', async () => {
     const shown = await intercepting(
       first,
-      async ({ url }, send) =>
-        url.includes(`:${String(third.port)}/peer/v1/health/`)
-          ? {
+      async (request, send) =>
+        request.url.includes(`:${String(third.port)}/peer/v1/health/`)
+          ? signedBy(third, request, {
               status: 404,
               body: { type: 'about:blank', title: 'Not Found', status: 404, code: 'NOT_FOUND' },
               elapsedMs: 0,
-            }
+            })
           : send(),
       () => scrub(first),
     );
@@ -212,17 +212,29 @@ describe('anti-entropy', () => {
     });
   });
 
+  it('counts a peer as unreachable after an unsigned rejection', async () => {
+    const body = { type: 'about:blank', title: 'Not Found', status: 404, code: 'NOT_FOUND' };
+    const shown = await intercepting(
+      first,
+      async ({ url }, send) =>
+        url.includes(`:${String(third.port)}/peer/v1/health/`) ? { status: 404, body, elapsedMs: 0 } : send(),
+      () => scrub(first),
+    );
+    expect(shown.replication).toMatchObject({ unknown: [{ index: 3, cause: 'unreachable' }] });
+  });
+
   it('gives up on a peer whose listing has no end', async () => {
     const ranges = Array.from({ length: 256 }, () => ({ count: 1, digest: 'A'.repeat(22) }));
     const shown = await intercepting(
       first,
-      async ({ url }, send) => {
+      async (request, send) => {
+        const { url } = request;
         if (!url.includes(`:${String(third.port)}/`)) return send();
         if (url.endsWith('/versions'))
-          return { status: 200, body: { intact: [], retired: [], next: 'x' }, elapsedMs: 0 };
+          return signedBy(third, request, { status: 200, body: { intact: [], retired: [], next: 'x' }, elapsedMs: 0 });
         const answer = await send();
         return url.endsWith('/summary')
-          ? { ...answer, body: { ...(answer.body as object), versions: ranges } }
+          ? signedBy(third, request, { ...answer, body: { ...(answer.body as object), versions: ranges } })
           : answer;
       },
       () => scrub(first),

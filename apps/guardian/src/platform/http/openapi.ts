@@ -11,7 +11,8 @@ type SchemaNames = Map<z.ZodType, string>;
 
 const DESCRIPTION =
   'The HTTP API of a guardian node. `x-listener` names the listener that serves an operation, and `x-caller` who may ' +
-  'call it. A caller marked `(statement)` is authenticated by a signed statement in the body.';
+  'call it. A caller marked `(statement)` is authenticated by a signed statement in the body. A POST to the public ' +
+  'listener may add `signResponse` to get a `responseSignature`; see docs/protocol/responses.md.';
 const FRAME = 'A frame: this JSON on one line, a line feed, then the raw bytes of the payload.';
 const PROBLEM = { $ref: '#/components/responses/Problem' };
 
