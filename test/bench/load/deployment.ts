@@ -3,8 +3,10 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { createServer, type Server } from 'node:http';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
+import { isSignedPeerRequest, parsePeerHeader } from '@wardkeep/guardian/dist/modules/peers/peer-header.js';
+import { PEER_HEADER, signResponse } from '@wardkeep/protocol/internal';
 import { type GuardianNode, World } from '../../e2e/harness/index.js';
-import { foundSolo, type SoloFederation } from '../solo/solo-federation.js';
+import { foundSolo, NODE_INDEX, type SoloFederation } from '../solo/solo-federation.js';
 import { copyDatabase } from '../throughput/databases.js';
 
 /** The ways to run a node, by the name that the figures carry. */
@@ -83,11 +85,22 @@ function respondAsPeer(path: string, { after = 0, statements = [] }: PeerRequest
 }
 
 /** Listens at the address that the simulated guardians announced. */
-async function servePeers({ peers }: SoloFederation): Promise<Server> {
+async function servePeers({ config, peers }: SoloFederation): Promise<Server> {
+  const nodeKey = config.guardians.find(({ index }) => index === NODE_INDEX)!.signingKey;
   const server = createServer((request, response) => {
-    const respond = (body: object | null): void => {
-      response.writeHead(body === null ? 404 : 200, { 'content-type': 'application/json' });
-      response.end(JSON.stringify(body ?? { status: 404, title: 'not found', code: 'NOT_FOUND' }));
+    const asked = { path: request.url ?? '', peerHeader: String(request.headers[PEER_HEADER]) };
+    const header = parsePeerHeader(asked.peerHeader);
+    // They share one address, so only the request's signature tells which of them must sign the response.
+    const peer =
+      header &&
+      peers.find(({ key }) =>
+        isSignedPeerRequest({ method: 'POST', path: asked.path, recipientKey: key }, header, nodeKey),
+      );
+    const respond = (found: object | null): void => {
+      const status = found === null ? 404 : 200;
+      const body = found ?? { status, title: 'not found', code: 'NOT_FOUND' };
+      response.writeHead(status, { 'content-type': 'application/json' });
+      response.end(JSON.stringify(peer ? signResponse(asked, { status, body }, peer.signing) : body));
     };
     json(request).then(
       (body) => respond(respondAsPeer(request.url ?? '', body as PeerRequest)),
