@@ -137,6 +137,7 @@ export const LISTED = Object.freeze({
     `),
     'test/interruptions/every-operation.',
     'test/models/',
+    'test/secrecy/',
     'test/simulation/owner-lives.',
     'test/simulation/random-lives.',
     // Screens and their states

@@ -5,11 +5,13 @@ import { ROOT } from '#scripts/processes.mjs';
 /** Only ends a run that hangs. */
 export const TIMEOUT_MS = 20 * 60_000;
 
-/** For specs: runs the simulation in a process of its own, which it needs because it replaces the timers. */
-export function simulate(...args: readonly string[]) {
+export const simulate = (...args: readonly string[]) => runInVirtualTime('simulation', args);
+
+/** For specs: runs a folder's program in a process of its own, which it needs because it replaces the timers. */
+export function runInVirtualTime(folder: string, args: readonly string[]) {
   const { status, stdout, stderr } = spawnSync(
     process.execPath,
-    [join(ROOT, 'test/dist/simulation/main.js'), ...args],
+    [join(ROOT, 'test/dist', folder, 'main.js'), ...args],
     {
       encoding: 'utf8',
       timeout: TIMEOUT_MS,
