@@ -185,7 +185,6 @@ export { requestNonce, sessionKemKeyPair, verifyKemOffer } from './claims/sessio
 export { hasClassicalPlan } from './backups/plan.js';
 export { readHeldParts } from './encryption/at-rest.js';
 export type { OpeningKeys } from './encryption/hpke-seal.js';
-export { wipeParts, releasePartsAt } from './encryption/parcel.js';
 export {
   openAnswer,
   sealAnswer,
@@ -193,3 +192,5 @@ export {
   sealedAnswerResponse,
   type SealedAnswerBody,
 } from './reshare/sealed-answer.js';
+export { combineReleaseParts, releasePartsAt, wipeParts } from './encryption/parcel.js';
+export { OPENER_FILES } from './share-files/opener-files.js';

@@ -1,16 +1,17 @@
 /** Opens one backup version from the parts in share files. */
 import {
   combineParts,
+  commitScalar,
   CryptoError,
   decodeBase64url,
   encodeBase64url,
   equalBytes,
   evaluateWhole,
-  multiplyBase,
   type ScalarBytes,
   type SecretBytes,
 } from '@wardkeep/crypto/internal';
 import {
+  combineReleaseParts,
   derivePathKeys,
   isProtocolError,
   normalizeMemorable,
@@ -73,17 +74,14 @@ export async function openVersion(
   const parts = held.map(({ share, version }) => ({ index: share.place.index, ...partsOf(candidate, share, version) }));
   try {
     const used = parts.slice(0, place.recoverThreshold);
-    const k = combineAndVerify(
-      used.map(({ index, oprfPart }) => ({ index, part: oprfPart })),
-      header.oprfKey,
-    );
+    const k = combineParts(used.map(({ index, oprfPart }) => ({ index, part: oprfPart })));
+    requireCommitted(header.oprfKey, k);
     const rwd = evaluateWhole(k, stretched.input.reveal());
     k.fill(0);
     if (!verifyGuess(candidate, stretched, rwd)) return null;
-    const releaseSecret = combineAndVerify(
-      used.map(({ index, releasePart }) => ({ index, part: releasePart })),
-      header.releaseKey,
-    );
+    const { releasePart: releaseSecret, blindingPart } = combineReleaseParts(used);
+    requireCommitted(header.releaseKey, releaseSecret, blindingPart);
+    blindingPart?.fill(0);
     const payload = payloadOf(candidate);
     const shards = used.map(({ shard }) => shard.reveal());
     const released = { manifest: manifest.body, path, stretched, rwd, releaseSecret, shards, payload };
@@ -150,12 +148,7 @@ function payloadOf({ manifest, held }: Candidate): Uint8Array {
   return new Uint8Array();
 }
 
-function combineAndVerify(
-  parts: readonly { readonly index: number; readonly part: ScalarBytes }[],
-  publicKey: string,
-): ScalarBytes {
-  const secret = combineParts(parts);
-  if (!equalBytes(multiplyBase(secret), decodeBase64url(publicKey)))
+function requireCommitted(commitment: string, secret: ScalarBytes, blinding?: ScalarBytes): void {
+  if (!equalBytes(commitScalar(secret, blinding), decodeBase64url(commitment)))
     throw new InputError('BACKUP_DAMAGED', 'the verified parts do not combine to the key of the backup');
-  return secret;
 }
