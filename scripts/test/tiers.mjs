@@ -87,6 +87,8 @@ export const LISTED = Object.freeze({
     'test/compatibility/early-format.e2e.',
     'test/compatibility/early-format.browser.',
     'test/compatibility/later-release.',
+    'test/opener/normalisers.',
+    'test/opener/releases.',
     'test/compatibility/released.',
     'test/compatibility/upgrade.',
     // Journeys
@@ -138,6 +140,7 @@ export const LISTED = Object.freeze({
     'test/interruptions/every-operation.',
     'test/models/',
     'test/secrecy/',
+    ...named('test/opener', 'faults live'),
     'test/simulation/owner-lives.',
     'test/simulation/random-lives.',
     // Screens and their states

@@ -8,7 +8,7 @@ export type IgnoredReason = 'other-name' | 'placeholder' | 'title';
  * as part of the name, as the Dominican Republic does with JR. They are therefore always ignored; a father and son
  * differ by date of birth.
  */
-const TITLES: ReadonlySet<string> = new Set(
+export const TITLES: ReadonlySet<string> = new Set(
   `DR DRA DDR DRS PROF DIPL ING MAG MGR MUDR MVDR MDDR JUDR PAEDDR PHDR RNDR RSDR THDR CSC DRSC PHD MSC BSC MBA LLM HC
   SIR MR MRS MS SRA SRTA ESQ JR JNR SR SNR II III IV VII VIII`
     .split(/\s+/)
@@ -16,11 +16,11 @@ const TITLES: ReadonlySet<string> = new Set(
 );
 
 /** Abbreviations that are also names, and count as titles only with a full stop. */
-const DOTTED_TITLE =
+export const DOTTED_TITLE =
   /^(?:ARCH|BC|DENT|HABIL|HON|IR|IUR|JUR|KFM|MED|MULT|NAT|OEC|PHIL|POL|RER|REV|TECHN|THEOL|UNIV|VET)\.+$/;
 
 /** Placeholders that visas and passports print for a missing surname or given name. */
-const PLACEHOLDERS: ReadonlySet<string> = new Set(['FNU', 'LNU', 'NFN', 'NLN', 'XXX']);
+export const PLACEHOLDERS: ReadonlySet<string> = new Set(['FNU', 'LNU', 'NFN', 'NLN', 'XXX']);
 
 /**
  * Returns the reason to ignore a word, or null for a name. The folded spelling decides: Mäg is printed as MAEG or MAG,
@@ -38,7 +38,7 @@ export function findIgnoredReason(component: string, letters: string): IgnoredRe
 const BRACKETED = /\([^)]*(?:\)|$)|\[[^\]]*(?:\]|$)|（[^）]*(?:）|$)/gu;
 
 // Markers of a birth or spouse's name. Those that could be names or initials themselves are in AMBIGUOUS.
-const MARKS = [
+export const MARKS = [
   'NÉE?',
   'GEB\\.?',
   'GEBORENE?R?',
@@ -69,7 +69,7 @@ const MARKS = [
   'FORMERLY',
   'A/K/A',
 ];
-const AMBIGUOUS = ['NEE', 'BORN', 'EP', 'USAGE', 'E\\.\\s?V\\.', 'O\\.\\s?S\\.', 'A\\.\\s?K\\.\\s?A\\.?'];
+export const AMBIGUOUS = ['NEE', 'BORN', 'EP', 'USAGE', 'E\\.\\s?V\\.', 'O\\.\\s?S\\.', 'A\\.\\s?K\\.\\s?A\\.?'];
 
 const markOf = (before: string, marks: readonly string[]): RegExp =>
   new RegExp(`(?<=${before}[\\s,;])(?:${marks.join('|')})(?=[\\s:]).*$`, 'su');

@@ -3,7 +3,7 @@ import { ProtocolError } from '../../errors.js';
 import { readCanonicalIdentity, type CanonicalIdentity } from './canonical-identity.js';
 
 /** Codes of issuing states and organizations: ISO 3166-1 alpha-3, and ICAO Doc 9303-3 section 5, parts B to E. */
-const ISSUING_STATES: ReadonlySet<string> = new Set(
+export const ISSUING_STATES: ReadonlySet<string> = new Set(
   `ABW AFG AGO AIA ALA ALB AND ARE ARG ARM ASM ATA ATF ATG AUS AUT AZE BDI BEL BEN BES BFA BGD BGR BHR BHS BIH BLM BLR BLZ BMU
   BOL BRA BRB BRN BTN BVT BWA CAF CAN CCK CHE CHL CHN CIV CMR COD COG COK COL COM CPV CRI CUB CUW CXR CYM CYP CZE DEU DJI DMA
   DNK DOM DZA ECU EGY ERI ESH ESP EST ETH FIN FJI FLK FRA FRO FSM GAB GBR GEO GGY GHA GIB GIN GLP GMB GNB GNQ GRC GRD GRL GTM

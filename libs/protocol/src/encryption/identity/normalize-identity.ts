@@ -1,4 +1,4 @@
-/** Normalises a typed or scanned identity to its canonical form (docs/protocol/encryption.md). */
+/** Normalises a typed or scanned identity to its canonical form (docs/protocol/opening.md). */
 import { ProtocolError } from '../../errors.js';
 import { CANONICAL_IDENTITY_MAXIMUM, canonicalWords, type CanonicalIdentity } from './canonical-identity.js';
 import { parseDateOfBirth, type DateOfBirth } from './date-of-birth.js';

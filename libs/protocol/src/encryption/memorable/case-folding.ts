@@ -32,7 +32,7 @@ function foldCharacter(character: string): string {
 }
 
 /** Default_Ignorable_Code_Point of DerivedCoreProperties.txt, fixed here because the property may grow with later versions. */
-const IGNORABLE_RANGES: readonly (readonly [first: number, last: number])[] = [
+export const IGNORABLE_RANGES: readonly (readonly [first: number, last: number])[] = [
   [0x00ad, 0x00ad],
   [0x034f, 0x034f],
   [0x061c, 0x061c],

@@ -5,7 +5,7 @@
  */
 
 /** Each entry is a replacement and the characters that it replaces. */
-const SAME: readonly (readonly [written: string, typed: string])[] = [
+export const SAME: readonly (readonly [written: string, typed: string])[] = [
   // Straight and curly apostrophes, single guillemets, primes, grave and acute as typed without a letter, modifier letters.
   [
     "'",
@@ -51,7 +51,7 @@ const WRITTEN: ReadonlyMap<string, string> = new Map(
 );
 
 /** The zero of each script that has decimal digits; its nine other digits follow it (General_Category Nd). */
-const ZEROS: readonly number[] = [
+export const ZEROS: readonly number[] = [
   0x0660, 0x06f0, 0x07c0, 0x0966, 0x09e6, 0x0a66, 0x0ae6, 0x0b66, 0x0be6, 0x0c66, 0x0ce6, 0x0d66, 0x0de6, 0x0e50,
   0x0ed0, 0x0f20, 0x1040, 0x1090, 0x17e0, 0x1810, 0x1946, 0x19d0, 0x1a80, 0x1a90, 0x1b50, 0x1bb0, 0x1c40, 0x1c50,
   0xa620, 0xa8d0, 0xa900, 0xa9d0, 0xa9f0, 0xaa50, 0xabf0, 0x104a0, 0x10d30, 0x10d40, 0x11066, 0x110f0, 0x11136, 0x111d0,

@@ -1,4 +1,4 @@
-/** Normalises memorable information, so that it hashes the same however it was typed (docs/protocol/encryption.md). */
+/** Normalises memorable information, so that it hashes the same however it was typed (docs/protocol/opening.md). */
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { ProtocolError } from '../../errors.js';
 import { foldCompatibilityCase } from './case-folding.js';

@@ -1,0 +1,1404 @@
+#!/usr/bin/env python3
+"""Recover a person's secrets from Wardkeep share files, with nothing but Python 3.9 or later.
+
+    python3 wardkeep_open.py --heirs --out recovered ada.wkshare ben.wkshare chen.wkshare
+
+It asks for the owner's name and date of birth, the files' passphrases, and the phrase left to the heirs (without
+--heirs, the owner's memorable information). It takes seconds if libargon2 is installed, and minutes otherwise.
+
+Use an offline computer that you trust: the secrets are written unencrypted, and Python neither wipes its memory nor
+computes in constant time. The format is specified in "Opening share files" (opening.md).
+"""
+
+# Contents: errors, public standards, Wardkeep's format, the command line, tables. Start reading at recover().
+# Titles in quotation marks are sections of opening.md.
+
+from __future__ import annotations
+
+import argparse
+import base64
+import codecs
+import contextlib
+import datetime
+import functools
+import getpass
+import hashlib
+import hmac
+import io
+import itertools
+import json
+import math
+import os
+import re
+import struct
+import sys
+import unicodedata
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any
+from unicodedata import normalize
+
+# ---- Errors ----
+
+ADVICE = {
+    "BACKUP_DAMAGED": "The backup fails its checks. Try other guardians' files, or older ones.",
+    "BACKUP_INCOMPLETE": "Too few of these files hold the backup. Add other guardians' files.",
+    "BACKUP_NOT_FOUND": "No backup has this name and date of birth. Try all given names, or an earlier surname.",
+    "BACKUP_UNSUPPORTED": "The backup has a suite or settings unknown to this program. Look for a newer release.",
+    "FILE_ERROR": "Check the path, its permissions and the free space.",
+    "IDENTITY_DATE_INVALID": "Write the date of birth as YYYY-MM-DD, with XX for an unknown month or day.",
+    "IDENTITY_MALFORMED": "Enter the name as in the owner's passport, without digits or symbols.",
+    "IDENTITY_MISSING": 'Run this in a terminal, or give an --identity-file like {"surname": "Silva", '
+                        '"givenNames": "Rui", "dateOfBirth": "1961-08-12"}.',
+    "INTERNAL_ERROR": "This is a fault in the program. Try another version of Python, or follow opening.md.",
+    "INTERRUPTED": "Stopped. The share files are unchanged.",
+    "MEMORABLE_CONTROL_CHARACTER": "The words contain a control character. Type them again, without arrow keys.",
+    "MEMORABLE_EMPTY": "The words are blank. Enter the memorable information or the heirs' phrase.",
+    "MEMORABLE_MALFORMED": "The words contain a character unknown to this Python. Retype them, or use a newer Python.",
+    "MEMORABLE_MISSING": "The backup needs words. Type them in a terminal, or give --memorable-file.",
+    "MEMORABLE_TOO_LONG": "The words are too long. Enter only the memorable information or the heirs' phrase.",
+    "MRZ_MALFORMED": "The name looks like a miscopied machine-readable line. Enter the names as printed instead.",
+    "OUTPUT_EXISTS": "Nothing is ever overwritten. Give --out a new or empty folder.",
+    "OUT_OF_MEMORY": "Close other programs, or use a computer with 2 GB of free memory.",
+    "PASSPHRASE_MISSING": "The file is encrypted. Type its passphrase in a terminal, or give --passphrase-file.",
+    "PASSPHRASE_WRONG": "The passphrase does not open this file. Check it with the guardian; capitals matter.",
+    "SCRIPT_NOT_SUPPORTED": "Write the name in one alphabet: Latin as in the passport, Cyrillic or Arabic.",
+    "SCRYPT_UNAVAILABLE": "This Python lacks scrypt or the memory for it. Use another, or decrypt with `age -d` first.",
+    "SHARES_ALIKE": "Two files are from the same guardian. Keep the newer one.",
+    "SHARES_OF_EPOCHS": "The shares were renewed between the making of these files. Use files of one epoch.",
+    "SHARES_OF_FEDERATIONS": "The files are of different federations or formats. Use files that belong together.",
+    "SHARES_TOO_FEW": "There are too few share files. Ask more guardians for theirs.",
+    "SHARE_FILE_ALTERED": "The file is damaged or was edited. Get another copy, or another guardian's file.",
+    "SHARE_FILE_NEWER": "The file's format is unknown to this program. Look for a newer release.",
+    "SHARE_FILE_TRUNCATED": "The end of the file is missing or damaged. Copy it again.",
+    "SHARE_FILE_UNKNOWN": "This is not a share file. Use the guardian's .wkshare file, unpacked from any archive.",
+    "SHARE_UNFIT": "A share is missing or fails verification. Add another guardian's file.",
+    "TEXT_MALFORMED": "Save this text file as UTF-8.",
+    "WRONG_MEMORABLE": "The words do not open the backup. Check spelling and punctuation. Use --heirs for the "
+                       "heirs' phrase, and omit it for the owner's own words.",
+}
+# What Python raises when outside data has the wrong shape.
+MALFORMED = (ArithmeticError, AttributeError, LookupError, RecursionError, TypeError, ValueError, struct.error)
+Json = dict[str, Any]
+
+
+class OpenError(Exception):
+    """A failure with a code and advice. The detail never holds a secret."""
+
+    def __init__(self, code: str, detail: str = "") -> None:
+        super().__init__(f"{code}{f' ({detail})' if detail else ''}: {ADVICE[code]}")
+        self.code = code
+
+
+def require(condition: object, code: str, detail: str = "") -> None:
+    if not condition:
+        raise OpenError(code, detail)
+
+
+def check(condition: object) -> None:
+    """Rejects malformed data. The enclosing failing_as() supplies the code."""
+    if not condition:
+        raise ValueError("malformed data")
+
+
+@contextlib.contextmanager
+def failing_as(code: str, detail: str = "") -> Iterator[None]:
+    """Gives malformed data a code, and drops Python's own message, which might quote a secret."""
+    try:
+        yield
+    except MALFORMED:
+        raise OpenError(code, detail) from None
+
+
+def say(message: str, end: str = "\n") -> None:
+    """Writes to standard error, without any terminal controls that a file may contain."""
+    print("".join(c if c.isprintable() else "?" for c in message), end=end, file=sys.stderr, flush=True)
+
+
+# ---- Hashes and encodings ----
+
+def little(data: bytes) -> int:
+    return int.from_bytes(data, "little")
+
+
+def xor(left: bytes, right: bytes) -> bytes:
+    return (little(left) ^ little(right)).to_bytes(len(left), "little")
+
+
+def unbase64(text: str) -> bytes:
+    """RFC 4648, unpadded, in either alphabet."""
+    return base64.b64decode(text.replace("-", "+").replace("_", "/") + "=" * (-len(text) % 4), validate=True)
+
+
+def has_digest(data: bytes, digest: str) -> bool:
+    return hashlib.sha256(data).digest() == unbase64(digest)
+
+
+def hkdf(key: bytes, salt: bytes, info: str, digest: str = "sha512") -> bytes:
+    """RFC 5869, for 32 bytes of output."""
+    return hmac.digest(hmac.digest(salt, key, digest), info.encode() + b"\x01", digest)[:32]
+
+
+def canonical(value: Any) -> bytes:
+    """RFC 8785 (JCS), for values whose numbers are all integers."""
+    if isinstance(value, dict):
+        names = sorted(value, key=lambda name: name.encode("utf-16-be"))
+        return b"{" + b",".join(canonical(name) + b":" + canonical(value[name]) for name in names) + b"}"
+    if isinstance(value, list):
+        return b"[" + b",".join(map(canonical, value)) + b"]"
+    return json.dumps(value, ensure_ascii=False).encode()
+
+
+# ---- ChaCha20-Poly1305 (RFC 8439) and XChaCha20 (draft-irtf-cfrg-xchacha-03) ----
+
+MASK32, MASK64 = 2**32 - 1, 2**64 - 1
+# The columns, then the diagonals, of a 4 x 4 matrix. Argon2 uses the same pattern.
+QUARTERS = ((0, 4, 8, 12), (1, 5, 9, 13), (2, 6, 10, 14), (3, 7, 11, 15),
+            (0, 5, 10, 15), (1, 6, 11, 12), (2, 7, 8, 13), (3, 4, 9, 14))
+
+
+def chacha_rounds(state: Sequence[int], mask: int) -> list[int]:
+    """RFC 8439, 2.3. Each integer may hold the same word of many blocks, 64 bits apart, as `mask` shows."""
+    x = list(state)
+    for a, b, c, d in QUARTERS * 10:
+        for total, addend, target, bits in ((a, b, d, 16), (c, d, b, 12), (a, b, d, 8), (c, d, b, 7)):
+            x[total] = (x[total] + x[addend]) & mask
+            word = x[target] ^ x[total]
+            x[target] = (word << bits | word >> (32 - bits)) & mask
+    return x
+
+
+def chacha_keystream(key: bytes, nonce: bytes, length: int) -> bytes:
+    """RFC 8439, 2.4, from block 0, up to 2,048 blocks at once."""
+    words = struct.unpack("<16I", b"expand 32-byte k" + key + bytes(4) + nonce)
+    blocks = (length + 63) // 64
+    stream = memoryview(bytearray(64 * blocks)).cast("Q")
+    for first in range(0, blocks, 2048):
+        count = min(2048, blocks - first)
+        ones = little(struct.pack("<Q", 1) * count)
+        mask = MASK32 * ones
+        state = [word * ones for word in words]
+        state[12] = little(struct.pack(f"<{count}Q", *range(first, first + count)))
+        state = [(before + after) & mask for before, after in zip(state, chacha_rounds(state, mask))]
+        for i in range(8):
+            pairs = (state[2 * i] | state[2 * i + 1] << 32).to_bytes(8 * count, "little")
+            stream[8 * first + i:8 * (first + count):8] = memoryview(pairs).cast("Q")
+    return stream.tobytes()[:length]
+
+
+def poly1305(key: bytes, message: bytes) -> bytes:
+    """RFC 8439, 2.5, for a message of whole 16-byte blocks."""
+    r, total, prime, high_bit = little(key[:16]) & 0x0FFFFFFC0FFFFFFC0FFFFFFC0FFFFFFF, 0, 2**130 - 5, 2**128
+    for (block,) in struct.iter_unpack("16s", message):
+        total = (total + int.from_bytes(block, "little") + high_bit) * r % prime
+    return ((total + little(key[16:])) % high_bit).to_bytes(16, "little")
+
+
+def decrypt(key: bytes, nonce: bytes, sealed: bytes, aad: bytes = b"") -> bytes:
+    """RFC 8439, 2.8. Raises ValueError if the tag is wrong."""
+    body, tag = sealed[:-16], sealed[-16:]
+    stream = chacha_keystream(key, nonce, 64 + len(body))
+    message = aad + bytes(-len(aad) % 16) + body + bytes(-len(body) % 16) + struct.pack("<2Q", len(aad), len(body))
+    check(hmac.compare_digest(poly1305(stream[:32], message), tag))
+    return xor(body, stream[64:])
+
+
+def open_box(key: bytes, box: bytes, aad: bytes) -> bytes:
+    """XChaCha20-Poly1305 decryption of nonce || ciphertext || tag."""
+    words = chacha_rounds(struct.unpack("<16I", b"expand 32-byte k" + key + box[:16]), MASK32)
+    return decrypt(struct.pack("<8I", *words[:4], *words[12:]), bytes(4) + box[16:24], box[24:], aad)
+
+
+# ---- Argon2id, version 0x13 (RFC 9106) ----
+
+# RFC 9106, 3.5: which of a block's 128 words are mixed, first by rows and then by columns.
+ARGON_STEPS = [[16 * row + i for i in quarter] for row in range(8) for quarter in QUARTERS] + [
+    [2 * column + 16 * (i // 2) + i % 2 for i in quarter] for column in range(8) for quarter in QUARTERS]
+
+
+def argon_hash(data: bytes, length: int) -> bytes:
+    """H' of RFC 9106, 3.3."""
+    data, output = struct.pack("<I", length) + data, b""
+    while length - len(output) > 64:
+        data = hashlib.blake2b(data).digest()
+        output += data[:32]
+    return output + hashlib.blake2b(data, digest_size=length - len(output)).digest()
+
+
+def argon_compress(block: int) -> int:
+    """G(X, Y) of RFC 9106, 3.5 and 3.6, given X xor Y as a little-endian integer."""
+    v = list(struct.unpack("<128Q", block.to_bytes(1024, "little")))
+    for i, j, k, m in ARGON_STEPS:
+        a, b, c, d = v[i], v[j], v[k], v[m]
+        for first, second in ((32, 24), (16, 63)):
+            a = (a + b + 2 * (a & MASK32) * (b & MASK32)) & MASK64
+            d = (d ^ a) * (2**64 + 1) >> first & MASK64  # Shifting two adjacent copies rotates the word.
+            c = (c + d + 2 * (c & MASK32) * (d & MASK32)) & MASK64
+            b = (b ^ c) * (2**64 + 1) >> second & MASK64
+        v[i], v[j], v[k], v[m] = a, b, c, d
+    return block ^ little(struct.pack("<128Q", *v))
+
+
+def argon2id_python(password: bytes, salt: bytes, kib: int, passes: int, lanes: int, length: int) -> bytes:
+    """RFC 9106, 3.2 and 3.4."""
+    seed = hashlib.blake2b(struct.pack("<7I", lanes, length, kib, passes, 0x13, 2, len(password)) + password
+                           + struct.pack("<I", len(salt)) + salt + bytes(8)).digest()
+    segment = kib // (4 * lanes)
+    width = 4 * segment
+    memory = [[little(argon_hash(seed + struct.pack("<2I", i, lane), 1024)) for i in (0, 1)] + [0] * (width - 2)
+              for lane in range(lanes)]
+    addresses = 0
+    steps = itertools.product(range(passes), range(4), range(lanes), range(segment))
+    for done, (sweep, part, lane, index) in enumerate(steps):
+        if done % 4096 == 0:
+            say(f"Argon2id: {done / (passes * lanes * width):.0%}", end="\r")
+        column = part * segment + index
+        selector = previous = memory[lane][column - 1]
+        if sweep == 0 and part < 2:
+            if index % 128 == 0:
+                counter = struct.pack("<7Q", sweep, lane, part, lanes * width, passes, 2, index // 128 + 1)
+                addresses = argon_compress(argon_compress(little(counter)))
+            selector = addresses >> 64 * (index % 128)
+            if column < 2:
+                continue
+        other = lane if sweep == part == 0 else (selector >> 32 & MASK32) % lanes
+        area = (3 if sweep else part) * segment + (index - 1 if other == lane else -(index == 0))
+        start = (part + 1) * segment if sweep else 0
+        reference = (start + area - 1 - (area * ((selector & MASK32) ** 2 >> 32) >> 32)) % width
+        memory[lane][column] ^= argon_compress(previous ^ memory[other][reference])
+    say("Argon2id: 100%")
+    return argon_hash(functools.reduce(xor, (row[-1].to_bytes(1024, "little") for row in memory)), length)
+
+
+@functools.cache
+def argon2id(password: bytes, salt: bytes, kib: int, passes: int, lanes: int, length: int) -> bytes:
+    """Uses the reference library if it is installed and works, and Python otherwise."""
+    with contextlib.suppress(ImportError, OSError, AttributeError, ValueError):
+        import ctypes.util  # Some builds of Python have no ctypes.
+
+        name = os.environ.get("WARDKEEP_LIBARGON2") or ctypes.util.find_library("argon2") or "libargon2.so.1"
+        check(name != "none")
+        library = ctypes.CDLL(name)
+        output, size = ctypes.create_string_buffer(length), ctypes.c_size_t
+        if library.argon2id_hash_raw(passes, kib, lanes, password, size(len(password)), salt, size(len(salt)),
+                                     output, size(length)) == 0:
+            return output.raw
+    say("Computing Argon2id in Python, which is slow: expect minutes. With libargon2 installed it takes seconds.")
+    return argon2id_python(password, salt, kib, passes, lanes, length)
+
+
+# ---- ristretto255 (RFC 9496) and its OPRF (RFC 9497) ----
+
+Point = tuple[int, int, int, int]  # Extended Edwards coordinates x, y, z, t.
+P = 2**255 - 19
+ORDER = 2**252 + 27742317777372353535851937790883648493
+D = -121665 * pow(121666, -1, P) % P
+SQRT_M1 = pow(2, (P - 1) // 4, P)
+NEUTRAL = (0, 1, 1, 0)
+
+
+def is_negative(x: int) -> bool:
+    return x % P % 2 == 1
+
+
+def absolute(x: int) -> int:
+    return (-x if is_negative(x) else x) % P
+
+
+def sqrt_ratio(u: int, v: int) -> tuple[bool, int]:
+    """SQRT_RATIO_M1 of RFC 9496, 4.2."""
+    root = u * v**3 * pow(u * v**7, (P - 5) // 8, P) % P
+    square = v * root * root % P
+    if square in (-u % P, -u * SQRT_M1 % P):
+        root *= SQRT_M1
+    return square in (u % P, -u % P), absolute(root)
+
+
+def add(p: Point, q: Point) -> Point:
+    """RFC 8032, 5.1.4."""
+    a, b = (p[1] - p[0]) * (q[1] - q[0]), (p[1] + p[0]) * (q[1] + q[0])
+    c, d = 2 * D * p[3] * q[3] % P, 2 * p[2] * q[2]
+    e, f, g, h = b - a, d - c, d + c, b + a
+    return e * f % P, g * h % P, f * g % P, e * h % P
+
+
+def multiply(scalar: int, point: Point) -> Point:
+    result = NEUTRAL
+    for bit in f"{scalar:b}":
+        result = add(result, result)
+        if bit == "1":
+            result = add(result, point)
+    return result
+
+
+def decode_point(data: bytes) -> Point:
+    """RFC 9496, 4.3.1."""
+    s = little(data)
+    u1, u2 = (1 - s * s) % P, (1 + s * s) % P
+    v = (-D * u1 * u1 - u2 * u2) % P
+    square, inverse = sqrt_ratio(1, v * u2 * u2 % P)
+    x, y = absolute(2 * s * inverse * u2), u1 * inverse * inverse * u2 * v % P
+    if len(data) != 32 or s >= P or is_negative(s) or not square or is_negative(x * y) or y == 0:
+        raise ValueError("not a ristretto255 element")
+    return x, y, 1, x * y % P
+
+
+def encode_point(point: Point) -> bytes:
+    """RFC 9496, 4.3.2."""
+    x, y, z, t = point
+    u1, u2 = (z + y) * (z - y) % P, x * y % P
+    inverse = sqrt_ratio(1, u1 * u2 * u2 % P)[1]
+    denominator, z_inverse = inverse * u2, inverse * inverse * u1 * u2 * t % P
+    if is_negative(t * z_inverse):
+        x, y, denominator = y * SQRT_M1, x * SQRT_M1, inverse * u1 * sqrt_ratio(1, -1 - D)[1]
+    return absolute(denominator * (z + y if is_negative(x * z_inverse) else z - y)).to_bytes(32, "little")
+
+
+def map_to_point(data: bytes) -> Point:
+    """MAP of RFC 9496, 4.3.4."""
+    t = little(data) % 2**255
+    r = SQRT_M1 * t * t % P
+    v = (-1 - r * D) * (r + D) % P
+    square, s = sqrt_ratio((r + 1) * (1 - D * D) % P, v)
+    s, c = (s, -1) if square else (-absolute(s * t), r)
+    sqrt_ad_minus_one = -sqrt_ratio(-1 - D, 1)[1]
+    w0, w1, w2, w3 = 2 * s * v, (c * (r - 1) * (D - 1) ** 2 - v) * sqrt_ad_minus_one, 1 - s * s, 1 + s * s
+    return w0 * w3 % P, w2 * w1 % P, w1 * w3 % P, w0 * w2 % P
+
+
+def hash_to_point(message: bytes, domain: bytes) -> Point:
+    """RFC 9380, appendix B, with 64 bytes from expand_message_xmd (5.3.1) over SHA-512."""
+    domain += bytes([len(domain)])
+    first = hashlib.sha512(bytes(128) + message + b"\x00\x40\x00" + domain).digest()
+    uniform = hashlib.sha512(first + b"\x01" + domain).digest()
+    return add(map_to_point(uniform[:32]), map_to_point(uniform[32:]))
+
+
+def oprf(key: int, message: bytes) -> bytes:
+    """Evaluate of RFC 9497, 3.3.1, with the context string of the verifiable mode."""
+    point = hash_to_point(message, b"HashToGroup-OPRFV1-\x01-ristretto255-SHA512")
+    element = encode_point(multiply(key, point))
+    return hashlib.sha512(struct.pack(">H", len(message)) + message + b"\x00\x20" + element + b"Finalize").digest()
+
+
+# ---- Shamir's secret sharing: Lagrange interpolation at zero ----
+
+def combine_scalars(shares: dict[int, int]) -> int:
+    return sum(y * math.prod(other * pow(other - x, -1, ORDER) for other in shares if other != x)
+               for x, y in shares.items()) % ORDER
+
+
+def gf_multiply(a: int, b: int) -> int:
+    """Multiplication in the GF(256) of AES (FIPS 197, 4.2)."""
+    product = 0
+    for bit in f"{b:b}":
+        product = product << 1 ^ (0x11B if product & 0x80 else 0) ^ (a if bit == "1" else 0)
+    return product
+
+
+def combine_bytes(shares: dict[int, bytes]) -> bytes:
+    terms = []
+    for x, share in shares.items():
+        weight = 1
+        for other in shares.keys() - {x}:
+            quotient = next(q for q in range(256) if gf_multiply(q, other ^ x) == other)
+            weight = gf_multiply(weight, quotient)
+        terms.append(bytes(gf_multiply(byte, weight) for byte in share))
+    return functools.reduce(xor, terms)
+
+
+# ---- Ed25519 (RFC 8032), on the same curve ----
+
+def decode_edwards(data: bytes) -> Point:
+    """RFC 8032, 5.1.3."""
+    sign, y = divmod(little(data), 2**255)
+    square, x = sqrt_ratio((y * y - 1) % P, (D * y * y + 1) % P)
+    check(len(data) == 32 and y < P and square and (x or not sign))
+    x = P - x if sign else x
+    return x, y, 1, x * y % P
+
+
+def same_edwards(p: Point, q: Point) -> bool:
+    return all((p[i] * q[2] - q[i] * p[2]) % P == 0 for i in (0, 1))
+
+
+BASE = decode_edwards(b"\x58" + b"\x66" * 31)  # Also the generator of ristretto255.
+
+
+def is_key_pair(private: bytes, public: bytes) -> bool:
+    """RFC 8032, 5.1.5."""
+    scalar = little(hashlib.sha512(private).digest()) & (2**254 - 8) | 2**254
+    return same_edwards(multiply(scalar, BASE), decode_edwards(public))
+
+
+def is_signed(public: bytes, message: bytes, signature: bytes) -> bool:
+    """RFC 8032, 5.1.7."""
+    r, s = signature[:32], little(signature[32:])
+    challenge = little(hashlib.sha512(r + public + message).digest()) % ORDER
+    expected = add(decode_edwards(r), multiply(challenge, decode_edwards(public)))
+    return len(signature) == 64 and s < ORDER and same_edwards(multiply(8 * s, BASE), multiply(8, expected))
+
+
+# ---- "Normalisation" ----
+
+SPACES = "\t\n\v\f\r \xa0\u1680\u2028\u2029\u202f\u205f\u3000" + "".join(map(chr, range(0x2000, 0x200B)))
+WHITE = SPACES + "\x85"  # Unicode's white space.
+BLANK = SPACES + "\ufeff"  # ECMAScript's \s. Python's differs from both.
+
+
+@functools.cache
+def table(name: str) -> list[str]:
+    return TABLES.split(f"\n${name}\n")[1].split("\n$")[0].split()
+
+
+def character(code: str) -> str:
+    return chr(int(code, 16))
+
+
+@functools.cache
+def mapping(name: str) -> dict[str, str]:
+    return {character(key): value for key, value in (entry.split("=") for entry in table(name))}
+
+
+@functools.cache
+def characters(name: str) -> set[str]:
+    ranges = (entry.split("-") for entry in table(name))
+    return {chr(code) for ends in ranges for code in range(int(ends[0], 16), int(ends[-1], 16) + 1)}
+
+
+def among(text: str, *categories: str) -> str:
+    r"""The characters of `text` in these general categories. It stands in for \p{...}, which `re` lacks."""
+    return "".join(c for c in text if unicodedata.category(c).startswith(categories))
+
+
+def replace(text: str, *rules: tuple[str, str]) -> str:
+    for pattern, replacement in rules:
+        text = re.sub(pattern, replacement, text, flags=re.DOTALL)
+    return text
+
+
+def utf16_length(text: str) -> int:
+    return len(text.encode("utf-16-le", "surrogatepass")) // 2
+
+
+def is_significant(before: str, char: str, after: str) -> bool:
+    """Step 1 of "Passphrases"."""
+    pictures = characters("pictographic")
+    if char in "\u200c\u200d":
+        joins = before in pictures or before in characters("arabicScript") or "\U0001f3fb" <= before <= "\U0001f3ff"
+        return bool((joins or among(before, "M")) and (after in pictures or among(after, "L")))
+    if char == "\ufe0f":
+        return before in pictures or after == "\u20e3"
+    return char not in characters("ignorable")
+
+
+def normalize_passphrase(text: str) -> str:
+    previous = None
+    while text != previous:
+        previous = text
+        text = "".join(itertools.compress(text, map(is_significant, " " + text, text, text[1:] + " ")))
+        text = replace(text, (f"[\t{among(text, 'Zs')}]", " "), ("[\u2018-\u201b]", "'"), ("[\u201c-\u201f]", '"'),
+                       ("[\u2010-\u2015\u2212]", "-"))
+        text = re.sub("[\u2026\ufb00-\ufb06]", lambda match: normalize("NFKC", match[0]), text)
+        text = normalize("NFC", text.strip(BLANK))
+    return text
+
+
+@functools.cache
+def mark_folding() -> dict[int, str]:
+    entries = (entry.split("=") for entry in table("marks"))
+    marks = {int(code, 16): character(key) for key, codes in entries for code in codes.split(",")}
+    return marks | {ord(zero) + digit: str(digit) for zero in characters("zeros") for digit in range(10)}
+
+
+def fold_case(text: str) -> str:
+    ignorable = characters("ignorable")
+    text = "".join(c for c in text if c not in ignorable)
+    for _ in range(2):
+        text = "".join(c for c in normalize("NFKD", text) if c not in ignorable).casefold()
+    return normalize("NFKC", text)
+
+
+def normalize_memorable(text: str, early: bool = False) -> str:
+    """Follows "Memorable information": memorable-2, or memorable-1 if `early`."""
+    require(utf16_length(text) <= 8192, "MEMORABLE_TOO_LONG")
+    if not early:
+        text = re.sub("(?<=[\xab\u2039])[\xa0\u2009\u202f]|[\xa0\u2009\u202f](?=[\xbb\u203a])", "", text)
+    text = re.sub(f"[{WHITE}]+", " ", text)
+    require(not among(text, "Cc"), "MEMORABLE_CONTROL_CHARACTER")
+    require(not among(text, "Cs", "Cn"), "MEMORABLE_MALFORMED")
+    marks = mark_folding()
+    text = fold_case(text) if early else fold_case(normalize("NFC", text).translate(marks)).translate(marks)
+    text = re.sub(f"[{WHITE}]+", " ", text).strip(BLANK)
+    if not early:
+        text = re.sub(f"i[\u0307{among(text, 'M')}]+", lambda match: match[0].replace("\u0307", ""), text)
+        text = replace(text, ("-{2,}", "-"), (" +(?=[.,;:!?])", ""), ("(?<=[,;:!?])(?=[^ .,;:!?])", " "),
+                       (r"\.+(?=[ ,;:!?]|\Z)", ""))
+        text = normalize("NFKC", text.strip(BLANK))
+        require(len(text.encode()) <= 1024, "MEMORABLE_TOO_LONG")
+    require(text, "MEMORABLE_EMPTY")
+    return text
+
+
+def bare_words(text: str) -> str | None:
+    """Follows "Generated phrases". Returns None if the text is not one."""
+    words, checksum = [], 1
+    for run in "".join(among(c, "L", "M") or " " for c in normalize("NFKC", text)).split():
+        start = re.sub("[\u0300-\u036f]", "", normalize("NFKD", run.lower()))
+        word = next((word for word in table("bip39") if word[:max(4, len(start))] == start), None)
+        if word is None:
+            return None
+        words.append(word)
+        checksum = checksum << 1 ^ (0x805 if checksum >= 1024 else 0) ^ table("bip39").index(word)
+    return " ".join(words) if len(words) == 8 and checksum == 0 else None
+
+
+def parse_mrz(text: str) -> tuple[str, str] | None:
+    """Follows "Machine-readable lines" (ICAO Doc 9303). Returns None if the text is not one."""
+    text = "".join(c for c in text if not among(c, "Cf"))
+    text = replace(text.upper(), ("\xab", "<<"), ("\uff1c", "<"), ("[^\0-\uffff]", "??"))  # Two UTF-16 units.
+    units = re.findall(f"[^{WHITE}][{WHITE}]*", text)  # Each keeps the white space that follows it.
+    units = {88: units[:44], 72: units[:36], 90: units[-30:]}.get(len(units), units)
+    line = "".join(unit[0] for unit in units)
+    if "<<" not in line or not re.fullmatch("[A-Z<]+", line):
+        return None
+    known = line[2:5] in table("states")
+    if line.startswith("P<") or (known and line[0] in "PVIAC"):
+        if len(line) in (44, 36) or (known and re.match("P[<PDSMT]", line)):
+            line, units = line[5:], units[5:]
+        else:
+            require(line[1] != "<" or len(line) == 30, "MRZ_MALFORMED")
+    require(line.rstrip("<") and not re.search(f"[A-Z][{WHITE}]+[A-Z]", "".join(units)), "MRZ_MALFORMED")
+    surname, _, given = line.replace("<", " ").partition("  ")
+    return " ".join(surname.split()), " ".join(given.split())
+
+
+def look_up_letter(char: str, language: str | None, first: bool, last: bool) -> tuple[str, str]:
+    """Steps 2 to 4 of "Transliteration". Returns the output and the script."""
+    sources = [("latin", "Latin")]
+    if first and language == "uk":
+        sources.append(("ukrainianInitials", "Cyrillic"))
+    if language:
+        sources.append((f"cyrillic-{language}", "Cyrillic"))
+    rest = char
+    while rest:
+        if re.fullmatch("[A-Z]", rest):
+            return rest, "Latin"
+        if rest == "\u0629":
+            return "XAH" if last else "XTA", "Arabic"
+        for name, script in [*sources, ("cyrillic", "Cyrillic"), ("arabic", "Arabic")]:
+            if rest in mapping(name):
+                return mapping(name)[rest], script
+        rest = normalize("NFC", normalize("NFD", rest)[:-1])
+    raise OpenError("SCRIPT_NOT_SUPPORTED" if among(char, "L", "M") else "IDENTITY_MALFORMED")
+
+
+def transliterate(component: str, language: str | None) -> tuple[str, set[str]]:
+    """Step 7 of "Names". Returns the word and its script, if it has one."""
+    text = re.sub("[`\xb4\u02b9-\u02bf\u02c8\u02ca\u02cb]", "", component)
+    text = normalize("NFC", "".join(c for c in text if not among(c, "P", "Cf")))
+    word, output, scripts = "", "", set()
+    for i, char in enumerate(text):
+        if char == "\u0651":  # The Arabic shadda doubles a letter.
+            word += output
+        elif char not in characters("removableMarks"):
+            output, script = look_up_letter(char, language, i == 0, all(among(c, "M") for c in text[i + 1:]))
+            word += output
+            scripts.add(script)
+            require(len(scripts) == 1, "SCRIPT_NOT_SUPPORTED")
+    return word, scripts
+
+
+def capitalize(text: str) -> str:
+    return normalize("NFC", normalize("NFC", text).upper())
+
+
+def remove_other_names(text: str, other_surnames: bool) -> str:
+    """Step 5 of "Names"."""
+    def clause(name: str) -> str:
+        markers = "|".join(table(name)).replace("_", " ").replace(r"\s", f"[{BLANK}]")
+        return f"(?<![^{BLANK},;])({markers})(?=[{BLANK}:]).*"
+
+    text = replace(text, (r"\([^)]*\)?|\[[^\]]*\]?|\uff08[^\uff09]*\uff09?", " "), (clause("otherName"), " "))
+    if other_surnames and (letters := among(text, "L")):
+        if match := re.compile(clause("otherSurname")).search(text, text.index(letters[0]) + 1):
+            return text[:match.start()]
+    return text
+
+
+def name_words(text: str, language: str | None, early: bool, other_surnames: bool) -> tuple[list[str], list[str]]:
+    """Steps 4 to 8 of "Names". Returns one field's names and titles."""
+    text = capitalize("".join(normalize("NFKC", c) if among(c, "L", "Nl") and c not in mapping("latin") else c
+                              for c in capitalize(text)))
+    if not early:
+        text = remove_other_names(text, other_surnames)
+    names, titles, scripts = [], [], set()
+    for component in re.split(f"[{WHITE}{re.escape(among(text, 'Pd'))},<\u2212\u060c\u3001\uff0c\uff1c]", text):
+        word, script = transliterate(component, language)
+        folded = replace(word, ("A[AE]+", "A"), ("OE+", "O"), ("U(E|XX)+", "U"), ("N(XX)+", "N"), ("DJ+", "D"))
+        if word and early:
+            names.append(replace(word, ("N(XX)+", "N"), ("U(XX)+", "UE")))
+        elif folded in table("titles") or (component.endswith(".") and component.rstrip(".") in table("dottedTitles")):
+            titles.append(folded)
+        elif word and folded not in table("placeholders"):
+            names.append(folded)
+            scripts |= script
+    require(len(scripts) <= 1, "SCRIPT_NOT_SUPPORTED")
+    return names, titles
+
+
+def normalize_identity(identity: Json, early: bool = False) -> str:
+    """Follows "Names", given surname, givenNames, dateOfBirth and optionally cyrillicLanguage."""
+    surname, given = identity.get("surname", ""), identity.get("givenNames", "")
+    language = identity.get("cyrillicLanguage") or None
+    require(language in (None, "be", "bg", "mk", "sr", "uk"), "IDENTITY_MALFORMED", "unknown Cyrillic language")
+    require(all(isinstance(text, str) and utf16_length(text) <= 200 for text in (surname, given)), "IDENTITY_MALFORMED")
+    if not early and (fields := parse_mrz(surname) or parse_mrz(given)):
+        require(surname == given or not surname.strip(BLANK) or not given.strip(BLANK), "MRZ_MALFORMED")
+        surname, given = fields
+    names, titles = name_words(surname, language, early, other_surnames=bool(given.strip(BLANK)))
+    more_names, more_titles = name_words(given, language, early, other_surnames=False)
+    with failing_as("IDENTITY_DATE_INVALID"):
+        date = re.sub("-[Xx]{2}", "-01", identity["dateOfBirth"])
+        check(re.fullmatch("[0-9]{4}-[0-9]{2}-[0-9]{2}", date) and datetime.date.fromisoformat(date).year >= 1850)
+    words = sorted(names + more_names or titles + more_titles)
+    result = f"v{1 if early else 2}|{' '.join(words)}|{date}"
+    require(words and (early or len(result) <= 900), "IDENTITY_MALFORMED")
+    return result
+
+
+# ---- "The file": each layer is an iterator of chunks, so no file is ever held whole ----
+
+CHUNK, MAX_LINE = 65536, 64 * 2**20
+AGE, ARMOR, PLAIN = b"age-encryption.org/v1\n", b"-----BEGIN AGE ENCRYPTED FILE-----", b'{"wardkeep":"share-file"'
+UTF16_MARKS = (codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)
+
+
+class ChunkStream(io.RawIOBase):
+    """Lets io.BufferedReader read from an iterator."""
+
+    def __init__(self, chunks: Iterable[bytes]) -> None:
+        self.chunks, self.rest = filter(None, chunks), b""
+
+    def readable(self) -> bool:
+        return True
+
+    def readinto(self, buffer: Any) -> int:
+        data = self.rest or next(self.chunks, b"")
+        data, self.rest = data[:len(buffer)], data[len(buffer):]
+        buffer[:len(data)] = data
+        return len(data)
+
+
+def remove_armor(chunks: Iterable[bytes]) -> Iterator[bytes]:
+    """Decodes base64 up to the dashes of the END line. age itself detects a missing end."""
+    pending = b""
+    for chunk in chunks:
+        text, end, _ = chunk.partition(b"-")
+        pending += b"".join(text.split())
+        whole = len(pending) // 4 * 4
+        yield base64.b64decode(pending[:whole], validate=True)
+        pending = pending[whole:]
+        if end:
+            return
+
+
+def passphrase_forms(entered: Sequence[str]) -> list[str]:
+    """The forms that "Encryption" lists, without repeats."""
+    normal = [normalize_passphrase(text) for text in entered]
+    ended = [text + end for end in ("\n", "\r\n") for text in normal]
+    return list(dict.fromkeys([*normal, *entered, *ended, *(re.split("\r?\n", text)[0] for text in entered)]))
+
+
+def unwrap_file_key(salt: bytes, work: int, wrapped: bytes, passphrases: Iterable[str]) -> bytes:
+    code = "PASSPHRASE_MISSING"
+    for passphrase in passphrases:
+        with failing_as("SCRYPT_UNAVAILABLE"):
+            key = hashlib.scrypt(passphrase.encode(errors="replace"), salt=b"age-encryption.org/v1/scrypt" + salt,
+                                 n=2**work, r=8, p=1, maxmem=2**31 - 1, dklen=32)
+        with contextlib.suppress(ValueError):
+            return decrypt(key, bytes(12), wrapped)
+        code = "PASSPHRASE_WRONG"
+    raise OpenError(code)
+
+
+def decrypt_age(chunks: Iterable[bytes], passphrases: Iterable[str]) -> Iterator[bytes]:
+    """age v1 (c2sp.org/age) with one scrypt (RFC 7914) recipient."""
+    stream = io.BufferedReader(ChunkStream(chunks))
+    header, nonce = b"".join(stream.readline(200) for _ in range(4)), stream.read(16)
+    require(len(nonce) == 16, "SHARE_FILE_TRUNCATED")
+    match = re.fullmatch(r"(.+\n-> scrypt (\S{22}) ([1-9]|1[0-9]|20)\n(\S{43})\n---) (\S{43})\n", header.decode())
+    if not match:
+        raise OpenError("SHARE_FILE_ALTERED")
+    signed, salt, work, wrapped, mac = match.groups()
+    file_key = unwrap_file_key(unbase64(salt), int(work), unbase64(wrapped), passphrases)
+    check(hmac.digest(hkdf(file_key, b"", "header", "sha256"), signed.encode(), "sha256") == unbase64(mac))
+    key, number, last = hkdf(file_key, nonce, "payload", "sha256"), 0, False
+    while not last:
+        sealed, last = stream.read(CHUNK + 16), not stream.peek(1)
+        with failing_as("SHARE_FILE_TRUNCATED" if last else "SHARE_FILE_ALTERED"):
+            yield decrypt(key, number.to_bytes(11, "big") + bytes([last]), sealed)
+        number += 1
+
+
+def read_chunks(path: str) -> Iterator[bytes]:
+    with open(path, "rb") as file:
+        while chunk := file.read(CHUNK):
+            yield chunk
+            if file.seekable() and file.tell() % (256 * CHUNK) == 0:
+                say(f"Reading: {file.tell() >> 20} MiB", end="\r")
+
+
+def read_content(path: str, passphrases: Iterable[str]) -> Iterator[bytes]:
+    chunks = read_chunks(path)
+    start = next(chunks, b"")
+    if start.startswith(UTF16_MARKS):
+        chunks = map(str.encode, codecs.iterdecode(itertools.chain([start], chunks), "utf-16", "replace"))
+        start = next(chunks, b"")
+    start = start.removeprefix(codecs.BOM_UTF8).lstrip(b" \t\r\n")
+    while len(start) < len(ARMOR) and (more := next(chunks, b"")):
+        start = (start + more).lstrip(b" \t\r\n")
+    require(start.startswith((AGE, ARMOR, PLAIN)), "SHARE_FILE_UNKNOWN")
+    chunks = itertools.chain([start.removeprefix(ARMOR)], chunks)
+    if start.startswith(ARMOR):
+        chunks = remove_armor(chunks)
+    return chunks if start.startswith(PLAIN) else decrypt_age(chunks, passphrases)
+
+
+def read_lines(chunks: Iterable[bytes]) -> Iterator[Any]:
+    """Follows "Lines": yields every value but the last, against which it verifies the others."""
+    stream, digest, rows = io.BufferedReader(ChunkStream(chunks), CHUNK), hashlib.sha256(), 0
+    require(stream.peek(len(PLAIN)).startswith(PLAIN), "SHARE_FILE_UNKNOWN")
+    while line := stream.readline(MAX_LINE + 3):
+        check(len(line) <= MAX_LINE + 2)  # The limit, and CR LF.
+        with failing_as("SHARE_FILE_ALTERED" if line.endswith(b"\n") else "SHARE_FILE_TRUNCATED"):
+            if not (line := line.rstrip(b" \r\n")):
+                continue
+            value = json.loads(line)
+        if isinstance(value, dict) and value.keys() >= {"rows", "digest"}:
+            check(value["rows"] == rows and unbase64(value["digest"]) == digest.digest())
+            check(all(rest.isspace() for rest in iter(lambda: stream.read(CHUNK), b"")))
+            return
+        digest.update(line + b"\n")
+        rows += isinstance(value, list)
+        yield value
+    raise OpenError("SHARE_FILE_TRUNCATED")
+
+
+def read_rows(lines: Iterable[Any]) -> Iterator[tuple[str, Json]]:
+    heading: Json = {}
+    for line in lines:
+        if isinstance(line, dict):
+            heading = line
+        else:
+            check(isinstance(line, list) and len(line) == len(heading["columns"]))
+            yield heading["table"], {column: line[i] for i, column in enumerate(heading["columns"])}
+
+
+@dataclass(repr=False)
+class ShareFile:
+    """What one guardian's file holds about one owner. The dictionaries' keys are manifest ids."""
+
+    name: str
+    early: bool
+    federation: str
+    epoch: int
+    index: int
+    threshold: int
+    storage_key: bytes = b""
+    manifests: dict[str, str] = field(default_factory=dict)
+    epoch_parts: dict[str, str] = field(default_factory=dict)
+    sealed_parts: dict[str, dict[str, str]] = field(default_factory=dict)
+    payloads: dict[str, str] = field(default_factory=dict)
+
+
+def read_share_file(path: str, passphrases: Iterable[str], identity: Json) -> ShareFile:
+    """Follows "Rows" and "The early format"."""
+    lines = read_lines(read_content(path, passphrases))
+    header = next(lines)
+    require(header["format"] in (1, 1001), "SHARE_FILE_NEWER")
+    require(place := header["place"], "SHARE_UNFIT")
+    numbers = [place[name] for name in ("epoch", "index", "recoverThreshold")]
+    check(all(isinstance(number, int) and number > 0 for number in numbers))
+    file = ShareFile(path, header["format"] == 1001, place["federationId"], *numbers)
+    say(f"{path}: guardian {file.index} of {place['federation']}, epoch {file.epoch}; {file.threshold} files needed")
+    root_key, federation_id = unbase64(next(lines, {})["rootKey"]), unbase64(file.federation)
+    check(len(root_key) == len(federation_id) == 32)
+    lookup_id = argon2id(normalize_identity(identity, file.early).encode(), federation_id, 65536, 3, 4, 32)
+    tag = hmac.digest(hkdf(root_key, b"", "wardkeep/1/root/lookup"), lookup_id, "sha256")
+    key_row: Json = {}
+    for name, row in read_rows(lines):
+        version, current = row.get("manifest_id", ""), file.early or row.get("epoch") == file.epoch
+        if name == "node_keys" and (file.early or (current and row["kind"] == "storage")):
+            key_row = row
+        elif name == "backups" and unbase64(row["lookup_tag"] or "") == tag:
+            file.manifests[version] = row["manifest"]
+            if file.early:
+                file.epoch_parts[version] = row["epoch_part"]
+        elif version not in file.manifests:
+            continue
+        elif name == "epoch_parts" and current:
+            file.epoch_parts[version] = row["text"]
+        elif name == "backup_parts" and current:
+            file.sealed_parts.setdefault(version, {})[row["path"]] = row["sealed"]
+        elif name == "payloads":
+            file.payloads[version] = sys.intern(row["content"] or "")  # Equal copies share their memory.
+    with failing_as("SHARE_UNFIT"):
+        context = "wardkeep/1/node-key/storage/" + ("1" if file.early else f"{file.epoch}/{key_row['generation']}")
+        wrapping_key = hkdf(root_key, b"", "wardkeep/1/root/node-keys")
+        file.storage_key = open_box(wrapping_key, unbase64(key_row["wrapped"]), context.encode())
+    return file
+
+
+def read_share_files(paths: list[str], passphrases: Callable[[str], Iterable[str]], identity: Json) -> list[ShareFile]:
+    """Leaves out unusable files, as long as enough remain."""
+    files, errors = [], []
+    for path in paths:
+        try:
+            with failing_as("SHARE_FILE_ALTERED"):
+                files.append(read_share_file(path, passphrases(path), identity))
+        except OpenError as error:
+            if not error.code.startswith(("SHARE_", "PASSPHRASE_", "SCRYPT_")):
+                raise
+            errors.append(OpenError(error.code, path))
+            say(f"Left out: {errors[-1]}")
+    require(len({(file.federation, file.early) for file in files}) <= 1, "SHARES_OF_FEDERATIONS")
+    require(len({file.epoch for file in files}) <= 1, "SHARES_OF_EPOCHS")
+    require(len({file.index for file in files}) == len(files), "SHARES_ALIKE")
+    needed = min((file.threshold for file in files), default=1)
+    if len(files) < needed:
+        raise errors[0] if errors else OpenError("SHARES_TOO_FEW", f"{len(files)} of {needed}")
+    return files
+
+
+# ---- "Versions", "Shares", "Keys" and "The bundle" ----
+
+PEDERSEN = hash_to_point(b"", b"wardkeep/2/pedersen-generator")
+KDF_LIMITS = {"memoryKib": (65536, 1048576), "passes": (3, 16), "parallelism": (4, 16)}
+Share = tuple[int, int, int, bytes]  # k, s, b and the shard.
+
+
+def find_manifest(files: list[ShareFile], version: str) -> Json | None:
+    """Returns the body of the first copy that verifies."""
+    for file in files:
+        with contextlib.suppress(*MALFORMED):
+            manifest = json.loads(file.manifests[version])
+            body, header = manifest["body"], manifest["body"]["header"]
+            signed = b"wardkeep/1/manifest\n" + canonical(body)
+            check(has_digest(signed, version) and body["federationId"] == file.federation)
+            check(any(is_signed(unbase64(entry["key"]), signed, unbase64(entry["signature"]))
+                      for entry in manifest["signatures"] if entry["key"] == header["ownerKey"]))
+            check(list(map(type, (header["backupId"], header["backupVersion"], body["issuedAt"]))) == [str, int, int])
+            return body
+    return None
+
+
+def commit(value: int, blinding: int = 0) -> bytes:
+    return encode_point(add(multiply(value, BASE), multiply(blinding, PEDERSEN)))
+
+
+def evaluate(commitments: list[str], index: int) -> bytes:
+    """The committed polynomial at `index`, by Horner's rule."""
+    total = NEUTRAL
+    for commitment in reversed(commitments):
+        total = add(multiply(index, total), decode_point(unbase64(commitment)))
+    return encode_point(total)
+
+
+def verify_share(file: ShareFile, version: str, header: Json, path: str) -> tuple[bytes, Share]:
+    """Returns the file's commitments, in a comparable form, and its share."""
+    blinded = header["suite"] == "wardkeep-2"
+    context = f"wardkeep/1/at-rest/{file.epoch}/backup_parts/sealed/{version}/{path}{'/blinded' if blinded else ''}"
+    data = open_box(file.storage_key, unbase64(file.sealed_parts[version][path]), context.encode())
+    k, s, b, shard = little(data[:32]), little(data[32:64]), little(data[64:-73]), data[-73:]
+    check(len(data) == (96 if blinded else 64) + 73 and max(k, s, b) < ORDER)
+    record = json.loads(file.epoch_parts[version])
+    part = record.get("part") or record["body"]
+    check(part["manifestId"] == version)
+    public = part["paths"][path]
+    for name, expected in (("oprf", commit(k)), ("release", commit(s, b))):
+        commitments = public[name + "Commitments"]
+        check(len(commitments) == file.threshold and commitments[0] == header["paths"][path][name + "Key"])
+        check(evaluate(commitments, file.index) == expected)
+    check(any(entry["index"] == file.index and has_digest(shard, entry["digest"]) for entry in public["shardDigests"]))
+    return canonical(public), (k, s, b, shard)
+
+
+def combine_shares(files: list[ShareFile], version: str, body: Json, path: str) -> tuple[int, int, bytes]:
+    """Returns the OPRF key k, the release secret s and the encrypted key E."""
+    holders = [file for file in files if version in file.sealed_parts]
+    require(any(len(holders) >= file.threshold for file in holders), "BACKUP_INCOMPLETE")
+    groups: dict[bytes, dict[int, Share]] = {}
+    chosen, unfit = {}, []
+    for file in holders:
+        try:
+            commitments, share = verify_share(file, version, body["header"], path)
+        except MALFORMED:
+            unfit.append(file.name)
+            say(f"Left out: {OpenError('SHARE_UNFIT', file.name)}")
+            continue
+        groups.setdefault(commitments, {})[file.index] = share
+        if len(groups[commitments]) == file.threshold:
+            chosen = dict(groups[commitments])
+    require(chosen, "SHARE_UNFIT", ", ".join(unfit) or "the files' commitments differ")
+    k = combine_scalars({index: share[0] for index, share in chosen.items()})
+    s = combine_scalars({index: share[1] for index, share in chosen.items()})
+    b = combine_scalars({index: share[2] for index, share in chosen.items()})
+    encrypted_key = combine_bytes({shard[-1]: shard[:-1] for *_, shard in chosen.values()})
+    lock = body["header"]["paths"][path]
+    check(commit(k) == unbase64(lock["oprfKey"]) and commit(s, b) == unbase64(lock["releaseKey"]))
+    check(has_digest(encrypted_key, body["encryptedKeyDigests"][path]))
+    return k, s, encrypted_key
+
+
+def unlock(lock: Json, path: str, oprf_key: int, ask_words: Callable[[], str]) -> bytes:
+    """Returns seed || rwd for the words that yield the path's claim key."""
+    kdf, salt, early = lock["kdf"], unbase64(lock["salt"]), lock["normalization"] == "memorable-1"
+    require(lock["unlock"] in ("memorable", "phrase", "quorum") and (early or lock["normalization"] == "memorable-2")
+            and kdf["name"] == "argon2id" and all(type(kdf[name]) is int and low <= kdf[name] <= high
+                                                  for name, (low, high) in KDF_LIMITS.items()), "BACKUP_UNSUPPORTED")
+    entered = "wardkeep/1/quorum" if lock["unlock"] == "quorum" else ask_words()
+    require(entered, "MEMORABLE_MISSING")
+    bare = bare_words(entered) if lock["unlock"] == "phrase" and not early else None
+    for words in filter(None, (bare, entered)):
+        stretched = argon2id(normalize_memorable(words, early).encode(), salt, *(kdf[name] for name in KDF_LIMITS), 64)
+        material = stretched[:32] + oprf(oprf_key, stretched[32:])
+        if is_key_pair(hkdf(material, salt, f"wardkeep/1/claim-key/{path}"), unbase64(lock["claimKey"])):
+            return material
+    raise OpenError("WRONG_MEMORABLE")
+
+
+def get_payload(files: list[ShareFile], version: str, expected: Json) -> bytes:
+    for file in files:
+        with contextlib.suppress(*MALFORMED):
+            payload = unbase64(file.payloads[version])
+            if len(payload) == expected["length"] and has_digest(payload, expected["digest"]):
+                return payload
+    raise OpenError("BACKUP_DAMAGED", "no file has its ciphertext intact")
+
+
+def parse_bundle(padded: bytes) -> Json:
+    marked = padded.rstrip(b"\0")
+    exponent = len(marked).bit_length() - 1
+    padding = -len(marked) % 2**(exponent - exponent.bit_length())  # The Padme scheme.
+    check(marked.endswith(b"\x80") and len(padded) == len(marked) + padding)
+    bundle = json.loads(marked[:-1])
+    check(bundle["version"] == 1 and 1 <= len(bundle["secrets"]) <= 64)
+    secrets: list[Json] = [{"label": str(entry["label"]), "kind": str(entry["kind"]), "bytes": unbase64(entry["bytes"])}
+                           for entry in bundle["secrets"]]
+    named = len(secrets) > 1 and secrets[-1]["kind"] == "wardkeep-label"
+    return {"name": secrets.pop()["bytes"].decode(errors="replace") if named else None, "secrets": secrets}
+
+
+def open_version(files: list[ShareFile], version: str, body: Json, heirs: bool, ask_words: Callable[[], str]) -> Json:
+    header, federation = body["header"], {"federationId": body["federationId"]}
+    require(header["suite"] in ("wardkeep-1", "wardkeep-2"), "BACKUP_UNSUPPORTED")
+    preferred, other = ("inheritance", "recovery") if heirs else ("recovery", "inheritance")
+    path = preferred if header["paths"].get(preferred) else other
+    k, s, encrypted_key = combine_shares(files, version, body, path)
+    material, salt = unlock(header["paths"][path], path, k, ask_words), unbase64(header["paths"][path]["salt"])
+    core = {name: body[name] for name in ("header", "encryptedKeyDigests", "payload")}
+    mac = hmac.digest(hkdf(material, salt, f"wardkeep/1/manifest-key/{path}"),
+                      b"wardkeep/1/manifest-mac\n" + canonical(federation | {"core": core}), "sha256")
+    check(mac == unbase64(body["macs"][path]))
+    header_hash = hashlib.sha256(b"wardkeep/1/header\n" + canonical(federation | {"header": header})).digest()
+    kek = hkdf(material + s.to_bytes(32, "little"), salt, f"wardkeep/1/kek/{path}")
+    dek = open_box(kek, encrypted_key, f"wardkeep/1/E/{path}".encode() + header_hash)
+    padded = open_box(dek, get_payload(files, version, body["payload"]), b"wardkeep/1/C" + header_hash)
+    return {"path": path, "unlock": header["paths"][path]["unlock"], **parse_bundle(padded)}
+
+
+def recover(files: list[ShareFile], heirs: bool, ask_words: Callable[[], str]) -> tuple[list[Json], list[Json]]:
+    """Follows "Versions". Returns the versions that opened, and those that did not. Raises if none opened."""
+    bodies = {version: find_manifest(files, version) for version in {v for file in files for v in file.sealed_parts}}
+    require(bodies, "BACKUP_NOT_FOUND")
+    failed: list[Json] = [{"manifestId": v, "code": "BACKUP_DAMAGED"} for v, body in bodies.items() if not body]
+    ordered = sorted((body["header"]["backupVersion"], body["issuedAt"], v, body) for v, body in bodies.items() if body)
+    opened: list[Json] = []
+    for number, issued_at, version, body in reversed(ordered):
+        backup = body["header"]["backupId"]
+        about = {"manifestId": version, "backupId": backup, "backupVersion": number, "issuedAt": issued_at}
+        newer = [[secret["bytes"] for secret in other["secrets"]] for other in opened if other["backupId"] == backup]
+        if newer and not files[0].early:
+            continue
+        try:
+            with failing_as("BACKUP_DAMAGED"):
+                result = open_version(files, version, body, heirs, ask_words)
+            if [secret["bytes"] for secret in result["secrets"]] not in newer:
+                opened.append(about | result)
+        except OpenError as error:
+            failed.append(about | {"code": error.code})
+    for failure in failed:
+        say(f"Not opened: {OpenError(failure['code'], describe(failure))}")
+    if not opened:  # Of several reasons, give the one that is easiest to put right.
+        codes = [failure["code"] for failure in failed]
+        raise OpenError(max(codes, key=lambda code: ("MEMORABLE" in code, code != "BACKUP_INCOMPLETE")))
+    return sorted(opened, key=lambda result: -result["issuedAt"]), failed
+
+
+def describe(version: Json) -> str:
+    with contextlib.suppress(*MALFORMED):
+        day = datetime.date(1970, 1, 1) + datetime.timedelta(milliseconds=version["issuedAt"])
+        return f"backup {version['backupId'][:8]}, version {version['backupVersion']} of {day}"
+    return f"manifest {version['manifestId']}"
+
+
+# ---- The command line ----
+
+def read_text(path: str, option: str) -> str:
+    """Errors name the option and not the path, in case a secret was typed in its place."""
+    try:
+        data = Path(path).read_bytes()
+    except OSError as error:
+        raise OpenError("FILE_ERROR", f"{option}: {error.strerror}") from None
+    with failing_as("TEXT_MALFORMED", option):
+        return data.decode("utf-16" if data.startswith(UTF16_MARKS) else "utf-8-sig")
+
+
+def ask(question: str) -> str:
+    say(question, end=": ")
+    return input().strip()
+
+
+def ask_secret(question: str) -> str:
+    return getpass.getpass(f"{question} (hidden; Enter to skip): ") if sys.stdin.isatty() else ""
+
+
+def get_identity(path: str | None) -> Json:
+    if path:
+        with failing_as("IDENTITY_MISSING", "the file is not a JSON object"):
+            return {**json.loads(read_text(path, "--identity-file"))}
+    require(sys.stdin.isatty(), "IDENTITY_MISSING")
+    identity = {"surname": ask("Owner's surname"), "givenNames": ask("All given names"),
+                "dateOfBirth": ask("Date of birth (YYYY-MM-DD)")}
+    if re.search("[\u0400-\u04ff]", identity["surname"] + identity["givenNames"]):
+        identity["cyrillicLanguage"] = ask("Language, if the owner chose one (be, bg, mk, sr, uk; else Enter)")
+    return identity
+
+
+def offer_passphrases(known: list[str], path: str) -> Iterator[str]:
+    yield from passphrase_forms(known)
+    while entered := ask_secret(f"Passphrase of {path!r}"):
+        yield from passphrase_forms([entered])
+        say(ADVICE["PASSPHRASE_WRONG"])
+
+
+def recover_with_prompts(files: list[ShareFile], heirs: bool) -> tuple[list[Json], list[Json]]:
+    """Asks for words only if a backup needs them, and again while they are wrong."""
+    question = "The heirs' phrase" if heirs else "The owner's memorable information"
+    while True:
+        try:
+            return recover(files, heirs, functools.cache(lambda: ask_secret(question)))
+        except OpenError as error:
+            if "MEMORABLE" not in error.code or error.code == "MEMORABLE_MISSING":
+                raise
+
+
+def write_secrets(backups: list[Json], folder: Path) -> None:
+    """Moves each secret's bytes to a file. The numbers keep names distinct, and clear of devices such as NUL."""
+    for number, backup in enumerate(backups, 1):
+        say(f"Opened {describe(backup)}" + (f": {backup['name']}" if backup["name"] else ""))
+        if backup["unlock"] == "quorum":
+            say("  It needed no words, so anyone could have made it in the owner's name. Treat instructions with care.")
+        for position, secret in enumerate(backup["secrets"], 1):
+            name = re.sub(r"[^\w.-]+", "_", secret["label"]).encode()[-120:].decode(errors="ignore").strip(".")
+            if secret["kind"] in ("bip39", "seed", "bip39-passphrase", "wallet-app", "note"):
+                name = name.removesuffix(".txt") + ".txt"
+            elif secret["kind"] == "vault-share":
+                name = name.removesuffix(".vult") + ".vult"
+            secret["file"] = str(folder / f"{number}-{position}-{name}")
+            with open(secret["file"], "xb", opener=lambda path, flags: os.open(path, flags, 0o600)) as file:
+                file.write(secret.pop("bytes"))
+            say(f"  {secret['file']} ({secret['kind']})")
+
+
+def parse_arguments(arguments: Sequence[str] | None) -> argparse.Namespace:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter,
+                                     allow_abbrev=False)
+    option = parser.add_argument
+    option("files", nargs="+", metavar="SHARE_FILE", help="one .wkshare file from each guardian")
+    option("--heirs", action="store_true", help="open with the heirs' phrase instead of the owner's words")
+    option("--out", type=Path, default="recovered", metavar="FOLDER", help="a new or empty folder (default: recovered)")
+    option("--identity-file", metavar="FILE", help="JSON: surname, givenNames, dateOfBirth, optional cyrillicLanguage")
+    option("--memorable-file", metavar="FILE", help="holds the memorable information or the heirs' phrase")
+    option("--passphrase-file", action="append", default=[], metavar="FILE", help="holds one passphrase; repeatable")
+    option("--json", action="store_true", help="list the results, without the secrets, on standard output")
+    parser.epilog = "WARDKEEP_LIBARGON2 in the environment gives the path of libargon2, or `none` to do without it."
+    options, unknown = parser.parse_known_intermixed_args(arguments)
+    if unknown:  # argparse would repeat them, and they might be secrets.
+        parser.error("unknown option. Passphrases and words are never arguments: see --help.")
+    return options
+
+
+def run(options: argparse.Namespace) -> None:
+    for number, path in enumerate(options.files, 1):
+        require(os.access(path, os.R_OK), "FILE_ERROR", f"share file {number} is missing or unreadable")
+    known = [read_text(path, "--passphrase-file") for path in options.passphrase_file]
+    words = options.memorable_file and read_text(options.memorable_file, "--memorable-file")
+    options.out.mkdir(mode=0o700, parents=True, exist_ok=True)  # Fail before the slow work.
+    require(not any(options.out.iterdir()), "OUTPUT_EXISTS", str(options.out))
+    identity = get_identity(options.identity_file)
+    files = read_share_files(options.files, functools.partial(offer_passphrases, known), identity)
+    if options.memorable_file:
+        opened, failed = recover(files, options.heirs, lambda: words)
+    else:
+        opened, failed = recover_with_prompts(files, options.heirs)
+    write_secrets(opened, options.out)
+    if failed:
+        say("Some versions did not open (see above), so these secrets may be incomplete or out of date.")
+    if options.json:
+        print(json.dumps({"backups": opened, "unopened": failed}, indent=2))
+
+
+def main(arguments: Sequence[str] | None = None) -> int:
+    try:
+        run(parse_arguments(arguments))
+        return 0
+    except OpenError as error:
+        failure = error
+    except OSError as error:
+        failure = OpenError("FILE_ERROR", f"{error.filename or 'input or output'}: {error.strerror}")
+    except MemoryError:
+        failure = OpenError("OUT_OF_MEMORY")
+    except (KeyboardInterrupt, EOFError):
+        failure = OpenError("INTERRUPTED")
+    except Exception as error:
+        failure = OpenError("INTERNAL_ERROR", type(error).__name__)
+    say(str(failure))
+    return 1
+
+
+# ---- "Tables" ----
+
+TABLES = r"""
+$ignorable
+00AD 034F 061C 115F-1160 17B4-17B5 180B-180F 200B-200F 202A-202E 2060-206F 3164 FE00-FE0F FEFF FFA0 FFF0-FFF8
+1BCA0-1BCA3 1D173-1D17A E0000-E0FFF
+
+$marks
+0027=0060,00B4,02B9,02BB,02BC,02BD,02C8,02CA,02CB,05F3,2018,2019,201A,201B,2032,2035,2039,203A,A78C
+0022=00AB,00BB,02BA,02DD,02EE,05F4,201C,201D,201E,201F,2033,2036,2E42,301D,301E,301F
+002D=058A,05BE,1400,1806,2010,2011,2012,2013,2014,2015,2043,207B,208B,2212,2E17,2E1A,2E3A,2E3B,2E40,2E5D,30A0,FE31,FE32
+002D=FE58,FE63,FF0D,10D6E,10EAD
+007E=301C 002E=0589,06D4,0964,3002,FF61 0069=0131 002C=060C 003B=061B 003F=061F 002F=2044,2215 0219=015F 021B=0163
+03B1=03AC 03B5=03AD 03B7=03AE 03B9=03AF 03BF=03CC 03C5=03CD 03C9=03CE 06CC=0649,064A 06A9=0643
+
+$zeros
+0660 06F0 07C0 0966 09E6 0A66 0AE6 0B66 0BE6 0C66 0CE6 0D66 0DE6 0E50 0ED0 0F20 1040 1090 17E0 1810 1946 19D0 1A80 1A90
+1B50 1BB0 1C40 1C50 A620 A8D0 A900 A9D0 A9F0 AA50 ABF0 104A0 10D30 10D40 11066 110F0 11136 111D0 112F0 11450 114D0 11650
+116C0 116D0 116DA 11730 118E0 11950 11BF0 11C50 11D50 11DA0 11DE0 11F50 16130 16A60 16AC0 16B50 16D70 1E140 1E2F0 1E4F0
+1E5F1 1E950
+
+$otherName
+NÉE? GEB\.? GEBORENE?R? ÉPOUSE EPOUSE ÉPSE\.? EPSE\.? ÉP\.? EP\. E/V ECHTGENO(?:TE|OT)_VAN VEUVE VVE\.? VERH\. VERW\.
+GESCH\. ROZENÁ ROZ\. Z_DOMU Z_D\. FOSTĂ CONIUGATA ROĐ\. ROĐENA FÖDD FØDT FØDD FORMERLY A/K/A
+
+$otherSurname
+NEE BORN EP USAGE E\.\s?V\. O\.\s?S\. A\.\s?K\.\s?A\.?
+
+$placeholders
+FNU LNU NFN NLN XXX
+
+$titles
+DR DRA DDR DRS PROF DIPL ING MAG MGR MUDR MVDR MDDR JUDR PADDR PHDR RNDR RSDR THDR CSC DRSC PHD MSC BSC MBA LLM HC SIR
+MR MRS MS SRA SRTA ESQ JR JNR SR SNR II III IV VII VIII
+
+$dottedTitles
+ARCH BC DENT HABIL HON IR IUR JUR KFM MED MULT NAT OEC PHIL POL RER REV TECHN THEOL UNIV VET
+
+$latin
+00C0=A 00C1=A 00C2=A 00C3=A 0100=A 0102=A 0104=A 00C5=AA 00C4=AE 00C6=AE 00C7=C 0106=C 0108=C 010A=C 010C=C 00D0=D
+010E=D 0110=D 00C8=E 00C9=E 00CA=E 00CB=E 0112=E 0114=E 0116=E 0118=E 011A=E 011C=G 011E=G 0120=G 0122=G 0124=H 0126=H
+00CC=I 00CD=I 00CE=I 00CF=I 0128=I 012A=I 012C=I 012E=I 0130=I 0131=I 0132=IJ 0134=J 0136=K 0139=L 013B=L 013D=L 013F=L
+0141=L 00D1=N 0143=N 0145=N 0147=N 014A=N 00D2=O 00D3=O 00D4=O 00D5=O 014C=O 014E=O 0150=O 00D6=OE 00D8=OE 0152=OE
+0154=R 0156=R 0158=R 015A=S 015C=S 015E=S 0160=S 1E9E=SS 0162=T 0164=T 0166=T 00DE=TH 00D9=U 00DA=U 00DB=U 0168=U 016A=U
+016C=U 016E=U 0170=U 0172=U 00DC=UE 0174=W 00DD=Y 0176=Y 0178=Y 0179=Z 017B=Z 017D=Z 0138=Q
+
+$cyrillic
+0401=E 0402=D 0403=G 0404=IE 0405=DZ 0406=I 0407=I 0408=J 0409=LJ 040A=NJ 040B=C 040C=K 040E=U 040F=DZ 0410=A 0411=B
+0412=V 0413=G 0414=D 0415=E 0416=ZH 0417=Z 0418=I 0419=I 041A=K 041B=L 041C=M 041D=N 041E=O 041F=P 0420=R 0421=S 0422=T
+0423=U 0424=F 0425=KH 0426=TS 0427=CH 0428=SH 0429=SHCH 042A=IE 042B=Y 042C= 042D=E 042E=IU 042F=IA 046A=U 0474=Y 0490=G
+0492=G 04BA=C
+
+$cyrillic-be
+0401=IO 0413=H
+
+$cyrillic-bg
+0429=SHT
+
+$cyrillic-mk
+0403=GJ 040C=KJ 040F=DJ 0425=H 0426=C 0492=GJ
+
+$cyrillic-sr
+0416=Z 0425=H 0426=C 0427=C 0428=S
+
+$cyrillic-uk
+0413=H 0418=Y
+
+$ukrainianInitials
+0404=YE 0407=YI 0419=Y 042E=YU 042F=YA
+
+$arabic
+0621=XE 0622=XAA 0623=XAE 0624=U 0625=I 0626=XI 0627=A 0628=B 062A=T 062B=XTH 062C=J 062D=XH 062E=XKH 062F=D 0630=XDH
+0631=R 0632=Z 0633=S 0634=XSH 0635=XSS 0636=XDZ 0637=XTT 0638=XZZ 0639=E 063A=G 0641=F 0642=Q 0643=K 0644=L 0645=M
+0646=N 0647=H 0648=W 0649=XAY 064A=Y 0671=XXA 0679=XXT 067C=XRT 067E=P 0681=XKE 0685=XXH 0686=XC 0688=XXD 0689=XDR
+0691=XXR 0693=XRR 0696=XRX 0698=XJ 069A=XXS 06A4=V 06A5=XF 06A9=XKK 06AB=XXK 06AD=XNG 06AF=XGG 06BA=XNN 06BC=XXN
+06BE=XDO 06C0=XYH 06C1=XXG 06C2=XGE 06C3=XTG 06CC=XYA 06CD=XXY 06D0=Y 06D2=XYB 06D3=XBE 0640= 064B= 064C= 064D= 064E=
+064F= 0650= 0652= 0670= 069C= 06A2= 06A7= 06A8=
+
+$states
+ABW AFG AGO AIA ALA ALB AND ARE ARG ARM ASM ATA ATF ATG AUS AUT AZE BDI BEL BEN BES BFA BGD BGR BHR BHS BIH BLM BLR BLZ
+BMU BOL BRA BRB BRN BTN BVT BWA CAF CAN CCK CHE CHL CHN CIV CMR COD COG COK COL COM CPV CRI CUB CUW CXR CYM CYP CZE DEU
+DJI DMA DNK DOM DZA ECU EGY ERI ESH ESP EST ETH FIN FJI FLK FRA FRO FSM GAB GBR GEO GGY GHA GIB GIN GLP GMB GNB GNQ GRC
+GRD GRL GTM GUF GUM GUY HKG HMD HND HRV HTI HUN IDN IMN IND IOT IRL IRN IRQ ISL ISR ITA JAM JEY JOR JPN KAZ KEN KGZ KHM
+KIR KNA KOR KWT LAO LBN LBR LBY LCA LIE LKA LSO LTU LUX LVA MAC MAF MAR MCO MDA MDG MDV MEX MHL MKD MLI MLT MMR MNE MNG
+MNP MOZ MRT MSR MTQ MUS MWI MYS MYT NAM NCL NER NFK NGA NIC NIU NLD NOR NPL NRU NZL OMN PAK PAN PCN PER PHL PLW PNG POL
+PRI PRK PRT PRY PSE PYF QAT REU ROU RUS RWA SAU SDN SEN SGP SGS SHN SJM SLB SLE SLV SMR SOM SPM SRB SSD STP SUR SVK SVN
+SWE SWZ SXM SYC SYR TCA TCD TGO THA TJK TKL TKM TLS TON TTO TUN TUR TUV TWN TZA UGA UKR UMI URY USA UZB VAT VCT VEN VGB
+VIR VNM VUT WLF WSM YEM ZAF ZMB ZWE D<< EUE GBD GBN GBO GBP GBS IAO RKS UNA UNK UNO UTO XBA XCC XCE XCO XCT XDC XEC XES
+XIM XKX XMP XOM XPO XXA XXB XXC XXX
+
+$removableMarks
+0300-036F 0483-0489 0610-061A 064B-065F 0670 06D6-06DC 06DF-06E4 06E7-06E8 06EA-06ED 0897-089F 08CA-08E1 08E3-08FF
+0951-0954 1AB0-1ADD 1AE0-1AEB 1CD0-1CD2 1CD4-1CE0 1CE2-1CE8 1CED 1CF4 1CF8-1CF9 1DC0-1DFF 20D0-20F0 2DE0-2DFF 302A-302D
+3099-309A A66F-A672 A674-A67D A69E-A69F FE00-FE0F FE20-FE2F 101FD 102E0 10EFA-10EFF 1133B 1CF00-1CF2D 1CF30-1CF46
+1D167-1D169 1D17B-1D182 1D185-1D18B 1D1AA-1D1AD 1E08F E0100-E01EF
+
+$arabicScript
+0600-0604 0606-060B 060D-061A 061C-061E 0620-063F 0641-064A 0656-066F 0671-06DC 06DE-06FF 0750-077F 0870-0891 0897-08E1
+08E3-08FF FB50-FD3D FD40-FDCF FDF0-FDFF FE70-FE74 FE76-FEFC 10E60-10E7E 10EC2-10EC7 10ED0-10ED8 10EFA-10EFF 1EE00-1EE03
+1EE05-1EE1F 1EE21-1EE22 1EE24 1EE27 1EE29-1EE32 1EE34-1EE37 1EE39 1EE3B 1EE42 1EE47 1EE49 1EE4B 1EE4D-1EE4F 1EE51-1EE52
+1EE54 1EE57 1EE59 1EE5B 1EE5D 1EE5F 1EE61-1EE62 1EE64 1EE67-1EE6A 1EE6C-1EE72 1EE74-1EE77 1EE79-1EE7C 1EE7E 1EE80-1EE89
+1EE8B-1EE9B 1EEA1-1EEA3 1EEA5-1EEA9 1EEAB-1EEBB 1EEF0-1EEF1
+
+$pictographic
+00A9 00AE 203C 2049 2122 2139 2194-2199 21A9-21AA 231A-231B 2328 23CF 23E9-23F3 23F8-23FA 24C2 25AA-25AB 25B6 25C0
+25FB-25FE 2600-2604 260E 2611 2614-2615 2618 261D 2620 2622-2623 2626 262A 262E-262F 2638-263A 2640 2642 2648-2653
+265F-2660 2663 2665-2666 2668 267B 267E-267F 2692-2697 2699 269B-269C 26A0-26A1 26A7 26AA-26AB 26B0-26B1 26BD-26BE
+26C4-26C5 26C8 26CE-26CF 26D1 26D3-26D4 26E9-26EA 26F0-26F5 26F7-26FA 26FD 2702 2705 2708-270D 270F 2712 2714 2716 271D
+2721 2728 2733-2734 2744 2747 274C 274E 2753-2755 2757 2763-2764 2795-2797 27A1 27B0 27BF 2934-2935 2B05-2B07 2B1B-2B1C
+2B50 2B55 3030 303D 3297 3299 1F004 1F02C-1F02F 1F094-1F09F 1F0AF-1F0B0 1F0C0 1F0CF-1F0D0 1F0F6-1F0FF 1F170-1F171
+1F17E-1F17F 1F18E 1F191-1F19A 1F1AE-1F1E5 1F201-1F20F 1F21A 1F22F 1F232-1F23A 1F23C-1F23F 1F249-1F25F 1F266-1F321
+1F324-1F393 1F396-1F397 1F399-1F39B 1F39E-1F3F0 1F3F3-1F3F5 1F3F7-1F3FA 1F400-1F4FD 1F4FF-1F53D 1F549-1F54E 1F550-1F567
+1F56F-1F570 1F573-1F57A 1F587 1F58A-1F58D 1F590 1F595-1F596 1F5A4-1F5A5 1F5A8 1F5B1-1F5B2 1F5BC 1F5C2-1F5C4 1F5D1-1F5D3
+1F5DC-1F5DE 1F5E1 1F5E3 1F5E8 1F5EF 1F5F3 1F5FA-1F64F 1F680-1F6C5 1F6CB-1F6D2 1F6D5-1F6E5 1F6E9 1F6EB-1F6F0 1F6F3-1F6FF
+1F7DA-1F7FF 1F80C-1F80F 1F848-1F84F 1F85A-1F85F 1F888-1F88F 1F8AE-1F8AF 1F8BC-1F8BF 1F8C2-1F8CF 1F8D9-1F8FF 1F90C-1F93A
+1F93C-1F945 1F947-1F9FF 1FA58-1FA5F 1FA6E-1FAFF 1FC00-1FFFD
+
+$bip39
+abandon ability able about above absent absorb abstract absurd abuse access accident account accuse achieve acid
+acoustic acquire across act action actor actress actual adapt add addict address adjust admit adult advance advice
+aerobic affair afford afraid again age agent agree ahead aim air airport aisle alarm album alcohol alert alien all alley
+allow almost alone alpha already also alter always amateur amazing among amount amused analyst anchor ancient anger
+angle angry animal ankle announce annual another answer antenna antique anxiety any apart apology appear apple approve
+april arch arctic area arena argue arm armed armor army around arrange arrest arrive arrow art artefact artist artwork
+ask aspect assault asset assist assume asthma athlete atom attack attend attitude attract auction audit august aunt
+author auto autumn average avocado avoid awake aware away awesome awful awkward axis baby bachelor bacon badge bag
+balance balcony ball bamboo banana banner bar barely bargain barrel base basic basket battle beach bean beauty because
+become beef before begin behave behind believe below belt bench benefit best betray better between beyond bicycle bid
+bike bind biology bird birth bitter black blade blame blanket blast bleak bless blind blood blossom blouse blue blur
+blush board boat body boil bomb bone bonus book boost border boring borrow boss bottom bounce box boy bracket brain
+brand brass brave bread breeze brick bridge brief bright bring brisk broccoli broken bronze broom brother brown brush
+bubble buddy budget buffalo build bulb bulk bullet bundle bunker burden burger burst bus business busy butter buyer buzz
+cabbage cabin cable cactus cage cake call calm camera camp can canal cancel candy cannon canoe canvas canyon capable
+capital captain car carbon card cargo carpet carry cart case cash casino castle casual cat catalog catch category cattle
+caught cause caution cave ceiling celery cement census century cereal certain chair chalk champion change chaos chapter
+charge chase chat cheap check cheese chef cherry chest chicken chief child chimney choice choose chronic chuckle chunk
+churn cigar cinnamon circle citizen city civil claim clap clarify claw clay clean clerk clever click client cliff climb
+clinic clip clock clog close cloth cloud clown club clump cluster clutch coach coast coconut code coffee coil coin
+collect color column combine come comfort comic common company concert conduct confirm congress connect consider control
+convince cook cool copper copy coral core corn correct cost cotton couch country couple course cousin cover coyote crack
+cradle craft cram crane crash crater crawl crazy cream credit creek crew cricket crime crisp critic crop cross crouch
+crowd crucial cruel cruise crumble crunch crush cry crystal cube culture cup cupboard curious current curtain curve
+cushion custom cute cycle dad damage damp dance danger daring dash daughter dawn day deal debate debris decade december
+decide decline decorate decrease deer defense define defy degree delay deliver demand demise denial dentist deny depart
+depend deposit depth deputy derive describe desert design desk despair destroy detail detect develop device devote
+diagram dial diamond diary dice diesel diet differ digital dignity dilemma dinner dinosaur direct dirt disagree discover
+disease dish dismiss disorder display distance divert divide divorce dizzy doctor document dog doll dolphin domain
+donate donkey donor door dose double dove draft dragon drama drastic draw dream dress drift drill drink drip drive drop
+drum dry duck dumb dune during dust dutch duty dwarf dynamic eager eagle early earn earth easily east easy echo ecology
+economy edge edit educate effort egg eight either elbow elder electric elegant element elephant elevator elite else
+embark embody embrace emerge emotion employ empower empty enable enact end endless endorse enemy energy enforce engage
+engine enhance enjoy enlist enough enrich enroll ensure enter entire entry envelope episode equal equip era erase erode
+erosion error erupt escape essay essence estate eternal ethics evidence evil evoke evolve exact example excess exchange
+excite exclude excuse execute exercise exhaust exhibit exile exist exit exotic expand expect expire explain expose
+express extend extra eye eyebrow fabric face faculty fade faint faith fall false fame family famous fan fancy fantasy
+farm fashion fat fatal father fatigue fault favorite feature february federal fee feed feel female fence festival fetch
+fever few fiber fiction field figure file film filter final find fine finger finish fire firm first fiscal fish fit
+fitness fix flag flame flash flat flavor flee flight flip float flock floor flower fluid flush fly foam focus fog foil
+fold follow food foot force forest forget fork fortune forum forward fossil foster found fox fragile frame frequent
+fresh friend fringe frog front frost frown frozen fruit fuel fun funny furnace fury future gadget gain galaxy gallery
+game gap garage garbage garden garlic garment gas gasp gate gather gauge gaze general genius genre gentle genuine
+gesture ghost giant gift giggle ginger giraffe girl give glad glance glare glass glide glimpse globe gloom glory glove
+glow glue goat goddess gold good goose gorilla gospel gossip govern gown grab grace grain grant grape grass gravity
+great green grid grief grit grocery group grow grunt guard guess guide guilt guitar gun gym habit hair half hammer
+hamster hand happy harbor hard harsh harvest hat have hawk hazard head health heart heavy hedgehog height hello helmet
+help hen hero hidden high hill hint hip hire history hobby hockey hold hole holiday hollow home honey hood hope horn
+horror horse hospital host hotel hour hover hub huge human humble humor hundred hungry hunt hurdle hurry hurt husband
+hybrid ice icon idea identify idle ignore ill illegal illness image imitate immense immune impact impose improve impulse
+inch include income increase index indicate indoor industry infant inflict inform inhale inherit initial inject injury
+inmate inner innocent input inquiry insane insect inside inspire install intact interest into invest invite involve iron
+island isolate issue item ivory jacket jaguar jar jazz jealous jeans jelly jewel job join joke journey joy judge juice
+jump jungle junior junk just kangaroo keen keep ketchup key kick kid kidney kind kingdom kiss kit kitchen kite kitten
+kiwi knee knife knock know lab label labor ladder lady lake lamp language laptop large later latin laugh laundry lava
+law lawn lawsuit layer lazy leader leaf learn leave lecture left leg legal legend leisure lemon lend length lens leopard
+lesson letter level liar liberty library license life lift light like limb limit link lion liquid list little live
+lizard load loan lobster local lock logic lonely long loop lottery loud lounge love loyal lucky luggage lumber lunar
+lunch luxury lyrics machine mad magic magnet maid mail main major make mammal man manage mandate mango mansion manual
+maple marble march margin marine market marriage mask mass master match material math matrix matter maximum maze meadow
+mean measure meat mechanic medal media melody melt member memory mention menu mercy merge merit merry mesh message metal
+method middle midnight milk million mimic mind minimum minor minute miracle mirror misery miss mistake mix mixed mixture
+mobile model modify mom moment monitor monkey monster month moon moral more morning mosquito mother motion motor
+mountain mouse move movie much muffin mule multiply muscle museum mushroom music must mutual myself mystery myth naive
+name napkin narrow nasty nation nature near neck need negative neglect neither nephew nerve nest net network neutral
+never news next nice night noble noise nominee noodle normal north nose notable note nothing notice novel now nuclear
+number nurse nut oak obey object oblige obscure observe obtain obvious occur ocean october odor off offer office often
+oil okay old olive olympic omit once one onion online only open opera opinion oppose option orange orbit orchard order
+ordinary organ orient original orphan ostrich other outdoor outer output outside oval oven over own owner oxygen oyster
+ozone pact paddle page pair palace palm panda panel panic panther paper parade parent park parrot party pass patch path
+patient patrol pattern pause pave payment peace peanut pear peasant pelican pen penalty pencil people pepper perfect
+permit person pet phone photo phrase physical piano picnic picture piece pig pigeon pill pilot pink pioneer pipe pistol
+pitch pizza place planet plastic plate play please pledge pluck plug plunge poem poet point polar pole police pond pony
+pool popular portion position possible post potato pottery poverty powder power practice praise predict prefer prepare
+present pretty prevent price pride primary print priority prison private prize problem process produce profit program
+project promote proof property prosper protect proud provide public pudding pull pulp pulse pumpkin punch pupil puppy
+purchase purity purpose purse push put puzzle pyramid quality quantum quarter question quick quit quiz quote rabbit
+raccoon race rack radar radio rail rain raise rally ramp ranch random range rapid rare rate rather raven raw razor ready
+real reason rebel rebuild recall receive recipe record recycle reduce reflect reform refuse region regret regular reject
+relax release relief rely remain remember remind remove render renew rent reopen repair repeat replace report require
+rescue resemble resist resource response result retire retreat return reunion reveal review reward rhythm rib ribbon
+rice rich ride ridge rifle right rigid ring riot ripple risk ritual rival river road roast robot robust rocket romance
+roof rookie room rose rotate rough round route royal rubber rude rug rule run runway rural sad saddle sadness safe sail
+salad salmon salon salt salute same sample sand satisfy satoshi sauce sausage save say scale scan scare scatter scene
+scheme school science scissors scorpion scout scrap screen script scrub sea search season seat second secret section
+security seed seek segment select sell seminar senior sense sentence series service session settle setup seven shadow
+shaft shallow share shed shell sheriff shield shift shine ship shiver shock shoe shoot shop short shoulder shove shrimp
+shrug shuffle shy sibling sick side siege sight sign silent silk silly silver similar simple since sing siren sister
+situate six size skate sketch ski skill skin skirt skull slab slam sleep slender slice slide slight slim slogan slot
+slow slush small smart smile smoke smooth snack snake snap sniff snow soap soccer social sock soda soft solar soldier
+solid solution solve someone song soon sorry sort soul sound soup source south space spare spatial spawn speak special
+speed spell spend sphere spice spider spike spin spirit split spoil sponsor spoon sport spot spray spread spring spy
+square squeeze squirrel stable stadium staff stage stairs stamp stand start state stay steak steel stem step stereo
+stick still sting stock stomach stone stool story stove strategy street strike strong struggle student stuff stumble
+style subject submit subway success such sudden suffer sugar suggest suit summer sun sunny sunset super supply supreme
+sure surface surge surprise surround survey suspect sustain swallow swamp swap swarm swear sweet swift swim swing switch
+sword symbol symptom syrup system table tackle tag tail talent talk tank tape target task taste tattoo taxi teach team
+tell ten tenant tennis tent term test text thank that theme then theory there they thing this thought three thrive throw
+thumb thunder ticket tide tiger tilt timber time tiny tip tired tissue title toast tobacco today toddler toe together
+toilet token tomato tomorrow tone tongue tonight tool tooth top topic topple torch tornado tortoise toss total tourist
+toward tower town toy track trade traffic tragic train transfer trap trash travel tray treat tree trend trial tribe
+trick trigger trim trip trophy trouble truck true truly trumpet trust truth try tube tuition tumble tuna tunnel turkey
+turn turtle twelve twenty twice twin twist two type typical ugly umbrella unable unaware uncle uncover under undo unfair
+unfold unhappy uniform unique unit universe unknown unlock until unusual unveil update upgrade uphold upon upper upset
+urban urge usage use used useful useless usual utility vacant vacuum vague valid valley valve van vanish vapor various
+vast vault vehicle velvet vendor venture venue verb verify version very vessel veteran viable vibrant vicious victory
+video view village vintage violin virtual virus visa visit visual vital vivid vocal voice void volcano volume vote
+voyage wage wagon wait walk wall walnut want warfare warm warrior wash wasp waste water wave way wealth weapon wear
+weasel weather web wedding weekend weird welcome west wet whale what wheat wheel when where whip whisper wide width wife
+wild will win window wine wing wink winner winter wire wisdom wise wish witness wolf woman wonder wood wool word work
+world worry worth wrap wreck wrestle wrist write wrong yard year yellow you young youth zebra zero zone zoo
+"""
+
+if __name__ == "__main__":
+    sys.exit(main())

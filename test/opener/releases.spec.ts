@@ -1,0 +1,47 @@
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { frozenExport, OWNERS } from '../compatibility/early-format/fixture.js';
+import { listReleases, type ReleaseSet, unpackSet } from '../compatibility/release-set.js';
+import { describeWith } from '../support/prerequisites.js';
+import { OPENER, runOpener, textsOf } from './run-opener.js';
+
+describeWith(['ruff'], 'the source of the Python opener', () => {
+  it('passes Ruff for Python 3.9', () => {
+    const options = '--isolated --no-cache --quiet --target-version py39 --line-length 120 --select E,F,W,B,I,UP';
+    const result = spawnSync('ruff', ['check', ...options.split(' '), OPENER], { encoding: 'utf8' });
+    expect(result).toMatchObject({ status: 0, stdout: '' });
+  });
+});
+
+describeWith(['python3'], 'the Python opener', () => {
+  describe.each(listReleases())('with the share files of release $name', (release) => {
+    let folder: string;
+    let set: ReleaseSet;
+    beforeAll(() => {
+      folder = mkdtempSync(join(tmpdir(), 'wardkeep-set-'));
+      set = unpackSet(release, folder);
+    });
+    afterAll(() => rmSync(folder, { recursive: true }));
+
+    it.each(['renewed', 'will', 'portal'] as const)('opens the %s backup', async (name) => {
+      // The encrypted file costs a second, so it is read once.
+      const guardians = name === 'renewed' ? set.guardians.slice(0, -1) : set.guardians.slice(1);
+      const files = guardians.map(({ index }) => join(folder, `shares/${index}.wkshare`));
+      const passphrases = guardians.flatMap(({ sharePassphrase }) => sharePassphrase ?? []);
+      const { backups } = await runOpener(files, { ...set[name], passphrases, isOfHeirs: name === 'will' });
+      expect(backups).toEqual([set[name].secrets]);
+    });
+  });
+
+  it.each([
+    ['rotating', 'old words', false, ['version 2', 'version 1']],
+    ['testator', 'For the heirs: ٤٢ İstanbul.', true, ['the will']],
+    ['quorum', null, true, ['opens without words']],
+  ] as const)('opens the %s backup of the early format', async (name, memorable, isOfHeirs, expected) => {
+    const opened = await runOpener([3, 2].map(frozenExport), { identity: OWNERS[name], memorable, isOfHeirs });
+    expect(textsOf(opened)).toEqual(expected);
+  });
+});
