@@ -77,6 +77,7 @@ try {
   process.stderr.write(`Debian package: ${obstacle === null ? made : `not made (${obstacle})`}\n`);
   // For the notes of a release: a node that serves a false page would say a false digest too.
   process.stderr.write(`emergency page: SHA-256 ${digestOf(join(ROOT, 'apps/portal/emergency/dist/index.html'))}\n`);
+  process.stderr.write(`Python opener: SHA-256 ${digestOf(join(ROOT, 'docs/protocol/wardkeep_open.py'))}\n`);
 } catch (error) {
   process.stderr.write(`${error.message}\n`);
   process.exitCode = 1;

@@ -250,7 +250,7 @@ describe('when friends start nodes on empty folders and use only their phones', 
       await ada.restart();
       for (const friend of [ada, ben, chen]) {
         downloaded = await friend.finish();
-        const names = await readdir(friend.shareFiles);
+        const names = (await readdir(friend.shareFiles)).filter((name) => name.includes('.wkshare'));
         expect(names).toEqual([expect.stringMatching(/\.wkshare$/)]);
         const content = await readFile(join(friend.shareFiles, names[0]!), 'latin1');
         expect(content).toContain('age-encryption.org');
@@ -297,7 +297,9 @@ describe('when friends start nodes on empty folders and use only their phones', 
       await chen.field('Setup code').fill(await chen.page.evaluate(() => navigator.clipboard.readText()));
       await chen.tap('Create a passkey');
       await chen.finish();
-      expect(await readdir(chen.shareFiles)).toEqual([expect.stringContaining('generation2')]);
+      expect(new Set(await readdir(chen.shareFiles))).toEqual(
+        new Set([expect.stringContaining('generation2'), 'opening.md', 'wardkeep_open.py']),
+      );
     },
     LONG_MS,
   );

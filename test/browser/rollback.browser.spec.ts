@@ -194,6 +194,15 @@ describe('when an administrator makes a share file', () => {
     expect(text).toContain(createHash('sha256').update(emergencyPage).digest('hex'));
   });
 
+  it.each([
+    ['Download Python opener', 'wardkeep_open.py'],
+    ['Download specification', 'opening.md'],
+  ])('offers “%s”, and shows the digest of %s', async (button, name) => {
+    const original = await readFile(join(ROOT, 'docs/protocol', name), 'utf8');
+    expect(await textOfDownload(page, button)).toBe(original);
+    await expect(page.getByText(createHash('sha256').update(original).digest('hex'))).toBeVisible();
+  });
+
   it('generates a passphrase, and downloads a share file that opens with it', async () => {
     const form = page.locator('form').first();
     await form.getByRole('button', { name: 'Download share file' }).click();

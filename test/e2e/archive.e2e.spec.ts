@@ -139,6 +139,13 @@ describe('when npm installs the archive into an empty prefix', () => {
       expect(await readFile(`/proc/${String(node.pid)}/maps`, 'utf8')).toContain('sodium-native.node');
   });
 
+  it('writes the Python opener with the digest that packing printed, and its specification', async () => {
+    await wardkeep('emergency', 'opener', '--out', folder);
+    const opener = await readFile(join(folder, 'wardkeep_open.py'));
+    expect(told).toContain(`Python opener: SHA-256 ${createHash('sha256').update(opener).digest('hex')}`);
+    expect(await readFile(join(folder, 'opening.md'), 'utf8')).toMatch(/^# Opening share files/);
+  });
+
   it('writes the emergency page with the digest that packing printed', async () => {
     const out = join(folder, 'emergency.html');
     const { sha256 } = JSON.parse(await wardkeep('emergency', 'page', '--out', out, '--json')) as { sha256: string };

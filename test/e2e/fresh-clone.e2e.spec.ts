@@ -81,6 +81,7 @@ describe('when the demo is the first command in a fresh clone', () => {
       ...(findDebObstacle() === null ? ['packing for Debian'] : []),
       expect.stringMatching(/^Debian package: /),
       expect.stringMatching(/^emergency page: SHA-256 /),
+      expect.stringMatching(/^Python opener: SHA-256 /),
     ]);
     const packed = (await runAsUser(clone, 'tar', '--list', '--file', stdout.trim())).stdout.split('\n');
     expect(packed).toContain('package/deploy/compose.yaml');

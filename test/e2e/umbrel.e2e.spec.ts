@@ -160,6 +160,7 @@ describeWithNetwork(['docker-compose'], 'when the Umbrel app is packed', () => {
     const data = join(backup, 'data');
     const files = readdirSync(data, { recursive: true, encoding: 'utf8' })
       .filter((path) => statSync(join(data, path)).isFile())
+      .filter((path) => !['share-files/opening.md', 'share-files/wardkeep_open.py'].includes(path))
       .sort();
     expect(files).toEqual(['share-files/.gitkeep', expect.stringMatching(/^share-files\/.+\.wkshare$/)]);
     expect(readFileSync(join(data, files[1]!), 'latin1')).toMatch(/^age-encryption\.org/);

@@ -48,6 +48,7 @@ const EMERGENCY_PAGE = {
   description: 'A self-contained HTML page, as an attachment.',
   content: { 'application/octet-stream': null },
 };
+const TEXT_FILE = { ...EMERGENCY_PAGE, description: 'A text file in UTF-8, as an attachment.' };
 const RELEASE_HEAD = api.releaseResponse.omit({ payload: true });
 const RELEASE = {
   description: 'The sealed parts. With `withPayload`, a frame: this JSON, a line feed, then the encrypted payload.',
@@ -175,6 +176,8 @@ export const ROUTE_TABLE: readonly Row[] = [
   ['GET /admin/v1/share-file | admin | viewer', api.shareFilesResponse, 'Get the share file status and schedule'],
   ['POST /admin/v1/share-file | admin | admin', SHARE_FILE, 'Create and download a share file'],
   ['GET /admin/v1/share-file/emergency-page | admin | viewer', EMERGENCY_PAGE, 'Download the emergency page'],
+  ['GET /admin/v1/share-file/opener | admin | viewer', TEXT_FILE, 'Download the Python opener'],
+  ['GET /admin/v1/share-file/specification | admin | viewer', TEXT_FILE, 'Download the specification of share files'],
   ['PUT /admin/v1/share-file/last | console | console', EMPTY, 'Record a share file that a command wrote'],
   ['PUT /admin/v1/share-file/schedule | admin | admin', api.shareFilesResponse, 'Schedule share files'],
   ['POST /admin/v1/step-up | admin | viewer', api.stepUpResponse, 'Re-authenticate for sensitive actions'],

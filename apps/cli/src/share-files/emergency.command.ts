@@ -9,10 +9,10 @@ import type { Command } from 'commander';
 import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import { basename } from 'node:path';
+import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { z } from 'zod';
-import { isEncryptedShareFile } from '@wardkeep/protocol/internal';
+import { isEncryptedShareFile, OPENER_FILES } from '@wardkeep/protocol/internal';
 import { incompleteLine } from '../command/advice.js';
 import { CliError } from '../command/cli-error.js';
 import { defineCommand, type Session, type CommandOutcome } from '../command/define-command.js';
@@ -21,13 +21,14 @@ import { readMemorable, readPassphrase } from '../input/ask-secret.js';
 import { formatTime } from '../terminal/time.js';
 import { toFileError } from '../input/file-error.js';
 import { IDENTITY_HELP, readStoredIdentity } from '../input/identity.js';
-import { writeNewFile } from '../input/out-file.js';
+import { NewFiles, writeNewFile } from '../input/out-file.js';
 import { requireOneStandardInput } from '../input/read-input.js';
 import { SecretFiles, MAX_SECRETS, writeSecrets, writtenLines } from '../release/secret-files.js';
 import type { Terminal } from '../terminal/terminal.js';
 
 /** The relative path is the same in a checkout and in an installation. */
 const PAGE = fileURLToPath(new URL('../../../portal/emergency/dist/index.html', import.meta.url));
+const OPENER_FOLDER = fileURLToPath(new URL('../../../../docs/protocol', import.meta.url));
 
 const EARLY_HELP = `It also reads exports of early-format nodes, where titles, birth names and punctuation must match: see ${EARLY_FORMAT_GUIDE}.`;
 
@@ -111,6 +112,37 @@ async function writeBackups(
   };
 }
 
+/** Writes both files or neither. */
+async function copyOpener(folder: string | undefined): Promise<CommandOutcome> {
+  const copies = new NewFiles();
+  const files = [];
+  try {
+    for (const name of Object.values(OPENER_FILES)) {
+      const content = await readFile(join(OPENER_FOLDER, name)).catch((cause: unknown) => {
+        throw toFileError(cause, `cannot read ${name} in ${OPENER_FOLDER}`) ?? cause;
+      });
+      const file = folder === undefined ? null : join(folder, name);
+      if (file !== null) await copies.add(file, content);
+      files.push({ name, file, sha256: createHash('sha256').update(content).digest('hex') });
+    }
+    await copies.commit();
+  } finally {
+    await copies.discard();
+  }
+  return { json: { files }, text: files.map(({ name, file, sha256 }) => `${sha256}  ${file ?? name}`) };
+}
+
+function addOpenerCommand(group: Command, session: Session): void {
+  defineCommand(group, session, {
+    usage: 'opener',
+    summary: 'write the Python opener and its specification, and print their SHA-256 digests',
+    help: 'The opener does the same as emergency recover, and needs only Python 3. Keep both files with the share files.',
+    options: { '--out <folder>': 'existing folder for the two files; if omitted, only the digests are printed' },
+    schema: z.strictObject({ out: z.string().optional() }),
+    run: ({ options }) => copyOpener(options.out),
+  });
+}
+
 export function addEmergencyCommands(program: Command, session: Session): void {
   const group = program
     .command('emergency')
@@ -151,6 +183,7 @@ export function addEmergencyCommands(program: Command, session: Session): void {
       }
     },
   });
+  addOpenerCommand(group, session);
   defineCommand(group, session, {
     usage: 'page',
     summary: "write this version's emergency page and print its digest",

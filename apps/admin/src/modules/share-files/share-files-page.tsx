@@ -1,7 +1,7 @@
-import { Alert, Button, Code, List, Stack, Text } from '@mantine/core';
+import { Alert, Button, Code, Group, List, Stack, Text } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
 import { encodeHex, sha256 } from '@wardkeep/crypto/internal';
-import type { ShareFilesResponse } from '@wardkeep/protocol/internal';
+import { OPENER_FILES, type ShareFilesResponse } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Icon, Page, saveFile, SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useAdminQuery, useFederation } from '../../api/queries.js';
@@ -56,38 +56,58 @@ function RestoreCard({
   );
 }
 
-/** Saves the offline recovery page, to keep with the share file, and shows its digest for a later integrity check. */
-function EmergencyPageCard(): React.JSX.Element {
+const EMERGENCY_FILES = [
+  {
+    route: 'emergencyPage',
+    name: 'wardkeep-emergency.html',
+    label: 'shareFiles.emergencySave',
+    hint: 'shareFiles.emergencyDigest',
+  },
+  { route: 'opener', name: OPENER_FILES.opener, label: 'shareFiles.openerSave', hint: 'shareFiles.openerDigest' },
+  {
+    route: 'openingSpecification',
+    name: OPENER_FILES.specification,
+    label: 'shareFiles.specificationSave',
+    hint: 'shareFiles.openerDigest',
+  },
+] as const;
+
+/** Saves the tools for offline recovery, to keep with the share file, and shows digests for a later integrity check. */
+function EmergencyCard(): React.JSX.Element {
   const { t } = useTranslation();
   const save = useMutation({
-    mutationFn: async () => {
-      const page = new Uint8Array(await (await send('emergencyPage')).arrayBuffer());
-      saveFile('wardkeep-emergency.html', 'application/octet-stream', page);
-      return encodeHex(sha256(page));
+    mutationFn: async ({ route, name }: (typeof EMERGENCY_FILES)[number]) => {
+      const content = new Uint8Array(await (await send(route)).arrayBuffer());
+      saveFile(name, 'application/octet-stream', content);
+      return encodeHex(sha256(content));
     },
   });
   return (
     <SectionCard title={t('shareFiles.emergency')} text={t('shareFiles.emergencyText')}>
       <Stack gap="sm">
+        <Text size="sm">{t('shareFiles.openerText')}</Text>
         <ErrorNotice error={save.error} />
-        {save.data === undefined ? null : (
+        {save.isSuccess ? (
           <div role="status">
-            <Text size="sm">{t('shareFiles.emergencyDigest')}</Text>
+            <Text size="sm">{t(save.variables.hint, { name: save.variables.name })}</Text>
             <Text className="ward-mono" size="sm" style={{ overflowWrap: 'anywhere' }}>
               {save.data}
             </Text>
           </div>
-        )}
-        <div>
-          <Button
-            variant="default"
-            leftSection={<Icon name="download" />}
-            loading={save.isPending}
-            onClick={() => save.mutate()}
-          >
-            {t('shareFiles.emergencySave')}
-          </Button>
-        </div>
+        ) : null}
+        <Group gap="sm">
+          {EMERGENCY_FILES.map((file) => (
+            <Button
+              key={file.name}
+              variant="default"
+              leftSection={<Icon name="download" />}
+              loading={save.isPending && save.variables === file}
+              onClick={() => save.mutate(file)}
+            >
+              {t(file.label)}
+            </Button>
+          ))}
+        </Group>
       </Stack>
     </SectionCard>
   );
@@ -120,7 +140,7 @@ export default function ShareFilesPage(): React.JSX.Element {
           <ShareScheduleForm key={JSON.stringify(found.schedule)} schedule={found.schedule} />
         </>
       )}
-      <EmergencyPageCard />
+      <EmergencyCard />
       {found === undefined ? null : <RestoreCard setup={found.setup} emergencyDigest={found.emergencyDigest} />}
     </Page>
   );

@@ -1,6 +1,7 @@
 import { Controller, Get, HttpCode, Post, Put, Req, Res } from '@nestjs/common';
 import { encodeHex, sha256 } from '@wardkeep/crypto/internal';
 import {
+  OPENER_FILES,
   type ShareFileRequest,
   shareFileRequest,
   type ShareFilesResponse,
@@ -9,6 +10,7 @@ import {
 } from '@wardkeep/protocol/internal';
 import type { Request, Response } from 'express';
 import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { NodeConfig } from '../../platform/config/node-config.js';
 import { Database } from '../../platform/database/index.js';
 import {
@@ -27,6 +29,15 @@ import { describeSetup } from './node-setup.js';
 import { SHARE_FILE_HEADER, ShareFileWriterService } from './share-file-writer.service.js';
 import { findShareFileNote, noteOf, noteShareFile, ShareFileNote } from './share-file-note.js';
 import { ShareScheduleWorker } from './share-schedule.worker.js';
+
+const findInstalled = (path: string): Promise<Buffer | null> => readFile(path).catch(() => null);
+
+async function attach(response: Response, name: string, path: string): Promise<void> {
+  const content = await findInstalled(path);
+  if (content === null) throw problem('NOT_FOUND', `this node was installed without ${name}`);
+  response.set({ 'Content-Type': 'application/octet-stream', 'Content-Disposition': `attachment; filename="${name}"` });
+  response.end(content);
+}
 
 @Controller('admin/v1/share-file')
 @Access({ listener: 'admin', role: 'admin' })
@@ -58,13 +69,19 @@ export class ShareFilesController {
   @Get('emergency-page')
   @Access({ listener: 'admin', role: 'viewer' })
   async emergencyPage(@Res() response: Response): Promise<void> {
-    const page = await this.#emergencyPage();
-    if (page === null) throw problem('NOT_FOUND', 'this node was installed without the emergency page');
-    response.set({
-      'Content-Type': 'application/octet-stream',
-      'Content-Disposition': 'attachment; filename="wardkeep-emergency.html"',
-    });
-    response.end(page);
+    await attach(response, 'wardkeep-emergency.html', this.config.emergencyPage);
+  }
+
+  @Get('opener')
+  @Access({ listener: 'admin', role: 'viewer' })
+  async opener(@Res() response: Response): Promise<void> {
+    await attach(response, OPENER_FILES.opener, join(this.config.openerFolder, OPENER_FILES.opener));
+  }
+
+  @Get('specification')
+  @Access({ listener: 'admin', role: 'viewer' })
+  async specification(@Res() response: Response): Promise<void> {
+    await attach(response, OPENER_FILES.specification, join(this.config.openerFolder, OPENER_FILES.specification));
   }
 
   /** Streams a new share file, with backpressure. */
@@ -108,11 +125,7 @@ export class ShareFilesController {
   }
 
   async #digestPage(): Promise<string | null> {
-    const page = await this.#emergencyPage();
+    const page = await findInstalled(this.config.emergencyPage);
     return page === null ? null : encodeHex(sha256(page));
-  }
-
-  #emergencyPage(): Promise<Buffer | null> {
-    return readFile(this.config.emergencyPage).catch(() => null);
   }
 }

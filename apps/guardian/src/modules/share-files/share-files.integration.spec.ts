@@ -30,6 +30,7 @@ describe('when an operator creates share files', () => {
   const schedule = (changes: object = {}) => ({
     schedule: { folder, everyHours: 24, keep: 2, passphrase: PASSPHRASE, ...changes },
   });
+  const shareFiles = async () => (await readdir(folder)).filter((name) => name.includes('.wkshare'));
   const run = () => node.running.app.get(ShareScheduleWorker, { strict: false }).work();
 
   it('downloads a valid share file, and records when it was created', async () => {
@@ -60,7 +61,7 @@ describe('when an operator creates share files', () => {
     const set = await console('PUT', '/schedule', schedule());
     expect(set.body).toMatchObject({ schedule: { folder, everyHours: 24, keep: 2 }, problem: null });
     expect(JSON.stringify(set.body)).not.toContain(PASSPHRASE);
-    const torn = `.${(await readdir(folder))[0]!}.999999999.${randomUUID()}`;
+    const torn = `.${(await shareFiles())[0]!}.999999999.${randomUUID()}`;
     await writeFile(join(folder, torn), 'of a process that was killed');
     const counts: number[] = [];
     for (const hours of [23, 1, 24, 24]) {
@@ -68,28 +69,54 @@ describe('when an operator creates share files', () => {
       // A manual download does not postpone the scheduled file.
       await console('POST', '', { passphrase: null });
       await run();
-      counts.push((await readdir(folder)).filter((name) => name !== torn).length);
+      counts.push((await shareFiles()).filter((name) => name !== torn).length);
     }
     expect(counts).toEqual([1, 2, 2, 2]);
-    const names = await readdir(folder);
+    const names = await shareFiles();
     expect(names).not.toContain(torn);
     expect(names.sort().map((name) => name.split('.').at(-2))).toEqual(['2026-01-03T00-00-00', '2026-01-04T00-00-00']);
     expect((await readFile(join(folder, names[0]!), 'latin1')).startsWith('age-encryption.org/v1')).toBe(true);
   });
 
+  it.each([
+    ['/opener', 'wardkeep_open.py'],
+    ['/specification', 'opening.md'],
+  ])('serves %s, and renews %s beside the scheduled files', async (route, name) => {
+    const original = await readFile(new URL(`../../../../../docs/protocol/${name}`, import.meta.url), 'utf8');
+    const { body, headers } = await console('GET', route);
+    expect([body, headers['content-disposition']]).toEqual([original, `attachment; filename="${name}"`]);
+    await writeFile(join(folder, name), 'of an earlier release');
+    clock.time += 24 * HOUR;
+    await run();
+    expect(await readFile(join(folder, name), 'utf8')).toBe(original);
+  });
+
+  it('reports an opener that it cannot write, and does not repeat the share file', async () => {
+    const opener = join(folder, 'wardkeep_open.py');
+    await rm(opener);
+    await mkdir(opener);
+    const at = (clock.time += 24 * HOUR);
+    await run();
+    clock.time += HOUR;
+    await run();
+    const problem = expect.stringContaining('wardkeep_open.py could not');
+    expect((await console('GET', '')).body).toMatchObject({ last: { at }, problem });
+    await rm(opener, { recursive: true });
+  });
+
   it('writes and prunes nothing on a superseded instance, and keeps a later generation’s files', async () => {
-    const before = await readdir(folder);
+    const before = await shareFiles();
     const later = before[0]!.replace('generation1', 'generation2');
     await writeFile(join(folder, later), '');
     clock.time += 24 * HOUR;
     const federation = node.running.app.get(FederationService, { strict: false });
     const isSuperseded = jest.spyOn(federation, 'isSuperseded', 'get').mockReturnValue(true);
     await run();
-    expect(await readdir(folder)).toHaveLength(3);
+    expect(await shareFiles()).toHaveLength(3);
     isSuperseded.mockRestore();
     await run();
-    expect((await readdir(folder)).filter((name) => !before.includes(name))).toContain(later);
-    expect(await readdir(folder)).toHaveLength(3);
+    expect((await shareFiles()).filter((name) => !before.includes(name))).toContain(later);
+    expect(await shareFiles()).toHaveLength(3);
     await rm(join(folder, later));
   });
 
@@ -129,10 +156,10 @@ describe('when an operator creates share files', () => {
     expect((await console('GET', '')).body.last.isOutdated).toBe(true);
     clock.time += 1000;
     await run();
-    expect(await readdir(folder)).toHaveLength(2);
+    expect(await shareFiles()).toHaveLength(2);
     epoch.mockRestore();
     expect((await console('GET', '')).body.last.isOutdated).toBe(false);
-    for (const name of await readdir(folder)) await rm(join(folder, name));
+    for (const name of await shareFiles()) await rm(join(folder, name));
     await console('PUT', '/schedule', { schedule: null });
   });
 });

@@ -1,9 +1,10 @@
-import { readdir, rm, stat } from 'node:fs/promises';
+import { readdir, readFile, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Inject, Injectable, type OnApplicationBootstrap, type OnApplicationShutdown } from '@nestjs/common';
 import { decodeBase64url, encodeBase64url, utf8 } from '@wardkeep/crypto/internal';
 import {
   FOUNDING_EPOCH,
+  OPENER_FILES,
   SHARE_FILE_SUFFIX,
   type ShareFilesResponse,
   type ShareScheduleRequest,
@@ -11,7 +12,8 @@ import {
 import { z } from 'zod';
 import { AuditRepository } from '../../platform/audit/audit.repository.js';
 import { Clock } from '../../platform/clock/clock.js';
-import { removePartialFilesOf, writeNewFile } from '../../platform/files/atomic-file.js';
+import { NodeConfig } from '../../platform/config/node-config.js';
+import { removePartialFilesOf, writeFileAtomically, writeNewFile } from '../../platform/files/atomic-file.js';
 import { Database } from '../../platform/database/index.js';
 import type { OperatorCaller } from '../../platform/http/index.js';
 import { Keystore } from '../../platform/keystore/keystore.js';
@@ -69,6 +71,7 @@ export class ShareScheduleWorker implements OnApplicationBootstrap, OnApplicatio
   });
 
   constructor(
+    private readonly config: NodeConfig,
     private readonly db: Database,
     private readonly settings: SettingsRepository,
     private readonly keystore: Keystore,
@@ -117,7 +120,8 @@ export class ShareScheduleWorker implements OnApplicationBootstrap, OnApplicatio
     if (!isFolder) throw reject('FOLDER_UNUSABLE', 'the folder does not exist on the node');
     const sealed = encodeBase64url(this.keystore.encryptAtRest('none', CONTEXT, utf8(passphrase)));
     const tried = await this.#make({ ...rest, sealed, problem: null, madeAt: null, epoch: FOUNDING_EPOCH });
-    if (tried.problem !== null) throw reject('FOLDER_UNUSABLE', `cannot write a share file there: ${tried.problem}`);
+    if (tried.problem !== null && tried.madeAt === null)
+      throw reject('FOLDER_UNUSABLE', `cannot write a share file there: ${tried.problem}`);
     return tried;
   }
 
@@ -166,13 +170,32 @@ export class ShareScheduleWorker implements OnApplicationBootstrap, OnApplicatio
       await writeNewFile(to, bytes);
       await this.db.write((tx) => noteLatestFile(tx, noteOf(header, to)));
       await this.#rotate(folder, stem, generation, keep);
-      return { ...stored, problem: null, madeAt: header.createdAt, epoch: header.place?.epoch ?? FOUNDING_EPOCH };
+      const problem = await this.#addOpener(folder);
+      return { ...stored, problem, madeAt: header.createdAt, epoch: header.place?.epoch ?? FOUNDING_EPOCH };
     } catch (cause) {
       const fault = toStartError(cause, 'cannot write the share file');
       this.log.error({ err: fault }, 'scheduled share file failed');
       if (codeOf(cause) === 'EROFS') return { ...stored, problem: READ_ONLY };
       return { ...stored, problem: fault instanceof Error ? fault.message : 'unknown error' };
     }
+  }
+
+  /**
+   * Replaces the folder's opener and specification, since an earlier release's may not read the new file.
+   *
+   * @returns The error message, if any. The share file still counts: retries would rotate the older ones away.
+   */
+  async #addOpener(folder: string): Promise<string | null> {
+    for (const name of Object.values(OPENER_FILES)) {
+      try {
+        await removePartialFilesOf(folder, (partial) => partial === name);
+        await writeFileAtomically(join(folder, name), await readFile(join(this.config.openerFolder, name)));
+      } catch (cause) {
+        this.log.error({ err: cause }, 'cannot write the opener beside the share file');
+        return `the share file was written, but ${name} could not be put beside it (${String(codeOf(cause))})`;
+      }
+    }
+    return null;
   }
 
   /**

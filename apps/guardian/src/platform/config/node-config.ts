@@ -61,6 +61,8 @@ export class NodeConfig {
   readonly adminApp: string;
   /** Path of the offline page that opens backups, absolute; it need not exist. */
   readonly emergencyPage: string;
+  /** Folder of the Python opener and its specification, absolute. */
+  readonly openerFolder = join(builtApp('guardian'), '../../../docs/protocol');
   readonly database: DatabaseLocation;
   readonly #file: NodeFile;
 

@@ -125,5 +125,7 @@ export const ADMIN_ROUTES = Object.freeze({
   recordShareFile: route('PUT', '/share-file/last'),
   scheduleShareFiles: route('PUT', '/share-file/schedule'),
   emergencyPage: route('GET', '/share-file/emergency-page'),
+  opener: route('GET', '/share-file/opener'),
+  openingSpecification: route('GET', '/share-file/specification'),
 });
 export type AdminRoute = keyof typeof ADMIN_ROUTES;
