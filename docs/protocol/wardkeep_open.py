@@ -55,7 +55,7 @@ ADVICE = {
     "INTERRUPTED": "Stopped. The share files are unchanged.",
     "MEMORABLE_CONTROL_CHARACTER": "The words contain a control character. Type them again, without arrow keys.",
     "MEMORABLE_EMPTY": "The words are blank. Enter the memorable information or the heirs' phrase.",
-    "MEMORABLE_MALFORMED": "The words contain a character unknown to this Python. Retype them, or use a newer Python.",
+    "MEMORABLE_MALFORMED": "The words are not valid Unicode. Save them as UTF-8, and give --memorable-file.",
     "MEMORABLE_MISSING": "The backup needs words. Type them in a terminal, or give --memorable-file.",
     "MEMORABLE_TOO_LONG": "The words are too long. Enter only the memorable information or the heirs' phrase.",
     "MRZ_MALFORMED": "The name looks like a miscopied machine-readable line. Enter the names as printed instead.",
@@ -507,8 +507,7 @@ def normalize_passphrase(text: str) -> str:
 
 @functools.cache
 def mark_folding() -> dict[int, str]:
-    entries = (entry.split("=") for entry in table("marks"))
-    marks = {int(code, 16): character(key) for key, codes in entries for code in codes.split(",")}
+    marks = {ord(mark): character(code) for mark, code in mapping("marks").items()}
     return marks | {ord(zero) + digit: str(digit) for zero in characters("zeros") for digit in range(10)}
 
 
@@ -527,7 +526,7 @@ def normalize_memorable(text: str, early: bool = False) -> str:
         text = re.sub("(?<=[\xab\u2039])[\xa0\u2009\u202f]|[\xa0\u2009\u202f](?=[\xbb\u203a])", "", text)
     text = re.sub(f"[{WHITE}]+", " ", text)
     require(not among(text, "Cc"), "MEMORABLE_CONTROL_CHARACTER")
-    require(not among(text, "Cs", "Cn"), "MEMORABLE_MALFORMED")
+    require(not among(text, "Cs"), "MEMORABLE_MALFORMED")  # Cn passes: it may just be newer than this Python.
     marks = mark_folding()
     text = fold_case(text) if early else fold_case(normalize("NFC", text).translate(marks)).translate(marks)
     text = re.sub(f"[{WHITE}]+", " ", text).strip(BLANK)
@@ -708,7 +707,7 @@ def passphrase_forms(entered: Sequence[str]) -> list[str]:
     """The forms that "Encryption" lists, without repeats."""
     normal = [normalize_passphrase(text) for text in entered]
     ended = [text + end for end in ("\n", "\r\n") for text in normal]
-    return list(dict.fromkeys([*normal, *entered, *ended, *(re.split("\r?\n", text)[0] for text in entered)]))
+    return list(dict.fromkeys([*normal, *entered, *ended, *(re.split("[\r\n]", text)[0] for text in entered)]))
 
 
 def unwrap_file_key(salt: bytes, work: int, wrapped: bytes, passphrases: Iterable[str]) -> bytes:
@@ -823,7 +822,7 @@ def read_share_file(path: str, passphrases: Iterable[str], identity: Json) -> Sh
     check(all(isinstance(number, int) and number > 0 for number in numbers))
     file = ShareFile(path, header["format"] == 1001, place["federationId"], *numbers)
     say(f"{path}: guardian {file.index} of {place['federation']}, epoch {file.epoch}; {file.threshold} files needed")
-    root_key, federation_id = unbase64(next(lines, {})["rootKey"]), unbase64(file.federation)
+    root_key, federation_id = unbase64(next(lines, {"rootKey": ""})["rootKey"]), unbase64(file.federation)
     check(len(root_key) == len(federation_id) == 32)
     lookup_id = argon2id(normalize_identity(identity, file.early).encode(), federation_id, 65536, 3, 4, 32)
     tag = hmac.digest(hkdf(root_key, b"", "wardkeep/1/root/lookup"), lookup_id, "sha256")
@@ -875,7 +874,6 @@ def read_share_files(paths: list[str], passphrases: Callable[[str], Iterable[str
 # ---- "Versions", "Shares", "Keys" and "The bundle" ----
 
 PEDERSEN = hash_to_point(b"", b"wardkeep/2/pedersen-generator")
-KDF_LIMITS = {"memoryKib": (65536, 1048576), "passes": (3, 16), "parallelism": (4, 16)}
 Share = tuple[int, int, int, bytes]  # k, s, b and the shard.
 
 
@@ -930,18 +928,19 @@ def combine_shares(files: list[ShareFile], version: str, body: Json, path: str) 
     holders = [file for file in files if version in file.sealed_parts]
     require(any(len(holders) >= file.threshold for file in holders), "BACKUP_INCOMPLETE")
     groups: dict[bytes, dict[int, Share]] = {}
-    chosen, unfit = {}, []
+    chosen: dict[int, Share] = {}
     for file in holders:
-        try:
+        with contextlib.suppress(*MALFORMED):
             commitments, share = verify_share(file, version, body["header"], path)
-        except MALFORMED:
-            unfit.append(file.name)
+            group = groups.setdefault(commitments, {})
+            group[file.index] = share
+            if len(group) >= max(file.threshold, len(chosen)):
+                chosen = group  # More than t verified shares interpolate to the same values.
+    fit = chosen or {index for group in groups.values() for index in group}
+    for file in holders:
+        if file.index not in fit:
             say(f"Left out: {OpenError('SHARE_UNFIT', file.name)}")
-            continue
-        groups.setdefault(commitments, {})[file.index] = share
-        if len(groups[commitments]) == file.threshold:
-            chosen = dict(groups[commitments])
-    require(chosen, "SHARE_UNFIT", ", ".join(unfit) or "the files' commitments differ")
+    require(chosen, "SHARE_UNFIT")
     k = combine_scalars({index: share[0] for index, share in chosen.items()})
     s = combine_scalars({index: share[1] for index, share in chosen.items()})
     b = combine_scalars({index: share[2] for index, share in chosen.items()})
@@ -952,17 +951,25 @@ def combine_shares(files: list[ShareFile], version: str, body: Json, path: str) 
     return k, s, encrypted_key
 
 
-def unlock(lock: Json, path: str, oprf_key: int, ask_words: Callable[[], str]) -> bytes:
+def parse_kdf(kdf: Json) -> tuple[int, int, int]:
+    floor, ceiling = (dict(entry.split("=") for entry in table(name)) for name in ("kdfFloor", "kdfCeiling"))
+    check(kdf["name"] == "argon2id")
+    check(all(isinstance(kdf[name], int) and int(floor[name]) <= kdf[name] <= int(ceiling[name]) for name in floor))
+    return kdf["memoryKib"], kdf["passes"], kdf["parallelism"]
+
+
+def unlock(lock: Json, path: str, oprf_key: int, early: bool, ask_words: Callable[[], str]) -> bytes:
     """Returns seed || rwd for the words that yield the path's claim key."""
-    kdf, salt, early = lock["kdf"], unbase64(lock["salt"]), lock["normalization"] == "memorable-1"
-    require(lock["unlock"] in ("memorable", "phrase", "quorum") and (early or lock["normalization"] == "memorable-2")
-            and kdf["name"] == "argon2id" and all(type(kdf[name]) is int and low <= kdf[name] <= high
-                                                  for name, (low, high) in KDF_LIMITS.items()), "BACKUP_UNSUPPORTED")
+    salt = unbase64(lock["salt"])
+    with failing_as("BACKUP_UNSUPPORTED"):
+        check(lock["unlock"] in ("memorable", "phrase", "quorum"))
+        check(lock["normalization"] == ("memorable-1" if early else "memorable-2"))
+        costs = parse_kdf(lock["kdf"])
     entered = "wardkeep/1/quorum" if lock["unlock"] == "quorum" else ask_words()
     require(entered, "MEMORABLE_MISSING")
     bare = bare_words(entered) if lock["unlock"] == "phrase" and not early else None
     for words in filter(None, (bare, entered)):
-        stretched = argon2id(normalize_memorable(words, early).encode(), salt, *(kdf[name] for name in KDF_LIMITS), 64)
+        stretched = argon2id(normalize_memorable(words, early).encode(), salt, *costs, 64)
         material = stretched[:32] + oprf(oprf_key, stretched[32:])
         if is_key_pair(hkdf(material, salt, f"wardkeep/1/claim-key/{path}"), unbase64(lock["claimKey"])):
             return material
@@ -997,7 +1004,8 @@ def open_version(files: list[ShareFile], version: str, body: Json, heirs: bool, 
     preferred, other = ("inheritance", "recovery") if heirs else ("recovery", "inheritance")
     path = preferred if header["paths"].get(preferred) else other
     k, s, encrypted_key = combine_shares(files, version, body, path)
-    material, salt = unlock(header["paths"][path], path, k, ask_words), unbase64(header["paths"][path]["salt"])
+    lock = header["paths"][path]
+    material, salt = unlock(lock, path, k, files[0].early, ask_words), unbase64(lock["salt"])
     core = {name: body[name] for name in ("header", "encryptedKeyDigests", "payload")}
     mac = hmac.digest(hkdf(material, salt, f"wardkeep/1/manifest-key/{path}"),
                       b"wardkeep/1/manifest-mac\n" + canonical(federation | {"core": core}), "sha256")
@@ -1006,7 +1014,7 @@ def open_version(files: list[ShareFile], version: str, body: Json, heirs: bool, 
     kek = hkdf(material + s.to_bytes(32, "little"), salt, f"wardkeep/1/kek/{path}")
     dek = open_box(kek, encrypted_key, f"wardkeep/1/E/{path}".encode() + header_hash)
     padded = open_box(dek, get_payload(files, version, body["payload"]), b"wardkeep/1/C" + header_hash)
-    return {"path": path, "unlock": header["paths"][path]["unlock"], **parse_bundle(padded)}
+    return {"path": path, "unlock": lock["unlock"], **parse_bundle(padded)}
 
 
 def recover(files: list[ShareFile], heirs: bool, ask_words: Callable[[], str]) -> tuple[list[Json], list[Json]]:
@@ -1172,23 +1180,31 @@ def main(arguments: Sequence[str] | None = None) -> int:
 # ---- "Tables" ----
 
 TABLES = r"""
+$kdfFloor
+memoryKib=65536 passes=3 parallelism=4
+
+$kdfCeiling
+memoryKib=1048576 passes=16 parallelism=16
+
 $ignorable
 00AD 034F 061C 115F-1160 17B4-17B5 180B-180F 200B-200F 202A-202E 2060-206F 3164 FE00-FE0F FEFF FFA0 FFF0-FFF8
 1BCA0-1BCA3 1D173-1D17A E0000-E0FFF
 
 $marks
-0027=0060,00B4,02B9,02BB,02BC,02BD,02C8,02CA,02CB,05F3,2018,2019,201A,201B,2032,2035,2039,203A,A78C
-0022=00AB,00BB,02BA,02DD,02EE,05F4,201C,201D,201E,201F,2033,2036,2E42,301D,301E,301F
-002D=058A,05BE,1400,1806,2010,2011,2012,2013,2014,2015,2043,207B,208B,2212,2E17,2E1A,2E3A,2E3B,2E40,2E5D,30A0,FE31,FE32
-002D=FE58,FE63,FF0D,10D6E,10EAD
-007E=301C 002E=0589,06D4,0964,3002,FF61 0069=0131 002C=060C 003B=061B 003F=061F 002F=2044,2215 0219=015F 021B=0163
-03B1=03AC 03B5=03AD 03B7=03AE 03B9=03AF 03BF=03CC 03C5=03CD 03C9=03CE 06CC=0649,064A 06A9=0643
+0060=0027 00B4=0027 02B9=0027 02BB=0027 02BC=0027 02BD=0027 02C8=0027 02CA=0027 02CB=0027 05F3=0027 2018=0027
+2019=0027 201A=0027 201B=0027 2032=0027 2035=0027 2039=0027 203A=0027 A78C=0027 00AB=0022 00BB=0022 02BA=0022
+02DD=0022 02EE=0022 05F4=0022 201C=0022 201D=0022 201E=0022 201F=0022 2033=0022 2036=0022 2E42=0022 301D=0022
+301E=0022 301F=0022 058A=002D 05BE=002D 1400=002D 1806=002D 2010=002D 2011=002D 2012=002D 2013=002D 2014=002D
+2015=002D 2043=002D 207B=002D 208B=002D 2212=002D 2E17=002D 2E1A=002D 2E3A=002D 2E3B=002D 2E40=002D 2E5D=002D
+30A0=002D FE31=002D FE32=002D FE58=002D FE63=002D FF0D=002D 10D6E=002D 10EAD=002D 301C=007E 0589=002E 06D4=002E
+0964=002E 3002=002E FF61=002E 0131=0069 060C=002C 061B=003B 061F=003F 2044=002F 2215=002F 015F=0219 0163=021B
+03AC=03B1 03AD=03B5 03AE=03B7 03AF=03B9 03CC=03BF 03CD=03C5 03CE=03C9 0649=06CC 064A=06CC 0643=06A9
 
 $zeros
-0660 06F0 07C0 0966 09E6 0A66 0AE6 0B66 0BE6 0C66 0CE6 0D66 0DE6 0E50 0ED0 0F20 1040 1090 17E0 1810 1946 19D0 1A80 1A90
-1B50 1BB0 1C40 1C50 A620 A8D0 A900 A9D0 A9F0 AA50 ABF0 104A0 10D30 10D40 11066 110F0 11136 111D0 112F0 11450 114D0 11650
-116C0 116D0 116DA 11730 118E0 11950 11BF0 11C50 11D50 11DA0 11DE0 11F50 16130 16A60 16AC0 16B50 16D70 1E140 1E2F0 1E4F0
-1E5F1 1E950
+0660 06F0 07C0 0966 09E6 0A66 0AE6 0B66 0BE6 0C66 0CE6 0D66 0DE6 0E50 0ED0 0F20 1040 1090 17E0 1810 1946 19D0 1A80
+1A90 1B50 1BB0 1C40 1C50 A620 A8D0 A900 A9D0 A9F0 AA50 ABF0 104A0 10D30 10D40 11066 110F0 11136 111D0 112F0 11450
+114D0 11650 116C0 116D0 116DA 11730 118E0 11950 11BF0 11C50 11D50 11DA0 11DE0 11F50 16130 16A60 16AC0 16B50 16D70
+1E140 1E2F0 1E4F0 1E5F1 1E950
 
 $otherName
 NÉE? GEB\.? GEBORENE?R? ÉPOUSE EPOUSE ÉPSE\.? EPSE\.? ÉP\.? EP\. E/V ECHTGENO(?:TE|OT)_VAN VEUVE VVE\.? VERH\. VERW\.
@@ -1210,16 +1226,16 @@ ARCH BC DENT HABIL HON IR IUR JUR KFM MED MULT NAT OEC PHIL POL RER REV TECHN TH
 $latin
 00C0=A 00C1=A 00C2=A 00C3=A 0100=A 0102=A 0104=A 00C5=AA 00C4=AE 00C6=AE 00C7=C 0106=C 0108=C 010A=C 010C=C 00D0=D
 010E=D 0110=D 00C8=E 00C9=E 00CA=E 00CB=E 0112=E 0114=E 0116=E 0118=E 011A=E 011C=G 011E=G 0120=G 0122=G 0124=H 0126=H
-00CC=I 00CD=I 00CE=I 00CF=I 0128=I 012A=I 012C=I 012E=I 0130=I 0131=I 0132=IJ 0134=J 0136=K 0139=L 013B=L 013D=L 013F=L
-0141=L 00D1=N 0143=N 0145=N 0147=N 014A=N 00D2=O 00D3=O 00D4=O 00D5=O 014C=O 014E=O 0150=O 00D6=OE 00D8=OE 0152=OE
-0154=R 0156=R 0158=R 015A=S 015C=S 015E=S 0160=S 1E9E=SS 0162=T 0164=T 0166=T 00DE=TH 00D9=U 00DA=U 00DB=U 0168=U 016A=U
-016C=U 016E=U 0170=U 0172=U 00DC=UE 0174=W 00DD=Y 0176=Y 0178=Y 0179=Z 017B=Z 017D=Z 0138=Q
+00CC=I 00CD=I 00CE=I 00CF=I 0128=I 012A=I 012C=I 012E=I 0130=I 0131=I 0132=IJ 0134=J 0136=K 0139=L 013B=L 013D=L
+013F=L 0141=L 00D1=N 0143=N 0145=N 0147=N 014A=N 00D2=O 00D3=O 00D4=O 00D5=O 014C=O 014E=O 0150=O 00D6=OE 00D8=OE
+0152=OE 0154=R 0156=R 0158=R 015A=S 015C=S 015E=S 0160=S 1E9E=SS 0162=T 0164=T 0166=T 00DE=TH 00D9=U 00DA=U 00DB=U
+0168=U 016A=U 016C=U 016E=U 0170=U 0172=U 00DC=UE 0174=W 00DD=Y 0176=Y 0178=Y 0179=Z 017B=Z 017D=Z 0138=Q
 
 $cyrillic
 0401=E 0402=D 0403=G 0404=IE 0405=DZ 0406=I 0407=I 0408=J 0409=LJ 040A=NJ 040B=C 040C=K 040E=U 040F=DZ 0410=A 0411=B
-0412=V 0413=G 0414=D 0415=E 0416=ZH 0417=Z 0418=I 0419=I 041A=K 041B=L 041C=M 041D=N 041E=O 041F=P 0420=R 0421=S 0422=T
-0423=U 0424=F 0425=KH 0426=TS 0427=CH 0428=SH 0429=SHCH 042A=IE 042B=Y 042C= 042D=E 042E=IU 042F=IA 046A=U 0474=Y 0490=G
-0492=G 04BA=C
+0412=V 0413=G 0414=D 0415=E 0416=ZH 0417=Z 0418=I 0419=I 041A=K 041B=L 041C=M 041D=N 041E=O 041F=P 0420=R 0421=S
+0422=T 0423=U 0424=F 0425=KH 0426=TS 0427=CH 0428=SH 0429=SHCH 042A=IE 042B=Y 042C= 042D=E 042E=IU 042F=IA 046A=U
+0474=Y 0490=G 0492=G 04BA=C
 
 $cyrillic-be
 0401=IO 0413=H
@@ -1248,156 +1264,158 @@ $arabic
 064F= 0650= 0652= 0670= 069C= 06A2= 06A7= 06A8=
 
 $states
-ABW AFG AGO AIA ALA ALB AND ARE ARG ARM ASM ATA ATF ATG AUS AUT AZE BDI BEL BEN BES BFA BGD BGR BHR BHS BIH BLM BLR BLZ
-BMU BOL BRA BRB BRN BTN BVT BWA CAF CAN CCK CHE CHL CHN CIV CMR COD COG COK COL COM CPV CRI CUB CUW CXR CYM CYP CZE DEU
-DJI DMA DNK DOM DZA ECU EGY ERI ESH ESP EST ETH FIN FJI FLK FRA FRO FSM GAB GBR GEO GGY GHA GIB GIN GLP GMB GNB GNQ GRC
-GRD GRL GTM GUF GUM GUY HKG HMD HND HRV HTI HUN IDN IMN IND IOT IRL IRN IRQ ISL ISR ITA JAM JEY JOR JPN KAZ KEN KGZ KHM
-KIR KNA KOR KWT LAO LBN LBR LBY LCA LIE LKA LSO LTU LUX LVA MAC MAF MAR MCO MDA MDG MDV MEX MHL MKD MLI MLT MMR MNE MNG
-MNP MOZ MRT MSR MTQ MUS MWI MYS MYT NAM NCL NER NFK NGA NIC NIU NLD NOR NPL NRU NZL OMN PAK PAN PCN PER PHL PLW PNG POL
-PRI PRK PRT PRY PSE PYF QAT REU ROU RUS RWA SAU SDN SEN SGP SGS SHN SJM SLB SLE SLV SMR SOM SPM SRB SSD STP SUR SVK SVN
-SWE SWZ SXM SYC SYR TCA TCD TGO THA TJK TKL TKM TLS TON TTO TUN TUR TUV TWN TZA UGA UKR UMI URY USA UZB VAT VCT VEN VGB
-VIR VNM VUT WLF WSM YEM ZAF ZMB ZWE D<< EUE GBD GBN GBO GBP GBS IAO RKS UNA UNK UNO UTO XBA XCC XCE XCO XCT XDC XEC XES
-XIM XKX XMP XOM XPO XXA XXB XXC XXX
+ABW AFG AGO AIA ALA ALB AND ARE ARG ARM ASM ATA ATF ATG AUS AUT AZE BDI BEL BEN BES BFA BGD BGR BHR BHS BIH BLM BLR
+BLZ BMU BOL BRA BRB BRN BTN BVT BWA CAF CAN CCK CHE CHL CHN CIV CMR COD COG COK COL COM CPV CRI CUB CUW CXR CYM CYP
+CZE DEU DJI DMA DNK DOM DZA ECU EGY ERI ESH ESP EST ETH FIN FJI FLK FRA FRO FSM GAB GBR GEO GGY GHA GIB GIN GLP GMB
+GNB GNQ GRC GRD GRL GTM GUF GUM GUY HKG HMD HND HRV HTI HUN IDN IMN IND IOT IRL IRN IRQ ISL ISR ITA JAM JEY JOR JPN
+KAZ KEN KGZ KHM KIR KNA KOR KWT LAO LBN LBR LBY LCA LIE LKA LSO LTU LUX LVA MAC MAF MAR MCO MDA MDG MDV MEX MHL MKD
+MLI MLT MMR MNE MNG MNP MOZ MRT MSR MTQ MUS MWI MYS MYT NAM NCL NER NFK NGA NIC NIU NLD NOR NPL NRU NZL OMN PAK PAN
+PCN PER PHL PLW PNG POL PRI PRK PRT PRY PSE PYF QAT REU ROU RUS RWA SAU SDN SEN SGP SGS SHN SJM SLB SLE SLV SMR SOM
+SPM SRB SSD STP SUR SVK SVN SWE SWZ SXM SYC SYR TCA TCD TGO THA TJK TKL TKM TLS TON TTO TUN TUR TUV TWN TZA UGA UKR
+UMI URY USA UZB VAT VCT VEN VGB VIR VNM VUT WLF WSM YEM ZAF ZMB ZWE D<< EUE GBD GBN GBO GBP GBS IAO RKS UNA UNK UNO
+UTO XBA XCC XCE XCO XCT XDC XEC XES XIM XKX XMP XOM XPO XXA XXB XXC XXX
 
 $removableMarks
 0300-036F 0483-0489 0610-061A 064B-065F 0670 06D6-06DC 06DF-06E4 06E7-06E8 06EA-06ED 0897-089F 08CA-08E1 08E3-08FF
-0951-0954 1AB0-1ADD 1AE0-1AEB 1CD0-1CD2 1CD4-1CE0 1CE2-1CE8 1CED 1CF4 1CF8-1CF9 1DC0-1DFF 20D0-20F0 2DE0-2DFF 302A-302D
-3099-309A A66F-A672 A674-A67D A69E-A69F FE00-FE0F FE20-FE2F 101FD 102E0 10EFA-10EFF 1133B 1CF00-1CF2D 1CF30-1CF46
-1D167-1D169 1D17B-1D182 1D185-1D18B 1D1AA-1D1AD 1E08F E0100-E01EF
+0951-0954 1AB0-1ADD 1AE0-1AEB 1CD0-1CD2 1CD4-1CE0 1CE2-1CE8 1CED 1CF4 1CF8-1CF9 1DC0-1DFF 20D0-20F0 2DE0-2DFF
+302A-302D 3099-309A A66F-A672 A674-A67D A69E-A69F FE00-FE0F FE20-FE2F 101FD 102E0 10EFA-10EFF 1133B 1CF00-1CF2D
+1CF30-1CF46 1D167-1D169 1D17B-1D182 1D185-1D18B 1D1AA-1D1AD 1E08F E0100-E01EF
 
 $arabicScript
-0600-0604 0606-060B 060D-061A 061C-061E 0620-063F 0641-064A 0656-066F 0671-06DC 06DE-06FF 0750-077F 0870-0891 0897-08E1
-08E3-08FF FB50-FD3D FD40-FDCF FDF0-FDFF FE70-FE74 FE76-FEFC 10E60-10E7E 10EC2-10EC7 10ED0-10ED8 10EFA-10EFF 1EE00-1EE03
-1EE05-1EE1F 1EE21-1EE22 1EE24 1EE27 1EE29-1EE32 1EE34-1EE37 1EE39 1EE3B 1EE42 1EE47 1EE49 1EE4B 1EE4D-1EE4F 1EE51-1EE52
-1EE54 1EE57 1EE59 1EE5B 1EE5D 1EE5F 1EE61-1EE62 1EE64 1EE67-1EE6A 1EE6C-1EE72 1EE74-1EE77 1EE79-1EE7C 1EE7E 1EE80-1EE89
-1EE8B-1EE9B 1EEA1-1EEA3 1EEA5-1EEA9 1EEAB-1EEBB 1EEF0-1EEF1
+0600-0604 0606-060B 060D-061A 061C-061E 0620-063F 0641-064A 0656-066F 0671-06DC 06DE-06FF 0750-077F 0870-0891
+0897-08E1 08E3-08FF FB50-FD3D FD40-FDCF FDF0-FDFF FE70-FE74 FE76-FEFC 10E60-10E7E 10EC2-10EC7 10ED0-10ED8 10EFA-10EFF
+1EE00-1EE03 1EE05-1EE1F 1EE21-1EE22 1EE24 1EE27 1EE29-1EE32 1EE34-1EE37 1EE39 1EE3B 1EE42 1EE47 1EE49 1EE4B
+1EE4D-1EE4F 1EE51-1EE52 1EE54 1EE57 1EE59 1EE5B 1EE5D 1EE5F 1EE61-1EE62 1EE64 1EE67-1EE6A 1EE6C-1EE72 1EE74-1EE77
+1EE79-1EE7C 1EE7E 1EE80-1EE89 1EE8B-1EE9B 1EEA1-1EEA3 1EEA5-1EEA9 1EEAB-1EEBB 1EEF0-1EEF1
 
 $pictographic
 00A9 00AE 203C 2049 2122 2139 2194-2199 21A9-21AA 231A-231B 2328 23CF 23E9-23F3 23F8-23FA 24C2 25AA-25AB 25B6 25C0
 25FB-25FE 2600-2604 260E 2611 2614-2615 2618 261D 2620 2622-2623 2626 262A 262E-262F 2638-263A 2640 2642 2648-2653
 265F-2660 2663 2665-2666 2668 267B 267E-267F 2692-2697 2699 269B-269C 26A0-26A1 26A7 26AA-26AB 26B0-26B1 26BD-26BE
-26C4-26C5 26C8 26CE-26CF 26D1 26D3-26D4 26E9-26EA 26F0-26F5 26F7-26FA 26FD 2702 2705 2708-270D 270F 2712 2714 2716 271D
-2721 2728 2733-2734 2744 2747 274C 274E 2753-2755 2757 2763-2764 2795-2797 27A1 27B0 27BF 2934-2935 2B05-2B07 2B1B-2B1C
-2B50 2B55 3030 303D 3297 3299 1F004 1F02C-1F02F 1F094-1F09F 1F0AF-1F0B0 1F0C0 1F0CF-1F0D0 1F0F6-1F0FF 1F170-1F171
-1F17E-1F17F 1F18E 1F191-1F19A 1F1AE-1F1E5 1F201-1F20F 1F21A 1F22F 1F232-1F23A 1F23C-1F23F 1F249-1F25F 1F266-1F321
-1F324-1F393 1F396-1F397 1F399-1F39B 1F39E-1F3F0 1F3F3-1F3F5 1F3F7-1F3FA 1F400-1F4FD 1F4FF-1F53D 1F549-1F54E 1F550-1F567
-1F56F-1F570 1F573-1F57A 1F587 1F58A-1F58D 1F590 1F595-1F596 1F5A4-1F5A5 1F5A8 1F5B1-1F5B2 1F5BC 1F5C2-1F5C4 1F5D1-1F5D3
-1F5DC-1F5DE 1F5E1 1F5E3 1F5E8 1F5EF 1F5F3 1F5FA-1F64F 1F680-1F6C5 1F6CB-1F6D2 1F6D5-1F6E5 1F6E9 1F6EB-1F6F0 1F6F3-1F6FF
-1F7DA-1F7FF 1F80C-1F80F 1F848-1F84F 1F85A-1F85F 1F888-1F88F 1F8AE-1F8AF 1F8BC-1F8BF 1F8C2-1F8CF 1F8D9-1F8FF 1F90C-1F93A
-1F93C-1F945 1F947-1F9FF 1FA58-1FA5F 1FA6E-1FAFF 1FC00-1FFFD
+26C4-26C5 26C8 26CE-26CF 26D1 26D3-26D4 26E9-26EA 26F0-26F5 26F7-26FA 26FD 2702 2705 2708-270D 270F 2712 2714 2716
+271D 2721 2728 2733-2734 2744 2747 274C 274E 2753-2755 2757 2763-2764 2795-2797 27A1 27B0 27BF 2934-2935 2B05-2B07
+2B1B-2B1C 2B50 2B55 3030 303D 3297 3299 1F004 1F02C-1F02F 1F094-1F09F 1F0AF-1F0B0 1F0C0 1F0CF-1F0D0 1F0F6-1F0FF
+1F170-1F171 1F17E-1F17F 1F18E 1F191-1F19A 1F1AE-1F1E5 1F201-1F20F 1F21A 1F22F 1F232-1F23A 1F23C-1F23F 1F249-1F25F
+1F266-1F321 1F324-1F393 1F396-1F397 1F399-1F39B 1F39E-1F3F0 1F3F3-1F3F5 1F3F7-1F3FA 1F400-1F4FD 1F4FF-1F53D
+1F549-1F54E 1F550-1F567 1F56F-1F570 1F573-1F57A 1F587 1F58A-1F58D 1F590 1F595-1F596 1F5A4-1F5A5 1F5A8 1F5B1-1F5B2
+1F5BC 1F5C2-1F5C4 1F5D1-1F5D3 1F5DC-1F5DE 1F5E1 1F5E3 1F5E8 1F5EF 1F5F3 1F5FA-1F64F 1F680-1F6C5 1F6CB-1F6D2
+1F6D5-1F6E5 1F6E9 1F6EB-1F6F0 1F6F3-1F6FF 1F7DA-1F7FF 1F80C-1F80F 1F848-1F84F 1F85A-1F85F 1F888-1F88F 1F8AE-1F8AF
+1F8BC-1F8BF 1F8C2-1F8CF 1F8D9-1F8FF 1F90C-1F93A 1F93C-1F945 1F947-1F9FF 1FA58-1FA5F 1FA6E-1FAFF 1FC00-1FFFD
 
 $bip39
 abandon ability able about above absent absorb abstract absurd abuse access accident account accuse achieve acid
 acoustic acquire across act action actor actress actual adapt add addict address adjust admit adult advance advice
-aerobic affair afford afraid again age agent agree ahead aim air airport aisle alarm album alcohol alert alien all alley
-allow almost alone alpha already also alter always amateur amazing among amount amused analyst anchor ancient anger
-angle angry animal ankle announce annual another answer antenna antique anxiety any apart apology appear apple approve
-april arch arctic area arena argue arm armed armor army around arrange arrest arrive arrow art artefact artist artwork
-ask aspect assault asset assist assume asthma athlete atom attack attend attitude attract auction audit august aunt
-author auto autumn average avocado avoid awake aware away awesome awful awkward axis baby bachelor bacon badge bag
-balance balcony ball bamboo banana banner bar barely bargain barrel base basic basket battle beach bean beauty because
-become beef before begin behave behind believe below belt bench benefit best betray better between beyond bicycle bid
-bike bind biology bird birth bitter black blade blame blanket blast bleak bless blind blood blossom blouse blue blur
-blush board boat body boil bomb bone bonus book boost border boring borrow boss bottom bounce box boy bracket brain
-brand brass brave bread breeze brick bridge brief bright bring brisk broccoli broken bronze broom brother brown brush
-bubble buddy budget buffalo build bulb bulk bullet bundle bunker burden burger burst bus business busy butter buyer buzz
-cabbage cabin cable cactus cage cake call calm camera camp can canal cancel candy cannon canoe canvas canyon capable
-capital captain car carbon card cargo carpet carry cart case cash casino castle casual cat catalog catch category cattle
-caught cause caution cave ceiling celery cement census century cereal certain chair chalk champion change chaos chapter
-charge chase chat cheap check cheese chef cherry chest chicken chief child chimney choice choose chronic chuckle chunk
-churn cigar cinnamon circle citizen city civil claim clap clarify claw clay clean clerk clever click client cliff climb
-clinic clip clock clog close cloth cloud clown club clump cluster clutch coach coast coconut code coffee coil coin
-collect color column combine come comfort comic common company concert conduct confirm congress connect consider control
-convince cook cool copper copy coral core corn correct cost cotton couch country couple course cousin cover coyote crack
-cradle craft cram crane crash crater crawl crazy cream credit creek crew cricket crime crisp critic crop cross crouch
-crowd crucial cruel cruise crumble crunch crush cry crystal cube culture cup cupboard curious current curtain curve
-cushion custom cute cycle dad damage damp dance danger daring dash daughter dawn day deal debate debris decade december
-decide decline decorate decrease deer defense define defy degree delay deliver demand demise denial dentist deny depart
-depend deposit depth deputy derive describe desert design desk despair destroy detail detect develop device devote
-diagram dial diamond diary dice diesel diet differ digital dignity dilemma dinner dinosaur direct dirt disagree discover
-disease dish dismiss disorder display distance divert divide divorce dizzy doctor document dog doll dolphin domain
-donate donkey donor door dose double dove draft dragon drama drastic draw dream dress drift drill drink drip drive drop
-drum dry duck dumb dune during dust dutch duty dwarf dynamic eager eagle early earn earth easily east easy echo ecology
-economy edge edit educate effort egg eight either elbow elder electric elegant element elephant elevator elite else
-embark embody embrace emerge emotion employ empower empty enable enact end endless endorse enemy energy enforce engage
-engine enhance enjoy enlist enough enrich enroll ensure enter entire entry envelope episode equal equip era erase erode
-erosion error erupt escape essay essence estate eternal ethics evidence evil evoke evolve exact example excess exchange
-excite exclude excuse execute exercise exhaust exhibit exile exist exit exotic expand expect expire explain expose
-express extend extra eye eyebrow fabric face faculty fade faint faith fall false fame family famous fan fancy fantasy
-farm fashion fat fatal father fatigue fault favorite feature february federal fee feed feel female fence festival fetch
-fever few fiber fiction field figure file film filter final find fine finger finish fire firm first fiscal fish fit
-fitness fix flag flame flash flat flavor flee flight flip float flock floor flower fluid flush fly foam focus fog foil
-fold follow food foot force forest forget fork fortune forum forward fossil foster found fox fragile frame frequent
-fresh friend fringe frog front frost frown frozen fruit fuel fun funny furnace fury future gadget gain galaxy gallery
-game gap garage garbage garden garlic garment gas gasp gate gather gauge gaze general genius genre gentle genuine
-gesture ghost giant gift giggle ginger giraffe girl give glad glance glare glass glide glimpse globe gloom glory glove
-glow glue goat goddess gold good goose gorilla gospel gossip govern gown grab grace grain grant grape grass gravity
-great green grid grief grit grocery group grow grunt guard guess guide guilt guitar gun gym habit hair half hammer
-hamster hand happy harbor hard harsh harvest hat have hawk hazard head health heart heavy hedgehog height hello helmet
-help hen hero hidden high hill hint hip hire history hobby hockey hold hole holiday hollow home honey hood hope horn
-horror horse hospital host hotel hour hover hub huge human humble humor hundred hungry hunt hurdle hurry hurt husband
-hybrid ice icon idea identify idle ignore ill illegal illness image imitate immense immune impact impose improve impulse
-inch include income increase index indicate indoor industry infant inflict inform inhale inherit initial inject injury
-inmate inner innocent input inquiry insane insect inside inspire install intact interest into invest invite involve iron
-island isolate issue item ivory jacket jaguar jar jazz jealous jeans jelly jewel job join joke journey joy judge juice
-jump jungle junior junk just kangaroo keen keep ketchup key kick kid kidney kind kingdom kiss kit kitchen kite kitten
-kiwi knee knife knock know lab label labor ladder lady lake lamp language laptop large later latin laugh laundry lava
-law lawn lawsuit layer lazy leader leaf learn leave lecture left leg legal legend leisure lemon lend length lens leopard
-lesson letter level liar liberty library license life lift light like limb limit link lion liquid list little live
-lizard load loan lobster local lock logic lonely long loop lottery loud lounge love loyal lucky luggage lumber lunar
-lunch luxury lyrics machine mad magic magnet maid mail main major make mammal man manage mandate mango mansion manual
-maple marble march margin marine market marriage mask mass master match material math matrix matter maximum maze meadow
-mean measure meat mechanic medal media melody melt member memory mention menu mercy merge merit merry mesh message metal
-method middle midnight milk million mimic mind minimum minor minute miracle mirror misery miss mistake mix mixed mixture
-mobile model modify mom moment monitor monkey monster month moon moral more morning mosquito mother motion motor
-mountain mouse move movie much muffin mule multiply muscle museum mushroom music must mutual myself mystery myth naive
-name napkin narrow nasty nation nature near neck need negative neglect neither nephew nerve nest net network neutral
-never news next nice night noble noise nominee noodle normal north nose notable note nothing notice novel now nuclear
-number nurse nut oak obey object oblige obscure observe obtain obvious occur ocean october odor off offer office often
-oil okay old olive olympic omit once one onion online only open opera opinion oppose option orange orbit orchard order
-ordinary organ orient original orphan ostrich other outdoor outer output outside oval oven over own owner oxygen oyster
-ozone pact paddle page pair palace palm panda panel panic panther paper parade parent park parrot party pass patch path
-patient patrol pattern pause pave payment peace peanut pear peasant pelican pen penalty pencil people pepper perfect
-permit person pet phone photo phrase physical piano picnic picture piece pig pigeon pill pilot pink pioneer pipe pistol
-pitch pizza place planet plastic plate play please pledge pluck plug plunge poem poet point polar pole police pond pony
-pool popular portion position possible post potato pottery poverty powder power practice praise predict prefer prepare
-present pretty prevent price pride primary print priority prison private prize problem process produce profit program
-project promote proof property prosper protect proud provide public pudding pull pulp pulse pumpkin punch pupil puppy
-purchase purity purpose purse push put puzzle pyramid quality quantum quarter question quick quit quiz quote rabbit
-raccoon race rack radar radio rail rain raise rally ramp ranch random range rapid rare rate rather raven raw razor ready
-real reason rebel rebuild recall receive recipe record recycle reduce reflect reform refuse region regret regular reject
-relax release relief rely remain remember remind remove render renew rent reopen repair repeat replace report require
-rescue resemble resist resource response result retire retreat return reunion reveal review reward rhythm rib ribbon
-rice rich ride ridge rifle right rigid ring riot ripple risk ritual rival river road roast robot robust rocket romance
-roof rookie room rose rotate rough round route royal rubber rude rug rule run runway rural sad saddle sadness safe sail
-salad salmon salon salt salute same sample sand satisfy satoshi sauce sausage save say scale scan scare scatter scene
-scheme school science scissors scorpion scout scrap screen script scrub sea search season seat second secret section
-security seed seek segment select sell seminar senior sense sentence series service session settle setup seven shadow
-shaft shallow share shed shell sheriff shield shift shine ship shiver shock shoe shoot shop short shoulder shove shrimp
-shrug shuffle shy sibling sick side siege sight sign silent silk silly silver similar simple since sing siren sister
-situate six size skate sketch ski skill skin skirt skull slab slam sleep slender slice slide slight slim slogan slot
-slow slush small smart smile smoke smooth snack snake snap sniff snow soap soccer social sock soda soft solar soldier
-solid solution solve someone song soon sorry sort soul sound soup source south space spare spatial spawn speak special
-speed spell spend sphere spice spider spike spin spirit split spoil sponsor spoon sport spot spray spread spring spy
-square squeeze squirrel stable stadium staff stage stairs stamp stand start state stay steak steel stem step stereo
-stick still sting stock stomach stone stool story stove strategy street strike strong struggle student stuff stumble
-style subject submit subway success such sudden suffer sugar suggest suit summer sun sunny sunset super supply supreme
-sure surface surge surprise surround survey suspect sustain swallow swamp swap swarm swear sweet swift swim swing switch
-sword symbol symptom syrup system table tackle tag tail talent talk tank tape target task taste tattoo taxi teach team
-tell ten tenant tennis tent term test text thank that theme then theory there they thing this thought three thrive throw
-thumb thunder ticket tide tiger tilt timber time tiny tip tired tissue title toast tobacco today toddler toe together
-toilet token tomato tomorrow tone tongue tonight tool tooth top topic topple torch tornado tortoise toss total tourist
-toward tower town toy track trade traffic tragic train transfer trap trash travel tray treat tree trend trial tribe
-trick trigger trim trip trophy trouble truck true truly trumpet trust truth try tube tuition tumble tuna tunnel turkey
-turn turtle twelve twenty twice twin twist two type typical ugly umbrella unable unaware uncle uncover under undo unfair
-unfold unhappy uniform unique unit universe unknown unlock until unusual unveil update upgrade uphold upon upper upset
-urban urge usage use used useful useless usual utility vacant vacuum vague valid valley valve van vanish vapor various
-vast vault vehicle velvet vendor venture venue verb verify version very vessel veteran viable vibrant vicious victory
-video view village vintage violin virtual virus visa visit visual vital vivid vocal voice void volcano volume vote
-voyage wage wagon wait walk wall walnut want warfare warm warrior wash wasp waste water wave way wealth weapon wear
-weasel weather web wedding weekend weird welcome west wet whale what wheat wheel when where whip whisper wide width wife
-wild will win window wine wing wink winner winter wire wisdom wise wish witness wolf woman wonder wood wool word work
-world worry worth wrap wreck wrestle wrist write wrong yard year yellow you young youth zebra zero zone zoo
+aerobic affair afford afraid again age agent agree ahead aim air airport aisle alarm album alcohol alert alien all
+alley allow almost alone alpha already also alter always amateur amazing among amount amused analyst anchor ancient
+anger angle angry animal ankle announce annual another answer antenna antique anxiety any apart apology appear apple
+approve april arch arctic area arena argue arm armed armor army around arrange arrest arrive arrow art artefact artist
+artwork ask aspect assault asset assist assume asthma athlete atom attack attend attitude attract auction audit august
+aunt author auto autumn average avocado avoid awake aware away awesome awful awkward axis baby bachelor bacon badge
+bag balance balcony ball bamboo banana banner bar barely bargain barrel base basic basket battle beach bean beauty
+because become beef before begin behave behind believe below belt bench benefit best betray better between beyond
+bicycle bid bike bind biology bird birth bitter black blade blame blanket blast bleak bless blind blood blossom blouse
+blue blur blush board boat body boil bomb bone bonus book boost border boring borrow boss bottom bounce box boy
+bracket brain brand brass brave bread breeze brick bridge brief bright bring brisk broccoli broken bronze broom
+brother brown brush bubble buddy budget buffalo build bulb bulk bullet bundle bunker burden burger burst bus business
+busy butter buyer buzz cabbage cabin cable cactus cage cake call calm camera camp can canal cancel candy cannon canoe
+canvas canyon capable capital captain car carbon card cargo carpet carry cart case cash casino castle casual cat
+catalog catch category cattle caught cause caution cave ceiling celery cement census century cereal certain chair
+chalk champion change chaos chapter charge chase chat cheap check cheese chef cherry chest chicken chief child chimney
+choice choose chronic chuckle chunk churn cigar cinnamon circle citizen city civil claim clap clarify claw clay clean
+clerk clever click client cliff climb clinic clip clock clog close cloth cloud clown club clump cluster clutch coach
+coast coconut code coffee coil coin collect color column combine come comfort comic common company concert conduct
+confirm congress connect consider control convince cook cool copper copy coral core corn correct cost cotton couch
+country couple course cousin cover coyote crack cradle craft cram crane crash crater crawl crazy cream credit creek
+crew cricket crime crisp critic crop cross crouch crowd crucial cruel cruise crumble crunch crush cry crystal cube
+culture cup cupboard curious current curtain curve cushion custom cute cycle dad damage damp dance danger daring dash
+daughter dawn day deal debate debris decade december decide decline decorate decrease deer defense define defy degree
+delay deliver demand demise denial dentist deny depart depend deposit depth deputy derive describe desert design desk
+despair destroy detail detect develop device devote diagram dial diamond diary dice diesel diet differ digital dignity
+dilemma dinner dinosaur direct dirt disagree discover disease dish dismiss disorder display distance divert divide
+divorce dizzy doctor document dog doll dolphin domain donate donkey donor door dose double dove draft dragon drama
+drastic draw dream dress drift drill drink drip drive drop drum dry duck dumb dune during dust dutch duty dwarf
+dynamic eager eagle early earn earth easily east easy echo ecology economy edge edit educate effort egg eight either
+elbow elder electric elegant element elephant elevator elite else embark embody embrace emerge emotion employ empower
+empty enable enact end endless endorse enemy energy enforce engage engine enhance enjoy enlist enough enrich enroll
+ensure enter entire entry envelope episode equal equip era erase erode erosion error erupt escape essay essence estate
+eternal ethics evidence evil evoke evolve exact example excess exchange excite exclude excuse execute exercise exhaust
+exhibit exile exist exit exotic expand expect expire explain expose express extend extra eye eyebrow fabric face
+faculty fade faint faith fall false fame family famous fan fancy fantasy farm fashion fat fatal father fatigue fault
+favorite feature february federal fee feed feel female fence festival fetch fever few fiber fiction field figure file
+film filter final find fine finger finish fire firm first fiscal fish fit fitness fix flag flame flash flat flavor
+flee flight flip float flock floor flower fluid flush fly foam focus fog foil fold follow food foot force forest
+forget fork fortune forum forward fossil foster found fox fragile frame frequent fresh friend fringe frog front frost
+frown frozen fruit fuel fun funny furnace fury future gadget gain galaxy gallery game gap garage garbage garden garlic
+garment gas gasp gate gather gauge gaze general genius genre gentle genuine gesture ghost giant gift giggle ginger
+giraffe girl give glad glance glare glass glide glimpse globe gloom glory glove glow glue goat goddess gold good goose
+gorilla gospel gossip govern gown grab grace grain grant grape grass gravity great green grid grief grit grocery group
+grow grunt guard guess guide guilt guitar gun gym habit hair half hammer hamster hand happy harbor hard harsh harvest
+hat have hawk hazard head health heart heavy hedgehog height hello helmet help hen hero hidden high hill hint hip hire
+history hobby hockey hold hole holiday hollow home honey hood hope horn horror horse hospital host hotel hour hover
+hub huge human humble humor hundred hungry hunt hurdle hurry hurt husband hybrid ice icon idea identify idle ignore
+ill illegal illness image imitate immense immune impact impose improve impulse inch include income increase index
+indicate indoor industry infant inflict inform inhale inherit initial inject injury inmate inner innocent input
+inquiry insane insect inside inspire install intact interest into invest invite involve iron island isolate issue item
+ivory jacket jaguar jar jazz jealous jeans jelly jewel job join joke journey joy judge juice jump jungle junior junk
+just kangaroo keen keep ketchup key kick kid kidney kind kingdom kiss kit kitchen kite kitten kiwi knee knife knock
+know lab label labor ladder lady lake lamp language laptop large later latin laugh laundry lava law lawn lawsuit layer
+lazy leader leaf learn leave lecture left leg legal legend leisure lemon lend length lens leopard lesson letter level
+liar liberty library license life lift light like limb limit link lion liquid list little live lizard load loan
+lobster local lock logic lonely long loop lottery loud lounge love loyal lucky luggage lumber lunar lunch luxury
+lyrics machine mad magic magnet maid mail main major make mammal man manage mandate mango mansion manual maple marble
+march margin marine market marriage mask mass master match material math matrix matter maximum maze meadow mean
+measure meat mechanic medal media melody melt member memory mention menu mercy merge merit merry mesh message metal
+method middle midnight milk million mimic mind minimum minor minute miracle mirror misery miss mistake mix mixed
+mixture mobile model modify mom moment monitor monkey monster month moon moral more morning mosquito mother motion
+motor mountain mouse move movie much muffin mule multiply muscle museum mushroom music must mutual myself mystery myth
+naive name napkin narrow nasty nation nature near neck need negative neglect neither nephew nerve nest net network
+neutral never news next nice night noble noise nominee noodle normal north nose notable note nothing notice novel now
+nuclear number nurse nut oak obey object oblige obscure observe obtain obvious occur ocean october odor off offer
+office often oil okay old olive olympic omit once one onion online only open opera opinion oppose option orange orbit
+orchard order ordinary organ orient original orphan ostrich other outdoor outer output outside oval oven over own
+owner oxygen oyster ozone pact paddle page pair palace palm panda panel panic panther paper parade parent park parrot
+party pass patch path patient patrol pattern pause pave payment peace peanut pear peasant pelican pen penalty pencil
+people pepper perfect permit person pet phone photo phrase physical piano picnic picture piece pig pigeon pill pilot
+pink pioneer pipe pistol pitch pizza place planet plastic plate play please pledge pluck plug plunge poem poet point
+polar pole police pond pony pool popular portion position possible post potato pottery poverty powder power practice
+praise predict prefer prepare present pretty prevent price pride primary print priority prison private prize problem
+process produce profit program project promote proof property prosper protect proud provide public pudding pull pulp
+pulse pumpkin punch pupil puppy purchase purity purpose purse push put puzzle pyramid quality quantum quarter question
+quick quit quiz quote rabbit raccoon race rack radar radio rail rain raise rally ramp ranch random range rapid rare
+rate rather raven raw razor ready real reason rebel rebuild recall receive recipe record recycle reduce reflect reform
+refuse region regret regular reject relax release relief rely remain remember remind remove render renew rent reopen
+repair repeat replace report require rescue resemble resist resource response result retire retreat return reunion
+reveal review reward rhythm rib ribbon rice rich ride ridge rifle right rigid ring riot ripple risk ritual rival river
+road roast robot robust rocket romance roof rookie room rose rotate rough round route royal rubber rude rug rule run
+runway rural sad saddle sadness safe sail salad salmon salon salt salute same sample sand satisfy satoshi sauce
+sausage save say scale scan scare scatter scene scheme school science scissors scorpion scout scrap screen script
+scrub sea search season seat second secret section security seed seek segment select sell seminar senior sense
+sentence series service session settle setup seven shadow shaft shallow share shed shell sheriff shield shift shine
+ship shiver shock shoe shoot shop short shoulder shove shrimp shrug shuffle shy sibling sick side siege sight sign
+silent silk silly silver similar simple since sing siren sister situate six size skate sketch ski skill skin skirt
+skull slab slam sleep slender slice slide slight slim slogan slot slow slush small smart smile smoke smooth snack
+snake snap sniff snow soap soccer social sock soda soft solar soldier solid solution solve someone song soon sorry
+sort soul sound soup source south space spare spatial spawn speak special speed spell spend sphere spice spider spike
+spin spirit split spoil sponsor spoon sport spot spray spread spring spy square squeeze squirrel stable stadium staff
+stage stairs stamp stand start state stay steak steel stem step stereo stick still sting stock stomach stone stool
+story stove strategy street strike strong struggle student stuff stumble style subject submit subway success such
+sudden suffer sugar suggest suit summer sun sunny sunset super supply supreme sure surface surge surprise surround
+survey suspect sustain swallow swamp swap swarm swear sweet swift swim swing switch sword symbol symptom syrup system
+table tackle tag tail talent talk tank tape target task taste tattoo taxi teach team tell ten tenant tennis tent term
+test text thank that theme then theory there they thing this thought three thrive throw thumb thunder ticket tide
+tiger tilt timber time tiny tip tired tissue title toast tobacco today toddler toe together toilet token tomato
+tomorrow tone tongue tonight tool tooth top topic topple torch tornado tortoise toss total tourist toward tower town
+toy track trade traffic tragic train transfer trap trash travel tray treat tree trend trial tribe trick trigger trim
+trip trophy trouble truck true truly trumpet trust truth try tube tuition tumble tuna tunnel turkey turn turtle twelve
+twenty twice twin twist two type typical ugly umbrella unable unaware uncle uncover under undo unfair unfold unhappy
+uniform unique unit universe unknown unlock until unusual unveil update upgrade uphold upon upper upset urban urge
+usage use used useful useless usual utility vacant vacuum vague valid valley valve van vanish vapor various vast vault
+vehicle velvet vendor venture venue verb verify version very vessel veteran viable vibrant vicious victory video view
+village vintage violin virtual virus visa visit visual vital vivid vocal voice void volcano volume vote voyage wage
+wagon wait walk wall walnut want warfare warm warrior wash wasp waste water wave way wealth weapon wear weasel weather
+web wedding weekend weird welcome west wet whale what wheat wheel when where whip whisper wide width wife wild will
+win window wine wing wink winner winter wire wisdom wise wish witness wolf woman wonder wood wool word work world
+worry worth wrap wreck wrestle wrist write wrong yard year yellow you young youth zebra zero zone zoo
 """
 
 if __name__ == "__main__":

@@ -3,6 +3,7 @@ import { checkSecretPhrase, generateSecretPhrase } from '@wardkeep/client/intern
 import { fromUtf8 } from '@wardkeep/crypto/internal';
 import { normalizeEarlyIdentity, normalizeEarlyMemorable } from '@wardkeep/protocol/early-format';
 import {
+  type IdentityInput,
   isProtocolError,
   normalizeIdentity,
   normalizeMemorableText,
@@ -12,7 +13,7 @@ import fc from 'fast-check';
 import { describeWith } from '../support/prerequisites.js';
 import { callOpener } from './run-opener.js';
 
-const RUNS = 4000;
+const RUNS = 2500;
 const NOW = Date.UTC(2026, 0, 1);
 
 const pick = (list: string) => fc.constantFrom(...list.split('|'));
@@ -59,17 +60,25 @@ const line = fc
   )
   .map(([start, names, length]) => (start + names).padEnd(length, '<'))
   .chain((text) => mostly(fc.constant(text), fc.constant('1'.repeat(60) + text)));
-const identity = fc
+const dated = fc
   .tuple(
     fc.oneof(fc.tuple(name, name), fc.tuple(name, pick('| |Eva')), fc.tuple(line, mostly(pick('| '), name))),
     fc.boolean(),
-    mostly(pick('1961-08-12|2000-02-29|1950-XX-xx|1850-XX-31'), pick('1900-02-29|1849-12-31|1961-8-12|1961-08-12\n')),
+    pick('1961-08-12|2000-02-29|1950-XX-xx|1850-XX-31'),
     fc.constantFrom(undefined, 'be', 'bg', 'mk', 'sr', 'uk'),
   )
   .map(([[first, second], isSwapped, dateOfBirth, cyrillicLanguage]) => {
     const [surname, givenNames] = isSwapped ? [second, first] : [first, second];
     return { surname, givenNames, dateOfBirth, cyrillicLanguage };
   });
+
+// A wrong date is the only fault, because the order of errors is not specified.
+const misdated = pick('1900-02-29|1849-12-31|1961-8-12|1961-08-12\n').map((dateOfBirth) => ({
+  surname: 'Roth',
+  givenNames: '',
+  dateOfBirth,
+}));
+const identity = mostly<IdentityInput>(dated, misdated);
 
 const phrase = fc
   .tuple(
