@@ -649,6 +649,8 @@ def name_words(text: str, language: str | None, early: bool, other_surnames: boo
 
 def normalize_identity(identity: Json, early: bool = False) -> str:
     """Follows "Names", given surname, givenNames, dateOfBirth and optionally cyrillicLanguage."""
+    members = ("surname", "givenNames", "dateOfBirth", "cyrillicLanguage")
+    require(identity.keys() <= set(members), "IDENTITY_MALFORMED", f"the only members allowed are {', '.join(members)}")
     surname, given = identity.get("surname", ""), identity.get("givenNames", "")
     language = identity.get("cyrillicLanguage") or None
     require(language in (None, "be", "bg", "mk", "sr", "uk"), "IDENTITY_MALFORMED", "unknown Cyrillic language")
@@ -1110,7 +1112,8 @@ def write_secrets(backups: list[Json], folder: Path) -> None:
         if backup["unlock"] == "quorum":
             say("  It needed no words, so anyone could have made it in the owner's name. Treat instructions with care.")
         for position, secret in enumerate(backup["secrets"], 1):
-            name = re.sub(r"[^\w.-]+", "_", secret["label"]).encode()[-120:].decode(errors="ignore").strip(".")
+            label = os.fsdecode(secret["label"].encode(sys.getfilesystemencoding(), "replace"))
+            name = re.sub(r"[^\w.-]+", "_", label).encode()[-120:].decode(errors="ignore").strip(".")
             if secret["kind"] in ("bip39", "seed", "bip39-passphrase", "wallet-app", "note"):
                 name = name.removesuffix(".txt") + ".txt"
             elif secret["kind"] == "vault-share":
@@ -1148,6 +1151,7 @@ def run(options: argparse.Namespace) -> None:
     require(not any(options.out.iterdir()), "OUTPUT_EXISTS", str(options.out))
     identity = get_identity(options.identity_file)
     files = read_share_files(options.files, functools.partial(offer_passphrases, known), identity)
+    say(f"Searched for {normalize_identity(identity, files[0].early)} (names are simplified and sorted)")
     if options.memorable_file:
         opened, failed = recover(files, options.heirs, lambda: words)
     else:
