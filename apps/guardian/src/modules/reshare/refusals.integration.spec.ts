@@ -57,19 +57,18 @@ describe('when operators or peers make invalid reshare requests', () => {
 
   it('throws CARD_NOT_INCLUDED if the proposer has substituted a guardian’s keys', async () => {
     const other = await startTestFederation(3);
+    const stranger = await startTestNodes(2);
     try {
       const [proposer, victim] = other.nodes as [FederationNode, FederationNode];
       const seats = proposer.get(SuccessorService);
       const seatOf = seats.cardOfMember.bind(seats);
-      const stranger = await startTestNodes(2);
-      const keys = await stranger.nodes[1]!.get(OwnCardService)
-        .prepareNextEpoch(2)
-        .finally(() => stranger.stop());
+      const keys = await stranger.nodes[1]!.get(OwnCardService).prepareNextEpoch(2);
       seats.cardOfMember = async (index, epoch) => (index === 2 ? keys : seatOf(index, epoch));
       const { reshareId } = await proposer.admin<ReshareView>('POST', '/reshares', { reason: 'routine' });
       await eventually(async () => (await newestReshareOn(victim))?.reshareId === reshareId);
       expect(await codeAt(victim, '/reshares/agree', { reshareId })).toBe('CARD_NOT_INCLUDED');
     } finally {
+      await stranger.stop();
       await other.stop();
     }
   });
