@@ -192,7 +192,7 @@ export class ShareScheduleWorker implements OnApplicationBootstrap, OnApplicatio
         await writeFileAtomically(join(folder, name), await readFile(join(this.config.openerFolder, name)));
       } catch (cause) {
         this.log.error({ err: cause }, 'cannot write the opener beside the share file');
-        return `the share file was written, but ${name} could not be put beside it (${String(codeOf(cause))})`;
+        return `the share file was written, but ${name} could not be put beside it (${codeOf(cause)})`;
       }
     }
     return null;
