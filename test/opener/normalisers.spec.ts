@@ -14,6 +14,8 @@ import { describeWith } from '../support/prerequisites.js';
 import { callOpener } from './run-opener.js';
 
 const RUNS = 2500;
+/** Each costs the opener eight searches of the word list. */
+const PHRASE_RUNS = 300;
 const NOW = Date.UTC(2026, 0, 1);
 
 const pick = (list: string) => fc.constantFrom(...list.split('|'));
@@ -96,17 +98,24 @@ const phrase = fc
   });
 
 describeWith(['python3'], 'the Python opener agrees with the product', () => {
-  /** Matches characters that either runtime's Unicode version lacks. */
-  let unassigned: RegExp;
+  /** The characters that Python's Unicode version lacks. */
+  let unassigned: ReadonlySet<string>;
+  const isKnownToBoth = (text: string): boolean =>
+    !/\p{Cn}/u.test(text) && ![...text].some((each) => unassigned.has(each));
   beforeAll(async () => {
     const list = 'lambda end: "".join(c for c in map(chr, range(end)) if unicodedata.category(c) == "Cn")';
-    unassigned = new RegExp(`[\\p{Cn}${String(await callOpener(list, [0x20000]))}]`, 'u');
+    unassigned = new Set(String(await callOpener(list, [0x20000])));
   });
 
-  async function compare<T>(inputs: fc.Arbitrary<T>, expression: string, product: (input: T) => string | null) {
+  async function compare<T>(
+    inputs: fc.Arbitrary<T>,
+    expression: string,
+    product: (input: T) => string | null,
+    runs = RUNS,
+  ) {
     const samples = fc.sample(
-      inputs.filter((input) => !unassigned.test(JSON.stringify(input))),
-      { numRuns: RUNS, seed: 1 },
+      inputs.filter((input) => isKnownToBoth(JSON.stringify(input))),
+      { numRuns: runs, seed: 1 },
     );
     const results = await callOpener(expression, samples);
     const outcomes = samples.map((input, at) => {
@@ -120,7 +129,7 @@ describeWith(['python3'], 'the Python opener agrees with the product', () => {
     expect(outcomes.filter((each) => JSON.stringify(each.opener) !== JSON.stringify(each.product)).slice(0, 5)).toEqual(
       [],
     );
-    expect(results.filter((result) => typeof result === 'string').length).toBeGreaterThan(RUNS / 3);
+    expect(results.filter((result) => typeof result === 'string').length).toBeGreaterThan(runs / 3);
   }
 
   it('on names', () => compare(identity, 'normalize_identity', (input) => normalizeIdentity(input, NOW).canonical));
@@ -130,10 +139,15 @@ describeWith(['python3'], 'the Python opener agrees with the product', () => {
   it('on passphrases', () => compare(typed, 'normalize_passphrase', normalizePassphrase));
 
   it('on generated phrases', () =>
-    compare(phrase, 'bare_words', (input) => {
-      const check = checkSecretPhrase(input);
-      return check.status === 'valid' ? check.phrase : null;
-    }));
+    compare(
+      phrase,
+      'bare_words',
+      (input) => {
+        const check = checkSecretPhrase(input);
+        return check.status === 'valid' ? check.phrase : null;
+      },
+      PHRASE_RUNS,
+    ));
 
   it('on names of the early format', () =>
     compare(identity, 'lambda x: normalize_identity(x, True)', (input) => normalizeEarlyIdentity(input, NOW)));
