@@ -5,6 +5,7 @@ import {
   type ReshareView,
   signingKeyField,
   verifyCard,
+  signStatement,
 } from '@wardkeep/protocol/internal';
 import { buildGuardian, seededRng } from '@wardkeep/testing';
 import { Database } from '../../platform/database/index.js';
@@ -37,8 +38,9 @@ describe('when one guardian makes proposals that nobody wants', () => {
     const { current, name } = membership;
     const issuedAt = Date.now();
     const guardians = [4, 5, 6].map((index) => {
-      const { card } = buildGuardian(index, seededRng(`${epoch} ${index}`), issuedAt, { epoch });
-      return { index, card: verifyCard(card.text) };
+      const { card, signing } = buildGuardian(index, seededRng(`${epoch} ${index}`), issuedAt, { epoch });
+      const body = { ...card.body, softwareVersion: `0.8.0+${'A'.repeat(32)}` };
+      return { index, card: verifyCard(signStatement<'guardian-card'>(body, signing).text) };
     });
     const terms = { name, configId: current.id, policies: { ...current.policies, ...policies } } as Membership['terms'];
     const successor = proposeSuccessor(
@@ -85,6 +87,11 @@ describe('when one guardian makes proposals that nobody wants', () => {
       const { body } = await first.call('console', 'POST', '/admin/v1/reshares/agree', { body: { reshareId } });
       expect(body.code).toBe('PROPOSAL_INVALID');
     }
+  });
+
+  it('throws KEM_KEYS_MISSING to an operator who agrees to guardians that withhold their keys', async () => {
+    const reshareId = await propose((await first.get(ReshareRecordService).epochs()).next);
+    await expect(first.admin('POST', '/reshares/agree', { reshareId })).rejects.toThrow('KEM_KEYS_MISSING');
   });
 
   it('lets another guardian propose after more than 64 of them', async () => {
