@@ -5,7 +5,7 @@ import { type Step, type Trace, type Value, valueOf } from './trace.js';
 /** Shorter values count as public. */
 const MIN_BYTES = 16;
 
-/** What a run of characters may stand for: base64, base64url or hex, at any alignment. */
+/** The possible decodings of a run of characters: base64, base64url or hex, at any alignment. */
 function* decodings(run: string): Generator<Value> {
   for (const skip of [0, 1, 2, 3]) yield Buffer.from(run.slice(skip), 'base64').toString('latin1');
   for (const hex of run.match(/[\da-f]{32,}/gi) ?? [])

@@ -57,7 +57,7 @@ async function examine({ script, corrupt, defect }: RecordedLife) {
     insider: adversary.run({ rootKeys: corrupt.map((number) => rootKeys[number - 1]!) }),
     allGuardians,
     x25519InSuite2: seals.filter(({ isXWing }) => !isXWing).map(({ type }) => type),
-    /** What the outsider reads if one kind of ciphertext is unprotected. */
+    /** The data that the outsider reads if one kind of ciphertext is unprotected. */
     without: Object.fromEntries([...types, 'reshare_contents/text'].map((label) => [label, readWithout(label)])),
   };
 }

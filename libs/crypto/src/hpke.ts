@@ -146,7 +146,7 @@ export async function hpkeOpen(
   }
 }
 
-/** What the library passes on to the KEM. `secret` is a sender's randomness, or a recipient's seed. */
+/** The input that the library passes on to the KEM. `secret` is a sender's randomness, or a recipient's seed. */
 interface KemInput extends Key {
   readonly recipient: Uint8Array;
   readonly secret: Uint8Array;

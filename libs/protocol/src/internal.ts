@@ -168,6 +168,7 @@ export { findCarriedPolicy, fitToGuardians } from './backups/carried-policy.js';
 export {
   cardVersionOf,
   findKemDigest,
+  namesWithoutSuite2,
   postQuantumProtectionOf,
   SUITE_2_MARK,
   suiteOfManifest,

@@ -29,7 +29,7 @@ const KINDS = ['oprf', 'release'] as const;
 /** One backup as one guardian has dealt it, to `self`. */
 interface BareBackup {
   readonly shard: Uint8Array;
-  /** Of k, s and the blinding. */
+  /** One entry each for k, s and the blinding. */
   readonly parts: readonly ScalarBytes[];
   readonly commitments: readonly (readonly PointBytes[])[];
 }

@@ -3,7 +3,7 @@
  *
  * An element is 12 signed limbs of radix 2²², held in doubles. Limbs of products and of `fromBigInt` are at most 2²² in
  * magnitude. `add` and `subtract` do not carry, and a factor may be the sum of up to four such elements. A column then
- * stays below 12 · 2⁴⁸ + 2⁴⁴ < 2⁵², so every operation on doubles is exact.
+ * stays below 12 · 2⁴⁸ + 2⁴⁴ \< 2⁵², so every operation on doubles is exact.
  */
 
 type Four = [number, number, number, number];

@@ -3,7 +3,7 @@ import { encodeBase64url, sha256, verifyPart, type SealingKeyPair } from '@wardk
 import type { ClaimParcel } from '../encryption/attached-parcels.js';
 import { identityDigest } from '../encryption/identity/lookup-id.js';
 import { requirePayload } from '../encryption/open-backup.js';
-import { openParcel, type HeldParts, type Parcel } from '../encryption/parcel.js';
+import { openParcel, type HeldParts, type Parcel, matchesReleaseCommitments } from '../encryption/parcel.js';
 import { ProtocolError } from '../errors.js';
 import { getGuardian } from '../membership/config.js';
 import type { Membership } from '../membership/membership.js';
@@ -122,8 +122,7 @@ export function requireParcel(
 }
 
 /**
- * Verifies a guardian's shares of one path: the shard against its digest, and kᵢ and sᵢ against the
- * commitments. bᵢ is required in suite 2, and forbidden in suite 1, whose clients would reject it.
+ * Verifies a guardian's shares of one path: the shard against its digest, and kᵢ and sᵢ against the commitments.
  *
  * @throws ProtocolError SHARD_DIGEST_MISMATCH, COMMITMENT_MISMATCH
  */
@@ -135,9 +134,8 @@ export function requireParts(path: Path, held: HeldParts, commitments: PathCommi
     );
   }
   if (
-    (held.blindingPart !== undefined) !== (commitments.isBlinded ?? false) ||
     !verifyPart(held.oprfPart, index, commitments.oprf) ||
-    !verifyPart(held.releasePart, index, commitments.release, held.blindingPart)
+    !matchesReleaseCommitments(held, index, commitments.release, commitments.isBlinded)
   ) {
     throw new ProtocolError('COMMITMENT_MISMATCH', `shares of path ${path} do not match the commitments`);
   }

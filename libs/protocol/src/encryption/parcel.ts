@@ -9,6 +9,8 @@ import {
   type ScalarBytes,
   combineParts,
   type ScalarSharing,
+  verifyPart,
+  type PointBytes,
 } from '@wardkeep/crypto/internal';
 import { ProtocolError } from '../errors.js';
 import {
@@ -54,6 +56,16 @@ export function releasePartsAt(
 ): Pick<HeldParts, 'releasePart' | 'blindingPart'> {
   const blindingPart = blindingParts?.get(index);
   return { releasePart: parts.get(index) as ScalarBytes, ...(blindingPart && { blindingPart }) };
+}
+
+/** Checks a part of s. Its blinding is required in suite 2, and forbidden in suite 1, whose clients would reject it. */
+export function matchesReleaseCommitments(
+  { releasePart, blindingPart }: Pick<HeldParts, 'releasePart' | 'blindingPart'>,
+  index: number,
+  commitments: readonly PointBytes[],
+  isBlinded = false,
+): boolean {
+  return (blindingPart !== undefined) === isBlinded && verifyPart(releasePart, index, commitments, blindingPart);
 }
 
 /** Interpolates verified parts of s, and of the blinding if they have one. */

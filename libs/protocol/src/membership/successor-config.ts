@@ -11,7 +11,7 @@ import {
 } from './config.js';
 import { parseGuardianIndex, type GuardianIndex } from './federation-size.js';
 import { Membership } from './membership.js';
-import { findKemDigest, suiteOf } from './suite.js';
+import { suiteOf, namesWithoutSuite2 } from './suite.js';
 
 interface ReadSuccessor {
   /**
@@ -54,7 +54,7 @@ function readSuccessor(text: string, membership: Membership, { superseded = fals
   if (guardians.some(({ signingKey, sealingKey }) => known.hasKey(signingKey) || known.hasKey(sealingKey)))
     throw new ProtocolError('CONFIG_INVALID', 'keys of guardians must be new in every epoch');
   if (suiteOf(before) === 'wardkeep-2' && suiteOf({ guardians }) !== 'wardkeep-2') {
-    const names = guardians.filter(({ card }) => findKemDigest(card) === null).map(({ name }) => name);
+    const names = namesWithoutSuite2(guardians);
     throw new ProtocolError('CONFIG_INVALID', `the federation uses suite 2: upgrade the node of ${names.join(', ')}`);
   }
   const keysOf = (guardian: Guardian): readonly string[] =>

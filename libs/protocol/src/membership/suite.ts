@@ -20,7 +20,11 @@ export function suiteOf({ guardians }: { readonly guardians: readonly { readonly
   return guardians.every(({ card }) => findKemDigest(card) !== null) ? 'wardkeep-2' : 'wardkeep-1';
 }
 
-/** What only the text of a suite 2 manifest contains. */
+/** The names on the cards that offer only suite 1. */
+export const namesWithoutSuite2 = (guardians: readonly { readonly card: GuardianCard }[]): string[] =>
+  guardians.filter(({ card }) => findKemDigest(card) === null).map(({ card }) => card.body.name);
+
+/** The substring that identifies a suite 2 manifest. */
 export const SUITE_2_MARK = '"suite":"wardkeep-2"';
 
 /** The suite of a stored manifest. It has no free text and is canonical, so this needs no parser and never fails on a damaged row. */

@@ -8,14 +8,13 @@ import {
   parseScalar,
   sha256,
   utf8,
-  verifyPart,
   type PointBytes,
   type ScalarBytes,
   type SealingKeyPair,
   commitScalar,
 } from '@wardkeep/crypto/internal';
 import { openSealed, sealedDigest, sealTo, type SealContext } from '../encryption/hpke-seal.js';
-import { combineReleaseParts, type HeldParts } from '../encryption/parcel.js';
+import { combineReleaseParts, type HeldParts, matchesReleaseCommitments } from '../encryption/parcel.js';
 import { ProtocolError } from '../errors.js';
 import type { FederationSize, GuardianIndex } from '../membership/federation-size.js';
 import { verifyGuardianStatement, type GuardianStatement } from '../membership/guardian-statement.js';
@@ -102,14 +101,10 @@ export async function openReleasedParts(
   const recipient = encodeBase64url(keyPair.publicKey);
   const context = { federationId, epoch, guardianKey: body.signer.key, recipient, requestId };
   const parts = await openParts(context, keyPair, response.sealed, index);
-  const { shard, releasePart, blindingPart } = parts;
-  if (encodeBase64url(sha256(shard)) !== expected.shardDigest) {
+  if (encodeBase64url(sha256(parts.shard)) !== expected.shardDigest) {
     throw new ProtocolError('SHARD_DIGEST_MISMATCH', `shard of guardian ${index} does not match its digest`);
   }
-  if (
-    (blindingPart !== undefined) !== (expected.isBlinded ?? false) ||
-    !verifyPart(releasePart, index, expected.commitments, blindingPart)
-  ) {
+  if (!matchesReleaseCommitments(parts, index, expected.commitments, expected.isBlinded)) {
     throw new ProtocolError('COMMITMENT_MISMATCH', `share of guardian ${index} does not match the commitments`);
   }
   return { guardian: statement.by.index, ...parts, statement };

@@ -57,7 +57,7 @@ export class ConfigViewService {
     return Promise.all(stored.map((each) => this.viewProposal(each, withPreflight && tried.includes(each))));
   }
 
-  /** Who keeps the current config from switching to suite 2. */
+  /** Lists the guardians that keep the current config from switching to suite 2. */
   async viewSwitch({ current }: Membership): Promise<Pick<FederationStatus, 'lackingSuite2'>> {
     return suiteOf(current) === 'wardkeep-1' ? { lackingSuite2: await this.features.listLacking('suite2') } : {};
   }

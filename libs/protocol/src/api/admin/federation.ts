@@ -1,6 +1,7 @@
 /** Admin API schemas for the federation's status and its founding ceremony. */
 import * as z from 'zod';
 import { LIMITS } from '../../limits.js';
+import { manifest } from '../../statements/backups.js';
 import {
   envelopeTextField,
   indexField,
@@ -120,7 +121,7 @@ export const configView = z.object({
   policies: federationPolicies,
   guardians: z.array(guardianView),
   /** Absent from nodes before 0.8. */
-  suite: z.enum(['wardkeep-1', 'wardkeep-2']).optional(),
+  suite: manifest.shape.header.shape.suite.optional(),
   /** Twelve words to be read aloud. */
   fingerprint: z.array(z.string()),
 });

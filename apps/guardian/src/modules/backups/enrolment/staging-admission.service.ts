@@ -33,6 +33,8 @@ export type StagingRights =
       readonly quotaBytes: number | undefined;
     };
 
+type LiveVersions = Awaited<ReturnType<BackupRepository['listLive']>>;
+
 /** Decides whether a new version may be stored. */
 @Injectable()
 export class StagingAdmissionService {
@@ -108,18 +110,19 @@ export class StagingAdmissionService {
       return;
     }
     await this.rights.require(tx, versions, header.ownerKey, now);
+    const live = await this.backups.listLive(tx, header.backupId);
     // A delivered version is committed already, and may only be late.
-    if (rights.kind === 'owner' && header.suite === 'wardkeep-1') await this.requireSuite1(tx, header.backupId);
+    if (rights.kind === 'owner' && header.suite === 'wardkeep-1') this.requireSuite1(live);
     requireNewer(versions, header.backupVersion);
     requireSmallStep(versions, policy.body.number);
     // A delivered version comes with its enrolment policy, which may be older than the stored one.
     if (rights.kind === 'owner') requireNewerPolicy(versions, policy);
-    await this.requireFewVersions(tx, backup, now);
+    this.requireFewVersions(live, backup, now);
   }
 
   /** A suite 1 version would expose the secrets of a suite 2 backup. */
-  private async requireSuite1(tx: Tx, backupId: string): Promise<void> {
-    const committed = (await this.backups.listLive(tx, backupId)).filter((row) => row.committed_at !== null);
+  private requireSuite1(live: LiveVersions): void {
+    const committed = live.filter((row) => row.committed_at !== null);
     if (committed.some(({ manifest }) => suiteOfManifest(manifest) === 'wardkeep-2')) throw upgradeNeeded();
   }
 
@@ -136,9 +139,8 @@ export class StagingAdmissionService {
   }
 
   /** Counted per owner key, so that a stolen key cannot use up the capacity of the key that a recovery installs. */
-  private async requireFewVersions(tx: Tx, { enrolment }: NewBackup, now: number): Promise<void> {
-    const { backupId, ownerKey } = enrolment.manifest.body.header;
-    const live = await this.backups.listLive(tx, backupId);
+  private requireFewVersions(live: LiveVersions, { enrolment }: NewBackup, now: number): void {
+    const { ownerKey } = enrolment.manifest.body.header;
     if (live.length < LIMITS.versionsPerBackup) return;
     const counted = live.filter(({ manifest, delete_at: deleteAt, ...row }) => {
       // An abandoned renewal is kept while any guardian is away, and must not stop the owner from renewing meanwhile.

@@ -99,6 +99,11 @@ export class CeremonyService {
     return stored;
   }
 
+  /** Fetches the guardians' X-Wing keys, which this node must hold before it signs their config. */
+  async requireKeys(config: ProposedConfig): Promise<void> {
+    await this.kemKeys.get(config);
+  }
+
   /** Makes this node a guardian of a fully signed config, atomically. Returns false if one is already sealed. */
   async #seal(proposed: ProposedConfig): Promise<boolean> {
     const config = verifyFoundingConfig(proposed.statement.text);

@@ -17,7 +17,6 @@ import { LOG, type Log } from '../../../platform/logging/logger.js';
 import { fromInput } from '../../../platform/problem/index.js';
 import { AnnouncementRepository } from '../../membership/announcement.repository.js';
 import { OwnCardService } from '../../membership/own-card.service.js';
-import { KemKeyService } from '../../peers/kem-key.service.js';
 import { ceremonyProblem } from './ceremony-problems.js';
 import { ConfigRepository, type StoredConfig } from '../../membership/config.repository.js';
 import { CeremonyService } from './ceremony.service.js';
@@ -40,7 +39,6 @@ export class FoundingService {
     private readonly preflight: PreflightService,
     private readonly audit: AuditRepository,
     @Inject(LOG) private readonly log: Log,
-    private readonly kemKeys: KemKeyService,
   ) {}
 
   /**
@@ -86,7 +84,7 @@ export class FoundingService {
     }
     const failures = await this.preflight.run(stored.config);
     if (failures.length > 0) throw ceremonyProblem('PREFLIGHT_FAILED', failures[0]?.detail, { failures });
-    await this.kemKeys.get(stored.config);
+    await this.ceremony.requireKeys(stored.config);
     // More signatures may have arrived during the preflight.
     const { config } = await this.ceremony.get(configId);
     const signed = cosignConfig(config, this.keystore.signingKey(FOUNDING_EPOCH));

@@ -18,7 +18,6 @@ import { requireAllowed } from '../../../platform/problem/index.js';
 import { SerialQueue } from '../../../platform/tasks/serial-queue.js';
 import { AnnouncementRepository } from '../../membership/announcement.repository.js';
 import { FederationService } from '../../membership/federation.service.js';
-import { KemKeyService } from '../../peers/kem-key.service.js';
 import { ReadinessGuardService } from '../../peers/readiness-guard.service.js';
 import { ReshareRecordService } from '../state/reshare-record.service.js';
 import { ReshareSignerService } from '../state/reshare-signer.service.js';
@@ -45,7 +44,6 @@ export class ProposalService {
     private readonly reshares: ReshareRecordService,
     private readonly signer: ReshareSignerService,
     private readonly audit: AuditRepository,
-    private readonly kemKeys: KemKeyService,
   ) {}
 
   /**
@@ -76,10 +74,7 @@ export class ProposalService {
       keys,
     });
     await this.#requireNoConflict({ ...statement, successor });
-    await this.kemKeys.get(
-      successor,
-      guardians.map(({ announcement }) => announcement),
-    );
+    await this.successors.requireKeys(successor, guardians);
     await this.statements.publish(statement, undefined, async (tx) => {
       // Again under the write lock: another process of this guardian may have signed in the meantime.
       if (this.db.provider === 'postgresql') await this.#requireNoConflict({ ...statement, successor });
@@ -107,7 +102,7 @@ export class ProposalService {
         proposalProblem,
       );
       await this.#requireNoConflict(record.proposal);
-      await this.kemKeys.get(record.proposal.successor);
+      await this.successors.requireKeys(record.proposal.successor);
       await this.db.write(async (tx) => {
         if (this.db.provider === 'postgresql') await this.#requireNoConflict(record.proposal);
         await this.#sign(tx, record.id, record.proposal.successor);

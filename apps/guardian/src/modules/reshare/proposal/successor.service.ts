@@ -18,6 +18,7 @@ import {
   checkResponse,
   findKemDigest,
   withSignatureRequest,
+  namesWithoutSuite2,
 } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { Clock } from '../../../platform/clock/clock.js';
@@ -26,6 +27,7 @@ import { Keystore } from '../../../platform/keystore/keystore.js';
 import { defineProblems, fromInput } from '../../../platform/problem/index.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { OwnCardService } from '../../membership/own-card.service.js';
+import { KemKeyService } from '../../peers/kem-key.service.js';
 import { NodeClient } from '../../peers/node.client.js';
 import { PeerStatusService } from '../../peers/peer-status.service.js';
 import { PeerClient } from '../../peers/peer.client.js';
@@ -73,6 +75,7 @@ export class SuccessorService {
     private readonly keystore: Keystore,
     private readonly peerStatus: PeerStatusService,
     @Inject(RNG) private readonly rng: Rng,
+    private readonly kemKeys: KemKeyService,
   ) {}
 
   /**
@@ -139,6 +142,12 @@ export class SuccessorService {
     return signatures.filter((each) => own.has(each.key));
   }
 
+  /** Fetches the X-Wing keys that this node must hold before it signs. `cards` supply addresses that are not stored yet. */
+  async requireKeys(successor: ProposedSuccessor, cards: readonly CardBundle[] = []): Promise<void> {
+    const announced = cards.map(({ announcement }) => announcement);
+    await this.kemKeys.get(successor, announced);
+  }
+
   async cardOfMember(index: number, epoch: number): Promise<CardBundle> {
     if (index === this.federation.self(await this.federation.current()).index) return this.own.prepareNextEpoch(epoch);
     const todo = 'must generate new keys to stay: wait for it, or remove it';
@@ -179,7 +188,7 @@ export class SuccessorService {
 
 /** Judges the new cards, because a reported version can be stale and a node can be set to offer suite 1. */
 function requireSuite2(guardians: readonly CardBundle[]): void {
-  const names = guardians.filter(({ card }) => findKemDigest(card) === null).map(({ card }) => card.body.name);
+  const names = namesWithoutSuite2(guardians);
   if (names.length > 0) throw successorProblem('GUARDIAN_OUTDATED', `suite 2 is not offered by ${names.join(', ')}`);
 }
 
