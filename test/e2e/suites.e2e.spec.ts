@@ -6,7 +6,6 @@ import {
   openClaim,
   openFederation,
   recover,
-  systemClock,
   type TransportRequest,
 } from '@wardkeep/client/internal';
 import { decodeBase64url, generateKemKeyPair, signingKeyPairFromSeed, systemRng } from '@wardkeep/crypto/internal';
@@ -51,8 +50,7 @@ describe('a federation that has switched to suite 2', () => {
       guardians: 3,
       policies: { recoveryDelaySeconds: 0 },
     }).finally(() => delete process.env.WARDKEEP_SUITE);
-    const yesterday = { ...systemClock, now: () => Date.now() - 86_400_000 };
-    stale = await joinedDevice(federation, { transport: staleTraffic.transport, clock: yesterday });
+    stale = await joinedDevice(federation, { transport: staleTraffic.transport });
     await untilStage(federation.nodes, await agreeAll(federation.nodes, { reason: 'routine' }), 'done');
     for (const node of federation.nodes) await node.untilReady();
   });
@@ -79,7 +77,7 @@ describe('a federation that has switched to suite 2', () => {
 
   it('gets only X-Wing parcels in the claim of a device that has missed the switch', async () => {
     expect(kemDigestsOf((await openFederation(stale)).config)).toEqual([]);
-    await openClaim({ ...stale, clock: systemClock }, { identity: newIdentity() });
+    await openClaim(stale, { identity: newIdentity() });
     const sizes = staleTraffic.sentTo('/v1/claims').map(({ body }) => decodeBase64url(body.parcels[0].sealed).length);
     expect(sizes.map((size) => size > 1024 + 1120)).toEqual([true, true, true]);
   });

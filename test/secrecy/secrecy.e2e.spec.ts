@@ -60,8 +60,11 @@ describe('when it has recorded a switch', () => {
     expect(x25519InSuite2).toEqual([]);
   });
 
-  it('reads an enrolment within ten minutes of the switch, as the threat model warns', () => {
-    expect(secretsOf(reportOf('just-switched').outsider)).toContain("the secret of Ada's item 2 version 1");
+  it('reads nothing of an enrolment right after the switch', () => {
+    const { insider, allGuardians, x25519InSuite2 } = reportOf('just-switched');
+    expect(secretsOf(insider)).toEqual([FIRST_SECRET]);
+    expect(secretsOf(allGuardians)).toHaveLength(2);
+    expect(x25519InSuite2).toEqual([]);
   });
 });
 

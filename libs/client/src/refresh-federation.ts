@@ -107,16 +107,18 @@ export function withFederation(state: DeviceState, entry: FederationState): Devi
 /** Milliseconds for which a config confirmed by q guardians is used without asking again. */
 const CURRENT_FOR_MS = 10 * 60_000;
 
+/**
+ * A suite 1 config is always stale. Guardians that have switched would refuse X25519 parcels, but only after those were
+ * exposed.
+ */
 export async function refreshIfStale(context: ClientContext, federation: JoinedFederation): Promise<JoinedFederation> {
   const { checkedAt } = getFederationState(await readState(context), federation.federationId);
   const age = context.clock.now() - checkedAt;
-  return age >= 0 && age < CURRENT_FOR_MS ? federation : refreshFederation(context, federation.federationId);
+  const isFresh = age >= 0 && age < CURRENT_FOR_MS && suiteOf(federation.config) === 'wardkeep-2';
+  return isFresh ? federation : refreshFederation(context, federation.federationId);
 }
 
-/**
- * Opens a federation in order to send it an identity. Guardians that have switched to suite 2 would refuse X25519 parcels,
- * but only after those were exposed, so a stale suite 1 config is confirmed first.
- */
+/** Opens a federation in order to send it an identity, and first learns of a switch to suite 2. */
 export async function openForClaim(context: ClientContext, federationId?: FederationId): Promise<JoinedFederation> {
   const federation = await openFederation(context, federationId);
   if (suiteOf(federation.config) === 'wardkeep-2') return federation;
