@@ -171,10 +171,10 @@ export async function sealVersion(
         issuedAt: now,
       },
       context.rng,
-    ).finally(() => {
-      for (const [, { memorable }] of pathEntries(paths)) memorable.wipe();
-    }),
-  );
+    ),
+  ).finally(() => {
+    for (const [, { memorable }] of pathEntries(paths)) memorable.wipe();
+  });
   const entry: StoredEnrolment = {
     federationId,
     backupId,
