@@ -14,12 +14,13 @@ import {
   sealReleasedParts,
   type EvaluateBody,
   type StatementId,
+  type HeldParts,
 } from '@wardkeep/protocol/internal';
 import '@wardkeep/testing';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { CorruptGuardian } from '../faults/corrupt-guardian.js';
-import type { ProxiedRequest } from '../faults/lying-proxy.js';
-import { stealShares, type StolenShares } from '../faults/stolen-shares.js';
+import { type ProxiedRequest, parseBody } from '../faults/lying-proxy.js';
+import { stealShares } from '../faults/stolen-shares.js';
 import { enrolPerson, LIARS, LyingGuardians, RawClaimant, textOf, type Lie } from './claims/index.js';
 
 const EVALUATE = '/v1/attempts/evaluate';
@@ -28,8 +29,8 @@ const RELEASE = '/v1/releases';
 describe('when t − 1 guardians send wrong evaluations or shares', () => {
   let scene: LyingGuardians;
   /** Parts of another person's backup, and of the version before, by liar. */
-  const ofAnother = new Map<number, StolenShares>();
-  const ofBefore = new Map<number, StolenShares>();
+  const ofAnother = new Map<number, HeldParts>();
+  const ofBefore = new Map<number, HeldParts>();
 
   beforeAll(async () => {
     scene = await LyingGuardians.found(true);
@@ -112,15 +113,11 @@ describe('when t − 1 guardians send wrong evaluations or shares', () => {
     readonly payload?: Uint8Array;
   }
   /** Seals parts of the liar's choice to the claimant and signs for them. */
-  const resealed = async (
-    answer: Released,
-    liar: CorruptGuardian,
-    parts: Pick<StolenShares, 'shard' | 'releasePart'>,
-  ) => {
+  const resealed = async (answer: Released, liar: CorruptGuardian, request: ProxiedRequest, parts: HeldParts) => {
     const raw = await RawClaimant.of(scene.claim.device);
     const { config } = raw.federation;
     const { requestId } = parseEnvelopeOf(answer.release, 'release').body;
-    const recipient = encodeBase64url(raw.session.sealing.publicKey);
+    const recipient = (parseBody(request) as { kem: { key: string } }).kem.key;
     const context = { federationId: config.federationId, epoch: config.epoch, guardianKey: liar.key, recipient };
     const sealed = await sealReleasedParts({ ...context, requestId }, parts);
     const release = liar.resign(answer.release, 'release', (body) => ({ ...body, sealedDigest: sealedDigest(sealed) }));
@@ -135,23 +132,35 @@ describe('when t − 1 guardians send wrong evaluations or shares', () => {
   it.each<[string, Lie, string]>([
     [
       'of another backup',
-      (answer, liar) => resealed(answer, liar, ofAnother.get(liar.index)!),
+      (answer, liar, request) => resealed(answer, liar, request, ofAnother.get(liar.index)!),
       'SHARD_DIGEST_MISMATCH',
     ],
     [
       'of the previous version',
-      (answer, liar) => resealed(answer, liar, ofBefore.get(liar.index)!),
+      (answer, liar, request) => resealed(answer, liar, request, ofBefore.get(liar.index)!),
       'SHARD_DIGEST_MISMATCH',
     ],
     [
       'with a wrong share of s',
-      async (answer, liar) =>
-        resealed(answer, liar, { ...(await ownParts(liar.index)), releasePart: ofAnother.get(1)!.releasePart }),
+      async (answer, liar, request) =>
+        resealed(answer, liar, request, {
+          ...(await ownParts(liar.index)),
+          releasePart: ofAnother.get(1)!.releasePart,
+        }),
+      'COMMITMENT_MISMATCH',
+    ],
+    [
+      'with a wrong share of b',
+      async (answer, liar, request) =>
+        resealed(answer, liar, request, {
+          ...(await ownParts(liar.index)),
+          blindingPart: ofAnother.get(1)!.blindingPart!,
+        }),
       'COMMITMENT_MISMATCH',
     ],
     [
       'whose shard is that of another liar',
-      async (answer, liar) => resealed(answer, liar, { ...(await ownParts(3 - liar.index)) }),
+      async (answer, liar, request) => resealed(answer, liar, request, { ...(await ownParts(3 - liar.index)) }),
       'SHARD_DIGEST_MISMATCH',
     ],
     [
