@@ -37,7 +37,9 @@ export function trustedCorePage(): string {
     'These files decide whether a node releases, keeps or hands over a share. The list follows the imports of values from the ' +
     "services that do so. It leaves out the client, third-party packages, operators' authentication, and implementations that " +
     'are injected behind an abstract class, such as the database drivers. See the [audit guide](../security/audit-guide.md).';
-  return page('Trusted core', intro, ...sections);
+  const opener =
+    'Whoever runs the [opener](../operations/opener.md) trusts only `docs/protocol/wardkeep_open.py`, Python and libargon2.';
+  return page('Trusted core', intro, opener, ...sections);
 }
 
 type Files = ReadonlyMap<string, ts.SourceFile>;
