@@ -19,7 +19,7 @@ import {
   type StageRequest,
 } from '@wardkeep/protocol/internal';
 import '@wardkeep/testing';
-import { CorruptGuardian } from '../faults/corrupt-guardian.js';
+import { openNode } from '../faults/corrupt-guardian.js';
 import {
   caseOn,
   claimAs,
@@ -109,12 +109,14 @@ describe('when invalid content has a valid signature', () => {
 
   it('rejects a parcel with invalid scalars, mismatched shares or the wrong epoch', async () => {
     const { config } = await openFederation(person.device);
-    const guardian = await CorruptGuardian.of(federation.at(1), 1);
+    const { keystore, database } = await openNode(federation.at(1).folder);
+    await database.close();
+    const keyPair = keystore.findKemKeyPair(1, 'sealing')!;
     const { id: subject } = parseEnvelopeOf(good.manifest, 'manifest');
-    const recipient = config.guardians[0]!.sealingKey;
+    const recipient = text(keyPair.publicKey);
     const { federationId, epoch } = config;
     const context = { federationId, epoch, sender: text(ownerKey.publicKey), recipient, subject } as const;
-    const parcel = await openParcel(context, guardian.sealing, good.parcel);
+    const parcel = await openParcel(context, keyPair, good.parcel);
     const held = parcel.paths.get('recovery')!;
     const sealedWith = (change: Partial<HeldParts>): Promise<string> =>
       sealParcel(context, { ...parcel, paths: new Map([['recovery', { ...held, ...change }]]) });

@@ -200,13 +200,15 @@ describe.each(EPOCHS)('when a device enrols in %s', (_name, build) => {
 
   describe('and it is interrupted', () => {
     class Crash extends Error {}
-    /** A store that crashes just before or after its n-th write. */
+    /** A store that crashes just before or after the n-th write of an enrolment. */
     const crashingStore = (at: number, when: 'before' | 'after'): DeviceStore => {
       const inner = store;
       let writes = 0;
       return {
         load: () => inner.load(),
         async save(text) {
+          // The freshness check writes first.
+          if (writes === 0 && JSON.parse(text).enrolments.length === 0) return inner.save(text);
           const isCrash = ++writes === at;
           if (isCrash && when === 'before') throw new Crash();
           await inner.save(text);

@@ -260,7 +260,7 @@ describe.each(EPOCHS)('in epoch $epoch', ({ epoch, last, start }) => {
 
     it('accepts a peer’s request, and throws PEER_NONCE_USED for a replay', async () => {
       const header = await headerFor(2);
-      expect(await send(header)).toEqual({ wanted: [] });
+      expect(await send(header)).toEqual({ wanted: [], responseSignature: expect.any(Object) });
       expect((await send(header)).code).toBe('PEER_NONCE_USED');
     });
 
