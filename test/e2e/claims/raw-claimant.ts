@@ -26,6 +26,10 @@ import {
   type ClaimSession,
   type SigningKeyText,
   type StatementId,
+  suiteOf,
+  buildKemOffer,
+  sessionKemKeyPair,
+  requestNonce,
 } from '@wardkeep/protocol/internal';
 import { ignoreCodes, waitFor } from '../harness/index.js';
 
@@ -121,6 +125,8 @@ export class RawClaimant {
   /** The backups that one guardian lists. */
   async backupsOn(index: number): Promise<ClaimedBackup[]> {
     const { config } = this.federation;
+    const kem =
+      suiteOf(config) === 'wardkeep-2' ? buildKemOffer(sessionKemKeyPair(this.session.signing), systemRng) : undefined;
     const query = signStatement<'claim-query'>(
       {
         type: 'claim-query',
@@ -130,11 +136,11 @@ export class RawClaimant {
         signer: { role: 'claimant', key: encodeBase64url(this.session.signing.publicKey) as SigningKeyText },
         issuedAt: Date.now(),
         claimId: this.claimId,
-        nonce: encodeBase64url(systemRng.bytes(32)),
+        nonce: requestNonce(kem, systemRng),
       },
       this.session.signing,
     );
-    return (await this.api(index).queryClaim({ query: query.text })).backups;
+    return (await this.api(index).queryClaim({ query: query.text, ...(kem && { kem }) })).backups;
   }
 
   /**
