@@ -122,7 +122,7 @@ export async function refreshIfStale(context: ClientContext, federation: JoinedF
 export async function openForClaim(context: ClientContext, federationId?: FederationId): Promise<JoinedFederation> {
   const federation = await openFederation(context, federationId);
   if (suiteOf(federation.config) === 'wardkeep-2') return federation;
-  return refreshIfStale(context, federation).catch((error: unknown) => {
+  return refreshFederation(context, federation.federationId).catch((error: unknown) => {
     // One guardian is enough to open a claim, which reports the others itself.
     if (error instanceof TooFewGuardiansError && !hasEpochMismatch(error.outcomes)) return federation;
     throw error;
