@@ -108,8 +108,16 @@ describe('when strangers open claims', () => {
     const send = (digest: string, bytes: Uint8Array) =>
       failureOf(raw.api(1).evidence({ claimId, digest, payload: bytes }));
     expect(await send(other.item.digest, other.ciphertext)).toBe('RefusedError EVIDENCE_NOT_FOUND');
-    expect(await send(named?.digest ?? '', other.ciphertext)).toBe('RefusedError EVIDENCE_DIGEST_MISMATCH');
-    expect(await send(named?.digest ?? '', new Uint8Array(10 * MIB + 1))).toBe('RefusedError BODY_TOO_LARGE');
+    // A proxy can cause these by altering the payload, so they keep their code but do not count as rejections.
+    for (const [payload, problemCode] of [
+      [other.ciphertext, 'EVIDENCE_DIGEST_MISMATCH'],
+      [new Uint8Array(10 * MIB + 1), 'BODY_TOO_LARGE'],
+    ] as const)
+      await expect(raw.api(1).evidence({ claimId, digest: named?.digest ?? '', payload })).rejects.toMatchObject({
+        name: 'UnreachableError',
+        message: expect.stringContaining(problemCode),
+        problemCode,
+      });
     expect(await codeForSize(federation.at(1).url, 15 * MIB)).toBe('BODY_TOO_LARGE');
     for (const index of [1, 2]) {
       await federation.at(index).post(`/admin/v1/cases/${claimId}/vote`, { decision: 'reject', method: 'video' });

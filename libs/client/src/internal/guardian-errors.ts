@@ -46,7 +46,8 @@ export class UnreachableError extends ClientError<'GUARDIAN_UNREACHABLE' | 'GUAR
       readonly problemCode?: string | undefined;
     } = {},
   ) {
-    super(code, `${nameOf(index)} ${UNREACHABLE_MESSAGES[code]}`, options);
+    const reason = options.problemCode === undefined ? '' : ` (${options.problemCode})`;
+    super(code, `${nameOf(index)} ${UNREACHABLE_MESSAGES[code]}${reason}`, options);
     this.retryAfterMs = options.retryAfterMs;
     this.problemCode = options.problemCode;
   }
