@@ -38,8 +38,13 @@ const NODE_POSTS = ['/ceremony/v1/preflight', '/ceremony/v1/proposal', '/ceremon
 const PEER_POSTS = ['/peer/v1/offer', '/peer/v1/parcel', '/peer/v1/pull', '/peer/v1/push', '/peer/v1/bearing'];
 const COUNTED = ['statements', 'backups', 'payloads', 'claims', 'evidence', 'owners', 'absent_parcels', 'outbox'];
 
-/** Whoever asks whether a guardian is the true one chooses these bytes. */
-const ANY_NONCE = /^nonce is "[\w-]{39}$/;
+/** Mutations that are valid requests: the caller chooses nonces and digests, and released clients omit the other members. */
+const STILL_VALID: Readonly<Record<string, RegExp>> = {
+  [PUBLIC_ROUTES.currency.path]: /^nonce is "[\w-]{39}$/,
+  [PUBLIC_ROUTES.kemKeys.path]: /^digests\.\d is "[\w-]{32}"$/,
+  [PUBLIC_ROUTES.checkUp.path]: /^no withSuite2$/,
+  [PUBLIC_ROUTES.queryClaim.path]: /^no kem$/,
+};
 
 describe('when nodes receive malformed requests', () => {
   const identity = newIdentity();
@@ -140,7 +145,7 @@ describe('when nodes receive malformed requests', () => {
     const answers = mutationResults.get(path)?.answers ?? [];
     expect(answers.length).toBeGreaterThanOrEqual(25);
     const faults = answers.flatMap(({ how, answer }) => {
-      if (isRefusedOneByOne(answer) || (path === PUBLIC_ROUTES.currency.path && ANY_NONCE.test(how))) return [];
+      if (isRefusedOneByOne(answer) || STILL_VALID[path]?.test(how)) return [];
       const fault = answer.code === 'CLAIMS_FULL' ? 'not looked at' : faultOf(answer);
       return fault === '' ? [] : [`${how}: ${fault}`];
     });

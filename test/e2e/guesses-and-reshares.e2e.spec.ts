@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { claimStatus } from '@wardkeep/client/internal';
+import { encodeBase64url } from '@wardkeep/crypto/internal';
 import { CorruptGuardian } from '../faults/corrupt-guardian.js';
 import {
   claimAs,
@@ -95,8 +96,10 @@ describe('when guesses are in flight during each of several reshares', () => {
         expect(await evaluate(one, 3, counted, tickets, [2, 3, 4])).toEqual([frozen, frozen, frozen]);
         expect(await failureOf(other.ticket(2, fieldsOf(other, 4, few)))).toBe(frozen);
       });
-      expect(await evaluate(one, 3, counted, tickets)).toEqual(everybody('RefusedError EPOCH_OVER'));
       const [next, rival] = [await claimant(0), await claimant(1)];
+      // The old request goes through the new clients, which know the keys that sign the rejection.
+      const old = { request: one.request(fieldsOf(one, 3, counted)), alpha: encodeBase64url(counted.alpha), tickets };
+      for (const index of ALL) expect(await failureOf(next.api(index).evaluate(old))).toBe('RefusedError EPOCH_OVER');
       expect(await guessAt(rival, 3)).toEqual(expect.arrayContaining(['RefusedError ATTEMPT_TAKEN']));
       expect(evaluated.size).toBe(0);
       expect(await guessAt(next, 3, counted)).toEqual(everybody('ok'));
@@ -127,8 +130,9 @@ describe('when guesses are in flight during each of several reshares', () => {
       const lie = liar.sign(config, 'ticket', fieldsOf(one, 30, RawClaimant.guess()));
       for (const index of [1, 2, 3]) expect(await one.carry(index, lie)).toEqual(['ok']);
       await reshare(async () => undefined);
-      for (const index of [1, 2, 3]) await one.carry(index, lie);
-      expect(await guessAt(await claimant(0), 5)).toEqual(everybody('ok'));
+      const next = await claimant(0);
+      for (const index of [1, 2, 3]) await next.carry(index, lie);
+      expect(await guessAt(next, 5)).toEqual(everybody('ok'));
     },
     3 * MINUTE,
   );

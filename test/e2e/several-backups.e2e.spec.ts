@@ -14,8 +14,10 @@ import {
 } from '@wardkeep/client/internal';
 import { fileStore } from '@wardkeep/client/node';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
+import { PUBLIC_ROUTES, signResponse } from '@wardkeep/protocol/internal';
 import { drop, dropResponse, withFaults, type Fault } from '@wardkeep/testing';
 import { mkdir, readdir } from 'node:fs/promises';
+import { CorruptGuardian } from '../faults/corrupt-guardian.js';
 import { claimAs, enrolPerson, joinedDevice, textOf, untilApproved, type Person } from './claims/index.js';
 import { RunningFederation } from './harness/index.js';
 import { wardkeep } from './wardkeep.js';
@@ -167,7 +169,12 @@ it('does not call the lost device locked out if guardians are too old to list wi
   expect((await restore(device, person)).report?.progress?.isLockedOut).toBe(true);
   const withoutWills: Fault = async (sent, next) => {
     const answer = await next(sent);
-    return { ...answer, body: { ...(answer.body as object), wills: undefined } };
+    if (sent.path !== PUBLIC_ROUTES.queryClaim.path) return answer;
+    const index = federation.nodes.findIndex(({ url }) => sent.url.startsWith(url)) + 1;
+    const { signing } = await CorruptGuardian.of(federation.at(index), index);
+    const { wills: _, ...body } = answer.body as Record<string, unknown>;
+    const request = { path: sent.path, body: sent.body as object };
+    return { ...answer, body: signResponse(request, { ...answer, body }, signing) };
   };
   const { progress } = await claimStatus({ ...device, transport: withFaults(device.transport, withoutWills) });
   expect(progress).toMatchObject({ restored: 1, total: 1, isLockedOut: false });

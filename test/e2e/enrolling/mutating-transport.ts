@@ -9,7 +9,7 @@ import { mutateBody } from './mutate-body.js';
 
 /** What became of the spoilt forms of one request. */
 export interface MutationResults {
-  /** The good request. */
+  /** The good request, without its request for a signature. */
   readonly request: TransportRequest;
   /** Answers to its spoilt forms, all of them sent before it. */
   readonly answers: readonly { readonly how: string; readonly answer: RawAnswer }[];
@@ -72,6 +72,6 @@ export class MutatingTransport implements GuardianTransport {
     for (const { how, body } of mutateBody(content)) {
       answers.push({ how, answer: await sendRaw(request.url, contentOf(body)) });
     }
-    return { request, answers };
+    return { request: { ...request, body: content }, answers };
   }
 }
