@@ -120,6 +120,7 @@ export const LISTED = Object.freeze({
     'test/compatibility/released-postgresql.',
     // The upgrade from every other release
     'test/compatibility/upgrade-others.',
+    'test/compatibility/switch-without-guardian.',
     // Packaging and deploy files
     ...e2e(`
       archive debian-package deploy documented-install fresh-clone git-install packages proxies runbook
