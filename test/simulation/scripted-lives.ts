@@ -139,6 +139,13 @@ const FAULTS: Readonly<Record<string, Script>> = {
     on('Ada', the.veto, { pick: 1, isCut: false }),
     wait(31),
   ),
+  'enrolled-directly-after-restore': script(
+    '2-of-3',
+    enrol('Ada'),
+    on('G1', the.saveShareFile),
+    on('G1', the.restore),
+    addWill('Ada'),
+  ),
   'item-erased-then-two-restores': script(
     '2-of-3',
     on('Ada', the.enrol, { terms: terms({ silenceDays: 180 }), withWill: true, form: 'will' } as const),

@@ -1,7 +1,13 @@
 /** Enrols a backup: encrypts it on the device, stages it with every guardian, then commits it. */
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import { backupIdOf, type FederationId } from '@wardkeep/protocol/internal';
-import { openFederation, TooFewGuardiansError, type ClientContext, type JoinedFederation } from '../internal/index.js';
+import {
+  openFederation,
+  TooFewGuardiansError,
+  type ClientContext,
+  type JoinedFederation,
+  type StoredEnrolment,
+} from '../internal/index.js';
 import {
   stageAndCommit,
   clampReceipts,
@@ -17,6 +23,7 @@ import {
   type VersionNumbers,
   type VersionToEnrol,
 } from './enrolment/seal-version.js';
+import { getPending } from './enrolment/stored-enrolment.js';
 import { nameVaultShares } from './inspect-vault-shares.js';
 import { refreshFederation, refreshIfStale } from '../refresh-federation.js';
 import { isEpochMismatch } from '../internal/across-epochs.js';
@@ -98,12 +105,30 @@ export async function sealAndEnrol(
     const stored = await storeVersion(context, sealed);
     const numbers = { ...next.numbers, origin: sealed.origin };
     try {
-      return await stageAndCommit(context, current, stored, clampReceipts(current, request));
+      return await commitAcrossRestores(context, current, stored, clampReceipts(current, request));
     } catch (error) {
       const again = attempt < MAX_ATTEMPTS ? await nextTry(context, error, { federation: current, numbers }) : null;
       if (again === null) throw error;
       next = again;
     }
+  }
+}
+
+/** A restored guardian signs with a new key, but still opens its parcel, so the version needs no resealing. */
+async function commitAcrossRestores(
+  context: ClientContext,
+  federation: JoinedFederation,
+  stored: StoredEnrolment,
+  options: ReceiptOptions,
+): Promise<EnrolmentResult> {
+  try {
+    return await stageAndCommit(context, federation, stored, options);
+  } catch (error) {
+    if (!isEpochMismatch(error)) throw error;
+    const after = await refreshFederation(context, federation.federationId);
+    const wasRestored = after.membership.instances.length > federation.membership.instances.length;
+    if (!wasRestored || after.config.id !== federation.config.id) throw error;
+    return commitAcrossRestores(context, after, await getPending(context, stored.backupId), options);
   }
 }
 
