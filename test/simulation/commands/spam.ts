@@ -1,5 +1,5 @@
 import { systemRng } from '@wardkeep/crypto/internal';
-import { proposeSuccessor, signingKeyField, verifyCard } from '@wardkeep/protocol/internal';
+import { proposeSuccessor, signingKeyField, signStatement, verifyCard } from '@wardkeep/protocol/internal';
 import { HOUR } from '../oracle/history.js';
 import type { Guardian } from '../world/guardian.js';
 import { buildGuardian, Database, FederationService, Keystore, StatementStoreService } from '../world/product.js';
@@ -12,9 +12,11 @@ async function propose(guardian: Guardian, epoch: number): Promise<void> {
   const membership = await federation.current();
   const { current } = membership;
   const issuedAt = Date.now();
+  // The version selects the suite, which a successor must not lower.
+  const { softwareVersion } = current.guardians[0].card.body;
   const guardians = [253, 254, 255].map((index) => {
-    const { card } = buildGuardian(index, systemRng, issuedAt, { epoch });
-    return { index, card: verifyCard(card.text) };
+    const { card, signing } = buildGuardian(index, systemRng, issuedAt, { epoch });
+    return { index, card: verifyCard(signStatement({ ...card.body, softwareVersion }, signing).text) };
   });
   const signer = {
     index: federation.self(membership).index,
