@@ -809,6 +809,7 @@ class ShareFile:
     threshold: int
     storage_key: bytes = b""
     manifests: dict[str, str] = field(default_factory=dict)
+    staged: dict[str, bool] = field(default_factory=dict)
     epoch_parts: dict[str, str] = field(default_factory=dict)
     sealed_parts: dict[str, dict[str, str]] = field(default_factory=dict)
     payloads: dict[str, str] = field(default_factory=dict)
@@ -835,6 +836,7 @@ def read_share_file(path: str, passphrases: Iterable[str], identity: Json) -> Sh
             key_row = row
         elif name == "backups" and unbase64(row["lookup_tag"] or "") == tag:
             file.manifests[version] = row["manifest"]
+            file.staged[version] = not file.early and row["status"] == "staged"
             if file.early:
                 file.epoch_parts[version] = row["epoch_part"]
         elif version not in file.manifests:
@@ -1029,7 +1031,9 @@ def recover(files: list[ShareFile], heirs: bool, ask_words: Callable[[], str]) -
     for number, issued_at, version, body in reversed(ordered):
         backup = body["header"]["backupId"]
         about = {"manifestId": version, "backupId": backup, "backupVersion": number, "issuedAt": issued_at}
-        newer = [[secret["bytes"] for secret in other["secrets"]] for other in opened if other["backupId"] == backup]
+        about["unfinished"] = all(file.staged[version] for file in files if version in file.sealed_parts)
+        newer = [[secret["bytes"] for secret in other["secrets"]] for other in opened
+                 if other["backupId"] == backup and not (about["unfinished"] or other["unfinished"])]
         if newer and not files[0].early:
             continue
         try:
@@ -1043,8 +1047,10 @@ def recover(files: list[ShareFile], heirs: bool, ask_words: Callable[[], str]) -
         say(f"Not opened: {OpenError(failure['code'], describe(failure))}")
     if not opened:  # Of several reasons, give the one that is easiest to put right.
         codes = [failure["code"] for failure in failed]
+        if {"WRONG_MEMORABLE", "BACKUP_INCOMPLETE"} <= set(codes):
+            raise OpenError("WRONG_MEMORABLE", "or the words are those of a version that needs more or newer files")
         raise OpenError(max(codes, key=lambda code: ("MEMORABLE" in code, code != "BACKUP_INCOMPLETE")))
-    return sorted(opened, key=lambda result: -result["issuedAt"]), failed
+    return sorted(opened, key=lambda result: (result["unfinished"], -result["issuedAt"])), failed
 
 
 def describe(version: Json) -> str:
@@ -1109,6 +1115,8 @@ def write_secrets(backups: list[Json], folder: Path) -> None:
     """Moves each secret's bytes to a file. The numbers keep names distinct, and clear of devices such as NUL."""
     for number, backup in enumerate(backups, 1):
         say(f"Opened {describe(backup)}" + (f": {backup['name']}" if backup["name"] else ""))
+        if backup["unfinished"]:
+            say("  The owner had not finished saving this version when the files were made, and may have abandoned it.")
         if backup["unlock"] == "quorum":
             say("  It needed no words, so anyone could have made it in the owner's name. Treat instructions with care.")
         for position, secret in enumerate(backup["secrets"], 1):

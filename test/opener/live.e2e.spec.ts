@@ -1,11 +1,12 @@
 import { createReadStream } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { recoverFromShares } from '@wardkeep/client/emergency';
-import { enrol, nameExecutors } from '@wardkeep/client/internal';
+import { enrol, nameExecutors, rotate } from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
-import { DEFAULT_INHERITANCE, EMPTY_PLAN } from '@wardkeep/protocol/internal';
+import { DEFAULT_INHERITANCE, EMPTY_PLAN, PUBLIC_ROUTES } from '@wardkeep/protocol/internal';
+import { drop, withFaults } from '@wardkeep/testing';
 import { useRealArgon2 } from '../browser/harness/real-argon2.js';
-import { joinedDevice, textOf } from '../e2e/claims/index.js';
+import { enrolPerson, joinedDevice, textOf } from '../e2e/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
 import { agreeAll, untilStage } from '../e2e/harness/reshares.js';
 import { mustSucceed } from '../e2e/wardkeep.js';
@@ -73,8 +74,31 @@ describeWith(['python3'], 'share files of a federation with backups of both suit
       const shares = files.get(when)!.map((name) => ({ name, file: createReadStream(name), passphrase: null }));
       const { backups } = await recoverFromShares({ shares, identity, memorable, isOfHeirs }, Date.now());
       expect(backups.map(({ secrets }) => textOf(secrets)).sort()).toEqual(expected);
+      expect(backups[0]!.isUnauthenticated).toBe(memorable === null ? true : undefined);
       const opened = await runOpener(files.get(when)!, { identity, memorable, isOfHeirs });
       expect(textsOf(opened).sort()).toEqual(expected);
     });
+  });
+
+  it('give the committed version first, and then a renewal that was not finished', async () => {
+    const { device, identity, memorable, backupId, seed } = await enrolPerson(federation);
+    const transport = withFaults(
+      device.transport,
+      drop(({ path }) => path === PUBLIC_ROUTES.commit.path),
+    );
+    const secrets = [{ label: 'note', kind: 'note', bytes: SecretBytes.from(utf8('abandoned')) }];
+    await expect(rotate({ ...device, transport }, { backupId, identity, memorable, secrets })).rejects.toThrow(
+      'commit needs',
+    );
+    await saveFiles('unfinished');
+
+    const input = { identity, memorable, isOfHeirs: false };
+    const shares = files.get('unfinished')!.map((name) => ({ name, file: createReadStream(name), passphrase: null }));
+    const { backups } = await recoverFromShares({ shares, ...input }, Date.now());
+    expect(backups.map((each) => [textOf(each.secrets), each.isUnfinished])).toEqual([
+      [seed, undefined],
+      ['abandoned', true],
+    ]);
+    expect(textsOf(await runOpener(files.get('unfinished')!, input))).toEqual([seed, 'abandoned']);
   });
 });

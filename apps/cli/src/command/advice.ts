@@ -139,7 +139,8 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   SHARE_FILE_UNKNOWN: 'Use a file written by wardkeep guardian backup, or downloaded from the admin app.',
   SHARE_FILE_NEWER: 'Use the version of wardkeep that wrote the file, or a newer one.',
   SHARE_FILE_TRUNCATED: 'Nothing was changed. Compare its size with that of the original.',
-  SHARE_FILE_ALTERED: 'Nothing was changed. If no copy is intact, use another share file of the same guardian.',
+  SHARE_FILE_ALTERED:
+    'Nothing was changed. If no copy is intact, use another share file of the same guardian. An emergency recovery can leave it out if enough others remain.',
   SHARE_OF_OTHER_FEDERATION: 'Nothing was changed. To keep both guardians, restore the file on another machine.',
   SHARE_OF_OTHER_GUARDIAN: 'Nothing was changed. To keep both guardians, restore the file on another machine.',
   SHARE_STALE: 'Nothing was changed. If this machine still works, start the node instead of restoring it.',
@@ -200,6 +201,8 @@ export function adviceOn(
   if (typeof releasableAt === 'number') lines.push(`Not before ${formatTime(releasableAt)}.`);
   if (Array.isArray(versions)) lines.push(...(versions as ClaimableVersion[]).map((each) => `  ${versionLine(each)}`));
   if (Array.isArray(incomplete)) lines.push(...(incomplete as IncompleteVersion[]).map(incompleteLine));
+  if (code === 'WRONG_MEMORABLE' && Array.isArray(incomplete) && incomplete.length > 0)
+    lines.push('Your words may be right for a version that could not be tried. Otherwise:');
   const { heirs, approvals, approvalsNeeded, delayEndsAt } = (standing ?? {}) as NotApprovedError['standing'];
   if (heirs?.length === 0 && approvals >= approvalsNeeded) return [NOTHING_FOUND];
   for (const { missing, claimAgainAt } of heirs ?? []) {

@@ -32,6 +32,11 @@ const OPENER_FOLDER = fileURLToPath(new URL('../../../../docs/protocol', import.
 
 const EARLY_HELP = `It also reads exports of early-format nodes, where titles, birth names and punctuation must match: see ${EARLY_FORMAT_GUIDE}.`;
 
+const UNFINISHED =
+  'The owner had not finished saving this version when the files were made, and may have abandoned it.';
+const UNAUTHENTICATED =
+  "It needed no words, so anyone could have made it in the owner's name. Treat instructions with care.";
+
 const OPTIONS = {
   '--share <file...>': "guardians' share files, at least as many as the recovery threshold",
   '--passphrase-file <file...>':
@@ -96,9 +101,11 @@ async function writeBackups(
   return {
     json: { backups: shown, unopened, incomplete, faults: failures },
     text: [
-      ...shown.flatMap(({ federation, backupVersion, createdAt, newer, secrets: own }) => [
+      ...shown.flatMap(({ federation, backupVersion, createdAt, newer, secrets: own, ...about }) => [
         `Backup with ${federation}, version ${versionText({ backupVersion, createdAt })}:`,
         ...writtenLines(own),
+        ...(about.isUnfinished ? [UNFINISHED] : []),
+        ...(about.isUnauthenticated ? [UNAUTHENTICATED] : []),
         ...(newer === null
           ? []
           : [`This version is outdated: version ${versionText(newer)} needs different memorable information.`]),

@@ -44,6 +44,7 @@ const PAINT_MS = 50;
 const painted = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, PAINT_MS));
 
 const PIECE_BYTES = 1024 * 1024;
+const CAUTIONS = ['isUnfinished', 'isUnauthenticated'] as const;
 
 /** The decrypted backups, and the number that stayed closed. Wipes the secrets on unmount. */
 function FoundBackups(props: { readonly found: EmergencyFindings; readonly onAgain: () => void }): React.JSX.Element {
@@ -58,7 +59,7 @@ function FoundBackups(props: { readonly found: EmergencyFindings; readonly onAga
   );
   return (
     <Page title={t('foundTitle')} text={t('foundText')}>
-      {backups.map(({ secrets, federation, backupVersion, createdAt, newer }, at) => (
+      {backups.map(({ secrets, federation, backupVersion, createdAt, newer, ...about }, at) => (
         <Stack key={at}>
           <Text>{t('ofBackup', { federation, version: backupVersion, date: format.date(createdAt) })}</Text>
           {newer === null ? null : (
@@ -66,6 +67,11 @@ function FoundBackups(props: { readonly found: EmergencyFindings; readonly onAga
               {t('outdated', { version: newer.backupVersion, date: format.date(newer.createdAt) })}
             </Alert>
           )}
+          {CAUTIONS.filter((caution) => about[caution]).map((caution) => (
+            <Alert key={caution} color="yellow" icon={<Icon name="warning" />}>
+              {t(caution)}
+            </Alert>
+          ))}
           {secrets.map((secret, place) => (
             <SecretCard key={place} secret={secret} onTaken={() => undefined} onKept={() => undefined} />
           ))}

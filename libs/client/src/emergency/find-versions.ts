@@ -8,7 +8,7 @@ import {
   type VerifiedManifest,
 } from '@wardkeep/protocol/internal';
 import { InputError } from '../internal/index.js';
-import type { Candidate } from './open-version.js';
+import { type Candidate, isUnfinished } from './open-version.js';
 import { withFileName, type HeldVersion, type ReadShare } from './read-share.js';
 
 /** A version whose parts are in too few share files. */
@@ -26,7 +26,7 @@ export interface IncompleteVersion {
 
 /** One person's backups in the share files. */
 export interface FoundVersions {
-  /** All versions of each backup, complete or not, highest version number first. */
+  /** All versions of each backup, complete or not, highest version number first. Each unfinished version follows by itself. */
   readonly backups: readonly (readonly Candidate[])[];
   /** Errors of versions that could not be verified. */
   readonly faults: readonly Error[];
@@ -50,7 +50,10 @@ export function findVersions(shares: readonly ReadShare[], isOfHeirs: boolean): 
       'BACKUP_NOT_FOUND',
       'these files have no backup of this person: check the name and date of birth',
     );
-  return { backups: byBackup(candidates), faults };
+  // An unfinished version replaces nothing, but may have been committed after the files were made.
+  const unfinished = byBackup(candidates.filter(isUnfinished)).flat();
+  const finished = byBackup(candidates.filter((each) => !isUnfinished(each)));
+  return { backups: [...finished, ...unfinished.map((each) => [each])], faults };
 }
 
 /** @returns null if the version was replaced or deleted and has no parts left */

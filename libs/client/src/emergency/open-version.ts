@@ -45,6 +45,10 @@ export interface EmergencySecrets {
   readonly federation: string;
   /** The newest version of this backup, if it needs different memorable information. */
   readonly newer: { readonly backupVersion: number; readonly createdAt: number } | null;
+  /** Present if the owner had not finished this enrolment or renewal when the files were made. */
+  readonly isUnfinished?: true;
+  /** Present if it opened without words, so that anyone could have enrolled it in the owner's name. */
+  readonly isUnauthenticated?: true;
 }
 
 /** One version and the share files that contain its parts. */
@@ -56,6 +60,8 @@ export interface Candidate {
   readonly header: PathHeader;
   readonly held: readonly { readonly share: ReadShare; readonly version: HeldVersion }[];
 }
+
+export const isUnfinished = ({ held }: Candidate): boolean => held.every(({ version }) => version.isStaged);
 
 /**
  * Verifies every part against the owner's signed commitments and decrypts the version.
@@ -88,7 +94,14 @@ export async function openVersion(
     const { secrets, createdAt, planKey, executorPhrase } = await openBackup(released);
     for (const secret of [planKey, executorPhrase]) secret?.wipe();
     const { federation } = place;
-    return { secrets, createdAt, federation, backupVersion: manifest.body.header.backupVersion };
+    return {
+      secrets,
+      createdAt,
+      federation,
+      backupVersion: manifest.body.header.backupVersion,
+      ...(isUnfinished(candidate) && { isUnfinished: true }),
+      ...(header.unlock === 'quorum' && { isUnauthenticated: true }),
+    };
   } finally {
     wipeStretched(stretched);
     for (const held of parts) wipeParts(held);

@@ -56,6 +56,8 @@ export const withFileName = (file: string, error: unknown): unknown =>
 /** A backup version as one guardian stores it. */
 export interface HeldVersion {
   readonly manifest: string;
+  /** True if the guardian had not received the owner's commit. */
+  readonly isStaged: boolean;
   /** Keyed by epoch. */
   readonly epochParts: ReadonlyMap<number, string>;
   /** Encrypted parts, by epoch and path. */
@@ -210,6 +212,7 @@ const bytes = (cell: ShareCell): Uint8Array => (cell instanceof Uint8Array ? cel
 
 const draftOf = (cell: Cells): Draft => ({
   manifest: String(cell('manifest')),
+  isStaged: cell('status') === 'staged',
   epochParts: new Map(),
   parts: new Map(),
   payload: null,

@@ -38,6 +38,10 @@ describe('share files that cannot be combined', () => {
   ])('are rejected with %s', async (code, second) => {
     await expect(recoverAt({ recoverThreshold: 3 }, second)).rejects.toMatchObject({ code });
   });
+
+  it('are rejected with the name of the odd file, also if it comes first', async () => {
+    await expect(recoverAt({ epoch: 2 }, { index: 2 }, { index: 3 })).rejects.toThrow(/^1\.wkshare: /);
+  });
 });
 
 describe('a share file that cannot be read', () => {

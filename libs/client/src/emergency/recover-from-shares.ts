@@ -35,7 +35,7 @@ export interface EmergencyInput {
 
 /** Result of {@link recoverFromShares}. */
 export interface EmergencyFindings {
-  /** The newest version of each backup that the input opens (in the early format, every version); never empty. */
+  /** The newest version of each backup that the input opens, then unfinished ones (in the early format, every version); never empty. */
   readonly backups: readonly EmergencySecrets[];
   /** Number of this person's other backups, which need different memorable information. */
   readonly unopened: number;
@@ -109,7 +109,10 @@ const namesOf = (shares: readonly PlacedFile[]): string => shares.map(({ name })
 
 /** Requires files from at least t distinct guardians of one federation and epoch. */
 function requireCompatible(shares: readonly PlacedFile[]): void {
-  const [first, ...others] = shares;
+  // The largest matching set is the reference, so that errors name the odd files.
+  const matches = ({ place: own }: PlacedFile): number =>
+    shares.filter(({ place }) => place.federationId === own.federationId && place.epoch === own.epoch).length;
+  const [first, ...others] = shares.toSorted((a, b) => matches(b) - matches(a));
   if (first === undefined) throw new InputError('SHARES_TOO_FEW', 'no share file was given');
   const { federationId, epoch, recoverThreshold } = first.place;
   const foreign = others.filter(({ place }) => place.federationId !== federationId);
