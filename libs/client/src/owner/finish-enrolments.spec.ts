@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { EMPTY_PLAN, type BackupId } from '@wardkeep/protocol/internal';
-import { buildFederation, drop, type Fault, inMemoryNodes } from '@wardkeep/testing';
+import { buildFederation, drop, type Fault, inMemoryNodes, problem } from '@wardkeep/testing';
 import { deviceOverview } from '../browser/views.js';
 import { deviceOf } from '../epoch-transition.fixture.js';
 import { type ClientContext, memoryStore, readState } from '../internal/index.js';
@@ -52,6 +52,13 @@ it('aborts the requests for that list when the caller cancels', async () => {
   };
   await expect(listUnreachableGuardians({ ...device(cancel), signal: controller.signal })).rejects.toThrow('cancelled');
   expect([...aborted]).toEqual([true]);
+});
+
+it('finishes an enrolment that waited for a guardian in another epoch', async () => {
+  const behind: Fault = async (sent, next) =>
+    sent.url.startsWith(federation.guardians[2]!.url) ? problem(409, 'EPOCH_OVER') : next(sent);
+  await expect(enrol(device(behind), request())).rejects.toMatchObject(TOO_FEW);
+  expect(await statuses()).toEqual(['finished']);
 });
 
 it('does not give a new item the label of one that waits for a guardian', async () => {

@@ -79,7 +79,11 @@ export async function stageAndCommit(
   const { guardians } = federation.config;
   const need = receiptsNeeded(federation, options);
   const noteWaiting = async (error: unknown): Promise<never> => {
-    if (error instanceof TooFewGuardiansError && error.outcomes.some(({ kind }) => kind === 'unreachable'))
+    // A guardian that is an epoch behind returns like one that is offline.
+    if (
+      error instanceof TooFewGuardiansError &&
+      error.outcomes.some(({ kind }) => kind === 'unreachable' || kind === 'moved')
+    )
       await saveWaiting(context, stored);
     throw error;
   };
