@@ -29,6 +29,12 @@ export function BackupHealthList(props: {
         {t('health.deleted', { when: format.time(health.deletedFrom) })}
       </Alert>
     );
+  if (health.replacedBy !== undefined)
+    return (
+      <Alert color="red" variant="light" icon={<Icon name="warning" />}>
+        {t('health.replaced', { version: health.replacedBy })}
+      </Alert>
+    );
   return (
     <div>
       <Text role="status" fw={600}>

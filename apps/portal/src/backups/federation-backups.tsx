@@ -221,7 +221,7 @@ export function FederationBackups({ federation, overview }: FederationBackupsPro
             {health === undefined || endsAt !== null || takenOver !== null ? null : (
               <BackupHealthList health={health} federation={federation} />
             )}
-            {endsAt === null && takenOver === null && health?.deletedFrom === undefined ? (
+            {endsAt === null && takenOver === null && (health?.deletedFrom ?? health?.replacedBy) === undefined ? (
               <PostQuantum backup={backup} />
             ) : null}
             {takenOver === null ? <RehearsalLink backup={backup} /> : null}

@@ -40,6 +40,7 @@ describe('the alerts of the start page', () => {
   it('flag a backup as at risk only if guardians responded and it is not deleted or taken over', () => {
     const lost = { ...health, isRecoverable: false };
     expect(alertsOf({ backups: [lost] })).toEqual(['atRisk']);
+    expect(alertsOf({ backups: [{ ...lost, replacedBy: 2 }] })).toEqual(['replaced']);
     expect(alertsOf({ backups: [lost], isHeard: false })).toEqual(['unchecked']);
     expect(alertsOf({ backups: [{ ...lost, takenOver: {} }] })).toEqual(['takenOver']);
     expect(alertsOf({ backups: [lost] }, { backups: [{ backupId: 'b', endsAt: 1 }] })).toEqual([]);

@@ -2,7 +2,15 @@ import type { CheckUpResult } from '@wardkeep/client/internal';
 import type { DeviceOverview, FederationView } from '@wardkeep/client/browser';
 import { liveClaims, recoveredElsewhere } from '../backups/seen-claims.js';
 
-export type BackupAlert = 'recovery' | 'inheritance' | 'death' | 'takenOver' | 'unchecked' | 'deleted' | 'atRisk';
+export type BackupAlert =
+  | 'recovery'
+  | 'inheritance'
+  | 'death'
+  | 'takenOver'
+  | 'unchecked'
+  | 'deleted'
+  | 'replaced'
+  | 'atRisk';
 
 /**
  * What a check-up found that the owner must act on, most urgent first.
@@ -23,6 +31,7 @@ export function backupAlerts(
     backups.some((backup) => backup.backupId === backupId && backup.endsAt === null),
   );
   const kept = wanted.filter(({ deletedFrom }) => deletedFrom === undefined);
+  const current = kept.filter(({ replacedBy }) => replacedBy === undefined);
   const conditions: readonly (readonly [BackupAlert, boolean])[] = [
     ['recovery', others.some(({ kind }) => kind === 'recovery')],
     ['inheritance', others.some(({ kind }) => kind === 'inheritance')],
@@ -33,9 +42,10 @@ export function backupAlerts(
         wanted.some(({ backupId, takenOver }) => takenOver !== null || recovered.includes(backupId)),
     ],
     ['unchecked', hasFailed || !found.isHeard],
-    // Silence from too many guardians says nothing about what they hold.
     ['deleted', kept.length < wanted.length],
-    ['atRisk', found.isHeard && kept.some(({ isRecoverable, takenOver }) => !isRecoverable && takenOver === null)],
+    ['replaced', current.length < kept.length],
+    // Silence from too many guardians says nothing about what they hold.
+    ['atRisk', found.isHeard && current.some(({ isRecoverable, takenOver }) => !isRecoverable && takenOver === null)],
   ];
   return conditions.filter(([, holds]) => holds).map(([alert]) => alert);
 }

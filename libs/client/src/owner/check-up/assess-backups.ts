@@ -17,6 +17,7 @@ import {
 } from '@wardkeep/protocol/internal';
 import { UnreachableError, type StoredBackup, type JoinedFederation, type Outcome } from '../../internal/index.js';
 import { mailSendersOf, takeOverOf, deletedFromOf } from './findings.js';
+import { findReplacement } from './replacement.js';
 import type { BackupHealth, HoldingStatus } from './result.js';
 
 /** A guardian's response with its verified health statement. */
@@ -49,6 +50,7 @@ export function assessBackups(
 ): readonly CheckedBackup[] {
   const { size } = federation.config;
   const responses = responsesIn(outcomes);
+  const reports = outcomes.flatMap((each) => (each.kind === 'ok' ? [each.value] : []));
   return backups.map((stored) => {
     // No owner key is expected: a backup that was taken over keeps its former owner's manifest until it is rotated.
     const manifest = verifyManifest(stored.manifest, { federationId: federation.federationId });
@@ -61,7 +63,9 @@ export function assessBackups(
     const { backupId, backupVersion, label } = stored;
     const isUnderHeld = healthy.length < size.guardians;
     const deletedFrom = deletedFromOf(manifest.id, responses, size);
-    const isRecoverable = size.hasApprovalQuorum(healthy.map(parseGuardianIndex)) && now < (deletedFrom ?? Infinity);
+    const replacedBy = findReplacement({ ...manifest.body.header, ownerKey: stored.ownerKey }, reports, size);
+    const isInForce = replacedBy === null && now < (deletedFrom ?? Infinity);
+    const isRecoverable = isInForce && size.hasApprovalQuorum(healthy.map(parseGuardianIndex));
     const holds = stored.contents?.secrets?.map((secret) => secret.label);
     const version = {
       backupId,
@@ -70,6 +74,7 @@ export function assessBackups(
       postQuantum: postQuantumProtectionOf(manifest.body.header, suiteOf(federation.config)),
       ...(holds && { holds }),
       ...(deletedFrom !== null && { deletedFrom }),
+      ...(replacedBy !== null && { replacedBy }),
     };
     const takenOver = takeOverOf(backupId, responses, size);
     const mail = mailSendersOf(stored, responses);

@@ -31,8 +31,10 @@ export interface BackupHealth {
   readonly healthy: number;
   /** True if the backup is under-replicated. A renewal repairs it if the missing guardians do not return. */
   readonly isUnderHeld: boolean;
-  /** True if at least q guardians are healthy, and no deletion has taken effect. */
+  /** True if at least q guardians are healthy, and this version is neither replaced nor deleted. */
   readonly isRecoverable: boolean;
+  /** The newer version that another device has committed with this owner key. The other members describe this device's version. */
+  readonly replacedBy?: number;
   /** When a deletion takes effect, in milliseconds since 1970, whichever device signed it. A renewal undoes it. */
   readonly deletedFrom?: number;
   /** Set if the backup has a new owner. Guardians do not report its health to a former owner. */
