@@ -16,7 +16,7 @@ import { fileStore } from '@wardkeep/client/node';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { PUBLIC_ROUTES, signResponse } from '@wardkeep/protocol/internal';
 import { drop, dropResponse, withFaults, type Fault } from '@wardkeep/testing';
-import { mkdir, readdir } from 'node:fs/promises';
+import { cp, mkdir, readdir } from 'node:fs/promises';
 import { CorruptGuardian } from '../faults/corrupt-guardian.js';
 import { claimAs, enrolPerson, joinedDevice, textOf, untilApproved, type Person } from './claims/index.js';
 import { RunningFederation } from './harness/index.js';
@@ -178,6 +178,36 @@ it('does not call the lost device locked out if guardians are too old to list wi
   };
   const { progress } = await claimStatus({ ...device, transport: withFaults(device.transport, withoutWills) });
   expect(progress).toMatchObject({ restored: 1, total: 1, isLockedOut: false });
+});
+
+it('shows a copy of the device that another has replaced one of her backups', async () => {
+  const [folder, copy] = [federation.world.path('original'), federation.world.path('copy')];
+  const store = await fileStore(folder);
+  const device = await joinedDevice(federation, { store });
+  const { identity, memorable, backupId } = await enrolPerson(federation, { device });
+  await enrolPerson(federation, { device, identity });
+  await cp(`${folder}/state.json`, `${copy}/state.json`);
+  await rotate(device, { backupId, identity, memorable, secrets: secrets() });
+  await store.release();
+  const shown = async (state: string) => (await wardkeep(['check-up', '--state', state])).json;
+  expect(await shown(copy)).toMatchObject({
+    backups: [{ backupId, replacedBy: 2, recoverable: false }, { recoverable: true }],
+  });
+  expect(await shown(folder)).toMatchObject({ backups: [{ recoverable: true }, { recoverable: true }] });
+});
+
+it('discards an unfinished enrolment with `delete`, and keeps her backup', async () => {
+  const folder = federation.world.path('unfinished');
+  const store = await fileStore(folder);
+  const device = await joinedDevice(federation, { store });
+  const { identity, memorable, backupId } = await enrolPerson(federation, { device });
+  const cut = { ...device, transport: withFaults(device.transport, drop(federation.at(3).url)) };
+  await expect(enrol(cut, { identity, memorable, label: 'Draft', secrets: secrets() })).rejects.toThrow('stage needs');
+  await store.release();
+  expect(await wardkeep(['delete', '--state', folder, '--backup', 'Draft'])).toMatchObject({ code: 0 });
+  const { json } = await wardkeep(['check-up', '--state', folder]);
+  expect(json).toMatchObject({ backups: [{ backupId, healthy: 3 }] });
+  expect(JSON.stringify(json)).not.toMatch(/enrolments|deletedFrom/);
 });
 
 async function newLaptop({ identity }: Person, name: string) {

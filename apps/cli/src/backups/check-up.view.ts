@@ -32,7 +32,10 @@ export function checkUpLines(
   // A notice is reported once per backup, and a check-in on any of them answers it.
   const notices = new Map(deaths.filter(({ isAnswered }) => !isAnswered).map((death) => [death.heardAt, death]));
   const needsNothing =
-    checked.length > 0 && checked.every(({ underHeld, postQuantum }) => !underHeld && postQuantum !== 'renewable');
+    checked.length > 0 &&
+    checked.every(
+      ({ underHeld, postQuantum, replacedBy }) => !underHeld && replacedBy === undefined && postQuantum !== 'renewable',
+    );
   return [
     ...(moved === null ? [] : moveLines(moved)),
     ...(moved !== null && needsNothing ? ['The current guardians hold your backup; you need not do anything.'] : []),
@@ -60,15 +63,20 @@ const ENROLMENT_TEXTS = {
   finished: 'finished now; the guardians are back.',
   waiting: 'NOT FINISHED; too few guardians respond. The next check-up tries again.',
   'needs-owner': 'NOT FINISHED. To continue: wardkeep rotate --resume --backup ID',
-  outdated:
-    'CANNOT BE FINISHED; the conditions or guardians have changed since. Repeat wardkeep rotate, or wardkeep enrol for a new backup.',
+  outdated: 'CANNOT BE FINISHED; the conditions or guardians have changed since. Repeat wardkeep rotate.',
+  'never-enrolled':
+    'CANNOT BE FINISHED; the guardians have changed since. Discard it with wardkeep delete --backup ID, and repeat wardkeep enrol.',
   deleted: 'not renewed, because you deleted the backup. Finishing the renewal would undo that.',
 } as const;
 
 /** The outcome of each pending enrolment or renewal. */
-export const enrolmentLines = (attempts: readonly EnrolmentAttempt[]): string[] =>
+export const enrolmentLines = (
+  attempts: readonly EnrolmentAttempt[],
+  backups: readonly { readonly backupId: string }[] = [],
+): string[] =>
   attempts.map(({ label, backupId, status, code, obstacle }) => {
-    const state = code === 'ENROLMENT_OUTDATED' ? 'outdated' : (obstacle ?? status);
+    const outdated = backups.some((each) => each.backupId === backupId) ? 'outdated' : 'never-enrolled';
+    const state = code === 'ENROLMENT_OUTDATED' ? outdated : (obstacle ?? status);
     const cause = state === 'needs-owner' && code !== null ? `failed with ${code}. ` : '';
     return `${label} (${backupId}): ${cause}${ENROLMENT_TEXTS[state]}`;
   });
@@ -125,6 +133,11 @@ function backupLines(backup: CheckUpView['backups'][number]): string[] {
       '  If that was not you, call your guardians now; the printed kit says how.',
     ];
   }
+  if (backup.replacedBy !== undefined && backup.deletedFrom === undefined)
+    return [
+      `${name}: REPLACED by version ${String(backup.replacedBy)} from another device with your key. It may have other secrets and words.`,
+      '  If that was you, use that device. If not, call your guardians now.',
+    ];
   return [
     `${name}: ${String(healthy)} of ${String(guardians.length)} guardians have proven that they hold their part.`,
     ...(backup.holds?.some((each) => each !== label) === true ? [`  It holds: ${backup.holds.join(', ')}`] : []),
@@ -137,7 +150,11 @@ function backupLines(backup: CheckUpView['backups'][number]): string[] {
           `  DELETED from ${formatTime(backup.deletedFrom)}. If that was not you, call your guardians. To undo it: wardkeep rotate`,
         ]),
     ...(recoverable ? [] : ['  The backup cannot be recovered in this state.']),
-    ...(underHeld ? ['  If they do not come back: wardkeep rotate'] : []),
+    ...(underHeld
+      ? [
+          '  If this lasts, ask your guardians to repair it or to replace that guardian. If all respond: wardkeep rotate',
+        ]
+      : []),
     ...postQuantumLines(backup),
   ];
 }

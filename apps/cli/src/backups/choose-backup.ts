@@ -1,4 +1,10 @@
-import { haveSameOwner, readState, type StoredBackup, type ClientContext } from '@wardkeep/client/internal';
+import {
+  haveSameOwner,
+  readState,
+  type StoredBackup,
+  type ClientContext,
+  type DeviceState,
+} from '@wardkeep/client/internal';
 import { parseEnvelopeOf } from '@wardkeep/protocol/internal';
 import { CliError } from '../command/cli-error.js';
 import type { Terminal } from '../terminal/terminal.js';
@@ -16,7 +22,7 @@ export const OWN_BACKUP_OPTION = {
  */
 export async function chooseOwnBackup(context: ClientContext, named: string | undefined): Promise<StoredBackup> {
   const { backups } = await readState(context);
-  const [one, ...others] = matching(backups, named);
+  const [one, ...others] = matchingAsShown(backups, named);
   if (one === undefined) throw new CliError('USAGE', 'this folder has no such backup: see wardkeep check-up');
   if (others.length > 0) throw new CliError('AMBIGUOUS', 'this folder has several backups: select one with --backup');
   return one;
@@ -54,6 +60,20 @@ export function choosePending<Pending extends Named>(
   if (others.length > 0)
     throw new CliError('AMBIGUOUS', 'several are pending: select one with wardkeep rotate --resume --backup ID');
   return one;
+}
+
+/** The named enrolment, if it was never finished and no backup has that name. */
+export function findUnfinished({ backups, enrolments }: DeviceState, named: string | undefined): Named | undefined {
+  if (matchingAsShown(backups, named).length > 0) return undefined;
+  const first = enrolments.filter(({ backupId }) => backups.every((each) => each.backupId !== backupId));
+  const [one, ...others] = matching(first, named);
+  return others.length === 0 ? one : undefined;
+}
+
+/** Falls back to the label that `check-up` shows for a backup that has none. */
+function matchingAsShown(backups: readonly StoredBackup[], named: string | undefined): StoredBackup[] {
+  const found = matching(backups, named);
+  return found.length > 0 ? found : backups.filter((each) => shownLabel(each, willIdsOf([each])) === named);
 }
 
 const matching = <Item extends Named>(items: readonly Item[], named: string | undefined): Item[] =>

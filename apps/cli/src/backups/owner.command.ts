@@ -1,4 +1,12 @@
-import { checkInForOwner, checkUp, deleteBackup, finishEnrolments, readState, veto } from '@wardkeep/client/internal';
+import {
+  checkInForOwner,
+  checkUp,
+  deleteBackup,
+  dropEnrolment,
+  finishEnrolments,
+  readState,
+  veto,
+} from '@wardkeep/client/internal';
 import { LIMITS, verificationWords } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
@@ -7,7 +15,7 @@ import { defineCommand, type Session } from '../command/define-command.js';
 import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js';
 import { formatDuration, formatTime } from '../terminal/time.js';
 import { checkUpLines, findUnknownClaimsError, checkUpView, enrolmentLines } from './check-up.view.js';
-import { chooseOwnBackup, chooseOwner, OWN_BACKUP_OPTION, willIdsOf } from './choose-backup.js';
+import { chooseOwnBackup, chooseOwner, findUnfinished, OWN_BACKUP_OPTION, willIdsOf } from './choose-backup.js';
 import { unwarnedLines } from '../notifications/mail.command.js';
 import { addRehearseCommand } from './rehearse.command.js';
 import { addTestPhraseCommand } from './test-phrase.command.js';
@@ -32,7 +40,7 @@ export function addOwnBackupCommands(program: Command, session: Session): void {
       const view = { ...checkUpView(found), ...(enrolments.length > 0 && { enrolments }) };
       const willIds = willIdsOf(state.backups);
       const text = [
-        ...enrolmentLines(enrolments),
+        ...enrolmentLines(enrolments, state.backups),
         ...checkUpLines(view, willIds, state.claims),
         ...(await unwarnedLines(state, found)),
       ];
@@ -103,23 +111,34 @@ export function addOwnBackupCommands(program: Command, session: Session): void {
   defineCommand(program, session, {
     usage: 'delete',
     summary: `delete a backup after ${formatDuration(LIMITS.ownerChangeSeconds)} (${formatDuration(LIMITS.looserInheritanceSeconds)} if heirs can open it), unless it is claimed first`,
+    help: 'An enrolment that was never finished is discarded at once.',
     options: { ...STATE_OPTION, ...OWN_BACKUP_OPTION },
     schema: z.strictObject({ state: stateField, backup: z.string().optional() }),
     async run(call) {
       const { state, backup } = call.options;
-      const done = await withDevice(call, state, async (context) => {
-        const { backupId, federationId, label } = await chooseOwnBackup(context, backup);
-        if (call.terminal.isInteractive) {
-          const answer = await call.terminal.ask(`Delete the backup “${label}”? Type delete: `);
-          if (answer !== 'delete') throw new CliError('NOT_CONFIRMED', 'nothing was deleted');
-        }
-        return { backupId, ...(await deleteBackup(context, backupId, federationId)) };
-      });
-      const { backupId, effectiveAt, outcomes } = done;
-      return {
-        json: { backupId, effectiveAt, guardians: outcomes },
-        text: [`The guardians will delete backup ${backupId} after ${formatTime(effectiveAt)}.`],
+      const confirm = async (label: string): Promise<void> => {
+        if (!call.terminal.isInteractive) return;
+        const answer = await call.terminal.ask(`Delete the backup “${label}”? Type delete: `);
+        if (answer !== 'delete') throw new CliError('NOT_CONFIRMED', 'nothing was deleted');
       };
+      return withDevice(call, state, async (context) => {
+        const unfinished = findUnfinished(await readState(context), backup);
+        if (unfinished !== undefined) {
+          await confirm(unfinished.label);
+          await dropEnrolment(context, unfinished.backupId);
+          return {
+            json: { backupId: unfinished.backupId, effectiveAt: context.clock.now(), guardians: [] },
+            text: [`Discarded the unfinished enrolment ${unfinished.backupId}.`],
+          };
+        }
+        const { backupId, federationId, label } = await chooseOwnBackup(context, backup);
+        await confirm(label);
+        const { effectiveAt, outcomes } = await deleteBackup(context, backupId, federationId);
+        return {
+          json: { backupId, effectiveAt, guardians: outcomes },
+          text: [`The guardians will delete backup ${backupId} after ${formatTime(effectiveAt)}.`],
+        };
+      });
     },
   });
 }

@@ -22,6 +22,9 @@ it.each([
   },
 );
 
-it.each([{ deletedFrom: 1 }, { takenOver: { at: 1, approvals: 2 } }])('offers no renewal with %j', (change) => {
-  expect(textOf({ backupId: 'b', takenOver: null, postQuantum: 'renewable', ...change })).toBe('');
-});
+it.each([{ deletedFrom: 1 }, { replacedBy: 2 }, { takenOver: { at: 1, approvals: 2 } }])(
+  'offers no renewal with %j',
+  (change) => {
+    expect(textOf({ backupId: 'b', takenOver: null, postQuantum: 'renewable', ...change })).toBe('');
+  },
+);

@@ -1,6 +1,6 @@
 import type { BackupHealth } from '@wardkeep/client/internal';
 
-type Backup = Pick<BackupHealth, 'backupId' | 'postQuantum' | 'deletedFrom' | 'takenOver'>;
+type Backup = Pick<BackupHealth, 'backupId' | 'postQuantum' | 'deletedFrom' | 'replacedBy' | 'takenOver'>;
 
 const STATES = {
   unavailable: 'not offered by your guardians yet.',
@@ -10,8 +10,8 @@ const STATES = {
 } as const;
 
 /** A renewal would undo a deletion, and a former owner cannot renew. */
-const stateOf = ({ postQuantum, deletedFrom, takenOver }: Backup): Backup['postQuantum'] =>
-  deletedFrom === undefined && takenOver === null ? postQuantum : undefined;
+const stateOf = ({ postQuantum, deletedFrom, replacedBy, takenOver }: Backup): Backup['postQuantum'] =>
+  deletedFrom === undefined && replacedBy === undefined && takenOver === null ? postQuantum : undefined;
 
 export function postQuantumLines(backup: Backup): string[] {
   const state = stateOf(backup);

@@ -21,7 +21,7 @@ it('offers the switch only once nobody must upgrade', () => {
 it('counts the backups of each suite, unless the node reports none', () => {
   const status = { config: { ...config, suite: 'wardkeep-2' } } as const;
   expect(suiteStatusLines(status, backupsBySuite({ backups: 5, suite2Backups: 2 }))).toEqual([
-    'Suite 2 (post-quantum). Backups: 3 with suite 1, 2 with suite 2.',
+    'Suite 2 (post-quantum). Backups on this node: 3 with suite 1, 2 with suite 2.',
   ]);
   expect(suiteStatusLines(status, backupsBySuite({ backups: 5 }))).toEqual([]);
 });

@@ -28,7 +28,7 @@ export function suiteStatusLines(
   counts: ReturnType<typeof backupsBySuite>,
 ): string[] {
   if (config === null || counts === null) return [];
-  const backups = `Backups: ${String(counts['wardkeep-1'])} with suite 1, ${String(counts['wardkeep-2'])} with suite 2.`;
+  const backups = `Backups on this node: ${String(counts['wardkeep-1'])} with suite 1, ${String(counts['wardkeep-2'])} with suite 2.`;
   if (config.suite === 'wardkeep-2') return [`Suite 2 (post-quantum). ${backups}`];
   const names = config.guardians.filter(({ index }) => lackingSuite2.includes(index)).map(({ name }) => name);
   return [
