@@ -149,6 +149,17 @@ describeOnBothEngines('mail to a claimant', (databases) => {
     expect(texts[0]).toContain('Su solicitud sigue incompleta');
   });
 
+  it.each([
+    ['holds', ['Your claim has expired']],
+    ['lacks', []],
+  ])('judges an expiry while peers report a backup that this node %s', async (has, expected) => {
+    await certified();
+    await after(MINUTE);
+    const backupId = has === 'holds' ? notified.sealed.manifest.body.header.backupId : ('A'.repeat(22) as never);
+    peersSay = { items: [{ backupId, opensAt: node.clock.time + 14 * DAY, isOpened: false }] };
+    expect(await after(120 * DAY)).toEqual(expected);
+  });
+
   it('does not count as reaching the owner', async () => {
     const unreachable = { heirs: INHERITANCE_POLICY, plan: EMPTY_PLAN };
     const sealed = await node.enrol('ada-again', undefined, unreachable);

@@ -88,7 +88,7 @@ export class ClaimantTurnService {
     const progress = reports.map((report) => report.items);
     const items = withPeerProgress(facts.items, progress, size);
     const step = findClaimantStep({ ...facts, items }, now);
-    if (step === null || isContradicted(step, reports)) return null;
+    if (step === null || isContradicted(step, snapshot, reports)) return null;
     const known = await this.notifications.listSentSteps(this.database, claimId);
     const sent = [...known, ...reports.flatMap((report) => report.sent)];
     // A claim that ended before any mail was sent, for example before an upgrade, stays silent.
@@ -120,10 +120,12 @@ export class ClaimantTurnService {
 }
 
 /** This node may lack a backup that others hold, or have taken no part in a release. */
-function isContradicted({ event }: ClaimantStep, reports: readonly PeerReport[]): boolean {
+function isContradicted({ event }: ClaimantStep, { backups }: ClaimSnapshot, reports: readonly PeerReport[]): boolean {
   const items = reports.flatMap((report) => report.items);
   if (event === 'missing-backup') return items.length > 0;
-  return event === 'expired' && items.some(({ isOpened }) => isOpened);
+  // A backup with a long wait keeps the claim alive on the nodes that hold it.
+  const held = new Set<string>(backups.filter(({ isClaimable }) => isClaimable).map(({ backupId }) => backupId));
+  return event === 'expired' && items.some(({ backupId, isOpened }) => isOpened || !held.has(backupId));
 }
 
 function findReadyAt(own: ClaimantFacts['items'], agreed: ClaimantFacts['items'], now: number): number | null {
