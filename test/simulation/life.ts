@@ -10,6 +10,7 @@ import { DAY, MARGIN, type Situation } from './oracle/history.js';
 import { overridesOf } from './oracle/keys.js';
 import { noteTheft } from './oracle/quorums.js';
 import { type Expectation, expectation, noteEnds } from './oracle/release.js';
+import { mustBeKept } from './oracle/retention.js';
 import type { Device, Owner, RealClaim, RealItem, RealVersion } from './people.js';
 import type { Federation } from './world/federation.js';
 import type { Guardian } from './world/guardian.js';
@@ -145,10 +146,14 @@ export class Life {
     }
   }
 
-  /** Operators consent to leave behind what is beyond repair, and nothing else. */
+  /** Operators consent to leave behind what is beyond repair or need not be kept, and nothing else. */
   planReshare(leaving: readonly Guardian[], joining: readonly Guardian[]): ResharePlan {
-    const onLeftBehind = (count: number): void => {
-      const lost = this.versions.filter(({ isLost }) => isLost).length + this.unevenVersions;
+    const onLeftBehind = (count: number, manifestIds: readonly string[]): void => {
+      // A guardian that was away may still list a version that the others have rightly erased.
+      const isSpent = (version: RealVersion): boolean =>
+        manifestIds.includes(version.manifestId) &&
+        !mustBeKept(this.situationOf(version.item.owner), version.item, version);
+      const lost = this.versions.filter((each) => each.isLost || isSpent(each)).length + this.unevenVersions;
       if (count > lost)
         this.fail('isolation', `the reshare would leave ${count} versions behind, but ${lost} are beyond repair`);
     };

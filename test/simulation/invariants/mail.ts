@@ -32,7 +32,8 @@ const SUBJECTS: readonly (readonly [string, Kind, News])[] = [
   ['was released', 'recovery', 'released'],
 ];
 
-const READY = /ready to open|can now finish/;
+/** After skipped weeks, the last reminder can be the first mail to say so. */
+const READY = /ready to open|can now finish|week is left to finish/;
 const STEPS: readonly (readonly [RegExp, Step])[] = [
   [/have approved|not confirmed you|needs to join|needs more|verify the death|No backup was found/, 'approved'],
   [/waiting period/, 'waiting'],

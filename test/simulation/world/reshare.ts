@@ -15,8 +15,8 @@ export interface ResharePlan {
   /** Those of the next config, if they change. */
   readonly size?: Thresholds;
   readonly isForTheft?: boolean;
-  /** Gets the number of backup versions that the operator is asked to leave behind; throws to refuse. */
-  readonly onLeftBehind: (count: number) => void;
+  /** Gets the number of backup versions that the operator is asked to leave behind, and their ids; throws to refuse. */
+  readonly onLeftBehind: (count: number, manifestIds: readonly string[]) => void;
 }
 
 const viewsOn = async (guardian: Guardian): Promise<ReshareView[]> =>
@@ -175,7 +175,7 @@ export class Reshare {
       const question = (await this.#viewOn(guardian))?.question ?? null;
       // Nobody goes on without a guardian: all of the next config are up, or are being restarted.
       if (question === null || question.missing.length > 0) continue;
-      this.plan.onLeftBehind(question.leftBehind);
+      this.plan.onLeftBehind(question.leftBehind, question.backups?.map(({ manifestId }) => manifestId) ?? []);
       await whileRestarting(() => guardian.operate('POST', '/reshares/consent', { reshareId: this.id }));
     }
     await sleep(2500);
