@@ -13,15 +13,8 @@ import { load, loadHeadline, loadMaintenance } from './load/section.js';
 import { memory } from './memory/section.js';
 import { peers } from './peers/section.js';
 import { queries } from './queries/section.js';
-import {
-  largeReshare,
-  mediumReshare,
-  reshare,
-  reshareBesideRelease,
-  reshareFreeze,
-  reshareOfNodes,
-  wideReshare,
-} from './reshare/section.js';
+import { largeReshare, mediumReshare, reshare, reshareFreeze, reshareOfNodes, wideReshare } from './reshare/section.js';
+import { reshareBesideRelease, wideReshareBesideRelease } from './reshare/beside-release.js';
 import { headlineShares, millionShares, shares } from './shares/section.js';
 import { slowGuardians } from './slow-line/between-guardians.js';
 import { slowLine } from './slow-line/section.js';
@@ -47,6 +40,7 @@ const ALL_SECTIONS = [
   largeReshare,
   reshareFreeze,
   reshareBesideRelease,
+  wideReshareBesideRelease,
   wideReshare,
   millionShares,
   slowLine,

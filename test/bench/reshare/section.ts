@@ -1,7 +1,5 @@
-import { join } from 'node:path';
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import { FederationSize } from '@wardkeep/protocol/internal';
-import { buildCommit } from '../../compatibility/build-commit.js';
 import { measureInterleaved } from '../frame/interleave.js';
 import { rowOf, type Row } from '../frame/row.js';
 import type { BenchOptions, Section } from '../frame/section.js';
@@ -22,9 +20,6 @@ const BACKUPS_IN_TIME = 10_000;
 const MOST_TIME = 1.1;
 /** Peak memory of a node, with many backups beside few. */
 const MAX_MEMORY_GROWTH = 1.5;
-/** Processor time for each backup, beside the first release. */
-const MAX_TIME_BESIDE_RELEASE = 1.25;
-const RELEASE = 'ef02b19f';
 
 /** How fast a federation goes over into its next epoch, by arithmetic alone. */
 export const reshare: Section = {
@@ -42,8 +37,6 @@ export const largeReshare = nodesOf('reshare-large', { guardians: 3, joining: 0,
 export const mediumReshare = nodesOf('reshare-medium', { guardians: 3, joining: 0, backups: [1000, 20_000] });
 /** The length of the freeze while a newcomer takes every backup. */
 export const reshareFreeze = nodesOf('reshare-freeze', { guardians: 3, joining: 1, backups: [BACKUPS_IN_TIME] });
-/** Processor time with a newcomer, beside the first release built from git history. */
-export const reshareBesideRelease: Section = { name: 'reshare-release', measure: compareWithRelease };
 /** The same with many guardians. */
 export const wideReshare = nodesOf('reshare-wide', { guardians: 15, joining: 0, backups: [1000] });
 
@@ -91,25 +84,6 @@ async function measureNodes({ guardians, joining, backups }: NodesPlan, say: Ben
     say(formatTable(rows.slice(-4)));
   }
   return rows;
-}
-
-async function compareWithRelease({ quick, say }: BenchOptions): Promise<Row[]> {
-  await cryptoReady();
-  const plan = { guardians: 3, joining: 1, backups: quick ? 100 : 2000, suite: 'wardkeep-1' } as const;
-  const released = join(await buildCommit(RELEASE), 'apps/guardian/dist/bundle/wardkeep-guardian.js');
-  const measure = async (name: string, program?: string) => {
-    say(`  guardians of ${name} go over, 2-of-3 to 3-of-4 with ${plan.backups.toLocaleString('en')} backups`);
-    const { processorMs } = await reshareNodes({ ...plan, program });
-    return {
-      name: `processor time for a backup with a newcomer, ${name}`,
-      value: processorMs / plan.backups,
-      unit: 'ms',
-    };
-  };
-  // At the same time, because processor time grows with the load on the machine.
-  const [first, current] = await Promise.all([measure(RELEASE, released), measure('this checkout')]);
-  const before = rowOf(first);
-  return [before, rowOf(current, before, { atMost: MAX_TIME_BESIDE_RELEASE })];
 }
 
 const SPEED = 'backups/s';
