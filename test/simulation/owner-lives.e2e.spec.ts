@@ -1,11 +1,14 @@
 import { describe, expect, it } from '@jest/globals';
 import { simulate, TIMEOUT_MS } from './simulate.js';
 
-describe('when owners recover wills, rehearse, and change names and beneficiaries', () => {
+describe.each([
+  ['owners recover wills, rehearse, and change names and beneficiaries', 'owners'],
+  ['the second half of the regression scenarios runs', 'faults-2'],
+])('when %s', (_, group) => {
   it(
     'passes every scenario',
     () => {
-      const { status, output } = simulate('--script', 'owners');
+      const { status, output } = simulate('--script', group);
       expect(status === 0 ? output.trimEnd().split('\n').at(-1) : output).toMatch(/^(\d+) of \1 lives passed$/);
     },
     TIMEOUT_MS,

@@ -483,7 +483,17 @@ const OWNERS = { ...WILL_SCRIPTS, ...REHEARSAL_LIVES, ...NAME_LIVES, ...DEATH_CH
 
 export const SCRIPTS: typeof FAULTS = { ...FAULTS, ...OWNERS };
 
+/** CI has time for one half. */
+const halfOfFaults = (parity: number) =>
+  Object.fromEntries(Object.entries(FAULTS).filter((_, at) => at % 2 === parity));
+
 /** The names that `--script` takes for several lives. */
 export const GROUPS = new Map(
-  Object.entries({ all: SCRIPTS, faults: FAULTS, owners: OWNERS }).map(([name, lives]) => [name, Object.keys(lives)]),
+  Object.entries({
+    all: SCRIPTS,
+    faults: FAULTS,
+    'faults-1': halfOfFaults(0),
+    'faults-2': halfOfFaults(1),
+    owners: OWNERS,
+  }).map(([name, lives]) => [name, Object.keys(lives)]),
 );
