@@ -50,7 +50,12 @@ function check(life: Life, version: RealVersion, guardian: Guardian, holding: Ho
   // Tolerance: a node erases only after a fresh sync, and when days are skipped it has run for just a second so far.
   const since = version.overdueOn.get(guardian) ?? Date.now();
   version.overdueOn.set(guardian, since);
-  if (Date.now() > since + DAY) life.fail('erasure', `${found}, but its time is over`);
+  // A claim that opens within that tolerance holds up the erasure too.
+  const isHeldUp = item.owner.claims.some(
+    ({ openedAt, closedAt }) => openedAt < since + DAY && (closedAt ?? Infinity) > since,
+  );
+  if (isHeldUp) version.overdueOn.set(guardian, Date.now());
+  else if (Date.now() > since + DAY) life.fail('erasure', `${found}, but its time is over`);
 }
 
 /** A guardian that has left keeps neither shares nor payloads. */

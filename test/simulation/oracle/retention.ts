@@ -62,7 +62,8 @@ export function mustBeErased(situation: Situation, item: Item, version: Version)
   const overrides = situation.owner.claims.flatMap((claim) => claim.overrides);
   const end = endsOf(item, version).find((act) => {
     const isDeletion = item.deletions.includes(act);
-    const isUndone = mayBeUndone(item, act) || (isDeletion && lastOf(item.versions) > act.at);
+    // Room: a key that a take-over replaced may have been stolen, so its renewals need not erase anything either.
+    const isUndone = lastOf(item.takeOvers) > act.at || (isDeletion && lastOf(item.versions) > act.at);
     const isLost = item.versions.some((each) => each === act && each.isLost);
     return !isUndone && !isLost && !overrides.some(({ key, since }) => key === act.key && act.at > since);
   });
