@@ -316,11 +316,15 @@ describe('when a webhook is configured', () => {
       stopped: 2,
       disabledAt: Date.now(),
     };
-    await page.route('**/admin/v1/webhook', (route) => route.fulfill({ json: disabled }));
+    await page.route('**/admin/v1/webhook', (route) =>
+      route.request().method() === 'GET' ? route.fulfill({ json: disabled }) : route.continue(),
+    );
     await expectText('2 messages are waiting and will not be retried.');
     await reviewer.look(page, 'webhook');
-    await page.unroute('**/admin/v1/webhook');
+    const resumed = page.waitForResponse((response) => response.request().method() !== 'GET');
     await page.getByRole('button', { name: 'Resume delivery' }).click();
+    expect((await resumed).ok()).toBe(true);
+    await page.unroute('**/admin/v1/webhook');
     await expect(page.getByText('The webhook is disabled')).toBeDetached();
   });
 });
@@ -370,9 +374,9 @@ describe('when an operator selects Spanish', () => {
     );
     await page.getByRole('navigation').getByRole('link', { name: 'Casos' }).click();
     const found = await page.locator('.admin-cases a').first().getAttribute('href');
-    for (const path of [(found ?? '').slice(2), ...paths]) {
+    for (const path of [`${(found ?? '').slice(2)}?show=all`, ...paths]) {
       await page.evaluate((hash) => void (window.location.hash = hash), `#/${path}`);
-      await page.waitForURL(`**/#/${path}`);
+      await page.waitForURL(({ hash }) => hash === `#/${path}`);
       await expect(page.getByRole('heading', { level: 2 }).or(page.getByRole('table')).first()).toBeVisible();
       await reviewer.look(page, `es-${path.replace(/\/.*/, '-one')}`);
       const lines = (await page.locator('body').innerText()).split('\n').map((line) => line.trim());
