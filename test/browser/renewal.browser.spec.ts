@@ -20,7 +20,7 @@ import {
 const MEMORABLE = 'the blue boat at Arosa sank in a dry winter';
 const SEED = 'video pause video deny peasant error assume trap tiger vibrant remind tumble';
 const reviewer = new Reviewer();
-const rehearsals = new Set<string | null>();
+const rehearsals = new Set<string>();
 let browser: Browser;
 let federation: RunningFederation;
 let page: Page;
@@ -71,7 +71,7 @@ beforeAll(async () => {
   ]);
   page = await (await Person.with(browser)).open(federation.at(1).url);
   page.on('request', (request) => {
-    if (request.url().endsWith(PUBLIC_ROUTES.ticketRehearsal.path)) rehearsals.add(request.postData());
+    if (request.url().endsWith(PUBLIC_ROUTES.ticketRehearsal.path)) rehearsals.add(request.postDataJSON().request);
   });
   await page.getByRole('link', { name: /^Protect a secret/ }).click();
   await enterInvite(page, (await federation.createInvite()).code);
