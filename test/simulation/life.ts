@@ -41,6 +41,8 @@ export class Life {
   mailChecked = 0;
   /** How many planted versions some guardian could not commit. A reshare may leave them behind. */
   unevenVersions = 0;
+  /** Simulated operators do not repair a planted version, so after a restore without it one more fault can lose it. */
+  readonly planted: { readonly manifestId: string; readonly at: number; isDamaged: boolean }[] = [];
   readonly devices: Device[] = [];
 
   constructor(
@@ -153,7 +155,9 @@ export class Life {
       const isSpent = (version: RealVersion): boolean =>
         manifestIds.includes(version.manifestId) &&
         !mustBeKept(this.situationOf(version.item.owner), version.item, version);
-      const lost = this.versions.filter((each) => each.isLost || isSpent(each)).length + this.unevenVersions;
+      const planted = this.planted.filter(({ manifestId, isDamaged }) => isDamaged && manifestIds.includes(manifestId));
+      const lost =
+        planted.length + this.versions.filter((each) => each.isLost || isSpent(each)).length + this.unevenVersions;
       if (count > lost)
         this.fail('isolation', `the reshare would leave ${count} versions behind, but ${lost} are beyond repair`);
     };

@@ -49,7 +49,8 @@ export const plant = command({
   targets,
   async run(life, owner, { delayDays }) {
     const device = await life.federation.connect(life.newDevice().context);
-    const { backupId } = await enrolAs(device, owner, delayDays);
+    const { backupId, manifestId } = await enrolAs(device, owner, delayDays);
+    life.planted.push({ manifestId, at: Date.now(), isDamaged: false });
     for (const claim of life.openClaims)
       if (claim.owner === owner && claimedItems(claim).length > 0)
         await veto(device, { claimId: claim.claimId, backupId });

@@ -33,6 +33,7 @@ export const restore = command({
     await life.reshare?.callOff();
     guardian.downSince = null;
     await guardian.restore();
+    for (const each of life.planted) each.isDamaged ||= each.at >= guardian.shareFile!.at;
     // Tolerance: a bounce is local, so it is lost unless the share file has it (docs/protocol/inheritance.md).
     for (const claim of life.owners.flatMap(({ claims }) => claims))
       claim.bounces = claim.bounces.filter(
