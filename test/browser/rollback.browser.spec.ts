@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { systemRng } from '@wardkeep/crypto/internal';
 import { encodePaperKit, openShareFile, splitKit } from '@wardkeep/protocol/internal';
+import { drop, withFaults } from '@wardkeep/testing';
 import type { Browser, Locator, Page } from 'playwright-core';
 import { enrolPerson } from '../e2e/claims/index.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
@@ -228,7 +229,9 @@ describe('when an administrator makes a share file', () => {
 describe('when the offline emergency page is used', () => {
   it('opens a backup from share files with the network off, and names an invalid file', async () => {
     const owner = await enrolPerson(federation, { seed: `${'abandon '.repeat(11)}about` });
-    await enrolPerson(federation, { identity: owner.identity, memorable: 'of another backup' });
+    const device = { ...owner.device, transport: withFaults(owner.device.transport, drop(federation.at(3).url)) };
+    const unfinished = enrolPerson(federation, { device, identity: owner.identity, memorable: 'of another backup' });
+    await expect(unfinished).rejects.toThrow('stage needs');
     const shares: string[] = [];
     for (const index of [1, 2]) {
       const out = federation.world.path(`share-${String(index)}.wkshare`);
@@ -266,6 +269,8 @@ describe('when the offline emergency page is used', () => {
     await typed.fill('of another backup');
     await page.getByRole('button', { name: 'Open backup' }).click();
     await expect(page.getByRole('heading', { name: 'Backup opened' })).toBeVisible();
+    await expect(page.getByText('had not finished saving this version')).toBeVisible();
+    await reviewer.look(page, 'emergency-unfinished');
   });
 
   it('reassembles a split kit, and keeps the input of the share file form', async () => {

@@ -1,5 +1,7 @@
 /** A suite 1 federation switches in the admin app, and an owner renews and recovers. */
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
+import { rotate } from '@wardkeep/client/internal';
+import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import type { Browser, Page } from 'playwright-core';
 import { claimAs, enrolPerson, newIdentity, untilApproved } from '../e2e/claims/index.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
@@ -118,6 +120,17 @@ it('recovers the items of both suites', async () => {
   const hidden = await page.getByRole('button', { name: 'Show', exact: true }).all();
   for (const button of hidden.reverse()) await button.click();
   for (const text of [note, 'behind the clock']) await expectText(page, text);
+});
+
+it('tells a second device that its version was replaced', async () => {
+  const { device, ...person } = await enrolPerson(federation);
+  const page = await importDeviceState(await Person.with(browser), federation.at(1).url, device);
+  await rotate(device, { ...person, secrets: [{ label: 'note', kind: 'note', bytes: SecretBytes.from(utf8(note)) }] });
+  await page.reload();
+  await expectText(page, 'Another device changed a backup');
+  await goToPath(page, '/backups');
+  await expectText(page, 'has replaced this backup with version 2');
+  await reviewer.look(page, 'backup-replaced');
 });
 
 it('found no overflow and no serious axe violation', () => {
