@@ -146,6 +146,18 @@ const FAULTS: Readonly<Record<string, Script>> = {
     on('G1', the.restore),
     addWill('Ada'),
   ),
+  'plan-changed-then-restore-and-repair': script(
+    '2-of-3',
+    enrolWill('Ada'),
+    on('G1', the.saveShareFile),
+    on('Ada', the.claimAsOwner, QUORUM),
+    concludeClaims,
+    wait(400),
+    on('Ada', the.changePlan, terms({ waitingDays: 7 })),
+    on('G1', the.restore),
+    wait(45),
+    on('Ada', the.claimAsOwner, QUORUM),
+  ),
   'item-erased-then-two-restores': script(
     '2-of-3',
     on('Ada', the.enrol, { terms: terms({ silenceDays: 180 }), withWill: true, form: 'will' } as const),

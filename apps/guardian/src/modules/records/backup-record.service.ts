@@ -68,8 +68,8 @@ export class BackupRecordService {
     const rest = await this.backupEntries.save(tx, record, newest, versions, now);
     if (record.history !== undefined) await this.histories.add(tx, backupId, record.history);
     const lacksPolicy = await this.#deriveVersions(tx, backupId, versions);
-    await this.#keepPlanKeys(tx, record);
     await this.columns.refresh(tx, backupId, now + ERASURE_GRACE_MS);
+    await this.#keepPlanKeys(tx, record, isNew);
     await this.#followErasures(tx, record, now);
     const isDisputed = record.ownerKey === null && record.reportedKeys.some((key) => key !== newest.owner_key);
     const isLocked = lacksPolicy || (isNew && isDisputed);
@@ -96,13 +96,16 @@ export class BackupRecordService {
     return isDone;
   }
 
-  /** Stores plan keys, except for plans that this node has erased or does not have. */
-  async #keepPlanKeys(tx: Tx, { subject, planKeys }: BackupRecord): Promise<void> {
+  /**
+   * Stores plan keys, except for plans that this node has erased or does not have. A new record takes the erased ones
+   * too, because a restored node erases all plans with its outdated version, and a repair brings the backup back.
+   */
+  async #keepPlanKeys(tx: Tx, { subject, planKeys }: BackupRecord, isNew = false): Promise<void> {
     if (planKeys.length === 0) return;
     const inForce = (await this.backups.listVersions(tx, subject.id)).filter(isLive).map((row) => row.policy_id);
     for (const key of planKeys) {
       const policy = await this.statements.findWithAttachments(tx, key.policy_id);
-      if (policy !== null && (policy.attachments !== null || inForce.includes(key.policy_id)))
+      if (policy !== null && (isNew || policy.attachments !== null || inForce.includes(key.policy_id)))
         await this.planKeys.store(tx, key);
     }
   }
