@@ -1,13 +1,7 @@
 /** Enrols a backup: encrypts it on the device, stages it with every guardian, then commits it. */
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import { backupIdOf, type FederationId } from '@wardkeep/protocol/internal';
-import {
-  openFederation,
-  TooFewGuardiansError,
-  type ClientContext,
-  type JoinedFederation,
-  type StoredEnrolment,
-} from '../internal/index.js';
+import { openFederation, TooFewGuardiansError, type ClientContext, type JoinedFederation } from '../internal/index.js';
 import {
   stageAndCommit,
   clampReceipts,
@@ -23,8 +17,8 @@ import {
   type VersionNumbers,
   type VersionToEnrol,
 } from './enrolment/seal-version.js';
-import { getPending } from './enrolment/stored-enrolment.js';
 import { nameVaultShares } from './inspect-vault-shares.js';
+import { resumeEnrolment } from './resume-enrolment.js';
 import { refreshFederation, refreshIfStale } from '../refresh-federation.js';
 import { isEpochMismatch } from '../internal/across-epochs.js';
 
@@ -104,31 +98,20 @@ export async function sealAndEnrol(
     }
     const stored = await storeVersion(context, sealed);
     const numbers = { ...next.numbers, origin: sealed.origin };
+    const options = clampReceipts(current, request);
     try {
-      return await commitAcrossRestores(context, current, stored, clampReceipts(current, request));
+      return await stageAndCommit(context, current, stored, options);
     } catch (error) {
-      const again = attempt < MAX_ATTEMPTS ? await nextTry(context, error, { federation: current, numbers }) : null;
-      if (again === null) throw error;
-      next = again;
+      if (attempt >= MAX_ATTEMPTS) throw error;
+      const latest = isEpochMismatch(error) ? await refreshFederation(context, current.federationId) : current;
+      const isMoved = latest.config.id !== current.config.id;
+      // A restored guardian signs with a new key, but still opens its parcel, so the version needs no resealing.
+      if (!isMoved && latest.membership.instances.length > current.membership.instances.length)
+        return resumeEnrolment(context, stored.backupId, options);
+      const higher = isMoved ? nextNumbers(numbers) : higherNumbers(error, numbers);
+      if (higher === null) throw error;
+      next = { federation: latest, numbers: higher };
     }
-  }
-}
-
-/** A restored guardian signs with a new key, but still opens its parcel, so the version needs no resealing. */
-async function commitAcrossRestores(
-  context: ClientContext,
-  federation: JoinedFederation,
-  stored: StoredEnrolment,
-  options: ReceiptOptions,
-): Promise<EnrolmentResult> {
-  try {
-    return await stageAndCommit(context, federation, stored, options);
-  } catch (error) {
-    if (!isEpochMismatch(error)) throw error;
-    const after = await refreshFederation(context, federation.federationId);
-    const wasRestored = after.membership.instances.length > federation.membership.instances.length;
-    if (!wasRestored || after.config.id !== federation.config.id) throw error;
-    return commitAcrossRestores(context, after, await getPending(context, stored.backupId), options);
   }
 }
 
@@ -137,25 +120,12 @@ interface NextTry {
   readonly numbers: VersionNumbers;
 }
 
-/** @returns the parameters of the next attempt; null if a retry cannot help */
-async function nextTry(
-  context: ClientContext,
-  error: unknown,
-  { federation, numbers }: NextTry,
-): Promise<NextTry | null> {
-  if (isEpochMismatch(error)) {
-    const moved = await refreshFederation(context, federation.federationId);
-    if (moved.config.id === federation.config.id) return null;
-    // A staged version number is never reused, because two signed manifests with one number would be an equivocation.
-    const { backupVersion, policyNumber } = numbers;
-    return {
-      federation: moved,
-      numbers: { ...numbers, backupVersion: backupVersion + 1, policyNumber: policyNumber + 1 },
-    };
-  }
-  const higher = higherNumbers(error, numbers);
-  return higher === null ? null : { federation, numbers: higher };
-}
+/** A staged version number is never reused, because two signed manifests with one number would be an equivocation. */
+const nextNumbers = (numbers: VersionNumbers): VersionNumbers => ({
+  ...numbers,
+  backupVersion: numbers.backupVersion + 1,
+  policyNumber: numbers.policyNumber + 1,
+});
 
 /** Numbers above those that guardians reported in their rejections; null if they reported nothing higher. */
 function higherNumbers(error: unknown, numbers: VersionNumbers): VersionNumbers | null {

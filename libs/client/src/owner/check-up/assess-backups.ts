@@ -64,7 +64,7 @@ export function assessBackups(
     const isUnderHeld = healthy.length < size.guardians;
     const deletedFrom = deletedFromOf(manifest.id, responses, size);
     const replacedBy = findReplacement({ ...manifest.body.header, ownerKey: stored.ownerKey }, reports, size);
-    const isInForce = replacedBy === null && now < (deletedFrom ?? Infinity);
+    const isInForce = replacedBy === 0 && now < (deletedFrom ?? Infinity);
     const isRecoverable = isInForce && size.hasApprovalQuorum(healthy.map(parseGuardianIndex));
     const holds = stored.contents?.secrets?.map((secret) => secret.label);
     const version = {
@@ -74,7 +74,7 @@ export function assessBackups(
       postQuantum: postQuantumProtectionOf(manifest.body.header, suiteOf(federation.config)),
       ...(holds && { holds }),
       ...(deletedFrom !== null && { deletedFrom }),
-      ...(replacedBy !== null && { replacedBy }),
+      ...(replacedBy > 0 && { replacedBy }),
     };
     const takenOver = takeOverOf(backupId, responses, size);
     const mail = mailSendersOf(stored, responses);

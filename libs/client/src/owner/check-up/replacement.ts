@@ -15,18 +15,19 @@ interface Report {
 
 type OwnVersion = Pick<ManifestHeader, 'backupId' | 'backupVersion' | 'ownerKey'>;
 
-/** The number of the newer version; null unless t guardians have committed one. A former key's later versions are void. */
-export function findReplacement(own: OwnVersion, reports: readonly Report[], size: FederationSize): number | null {
-  const newest = reports.flatMap(({ health, response }) => {
+/** The number of the newer version; 0 unless t guardians have committed one. A former key's later versions are void. */
+export function findReplacement(own: OwnVersion, reports: readonly Report[], size: FederationSize): number {
+  const newest = reports.map(({ health, response }) => {
     const later = health.backups.filter(
-      (each) => each.backupId === own.backupId && each.status === 'committed' && each.backupVersion > own.backupVersion,
+      ({ backupId, backupVersion, manifestId, status }) =>
+        backupId === own.backupId &&
+        status === 'committed' &&
+        backupVersion > own.backupVersion &&
+        response.statements.some((text) => findManifestId(text, own.ownerKey) === manifestId),
     );
-    if (later.length === 0) return [];
-    const ids = response.statements.map((text) => findManifestId(text, own.ownerKey));
-    const numbers = later.filter(({ manifestId }) => ids.includes(manifestId)).map((each) => each.backupVersion);
-    return numbers.length === 0 ? [] : [Math.max(...numbers)];
+    return Math.max(0, ...later.map(({ backupVersion }) => backupVersion));
   });
-  return newest.toSorted((a, b) => b - a)[size.recoverThreshold - 1] ?? null;
+  return newest.sort((a, b) => b - a)[size.recoverThreshold - 1] ?? 0;
 }
 
 /** @returns null unless the text is a manifest of that key; responses contain other statements too */
