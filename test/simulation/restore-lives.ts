@@ -1,0 +1,57 @@
+// Short lives in which a guardian is restored from a share file that the owner's later changes have outdated.
+import * as the from './commands/index.js';
+import { concludeClaims } from './random-life.js';
+import type { Script } from './run-life.js';
+import { addWill, enrol, enrolWill, inherit, on, QUORUM, script, terms, wait } from './script-steps.js';
+
+export const RESTORE_LIVES: Readonly<Record<string, Script>> = {
+  'recovered-item-renewed-after-restore': script(
+    '2-of-3',
+    on('Ada', the.enrol, { terms: terms(), withWill: true, form: 'will' } as const),
+    on('G1', the.saveShareFile),
+    addWill('Ada'),
+    on('Ada', the.claimAsOwner, QUORUM),
+    concludeClaims,
+    on('G1', the.restore),
+    on("Ada's item 2", the.renew, terms()),
+    wait(1),
+    inherit('Ada'),
+    on('Ada', the.veto, { pick: 1, isCut: false }),
+    wait(31),
+  ),
+  'enrolled-directly-after-restore': script(
+    '2-of-3',
+    enrol('Ada'),
+    on('G1', the.saveShareFile),
+    on('G1', the.restore),
+    addWill('Ada'),
+  ),
+  'plan-changed-then-restore-and-repair': script(
+    '2-of-3',
+    enrolWill('Ada'),
+    on('G1', the.saveShareFile),
+    on('Ada', the.claimAsOwner, QUORUM),
+    concludeClaims,
+    wait(400),
+    on('Ada', the.changePlan, terms({ waitingDays: 7 })),
+    on('G1', the.restore),
+    wait(45),
+    on('Ada', the.claimAsOwner, QUORUM),
+  ),
+  'item-erased-then-two-restores': script(
+    '2-of-3',
+    on('Ada', the.enrol, { terms: terms({ silenceDays: 180 }), withWill: true, form: 'will' } as const),
+    on('G1', the.saveShareFile),
+    on('G2', the.saveShareFile),
+    wait(150),
+    on('Ada', the.addItem, { terms: terms(), withWill: false }),
+    on("Ada's item 2", the.remove),
+    wait(10),
+    wait(1),
+    on('G1', the.restore),
+    on('G2', the.restore),
+    inherit('Ada'),
+    wait(35),
+    wait(140),
+  ),
+};
