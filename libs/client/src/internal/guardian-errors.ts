@@ -46,10 +46,12 @@ export class UnreachableError extends ClientError<'GUARDIAN_UNREACHABLE' | 'GUAR
       readonly problemCode?: string | undefined;
     } = {},
   ) {
-    const reason = options.problemCode === undefined ? '' : ` (${options.problemCode})`;
+    // Users see the code, so it must not carry a proxy's prose.
+    const problemCode = options.problemCode?.match(/^[A-Z\d_]{1,48}$/)?.[0];
+    const reason = problemCode === undefined ? '' : ` (${problemCode})`;
     super(code, `${nameOf(index)} ${UNREACHABLE_MESSAGES[code]}${reason}`, options);
     this.retryAfterMs = options.retryAfterMs;
-    this.problemCode = options.problemCode;
+    this.problemCode = problemCode;
   }
 }
 

@@ -9,8 +9,7 @@ const RETRYABLE_STATUSES = new Set([408, 429, 500, 502, 503, 504]);
 export function unverifiedError(index: number, response: TransportResponse, check: ResponseCheck): Error {
   if (check === 'other-key') return new MovedError(index, 'WRONG_SIGNER');
   if (check === 'unsigned' && response.status >= 400) {
-    // Users see the code, so it must not carry a proxy's prose.
-    const problemCode = problemResponse.safeParse(response.body).data?.code.match(/^[A-Z\d_]{1,48}$/)?.[0];
+    const problemCode = problemResponse.safeParse(response.body).data?.code;
     return new UnreachableError(index, 'GUARDIAN_BUSY', { retryAfterMs: response.retryAfterMs, problemCode });
   }
   return new UnreachableError(index, 'GUARDIAN_UNREACHABLE', { cause: new Error('response has no valid signature') });
