@@ -1,5 +1,6 @@
 import { expect, it } from '@jest/globals';
 import type { BackupId } from '@wardkeep/protocol/internal';
+import { buildFederation, sampleStatements } from '@wardkeep/testing';
 import { choosePending } from './choose-backup.js';
 
 const item = (id: string, label: string) => ({ backupId: id as BackupId, label });
@@ -8,6 +9,11 @@ const enrolments = [item('a', 'seed'), item('b', 'new will')];
 
 it.each(['b', 'will', 'new will'])('selects one of two pending renewals as %s', (named) => {
   expect(choosePending({ backups, enrolments }, named)?.backupId).toBe('b');
+});
+
+it('selects the renewal of a backup without a label by the name that a check-up shows', () => {
+  const unlabelled = { ...item('b', ''), manifest: sampleStatements(buildFederation({ guardians: 3 })).manifest.text };
+  expect(choosePending({ backups: [unlabelled], enrolments }, 'Backup')?.backupId).toBe('b');
 });
 
 it('asks which of two is meant', () => {

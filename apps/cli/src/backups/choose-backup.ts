@@ -22,7 +22,7 @@ export const OWN_BACKUP_OPTION = {
  */
 export async function chooseOwnBackup(context: ClientContext, named: string | undefined): Promise<StoredBackup> {
   const { backups } = await readState(context);
-  const [one, ...others] = matchingAsShown(backups, named);
+  const [one, ...others] = matching(backups, named);
   if (one === undefined) throw new CliError('USAGE', 'this folder has no such backup: see wardkeep check-up');
   if (others.length > 0) throw new CliError('AMBIGUOUS', 'this folder has several backups: select one with --backup');
   return one;
@@ -41,7 +41,7 @@ export async function chooseOwner(context: ClientContext, named: string | undefi
   throw new CliError('AMBIGUOUS', 'this folder may have several owners: select any one of your backups with --backup');
 }
 
-type Named = Pick<StoredBackup, 'backupId' | 'label'>;
+type Named = Pick<StoredBackup, 'backupId' | 'label'> & { readonly manifest?: string };
 
 /**
  * Selects the named pending enrolment, or the only one. A renewal also answers to its backup's present label.
@@ -64,20 +64,21 @@ export function choosePending<Pending extends Named>(
 
 /** The named enrolment, if it was never finished and no backup has that name. */
 export function findUnfinished({ backups, enrolments }: DeviceState, named: string | undefined): Named | undefined {
-  if (matchingAsShown(backups, named).length > 0) return undefined;
+  if (matching(backups, named).length > 0) return undefined;
   const first = enrolments.filter(({ backupId }) => backups.every((each) => each.backupId !== backupId));
   const [one, ...others] = matching(first, named);
   return others.length === 0 ? one : undefined;
 }
 
 /** Falls back to the label that `check-up` shows for a backup that has none. */
-function matchingAsShown(backups: readonly StoredBackup[], named: string | undefined): StoredBackup[] {
-  const found = matching(backups, named);
-  return found.length > 0 ? found : backups.filter((each) => shownLabel(each, willIdsOf([each])) === named);
+function matching<Item extends Named>(items: readonly Item[], named: string | undefined): Item[] {
+  const found = items.filter(
+    ({ backupId, label }) => named === undefined || backupId === named || (label !== '' && label === named),
+  );
+  if (found.length > 0) return found;
+  const stored = items.filter((each): each is Item & { manifest: string } => each.manifest !== undefined);
+  return stored.filter((each) => shownLabel(each, willIdsOf([each])) === named);
 }
-
-const matching = <Item extends Named>(items: readonly Item[], named: string | undefined): Item[] =>
-  items.filter(({ backupId, label }) => named === undefined || backupId === named || (label !== '' && label === named));
 
 /** Reads a backup's paths and unlock method from its manifest. */
 export function pathsOf(manifest: string): KnownPaths {
@@ -94,11 +95,11 @@ export function warnIfDeleted(endsAt: number | undefined, terminal: Pick<Termina
   );
 }
 
-export const willIdsOf = (backups: readonly StoredBackup[]): string[] =>
+export const willIdsOf = (backups: readonly Pick<StoredBackup, 'backupId' | 'manifest'>[]): string[] =>
   backups.filter(({ manifest }) => pathsOf(manifest).openers === 'inheritance').map(({ backupId }) => backupId);
 
 /** A will that was taken over has no label, because that is encrypted with its content. */
 export const shownLabel = (
-  { backupId, label }: Readonly<Record<keyof Named, string>>,
+  { backupId, label }: Readonly<Record<'backupId' | 'label', string>>,
   willIds: readonly string[],
 ): string => label || (willIds.includes(backupId) ? 'Will' : 'Backup');
