@@ -25,6 +25,7 @@ import {
   veto,
   wait,
 } from './script-steps.js';
+import { THEFT_LIVES } from './theft-lives.js';
 import { WILL_SCRIPTS } from './will-lives.js';
 
 /** A will is locked for five years. After the death a thief names himself, and guardians override the key. */
@@ -442,6 +443,7 @@ const FAULTS: Readonly<Record<string, Script>> = {
     on('everybody', the.loseReports, { days: 10 }),
     concludeClaims,
   ),
+  ...THEFT_LIVES,
 };
 
 const OWNERS = { ...WILL_SCRIPTS, ...REHEARSAL_LIVES, ...NAME_LIVES, ...DEATH_CHECK_LIVES, ...LIFE_EVENT_SCRIPTS };

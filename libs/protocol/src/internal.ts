@@ -79,6 +79,7 @@ export { deletionTakesEffectAt } from './backups/version-rules.js';
 export { supportsFeature, type Feature } from './membership/features.js';
 export { itemsAtStake, itemStatusOf, visibleVersions, visibleWills } from './owner/claim-views.js';
 export { deriveClaim, isOpenTo, lineageOf, type ClaimedVersion, type DerivedClaim } from './owner/derive-claim.js';
+export { isItemReleased } from './owner/fresh-start.js';
 export { erasureDueAt, isKeptByClaim, isKeptByOverride, neededSuccessors } from './owner/erasure.js';
 export { formerPoliciesOf } from './owner/federation-history.js';
 export { findOverrideQuorum, type KnownOverride, type OverrideTarget } from './owner/override-quorum.js';

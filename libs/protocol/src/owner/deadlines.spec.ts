@@ -111,6 +111,14 @@ describe('a recovery claim', () => {
       50, 30,
     ]);
   });
+
+  it('stays released when a reshare for theft leaves it no versions', () => {
+    const story = new Story().enrol('a');
+    const claims = [story.claim().approve().open('a1'), story.claim().approve()];
+    story.wait(2).reshare({ afterTheft: true });
+    for (const claim of claims) claim.changes = { covers: new Set() };
+    expect(claims.map((claim) => claim.derive().state.status)).toEqual(['released', 'open']);
+  });
 });
 
 describe('an inheritance claim', () => {

@@ -8,7 +8,7 @@ import type { HeirsTerms } from '../inheritance/heirs-terms.js';
 import { LIMITS } from '../limits.js';
 import type { Membership } from '../membership/membership.js';
 import { policyInForce } from '../recovery/policy-in-force.js';
-import { deadlineOf, defaultsSince } from './federation-history.js';
+import { approvalsVoidedAt, deadlineOf, defaultsSince } from './federation-history.js';
 import { isCommittedAfter, isOfOwner, openingsOf, versionNumberOf, type Opening } from './fresh-start.js';
 import { heirsVersionState, overrideFor, termsForHeirs, type Target, type Viewpoint } from './heirs-version.js';
 import { takeOversOf } from './key-chain.js';
@@ -94,7 +94,12 @@ export function deriveClaim(claim: ClaimRecord, identity: IdentityRecord, viewpo
     defaultDelaySeconds: defaultsSince(membership, openedAt).policies[claimRules(kind).delay],
     now,
   });
-  return { state: withStoredEnd(state, claim, now), ...decisiveBallot(claim), versions, wills };
+  // Heirs lose their names with their approvals, so no version shows the release.
+  const wasReleased =
+    approvalsVoidedAt(claim, membership) !== null &&
+    openings.some((each) => each.claimId === claimId && each.isReleased);
+  const status = wasReleased ? 'released' : state.status;
+  return { state: withStoredEnd({ ...state, status }, claim, now), ...decisiveBallot(claim), versions, wills };
 }
 
 /** No later policy, item or sign of life revives a claim. A released one keeps its status, and ends by its date. */

@@ -65,14 +65,19 @@ export function defaultsSince(membership: Membership, openedAt: number): Pick<Me
   return { current, policies: { ...policies, recoveryDelaySeconds, inheritanceWaitingSeconds } };
 }
 
-/** The deadline for a claim's certificates. A reshare for theft voids a live claim's approvals, so its time starts again. */
-export function deadlineOf(claim: ClaimRecord, { chain }: Membership): number {
-  const { votes, stored, kind } = claim;
-  const deadline = decisionDeadline(claim);
+/** When a reshare for theft voided a live claim's approvals; null if none did. */
+export function approvalsVoidedAt({ votes, stored }: ClaimRecord, { chain }: Membership): number | null {
   const theft = chain.findLast(({ config }) => config.statement.body.afterTheft);
-  if (theft === undefined) return deadline;
+  if (theft === undefined) return null;
   const hasLost = votes.some(({ vote }) => vote.decision === 'approve' && vote.by.epoch < theft.config.epoch);
   const hadEnded = isFinalClaimStatus(stored.status) && stored.expiresAt < startOf(theft);
-  if (!hasLost || hadEnded) return deadline;
-  return Math.max(deadline, startOf(theft) + claimRules(kind).undecidedSeconds * 1000);
+  return hasLost && !hadEnded ? startOf(theft) : null;
+}
+
+/** The deadline for a claim's certificates. Its time starts again when its approvals are voided. */
+export function deadlineOf(claim: ClaimRecord, membership: Membership): number {
+  const deadline = decisionDeadline(claim);
+  const voidedAt = approvalsVoidedAt(claim, membership);
+  if (voidedAt === null) return deadline;
+  return Math.max(deadline, voidedAt + claimRules(claim.kind).undecidedSeconds * 1000);
 }

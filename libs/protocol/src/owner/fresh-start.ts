@@ -37,6 +37,10 @@ export function openingsOf(records: readonly ReleaseRecord[], { chain }: Members
 export const versionNumberOf = ({ record }: ItemState, { manifestId }: Opening): number | undefined =>
   [...record.commits, ...record.versions].find((each) => each.manifestId === manifestId)?.backupVersion;
 
+/** Whether this node, or t guardians, released any version of an item. */
+export const isItemReleased = (item: ItemState, records: readonly ReleaseRecord[], membership: Membership): boolean =>
+  openingsOf(records, membership).some((each) => each.isReleased && versionNumberOf(item, each) !== undefined);
+
 export const isOfOwner = ({ items }: OwnerState, opening: Opening): boolean =>
   items.some((item) => versionNumberOf(item, opening) !== undefined);
 

@@ -144,7 +144,7 @@ export class CheckUpClaimsService implements OnModuleInit {
     return isForHeirs ? [...covered, ...(await this.listUnconfirmed(snapshot, covered))] : covered;
   }
 
-  /** Items under names that guardians may yet confirm. Their owners were warned at the admission, and can veto. */
+  /** Items under names that guardians may yet confirm, or confirm again after a theft. Their owners were warned, and can veto. */
   private async listUnconfirmed(snapshot: ClaimSnapshot, covered: readonly Item[]): Promise<Item[]> {
     const { state, backups } = snapshot;
     const isOver = state.status === 'expired' || this.clock.now() > state.expiresAt;
@@ -159,9 +159,9 @@ export class CheckUpClaimsService implements OnModuleInit {
     return (await this.claimStatus.listNamed(snapshot))
       .filter(({ row }) => backups.every(({ manifestId }) => manifestId !== row.manifest_id))
       .filter(({ row }) => covered.every(({ backupId }) => backupId !== row.backup_id))
-      .map(({ row, isVetoed }) => ({
+      .map(({ row, isVetoed, isReleased }) => ({
         backupId: row.backup_id,
-        status: ending ?? (isVetoed ? 'vetoed' : 'waiting'),
+        status: isReleased ? 'released' : (ending ?? (isVetoed ? 'vetoed' : 'waiting')),
         releasableAt: null,
       }));
   }

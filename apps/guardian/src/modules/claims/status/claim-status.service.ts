@@ -3,6 +3,7 @@ import { encodeBase64url } from '@wardkeep/crypto/internal';
 import {
   ballotsOf,
   deriveClaim,
+  isItemReleased,
   isOpenTo,
   lineageOf,
   parseGuardianIndex,
@@ -39,6 +40,12 @@ interface StoredIdentity extends Awaited<ReturnType<OwnerRecordService['read']>>
   readonly now: number;
   /** Ids of the claims and backups whose records are incomplete. */
   readonly locked: ReadonlySet<string>;
+}
+
+interface NamedBackup {
+  readonly row: BackupRow;
+  readonly isVetoed: boolean;
+  readonly isReleased: boolean;
 }
 
 type OwnRecord = Awaited<ReturnType<ClaimStatusService['readRecord']>>;
@@ -156,7 +163,7 @@ export class ClaimStatusService {
    * Lists the backups under all of a claim's names that have a path for it. Owners are warned, and can veto, before
    * guardians have agreed on the names of a deceased.
    */
-  async listNamed({ claim, facts, membership, focus }: ClaimContext): Promise<{ row: BackupRow; isVetoed: boolean }[]> {
+  async listNamed({ claim, facts, membership, focus }: ClaimContext): Promise<NamedBackup[]> {
     const { kind, opened_at: openedAt } = claim;
     const names = this.kinds.get(kind).indexesNames ? await this.names.list(this.db, claim.claim_id) : [claim];
     const tags = names.flatMap(({ lookup_tag: tag }) => (tag === null ? [] : [tag]));
@@ -164,11 +171,14 @@ export class ClaimStatusService {
     const rows = await this.owners.listVersions(this.db, tags, filter);
     const vetoes = await this.owners.placeVetoes(this.db, facts.vetoes, rows);
     const items = await this.owners.derive(this.db, rows, kind, vetoes.length > 0 ? tags : [], filter);
+    const self = this.federation.findSelf(membership.current)?.index ?? null;
+    const releases = facts.releases.map((row) => releaseRecordOf(row, self));
     const named = rows.flatMap((row) => {
       const item = items.get(row.backup_id);
       const version = item?.versions.find(({ manifestId }) => manifestId === row.manifest_id);
       if (item === undefined || version === undefined || !isOpenTo({ kind, openedAt }, version, membership)) return [];
-      return [[row.backup_id, { row, isVetoed: item.standing(vetoes).length > 0 }] as const];
+      const isReleased = isItemReleased(item, releases, membership);
+      return [[row.backup_id, { row, isReleased, isVetoed: item.standing(vetoes).length > 0 }] as const];
     });
     return [...new Map(named).values()];
   }
