@@ -6,6 +6,8 @@ import { rowOf } from '../frame/row.js';
 import type { Section } from '../frame/section.js';
 import { reshareNodes, type ResharePlan } from './running.js';
 
+const MAX_SIDE_BY_SIDE = 7;
+
 /** With a newcomer, against the first release. */
 export const reshareBesideRelease = besideRelease('reshare-release', 'ef02b19f', 1.25, {
   guardians: 3,
@@ -34,8 +36,10 @@ function besideRelease(name: string, release: string, atMost: number, plan: Resh
         const { processorMs } = await reshareNodes({ ...plan, backups, program });
         return { name: `processor time for a backup, ${what}`, value: processorMs / backups, unit: 'ms' };
       };
-      // At the same time, because processor time grows with the load on the machine.
-      const [first, current] = await Promise.all([measure(release, released), measure('this checkout')]);
+      // At the same time, because processor time grows with the load on the machine. Two large federations would time out.
+      const ofRelease = measure(release, released);
+      if (plan.guardians > MAX_SIDE_BY_SIDE) await ofRelease;
+      const [first, current] = await Promise.all([ofRelease, measure('this checkout')]);
       const before = rowOf(first);
       return [before, rowOf(current, before, { atMost })];
     },
