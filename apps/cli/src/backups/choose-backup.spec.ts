@@ -1,6 +1,6 @@
+import { readFileSync } from 'node:fs';
 import { expect, it } from '@jest/globals';
 import type { BackupId } from '@wardkeep/protocol/internal';
-import { buildFederation, sampleStatements } from '@wardkeep/testing';
 import { choosePending } from './choose-backup.js';
 
 const item = (id: string, label: string) => ({ backupId: id as BackupId, label });
@@ -12,7 +12,8 @@ it.each(['b', 'will', 'new will'])('selects one of two pending renewals as %s', 
 });
 
 it('selects the renewal of a backup without a label by the name that a check-up shows', () => {
-  const unlabelled = { ...item('b', ''), manifest: sampleStatements(buildFederation({ guardians: 3 })).manifest.text };
+  const vector = readFileSync(new URL('../../../../test/vectors/wardkeep/enrolment.json', import.meta.url), 'utf8');
+  const unlabelled = { ...item('b', ''), manifest: JSON.parse(vector).manifest };
   expect(choosePending({ backups: [unlabelled], enrolments }, 'Backup')?.backupId).toBe('b');
 });
 
