@@ -23,7 +23,6 @@ const columns = /* @__PURE__ */ new Float64Array(2 * LIMBS - 1);
 
 /** The −0 makes engines store every element as doubles, so that the functions here see only one kind of array. */
 const newLimbs = (): Limbs => [-0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0];
-const carryOf = (value: number): number => value / RADIX + ROUNDER - ROUNDER;
 
 /** @param value - 0 to 2²⁶⁴ − 1 */
 export function fromBigInt(value: bigint): FieldElement {
@@ -111,23 +110,29 @@ export function multiply(a: FieldElement, b: FieldElement): FieldElement {
 
 /** Folds the upper columns into the lower ones, and carries. Each is split first, or its multiple would be inexact. */
 function reduceColumns(): FieldElement {
+  // Locals, because bundlers turn a module's constants into variables, which are then loaded at every use.
+  const wrap = WRAP;
+  const shift = 1 / RADIX;
+  const round = ROUNDER * RADIX;
   const limbs = newLimbs();
   let upperCarry = 0;
   let carry = 0;
-  for (let at = 0; at < LIMBS; at++) {
-    const upper = at < LIMBS - 1 ? (columns[at + LIMBS] as number) : 0;
-    const above = carryOf(upper);
-    const value = (columns[at] as number) + WRAP * (upper - above * RADIX + upperCarry) + carry;
-    upperCarry = above;
-    carry = carryOf(value);
-    limbs[at] = value - carry * RADIX;
+  for (let at = 0; at < 12; at++) {
+    const upper = at < 11 ? (columns[at + 12] as number) : 0;
+    const above = upper + round - round;
+    const value = (columns[at] as number) + wrap * (upper - above + upperCarry) + carry;
+    const high = value + round - round;
+    upperCarry = above * shift;
+    carry = high * shift;
+    limbs[at] = value - high;
   }
   // The last carry wraps around. It is below 2⁴⁴ then, so at most 2 reaches the third limb.
-  carry *= WRAP;
+  carry *= wrap;
   for (let at = 0; at < 2; at++) {
     const value = (limbs[at] as number) + carry;
-    carry = carryOf(value);
-    limbs[at] = value - carry * RADIX;
+    const high = value + round - round;
+    carry = high * shift;
+    limbs[at] = value - high;
   }
   limbs[2] += carry;
   return limbs;
