@@ -26,8 +26,8 @@ async function processOn(db: Database) {
   const log = logFor(db, clock, keystore, store);
   const told: unknown[] = [];
   log.onAppended((haste, size) => told.push([haste, size]));
-  const record = (origin: StatementOrigin, urgent = false) => {
-    const statement = sampleStatements(federation).vote;
+  const record = (origin: StatementOrigin, urgent = false, type: 'vote' | 'reshare-check' = 'vote') => {
+    const statement = sampleStatements(federation)[type];
     return db.write((tx) => store.record(tx, [{ statement, shared: true, urgent, origin }]));
   };
   /** Waits for that many notifications, bounded only by the test's timeout. */
@@ -45,6 +45,16 @@ async function opened(databases: Databases): Promise<Database> {
 }
 
 describeOnBothEngines('log', (databases) => {
+  it("delays only other guardians' checks of dealings, and no statement beside them", async () => {
+    const { awaitNotifications, record } = await processOn(await opened(databases));
+    await record('peer/2', false, 'reshare-check');
+    expect(await awaitNotifications(1)).toEqual([['bulk', 1]]);
+    await Promise.all([record('peer/2'), record('peer/2', false, 'reshare-check')]);
+    expect(await awaitNotifications(2)).toEqual([['relayed', 3]]);
+    await record('self', false, 'reshare-check');
+    expect(await awaitNotifications(3)).toEqual([['soon', 4]]);
+  });
+
   it('batches appends, and reports the highest urgency in each batch', async () => {
     const { told, awaitNotifications, record } = await processOn(await opened(databases));
     await record('peer/2');

@@ -19,7 +19,7 @@ type AppendListener = (priority: Priority, size: number) => void;
 
 type Appended = { readonly leaves: number; readonly size: number };
 
-const PRIORITIES: readonly Priority[] = ['relayed', 'soon', 'at-once'];
+const PRIORITIES: readonly Priority[] = ['bulk', 'relayed', 'soon', 'at-once'];
 const higherPriority = (one: Priority | null, other: Priority): Priority =>
   one !== null && PRIORITIES.indexOf(one) > PRIORITIES.indexOf(other) ? one : other;
 

@@ -15,6 +15,7 @@ import { PeerTaskService, type PeerTasks } from './peer-task.service.js';
 
 /** Delay between appending non-urgent statements to the log and pushing them. */
 const DEBOUNCE_MS = 400;
+const BULK_FACTOR = 10;
 /** Interval at which the database is polled for changes made by this guardian's other processes. */
 const POLL_MS = 1000;
 /** SQLite admits no other process, so there the poll only repeats a reload that has failed. */
@@ -88,7 +89,8 @@ export class ReplicationWorker implements OnApplicationBootstrap, BeforeApplicat
   #pushAll(priority: Priority): void {
     const slowdown = slowdownOf(this.#tasks.size);
     // A signer pushes to n nodes, but n nodes relay the statements of n signers to n nodes, hence the cube.
-    const withinMs = { 'at-once': 0, soon: DEBOUNCE_MS * slowdown, relayed: DEBOUNCE_MS * slowdown ** 3 }[priority];
+    const relayed = DEBOUNCE_MS * slowdown ** 3;
+    const withinMs = { 'at-once': 0, soon: DEBOUNCE_MS * slowdown, relayed, bulk: BULK_FACTOR * relayed }[priority];
     for (const { push } of this.#tasks.values()) push.poke(withinMs);
   }
 

@@ -9,9 +9,9 @@ import { type NewStatement, StatementRepository } from './statement.repository.j
 
 /**
  * How soon statements are pushed to peers: `at-once` if a client is waiting, `soon` if not, and `relayed` if they came
- * from a peer, which pushes them to the others itself.
+ * from a peer, which pushes them to the others itself. `bulk` is for peers' checks in a reshare, of which each batch has up to n².
  */
-export type Priority = 'at-once' | 'soon' | 'relayed';
+export type Priority = 'at-once' | 'soon' | 'relayed' | 'bulk';
 
 /** A statement to be recorded, with its metadata. */
 export interface StatementEntry {
@@ -128,6 +128,7 @@ export class StatementStoreService {
 function priorityOf(entries: readonly StatementEntry[]): Priority {
   // The sender pushes it to the others too. Relaying at once would make every peer offer it to every other.
   const firsthand = entries.filter(({ origin }) => !isFromPeer(origin));
-  if (firsthand.length === 0) return 'relayed';
+  if (firsthand.length === 0)
+    return entries.every(({ statement }) => statement.body.type === 'reshare-check') ? 'bulk' : 'relayed';
   return firsthand.some(({ urgent }) => urgent === true) ? 'at-once' : 'soon';
 }
