@@ -76,7 +76,8 @@ describe('when a federation refreshes its keys', () => {
           const complaint = { reshareId: record.id, dealingId: id, bad: [...batch.manifestIds] };
           await liar.get(ReshareSignerService).sign('reshare-check', complaint, agreed);
         }
-      return work(record, agreed, index);
+      // Until then, it would honestly accept a dealing that arrives during its work.
+      if ([...record.batches.values()].some(({ selected }) => selected !== null)) await work(record, agreed, index);
     };
     const reshareId = await refresh(nodes);
     await untilDone(3);

@@ -4,6 +4,7 @@ import {
   type Batch,
   type BatchRecord,
   type DealingRecord,
+  type GuardianIndex,
   isDealing,
   isProtocolError,
   openDealing,
@@ -23,13 +24,14 @@ import { ReshareContentService } from '../state/reshare-content.service.js';
 import { ReshareSignerService } from '../state/reshare-signer.service.js';
 import { BackupFetchService } from './backup-fetch.service.js';
 import { BatchReaderService } from './batch-reader.service.js';
+import { dealingsToCheck } from './check-order.js';
 import { ComplaintService } from './complaint.service.js';
 import { NewShareService } from './new-share.service.js';
 
 /** Batches whose checked dealings stay in memory until the selection; those of others are opened again. */
 const MAX_OPEN_BATCHES = 4;
 
-/** The recipient role of a new guardian: verifies every dealing, and combines the selected ones into its new shares. */
+/** The recipient role of a new guardian: verifies dealings, and combines the selected ones into its new shares. */
 @Injectable()
 export class RecipientService {
   /** By batch, then by id of the dealing. */
@@ -57,13 +59,11 @@ export class RecipientService {
       if (record.certificate?.decision === 'abort') return;
       const wanted = named.find((each) => each.id === batch.id)?.selected ?? batch.selected;
       const selected = wanted === null || ready.has(wanted.id) ? null : wanted;
-      const unchecked = dealingsToCheck(record, batch).filter(
-        ({ id }) => batch.checked.get(id)?.has(parseGuardianIndex(index)) !== true,
-      );
-      if (unchecked.length === 0 && selected === null) continue;
+      const [unchecked] = dealingsToCheck(record, batch, parseGuardianIndex(index));
+      if (unchecked === undefined && selected === null) continue;
       const known = await this.#batch(record, agreed, batch);
       if (known === null) continue;
-      for (const dealing of unchecked) await this.#check(record, known, dealing, index);
+      await this.#checkBatch(record, batch, known, parseGuardianIndex(index));
       if (selected === null || !(await this.#prepare(record, known, selected, index))) continue;
       this.#open.delete(keyOf(known));
       this.backups.release(batch.manifestIds);
@@ -77,9 +77,20 @@ export class RecipientService {
     return this.backups.batchOf(record, batch, agreed, new Map([...others, ...own]));
   }
 
-  async #check(record: ReshareRecord, batch: Batch, dealing: DealingRecord, index: number): Promise<void> {
+  /** Gives way to other batches at the t-th check, which usually brings the selection. That check starts another run. */
+  async #checkBatch(record: ReshareRecord, batch: BatchRecord, known: Batch, index: GuardianIndex): Promise<void> {
+    let count = [...batch.checked.values()].filter((by) => by.has(index)).length;
+    let hasFailure = false;
+    for (const dealing of dealingsToCheck(record, batch, index)) {
+      if (!(await this.#check(record, known, dealing, index))) hasFailure = true;
+      if (++count === record.membership.size.recoverThreshold && !hasFailure && batch.selected === null) return;
+    }
+  }
+
+  /** @returns Whether the dealing was accepted. */
+  async #check(record: ReshareRecord, batch: Batch, dealing: DealingRecord, index: number): Promise<boolean> {
     const opened = await this.#openOne(record, batch, dealing, index);
-    if (opened === null) return;
+    if (opened === null) return false;
     const bad = opened === 'wrong' ? batch.backups.map(({ manifest }) => manifest.id) : opened.opened.bad;
     if (opened !== 'wrong' && bad.length === 0) this.#cache(batch, dealing.id, opened);
     await this.signer.sign(
@@ -87,6 +98,7 @@ export class RecipientService {
       { reshareId: record.id, dealingId: dealing.id, bad: [...bad] },
       batch.successor,
     );
+    return bad.length === 0;
   }
 
   /** @returns `wrong` if the dealing is invalid for every recipient; null while part of it is unavailable. */
@@ -166,15 +178,6 @@ export class RecipientService {
     const [oldest] = this.#open.keys();
     if (this.#open.size > MAX_OPEN_BATCHES && oldest !== undefined) this.#open.delete(oldest);
   }
-}
-
-/** After the selection only the selected dealings are checked. A late guardian's checks show that it is not missing. */
-function dealingsToCheck(
-  { certificate }: ReshareRecord,
-  { dealings, selected }: BatchRecord,
-): readonly DealingRecord[] {
-  if (selected === null) return [...dealings.values()];
-  return certificate === null ? selected.dealings : [];
 }
 
 const keyOf = ({ reshareId, number }: Batch): string => `${reshareId}/${String(number)}`;
