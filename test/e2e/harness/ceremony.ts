@@ -86,8 +86,10 @@ export async function compareAndSign(node: GuardianNode, proposal: ShownProposal
 export async function untilSealed(nodes: readonly GuardianNode[], configId: string): Promise<void> {
   const isSealed = async (node: GuardianNode): Promise<boolean> =>
     (await listProposals(node)).some((proposal) => proposal.configId === configId && proposal.status === 'sealed');
+  // All nodes share this machine, and each sends its signatures to every other.
+  const timeoutMs = Math.max(40, nodes.length ** 2) * 1000;
   await Promise.all(
-    nodes.map((node) => waitFor(`${node.name} to see the config sealed`, () => isSealed(node), 40_000)),
+    nodes.map((node) => waitFor(`${node.name} to see the config sealed`, () => isSealed(node), timeoutMs)),
   );
 }
 
