@@ -104,7 +104,7 @@ export const LISTED = Object.freeze({
       monitoring/conditions/outages
       notifications/mail/slow-server notifications/queue/rejected-warnings
       inheritance/death-confirmation
-      reshare/suite-switch
+      reshare/late-selection reshare/suite-switch
       records/idle-pass
       records/owner-history reshare/histories reshare/incomplete-histories reshare/mismatched-shares reshare/sealed-answers
     `),
