@@ -20,6 +20,7 @@ import {
 import {
   collectCards,
   compareAndSign,
+  ignoreCodes,
   untilPreflightPasses,
   type ConsoleRefusal,
   propose,
@@ -126,7 +127,8 @@ describe('when a claim expires', () => {
     expect((await claimStatus(claim.device)).status).toBe('open');
     await time.pass(120_000);
     expect((await claimStatus(claim.device)).status).toBe('expired');
-    await approve(federation, 3, claim.claimId, person.identity);
+    // The node refuses the vote if its periodic sweep has already closed the claim.
+    await approve(federation, 3, claim.claimId, person.identity).catch(ignoreCodes('CLAIM_CLOSED'));
     await expect(recover(claim.device, person)).rejects.toMatchObject({ code: 'CLAIM_CLOSED', status: 'expired' });
     expect(await caseOn(federation, 3, claim.claimId)).toMatchObject({ status: 'expired', approvedAt: null });
     const raw = await RawClaimant.of(claim.device);
