@@ -196,11 +196,24 @@ describe('when a claimant follows a claim in the portal', () => {
     await untilWithdrawn(slip);
   });
 
-  it('withdraws a claim at every guardian', async () => {
+  it('cancels a hold when the pointer moves off the button', async () => {
     await show(wrong);
     await page.getByText('Withdraw claim').first().click();
     await expectText('remaining attempts are not affected');
     await look('claim-withdraw');
+    await page.getByRole('button', { name: 'Withdraw claim' }).hover();
+    // Sent together, so that a stall of the test cannot complete the hold.
+    await Promise.all([page.mouse.down(), page.mouse.move(0, 0)]);
+    await page.waitForTimeout(3000);
+    await page.mouse.up();
+    expect((await caseOn(federation, 1, wrong)).status).toBe('open');
+  });
+
+  it('withdraws a claim at every guardian, even if the button moves during the hold', async () => {
+    const button = page.getByRole('button', { name: 'Withdraw claim' });
+    await button.evaluate((element) =>
+      element.addEventListener('pointerdown', () => setTimeout(() => (element.style.translate = '0 -200px'), 100)),
+    );
     await hold(page, 'Withdraw claim');
     await heading('What do you want to do?');
     await untilWithdrawn(wrong);

@@ -22,9 +22,11 @@ export function ConfirmByHold(props: ConfirmByHoldProps): React.JSX.Element {
   const [isHolding, setHolding] = useState(false);
   const timer = useRef<ReturnType<typeof setTimeout> | undefined>(undefined);
   const pressedAt = useRef(0);
+  const pressedBox = useRef<DOMRect | null>(null);
   const release = (): void => {
     clearTimeout(timer.current);
     timer.current = undefined;
+    pressedBox.current = null;
     setHolding(false);
   };
   const confirm = (): void => {
@@ -36,6 +38,16 @@ export function ConfirmByHold(props: ConfirmByHoldProps): React.JSX.Element {
     setHolding(true);
     pressedAt.current = timeStamp;
     timer.current = setTimeout(confirm, HOLD_MS);
+  };
+  // Content that loads above the button can move it from under the pointer. Only the user's own movement cancels.
+  const pressWithPointer = (event: React.PointerEvent): void => {
+    event.currentTarget.setPointerCapture(event.pointerId);
+    pressedBox.current = event.currentTarget.getBoundingClientRect();
+    press(event);
+  };
+  const releaseIfOutside = ({ clientX: x, clientY: y }: React.PointerEvent): void => {
+    const box = pressedBox.current;
+    if (box !== null && (x < box.left || x > box.right || y < box.top || y > box.bottom)) release();
   };
   // On a busy page the release event can arrive before the timer fires, so compare the event timestamps.
   const letGo = ({ timeStamp }: React.SyntheticEvent): void => {
@@ -55,7 +67,8 @@ export function ConfirmByHold(props: ConfirmByHoldProps): React.JSX.Element {
         data-holding={isHolding}
         aria-describedby={hint}
         style={{ '--hold-time': `${String(HOLD_MS)}ms` }}
-        onPointerDown={press}
+        onPointerDown={pressWithPointer}
+        onPointerMove={releaseIfOutside}
         onPointerUp={letGo}
         onPointerLeave={release}
         onPointerCancel={release}
