@@ -324,7 +324,7 @@ describe('when a webhook is configured', () => {
     const resumed = page.waitForResponse((response) => response.request().method() !== 'GET');
     await page.getByRole('button', { name: 'Resume delivery' }).click();
     expect((await resumed).ok()).toBe(true);
-    await page.unroute('**/admin/v1/webhook');
+    await page.unrouteAll({ behavior: 'wait' });
     await expect(page.getByText('The webhook is disabled')).toBeDetached();
   });
 });

@@ -312,7 +312,7 @@ it('denies neither backups nor earlier claims during the lookup, and shows its e
   await page.getByRole('link', { name: 'Details' }).tap();
   await expectText('Timeline');
   expect(await page.getByText(/no backup|no earlier claims/i).count()).toBe(0);
-  await page.unrouteAll();
+  await page.unrouteAll({ behavior: 'wait' });
   await expectText('Your node has no backup under this identity');
 });
 

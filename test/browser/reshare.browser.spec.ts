@@ -58,7 +58,7 @@ async function reviewInBothLanguages(name: string, on = page): Promise<void> {
 
 /** Has the page believe that the newest renewal stands elsewhere than it does. */
 async function mockReshareView(changes: Partial<ReshareView>): Promise<void> {
-  await page.unroute(RESHARES);
+  await page.unrouteAll({ behavior: 'wait' });
   await page.route(RESHARES, async (route: Route) => {
     const response = await route.fetch();
     const { reshares } = (await response.json()) as { reshares: ReshareView[] };
@@ -204,7 +204,7 @@ describe('when a reshare is in progress', () => {
     await question.getByRole('button', { name: 'Continue without them' }).click();
     await question.getByRole('button', { name: 'Continue without them' }).click();
     await expectText('This decision is no longer needed');
-    await page.unroute(RESHARES);
+    await page.unrouteAll({ behavior: 'wait' });
   });
 
   it('lets operators settle a disputed reshare manually', async () => {
@@ -248,7 +248,7 @@ describe('when a reshare is in progress', () => {
     await expect(section('Choices so far').getByText('2. Guardian 2')).toBeVisible();
     await expect(settle).toBeDetached();
     await reviewInBothLanguages('reshare-settled');
-    await page.unroute(RESHARES);
+    await page.unrouteAll({ behavior: 'wait' });
   });
 
   it('shows a viewer the progress, without buttons', async () => {

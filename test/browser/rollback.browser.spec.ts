@@ -140,7 +140,7 @@ describe('when another guardian was restored without a quorum (attended restore)
     expect(await badge.count()).toBe(1);
     expect(await page.getByRole('listitem').filter({ has: badge }).innerText()).toContain('2. Guardian 2');
     await reviewInBothLanguages('attended');
-    await page.unroute(address);
+    await page.unrouteAll({ behavior: 'wait' });
   });
 });
 

@@ -145,7 +145,7 @@ describe('when a node with a key file is sealed', () => {
     await third.route('**/admin/v1/seal', (route) => route.fulfill({ json: { opening } }));
     await expect(third.getByRole('alert', { name: 'Do not restart this node' })).toBeVisible();
     await reviewInBothLanguages(third, 'sealed-unmarked');
-    await third.unroute('**/admin/v1/seal');
+    await third.unrouteAll({ behavior: 'wait' });
     await federation.at(3).post('/admin/v1/unseal', {});
     await expect(third.getByRole('heading', { level: 1, name: 'Welcome' })).toBeVisible();
   });
