@@ -212,7 +212,7 @@ describe('when a claimant follows a claim in the portal', () => {
   it('withdraws a claim at every guardian, even if the button moves during the hold', async () => {
     const button = page.getByRole('button', { name: 'Withdraw claim' });
     await button.evaluate((element) =>
-      element.addEventListener('pointerdown', () => setTimeout(() => (element.style.translate = '0 -200px'), 100)),
+      element.addEventListener('pointerdown', () => setTimeout(() => (element.style.marginTop = '200px'), 100)),
     );
     await hold(page, 'Withdraw claim');
     await heading('What do you want to do?');
