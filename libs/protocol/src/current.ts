@@ -1038,3 +1038,7 @@ export { PUBLIC_ROUTES } from './api/public-routes.js';
 export { buildKemOffer, type KemOffer } from './claims/session-kem.js';
 export { kemDigestsOf, withKemKeys, type KemKeys } from './membership/kem-keys.js';
 export { suiteOf, type PostQuantumProtection, type Suite } from './membership/suite.js';
+
+// Fedimint wallets.
+export { FEDIMINT_WALLET_KIND } from './encryption/fedimint/kind.js';
+export { encodeFedimintWallet, parseFedimintWallet, type FedimintWallet } from './encryption/fedimint/wallet.js';

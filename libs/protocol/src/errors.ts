@@ -214,6 +214,11 @@ export const PROTOCOL_ERROR_CODES = [
   // Portal.
   /** A portal's file list is empty, malformed or has duplicates. */
   'PORTAL_INVALID',
+  // Fedimint wallets.
+  /** A Fedimint wallet's mnemonic, invite, app or wallet number is invalid, or its text is malformed. */
+  'FEDIMINT_WALLET_INVALID',
+  /** A Fedimint wallet's secret has a later version. Update the app, or read the secret as text. */
+  'FEDIMINT_WALLET_TOO_NEW',
 ] as const;
 
 export type ProtocolErrorCode = (typeof PROTOCOL_ERROR_CODES)[number];

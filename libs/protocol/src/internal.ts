@@ -196,3 +196,5 @@ export {
 } from './reshare/sealed-answer.js';
 export { combineReleaseParts, releasePartsAt, wipeParts } from './encryption/parcel.js';
 export { OPENER_FILES } from './share-files/opener-files.js';
+export { hasFedimintWalletTitle } from './encryption/fedimint/kind.js';
+export { findFedimintWallet } from './encryption/fedimint/wallet.js';
