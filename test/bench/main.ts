@@ -1,5 +1,6 @@
 import { writeFile } from 'node:fs/promises';
 import { parseArgs } from 'node:util';
+import { device } from './device/section.js';
 import { enrolment, fifteenGuardians, fiftyGuardians, headlineLatency } from './enrolment/section.js';
 import { signedResponses } from './enrolment/signed-responses.js';
 import { runSections } from './frame/run-sections.js';
@@ -29,6 +30,7 @@ const QUICK_SECTIONS = [memory, enrolment, inheritance, throughput, queries, sto
 const STANDARD_SECTIONS = [...QUICK_SECTIONS, suites, fifteenGuardians, fiftyGuardians];
 const ALL_SECTIONS = [
   ...new Set([...HEADLINE, ...STANDARD_SECTIONS]),
+  device,
   load,
   loadMaintenance,
   idle,

@@ -11,8 +11,8 @@ import {
 import { ignoreCodes, waitFor, type GuardianNode } from '../../e2e/harness/index.js';
 import type { BenchFederation } from '../federation/bench-federation.js';
 
-const MEMORABLE = 'the smell of rain on the old pier';
-const SECRET = 'abandon abandon abandon abandon abandon abandon abandon abandon abandon abandon abandon about';
+export const MEMORABLE = 'the smell of rain on the old pier';
+export const SECRET = 'abandon abandon abandon abandon abandon abandon abandon abandon abandon abandon abandon about';
 const SALT_BYTES = 16;
 /** How long fifty nodes on one machine may take to tell each other. */
 const HEARD_MS = 90_000;

@@ -1,4 +1,4 @@
-import { chromium, type Browser } from 'playwright-core';
+import { chromium, type Browser, type BrowserContext } from 'playwright-core';
 import { findChromium, findProgram } from '#scripts/test/prerequisites.mjs';
 
 /** Keeps the browser from using the network by itself. */
@@ -29,10 +29,16 @@ const ECONOMY_FLAGS = [
   `--js-flags=${V8_FLAGS.join(' ')}`,
 ];
 
-async function launch(executablePath: string | null, flags: readonly string[]): Promise<Browser> {
+function optionsOf(executablePath: string | null, flags: readonly string[]) {
   if (executablePath === null) throw new Error('no Chromium on this machine: install it, or name it in CHROMIUM');
-  return chromium.launch({ executablePath, args: [...FLAGS, ...flags] });
+  return { executablePath, args: [...FLAGS, ...flags] };
 }
+
+const launch = async (executablePath: string | null, flags: readonly string[]): Promise<Browser> =>
+  chromium.launch(optionsOf(executablePath, flags));
+
+const findShell = (): string | null =>
+  (process.env.CHROMIUM ? null : findProgram('chromium-headless-shell')) ?? findChromium();
 
 /**
  * Starts Chromium without a window. Unless `CHROMIUM` names a browser, the headless shell is preferred: it has the same engine and
@@ -42,9 +48,12 @@ async function launch(executablePath: string | null, flags: readonly string[]): 
  * @throws Error when the machine has none
  */
 export function launchChromium(flags: readonly string[] = []): Promise<Browser> {
-  const shell = process.env.CHROMIUM ? null : findProgram('chromium-headless-shell');
-  return launch(shell ?? findChromium(), [...ECONOMY_FLAGS, ...flags]);
+  return launch(findShell(), [...ECONOMY_FLAGS, ...flags]);
 }
+
+/** Starts Chromium for a benchmark: with V8's defaults, and a temporary profile, so that IndexedDB writes to disk. */
+export const launchProfile = (flags: readonly string[]): Promise<BrowserContext> =>
+  chromium.launchPersistentContext('', optionsOf(findShell(), flags));
 
 /** Starts the full browser without a window, for what the headless shell lacks: a camera, error pages, installing a web app. */
 export const launchFullChromium = (flags: readonly string[] = []): Promise<Browser> => launch(findChromium(), flags);

@@ -25,8 +25,9 @@ const failureOf = (promise) => promise.then(() => null, ({ name, code, guessesLe
 let store;
 const change = (by) => changeState({ store: (store ??= browserStore()) }, by);
 const read = () => readState({ store: (store ??= browserStore()) });
+const save = (text) => (store ??= browserStore()).save(text);
 const names = { support: browserSupport, isModern: isModernBrowser, persist: requestPersistence, Secret: SecretBytes, encode: utf8, stretch: argon2id };
-Object.assign(globalThis, { client, change, read, ...names, violations, failureOf });
+Object.assign(globalThis, { client, change, read, save, ...names, violations, failureOf });
 `;
 
 /** Before the worker's own code: what the policy refuses to a worker is told to nobody else. */

@@ -1,0 +1,117 @@
+import { KDF_FLOOR } from '@wardkeep/protocol/internal';
+import { MEMORABLE, Person, SECRET } from '../enrolment/person.js';
+import { BenchFederation } from '../federation/bench-federation.js';
+import { settle } from '../federation/settle.js';
+import { median } from '../frame/median.js';
+import { rowOf, type Goal, type Row } from '../frame/row.js';
+import type { Section } from '../frame/section.js';
+import { openChromium } from './chromium-engine.js';
+import { DelayedLink, SET_UP_ROUND_TRIPS, type SeenRequest } from './delayed-link.js';
+import type { Engine, OpenEngine } from './engine.js';
+
+const ENGINES: readonly OpenEngine[] = [openChromium];
+const ROUND_TRIP_MS = 100;
+/** The identity and the memorable information are stretched at the same cost. */
+const ARGON2ID = { ...KDF_FLOOR, outputBytes: 64 };
+
+interface Sample {
+  readonly ms: number;
+  readonly argon2idMs: number;
+  readonly requests: readonly SeenRequest[];
+}
+
+type Round = Record<'enrolment' | 'joining' | 'recovery', Sample>;
+
+/** Enrolment and recovery at 3-of-4 as a user sees them: on a device that has just started, 100 ms from its guardians. */
+export const device: Section = {
+  name: 'device',
+  async measure({ quick, say }) {
+    const federation = await BenchFederation.found(4);
+    const urls = federation.nodes.map(({ url }) => url);
+    const link = await DelayedLink.open(urls, ROUND_TRIP_MS);
+    let people = 0;
+    const newPerson = (): Person => new Person(federation, people++);
+    try {
+      const rows: Row[] = [];
+      for (const open of ENGINES) {
+        const engine = await open(link);
+        try {
+          const rounds: Round[] = [];
+          while (rounds.length < (quick ? 3 : 8)) {
+            say(`  ${engine.name}, round ${String(rounds.length + 1)}`);
+            rounds.push(await runRound(federation, link, engine, newPerson));
+          }
+          // The first round warms up the nodes.
+          rows.push(...judge(engine, rounds.slice(1)), ...(engine.rows?.() ?? []));
+        } finally {
+          await engine.close();
+        }
+      }
+      return rows;
+    } finally {
+      await link.close();
+      await federation.close();
+    }
+  },
+};
+
+async function runRound(
+  federation: BenchFederation,
+  link: DelayedLink,
+  engine: Engine,
+  newPerson: () => Person,
+): Promise<Round> {
+  const sample = async (argon2idCalls: number, time: () => Promise<number>): Promise<Sample> => {
+    link.reset();
+    await settle(federation);
+    const argon2idMs = await engine.argon2id(Array.from({ length: argon2idCalls }, () => ARGON2ID));
+    const ms = await time();
+    if (link.requests.length === 0) throw new Error(`${engine.name} bypassed the delayed link`);
+    return { ms, argon2idMs, requests: link.requests };
+  };
+  const owner = newPerson();
+  const contents = { memorable: MEMORABLE, secret: SECRET };
+  const joined = await (await owner.joined()).device.store.load();
+  const enrolment = await sample(2, () => engine.enrol(joined, { ...contents, identity: owner.identity }));
+  const claimed = (await (await owner.claim()).store.load()) ?? '';
+  const recovery = await sample(1, async () => {
+    const { ms, secret } = await engine.recover(claimed, MEMORABLE);
+    if (secret !== SECRET) throw new Error('the recovered secret differs');
+    return ms;
+  });
+  const newcomer = { ...contents, identity: newPerson().identity, invite: federation.invite() };
+  return { enrolment, recovery, joining: await sample(2, () => engine.enrol(null, newcomer)) };
+}
+
+function judge({ name, goal }: Engine, rounds: readonly Round[]): Row[] {
+  const of = (operation: keyof Round): Sample[] => rounds.map((round) => round[operation]);
+  return [
+    ...rowsOf(`${name}, enrolment`, of('enrolment'), 2, goal),
+    ...rowsOf(`${name}, recovery`, of('recovery'), 4, goal),
+    ...rowsOf(`${name}, joining and enrolment`, of('joining'), 2, null),
+  ];
+}
+
+function rowsOf(name: string, samples: readonly Sample[], roundTrips: number, goal: Goal | null): Row[] {
+  const figure = (suffix: string, unit: string, read: (sample: Sample) => number) => ({
+    name: name + suffix,
+    unit,
+    value: median(samples.map(read)),
+  });
+  const networkMs = (roundTrips + SET_UP_ROUND_TRIPS) * ROUND_TRIP_MS;
+  const floor = figure(': floor', 'ms', ({ argon2idMs }) => argon2idMs + networkMs);
+  const whole = figure('', 'ms', ({ ms }) => ms);
+  return [
+    rowOf(figure(': Argon2id', 'ms', ({ argon2idMs }) => argon2idMs)),
+    rowOf(floor),
+    rowOf(whole, floor, goal),
+    rowOf(figure(': sequential round trips', 'requests', mostToOneGuardian)),
+    rowOf(figure(': preflights', 'requests', preflights)),
+  ];
+}
+
+/** Guardians are asked side by side, and each one's requests follow one another. */
+const mostToOneGuardian = ({ requests }: Sample): number =>
+  Math.max(...requests.map(({ host }) => requests.filter((other) => other.host === host).length));
+
+const preflights = ({ requests }: Sample): number => requests.filter(({ method }) => method === 'OPTIONS').length;
