@@ -136,7 +136,7 @@ export const LISTED = Object.freeze({
       interrupted-init interrupted-shares invites key-source life-events killed-claimant killed-restore locked-path log
       many-epochs minimum-receipts monitoring ntfy old-share-files outdated-kits-and-devices partitioned-reshare reload
       wills reshare-failures reshare-freeze restarts restore-during-freeze rollback slow-network stale-former-guardian
-      several-backups signed-responses suites theft tls vault-shares warning-address wrong-clock
+      several-backups signed-responses suites theft tls vault-shares wallets warning-address wrong-clock
     `),
     'test/interruptions/every-operation.',
     'test/models/',

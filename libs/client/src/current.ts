@@ -152,3 +152,11 @@ export { withdrawClaim, type ClaimWithdrawn } from './claimant/withdraw-claim.js
 // Executors who join an open inheritance claim
 export { joinClaim, type ClaimJoined, type JoinClaimInput } from './executor/join-claim.js';
 export { joinStatus, type JoinStatusReport } from './executor/join-status.js';
+
+// Fedimint wallets
+export { checkWallets } from './wallet/check-wallets.js';
+export type { WalletNotice } from './wallet/notices.js';
+export { protectWallet } from './wallet/protect-wallet.js';
+export type { ProtectedWallet, ProtectWalletRequest } from './wallet/protection.js';
+export type { RestoredWallet, RestoreWalletRequest, WalletRestore } from './wallet/restoration.js';
+export { restoreWallet } from './wallet/restore-wallet.js';

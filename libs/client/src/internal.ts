@@ -29,3 +29,4 @@ export { numberedLabel } from './owner/numbered-label.js';
 export { dayOf } from './owner/calendar-day.js';
 export { canonicalPhrase } from './secret-phrase.js';
 export { isUnopenedWill } from './owner/unopened-will.js';
+export { liveClaims, recoveredElsewhere, type LiveClaim } from './owner/check-up/seen-claims.js';

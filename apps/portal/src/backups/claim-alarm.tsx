@@ -1,4 +1,5 @@
 import { Alert, Button, Stack, Text } from '@mantine/core';
+import type { LiveClaim } from '@wardkeep/client/internal';
 import type { FederationView } from '@wardkeep/client/browser';
 import { ConfirmByHold, Countdown, Icon, PublicWords, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
@@ -7,7 +8,6 @@ import { Link } from 'react-router';
 import { GuardianProgress } from '../device/guardian-progress.js';
 import { useTask } from '../device/use-task.js';
 import { GuardianContacts } from './enrolment/federation-check.js';
-import type { LiveClaim } from './seen-claims.js';
 import { TooFewNotice } from './too-few-notice.js';
 
 interface ClaimAlarmProps {

@@ -1,6 +1,12 @@
 import { Alert, Button, Group, Stack, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
-import type { BackupHealth, CheckUpResult, EpochTransition } from '@wardkeep/client/internal';
+import {
+  liveClaims,
+  recoveredElsewhere,
+  type BackupHealth,
+  type CheckUpResult,
+  type EpochTransition,
+} from '@wardkeep/client/internal';
 import type { DeviceOverview, FederationView } from '@wardkeep/client/browser';
 import { ErrorNotice, Icon, SectionCard, useFormat, useNow } from '@wardkeep/ui';
 import { useEffect } from 'react';
@@ -19,7 +25,6 @@ import { GuardianContacts } from './enrolment/federation-check.js';
 import { NameChanges } from './name-changes.js';
 import { PostQuantum } from './post-quantum.js';
 import { RehearsalLink } from './rehearsal/rehearsal-link.js';
-import { liveClaims, recoveredElsewhere } from './seen-claims.js';
 import { useCheckUp } from './use-check-up.js';
 import { Warnings } from './warnings.js';
 

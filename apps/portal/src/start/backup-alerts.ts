@@ -1,6 +1,5 @@
-import type { CheckUpResult } from '@wardkeep/client/internal';
+import { liveClaims, recoveredElsewhere, type CheckUpResult } from '@wardkeep/client/internal';
 import type { DeviceOverview, FederationView } from '@wardkeep/client/browser';
-import { liveClaims, recoveredElsewhere } from '../backups/seen-claims.js';
 
 export type BackupAlert =
   | 'recovery'

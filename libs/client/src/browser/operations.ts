@@ -1,5 +1,5 @@
 /** The operations that a page can call in the worker. */
-import type { BackupId, FederationId, IdentityInput, Plan } from '@wardkeep/protocol/internal';
+import type { BackupId, FederationId, FedimintWallet, IdentityInput, Plan } from '@wardkeep/protocol/internal';
 import type { ChangeOwnerContactInput } from '../owner/change-owner-contact.js';
 import type { CheckedRotateRequest } from '../owner/changes/checked-rotation.js';
 import type { Consent } from '../owner/changes/consent.js';
@@ -39,6 +39,9 @@ import type { Recovered, RecoverInput } from '../claimant/recover.js';
 import type { RotateRequest } from '../owner/rotate.js';
 import type { VetoInput } from '../owner/veto.js';
 import type { ClaimWithdrawn } from '../claimant/withdraw-claim.js';
+import type { WalletNotice } from '../wallet/notices.js';
+import type { ProtectedWallet, ProtectWalletRequest } from '../wallet/protection.js';
+import type { RestoreWalletRequest, WalletRestore } from '../wallet/restoration.js';
 import type { FederationView, FoundFederationView } from './federation-view.js';
 import type { DeviceOverview } from './views.js';
 
@@ -121,6 +124,9 @@ export interface Operations {
   recallGuess(input: RecallGuessInput): Promise<readonly RecalledGuess[]>;
   withdrawClaim(claimId: string): Promise<ClaimWithdrawn>;
   dropClaim(claimId: string): Promise<void>;
+  protectWallet(request: ProtectWalletRequest): Promise<ProtectedWallet>;
+  restoreWallet(request: RestoreWalletRequest): Promise<WalletRestore>;
+  checkWallets(wallets: readonly FedimintWallet[]): Promise<readonly WalletNotice[]>;
   exportState(passphrase: string): Promise<string>;
   exportPlainState(): Promise<string>;
   importState(text: string, options?: ImportOptions): Promise<DeviceOverview>;
@@ -181,6 +187,9 @@ export const ARGUMENT_COUNTS: Readonly<Record<OperationName, number>> = Object.f
   recallGuess: 1,
   withdrawClaim: 1,
   dropClaim: 1,
+  protectWallet: 1,
+  restoreWallet: 1,
+  checkWallets: 1,
   exportState: 1,
   exportPlainState: 0,
   importState: 2,

@@ -73,12 +73,16 @@ const EXCLUSIVE_OPERATIONS: ReadonlySet<OperationName> = new Set([
   'recover',
   'withdrawClaim',
   'dropClaim',
+  'protectWallet',
+  'restoreWallet',
   'importState',
   'forgetDevice',
 ]);
 
 /** Milliseconds to wait for an exclusive operation of another tab, or for an aborted one that is still ending. */
 const LOCK_WAIT_MS = 5000;
+
+const walletCalls = () => import('../wallet/index.js');
 
 function bindOperations(call: CallContext): Operations {
   const context = clientContext(call);
@@ -144,6 +148,10 @@ function bindOperations(call: CallContext): Operations {
     recallGuess: (input) => recallGuess(context, input),
     withdrawClaim: (claimId) => withdrawClaim(context, claimId),
     dropClaim: (claimId) => dropClaim(context, claimId),
+    protectWallet: async (request) => (await walletCalls()).protectWallet(context, request),
+    restoreWallet: async (request) => (await walletCalls()).restoreWallet(context, request),
+    checkWallets: async (wallets) =>
+      (await walletCalls()).checkWalletsWith(context, wallets, (work) => call.store.alone(work, LOCK_WAIT_MS)),
     exportState: (passphrase) => exportState(context, passphrase),
     exportPlainState: () => exportPlainState(context),
     async importState(text, options) {

@@ -89,6 +89,13 @@ export const CLIENT_ERROR_CODES = [
   'VAULT_SHARES_TOGETHER',
   /** The new version would discard another share of the same vault. */
   'VAULT_SHARE_REPLACED',
+  // Updates of a wallet's backup.
+  /** Rehearsals are used up or unsupported, so nothing was changed. Renew the backup with `rotateChecked`. */
+  'MEMORABLE_UNCONFIRMED',
+  /** The backup has a phrase for heirs, and the same phrase was not given. */
+  'PHRASE_UNCONFIRMED',
+  /** The backup may hold a Fedimint invite that the wallet lacks. */
+  'INVITES_DROPPED',
 ] as const;
 
 export type ClientErrorCode = (typeof CLIENT_ERROR_CODES)[number];

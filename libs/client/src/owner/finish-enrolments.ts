@@ -13,6 +13,9 @@ import { resumeEnrolment } from './resume-enrolment.js';
 /** Four weeks, which leaves two days before guardians discard the staged parts. */
 const MAX_AGE_MS = (LIMITS.receiptedStagingSeconds - 2 * 86_400) * 1000;
 
+/** Whether guardians still have what was staged. */
+export const isRecent = ({ startedAt }: StoredEnrolment, now: number): boolean => now - startedAt < MAX_AGE_MS;
+
 /** Result of {@link finishEnrolments} for one pending enrolment. */
 export interface EnrolmentAttempt {
   readonly backupId: BackupId;
@@ -27,7 +30,7 @@ export interface EnrolmentAttempt {
 
 /** A commit is a sign of life and undoes a deletion, so it is signed unasked only while it is plainly still wanted. */
 export function finishesByItself(pending: StoredEnrolment, state: DeviceState, now: number): boolean {
-  return pending.isWaiting === true && now - pending.startedAt < MAX_AGE_MS && findObstacle(state, pending) === null;
+  return pending.isWaiting === true && isRecent(pending, now) && findObstacle(state, pending) === null;
 }
 
 /**

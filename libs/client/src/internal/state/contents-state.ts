@@ -7,7 +7,7 @@ const checkField = z.string().regex(/^[\w-]{11}$/);
 const secretState = z.strictObject({
   label: z.string(),
   kind: z.string(),
-  /** Anyone who has the device can test this, so only a valid seed or private key has one. */
+  /** Anyone who has the device can test this, so only a valid seed, private key or wallet has one. */
   check: checkField.optional(),
   /** Testing this takes a right rehearsal. Missing if the version has no recovery path. */
   keyedCheck: checkField.optional(),

@@ -1,6 +1,6 @@
 /** Derives the stored check values of a version's contents (ADR 63). Nothing here tests a guessable secret offline. */
 import { encodeBase64url, hkdfSha512, sha256, utf8, type SigningKey } from '@wardkeep/crypto/internal';
-import type { BackupId, BackupSecret } from '@wardkeep/protocol/internal';
+import { FEDIMINT_WALLET_KIND, type BackupId, type BackupSecret } from '@wardkeep/protocol/internal';
 import type { StoredContents, StoredSecret } from '../../internal/state/contents-state.js';
 import { canonicalSecret } from '../../secret-check/check-secret.js';
 
@@ -12,7 +12,7 @@ export const identityCheckOf = (backupId: BackupId, lookupId: Uint8Array): strin
   encodeBase64url(hkdfSha512(lookupId, utf8(backupId), utf8('wardkeep/1/identity-check'), CHECK_BYTES));
 
 /** Derives the value by which a device recognises a retyped seed or private key. */
-function plainCheckOf(backupId: BackupId, canonical: string): string {
+export function plainCheckOf(backupId: BackupId, canonical: string): string {
   const secret = utf8(canonical);
   const check = hkdfSha512(secret, utf8(backupId), utf8('wardkeep/1/secret-check'), CHECK_BYTES);
   secret.fill(0);
@@ -28,6 +28,17 @@ function keyedCheckOf(claimKey: SigningKey, { bytes }: BackupSecret): string {
   return encodeBase64url(check);
 }
 
+/** Null for a secret that may be guessable. Also null if a page cannot fetch the code, as in `canonicalSecret`. */
+async function findCheck(backupId: BackupId, { kind, bytes }: BackupSecret): Promise<string | null> {
+  if (kind === FEDIMINT_WALLET_KIND) {
+    const loaded = await import('../../wallet/wallet-check.js').catch(() => null);
+    return loaded?.findWalletCheck(backupId, bytes.reveal()) ?? null;
+  }
+  const mayBeSeed = kind !== 'bip39-passphrase' && bytes.length <= MAX_SEED_BYTES;
+  const canonical = mayBeSeed ? await canonicalSecret(new TextDecoder().decode(bytes.reveal())) : null;
+  return canonical === null ? null : plainCheckOf(backupId, canonical);
+}
+
 /** @param claimKey - of the recovery path, which follows from its OPRF output; null if there is none or it is unknown */
 export function describeSecrets(
   backupId: BackupId,
@@ -36,13 +47,12 @@ export function describeSecrets(
 ): Promise<StoredSecret[]> {
   return Promise.all(
     secrets.map(async (secret) => {
-      const { label, kind, bytes } = secret;
-      const mayBeSeed = kind !== 'bip39-passphrase' && bytes.length <= MAX_SEED_BYTES;
-      const canonical = mayBeSeed ? await canonicalSecret(new TextDecoder().decode(bytes.reveal())) : null;
+      const { label, kind } = secret;
+      const check = await findCheck(backupId, secret);
       return {
         label,
         kind,
-        ...(canonical !== null && { check: plainCheckOf(backupId, canonical) }),
+        ...(check !== null && { check }),
         ...(claimKey !== null && { keyedCheck: keyedCheckOf(claimKey, secret) }),
       };
     }),

@@ -1,6 +1,7 @@
-import type { CheckUpResult } from '@wardkeep/client/internal';
-import type { DeviceOverview, FederationView } from '@wardkeep/client/browser';
-import { isClosedStatus, verificationWords } from '@wardkeep/protocol/internal';
+/** Tells from a check-up which claims an owner can still veto, and which have opened her backups. */
+import { isClosedStatus, verificationWords, type FederationSize } from '@wardkeep/protocol/internal';
+import type { BackupOverview, DeviceOverview } from '../../browser/views.js';
+import type { CheckUpResult } from './result.js';
 
 /** A claim that may still open some of the owner's backups. */
 export interface LiveClaim {
@@ -21,7 +22,7 @@ export interface LiveClaim {
   readonly isOwn: boolean;
 }
 
-type Size = Pick<FederationView['size'], 'recoverThreshold'>;
+type Size = Pick<FederationSize, 'recoverThreshold'>;
 
 /** `status` is that of the claim, or of this backup within the claim. */
 const isOver = (status: string): boolean => isClosedStatus(status) || status === 'released';
@@ -85,7 +86,9 @@ export function liveClaims(
  */
 export function recoveredElsewhere(
   claims: CheckUpResult['claims'],
-  device: Pick<DeviceOverview, 'claims' | 'backups'>,
+  device: Pick<DeviceOverview, 'claims'> & {
+    readonly backups: readonly Pick<BackupOverview, 'backupId' | 'committedAt' | 'isWill'>[];
+  },
   size: Size,
 ): readonly string[] {
   const isRenewed = ({ backupId, reports }: Reported): boolean => {

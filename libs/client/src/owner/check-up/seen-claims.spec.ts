@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import type { CheckUpResult } from '@wardkeep/client/internal';
-import type { DeviceOverview } from '@wardkeep/client/browser';
+import type { CheckUpResult } from './result.js';
+import type { DeviceOverview } from '../../browser/views.js';
 import { encodeBase64url } from '@wardkeep/crypto/internal';
 import { liveClaims, recoveredElsewhere } from './seen-claims.js';
 

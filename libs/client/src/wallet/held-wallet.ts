@@ -1,0 +1,68 @@
+/** Finds the backup or pending enrolment that holds a wallet. Makes no request. */
+import {
+  encodeFedimintWallet,
+  FEDIMINT_WALLET_KIND,
+  parseEnvelopeOf,
+  parseFedimintWallet,
+  type FedimintWallet,
+} from '@wardkeep/protocol/internal';
+import { isRenewed } from '../claimant/recovery/take-over.js';
+import type { DeviceState, StoredBackup } from '../internal/index.js';
+import type { StoredSecret } from '../internal/state/contents-state.js';
+import { plainCheckOf } from '../owner/changes/contents.js';
+import { findAddedInvites, isCheckOf } from './wallet-check.js';
+
+/** A wallet within one version. */
+export interface HeldWallet<Version = StoredBackup> {
+  readonly version: Version;
+  /** The wallet's secret, or the seed of a backup that has its invites as notes. */
+  readonly secret: StoredSecret;
+  readonly others: readonly StoredSecret[];
+  /** The invites that the version lacks; null if it may have one that the wallet lacks. */
+  readonly added: readonly string[] | null;
+}
+
+/** @throws ProtocolError FEDIMINT_WALLET_INVALID */
+export function canonicalWallet(wallet: FedimintWallet): FedimintWallet {
+  const bytes = encodeFedimintWallet(wallet);
+  const parsed = parseFedimintWallet(bytes);
+  bytes.fill(0);
+  return parsed;
+}
+
+/** Wallets stored a `bip39` seed and such notes before they had a kind of their own. */
+export const isInviteNote = ({ kind, label }: StoredSecret): boolean =>
+  kind === 'note' && label.startsWith('Fedimint invite');
+
+/** Prefers a version that names the app, and then the latest. */
+export function findHeld<Version extends Pick<StoredBackup, 'backupId' | 'contents'>>(
+  versions: readonly Version[],
+  wallet: FedimintWallet,
+): HeldWallet<Version> | null {
+  const found = versions.flatMap((version) => {
+    const { backupId, contents } = version;
+    return (contents?.secrets ?? []).flatMap((secret, _, all): HeldWallet<Version>[] => {
+      const { kind, check } = secret;
+      const held = { version, secret, others: all.filter((each) => each !== secret) };
+      if (kind === FEDIMINT_WALLET_KIND && check !== undefined && isCheckOf(check, backupId, wallet))
+        return [{ ...held, added: findAddedInvites(check, backupId, wallet) }];
+      const isSeed = kind === 'bip39' && all.some(isInviteNote) && check === plainCheckOf(backupId, wallet.mnemonic);
+      return isSeed ? [{ ...held, added: null }] : [];
+    });
+  });
+  return found.findLast(({ secret }) => secret.kind === FEDIMINT_WALLET_KIND) ?? found.at(-1) ?? null;
+}
+
+/** False for a will, which does not protect its owner. */
+export const hasRecoveryPath = ({ manifest }: Pick<StoredBackup, 'manifest'>): boolean =>
+  parseEnvelopeOf(manifest, 'manifest').body.header.paths.recovery !== undefined;
+
+/** Leaves out wills and deleted backups. */
+export const findWalletBackup = ({ backups }: DeviceState, wallet: FedimintWallet): HeldWallet | null =>
+  findHeld(
+    backups.filter((each) => each.endsAt === undefined && hasRecoveryPath(each)),
+    wallet,
+  );
+
+/** Whether the backup has exactly the wallet's invites, and was renewed after any recovery. */
+export const isUpToDate = ({ added, version }: HeldWallet): boolean => added?.length === 0 && isRenewed(version);

@@ -1,0 +1,106 @@
+/** What a wallet has to show its user, and how a check-up translates into it. */
+import type { BackupId, FederationId, FederationSize } from '@wardkeep/protocol/internal';
+import { claimOverview } from '../browser/views.js';
+import type { DeviceState, StoredBackup } from '../internal/index.js';
+import { lacksMailSender, type BackupHealth, type CheckUpResult } from '../owner/check-up/result.js';
+import { liveClaims, recoveredElsewhere } from '../owner/check-up/seen-claims.js';
+import { hasRecoveryPath } from './held-wallet.js';
+
+type BackupNotice =
+  /** Another device claims the backup. Unless the user made the claim, pass this notice to `veto`. */
+  | {
+      type: 'claim';
+      claimId: string;
+      kind: 'recovery' | 'inheritance';
+      words: readonly string[];
+      approvals: number;
+      releasableAt: number | null;
+    }
+  /** Another device now owns the backup, or has opened it. Unless that was the user, she should move her funds. */
+  | { type: 'taken-over' | 'released' }
+  /** Someone has reported her death. `checkIn` refutes it. */
+  | { type: 'death-notice'; answerBy: number }
+  /** Another device with the same owner key has deleted or renewed the backup. */
+  | { type: 'deleted' | 'replaced' }
+  /** Only `healthy` of the `guardians` proved that they hold their parts. */
+  | { type: 'unhealthy'; healthy: number; guardians: number; isRecoverable: boolean }
+  /** No mail would warn her of a claim. */
+  | { type: 'no-warning'; reason: 'no-address' | 'no-sender' }
+  /** An interrupted backup or update. Unless it `isWaiting` for guardians, it needs `protectWallet`. */
+  | { type: 'pending'; isWaiting: boolean; code: string | null }
+  /** The backup of `wallets[wallet]` needs `protectWallet`. It lacks `invites`; null if the device cannot tell which. */
+  | { type: 'outdated'; wallet: number; invites: readonly string[] | null };
+
+type FederationNotice =
+  /** Claims and health are unknown, usually because the device is offline. Earlier notices may still hold. */
+  | { type: 'unchecked'; code: string }
+  /** Guardians refuse this device's requests until its clock is corrected. */
+  | { type: 'clock-wrong'; aheadMs: number }
+  /** The guardians are closing their federation, so she needs a backup elsewhere. */
+  | { type: 'winding-down' }
+  /** Continue with `restoreWallet`, or end it with `withdrawClaim` or `dropClaim`. */
+  | { type: 'restore-unfinished'; claimId: string };
+
+/** Something that the user must be shown. Times are in milliseconds since 1970. Later releases may add types. */
+export type WalletNotice = Readonly<
+  | (BackupNotice & { federationId: FederationId; backupId: BackupId })
+  | (FederationNotice & { federationId: FederationId })
+  /** `wallets[wallet]` has no backup. */
+  | { type: 'unprotected'; wallet: number }
+>;
+
+const URGENCY: Readonly<Record<WalletNotice['type'], number>> = {
+  ...{ claim: 0, 'taken-over': 1, released: 2, 'death-notice': 3, deleted: 4, replaced: 5, 'restore-unfinished': 6 },
+  ...{ unprotected: 7, outdated: 8, pending: 9, unhealthy: 10, 'winding-down': 11, 'clock-wrong': 12 },
+  ...{ unchecked: 13, 'no-warning': 14 },
+};
+
+export const byUrgency = (a: WalletNotice, b: WalletNotice): number => URGENCY[a.type] - URGENCY[b.type];
+
+/** The notices that follow from one federation's check-up. */
+export function checkUpNotices(
+  result: CheckUpResult,
+  state: DeviceState,
+  { federationId, size }: { readonly federationId: FederationId; readonly size: FederationSize },
+): WalletNotice[] {
+  const own = state.claims.map(claimOverview);
+  const backups = state.backups.filter((each) => each.federationId === federationId);
+  const device = { claims: own, backups: backups.map((each) => ({ ...each, isWill: !hasRecoveryPath(each) })) };
+  const about = (backupId: string) => ({ federationId, backupId: backupId as BackupId });
+  const released = new Set([
+    ...recoveredElsewhere(result.claims, device, size),
+    ...(result.otherReleases ?? []).map(({ backupId }) => backupId),
+  ]);
+  return [
+    ...liveClaims(result.claims, own, size)
+      .filter(({ isOwn }) => !isOwn)
+      .flatMap(({ backupIds, claimId, kind, words, approvals, releasableAt }) =>
+        backupIds.map(
+          (id) => ({ type: 'claim', ...about(id), claimId, kind, words, approvals, releasableAt }) as const,
+        ),
+      ),
+    ...[...released].map((id) => ({ type: 'released', ...about(id) }) as const),
+    ...result.deaths
+      .filter(({ isAnswered }) => !isAnswered)
+      .map(({ backupId, answerBy }) => ({ type: 'death-notice', ...about(backupId), answerBy }) as const),
+    ...backups.flatMap((stored) =>
+      result.backups
+        .filter(({ backupId }) => backupId === stored.backupId)
+        .flatMap((health) => healthNotices(health, stored, result.isHeard))
+        .map((notice) => ({ ...notice, ...about(stored.backupId) })),
+    ),
+  ];
+}
+
+function healthNotices(health: BackupHealth, { endsAt }: StoredBackup, isHeard: boolean): BackupNotice[] {
+  const { healthy, guardians, isRecoverable } = health;
+  if (health.takenOver !== null) return [{ type: 'taken-over' }];
+  if (health.replacedBy !== undefined) return [{ type: 'replaced' }];
+  if (endsAt !== undefined) return [];
+  if (health.deletedFrom !== undefined) return [{ type: 'deleted' }];
+  const notices: BackupNotice[] = [];
+  if (isHeard && health.isUnderHeld)
+    notices.push({ type: 'unhealthy', healthy, guardians: guardians.size, isRecoverable });
+  if (isHeard && lacksMailSender(health.mail)) notices.push({ type: 'no-warning', reason: 'no-sender' });
+  return notices;
+}

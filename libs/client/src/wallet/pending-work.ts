@@ -1,0 +1,82 @@
+/** Finishes the enrolments and restores that an earlier run of the wallet began. */
+import type { FedimintWallet } from '@wardkeep/protocol/internal';
+import { claimOverview } from '../browser/views.js';
+import { claimStatus } from '../claimant/claim-status.js';
+import { getStoredClaim } from '../claimant/claim/claim-session.js';
+import { isFinished, isRecovery, takeOversOf } from '../claimant/claim/erased-secrets.js';
+import { finishRecovery } from '../claimant/finish-recovery.js';
+import { ClientError, readState, type ClientContext, type StoredBackup, type StoredClaim } from '../internal/index.js';
+import { findObstacle } from '../owner/enrolment/stored-enrolment.js';
+import { finishesByItself, isRecent } from '../owner/finish-enrolments.js';
+import { isSamePerson } from '../owner/life-events/same-person.js';
+import { resumeEnrolment } from '../owner/resume-enrolment.js';
+import { findHeld } from './held-wallet.js';
+import type { WalletNotice } from './notices.js';
+
+/** Runs work that must not overlap with an enrolment. */
+export type Exclusively = <T>(work: () => Promise<T>) => Promise<T>;
+
+/** The code of a failure that becomes a notice. Rethrows any other, such as an abort. */
+export function codeOf(error: unknown): string {
+  if (!(error instanceof ClientError)) throw error;
+  return (error as ClientError).code;
+}
+
+/** As `finishEnrolments`, but also delivers a commit that was signed before the app died. */
+export async function finishPending(context: ClientContext, exclusively: Exclusively): Promise<WalletNotice[]> {
+  const state = await readState(context);
+  const notices: WalletNotice[] = [];
+  for (const pending of state.enrolments) {
+    const { federationId, backupId, manifest } = pending;
+    const now = context.clock.now();
+    const isSigned = pending.commit !== null && isRecent(pending, now) && findObstacle(state, pending) === null;
+    const isDue = isSigned || finishesByItself(pending, state, now);
+    const isPending = async () => (await readState(context)).enrolments.some((each) => each.manifest === manifest);
+    const code = await exclusively(async () => {
+      if (isDue && (await isPending())) await resumeEnrolment(context, backupId);
+      return null;
+    }).catch(codeOf);
+    const isWaiting = code === 'TOO_FEW_GUARDIANS' || code === 'STATE_BUSY';
+    if (await isPending()) notices.push({ type: 'pending', federationId, backupId, isWaiting, code });
+  }
+  return notices;
+}
+
+/** Erases what a restore keeps for the wallets that the app has saved, and reports the restores that are not over. */
+export async function finishRestores(
+  context: ClientContext,
+  saved: readonly FedimintWallet[],
+): Promise<WalletNotice[]> {
+  const claims = (await readState(context)).claims.filter(isRecovery);
+  const notices: WalletNotice[] = [];
+  for (const [at, claim] of claims.entries()) {
+    const { federationId, claimId, sent } = claim;
+    const isRepeat = (later: StoredClaim): boolean =>
+      later.federationId === federationId && isSamePerson(later.sent?.identity, sent?.identity, context.clock.now());
+    if (isFinished(claim) || claims.slice(at + 1).some(isRepeat)) continue;
+    if (!(await finishRestore(context, claim, saved)))
+      notices.push({ type: 'restore-unfinished', federationId, claimId });
+  }
+  return notices;
+}
+
+/** @returns whether nothing is left for the user to do, as far as the device can tell */
+async function finishRestore(context: ClientContext, claim: StoredClaim, saved: readonly FedimintWallet[]) {
+  const { claimId } = claim;
+  if (claim.takeOvers.length === 0) return false;
+  // This also stores a take-over whose responses were lost. If it fails, the check-up reports why.
+  const report = await claimStatus(context, claimId).catch(codeOf);
+  const progress = typeof report === 'string' ? undefined : report.progress;
+  const isLeft = progress !== undefined && progress.restored < progress.total;
+  const { backups } = await readState(context);
+  for (const { backupId, manifestId } of takeOversOf(claim))
+    if (backups.some((each) => each.backupId === backupId && holdsOnly(each, saved)))
+      await finishRecovery(context, { claimId, backupId, manifestId }).catch(codeOf);
+  return !isLeft && claimOverview(await getStoredClaim(context, claimId)).unsaved?.length === 0;
+}
+
+/** Whether the app has everything that the backup holds, each invite included. */
+function holdsOnly(backup: StoredBackup, saved: readonly FedimintWallet[]): boolean {
+  const whole = saved.flatMap((wallet) => findHeld([backup], wallet) ?? []).filter(({ added }) => added !== null);
+  return backup.contents?.secrets?.every((secret) => whole.some((held) => held.secret === secret)) === true;
+}

@@ -1,0 +1,125 @@
+/** Backs up a Fedimint wallet, and keeps that backup up to date (ADR 87). */
+import { cryptoReady, encodeBase64url, SecretBytes } from '@wardkeep/crypto/internal';
+import {
+  encodeFedimintWallet,
+  FEDIMINT_WALLET_KIND,
+  parseInvite,
+  type BackupSecret,
+  type FederationId,
+} from '@wardkeep/protocol/internal';
+import { inviteCodeOf } from '../fedimint-invite.js';
+import {
+  changeState,
+  InputError,
+  readState,
+  type ClientContext,
+  type DeviceState,
+  type StoredEnrolment,
+} from '../internal/index.js';
+import { findCommitted } from '../owner/enrolment/find-committed.js';
+import { isSameBackup } from '../owner/enrolment/seal-version.js';
+import { isRecent } from '../owner/finish-enrolments.js';
+import { joinAndEnrol } from '../owner/join-and-enrol.js';
+import { resumeEnrolment } from '../owner/resume-enrolment.js';
+import { distinctLabel, toLabel } from '../owner/secret-label.js';
+import { refreshFederation } from '../refresh-federation.js';
+import { canonicalWallet, findHeld, findWalletBackup, hasRecoveryPath } from './held-wallet.js';
+import { inTurn } from './in-turn.js';
+import type { ProtectedWallet, ProtectWalletRequest } from './protection.js';
+import { updateWallet } from './update-wallet.js';
+
+/**
+ * Backs up a Fedimint wallet. Call it whenever the wallet has joined a federation, and again after a failure. If it
+ * succeeds, the backup holds this wallet, and any `memorable` that was given opens it.
+ *
+ * The first call enrols, so have the user type the memorable information twice. Later calls rehearse it, which mails
+ * her, and then update that backup with the same guardians, conditions and heirs. Another mnemonic, app or wallet number
+ * gets a backup of its own.
+ *
+ * @example
+ * ```ts
+ * const wallet = { mnemonic, invites: ['fed1…'], app: 'Harbour Wallet', walletNumber: 0 };
+ * await protectWallet(context, { wallet, invite: consensusMeta, identity, memorable, mail: 'anna@example.org' });
+ * ```
+ * @throws WrongMemorableError with the rehearsals left; InputError MEMORABLE_MISSING, MEMORABLE_UNCONFIRMED,
+ *   PHRASE_UNCONFIRMED
+ * @throws InputError INVITES_DROPPED; CHANGE_NOT_CONFIRMED if the backup could lose anything else; INPUT_INVALID
+ * @throws ProtocolError FEDIMINT_WALLET_INVALID; as `joinAndEnrol` and `rehearse`
+ */
+export async function protectWallet(context: ClientContext, request: ProtectWalletRequest): Promise<ProtectedWallet> {
+  await cryptoReady();
+  const wallet = canonicalWallet(request.wallet);
+  const encoded = encodeFedimintWallet(wallet);
+  const secret = { label: 'Fedimint wallet', kind: FEDIMINT_WALLET_KIND, bytes: SecretBytes.from(encoded) };
+  encoded.fill(0);
+  return inTurn(context, () => protect(context, { ...request, wallet }, secret)).finally(() => secret.bytes.wipe());
+}
+
+async function protect(
+  context: ClientContext,
+  request: ProtectWalletRequest,
+  secret: BackupSecret,
+): Promise<ProtectedWallet> {
+  const state = await readState(context);
+  const before = findWalletBackup(state, request.wallet)?.version;
+  const pending =
+    before === undefined
+      ? // An uncommitted first attempt may be under other words than the user has typed now.
+        firstAttempts(state, request).findLast(({ commit }) => commit !== null || request.memorable === undefined)
+      : state.enrolments.find((each) => isSameBackup(each, before));
+  if (pending !== undefined) await resume(context, pending, request);
+  const held = findWalletBackup(await readState(context), request.wallet);
+  if (held === null) return enrolWallet(context, request, secret);
+  const { backupId, backupVersion } = (await updateWallet(context, held, request, secret)) ?? held.version;
+  const status = before === undefined ? 'enrolled' : backupVersion === before.backupVersion ? 'unchanged' : 'updated';
+  return { status, federationId: held.version.federationId, backupId, backupVersion };
+}
+
+/** The pending first backups of the wallet, oldest first. */
+const firstAttempts = ({ enrolments, backups }: DeviceState, { wallet }: ProtectWalletRequest): StoredEnrolment[] =>
+  enrolments.filter(
+    (each) =>
+      hasRecoveryPath(each) && findHeld([each], wallet) !== null && !backups.some((old) => isSameBackup(old, each)),
+  );
+
+/** Leaves a version that can no longer be committed, for the next one to replace. */
+async function resume(context: ClientContext, pending: StoredEnrolment, request: ProtectWalletRequest): Promise<void> {
+  if (findHeld([pending], request.wallet) === null)
+    throw new InputError('CHANGE_NOT_CONFIRMED', 'a pending renewal replaces this wallet: resume or drop it first');
+  try {
+    if (isRecent(pending, context.clock.now())) await resumeEnrolment(context, pending.backupId, request);
+    else await findCommitted(context, await refreshFederation(context, pending.federationId), pending);
+  } catch (error) {
+    if (!(error instanceof InputError && error.code === 'ENROLMENT_OUTDATED')) throw error;
+  }
+}
+
+async function enrolWallet(
+  context: ClientContext,
+  request: ProtectWalletRequest,
+  secret: BackupSecret,
+): Promise<ProtectedWallet> {
+  const { wallet, invite, identity, memorable, otherSecrets = [], phrase, mayDropInvites, ...settings } = request;
+  // `enrol` takes null, which a cancelled prompt returns, for a will.
+  if (typeof memorable !== 'string')
+    throw new InputError('MEMORABLE_MISSING', 'a first backup needs memorable information');
+  if (invite === undefined || identity === undefined)
+    throw new InputError('INPUT_INVALID', 'this wallet has no backup yet: give an invite and an identity');
+  const federationId = encodeBase64url(parseInvite(inviteCodeOf(invite)).federationId) as FederationId;
+  const state = await readState(context);
+  const earlier = new Set(firstAttempts(state, request).map(({ backupId }) => backupId));
+  const taken = state.backups.map((each) => each.label);
+  const label = settings.label ?? distinctLabel(toLabel(wallet.app), taken);
+  const options = { ...settings, label, remembersName: true, secrets: [secret, ...otherSecrets] };
+  try {
+    const { backupId, backupVersion } = await joinAndEnrol(context, invite, secret, identity, memorable, options);
+    return { status: 'enrolled', federationId, backupId, backupVersion };
+  } finally {
+    // Earlier attempts go only once this one is stored.
+    if (earlier.size > 0)
+      await changeState(context, (now) => {
+        const next = { ...now, enrolments: now.enrolments.filter(({ backupId }) => !earlier.has(backupId)) };
+        return firstAttempts(next, request).length > 0 || findWalletBackup(next, wallet) !== null ? next : now;
+      });
+  }
+}

@@ -1,0 +1,33 @@
+/** The request and result of `protectWallet`. */
+import type { BackupId, FederationId, FedimintWallet, IdentityInput } from '@wardkeep/protocol/internal';
+import type { FedimintMeta } from '../fedimint-invite.js';
+import type { EnrolRequest } from '../owner/enrol.js';
+
+type Settings = Pick<EnrolRequest, 'label' | 'mail' | 'language' | 'policy' | 'plan' | 'inheritance' | 'minReceipts'>;
+
+/** Input to `protectWallet`. Only a first backup uses `invite`, `label`, `mail`, `language`, `policy`, `plan` and `inheritance`. */
+export interface ProtectWalletRequest extends Settings {
+  /** With the invite of every federation that it has joined. */
+  readonly wallet: FedimintWallet;
+  /** As typed. Without it, the call only finishes an interrupted one. */
+  readonly memorable?: string | undefined;
+  /** A Wardkeep invite, or Fedimint consensus meta that contains one. */
+  readonly invite?: string | FedimintMeta | undefined;
+  /** As written in the owner's identity document. The device remembers it for updates. */
+  readonly identity?: IdentityInput | undefined;
+  /** The phrase for heirs, if the backup has one. The device does not store it, so an update needs it again. */
+  readonly phrase?: string | undefined;
+  /** The backup's secrets besides the wallet. The device does not store them, so an update needs them again. */
+  readonly otherSecrets?: EnrolRequest['secrets'] | undefined;
+  /** The user agrees that the backup loses the invites that `wallet` lacks. */
+  readonly mayDropInvites?: boolean | undefined;
+}
+
+/** Result of `protectWallet`. */
+export interface ProtectedWallet {
+  readonly status: 'enrolled' | 'updated' | 'unchanged';
+  /** Of the Wardkeep guardians. */
+  readonly federationId: FederationId;
+  readonly backupId: BackupId;
+  readonly backupVersion: number;
+}

@@ -1,0 +1,83 @@
+/** The request and results of `restoreWallet`. */
+import type { BackupSecret, ClosedStatus, FedimintWallet, IdentityInput } from '@wardkeep/protocol/internal';
+import type { ClaimedBackupStatus } from '../claimant/claim-status.js';
+import type { OpenClaimInput } from '../claimant/open-claim.js';
+import type { RecoverInput } from '../claimant/recover.js';
+import type { FedimintMeta } from '../fedimint-invite.js';
+
+/** Input to `restoreWallet`. Only the first call needs `invite` and `identity`. */
+export interface RestoreWalletRequest
+  extends Pick<OpenClaimInput, 'contact' | 'admissionCode'>, Pick<RecoverInput, 'claimId' | 'backup' | 'isOwnVersion'> {
+  /** This app's name, as it gives it to `protectWallet`. */
+  readonly app: string;
+  /** A Wardkeep invite, or Fedimint consensus meta that contains one. */
+  readonly invite?: string | FedimintMeta | undefined;
+  readonly identity?: IdentityInput | undefined;
+  /** As typed. It is used only once the restore is `ready`. */
+  readonly memorable?: string | undefined;
+  /** Opens a new claim if the restore has `stopped`. */
+  readonly startsAgain?: boolean | undefined;
+}
+
+/** An opened backup. `finishRecovery` accepts it. */
+export interface OpenedItem {
+  readonly claimId: string;
+  readonly backupId: string;
+  readonly manifestId: string;
+  readonly label: string;
+  /** Set if the take-over or renewal failed, so that the lost device may still have its rights. Restoring again retries it. */
+  readonly takeOverError?: unknown;
+}
+
+/** A wallet that `restoreWallet` has opened. `app` and `walletNumber` are null if its backup is only a seed with notes. */
+export interface RestoredWallet extends OpenedItem, Pick<FedimintWallet, 'mnemonic' | 'invites'> {
+  readonly app: string | null;
+  readonly walletNumber: number | null;
+  /** If false, this app may show a balance of zero. Tell the user which app to use. */
+  readonly isSameApp: boolean;
+}
+
+export type RestoreStep =
+  | {
+      readonly status: 'waiting';
+      readonly approvals: number;
+      readonly approvalsNeeded: number;
+      /** In milliseconds since 1970; null while approvals are missing. */
+      readonly releasableAt: number | null;
+    }
+  | {
+      /** Call again with `memorable`. With `choose`, also give the `manifestId` that the user picks by its date as `backup`. */
+      readonly status: 'ready' | 'choose';
+      /** Without `backup`, the first is tried first. */
+      readonly backups: readonly ClaimedBackupStatus[];
+    }
+  | {
+      readonly status: 'stopped';
+      /** `finished`: everything is restored and saved. `locked`: no guesses are left. Others are as in `claimStatus`. */
+      readonly reason:
+        | ClosedStatus
+        | 'finished'
+        | 'not-found'
+        | 'locked'
+        | 'damaged'
+        | 'after-release'
+        | 'left-behind'
+        | 'deleted';
+    };
+
+export interface RestoredStep {
+  readonly status: 'restored';
+  readonly wallets: readonly RestoredWallet[];
+  /** The secrets that are not wallets, or that this release cannot parse. The caller wipes them. */
+  readonly others: readonly (OpenedItem & { readonly secrets: readonly BackupSecret[] })[];
+  /** How many of her items still wait or need other words; null if guardians could not be asked. */
+  readonly remaining: number | null;
+  /** Why the next backup did not open, such as a `WrongMemorableError`. */
+  readonly error?: unknown;
+}
+
+/** Result of `restoreWallet`. The user reads the six `words` aloud to each guardian. */
+export type WalletRestore = { readonly claimId: string; readonly words: readonly string[] } & (
+  | RestoreStep
+  | RestoredStep
+);

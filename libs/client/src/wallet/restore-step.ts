@@ -1,0 +1,47 @@
+/** Derives the next step of a wallet's restore from the status of its claim. */
+import { isClosedStatus, LIMITS } from '@wardkeep/protocol/internal';
+import type { ClaimStatusReport } from '../claimant/claim-status.js';
+import type { RestoreItem } from '../claimant/claim/restore-progress.js';
+import type { RestoreStep } from './restoration.js';
+
+const canOpen = ({ status, isFinished }: RestoreItem): boolean =>
+  status === 'ready' || (status === 'restored' && !isFinished);
+
+/** @param askedAt - when the status was requested */
+export function restoreStepOf(report: ClaimStatusReport, askedAt: number): RestoreStep {
+  const { status, approvalsNeeded, delayEndsAt, items = [], progress, unavailable = [] } = report;
+  if (report.isFinished === true) return { status: 'stopped', reason: 'finished' };
+  const waiting = { status: 'waiting', approvals: report.approvals.length, approvalsNeeded } as const;
+  // Fewer than q guardians must not make her give up.
+  if (report.guardians.filter(({ outcome }) => outcome === 'ok').length < approvalsNeeded)
+    return { ...waiting, releasableAt: delayEndsAt };
+  if (isClosedStatus(status)) return { status: 'stopped', reason: status };
+  const ready = findReadyStep(report);
+  if (ready !== null) return ready;
+  const later = items.filter((item) => item.status === 'waiting');
+  // Guardians list backups only once the delay has ended by their own clocks.
+  const isListed = (delayEndsAt ?? Infinity) + LIMITS.clockSkewSeconds * 1000 <= askedAt;
+  if (later.length > 0 || (!isListed && items.length + unavailable.length === 0)) {
+    const times = later.length > 0 ? later.flatMap((item) => item.releasableAt ?? []) : [delayEndsAt ?? []].flat();
+    return { ...waiting, releasableAt: times.length === 0 ? null : Math.min(...times) };
+  }
+  const reason =
+    (['locked', 'vetoed', 'expired'] as const).find((each) => items.some((item) => item.status === each)) ??
+    (progress?.unavailable ?? unavailable)[0]?.reason;
+  if (reason !== undefined) return { status: 'stopped', reason };
+  if ((delayEndsAt ?? 0) > askedAt) return { ...waiting, releasableAt: delayEndsAt };
+  return { status: 'stopped', reason: items.length > 0 ? 'finished' : 'not-found' };
+}
+
+/** Anyone can enrol under a name, and a restore undoes a deletion, so only the user can pick in those cases. */
+function findReadyStep({ items = [], backups: versions }: ClaimStatusReport): RestoreStep | null {
+  const isLikely = (item: RestoreItem): boolean => !item.isOfOtherKey && item.deletedAt === undefined;
+  const rank = (item: RestoreItem): number => (item.status === 'restored' ? 0 : isLikely(item) ? 1 : 2);
+  const open = [0, 1, 2].flatMap((each) => items.filter((item) => canOpen(item) && rank(item) === each));
+  const [first] = open;
+  if (first === undefined) return null;
+  const versionsOf = (item: RestoreItem) => versions.filter(({ backupId }) => backupId === item.backupId);
+  const hasOneKey = items.filter(isLikely).every(({ madeBy }) => madeBy === first.madeBy);
+  const isPlain = versionsOf(first).length === 1 && (first.status === 'restored' || (isLikely(first) && hasOneKey));
+  return { status: isPlain ? 'ready' : 'choose', backups: open.flatMap(versionsOf) };
+}

@@ -1,0 +1,133 @@
+/** Restores Fedimint wallets on a new device, one step for each call (ADR 87). */
+import { cryptoReady, encodeBase64url } from '@wardkeep/crypto/internal';
+import { identityInputOf, parseInvite, verificationWords } from '@wardkeep/protocol/internal';
+import { claimStatus } from '../claimant/claim-status.js';
+import { getStoredClaim } from '../claimant/claim/claim-session.js';
+import { isRecovery } from '../claimant/claim/erased-secrets.js';
+import { dropClaim } from '../claimant/drop-claim.js';
+import { openClaim } from '../claimant/open-claim.js';
+import { recover } from '../claimant/recover.js';
+import { restoreBackups } from '../claimant/restore-backups.js';
+import { inviteCodeOf } from '../fedimint-invite.js';
+import {
+  InputError,
+  openFederation,
+  readState,
+  RefusedError,
+  rejectionsWith,
+  TooFewGuardiansError,
+  type ClientContext,
+  type StoredClaim,
+} from '../internal/index.js';
+import { join } from '../join.js';
+import { isSamePerson } from '../owner/life-events/same-person.js';
+import { inTurn } from './in-turn.js';
+import { readWallets } from './read-wallets.js';
+import type { RestoredStep, RestoreStep, RestoreWalletRequest, WalletRestore } from './restoration.js';
+import { restoreStepOf } from './restore-step.js';
+
+/**
+ * Opens or continues the user's claim, and returns what to show. Call it until the status is `restored`, also after a
+ * restart. Once the claim is ready and `memorable` is given, it opens and takes over her backups as `restoreBackups` does.
+ *
+ * It returns a wallet again until `checkWallets` is given that wallet or `finishRecovery` is called, so nothing is lost
+ * if the app dies before it has saved the mnemonic.
+ *
+ * @example
+ * ```ts
+ * const step = await restoreWallet(context, { app: 'Harbour Wallet', invite, identity, memorable });
+ * if (step.status === 'waiting') console.log(`read these words to each guardian: ${step.words.join(' ')}`);
+ * if (step.status === 'restored') console.log(`${step.wallets.length} wallets`);
+ * ```
+ * @throws InputError NOT_CLAIMED if there is no claim to continue, and no identity to open one; INPUT_INVALID
+ * @throws WrongMemorableError; as `join`, `openClaim`, `claimStatus` and `recover`
+ */
+export async function restoreWallet(context: ClientContext, request: RestoreWalletRequest): Promise<WalletRestore> {
+  await cryptoReady();
+  if (typeof request.app !== 'string') throw new InputError('INPUT_INVALID', 'app must be the name of this app');
+  return inTurn(context, async () => {
+    const { claim, step } = await continueClaim(context, request);
+    const { claimId } = claim;
+    const shown = { claimId, words: verificationWords(claimId) };
+    const { memorable, backup = step.status === 'ready' ? step.backups[0]?.manifestId : undefined } = request;
+    if (!('backups' in step) || typeof memorable !== 'string' || backup === undefined) return { ...shown, ...step };
+    return { ...shown, ...(await openWallets(context, { ...request, claimId, memorable, backup })) };
+  });
+}
+
+async function continueClaim(
+  context: ClientContext,
+  request: RestoreWalletRequest,
+): Promise<{ claim: StoredClaim; step: RestoreStep }> {
+  const old = await findClaim(context, request);
+  const step = old === undefined ? null : await fetchStep(context, old);
+  if (old !== undefined && step !== null && !(step.status === 'stopped' && request.startsAgain === true))
+    return { claim: old, step };
+  const { invite, admissionCode, contact = old?.sent?.contact ?? '' } = request;
+  const identity = request.identity ?? (old?.sent && identityInputOf(old.sent.identity));
+  if (identity === undefined || (old === undefined && request.claimId !== undefined))
+    throw new InputError('NOT_CLAIMED', 'this device has no such restore: give an invite and an identity to start one');
+  const { federationId } = await (invite === undefined
+    ? openFederation(context, old?.federationId)
+    : join(context, inviteCodeOf(invite)));
+  const input = { federationId, identity, contact, ...(admissionCode !== undefined && { admissionCode }) };
+  const { claimId } = await openClaim(context, input);
+  if (old !== undefined && step === null) await dropClaim(context, old.claimId);
+  const report = await claimStatus(context, claimId);
+  return { claim: await getStoredClaim(context, claimId), step: restoreStepOf(report, context.clock.now()) };
+}
+
+/** The latest recovery claim that fits the request. */
+async function findClaim(context: ClientContext, { claimId, invite, identity }: RestoreWalletRequest) {
+  const federationId = invite === undefined ? null : encodeBase64url(parseInvite(inviteCodeOf(invite)).federationId);
+  return (await readState(context)).claims.findLast(
+    (each) =>
+      isRecovery(each) &&
+      each.claimId === (claimId ?? each.claimId) &&
+      each.federationId === (federationId ?? each.federationId) &&
+      (identity === undefined || isSamePerson(each.sent?.identity, identity, context.clock.now())),
+  );
+}
+
+/** @returns null if the claim was stored but never reached the guardians */
+async function fetchStep(context: ClientContext, claim: StoredClaim): Promise<RestoreStep | null> {
+  const askedAt = context.clock.now();
+  try {
+    return restoreStepOf(await claimStatus(context, claim.claimId), askedAt);
+  } catch (error) {
+    const { size } = (await openFederation(context, claim.federationId)).config;
+    const isUnknown =
+      error instanceof TooFewGuardiansError
+        ? rejectionsWith(error.outcomes, 'CLAIM_NOT_FOUND').length >= size.approvalThreshold
+        : error instanceof RefusedError && error.code === 'CLAIM_NOT_FOUND';
+    if (!isUnknown) throw error;
+    // Guardians erase a claim some time after its end.
+    return claim.status === undefined && claim.attempts.length === 0 ? null : { status: 'stopped', reason: 'expired' };
+  }
+}
+
+async function openWallets(
+  context: ClientContext,
+  request: RestoreWalletRequest & Record<'claimId' | 'memorable' | 'backup', string>,
+): Promise<RestoredStep> {
+  const { app, claimId, memorable, backup: chosen, isOwnVersion = false } = request;
+  const { opened, report, stopped } = await restoreBackups({
+    backup: chosen,
+    open: (backup) => recover(context, { claimId, memorable, backup, isOwnVersion: isOwnVersion && backup === chosen }),
+    status: () => claimStatus(context, claimId),
+  });
+  const read = opened.map(({ backupId, manifestId, label = '', secrets, ownership: { error } }) => ({
+    item: { claimId, backupId, manifestId, label, ...(error !== undefined && { takeOverError: error }) },
+    ...readWallets(secrets),
+  }));
+  const progress = report?.progress;
+  return {
+    status: 'restored',
+    wallets: read.flatMap(({ item, wallets }) =>
+      wallets.map((wallet) => ({ ...item, ...wallet, isSameApp: wallet.app === app.trim() })),
+    ),
+    others: read.flatMap(({ item, others: secrets }) => (secrets.length === 0 ? [] : [{ ...item, secrets }])),
+    remaining: progress === undefined ? null : progress.total - progress.restored,
+    ...(stopped && { error: stopped.error }),
+  };
+}
