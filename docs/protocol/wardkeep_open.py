@@ -1122,7 +1122,7 @@ def write_secrets(backups: list[Json], folder: Path) -> None:
         for position, secret in enumerate(backup["secrets"], 1):
             label = os.fsdecode(secret["label"].encode(sys.getfilesystemencoding(), "replace"))
             name = re.sub(r"[^\w.-]+", "_", label).encode()[-120:].decode(errors="ignore").strip(".")
-            if secret["kind"] in ("bip39", "seed", "bip39-passphrase", "wallet-app", "note"):
+            if secret["kind"] in ("bip39", "seed", "bip39-passphrase", "wallet-app", "fedimint-wallet", "note"):
                 name = name.removesuffix(".txt") + ".txt"
             elif secret["kind"] == "vault-share":
                 name = name.removesuffix(".vult") + ".vult"

@@ -37,7 +37,8 @@ export async function leaveWill(federation: RunningFederation, will: Will): Prom
   );
   const secrets = Object.entries(will.secrets).map(([label, text]) => {
     const kind = label.includes('message') ? 'message' : label.includes('seed') ? 'bip39' : 'note';
-    return { label, kind: label === 'Wallet app' ? 'wallet-app' : kind, bytes: SecretBytes.from(utf8(text)) };
+    const walletKind = label === 'Wallet app' ? 'wallet-app' : label.includes('Fedimint') ? 'fedimint-wallet' : null;
+    return { label, kind: walletKind ?? kind, bytes: SecretBytes.from(utf8(text)) };
   });
   const policy = { ...DEFAULT_INHERITANCE, executors: named, together, waitingSeconds };
   const { backupId } = await enrol(device, {

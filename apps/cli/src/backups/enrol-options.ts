@@ -1,5 +1,7 @@
 import { type SecretToEnrol, toLabel, type VaultShareConflict } from '@wardkeep/client/internal';
 import {
+  FEDIMINT_WALLET_KIND,
+  hasFedimintWalletTitle,
   assessMemorable,
   type IdentityInput,
   mailAddressField,
@@ -52,7 +54,8 @@ export const BACKUP_OPTIONS = {
   '--phrase-file <file>': 'phrase that your executors must know (- for stdin; prompts if omitted)',
   '--label <label...>':
     'label of each secret, and its file name when recovered, so include any extension (default: its file name)',
-  '--kind <kind...>': 'type of each secret, such as bip39, vault-share, nsec or will (default: file)',
+  '--kind <kind...>':
+    'type of each secret, such as bip39, vault-share, nsec or will (default: file, or fedimint-wallet if it is one)',
   '--wallet-app <name>':
     'the app that restores the seed, saved as one more secret; for multisig, also back up the descriptor',
   '--vault-password-file <file...>':
@@ -163,9 +166,10 @@ async function readSecrets(
   const secrets: SecretToEnrol[] = [];
   try {
     for (const [at, file] of files.entries()) {
-      const names = namesOf(file, options.label[at], options.kind[at]);
+      const bytes = await readSecret(file, terminal);
+      const kind = options.kind[at] ?? (hasFedimintWalletTitle(bytes.reveal()) ? FEDIMINT_WALLET_KIND : 'file');
       const password = passwords[at] ?? passwords[0];
-      secrets.push({ ...names, bytes: await readSecret(file, terminal), password });
+      secrets.push({ ...namesOf(file, options.label[at], kind), bytes, password });
     }
     return await reviewSecrets(secrets, files, options.walletApp, terminal);
   } catch (error) {
@@ -174,7 +178,7 @@ async function readSecrets(
   }
 }
 
-function namesOf(file: string, label: string | undefined, kind = 'file'): Omit<SecretToEnrol, 'bytes'> {
+function namesOf(file: string, label: string | undefined, kind: string): Omit<SecretToEnrol, 'bytes'> {
   const fileName = file === '-' ? undefined : basename(file);
   return { label: toLabel(label ?? fileName ?? '') || 'secret', kind, fileName };
 }

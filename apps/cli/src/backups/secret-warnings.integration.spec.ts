@@ -1,8 +1,9 @@
-import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it, jest } from '@jest/globals';
-import { SecretBytes } from '@wardkeep/crypto/internal';
+import { encodeBech32m, fromUtf8, SecretBytes } from '@wardkeep/crypto/internal';
+import { encodeFedimintWallet } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { SecretFiles, writeSecrets, writtenLines } from '../release/secret-files.js';
 import { fakeTerminal } from '../terminal/fake-terminal.fixture.js';
@@ -85,4 +86,31 @@ it('wipes the secrets that it has read if a later step fails', async () => {
   const pin = from.mock.results.at(-1)?.value as SecretBytes;
   from.mockRestore();
   expect([...pin.reveal()]).toEqual([0, 0, 0, 0]);
+});
+
+describe('when a saved Fedimint wallet is read again and recovered', () => {
+  const invites = [encodeBech32m('fed1', new Uint8Array(40))];
+  const mnemonic = `${'zoo '.repeat(11)}wrong`;
+  const text = fromUtf8(encodeFedimintWallet({ mnemonic, invites, app: 'Fedi', walletNumber: 2 }));
+
+  it.each([
+    ['valid', text, [], 'in this app: Fedi\nWallet number, if it asks: 2'],
+    ['newer', text.replace('version 1', 'version 2'), ['unrecognised'], 'cannot read the details'],
+    ['malformed', text.replace('wrong', 'zoo'), ['unrecognised'], 'cannot read the details'],
+  ])('keeps the kind and bytes of a %s one, and prints advice but no secret', async (name, content, warnings, line) => {
+    const { secrets, codes } = await read(write(name, content));
+    expect([secrets[0]?.kind, codes]).toEqual(['fedimint-wallet', warnings]);
+    const out = join(folder, `${name}.out`);
+    const written = await writeSecrets(secrets, await SecretFiles.reserve(out, 1));
+    expect(readFileSync(out, 'utf8')).toBe(content);
+    const printed = writtenLines(written).join('\n');
+    expect(printed).toContain(line);
+    expect(printed).toMatch(/zero and no error.\nAlways recover/);
+    expect(printed + JSON.stringify(written)).not.toMatch(/zoo zoo|fed11/);
+  });
+
+  it('obeys --kind, and warns if that names another format', async () => {
+    const { secrets, codes } = await read(write('named', text), { kind: ['bip39'] });
+    expect([secrets[0]?.kind, codes]).toEqual(['bip39', ['other-format']]);
+  });
 });

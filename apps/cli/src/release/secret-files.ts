@@ -1,5 +1,5 @@
 import { toLabel, WALLET_APP_KIND } from '@wardkeep/client/internal';
-import type { BackupSecret } from '@wardkeep/protocol/internal';
+import { type BackupSecret, FEDIMINT_WALLET_KIND, findFedimintWallet } from '@wardkeep/protocol/internal';
 import { randomBytes } from 'node:crypto';
 import { rm, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
@@ -77,8 +77,16 @@ export interface WrittenSecret {
   readonly kind: string;
   readonly bytes: number;
   readonly file: string;
-  /** The content of the secret that names the wallet app. No other secret is printed. */
+  /** The app that restores the wallet. Seeds and invites are never printed. */
   readonly walletApp?: string;
+  /** Only for a Fedimint wallet. */
+  readonly walletNumber?: number;
+}
+
+function walletOf(kind: string, bytes: Uint8Array): Pick<WrittenSecret, 'walletApp' | 'walletNumber'> {
+  if (kind === WALLET_APP_KIND) return { walletApp: toLabel(new TextDecoder().decode(bytes)) };
+  const wallet = kind === FEDIMINT_WALLET_KIND ? findFedimintWallet(bytes) : null;
+  return wallet === null ? {} : { walletApp: wallet.app, walletNumber: wallet.walletNumber };
 }
 
 /** Writes all recovered secrets, or none. */
@@ -92,12 +100,22 @@ export async function writeSecrets(secrets: readonly BackupSecret[], outputs: Se
     kind,
     bytes: bytes.length,
     file: files[at] ?? '',
-    ...(kind === WALLET_APP_KIND ? { walletApp: toLabel(new TextDecoder().decode(bytes.reveal())) } : {}),
+    ...walletOf(kind, bytes.reveal()),
   }));
 }
 
+const fedimintLines = (walletNumber: number | undefined): string[] => [
+  walletNumber === undefined
+    ? 'This release cannot read the details of this Fedimint wallet. It is saved whole.'
+    : `Wallet number, if it asks: ${String(walletNumber)}`,
+  'Open the file in a text editor for the app, the seed words and the invite of each Fedimint federation.',
+  'Another app or wallet number can show a balance of zero and no error.',
+  'Always recover. Joining as a new wallet with these words can lose the money.',
+];
+
 export const writtenLines = (secrets: readonly WrittenSecret[]): string[] =>
-  secrets.flatMap(({ label, kind, bytes, file, walletApp }) => [
+  secrets.flatMap(({ label, kind, bytes, file, walletApp, walletNumber }) => [
     `Wrote “${label}” (${kind}, ${String(bytes)} bytes) to ${file}.`,
     ...(walletApp === undefined ? [] : [`Restore the wallet in this app: ${walletApp}`]),
+    ...(kind === FEDIMINT_WALLET_KIND ? fedimintLines(walletNumber) : []),
   ]);

@@ -1,9 +1,10 @@
 import { Button, Group, Text } from '@mantine/core';
 import { WALLET_APP_KIND } from '@wardkeep/client/internal';
-import type { BackupSecret } from '@wardkeep/protocol/internal';
+import { type BackupSecret, FEDIMINT_WALLET_KIND, findFedimintWallet } from '@wardkeep/protocol/internal';
 import { Hint, Icon, saveFile, SecretWords, SectionCard, useFormat } from '@wardkeep/ui';
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { FedimintAdvice, FedimintInvites } from './fedimint-wallet.js';
 import { asText, fileNameOf, hasHiddenSpace, isFile, seedWordsOf } from './secret-display.js';
 
 export { asText };
@@ -65,6 +66,8 @@ function HiddenCard(props: SecretCardProps): React.JSX.Element {
     timers.current.push(setTimeout(work, SHOWN_MS));
   };
   const words = shown === null ? null : seedWordsOf(secret.kind, shown);
+  const isFedimint = secret.kind === FEDIMINT_WALLET_KIND;
+  const wallet = useMemo(() => (isFedimint ? findFedimintWallet(secret.bytes.reveal()) : null), [isFedimint, secret]);
   const isText = !isFile(secret) && asText(secret) !== null;
   const show = (): void => {
     setShown(asText(secret));
@@ -95,6 +98,7 @@ function HiddenCard(props: SecretCardProps): React.JSX.Element {
   return (
     <SectionCard title={props.title ?? secret.label} text={isText ? undefined : format.bytes(secret.bytes.length)}>
       {EXPLAINED.has(secret.kind) ? <Text size="sm">{t(`recovered.kinds.${secret.kind}`)}</Text> : null}
+      {isFedimint ? <FedimintAdvice wallet={wallet} /> : null}
       {shown === null ? null : (
         <>
           {words !== null ? (
@@ -130,6 +134,7 @@ function HiddenCard(props: SecretCardProps): React.JSX.Element {
       <Text size="sm" role="status">
         {copying === null ? '' : t(copying === 'copied' ? 'recovered.copied' : 'recovered.notCopied')}
       </Text>
+      {wallet === null ? null : <FedimintInvites invites={wallet.invites} />}
     </SectionCard>
   );
 }

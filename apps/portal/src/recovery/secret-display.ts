@@ -1,4 +1,10 @@
-import type { BackupSecret } from '@wardkeep/protocol/internal';
+import { fromUtf8, utf8 } from '@wardkeep/crypto/internal';
+import {
+  type BackupSecret,
+  encodeFedimintWallet,
+  FEDIMINT_WALLET_KIND,
+  findFedimintWallet,
+} from '@wardkeep/protocol/internal';
 
 /** Larger secrets can only be downloaded. */
 const SHOWN_BYTES = 100_000;
@@ -28,6 +34,9 @@ export function fileNameOf(secret: BackupSecret): string {
 
 /** The words of a BIP-39 seed. Null if the text holds anything else, which a numbered grid would misrepresent. */
 export function seedWordsOf(kind: string, text: string): readonly string[] | null {
+  const wallet = kind === FEDIMINT_WALLET_KIND ? findFedimintWallet(utf8(text)) : null;
+  // The card shows the other fields, but would not show a comment that the owner has added.
+  if (wallet !== null && fromUtf8(encodeFedimintWallet(wallet)) === text) return wallet.mnemonic.split(' ');
   const line = text.trim();
   if (kind !== 'bip39' || !/^[\p{L}\p{M} \u3000]+$/u.test(line)) return null;
   const words = line.split(/\s+/u);

@@ -28,7 +28,7 @@ function decode(bytes: Uint8Array): string {
 export async function checkSecret(secret: SecretToCheck): Promise<SecretWarning[]> {
   const { kind, bytes } = secret;
   if (kind === 'bip39-passphrase' || kind === WALLET_APP_KIND) return [];
-  const [{ findFileWarning }, { checkText, loadListsFor, MAX_TEXT_LENGTH }] = await Promise.all([
+  const [{ findFileWarning }, { checkFedimintWallet, checkText, loadListsFor, MAX_TEXT_LENGTH }] = await Promise.all([
     import('./check-file.js'),
     import('./check-text.js'),
   ]);
@@ -36,7 +36,7 @@ export async function checkSecret(secret: SecretToCheck): Promise<SecretWarning[
   const warning = findFileWarning(secret, text);
   if (warning !== null) return [warning];
   const readable = text.includes('\0') ? '' : text;
-  return checkText(readable, kind, await loadListsFor(readable)).warnings;
+  return checkFedimintWallet(bytes, kind) ?? checkText(readable, kind, await loadListsFor(readable)).warnings;
 }
 
 /**

@@ -1,4 +1,5 @@
 /** Checks every seed and key in a text. */
+import { FEDIMINT_WALLET_KIND, findFedimintWallet, hasFedimintWalletTitle } from '@wardkeep/protocol/internal';
 import { findKeys, findOnlyKey } from './keys.js';
 import type { SecretWarning } from './secret-warning.js';
 import { checkSeedPhrase, isSeed, MIN_WORDS, type SeedPhraseCheck, unknownIn, wordsOf } from './seed-phrase.js';
@@ -99,8 +100,17 @@ function findSeeds(
     : { seeds, isAmongText: leftOut > 0 || seeds.length > 1 || whole.status === 'extra' };
 }
 
+/** Null unless the kind or the first line names a Fedimint wallet. */
+export function checkFedimintWallet(bytes: Uint8Array, kind: string): SecretWarning[] | null {
+  if (kind !== FEDIMINT_WALLET_KIND && !hasFedimintWalletTitle(bytes)) return null;
+  if (findFedimintWallet(bytes) === null) return ['unrecognised'];
+  return FORMATS.includes(kind) ? ['other-format'] : [];
+}
+
 /** @param lists - the result of `loadWordLists`, if `needsWordLists` */
 export function checkText(text: string, kind: string, lists: readonly WordList[] = []): TextCheck {
+  const ofWallet = checkFedimintWallet(new TextEncoder().encode(text), kind);
+  if (ofWallet !== null) return { warnings: ofWallet, keys: 'none' };
   const searched = text.length > MAX_TEXT_LENGTH ? '' : text;
   const keys = findKeys(searched);
   const { seeds, isAmongText } = findSeeds(searched, lists);

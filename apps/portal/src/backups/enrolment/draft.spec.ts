@@ -13,4 +13,10 @@ describe('when a secret is named by its owner', () => {
   it('leaves the name of a note as it is', () => {
     expect(secretsOf({ kind: 'note', label: 'My passwords', bytes })).toMatchObject([{ label: 'My passwords' }]);
   });
+
+  it.each(['file', 'note', 'seed'] as const)('gives a Fedimint wallet entered as a %s its own kind', (kind) => {
+    const wallet = SecretBytes.from(new TextEncoder().encode('Fedimint wallet backup, version 2\n'));
+    const secrets = secretsOf({ kind, label: 'Harbour', fileName: 'wallet.txt', bytes: wallet });
+    expect(secrets).toMatchObject([{ kind: 'fedimint-wallet', label: 'Harbour', bytes: wallet }]);
+  });
 });

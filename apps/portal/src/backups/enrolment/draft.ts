@@ -1,6 +1,11 @@
 import { WALLET_APP_KIND, withExtension, type SecretToEnrol, type VaultShareConflict } from '@wardkeep/client/internal';
 import type { SecretBytes } from '@wardkeep/crypto/internal';
-import { normalizeMemorableText, type IdentityInput } from '@wardkeep/protocol/internal';
+import {
+  FEDIMINT_WALLET_KIND,
+  hasFedimintWalletTitle,
+  normalizeMemorableText,
+  type IdentityInput,
+} from '@wardkeep/protocol/internal';
 
 export interface DraftSecret {
   /** `bip39` is a checked seed in its standard form; `seed` is any other seed or key. */
@@ -27,9 +32,11 @@ export function secretsOf({
   fileName,
   password,
 }: DraftSecret): SecretToEnrol[] {
+  // A renewal asks for the secret again, and gets a Fedimint wallet as a saved file or as pasted text.
+  const isFedimint = hasFedimintWalletTitle(bytes.reveal());
   const secret = {
-    kind,
-    label: fileName === undefined ? label : withExtension(label, fileName),
+    kind: isFedimint ? FEDIMINT_WALLET_KIND : kind,
+    label: fileName === undefined || isFedimint ? label : withExtension(label, fileName),
     bytes,
     fileName,
     password,

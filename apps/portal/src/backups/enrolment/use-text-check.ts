@@ -9,6 +9,7 @@ import {
   type SecretWarning,
   type SeedPhraseCheck,
 } from '@wardkeep/client/internal';
+import { hasFedimintWalletTitle } from '@wardkeep/protocol/internal';
 import { useMemo } from 'react';
 
 /** Separate chunks, which are not loaded for an English BIP-39 seed. */
@@ -34,7 +35,7 @@ export function useTextCheck(text: string, kind: 'seed' | 'note'): TypedTextChec
   const { data: lists, isLoading } = useQuery({ ...wordLists, enabled });
   const check = useMemo(() => {
     const { keys, warnings } = checkText(text, kind, lists);
-    if (kind === 'seed' && keys === 'none') {
+    if (kind === 'seed' && keys === 'none' && !hasFedimintWalletTitle(new TextEncoder().encode(text))) {
       const seed = checkSeedPhrase(text, lists);
       const advice = seed.status === 'recognised' ? seed.warnings : [];
       return { seed, warnings: advice, isValidKey: false, isDoubtful: text.trim() !== '' && !isSeed(seed) };

@@ -1,11 +1,11 @@
 import { Alert, List, Text } from '@mantine/core';
-import type { BackupSecret } from '@wardkeep/protocol/internal';
+import { type BackupSecret, FEDIMINT_WALLET_KIND } from '@wardkeep/protocol/internal';
 import { Icon, SectionCard } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 
 const STEPS = ['write', 'restore', 'move'] as const;
 
-const SEEDS = ['bip39', 'seed', 'electrum', 'slip39', 'aezeed', 'monero', 'polyseed'];
+const SEEDS = ['bip39', 'seed', 'electrum', 'slip39', 'aezeed', 'monero', 'polyseed', FEDIMINT_WALLET_KIND];
 
 /** Whether the guide applies to these secrets, which then belong right above it. */
 export const hasWallet = (secrets: readonly BackupSecret[]): boolean =>
