@@ -98,7 +98,7 @@ export default {
     },
     {
       files: ['docs/examples/fedimint-wallet/*.js'],
-      globals: globals('FormData', 'WebSocket', 'createImageBitmap', 'document'),
+      globals: globals('FormData', 'createImageBitmap', 'document', 'navigator'),
     },
     { files: ['**/*.{ts,tsx}'], rules: TYPESCRIPT_RULES },
     // The compiler checks the types of tests, which may use `any` to look into responses.

@@ -1,13 +1,18 @@
+/**
+ * The example wallet, with Fedimint's real wasm client and real Wardkeep nodes. The Fedimint guardians are mocks without
+ * e-cash, so the test compares the keys that two clients derive, not their balances.
+ */
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { recover } from '@wardkeep/client';
-import { fromUtf8 } from '@wardkeep/crypto';
+import { claimStatus, protectWallet } from '@wardkeep/client';
+import { verificationWords, type IdentityInput } from '@wardkeep/protocol/internal';
 import type { Browser, Page } from 'playwright-core';
 import encodeQR from 'qr';
-import { claimAs, untilReleasable } from '../e2e/claims/index.js';
-import { RunningFederation } from '../e2e/harness/index.js';
+import { approve, claimAs, newIdentity, untilKnown, untilReplicated } from '../e2e/claims/index.js';
+import { RunningFederation, waitFor } from '../e2e/harness/index.js';
+import { FEDIMINT_WALLETS } from '../vectors/fedimint-wallets.js';
 import { ROOT, runTool } from '#scripts/processes.mjs';
 import { launchFullChromium } from './harness/chromium.js';
 import { serveFedimint, type RunningFedimint } from './harness/fedimint.js';
@@ -16,7 +21,9 @@ import { useRealArgon2 } from './harness/real-argon2.js';
 import { serveFolder, type ServedFolder } from './harness/serve-folder.js';
 import { Person, SIZES } from './harness/tab.js';
 
-const SEED = 'legal winner thank year wave sausage worth useful legal winner thank yellow';
+const MEMORABLE = 'the boat we called Margit';
+/** Only a recovering client asks for the mint's history. */
+const HISTORY = 'module_1_recovery_count';
 const founded = { federation_name: 'Harbour' };
 const running: RunningFedimint[] = [];
 let folder = '';
@@ -27,6 +34,10 @@ let code = '';
 let filmed: RunningFedimint;
 let person: Person;
 let page: Page;
+const people: Person[] = [];
+const logged: string[] = [];
+/** What the current device's pages have told Fedimint's workers. */
+let joins: { readonly mnemonic: string | undefined; readonly isForced: boolean }[] = [];
 
 async function fedimint(...setting: Parameters<typeof serveFedimint>): Promise<RunningFedimint> {
   const started = await serveFedimint(...setting);
@@ -34,7 +45,7 @@ async function fedimint(...setting: Parameters<typeof serveFedimint>): Promise<R
   return started;
 }
 
-// The example is built with the real cost, and the test recovers its backup.
+// The example is built with the real cost, and opens a backup that the test makes.
 useRealArgon2();
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'wardkeep-example-'));
@@ -43,12 +54,15 @@ beforeAll(async () => {
   const options = ['--outDir', built, '--emptyOutDir', '--logLevel', 'warn'];
   expect(await runTool('vite/bin/vite.js', ['build', example, ...options], { stdio: ['ignore', 2, 2] })).toBe(0);
   site = await serveFolder(built, ['ws://127.0.0.1:*']);
-  federation = await RunningFederation.found({ inProcess: true, guardians: 3, policies: { recoveryDelaySeconds: 1 } });
+  federation = await RunningFederation.found({ inProcess: true, guardians: 3, policies: { recoveryDelaySeconds: 0 } });
   ({ code } = await federation.createInvite({ uses: 100 }));
   const agreed = { ...founded, 'wardkeep:invite': code };
   filmed = await fedimint({ founded, since: [{ 'wardkeep:invite': 'wk1false' }, agreed, agreed, agreed] });
   await writeFile(film, qrVideo(filmed.invite));
   browser = await launchFullChromium([
+    // Fedimint's client has public iroh servers built in.
+    '--no-proxy-server',
+    '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1',
     '--use-fake-device-for-media-stream',
     `--use-file-for-fake-video-capture=${film}`,
   ]);
@@ -69,35 +83,170 @@ async function paste(text: string): Promise<void> {
   await page.getByRole('button', { name: 'Continue' }).click();
 }
 
-describe('when a new user scans a Fedimint invite with the camera', () => {
-  it('finds the Wardkeep guardians in the meta despite one lying Fedimint guardian, and enrols', async () => {
-    person = await Person.with(browser, { viewport: SIZES.phone, permissions: ['camera'] });
-    page = await person.open(site.url);
+const press = (name: string): Promise<void> => page.getByRole('button', { name }).click();
+const expectText = (text: string): Promise<void> => expect(page.getByText(text)).toBeVisible();
+const asked = ({ requests }: RunningFedimint, name: string) => requests.filter(({ method }) => method === name);
+/** Before it joins or recovers, a client asks for its snapshot under a public key that it derives from its secret. */
+const lastKey = (mock: RunningFedimint): unknown => asked(mock, 'recover').at(-1)?.params[0].params;
+
+/** Runs in a page. Observes the messages to workers without changing them. */
+function watchJoins(): void {
+  const mnemonics = new WeakMap<Worker, string>();
+  const post = Worker.prototype.postMessage;
+  Worker.prototype.postMessage = function (this: Worker, ...args: any[]) {
+    const { type, payload } = args[0];
+    if (type === 'set_mnemonic') mnemonics.set(this, payload.words.join(' '));
+    if (type === 'join_federation')
+      Reflect.get(window, 'onJoin')({ mnemonic: mnemonics.get(this), isForced: payload.force_recover });
+    Reflect.apply(post, this, args);
+  };
+}
+
+/** Discards the current device with all its storage. */
+async function newDevice(permissions: string[] = []): Promise<void> {
+  await person?.context.close();
+  person = await Person.with(browser, { viewport: SIZES.phone, permissions });
+  people.push(person);
+  joins = [];
+  person.context.on('console', (message) => logged.push(message.text()));
+  await person.context.exposeFunction('onJoin', (each: (typeof joins)[number]) => joins.push(each));
+  await person.context.addInitScript(watchJoins);
+  page = await person.open(site.url);
+}
+
+async function submit(name: string, fields: object): Promise<void> {
+  const form = page.getByRole('form', { name });
+  for (const [field, value] of Object.entries(fields)) await form.locator(`[name=${field}]`).fill(value);
+  await form.getByRole('button').click();
+}
+
+/** Claims, reloads, and has two guardians approve the case with the words that the page shows. */
+async function claimInPage(identity: IdentityInput): Promise<void> {
+  await submit('Claim', identity);
+  await expectText('Approvals: 0 of 2');
+  await page.reload();
+  const shown = await page.getByText('Approvals: 0 of 2').innerText();
+  const { claimId } = await waitFor('the case', async () => {
+    const { cases } = await federation.at(1).get('/admin/v1/cases');
+    return cases.find((each: any) => shown.includes(verificationWords(each.claimId).join(' ')));
+  });
+  await untilKnown(federation, claimId, [1, 2]);
+  for (const index of [1, 2]) await approve(federation, index, claimId, identity);
+  await waitFor('the restore to be ready', async () => {
+    await press('Check again');
+    await expect(result().getByText('One moment')).toBeDetached();
+    return page.getByRole('form', { name: 'Restore' }).isVisible();
+  });
+}
+
+describe('when a wallet is created, backed up, lost and restored', () => {
+  const identity = newIdentity();
+  let further: RunningFedimint;
+  let mnemonic: string | undefined;
+  let keys: unknown[];
+
+  it('finds the guardians from a filmed invite despite one lying Fedimint guardian, and backs up', async () => {
+    await newDevice(['camera']);
+    await press('Use the camera');
     await expect(guardians()).toBeVisible();
-    await page.getByLabel('Seed').fill(SEED);
-    await page.getByLabel('Surname').fill('Eriksson');
-    await page.getByLabel('Given names').fill('Anna Maria');
-    await page.getByLabel('Date of birth').fill('1974-08-12');
-    await page.getByLabel('Memorable information').fill('the boat we called Margit');
-    await page.getByRole('button', { name: 'Protect' }).click();
-    await expect(result().getByText('3 guardians hold their parts.')).toBeVisible();
-    expect(person.pageErrors).toEqual([]);
+    // The throwaway client that read the meta has joined, and a join reads no history.
+    expect(joins.splice(0)).toEqual([{ isForced: false }]);
+    expect(asked(filmed, HISTORY)).toEqual([]);
+    await press('Create a new wallet');
+    await expectText('Harbour: 0 sats');
+    mnemonic = joins[0]?.mnemonic;
+    expect(mnemonic?.split(' ')).toHaveLength(12);
+    await submit('Back up', { ...identity, memorable: MEMORABLE, again: 'the boat' });
+    await expectText('differ');
+    await submit('Back up', { again: MEMORABLE });
+    await expectText('Your wallet is backed up.');
   });
 
-  it('backs up the Fedimint invite with the seed', async () => {
-    const identity = { surname: 'Eriksson', givenNames: 'Anna Maria', dateOfBirth: '1974-08-12' };
-    const claim = await claimAs(federation, identity, { approvedBy: [1, 2] });
-    await untilReleasable(claim);
-    const { secrets } = await recover(claim.device, { memorable: 'the boat we called Margit', afterwards: 'nothing' });
-    expect(secrets.map(({ bytes }) => fromUtf8(bytes.reveal()))).toEqual([SEED, filmed.invite]);
+  it('adds a further federation to the backup, but not under mistyped memorable information', async () => {
+    further = await fedimint({ founded: { federation_name: 'Orchard' }, since: [null] });
+    await paste(further.invite.toUpperCase());
+    await expectText('Orchard: 0 sats');
+    await submit('Update', { memorable: 'the boat we called Margot' });
+    await expectText('That is not your memorable information. Tries left: ');
+    await page.reload();
+    await expectText('Your backup is out of date.');
+    await submit('Update', { memorable: MEMORABLE });
+    await expectText('Your backup is up to date.');
+    await expect(page.getByText('out of date')).toBeDetached();
+    keys = [filmed, further].map(lastKey);
+    expect(keys[0]).not.toEqual(keys[1]);
   });
+
+  it("shows an impostor's claim at the next start, and vetoes it", async () => {
+    const { device, words } = await claimAs(federation, identity, { approvedBy: [1, 2] });
+    await untilReplicated(federation);
+    await page.reload();
+    await expectText(words.join(' '));
+    await press('That is not me');
+    await expectText('The claim is stopped.');
+    expect((await claimStatus(device)).status).toBe('vetoed');
+  });
+
+  it('claims on a new device from the Fedimint invite, and joins nothing after a wrong guess', async () => {
+    await newDevice();
+    await paste(filmed.invite);
+    await claimInPage(identity);
+    await submit('Restore', { memorable: 'the boat we called Margot' });
+    await expectText('That is not your memorable information');
+    expect(joins.splice(0)).toEqual([{ isForced: false }]);
+    expect(lastKey(filmed)).not.toEqual(keys[0]);
+  });
+
+  it('recovers both federations with the same keys, across a reload before one join and within the other', async () => {
+    for (const { requests } of [filmed, further]) requests.length = 0;
+    filmed.ignored.add(HISTORY);
+    further.ignored.add('client_config');
+    await submit('Restore', { memorable: MEMORABLE });
+    await expectText('Your wallet is restored. Stop');
+    await waitFor(
+      'both clients to stall',
+      async () => asked(filmed, HISTORY).length > 0 && further.requests.length > 0,
+    );
+    expect(await page.getByText('Looking for your money').count()).toBe(2);
+    const firstKey = lastKey(filmed);
+    page = await person.replace(page);
+    for (const { requests, ignored } of [filmed, further]) {
+      requests.length = 0;
+      ignored.clear();
+    }
+    await page.goto(site.url);
+    await expectText('Harbour: 0 sats');
+    await expectText('Orchard: 0 sats');
+    // The repeated join finds its mnemonic in the database.
+    expect(joins).toEqual([{ mnemonic, isForced: true }, { mnemonic, isForced: true }, { isForced: true }]);
+    for (const mock of [filmed, further]) expect(asked(mock, HISTORY)).not.toEqual([]);
+    expect([firstKey, lastKey(further)]).toEqual(keys);
+    await expectText('No email would warn you');
+    expect(await page.getByRole('list', { name: 'Notices' }).getByRole('listitem').count()).toBe(1);
+  });
+
+  it('logs no error and no call of the SDK, and asks no other host', () => {
+    expect(people.flatMap((each) => [...each.pageErrors, ...each.externalRequests])).toEqual([]);
+    expect(logged.filter((line) => line.includes('RPC received'))).toEqual([]);
+  });
+});
+
+it("names the app of another wallet's backup, and does not import it", async () => {
+  const identity = newIdentity();
+  const wallet = { ...FEDIMINT_WALLETS[0].wallet, invites: [filmed.invite], walletNumber: 0 };
+  await protectWallet(federation.device(), { wallet, invite: code, identity, memorable: MEMORABLE });
+  await newDevice();
+  await paste(code);
+  await claimInPage(identity);
+  await submit('Restore', { memorable: MEMORABLE });
+  await expectText('Restore this backup in Harbour Wallet, with wallet number 0.');
+  expect(joins).toEqual([]);
 });
 
 describe('when the camera is missing or denied', () => {
   beforeEach(async () => {
-    await person.context.close();
-    person = await Person.with(browser, { viewport: SIZES.phone });
-    page = await person.open(site.url);
+    await newDevice();
+    await press('Use the camera');
     await expect(result().getByText('No picture from a camera')).toBeVisible();
   });
 
@@ -111,11 +260,6 @@ describe('when the camera is missing or denied', () => {
     await expect(guardians()).toBeVisible();
   });
 
-  it('accepts a pasted Wardkeep invite', async () => {
-    await paste(code);
-    await expect(guardians()).toBeVisible();
-  });
-
   it('reports an altered Fedimint invite', async () => {
     await paste(filmed.invite.replace(/.$/, (last) => (last === 'q' ? 'p' : 'q')));
     await expect(result().getByText('Fedimint: ')).toBeVisible();
@@ -123,7 +267,7 @@ describe('when the camera is missing or denied', () => {
 
   it('reports a Fedimint federation that names no Wardkeep guardians', async () => {
     await paste((await fedimint({ founded, since: [founded, founded, founded, founded] })).invite);
-    await expect(result().getByText('names no Wardkeep guardians')).toBeVisible();
+    await expectText('names no Wardkeep guardians');
   });
 
   it('rejects a meta on which only two of four Fedimint guardians agree', async () => {

@@ -1,70 +1,143 @@
+/** The wallet's Wardkeep half: back up, check at each start, veto, claim and restore. */
 import '@wardkeep/client/browser/no-eval';
 import { findFedimintInvite } from '@wardkeep/client';
 import { startClient } from '@wardkeep/client/browser';
-import { SecretBytes, utf8 } from '@wardkeep/crypto';
-import { federationMeta } from './federation-meta.js';
+import {
+  addFederation,
+  APP,
+  consensusMeta,
+  findWallet,
+  openFederation,
+  saveWallet,
+  WALLET_NUMBER,
+} from './fedimint.js';
+import { dateOf, describeError, describeNotice, describeRestore, element, onSubmit, part, report } from './page.js';
 import { film, readPicture } from './scanner.js';
 
-const client = startClient();
-const part = (id) => document.getElementById(id);
+const wardkeep = startClient();
+const listed = new Set();
+/** The invites that the last scan gave. */
+let scanned = { fedimint: null, guardians: null };
+let needsGuardians = true;
 let stopFilming = () => {};
-let invite = '';
 
-/** Runs `work` and shows its result or error. */
-async function report(work) {
-  part('result').textContent = 'One moment…';
-  try {
-    part('result').textContent = await work();
-  } catch ({ message, code }) {
-    part('result').textContent = typeof code === 'string' ? `${message} (${code})` : message;
-  }
+/** Runs at each start, and after each change. */
+async function refresh() {
+  const wallet = await findWallet();
+  // An unreachable federation must not delay the others, or a warning of a claim.
+  for (const invite of wallet?.invites ?? []) if (!listed.has(invite)) void listFederation(invite, wallet.mnemonic);
+  const notices = await wardkeep.checkWallets(wallet === null ? [] : [wallet]);
+  const has = (type) => notices.some((notice) => notice.type === type);
+  needsGuardians = wallet === null || has('unprotected');
+  const isRestoring = wallet === null && has('restore-unfinished');
+  part('notices').replaceChildren(...notices.map(noticeItem));
+  part('create').hidden = wallet !== null || scanned.fedimint === null;
+  part('claim').hidden = wallet !== null || scanned.guardians === null;
+  part('protect').hidden = !has('unprotected') || scanned.guardians === null;
+  part('update').hidden = needsGuardians || !(has('outdated') || has('pending'));
+  part('restore').hidden = !isRestoring;
+  if (isRestoring) showRestore(await wardkeep.restoreWallet({ app: APP }));
+}
+
+async function listFederation(invite, mnemonic) {
+  listed.add(invite);
+  const item = part('federations').appendChild(element('li', 'Looking for your money…'));
+  const describe = ({ name, msats }) => `${name}: ${Math.floor(msats / 1000)} sats`;
+  item.textContent = await openFederation(invite, mnemonic).then(describe, describeError);
+}
+
+function noticeItem(notice) {
+  const item = element('li', describeNotice(notice));
+  const offer = (label, call, done) => {
+    const onclick = () =>
+      report(() =>
+        call()
+          .then(refresh)
+          .then(() => done),
+      );
+    item.append(element('button', label, { onclick }));
+  };
+  if (notice.type === 'claim') offer('That is not me: stop it', () => wardkeep.veto(notice), 'The claim is stopped.');
+  if (notice.type === 'death-notice')
+    offer('I am alive', () => wardkeep.checkIn(notice.backupId, notice.federationId), 'Your guardians were told.');
+  return item;
+}
+
+function showRestore(step) {
+  part('progress').textContent = describeRestore(step);
+  part('open').hidden = step.backups === undefined;
+  const options = (step.backups ?? []).map(({ manifestId, committedAt, deletedAt }) =>
+    element('option', `${dateOf(committedAt)}${deletedAt === undefined ? '' : ' (deleted)'}`, { value: manifestId }),
+  );
+  part('open').elements.backup.replaceChildren(...options);
 }
 
 /** Accepts a Fedimint invite or a Wardkeep invite. */
-async function join(text) {
+async function useInvite(text) {
   stopFilming();
-  const isFedimint = /^fed(1|imint)/i.test(text);
-  invite = isFedimint ? findFedimintInvite(await federationMeta(text)) : text;
-  if (invite === null) return 'This federation names no Wardkeep guardians.';
-  // The user sees the guardians before any secret leaves the device.
-  const { name, guardians } = await client.join(invite);
-  part('guardians').textContent = `${name}: ${guardians.map((guardian) => guardian.name).join(', ')}`;
-  if (isFedimint) part('owner').elements.fedimint.value = text;
-  part('scan').hidden = true;
-  part('owner').hidden = false;
-  return '';
+  const fedimint = /^fed(1|imint)/i.test(text) ? text.toLowerCase() : null;
+  if (needsGuardians) {
+    const invite = fedimint === null ? text : findFedimintInvite(await consensusMeta(fedimint));
+    // The user sees the guardians before any secret leaves the device.
+    const found = invite === null ? null : await wardkeep.join(invite);
+    part('guardians').textContent =
+      found === null
+        ? 'This federation names no Wardkeep guardians.'
+        : `${found.name}: ${found.guardians.map(({ name }) => name).join(', ')}`;
+    scanned = { fedimint, guardians: invite };
+  } else if (fedimint === null) throw new Error('This is not a Fedimint invite.');
+  if (fedimint !== null && (await findWallet()) !== null) await addFederation(fedimint);
+  await refresh();
 }
 
-async function scan() {
-  part('camera').disabled = true;
-  stopFilming = await film(part('film'), (text) => void report(() => join(text))).finally(() => {
-    part('camera').disabled = false;
-  });
-  // An invite may have been pasted while the camera was starting.
-  if (part('scan').hidden) stopFilming();
-  return '';
-}
+onSubmit('create', () => saveWallet({ invites: [scanned.fedimint] }).then(refresh));
 
-part('camera').addEventListener('click', () => void report(scan));
-part('picture').addEventListener('change', ({ target }) => {
-  void report(async () => join(await readPicture(target.files[0])));
-});
-part('pasted').addEventListener('submit', (event) => {
-  event.preventDefault();
-  void report(() => join(new FormData(event.target).get('text').trim()));
-});
-part('owner').addEventListener('submit', (event) => {
-  event.preventDefault();
-  const { seed, fedimint, memorable, ...identity } = Object.fromEntries(new FormData(event.target));
-  // The seed does not say which federation holds the funds. A restored wallet passes both to Fedimint's `recover`, never to its `join`.
-  const secrets = [
-    { label: 'wallet', kind: 'bip39', bytes: SecretBytes.from(utf8(seed)) },
-    { label: 'Fedimint invite', kind: 'note', bytes: SecretBytes.from(utf8(fedimint)) },
-  ];
-  void report(async () => {
-    const { holders } = await client.joinAndEnrol({ invite, secrets, identity, memorable });
-    return `${holders.length} guardians hold their parts.`;
-  });
+onSubmit('protect', async ({ memorable, again, mail, ...identity }) => {
+  if (memorable !== again) throw new Error('The two entries of your memorable information differ.');
+  const wallet = await findWallet();
+  await wardkeep.protectWallet({ wallet, invite: scanned.guardians, identity, memorable, ...(mail && { mail }) });
+  await refresh();
+  return 'Your wallet is backed up.';
 });
 
-void report(scan);
+onSubmit('update', async ({ memorable }) => {
+  await wardkeep.protectWallet({ wallet: await findWallet(), memorable });
+  await refresh();
+  return 'Your backup is up to date.';
+});
+
+onSubmit('claim', async (identity) => {
+  await wardkeep.restoreWallet({ app: APP, invite: scanned.guardians, identity, startsAgain: true });
+  scanned = { fedimint: null, guardians: null };
+  await refresh();
+});
+
+onSubmit('open', async ({ memorable, backup }) => {
+  const step = await wardkeep.restoreWallet({ app: APP, memorable, backup });
+  if (step.status !== 'restored') return showRestore(step);
+  for (const { bytes } of step.others.flatMap(({ secrets }) => secrets)) bytes.wipe();
+  const wallet = step.wallets.find(({ isSameApp, walletNumber }) => isSameApp && walletNumber === WALLET_NUMBER);
+  if (wallet === undefined) {
+    const [other] = step.wallets;
+    return other?.app
+      ? `Restore this backup in ${other.app}, with wallet number ${other.walletNumber}. Here it could look empty.`
+      : 'This app did not make this backup. Open it in your guardians’ portal.';
+  }
+  // If the page closes before this, the same claim opens the backup again. `checkWallets` then ends the restore.
+  await saveWallet(wallet);
+  await refresh();
+  return wallet.takeOverError === undefined
+    ? 'Your wallet is restored. Stop using the old device.'
+    : 'Your wallet is restored, but the old device may still control its backup.';
+});
+
+onSubmit('recheck', refresh);
+onSubmit('pasted', ({ text }) => useInvite(text.trim()));
+onSubmit('camera', async () => {
+  stopFilming = await film(part('film'), (text) => void report(() => useInvite(text)));
+});
+part('picture').addEventListener('change', ({ target: { files } }) => {
+  if (files.length > 0) void report(async () => useInvite(await readPicture(files[0])));
+});
+
+void report(refresh);

@@ -1,0 +1,66 @@
+/** The page's plumbing and texts. */
+export const part = (id) => document.getElementById(id);
+export const dateOf = (time) => new Date(time).toLocaleString();
+
+export function describeError(error) {
+  // Fedimint's SDK rejects with strings.
+  if (typeof error === 'string') return `Fedimint: ${error}`;
+  if (error.code === 'WRONG_MEMORABLE')
+    return `That is not your memorable information. Tries left: ${error.guessesLeft}.`;
+  return typeof error.code === 'string' ? `${error.message} (${error.code})` : error.message;
+}
+
+/** Runs `work` while the controls are disabled, and shows its result or error. */
+export async function report(work) {
+  part('controls').disabled = true;
+  part('result').textContent = 'One moment…';
+  part('result').textContent = (await work().catch(describeError)) ?? '';
+  part('controls').disabled = false;
+}
+
+/** Calls `work` with the form's fields, and clears them once it has succeeded. */
+export function onSubmit(id, work) {
+  part(id).addEventListener('submit', (event) => {
+    event.preventDefault();
+    const fields = Object.fromEntries(new FormData(part(id)));
+    void report(async () => {
+      const result = await work(fields);
+      part(id).reset();
+      return result;
+    });
+  });
+}
+
+export const element = (tag, textContent, more = {}) =>
+  Object.assign(document.createElement(tag), { textContent }, more);
+
+const NOTICES = {
+  'taken-over':
+    'Another device has restored this wallet. If it is yours, stop using this one. If not, move your money.',
+  released: 'Someone has opened your backup. Unless that was you, move your money.',
+  'death-notice': 'Someone has reported your death.',
+  deleted: 'Another device has deleted your backup.',
+  replaced: 'Another device has changed your backup.',
+  'restore-unfinished': 'A restore is not finished.',
+  unprotected: 'This wallet has no backup. It needs an invite that names Wardkeep guardians.',
+  outdated: 'Your backup is out of date.',
+  pending: 'Saving your backup was interrupted.',
+  unhealthy: 'Some guardians could not show that they hold your backup.',
+  'winding-down': 'Your guardians are closing down. You need a backup elsewhere.',
+  'clock-wrong': 'This device’s clock is wrong.',
+  unchecked: 'Your guardians could not be reached.',
+  'no-warning': 'No email would warn you of a claim, so open this wallet often.',
+};
+
+export function describeNotice({ type, words }) {
+  if (type === 'claim') return `Someone is claiming your backup, with the words “${words.join(' ')}”.`;
+  // Later releases may add types.
+  return NOTICES[type] ?? `Ask a guardian about your backup (${type}).`;
+}
+
+export function describeRestore({ status, reason, words, approvals, approvalsNeeded, releasableAt }) {
+  if (status === 'stopped') return `This restore has stopped (${reason}). Ask a guardian before you start again.`;
+  if (status !== 'waiting') return 'Your guardians have approved.';
+  if (releasableAt !== null) return `Your guardians have approved. Come back after ${dateOf(releasableAt)}.`;
+  return `Call your guardians and read them these words: “${words.join(' ')}”. Approvals: ${approvals} of ${approvalsNeeded}.`;
+}
