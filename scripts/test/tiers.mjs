@@ -148,6 +148,7 @@ export const LISTED = Object.freeze({
     ...browser(`
       access admin-tasks admin-unsaved-input claim-states client-federation client-worker death-notices
       internet-admin suite-switch
+      round-trips
       case-journeys several-backups whole-life
       will-match enrolment-navigation false-inheritance-claim fedimint-secret fedimint-wallet founding guardian-change heirs heirs-case inbox
       inheritance-policy installed-portal letters life-events links names notifications operator-states owner-states paper-kit copy paste portal-input renewal

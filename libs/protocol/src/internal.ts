@@ -198,3 +198,4 @@ export { combineReleaseParts, releasePartsAt, wipeParts } from './encryption/par
 export { OPENER_FILES } from './share-files/opener-files.js';
 export { hasFedimintWalletTitle } from './encryption/fedimint/kind.js';
 export { findFedimintWallet } from './encryption/fedimint/wallet.js';
+export { SAFELISTED_TYPE } from './api/frame.js';

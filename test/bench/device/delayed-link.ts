@@ -10,6 +10,8 @@ export interface SeenRequest {
   readonly host: string;
   readonly method: string;
   readonly path: string;
+  /** One more than the highest depth that this node had responded to: requests sent side by side have the same. */
+  readonly depth: number;
 }
 
 /** A TCP proxy before each node, which delays every byte. Playwright's request interception would suppress preflights. */
@@ -18,6 +20,7 @@ export class DelayedLink {
   readonly hosts = new Map<string, string>();
   /** Requests since the last {@link reset}, in the order sent. */
   requests: SeenRequest[] = [];
+  readonly #depths = new Map<string, number>();
   readonly #servers: Server[] = [];
   readonly #sockets = new Set<Socket>();
 
@@ -47,6 +50,7 @@ export class DelayedLink {
   reset(): void {
     for (const socket of this.#sockets) socket.destroy();
     this.#sockets.clear();
+    this.#depths.clear();
     this.requests = [];
   }
 
@@ -61,10 +65,15 @@ export class DelayedLink {
       const openAt = performance.now() + SET_UP_ROUND_TRIPS * this.roundTripMs;
       this.#forward(device, node, openAt);
       this.#forward(node, device, openAt);
+      let depth = 0;
+      const reached = (): number => this.#depths.get(host) ?? 0;
+      node.on('data', () => this.#depths.set(host, Math.max(reached(), depth)));
       device.on('data', (chunk: Buffer) => {
         // Clients do not pipeline, so a request begins a chunk.
         const [, method, path] = /^([A-Z]+) (\S+) HTTP\/1\.1\r\n/.exec(chunk.toString('latin1', 0, 256)) ?? [];
-        if (method !== undefined && path !== undefined) this.requests.push({ host, method, path });
+        if (method === undefined || path === undefined) return;
+        depth = reached() + 1;
+        this.requests.push({ host, method, path, depth });
       });
     });
     this.#servers.push(server);

@@ -105,13 +105,10 @@ function rowsOf(name: string, samples: readonly Sample[], roundTrips: number, go
     rowOf(figure(': Argon2id', 'ms', ({ argon2idMs }) => argon2idMs)),
     rowOf(floor),
     rowOf(whole, floor, goal),
-    rowOf(figure(': sequential round trips', 'requests', mostToOneGuardian)),
+    rowOf(figure(': sequential round trips', 'requests', longestChain)),
     rowOf(figure(': preflights', 'requests', preflights)),
   ];
 }
 
-/** Guardians are asked side by side, and each one's requests follow one another. */
-const mostToOneGuardian = ({ requests }: Sample): number =>
-  Math.max(...requests.map(({ host }) => requests.filter((other) => other.host === host).length));
-
+const longestChain = ({ requests }: Sample): number => Math.max(...requests.map(({ depth }) => depth));
 const preflights = ({ requests }: Sample): number => requests.filter(({ method }) => method === 'OPTIONS').length;

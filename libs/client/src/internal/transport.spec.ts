@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
-import { fetchTransport } from './transport.js';
+import { fetchTransport, preconnect } from './transport.js';
 
 const KIB = 1024;
 
@@ -42,5 +42,62 @@ describe('when a large response arrives slowly', () => {
   it('times out if it only trickles', async () => {
     const chunks = Array.from({ length: 200 }, () => 100);
     expect(await download(chunks, true)).toMatchObject({ outcome: 'timeout', seconds: 16 });
+  });
+});
+
+describe('the default transport in a browser', () => {
+  const { fetch } = globalThis;
+  beforeEach(() => void Object.assign(globalThis, { location: {} }));
+  afterEach(() => {
+    Reflect.deleteProperty(globalThis, 'location');
+    Object.assign(globalThis, { fetch });
+  });
+
+  /** Replaces `fetch`, and records each request. */
+  function serve(statusOf: (type: string | null) => number) {
+    const seen: { type: string | null; cache: string; body: string }[] = [];
+    globalThis.fetch = async (url, init) => {
+      const request = new Request(url, init);
+      const type = request.headers.get('content-type');
+      seen.push({ type, cache: request.cache, body: await request.text() });
+      return new Response('{}', { status: statusOf(type) });
+    };
+    return seen;
+  }
+  const post = (url: string, body: object = {}, transport = fetchTransport()) =>
+    transport.send({ url, method: 'POST', path: '/', body, timeoutMs: 60_000 });
+
+  it.each([200, 400, 503])('sends a body once, as text/plain, if the status is %i', async (status) => {
+    const seen = serve(() => status);
+    expect(await post('https://current.example')).toMatchObject({ status });
+    expect(seen).toMatchObject([{ type: 'text/plain' }]);
+  });
+
+  it('repeats a request with its own type for an older node, and remembers only that node', async () => {
+    const seen = serve((type) => (type === 'text/plain' ? 415 : 200));
+    expect(await post('https://older.example/a', { payload: Uint8Array.of(65) })).toMatchObject({ status: 200 });
+    await post('https://older.example/b');
+    await post('https://other.example/b');
+    expect(seen).toMatchObject([
+      { type: 'text/plain', body: '{}\nA' },
+      { type: 'application/octet-stream', body: '{}\nA' },
+      { type: 'application/json', cache: 'default' },
+      { type: 'text/plain' },
+      { type: 'application/json' },
+    ]);
+  });
+
+  it('never caches a GET', async () => {
+    const seen = serve(() => 200);
+    await fetchTransport().send({ url: 'https://current.example', method: 'GET', path: '/', timeoutMs: 60_000 });
+    expect(seen).toMatchObject([{ type: null, cache: 'no-store' }]);
+  });
+
+  it('gives a wallet’s own fetch neither text/plain nor a request that only connects', async () => {
+    const seen = serve(() => 200);
+    const transport = fetchTransport(globalThis.fetch);
+    preconnect(transport, 'https://current.example');
+    await post('https://current.example', {}, transport);
+    expect(seen).toMatchObject([{ type: 'application/json' }]);
   });
 });

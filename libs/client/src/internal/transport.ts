@@ -1,5 +1,13 @@
 /** HTTP transport to guardian nodes. */
-import { decodeFrame, encodeBody, FRAME_TYPE, JSON_TYPE, LIMITS, type WireBody } from '@wardkeep/protocol/internal';
+import {
+  decodeFrame,
+  encodeBody,
+  FRAME_TYPE,
+  JSON_TYPE,
+  LIMITS,
+  SAFELISTED_TYPE,
+  type WireBody,
+} from '@wardkeep/protocol/internal';
 import { StallTimer } from './stall-timer.js';
 import { findUpload, type UploadInit } from './upload.js';
 
@@ -72,7 +80,8 @@ const SEND_BUFFER_MS = 120_000;
 export function fetchTransport(fetcher?: typeof fetch): GuardianTransport {
   const upload = fetcher === undefined ? findUpload() : undefined;
   const request = fetcher ?? globalThis.fetch;
-  return {
+  const isBrowser = fetcher === undefined && 'location' in globalThis;
+  const transport: GuardianTransport = {
     async send({ url, method, body, timeoutMs, signal, transfer }) {
       const stall = transfer && new StallTimer(transfer.stallMs);
       const timeouts = [AbortSignal.timeout(timeoutMs), ...(stall ? [stall.signal] : [])];
@@ -82,7 +91,8 @@ export function fetchTransport(fetcher?: typeof fetch): GuardianTransport {
         method,
         redirect: 'error',
         credentials: 'omit',
-        cache: 'no-store',
+        // A POST is never cached, and `no-store` would also bypass Chromium's cache of preflights.
+        cache: method === 'POST' ? 'default' : 'no-store',
         headers: sent === undefined ? { accept: ACCEPTED } : { accept: ACCEPTED, 'content-type': sent.type },
         signal: AbortSignal.any(signal === undefined ? timeouts : [...timeouts, signal]),
       };
@@ -96,9 +106,10 @@ export function fetchTransport(fetcher?: typeof fetch): GuardianTransport {
       try {
         // An upload whose progress is invisible has only the overall timeout.
         if (!isUpload || upload) stall?.start();
+        const send = isBrowser && content !== null ? fetchWithoutPreflight : request;
         const response = await (isUpload && upload && transfer
           ? upload(url, init, content, onBytes)
-          : request(url, { ...init, body: content }));
+          : send(url, { ...init, body: content }));
         const bytes = await readBytes(response, isUpload ? undefined : onBytes);
         const isFrame = response.headers.get('content-type') === FRAME_TYPE;
         const decoded = isFrame ? decodeFrame(bytes) : parseJson(bytes);
@@ -110,6 +121,39 @@ export function fetchTransport(fetcher?: typeof fetch): GuardianTransport {
       }
     },
   };
+  if (isBrowser) browserTransports.add(transport);
+  return transport;
+}
+
+const browserTransports = new WeakSet<GuardianTransport>();
+const PRECONNECT_TIMEOUT_MS = 5000;
+
+/**
+ * Opens a browser's connection to a node ahead of its use, with the cheapest request: a worker has no other way. A wallet's
+ * own transport gets no such request, and in Node it could keep the process alive.
+ */
+export function preconnect(transport: GuardianTransport, base: string): void {
+  if (!browserTransports.has(transport)) return;
+  const path = '/health/live';
+  const url = `${base.replace(/\/+$/, '')}${path}`;
+  // The request that needs the connection reports an unreachable node.
+  transport.send({ url, method: 'GET', path, timeoutMs: PRECONNECT_TIMEOUT_MS }).catch(() => undefined);
+}
+
+/** Origins of nodes from before ADR 88, which accept only a body's own media type. */
+const needingPreflight = new Set<string>();
+const UNSUPPORTED_MEDIA_TYPE = 415;
+
+/** Saves a round trip. An older node rejects the request before it reads the body, so it is safe to repeat. */
+async function fetchWithoutPreflight(url: string, init: UploadInit): Promise<Response> {
+  const { origin } = new URL(url);
+  if (!needingPreflight.has(origin)) {
+    const response = await fetch(url, { ...init, headers: { ...init.headers, 'content-type': SAFELISTED_TYPE } });
+    if (response.status !== UNSUPPORTED_MEDIA_TYPE) return response;
+    needingPreflight.add(origin);
+    await response.body?.cancel();
+  }
+  return fetch(url, init);
 }
 
 /** A frame is sent as a Blob, because `fetch` cannot stream a request over HTTP/1.1. */

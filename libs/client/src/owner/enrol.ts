@@ -21,6 +21,7 @@ import { nameVaultShares } from './inspect-vault-shares.js';
 import { resumeEnrolment } from './resume-enrolment.js';
 import { refreshFederation, refreshIfStale } from '../refresh-federation.js';
 import { isEpochMismatch } from '../internal/across-epochs.js';
+import { preconnect } from '../internal/transport.js';
 
 /** Input to {@link enrol}. */
 export interface EnrolRequest extends VersionToEnrol, ReceiptOptions {
@@ -83,6 +84,9 @@ export async function sealAndEnrol(
     backupId: numbers.origin === null ? null : backupIdOf(numbers.origin),
     despite: request.despite,
   });
+  // Connections open while Argon2id runs. A join contacts every guardian itself.
+  if (joining === undefined)
+    for (const [url] of federation.urls.values()) if (url !== undefined) preconnect(context.transport, url);
   let next: NextTry = { federation, numbers };
   let confirming = joining;
   for (let attempt = 1; ; attempt++) {

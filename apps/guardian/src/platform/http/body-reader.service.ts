@@ -1,11 +1,12 @@
 import { createHash } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
-import { FRAME_TYPE } from '@wardkeep/protocol/internal';
+import { FRAME_TYPE, SAFELISTED_TYPE } from '@wardkeep/protocol/internal';
 import type { Request, Response } from 'express';
 import { problem } from '../problem/index.js';
 import { BodyBudgetService, type BodyPool } from './body-budget.service.js';
 import { BodyStream } from './body-stream.js';
 import { parseBoundedJson } from './bounded-json.js';
+import { isCorsRequest } from './middleware.js';
 
 /** Default maximum size of a JSON body, in bytes. */
 export const DEFAULT_BODY_LIMIT = 256 * 1024;
@@ -90,7 +91,9 @@ function splitWhole(bytes: Buffer, rules: BodyRules): { value: unknown; payload:
 function requireType(request: Request, type: string): void {
   const [given = '', ...parameters] = (request.headers['content-type'] ?? '').toLowerCase().split(/\s*;\s*/);
   const isPlain = parameters.every((parameter) => /^charset="?utf-8"?$/.test(parameter));
-  if (given.trim() !== type || !isPlain) throw problem('CONTENT_TYPE_UNSUPPORTED', `content-type must be ${type}`);
+  // Only where a preflight would pass anyway. Elsewhere the type also stops forms on other sites.
+  const isAccepted = given.trim() === type || (given.trim() === SAFELISTED_TYPE && isCorsRequest(request));
+  if (!isAccepted || !isPlain) throw problem('CONTENT_TYPE_UNSUPPORTED', `content-type must be ${type}`);
   if (request.headers['content-encoding'] !== undefined) {
     throw problem('CONTENT_TYPE_UNSUPPORTED', 'content-encoding is not supported');
   }

@@ -118,6 +118,19 @@ describe('the HTTP interface', () => {
     }
   });
 
+  it('accepts text/plain only from a browser on a client route, within the same bounds', async () => {
+    const plain = { 'content-type': 'text/plain' };
+    const browser = { ...plain, origin: 'https://wallet.example' };
+    const post = async (raw: string, headers: Record<string, string>): Promise<string> =>
+      (await node.call('public', 'POST', '/v1/federation/kem-keys', { raw, headers })).body.code as string;
+    expect(await post('[]', browser)).toBe('BODY_INVALID');
+    expect(await post(' '.repeat(DEFAULT_BODY_LIMIT + 1), browser)).toBe('BODY_TOO_LARGE');
+    expect(await post('[]', plain)).toBe('CONTENT_TYPE_UNSUPPORTED');
+    expect(await post('[]', { ...browser, 'content-type': 'multipart/form-data' })).toBe('CONTENT_TYPE_UNSUPPORTED');
+    const login = await node.call('admin', 'POST', LOGIN, { raw: '[]', headers: browser });
+    expect(login.body.code).toBe('CONTENT_TYPE_UNSUPPORTED');
+  });
+
   it('sets security headers and omits X-Powered-By', async () => {
     const { headers } = await node.call('public', 'GET', '/health/live');
     expect(headers['x-content-type-options']).toBe('nosniff');

@@ -15,10 +15,15 @@ export const PEER_PREFIX = '/peer/';
 /** Response headers that pages of other origins may read. */
 export const EXPOSED_HEADERS = 'Retry-After, X-Request-Id';
 
+/** Whether a browser calls a route that every origin may call. */
+export const isCorsRequest = (request: Request): boolean =>
+  request.headers.origin !== undefined &&
+  contextOf(request).listener === 'public' &&
+  !request.path.startsWith(PEER_PREFIX);
+
 /** Allows any origin to call the public client routes. They use no cookies, so the origin carries no authority. */
 export function cors(request: Request, response: Response, next: NextFunction): void {
-  const isOpen = contextOf(request).listener === 'public' && !request.path.startsWith(PEER_PREFIX);
-  if (!isOpen || request.headers.origin === undefined) {
+  if (!isCorsRequest(request)) {
     next();
     return;
   }
