@@ -72,7 +72,8 @@ export class DelayedLink {
         // Clients do not pipeline, so a request begins a chunk.
         const [, method, path] = /^([A-Z]+) (\S+) HTTP\/1\.1\r\n/.exec(chunk.toString('latin1', 0, 256)) ?? [];
         if (method === undefined || path === undefined) return;
-        depth = reached() + 1;
+        // Nothing waits for the request that only opens a connection.
+        depth = path === '/health/live' ? 0 : reached() + 1;
         this.requests.push({ host, method, path, depth });
       });
     });
