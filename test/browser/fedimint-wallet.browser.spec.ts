@@ -11,7 +11,7 @@ import { verificationWords, type IdentityInput } from '@wardkeep/protocol/intern
 import type { Browser, Page } from 'playwright-core';
 import encodeQR from 'qr';
 import { approve, claimAs, newIdentity, untilKnown, untilReplicated } from '../e2e/claims/index.js';
-import { RunningFederation, waitFor } from '../e2e/harness/index.js';
+import { RunningFederation, waitFor, type Answer } from '../e2e/harness/index.js';
 import { FEDIMINT_WALLETS } from '../vectors/fedimint-wallets.js';
 import { ROOT, runTool } from '#scripts/processes.mjs';
 import { launchFullChromium } from './harness/chromium.js';
@@ -93,7 +93,7 @@ const lastKey = (mock: RunningFedimint): unknown => asked(mock, 'recover').at(-1
 function watchJoins(): void {
   const mnemonics = new WeakMap<Worker, string>();
   const post = Worker.prototype.postMessage;
-  Worker.prototype.postMessage = function (this: Worker, ...args: any[]) {
+  Worker.prototype.postMessage = function (this: Worker, ...args: Answer[]) {
     const { type, payload } = args[0];
     if (type === 'set_mnemonic') mnemonics.set(this, payload.words.join(' '));
     if (type === 'join_federation')
@@ -128,7 +128,7 @@ async function claimInPage(identity: IdentityInput): Promise<void> {
   const shown = await page.getByText('Approvals: 0 of 2').innerText();
   const { claimId } = await waitFor('the case', async () => {
     const { cases } = await federation.at(1).get('/admin/v1/cases');
-    return cases.find((each: any) => shown.includes(verificationWords(each.claimId).join(' ')));
+    return cases.find((each: Answer) => shown.includes(verificationWords(each.claimId).join(' ')));
   });
   await untilKnown(federation, claimId, [1, 2]);
   for (const index of [1, 2]) await approve(federation, index, claimId, identity);

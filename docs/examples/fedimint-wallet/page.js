@@ -3,6 +3,7 @@ export const part = (id) => document.getElementById(id);
 export const dateOf = (time) => new Date(time).toLocaleString();
 
 export function describeError(error) {
+  if (String(error).includes('another open Access Handle')) return 'This wallet is open in another tab.';
   // Fedimint's SDK rejects with strings.
   if (typeof error === 'string') return `Fedimint: ${error}`;
   if (error.code === 'WRONG_MEMORABLE')
@@ -42,7 +43,7 @@ const NOTICES = {
   deleted: 'Another device has deleted your backup.',
   replaced: 'Another device has changed your backup.',
   'restore-unfinished': 'A restore is not finished.',
-  unprotected: 'This wallet has no backup. It needs an invite that names Wardkeep guardians.',
+  unprotected: 'This wallet has no backup. If no guardians are shown below, scan an invite that names some.',
   outdated: 'Your backup is out of date.',
   pending: 'Saving your backup was interrupted.',
   unhealthy: 'Some guardians could not show that they hold your backup.',

@@ -3,7 +3,7 @@ import type { FedimintWallet } from '@wardkeep/protocol/internal';
 import { CopyText, Icon, QrCode } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 
-const STEPS = ['install', 'restore', 'invites'] as const;
+const STEPS = ['save', 'install', 'restore', 'invites'] as const;
 
 /** Says where and how to restore. `wallet` is null if the secret is malformed or has a later version. */
 export function FedimintAdvice({ wallet }: { readonly wallet: FedimintWallet | null }): React.JSX.Element {
