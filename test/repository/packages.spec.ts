@@ -56,6 +56,6 @@ describe('the import rules', () => {
 describe('the root package', () => {
   it('pins every version', () => {
     const versions = Object.entries(read('.').devDependencies ?? {});
-    expect(versions.filter(([, version]) => !/^(npm:[\w-]+@)?\d+\.\d+\.\d+(-[\w.]+)?$/.test(version))).toEqual([]);
+    expect(versions.filter(([, version]) => !/^(npm:[\w-]+@)?\d+\.\d+\.\d+(-[\w.-]+)?$/.test(version))).toEqual([]);
   });
 });

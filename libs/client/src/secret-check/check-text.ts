@@ -1,4 +1,5 @@
 /** Checks every seed and key in a text. */
+import { utf8 } from '@wardkeep/crypto/internal';
 import { FEDIMINT_WALLET_KIND, findFedimintWallet, hasFedimintWalletTitle } from '@wardkeep/protocol/internal';
 import { findKeys, findOnlyKey } from './keys.js';
 import type { SecretWarning } from './secret-warning.js';
@@ -109,7 +110,7 @@ export function checkFedimintWallet(bytes: Uint8Array, kind: string): SecretWarn
 
 /** @param lists - the result of `loadWordLists`, if `needsWordLists` */
 export function checkText(text: string, kind: string, lists: readonly WordList[] = []): TextCheck {
-  const ofWallet = checkFedimintWallet(new TextEncoder().encode(text), kind);
+  const ofWallet = checkFedimintWallet(utf8(text), kind);
   if (ofWallet !== null) return { warnings: ofWallet, keys: 'none' };
   const searched = text.length > MAX_TEXT_LENGTH ? '' : text;
   const keys = findKeys(searched);
