@@ -13,8 +13,8 @@ declare const encode: typeof utf8;
 declare const stretch: typeof argon2id;
 declare const save: (state: string) => Promise<void>;
 
-/** Keeps the browser's own start out of the sample. */
-const START_UP_MS = 500;
+/** Keeps the browser's earlier work out of the sample. */
+const SETTLING_MS = 500;
 
 /** The browser client in its worker, on another origin than any guardian's. Each sample has a new browser and profile. */
 export const openChromium: OpenEngine = async (link) => {
@@ -27,7 +27,7 @@ export const openChromium: OpenEngine = async (link) => {
       if (state !== null) await page.evaluate((text) => save(text), state);
       // An app's first screen needs this call, which makes no request.
       await page.evaluate(() => client.overview());
-      await sleep(START_UP_MS);
+      await sleep(SETTLING_MS);
       return await work(page);
     } finally {
       await profile.close();
@@ -38,6 +38,13 @@ export const openChromium: OpenEngine = async (link) => {
     goal: { atMost: 1.3 },
     enrol: (state, enrolment) => onNewDevice(state, (page) => page.evaluate(timeEnrolment, enrolment)),
     recover: (state, memorable) => onNewDevice(state, (page) => page.evaluate(timeRecovery, memorable)),
+    recoverAfterStatus: (state, memorable) =>
+      onNewDevice(state, async (page) => {
+        await page.evaluate(() => client.claimStatus());
+        link.reset();
+        await sleep(SETTLING_MS);
+        return page.evaluate(timeRecovery, memorable);
+      }),
     argon2id: (calls) => onNewDevice(null, (page) => page.evaluate(timeArgon2id, calls)),
     close: () => site.close(),
   };

@@ -23,6 +23,8 @@ export interface Engine {
   enrol(state: string | null, enrolment: Enrolment): Promise<number>;
   /** Calls `recover` with `afterwards: 'nothing'`. */
   recover(state: string, memorable: string): Promise<{ readonly ms: number; readonly secret: string }>;
+  /** As `recover`, after an untimed `claimStatus` and a reset of the link. */
+  readonly recoverAfterStatus?: Engine['recover'];
   /** Starts all calls at once, and waits for the last. */
   argon2id(calls: readonly Argon2idParams[]): Promise<number>;
   /** Further figures, read after the last sample. */

@@ -20,7 +20,7 @@ interface Sample {
   readonly requests: readonly SeenRequest[];
 }
 
-type Round = Record<'enrolment' | 'joining' | 'recovery', Sample>;
+type Round = Record<'enrolment' | 'joining' | 'recovery' | 'afterStatus', Sample | undefined>;
 
 /** Enrolment and recovery at 3-of-4 as a user sees them: on a device that has just started, 100 ms from its guardians. */
 export const device: Section = {
@@ -73,26 +73,34 @@ async function runRound(
   const contents = { memorable: MEMORABLE, secret: SECRET };
   const joined = await (await owner.joined()).device.store.load();
   const enrolment = await sample(2, () => engine.enrol(joined, { ...contents, identity: owner.identity }));
-  const claimed = (await (await owner.claim()).store.load()) ?? '';
-  const recovery = await sample(1, async () => {
-    const { ms, secret } = await engine.recover(claimed, MEMORABLE);
-    if (secret !== SECRET) throw new Error('the recovered secret differs');
-    return ms;
-  });
-  const newcomer = { ...contents, identity: newPerson().identity, invite: federation.invite() };
-  return { enrolment, recovery, joining: await sample(2, () => engine.enrol(null, newcomer)) };
+  const sampleRecovery = async (person: Person, recover: Engine['recover']): Promise<Sample> => {
+    const claimed = (await (await person.claim()).store.load()) ?? '';
+    return sample(1, async () => {
+      const { ms, secret } = await recover(claimed, MEMORABLE);
+      if (secret !== SECRET) throw new Error('the recovered secret differs');
+      return ms;
+    });
+  };
+  const recovery = await sampleRecovery(owner, engine.recover.bind(engine));
+  const other = newPerson();
+  const invited = { ...contents, identity: other.identity, invite: federation.invite() };
+  const joining = await sample(2, () => engine.enrol(null, invited));
+  const afterStatus = engine.recoverAfterStatus && (await sampleRecovery(other, engine.recoverAfterStatus));
+  return { enrolment, recovery, joining, afterStatus };
 }
 
 function judge({ name, goal }: Engine, rounds: readonly Round[]): Row[] {
-  const of = (operation: keyof Round): Sample[] => rounds.map((round) => round[operation]);
+  const of = (operation: keyof Round): Sample[] => rounds.flatMap((round) => round[operation] ?? []);
   return [
     ...rowsOf(`${name}, enrolment`, of('enrolment'), 2, goal),
     ...rowsOf(`${name}, recovery`, of('recovery'), 4, goal),
+    ...rowsOf(`${name}, recovery after a status check`, of('afterStatus'), 4, goal),
     ...rowsOf(`${name}, joining and enrolment`, of('joining'), 2, null),
   ];
 }
 
 function rowsOf(name: string, samples: readonly Sample[], roundTrips: number, goal: Goal | null): Row[] {
+  if (samples.length === 0) return [];
   const figure = (suffix: string, unit: string, read: (sample: Sample) => number) => ({
     name: name + suffix,
     unit,

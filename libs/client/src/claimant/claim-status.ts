@@ -35,6 +35,7 @@ import {
 import { deletionOf, describeVersion, selectBackup, withoutExpired } from './claim/select-backup.js';
 import { sentDetailsOf, type SentDetails } from './claim/sent-details.js';
 import { confirmTakeOvers } from './recovery/confirm-take-overs.js';
+import { rememberListed } from './recovery/early-stretch.js';
 import { settleWills } from './wills/take-over-wills.js';
 import type { ClaimedWill } from './wills/will-status.js';
 
@@ -101,6 +102,7 @@ export async function claimStatus(context: ClientContext, claimId?: string): Pro
   const { current, queried } = await acrossEpochs(context, claim.federation, ask, ({ queried }) =>
     hasEpochMismatch(queried.outcomes),
   );
+  rememberListed(context, claim.claimId, queried.backups);
   const { wills } = await settleWills(context, current, queried.responses);
   const report = { ...buildStatusReport(current, queried), ...(wills.length > 0 && { wills }) };
   const { status } = report;

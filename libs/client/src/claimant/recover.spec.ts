@@ -1,4 +1,4 @@
-import { beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
+import { afterEach, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import {
   cryptoReady,
   decodeBase64url,
@@ -15,6 +15,7 @@ import {
   type SealedBackup,
 } from '@wardkeep/protocol/internal';
 import { EPOCHS, problem, type TestFederation } from '@wardkeep/testing';
+import argon2 from 'argon2';
 import { claimStatus } from './claim-status.js';
 import { clientContext, memoryStore, readState, type ClientContext, type DeviceStore } from '../internal/index.js';
 import { join } from '../join.js';
@@ -83,6 +84,48 @@ describe.each(EPOCHS)('when a claimant recovers in %s', (_name, build) => {
     expect(culprits).toEqual([]);
     expect(ownership).toEqual({ status: 'unchanged' });
     expect([evaluations(), requestsTo('/v1/attempts/ticket'), requestsTo('/v1/releases')]).toEqual([3, 3, 3]);
+  });
+
+  describe('after a status check', () => {
+    const { hash } = argon2;
+    let events: string[];
+    beforeEach(async () => {
+      await claimStatus(context);
+      events = [];
+      argon2.hash = ((...args: Parameters<typeof hash>) => {
+        events.push('argon2id');
+        return hash(...args);
+      }) as typeof hash;
+    });
+    afterEach(() => void (argon2.hash = hash));
+    const onProgress: ClientContext['onProgress'] = ({ step, state }) => {
+      if (step === 'query-claim' && state === 'done') events.push('queried');
+    };
+    const recoverWatched = async (memorable: string): Promise<string> => {
+      const { secrets } = await recover({ ...device(), onProgress }, { memorable, afterwards: 'nothing' });
+      return fromUtf8(secrets[0]!.bytes.reveal());
+    };
+
+    it('runs its one Argon2id call during the query', async () => {
+      expect(await recoverWatched(MEMORABLE)).toBe(SECRET);
+      expect(events).toEqual(['argon2id', 'queried']);
+    });
+
+    it('stretches again, and spends one guess, if guardians now list another backup', async () => {
+      const opened = nodes.transport.requests.filter(({ path }) => path === '/v1/claims');
+      nodes = await releasingNodes(federation, planted);
+      for (const request of opened) await nodes.transport.send({ ...request, signal: undefined });
+      expect(await recoverWatched('planted')).toBe(SECRET);
+      expect(events).toEqual(['argon2id', 'queried', 'argon2id']);
+      expect(Math.max(...lastAttempts())).toBe(1);
+    });
+
+    it('spends no guess if guardians no longer list the backup', async () => {
+      for (const { index } of federation.guardians)
+        nodes.corrupt(index, 'queryClaim', (honest) => ({ ...(honest() as object), backups: [] }));
+      await expect(recoverWatched(MEMORABLE)).rejects.toMatchObject({ code: 'BACKUP_NOT_FOUND' });
+      expect(requestsTo('/v1/attempts/ticket')).toBe(0);
+    });
   });
 
   it('throws MEMORABLE_MISSING, and spends no guess, when nothing was typed for a backup that needs it', async () => {

@@ -33,6 +33,7 @@ import { isCausedByDamage, unavailableError } from './claim/unavailable.js';
 import { toClaimError } from './recovery/claim-error.js';
 import { collectParts, type OpenedBackup } from './recovery/collect-parts.js';
 import { collectTickets } from './recovery/collect-tickets.js';
+import { stretchEarly, type EarlyStretch } from './recovery/early-stretch.js';
 import { evaluateGuess, type CorrectGuess } from './recovery/evaluate-guess.js';
 import { prepareGuess, stretchText, type Guess } from './recovery/guess.js';
 import { deletionOf, describeVersion, selectBackup, withoutExpired } from './claim/select-backup.js';
@@ -184,9 +185,12 @@ async function openInEpoch(
   memorable: string | null,
 ): Promise<OpenedInEpoch> {
   const askedAt = context.clock.now();
-  const queried = await withProgress(context, 'query-claim', () => queryClaim(context, claim, enoughFor(claim)));
-  const backup = chooseBackup(claim, queried, wanted, askedAt);
-  const { guess, hasOtherForm } = await makeGuess(context, claim, backup, memorable);
+  const querying = withProgress(context, 'query-claim', () => queryClaim(context, claim, enoughFor(claim)));
+  const early = stretchEarly(context, claim, wanted, memorable);
+  const { guess, hasOtherForm } = await querying
+    .then((queried) => makeGuess(context, claim, chooseBackup(claim, queried, wanted, askedAt), memorable, early))
+    .finally(() => early?.discard());
+  const queried = await querying;
   try {
     const counted = await withProgress(context, 'ticket', () => collectTickets(context, guess));
     const correct = await withProgress(context, 'evaluate', () => evaluateGuess(context, counted));
@@ -201,7 +205,7 @@ async function openInEpoch(
     // The last guess is left to the user.
     if (hasOtherForm && error instanceof WrongMemorableError && error.guessesLeft > 1) {
       const { stored } = await loadClaim(context, claim.claimId);
-      return await openInEpoch(context, { ...claim, stored }, backup.manifest.id, memorable);
+      return await openInEpoch(context, { ...claim, stored }, guess.backup.manifest.id, memorable);
     }
     throw isCausedByDamage(error) ? unavailableError('damaged', { cause: error }) : error;
   } finally {
@@ -265,6 +269,7 @@ async function makeGuess(
   claim: OpenedClaim,
   backup: AgreedBackup,
   typed: string | null,
+  early: EarlyStretch | null,
 ): Promise<{ guess: Guess; hasOtherForm: boolean }> {
   const { paths } = backup.manifest.body.header;
   const path = claimedPath(parseEnvelopeOf(claim.stored.claim, 'claim').body.kind, paths);
@@ -278,7 +283,8 @@ async function makeGuess(
   if (text === null)
     throw new InputError('MEMORABLE_MISSING', 'this backup needs memorable information or the phrase for heirs');
   const prepare = async (form: string): Promise<Guess> => {
-    const stretched = await withProgress(context, 'derive-keys', () => stretchText(form, header));
+    const stretch = () => early?.take(backup, form) ?? stretchText(form, header);
+    const stretched = await withProgress(context, 'derive-keys', stretch);
     return prepareGuess(context, claim, { backup, path, header, commitments, stretched });
   };
   const [first, other] = textsToTry(header.unlock, text);
