@@ -317,7 +317,8 @@ describe('checkWallets', () => {
         { type: 'clock-wrong', aheadMs: expect.closeTo(shift, -5) },
       ]);
     }
-    for (const notice of await noticesOf(device, ONE)) if (notice.type === 'claim') await veto(device, notice);
+    const late = federation.device({ store: device.store, clockShiftMs: time.shiftMs - DAY });
+    for (const notice of await noticesOf(late, ONE)) if (notice.type === 'claim') await veto(late, notice);
     await waitFor('the claim to end', async () => (await noticesOf(device, ONE)).length === 0);
     const stopped = { status: 'stopped', reason: 'vetoed', claimId: step.claimId };
     expect(await restoreWallet(other, { app, identity })).toMatchObject(stopped);
@@ -394,5 +395,15 @@ describe('when the federation moves on', () => {
     expect(await restoreWallet(next, { app, memorable })).toMatchObject({ status: 'stopped', reason: 'expired' });
     expect((await restored(await approvedDevice(identity, next, { startsAgain: true }))).wallets).toMatchObject([ONE]);
     expect(await noticesOf(next, ONE)).toEqual([]);
+  });
+
+  it('reports that the guardians are winding down, afterwards also offline', async () => {
+    const { device } = await protect();
+    for (const node of federation.nodes) await node.post('/admin/v1/federation/wind-down', { name: 'Valley mint' });
+    expect(await noticesOf(device, ONE)).toMatchObject([{ type: 'winding-down' }]);
+    expect(await noticesOf(faulty(device, OFFLINE), ONE)).toMatchObject([
+      { type: 'winding-down' },
+      { type: 'unchecked' },
+    ]);
   });
 });

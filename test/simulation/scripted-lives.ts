@@ -26,6 +26,7 @@ import {
   wait,
 } from './script-steps.js';
 import { THEFT_LIVES } from './theft-lives.js';
+import { WALLET_LIVES } from './wallet-lives.js';
 import { WILL_SCRIPTS } from './will-lives.js';
 
 /** A will is locked for five years. After the death a thief names himself, and guardians override the key. */
@@ -446,7 +447,14 @@ const FAULTS: Readonly<Record<string, Script>> = {
   ...THEFT_LIVES,
 };
 
-const OWNERS = { ...WILL_SCRIPTS, ...REHEARSAL_LIVES, ...NAME_LIVES, ...DEATH_CHECK_LIVES, ...LIFE_EVENT_SCRIPTS };
+const OWNERS = {
+  ...WILL_SCRIPTS,
+  ...REHEARSAL_LIVES,
+  ...NAME_LIVES,
+  ...DEATH_CHECK_LIVES,
+  ...LIFE_EVENT_SCRIPTS,
+  ...WALLET_LIVES,
+};
 
 export const SCRIPTS: typeof FAULTS = { ...FAULTS, ...OWNERS };
 

@@ -8,7 +8,7 @@ import { activeItems, enrolVersion, TERMS, type Terms } from './owner-key.js';
 /** Bounds the cost of an audit, which probes every item. */
 const MAX_ITEMS = 3;
 
-interface NewItem {
+export interface NewItem {
   readonly terms: Terms;
   readonly withWill: boolean;
   readonly form?: Form;
@@ -67,11 +67,15 @@ export const addItem = command({
   run: enrolItem,
 });
 
-async function enrolItem(life: Life, owner: Owner, { terms, withWill, form = 'usual' }: NewItem): Promise<void> {
-  const item: RealItem = {
+export function newItem(owner: Owner, form: Form): RealItem {
+  return {
     ...{ name: `${owner.name}'s item ${owner.items.length + 1}`, owner, form, device: owner.device },
     ...{ versions: [], policies: [], deletions: [], takeOvers: [], backupId: null, replacedDevice: null },
   };
+}
+
+async function enrolItem(life: Life, owner: Owner, { terms, withWill, form = 'usual' }: NewItem): Promise<void> {
+  const item = newItem(owner, form);
   await enrolVersion(life, item, terms, withWill);
   owner.items.push(item);
 }

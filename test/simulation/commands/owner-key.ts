@@ -127,6 +127,7 @@ export async function draftPolicy(life: Life, item: RealItem, terms: Terms, with
   };
 }
 
+export type Committed = Pick<EnrolmentResult, 'backupId' | 'manifestId'>;
 type Content = Pick<RealVersion, 'policy' | 'secret' | 'phrases'>;
 
 const nextName = ({ name, versions }: RealItem): string => `${name} version ${versions.length + 1}`;
@@ -160,7 +161,7 @@ export function addVersion(
   life: Life,
   item: RealItem,
   { policy, secret, phrases }: Content,
-  { backupId, manifestId }: EnrolmentResult,
+  { backupId, manifestId }: Committed,
 ): void {
   const absent = life.federation.guardians.filter(({ isUp }) => !isUp);
   const { at, key, isByThief } = policy;

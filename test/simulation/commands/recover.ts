@@ -14,7 +14,7 @@ import { isVoid, readingsOf } from '../oracle/keys.js';
 import { guessLimitOf, pathOf } from '../oracle/release.js';
 import { IMPOSTOR, type RealClaim, type RealItem, type RealVersion, targetsOf, THIEF, needsWords } from '../people.js';
 import { command, NO_ARGS } from './command.js';
-import { actOf, addVersion, canRenew, NO_CONDITIONS } from './owner-key.js';
+import { actOf, addVersion, canRenew, type Committed, NO_CONDITIONS } from './owner-key.js';
 
 /** Heirs want whatever they have not opened. An owner wants what she has not recovered since she claimed. */
 export function wantedBy(claim: RealClaim): RealVersion[] {
@@ -75,7 +75,7 @@ export async function takeOver(
   life: Life,
   claim: RealClaim,
   version: RealVersion,
-  { ownership }: Recovered,
+  { ownership }: { ownership: Pick<Recovered['ownership'], 'status' | 'error'> & { rotation?: Committed } },
 ): Promise<void> {
   const { item } = version;
   const { owner, device } = claim;

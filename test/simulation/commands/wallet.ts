@@ -1,0 +1,177 @@
+// An owner whose Fedimint wallet uses the three wallet calls. For scripts.
+import {
+  checkWallets,
+  ClientError,
+  findFederation,
+  protectWallet,
+  readState,
+  restoreWallet,
+} from '@wardkeep/client/internal';
+import { encodeBech32m, fromUtf8, utf8 } from '@wardkeep/crypto/internal';
+import {
+  encodeFedimintWallet,
+  parseEnvelopeOf,
+  parseFedimintWallet,
+  type FedimintWallet,
+  hasFedimintWalletTitle,
+} from '@wardkeep/protocol/internal';
+import fc from 'fast-check';
+import type { Life } from '../life.js';
+import { expectedRehearsal } from '../oracle/rehearsal.js';
+import { hasAnswered } from '../oracle/truth.js';
+import {
+  claimedItems,
+  enrolledNameOf,
+  hasWill,
+  newestOf,
+  type Device,
+  type RealItem,
+  type RealVersion,
+} from '../people.js';
+import { command, NO_ARGS } from './command.js';
+import { addItem, newItem } from './enrol.js';
+import { interrupt } from './interrupt.js';
+import { activeItems, actOf, addVersion, draftPolicy } from './owner-key.js';
+import { takeOver, unfinishedClaims, wantedBy } from './recover.js';
+
+const APP = 'Harbour';
+const MNEMONIC = 'legal winner thank year wave sausage worth useful legal winner thank yellow';
+export const MEMORABLE = 'the blue boat of her wallets';
+const PHRASES = { recovery: MEMORABLE, inheritance: 'a red kite over her wallets' };
+
+const textOf = (wallet: FedimintWallet): string => fromUtf8(encodeFedimintWallet(wallet));
+const walletOf = ({ secret }: RealVersion): FedimintWallet => parseFedimintWallet(utf8(secret));
+const walletItems = (life: Life): RealItem[] =>
+  activeItems(life).filter((item) => hasFedimintWalletTitle(utf8(newestOf(item).secret)));
+const withInvite = (wallet: FedimintWallet): FedimintWallet => ({
+  ...wallet,
+  invites: [...wallet.invites, encodeBech32m('fed1', new Uint8Array(40).fill(wallet.invites.length))],
+});
+
+async function storedVersion({ context }: Device, id: string | null) {
+  const { backupId, manifest } = (await readState(context)).backups.find((each) => each.backupId === id)!;
+  return { backupId, manifestId: parseEnvelopeOf(manifest, 'manifest').id };
+}
+
+/** Her wallets differ only in their number, and none may replace another (promise 6). */
+export const addWallet = command({
+  ...addItem,
+  name: 'add-wallet',
+  async run(life, owner, { terms, withWill }) {
+    const item = newItem(owner, 'usual');
+    const wallet = withInvite({ mnemonic: MNEMONIC, invites: [], app: APP, walletNumber: owner.items.length });
+    const { policy, paths, plan } = await draftPolicy(life, item, terms, withWill);
+    const { backupId } = await life.onDevice(item.device, async (device) =>
+      protectWallet(device, {
+        ...{ wallet, plan, identity: enrolledNameOf(owner), memorable: PHRASES.recovery, policy: paths.recovery },
+        invite: (await findFederation(device, life.federation.up[0]!.url)).invite,
+        inheritance: paths.inheritance && { phrase: PHRASES.inheritance, policy: paths.inheritance },
+      }),
+    );
+    if (owner.items.some((each) => each.backupId === backupId)) life.fail('retention', `${item.name} replaced another`);
+    addVersion(
+      life,
+      item,
+      { policy, secret: textOf(wallet), phrases: PHRASES },
+      await storedVersion(item.device, backupId),
+    );
+    owner.items.push(item);
+    await life.settle();
+  },
+});
+
+/** The oracle hears of a new version only after a right rehearsal, with her former words and conditions (promises 1, 6 and 9). */
+export const joinFederation = command({
+  name: 'join-federation',
+  weight: 0,
+  args: fc.record({ how: fc.constantFrom<string>('right', 'typo', 'interrupted') }),
+  targets: walletItems,
+  async run(life, item, { how }) {
+    const old = newestOf(item);
+    const wallet = withInvite(walletOf(old));
+    const memorable = how === 'typo' ? 'a typo in her words' : old.phrases.recovery;
+    const request = { wallet, memorable, ...(hasWill(item) && { phrase: old.phrases.inheritance }) };
+    const send = () => life.onDevice(item.device, (device) => protectWallet(device, request));
+    const [rehearsal] = expectedRehearsal(old.rehearsals, how !== 'typo').split(' ');
+    const act = actOf(item);
+    if (how === 'interrupted')
+      await interrupt(life, { path: '/v1/enrolments/stage', reached: life.federation.up.slice(0, 1) }, send);
+    else
+      await send().catch((error: unknown) => {
+        const expected = { wrong: 'WRONG_MEMORABLE', 'used-up': 'MEMORABLE_UNCONFIRMED' }[rehearsal!];
+        if (!(error instanceof ClientError && error.code === expected)) throw error;
+      });
+    if (rehearsal !== 'used-up') {
+      old.rehearsals.push(rehearsal === 'right');
+      item.owner.checkIns.push(act);
+    }
+    item.owner.contacts.push(Date.now());
+    const notices = await life.onDevice(item.device, (device) => checkWallets(device, [wallet]));
+    const stored = await storedVersion(item.device, item.backupId);
+    const isUpdated = stored.manifestId !== old.manifestId;
+    if (isUpdated !== (rehearsal === 'right'))
+      life.fail(isUpdated ? 'safety' : 'liveness', `the update of ${old.name} ignored a ${rehearsal} rehearsal`);
+    if (isUpdated === notices.some(({ type }) => type === 'outdated'))
+      life.fail('status', `${item.name} shows ${JSON.stringify(notices)}`);
+    if (isUpdated)
+      addVersion(life, item, { ...old, policy: { ...item.policies.at(-1)!, ...act }, secret: textOf(wallet) }, stored);
+    await life.settle();
+  },
+});
+
+/** Each start shows every claim that she can veto, and a death notice until she answers it (promises 2, 5 and 10). */
+export const startWallet = command({
+  name: 'start-wallet',
+  weight: 0,
+  args: NO_ARGS,
+  targets: walletItems,
+  async run(life, item) {
+    const { owner, device, backupId } = item;
+    owner.contacts.push(Date.now());
+    const notices = await life.onDevice(device, (context) => checkWallets(context, [walletOf(newestOf(item))]));
+    const shown = notices
+      .filter((each) => ('backupId' in each ? each.backupId === backupId : each.type !== 'restore-unfinished'))
+      .map((each) => (each.type === 'claim' ? each.claimId : each.type));
+    const expected: string[] = life.openClaims
+      .filter((claim) => claimedItems(claim).includes(item) && claim.device !== device && claim.vetoes.length === 0)
+      .map(({ claimId }) => claimId);
+    if (owner.deathNotice !== null && hasAnswered(life.situationOf(owner), owner.deathNotice.at) !== 'must')
+      expected.push('death-notice');
+    if (life.federation.up.length < life.federation.size.n) expected.push('unhealthy');
+    if (shown.sort().join() !== expected.sort().join())
+      life.fail('status', `${item.name} shows "${shown.join()}", expected "${expected.join()}"`);
+  },
+});
+
+/** She gets each wallet that is due, whole, and no other (promises 1, 6 and 7). */
+export const restoreWallets = command({
+  name: 'restore-wallets',
+  weight: 0,
+  args: NO_ARGS,
+  targets: unfinishedClaims,
+  async run(life, claim) {
+    const at = Date.now();
+    const wanted = wantedBy(claim).map((version) => ({ version, ...life.expect(claim, version) }));
+    const step = await life.onDevice(claim.device, (device) =>
+      restoreWallet(device, { app: APP, memorable: PHRASES.recovery }),
+    );
+    for (const { version, verdict } of wanted) {
+      const { item, name, secret } = version;
+      const opened =
+        step.status === 'restored'
+          ? [...step.wallets, ...step.others].find(({ backupId }) => backupId === item.backupId)
+          : undefined;
+      if (opened === undefined) {
+        if (verdict === 'must') life.fail('liveness', `${claim.name} is ${step.status}, but ${name} is due`);
+        continue;
+      }
+      const text = 'secrets' in opened ? fromUtf8(opened.secrets[0]!.bytes.reveal()) : textOf(opened as FedimintWallet);
+      if (verdict === 'never' || text !== secret) life.fail('safety', `${claim.name} got ${name} wrongly`);
+      claim.releases.push({ at, item, version });
+      life.record('recovered', name, claim.owner);
+      const rotation = await storedVersion(claim.device, item.backupId);
+      await takeOver(life, claim, version, { ownership: { status: 'rotated', rotation, error: opened.takeOverError } });
+    }
+    await life.settle();
+  },
+});
