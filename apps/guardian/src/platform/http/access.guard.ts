@@ -21,6 +21,7 @@ import { BodyReaderService, DEFAULT_BODY_LIMIT } from './body-reader.service.js'
 import { callerOf, peerOf } from './client-address.js';
 import { ConnectionLimits } from './connection-limits.js';
 import { LoginCookieService } from './login-cookie.service.js';
+import { isCorsRequest } from './middleware.js';
 import { contextOf, type OperatorCaller, type RequestContext } from './request-context.js';
 import { RequestRateService } from './request-rate.service.js';
 import { takeSignatureRequest } from './response-signer.js';
@@ -83,7 +84,7 @@ export class AccessGuard implements CanActivate {
     const limit = this.reflector.get<number | undefined>(BODY_LIMIT, handler) ?? DEFAULT_BODY_LIMIT;
     const payloadLimit = this.reflector.get<number | undefined>(PAYLOAD_LIMIT, handler);
     const pool = context.caller === undefined ? 'anonymous' : 'known';
-    const rules = { limit, pool, address: callerOf(request), digest } as const;
+    const rules = { limit, pool, address: callerOf(request), digest, isCors: isCorsRequest(request) } as const;
     if (payloadLimit === undefined) {
       request.body = await this.bodies.read(request, response, rules);
     } else {

@@ -6,7 +6,6 @@ import { problem } from '../problem/index.js';
 import { BodyBudgetService, type BodyPool } from './body-budget.service.js';
 import { BodyStream } from './body-stream.js';
 import { parseBoundedJson } from './bounded-json.js';
-import { isCorsRequest } from './middleware.js';
 
 /** Default maximum size of a JSON body, in bytes. */
 export const DEFAULT_BODY_LIMIT = 256 * 1024;
@@ -24,6 +23,8 @@ type BodyRules = {
   readonly address: string;
   /** Signed SHA-256 of the whole body, base64url. If set, it is checked before anything is parsed. */
   readonly digest?: string | undefined;
+  /** From `isCorsRequest`. */
+  readonly isCors?: boolean;
 };
 
 /** The bytes that follow a request's JSON. They are received on demand, after cheaper checks. */
@@ -47,7 +48,7 @@ export class BodyReaderService {
    *   `JSON_MALFORMED`, `JSON_TOO_COMPLEX`, `OVERLOADED`, `REQUEST_INVALID`.
    */
   async read(request: Request, response: Response, rules: BodyRules): Promise<unknown> {
-    requireType(request, 'application/json');
+    requireType(request, 'application/json', rules);
     const bytes = await this.#open(request, response, rules, rules.limit).rest();
     requireDigest(bytes, rules.digest);
     return parseBoundedJson(bytes, valuesOf(rules));
@@ -65,7 +66,7 @@ export class BodyReaderService {
     rules: BodyRules,
     payloadLimit: number,
   ): Promise<{ value: unknown; payload: Payload }> {
-    requireType(request, FRAME_TYPE);
+    requireType(request, FRAME_TYPE, rules);
     const body = this.#open(request, response, rules, rules.limit + payloadLimit);
     if (rules.digest !== undefined) return splitWhole(await body.rest(), rules);
     const head = await body.until(LINE_FEED, rules.limit);
@@ -88,11 +89,11 @@ function splitWhole(bytes: Buffer, rules: BodyRules): { value: unknown; payload:
   return { value: parseBoundedJson(head, valuesOf(rules)), payload: { read: () => Promise.resolve(payload) } };
 }
 
-function requireType(request: Request, type: string): void {
+function requireType(request: Request, type: string, { isCors = false }: BodyRules): void {
   const [given = '', ...parameters] = (request.headers['content-type'] ?? '').toLowerCase().split(/\s*;\s*/);
   const isPlain = parameters.every((parameter) => /^charset="?utf-8"?$/.test(parameter));
   // Only where a preflight would pass anyway. Elsewhere the type also stops forms on other sites.
-  const isAccepted = given.trim() === type || (given.trim() === SAFELISTED_TYPE && isCorsRequest(request));
+  const isAccepted = given.trim() === type || (given.trim() === SAFELISTED_TYPE && isCors);
   if (!isAccepted || !isPlain) throw problem('CONTENT_TYPE_UNSUPPORTED', `content-type must be ${type}`);
   if (request.headers['content-encoding'] !== undefined) {
     throw problem('CONTENT_TYPE_UNSUPPORTED', 'content-encoding is not supported');
