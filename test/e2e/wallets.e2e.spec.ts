@@ -356,7 +356,9 @@ describe('checkWallets', () => {
   it('shows a death notice until she checks in', async () => {
     const { device, identity, backupId } = await protect({ inheritance: { phrase: 'a red kite over Chur' } });
     await federation.at(1).post('/admin/v1/death-notices', { identity });
-    await waitFor('the notice', async () => (await noticesOf(device, ONE)).length > 0);
+    // Each guardian needs a sign of life from after it heard of the notice.
+    for (const node of federation.nodes)
+      await waitFor('the notice', async () => (await node.get('/admin/v1/death-notices')).notices.length > 0);
     expect(await noticesOf(device, ONE)).toMatchObject([{ type: 'death-notice', backupId }]);
     await time.pass(120_000);
     await checkIn(device, backupId);
