@@ -10,7 +10,7 @@ import {
   unpadPadme,
   utf8,
 } from '@wardkeep/crypto/internal';
-import { KDF_FLOOR, normalizePassphrase, passphraseForms } from '@wardkeep/protocol/internal';
+import { KDF_FLOOR, normalizePassphrase, passphraseForms, canNormalize, TOO_NEW } from '@wardkeep/protocol/internal';
 import {
   type ClientContext,
   InputError,
@@ -147,5 +147,6 @@ function decode(text: string): Uint8Array {
 }
 
 function keyOf(passphrase: string, salt: Uint8Array): Promise<Uint8Array> {
+  if (!canNormalize(passphrase)) throw new InputError('PASSPHRASE_UNSUPPORTED', `passphrase ${TOO_NEW}`);
   return argon2id(utf8(passphrase.normalize('NFKC')), salt, { ...KDF_FLOOR, outputBytes: 32 });
 }

@@ -199,3 +199,4 @@ export { OPENER_FILES } from './share-files/opener-files.js';
 export { hasFedimintWalletTitle } from './encryption/fedimint/kind.js';
 export { findFedimintWallet } from './encryption/fedimint/wallet.js';
 export { SAFELISTED_TYPE } from './api/frame.js';
+export { canNormalize, TOO_NEW } from './input/engine-unicode.js';

@@ -65,6 +65,8 @@ export const CLIENT_ERROR_CODES = [
   'PASSPHRASE_WRONG',
   /** A passphrase is required, or is too short. */
   'PASSPHRASE_MISSING',
+  /** The passphrase has a character that this device's Unicode version lacks. */
+  'PASSPHRASE_UNSUPPORTED',
   /** The device has not joined that federation, or the federation is ambiguous. */
   'NOT_JOINED',
   /** The device has no such backup, owner key or pending enrolment. */

@@ -1,5 +1,6 @@
 /** Splits a name field into transliterated words. */
 import { ProtocolError } from '../../errors.js';
+import { canNormalize, TOO_NEW } from '../../input/engine-unicode.js';
 import { findIgnoredReason, withoutOtherNames, type IgnoredReason } from './ignored-words.js';
 import type { CyrillicLanguage } from './transliteration/cyrillic.js';
 import { LATIN } from './transliteration/latin.js';
@@ -45,6 +46,7 @@ const OMITTED = /[\p{P}\p{Cf}\u02B9-\u02BF\u02C8\u02CA\u02CB\u0060\u00B4]+/gu;
  * @throws ProtocolError SCRIPT_NOT_SUPPORTED if a letter has no transliteration, or the field mixes scripts
  */
 export function readNameWords(text: string, { name, language, isSurnameAlone }: NameField): NameWords {
+  if (!canNormalize(text)) throw new ProtocolError('IDENTITY_MALFORMED', `${name} ${TOO_NEW}`);
   const typed = toCapitals([...toCapitals(text)].map(expandCompatibility).join(''));
   const capitals = withoutOtherNames(typed, isSurnameAlone);
   const leftOut = new Set<IgnoredReason>(capitals === typed ? [] : ['other-name']);

@@ -1,6 +1,7 @@
 /** Normalises memorable information, so that it hashes the same however it was typed (docs/protocol/opening.md). */
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { ProtocolError } from '../../errors.js';
+import { canNormalize, TOO_NEW } from '../../input/engine-unicode.js';
 import { foldCompatibilityCase } from './case-folding.js';
 import { dropGuillemetSpaces, dropTypedExtras, foldTypedMarks } from './keyboard-variants.js';
 
@@ -23,7 +24,7 @@ const WHITE_SPACE = /[\u0009-\u000D\u0020\u0085\u00A0\u1680\u2000-\u200A\u2028\u
  * @throws ProtocolError MEMORABLE_EMPTY if only spaces and full stops remain
  * @throws ProtocolError MEMORABLE_TOO_LONG above 1024 bytes of UTF-8
  * @throws ProtocolError MEMORABLE_CONTROL_CHARACTER for a control character other than white space
- * @throws ProtocolError MEMORABLE_MALFORMED for a lone surrogate or an unassigned code point
+ * @throws ProtocolError MEMORABLE_MALFORMED for a lone surrogate or a code point that this engine does not know
  */
 export function normalizeMemorableText(text: string): string {
   // Bound the input before doing any work. No valid text has more code units than this.
@@ -35,6 +36,7 @@ export function normalizeMemorableText(text: string): string {
   if (/[\p{Cs}\p{Cn}]/u.test(spaced)) {
     throw new ProtocolError('MEMORABLE_MALFORMED', 'memorable information contains an unknown Unicode character');
   }
+  if (!canNormalize(spaced)) throw new ProtocolError('MEMORABLE_MALFORMED', `memorable information ${TOO_NEW}`);
   // Fold marks before NFKC, which splits U+00B4 into a space and an accent, and after it, since it makes new marks.
   const folded = foldTypedMarks(foldCompatibilityCase(foldTypedMarks(spaced.normalize('NFC'))));
   const normalized = dropTypedExtras(folded.replace(WHITE_SPACE, ' ').trim()).trim().normalize('NFKC');
