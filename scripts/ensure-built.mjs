@@ -11,6 +11,8 @@ const GENERATED = join(STAMPS, 'generated');
 const GENERATOR = 'apps/guardian/scripts/generate.mjs';
 const BUNDLER = 'apps/guardian/scripts/bundle.mjs';
 const BUNDLES = ['apps/guardian/dist/bundle', 'apps/cli/dist/bundle'];
+const PORTABLE_BUNDLER = 'scripts/portable/bundle.mjs';
+const PORTABLE = ['libs/crypto/dist/portable/bundle.js', 'libs/client/dist/portable/wardkeep.js'];
 const PROGRAMS = ['apps/guardian', 'apps/cli'];
 const COMPILED = ['libs/crypto', 'libs/protocol', 'libs/client', ...PROGRAMS].map((folder) => `${folder}/dist`);
 
@@ -81,6 +83,10 @@ export async function ensureBuilt({ target = 'all', force = false } = {}) {
     runCompiler(['-b', ...compile], { stdio: TO_STDERR }),
   );
   await ensure('bundled', packages, BUNDLES, 'bundling the programs', () => runScript(BUNDLER));
+  if (target === 'all') {
+    const sources = packages + fingerprintTimes(ROOT, listFiles(ROOT, [dirname(PORTABLE_BUNDLER)]));
+    await ensure('portable', sources, PORTABLE, 'bundling the portable client', () => runScript(PORTABLE_BUNDLER));
+  }
   recordCommit();
   if (pages) await ensurePages();
 }

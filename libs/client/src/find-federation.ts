@@ -1,5 +1,5 @@
 /** Finds a federation from the URL of one of its nodes. */
-import { cryptoReady, decodeBase64url } from '@wardkeep/crypto/internal';
+import { cryptoReady, decodeBase64url, inSteps } from '@wardkeep/crypto/internal';
 import {
   encodeInvite,
   fingerprintOf,
@@ -57,10 +57,10 @@ export async function findFederation(context: ClientContext, url: string): Promi
   return withProgress(context, 'find-federation', async () => {
     const node = new GuardianApi(0, [address], context.transport);
     const { membership: record, announcements } = await node.federation({ signal: context.signal });
-    const membership = readMembership(record);
+    const membership = await inSteps(() => readMembership(record));
     const { current: config } = membership;
     const known = new Map<string, UrlAnnouncement>();
-    learnAnnouncements(known, announcements, membership);
+    await inSteps(() => learnAnnouncements(known, announcements, membership));
     const urls = new Set([address, ...[...known.values()].flatMap(({ body }) => body.urls.slice(0, 1))]);
     const invite = encodeInvite({
       federationId: decodeBase64url(config.federationId),

@@ -1,5 +1,5 @@
 /** Joins a federation with an invite. */
-import { cryptoReady, encodeBase64url, SecretBytes } from '@wardkeep/crypto/internal';
+import { cryptoReady, encodeBase64url, SecretBytes, inSteps } from '@wardkeep/crypto/internal';
 import {
   ProtocolError,
   parseInvite,
@@ -67,9 +67,9 @@ export async function discover(context: ClientContext, inviteText: string): Prom
   const found = await withProgress(context, 'find-federation', () =>
     findMembership(context, invite, federationId, floor),
   );
-  const known = stored === undefined ? [] : [verifiedMembership(stored.membership, federationId)];
+  const known = stored === undefined ? [] : [await inSteps(() => verifiedMembership(stored.membership, federationId))];
   const membership = await recordingSplits(context, async () => [...known, found.membership].reduce(mergeMemberships));
-  learnAnnouncements(found.announcements, stored?.announcements ?? [], membership);
+  await inSteps(() => learnAnnouncements(found.announcements, stored?.announcements ?? [], membership));
   return { ...found, membership, federationId, invite };
 }
 
@@ -117,7 +117,7 @@ async function findMembership(
     nodes,
     async (node, options) => {
       const response = await node.federation(options);
-      const membership = verifiedMembership(response.membership, federationId);
+      const membership = await inSteps(() => verifiedMembership(response.membership, federationId));
       requireNewEnough(membership, invite, floor);
       return { membership, announcements: response.announcements };
     },
@@ -130,7 +130,7 @@ async function findMembership(
   }
   const membership = others.reduce(mergeMemberships, first);
   const known = new Map<string, UrlAnnouncement>();
-  for (const { value } of ok) learnAnnouncements(known, value.announcements, membership);
+  for (const { value } of ok) await inSteps(() => learnAnnouncements(known, value.announcements, membership));
   return { membership, announcements: known, nodes };
 }
 

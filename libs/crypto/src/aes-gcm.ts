@@ -1,4 +1,5 @@
-/** AES-256-GCM and PBKDF2 through WebCrypto, used only to decrypt other programs' files. */
+/** AES-256-GCM and PBKDF2, used only to decrypt other programs' files. */
+import { decryptGcm, pbkdf2 } from '#aes-gcm';
 import { requireLength, type Bytes } from './bytes.js';
 import { CryptoError } from './errors.js';
 
@@ -18,10 +19,8 @@ export async function openAesGcm(key: Uint8Array, nonce: Uint8Array, sealed: Uin
   requireLength(key, KEY_BYTES, 'aes key');
   requireLength(nonce, NONCE_BYTES, 'aes-gcm nonce');
   if (sealed.length < TAG_BYTES) throw new CryptoError('AEAD_FAILED', 'sealed bytes are too short');
-  const imported = await crypto.subtle.importKey('raw', new Uint8Array(key), 'AES-GCM', false, ['decrypt']);
   try {
-    const algorithm = { name: 'AES-GCM', iv: new Uint8Array(nonce) };
-    return new Uint8Array(await crypto.subtle.decrypt(algorithm, imported, new Uint8Array(sealed)));
+    return await decryptGcm(key, nonce, sealed);
   } catch {
     throw new CryptoError('AEAD_FAILED', 'sealed bytes do not open under this key');
   }
@@ -29,7 +28,5 @@ export async function openAesGcm(key: Uint8Array, nonce: Uint8Array, sealed: Uin
 
 /** PBKDF2-HMAC-SHA-256 (RFC 8018 §5.2), 32 bytes, with at least one round. Wardkeep's own formats do not use it. */
 export async function pbkdf2Sha256(password: Uint8Array, salt: Uint8Array, rounds: number): Promise<Bytes> {
-  const imported = await crypto.subtle.importKey('raw', new Uint8Array(password), 'PBKDF2', false, ['deriveBits']);
-  const algorithm = { name: 'PBKDF2', hash: 'SHA-256', salt: new Uint8Array(salt), iterations: rounds };
-  return new Uint8Array(await crypto.subtle.deriveBits(algorithm, imported, KEY_BYTES * 8));
+  return pbkdf2(password, salt, rounds, KEY_BYTES);
 }

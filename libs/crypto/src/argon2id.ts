@@ -7,7 +7,8 @@ import type { Bytes } from './bytes.js';
 export type { Argon2idParams } from './argon2id/params.js';
 
 /**
- * Argon2id version 0x13 (RFC 9106): native on Node, WebAssembly in browsers. The caller must enforce a minimum cost.
+ * Argon2id version 0x13 (RFC 9106): native on Node, WebAssembly in browsers, the host's in the portable build.
+ * The caller must enforce a minimum cost.
  *
  * @param password - at least one byte
  * @param salt - at least 8 bytes; 16 random bytes where possible

@@ -20,6 +20,8 @@ export const cryptoErrorCodes = Object.freeze([
   'FILE_MALFORMED',
   /** An age file ends early, or its last chunk is damaged. */
   'FILE_TRUNCATED',
+  /** A function given to `setHost` is missing or returns a wrong result, or the engine has no Unicode support. */
+  'HOST_INVALID',
   /** An HPKE key is unusable, or the ciphertext does not authenticate. */
   'HPKE_FAILED',
   /** Share indexes are missing, repeated or outside 1 to 255. */
@@ -28,7 +30,7 @@ export const cryptoErrorCodes = Object.freeze([
   'JSON_NOT_CANONICAL',
   /** A value cannot be represented in the supported subset of JSON. */
   'JSON_UNSUPPORTED',
-  /** Curve arithmetic was used before `cryptoReady` resolved. */
+  /** Curve arithmetic was used before `cryptoReady` resolved, or the portable build before `setHost`. */
   'NOT_READY',
   /** Padding is missing or not canonical. */
   'PADDING_INVALID',

@@ -4,6 +4,7 @@
  * constant term first. With a blinding polynomial they are Pedersen commitments a·B + b·H, which hide the secret even
  * from someone who can compute logarithms.
  */
+import { inSteps } from '#steps';
 import { equalBytes } from './bytes.js';
 import { CryptoError } from './errors.js';
 import {
@@ -49,6 +50,17 @@ export function shareScalar(
   rng: Rng,
   blinding?: { readonly secret: ScalarBytes; readonly rng: Rng },
 ): ScalarSharing {
+  return drawSharing(secret, threshold, indexes, rng, blinding)();
+}
+
+/** As {@link shareScalar}, for devices. It draws its randomness at once, and needs the secrets until it resolves. */
+export const shareScalarInSteps = (...args: Parameters<typeof shareScalar>): Promise<ScalarSharing> =>
+  inSteps(drawSharing(...args));
+
+/** @returns a function that commits to the polynomials, and wipes them only once it has succeeded */
+function drawSharing(
+  ...[secret, threshold, indexes, rng, blinding]: Parameters<typeof shareScalar>
+): () => ScalarSharing {
   requireIndexes(indexes);
   if (!Number.isInteger(threshold) || threshold < 1 || threshold > indexes.length) {
     throw new CryptoError('PARAMETER_INVALID', `parts needed must be 1 to ${indexes.length}, got ${threshold}`);
@@ -60,9 +72,11 @@ export function shareScalar(
   };
   const { coefficients, parts } = draw(secret, rng);
   const blinded = blinding && draw(blinding.secret, blinding.rng);
-  const commitments = coefficients.map((coefficient, at) => commitScalar(coefficient, blinded?.coefficients[at]));
-  for (const drawn of [coefficients, blinded?.coefficients ?? []]) for (const each of drawn.slice(1)) each.fill(0);
-  return { parts, commitments, ...(blinded && { blindingParts: blinded.parts }) };
+  return () => {
+    const commitments = coefficients.map((coefficient, at) => commitScalar(coefficient, blinded?.coefficients[at]));
+    for (const drawn of [coefficients, blinded?.coefficients ?? []]) for (const each of drawn.slice(1)) each.fill(0);
+    return { parts, commitments, ...(blinded && { blindingParts: blinded.parts }) };
+  };
 }
 
 /**

@@ -13,3 +13,6 @@ export { KEM_KEY_BYTES, requireKemKey } from './sealing-key.js';
 export { commitmentsAt } from './feldman.js';
 export { pedersenGenerator } from './pedersen-generator.js';
 export { addPoints, subtractScalars } from './group.js';
+export { getHost, setCryptoHost, takeHostBytes, type CryptoHost } from './portable/host.js';
+export { inSteps, pause } from '#steps';
+export { shareScalarInSteps } from './feldman.js';

@@ -1,4 +1,5 @@
 /** The two KEMs of HPKE. Both take their randomness as an argument, because a dealer must be able to repeat its output. */
+import { inSteps } from '#steps';
 import { expand } from '@noble/hashes/hkdf.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { LabeledExpand, LabeledExtract, type KDF } from 'hpke';
@@ -71,11 +72,11 @@ export const X_WING_KEM: Kem = {
   },
   async encapsulate(publicKey, randomness) {
     requireKemKey(publicKey);
-    return xWing.encapsulate(publicKey, randomness);
+    return inSteps(() => xWing.encapsulate(publicKey, randomness));
   },
   async decapsulate(enc, seed) {
     requireSealingKey(enc.subarray(-X25519_KEM.encBytes));
-    return xWing.decapsulate(enc, seed);
+    return inSteps(() => xWing.decapsulate(enc, seed));
   },
 };
 

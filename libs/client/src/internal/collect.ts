@@ -1,4 +1,5 @@
 /** Sends one request to several guardians concurrently. */
+import { pause } from '@wardkeep/crypto/internal';
 import { type ClientContext, type RetryPolicy, reportProgress } from './context.js';
 import type { GuardianApi, RequestOptions } from './guardian-api.js';
 import { MovedError, UnreachableError } from './guardian-errors.js';
@@ -133,6 +134,7 @@ class FanOut<T> {
   }
 
   async #ask(guardian: GuardianApi): Promise<Outcome<T>> {
+    await pause();
     const begun = this.#context.clock.now();
     for (let tried = 0; ; tried++) {
       const outcome = await this.#askFollowingAddress(guardian);

@@ -1,5 +1,5 @@
 /** Confirms that a membership is current, with freshness proofs from q guardians. */
-import { CryptoError, encodeBase64url } from '@wardkeep/crypto/internal';
+import { CryptoError, encodeBase64url, inSteps } from '@wardkeep/crypto/internal';
 import {
   assembleCurrentConfig,
   collectWindingDown,
@@ -109,9 +109,9 @@ async function collectFreshnessProofs(
           guardian.currency({ nonce }, options),
           guardian.federation(options),
         ]);
-        if (response.status === 'fulfilled') knowledge.merge(response.value);
+        if (response.status === 'fulfilled') await inSteps(() => knowledge.merge(response.value));
         if (proof.status === 'rejected') throw proof.reason;
-        return verifyFreshnessProof(proof.value.currency, knowledge.membership, nonce, guardian.index);
+        return inSteps(() => verifyFreshnessProof(proof.value.currency, knowledge.membership, nonce, guardian.index));
       },
       {
         step: 'check-currency',
@@ -137,5 +137,5 @@ async function askSources(
   const { ok } = await collect(context, sources, (node, options) => node.federation(options), {
     step: 'find-federation',
   });
-  for (const { value } of ok) knowledge.merge(value);
+  for (const { value } of ok) await inSteps(() => knowledge.merge(value));
 }

@@ -1,5 +1,5 @@
 /** A joined federation: its guardians, their addresses and an API client for each. */
-import { systemRng } from '@wardkeep/crypto/internal';
+import { systemRng, inSteps } from '@wardkeep/crypto/internal';
 import {
   hasGuardian,
   type FederationId,
@@ -91,9 +91,9 @@ export async function openFederation(context: ClientContext, federationId?: Fede
   const state = await readState(context);
   const stored = federationId === undefined ? onlyFederation(state) : getFederationState(state, federationId);
   requireNotSplit(stored);
-  const membership = verifiedMembership(stored.membership, stored.federationId);
+  const membership = await inSteps(() => verifiedMembership(stored.membership, stored.federationId));
   const known = new Map<string, UrlAnnouncement>();
-  learnAnnouncements(known, stored.announcements, membership);
+  await inSteps(() => learnAnnouncements(known, stored.announcements, membership));
   return federationOf(context, membership, known, stored.windingDown);
 }
 

@@ -1,5 +1,5 @@
 /** Typed client for one guardian's public API. */
-import type { Rng } from '@wardkeep/crypto/internal';
+import { type Rng, inSteps } from '@wardkeep/crypto/internal';
 import * as protocol from '@wardkeep/protocol/internal';
 import { refuseEarlyFederation } from '@wardkeep/protocol/early-format';
 import type * as z from 'zod';
@@ -247,7 +247,9 @@ export class GuardianApi {
       const url = `${base.replace(/\/+$/, '')}${path}`;
       try {
         const response = await this.transport.send({ url, method, path, body, signal, ...timing });
-        const check = signer ? protocol.checkResponse({ path, body: body ?? {} }, response, [signer.key]) : 'valid';
+        const check = signer
+          ? await inSteps(() => protocol.checkResponse({ path, body: body ?? {} }, response, [signer.key]))
+          : 'valid';
         if (check === 'valid') {
           this.#preferred = at;
           return response;

@@ -1,5 +1,5 @@
 /** Fetches the guardians' X-Wing keys, which the device state does not hold. */
-import { memoize } from '@wardkeep/crypto/internal';
+import { memoize, inSteps } from '@wardkeep/crypto/internal';
 import { kemDigestsOf, withKemKeys, type KemKeys, type Membership } from '@wardkeep/protocol/internal';
 import { collect } from './collect.js';
 import type { ClientContext } from './context.js';
@@ -21,14 +21,15 @@ export async function membershipForSealing(
   const digests = kemDigestsOf(config);
   if (digests.length === 0) return membership;
   const cache = cacheOf(config.id);
-  if (cache.keys !== undefined) return withKemKeys(membership, cache.keys);
+  const { keys: known } = cache;
+  if (known !== undefined) return inSteps(() => withKemKeys(membership, known));
   const { ok, outcomes } = await collect(
     // The request is part of its caller's step.
     { ...context, onProgress: undefined },
     guardians,
     async (guardian, options) => {
       const { keys } = await guardian.kemKeys({ digests }, options);
-      return { keys, keyed: withKemKeys(membership, keys) };
+      return { keys, keyed: await inSteps(() => withKemKeys(membership, keys)) };
     },
     { step: 'find-federation', need: 1, firstWave: 2 },
   );

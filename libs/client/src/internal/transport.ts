@@ -1,13 +1,6 @@
 /** HTTP transport to guardian nodes. */
-import {
-  decodeFrame,
-  encodeBody,
-  FRAME_TYPE,
-  JSON_TYPE,
-  LIMITS,
-  SAFELISTED_TYPE,
-  type WireBody,
-} from '@wardkeep/protocol/internal';
+import { encodeBody, FRAME_TYPE, SAFELISTED_TYPE, type WireBody } from '@wardkeep/protocol/internal';
+import { ACCEPTED, decodeResponse, MAX_RESPONSE_BYTES } from './response-body.js';
 import { StallTimer } from './stall-timer.js';
 import { findUpload, type UploadInit } from './upload.js';
 
@@ -65,8 +58,6 @@ export class TransportError extends Error {
   }
 }
 
-/** A payload plus its metadata. Bounds the memory that a Byzantine node can consume. */
-const MAX_RESPONSE_BYTES = LIMITS.payloadBytes + 8 * 1024 * 1024;
 /** Large enough for most responses. */
 const INITIAL_BUFFER_BYTES = 64 * 1024;
 
@@ -111,9 +102,7 @@ export function fetchTransport(fetcher?: typeof fetch): GuardianTransport {
           ? upload(url, init, content, onBytes)
           : send(url, { ...init, body: content }));
         const bytes = await readBytes(response, isUpload ? undefined : onBytes);
-        const isFrame = response.headers.get('content-type') === FRAME_TYPE;
-        const decoded = isFrame ? decodeFrame(bytes) : parseJson(bytes);
-        return { status: response.status, body: decoded, retryAfterMs: retryAfter(response.headers) };
+        return decodeResponse(response.status, (name) => response.headers.get(name), bytes);
       } catch (cause) {
         throw new TransportError(timeouts.some(({ aborted }) => aborted) ? 'timeout' : 'failed', { cause });
       } finally {
@@ -160,8 +149,6 @@ async function fetchWithoutPreflight(url: string, init: UploadInit): Promise<Res
 const contentOf = (body: unknown, { type, parts }: WireBody): Blob | string =>
   type === FRAME_TYPE ? new Blob([...parts] as BlobPart[]) : JSON.stringify(body);
 
-const ACCEPTED = `${JSON_TYPE}, ${FRAME_TYPE}`;
-
 async function readBytes(response: Response, onBytes?: (total: number) => void): Promise<Uint8Array> {
   if (response.body === null) return new Uint8Array();
   const reader = (response.body as ReadableStream<Uint8Array>).getReader();
@@ -185,17 +172,4 @@ async function readBytes(response: Response, onBytes?: (total: number) => void):
     length = needed;
     onBytes?.(length);
   }
-}
-
-function parseJson(bytes: Uint8Array): unknown {
-  try {
-    return JSON.parse(new TextDecoder().decode(bytes));
-  } catch {
-    return undefined;
-  }
-}
-
-function retryAfter(headers: Headers): number | undefined {
-  const seconds = Number(headers.get('retry-after') ?? 'none');
-  return Number.isFinite(seconds) && seconds >= 0 ? seconds * 1000 : undefined;
 }

@@ -76,7 +76,7 @@ export async function checkUp(context: ClientContext, federationId?: FederationI
     (federation) => withProgress(context, 'check-up', () => queryAllGuardians(context, federation)),
     (perKey) => perKey.some(({ outcomes }) => hasEpochMismatch(outcomes)),
   );
-  const healths = perOwnerKey.flatMap((each) => assessBackups(each, context.clock.now()));
+  const healths = (await Promise.all(perOwnerKey.map((each) => assessBackups(each, context.clock.now())))).flat();
   await saveEpochParts(context, healths);
   for (const { stored, health } of healths) {
     if (health.isRecoverable && mayBeOutranked(stored)) await reaffirmPolicy(context, stored);

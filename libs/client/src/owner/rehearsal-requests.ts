@@ -1,5 +1,5 @@
 /** The requests of a rehearsal: the counter, q tickets and t evaluations. */
-import { encodeBase64url, type PointBytes } from '@wardkeep/crypto/internal';
+import { encodeBase64url, type PointBytes, inSteps } from '@wardkeep/crypto/internal';
 import {
   alphaDigestOf,
   nextRehearsal,
@@ -110,13 +110,15 @@ export async function evaluateRehearsal(
     guardians,
     async (guardian, options) => {
       const { evaluation } = await guardian.evaluateRehearsal(body, options);
-      return verifyRehearsalEvaluation(evaluation, {
-        membership,
-        index: guardian.index,
-        attempt: fields,
-        alpha,
-        commitments,
-      });
+      return inSteps(() =>
+        verifyRehearsalEvaluation(evaluation, {
+          membership,
+          index: guardian.index,
+          attempt: fields,
+          alpha,
+          commitments,
+        }),
+      );
     },
     { step: 'evaluate', need: recoverThreshold },
   );

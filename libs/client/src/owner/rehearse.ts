@@ -1,5 +1,12 @@
 /** Tests the owner's memorable information with the guardians (docs/protocol/rehearsal.md). */
-import { blind, cryptoReady, decodeBase64url, encodeBase64url, type SigningKey } from '@wardkeep/crypto/internal';
+import {
+  blind,
+  cryptoReady,
+  decodeBase64url,
+  encodeBase64url,
+  type SigningKey,
+  inSteps,
+} from '@wardkeep/crypto/internal';
 import {
   commonFields,
   derivePathKeys,
@@ -105,7 +112,7 @@ async function guess(
   const secrets = [blinded.blind];
   try {
     const { fields, evaluations } = await evaluateRehearsal(context, target, next, blinded.alpha);
-    const output = finishOprf(evaluations, stretched.input.reveal(), blinded.blind, config.size);
+    const output = await inSteps(() => finishOprf(evaluations, stretched.input.reveal(), blinded.blind, config.size));
     const { claimKey, manifestKey } = derivePathKeys(
       stretched,
       output.reveal(),

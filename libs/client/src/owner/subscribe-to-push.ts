@@ -58,7 +58,8 @@ async function subscribe(
   const guardian = federation.guardians.find(({ urls }) => urls.some((url) => `${page}/`.startsWith(`${url}/`)));
   if (guardian === undefined) return 0;
   const held = new Set<string>();
-  for (const owner of await ownerKeysOf(context, federation)) {
+  const owners = await ownerKeysOf(context, federation);
+  for (const owner of owners) {
     const { body } = await withProgress(context, 'check-up', () =>
       requestHealth(context, federation, owner, guardian, {}, { push: endpoint }),
     );

@@ -3,6 +3,7 @@
  * BigInt arithmetic is not constant time, so microsecond timing of the page could leak scalars. Those are used for one
  * operation only. Servers, which use long-lived keys on request, never run this code.
  */
+import { costly } from '#steps';
 import { ristretto255, x25519 } from '@noble/curves/ed25519.js';
 import type { Bytes } from '../bytes.js';
 import type { Curve25519 } from './types.js';
@@ -15,24 +16,24 @@ export const curve25519: Curve25519 = Object.freeze({
   async prepare() {
     // Nothing to compile.
   },
-  isPoint(bytes: Uint8Array) {
+  isPoint: costly((bytes: Uint8Array) => {
     try {
       Point.fromBytes(bytes);
       return true;
     } catch {
       return false;
     }
-  },
+  }),
   reduce: (wide: Uint8Array) => Fn.toBytes(Fn.create(littleEndian(wide))) as Bytes,
   addScalars: (a: Uint8Array, b: Uint8Array) => encode(Fn.add(decode(a), decode(b))),
   subtractScalars: (a: Uint8Array, b: Uint8Array) => encode(Fn.sub(decode(a), decode(b))),
   multiplyScalars: (a: Uint8Array, b: Uint8Array) => encode(Fn.mul(decode(a), decode(b))),
   invertScalar: (a: Uint8Array) => encode(Fn.inv(decode(a))),
-  multiplyBase: (scalar: Uint8Array) => multiply(Point.BASE, scalar),
-  multiplyPoint: (scalar: Uint8Array, point: Uint8Array) => multiply(Point.fromBytes(point), scalar),
-  addPoints: (a: Uint8Array, b: Uint8Array) => Point.fromBytes(a).add(Point.fromBytes(b)).toBytes() as Bytes,
-  x25519PublicKey: (seed: Uint8Array) => x25519.getPublicKey(seed) as Bytes,
-  x25519: (seed: Uint8Array, publicKey: Uint8Array) => x25519.getSharedSecret(seed, publicKey) as Bytes,
+  multiplyBase: costly((scalar: Uint8Array) => multiply(Point.BASE, scalar)),
+  multiplyPoint: costly((scalar: Uint8Array, point: Uint8Array) => multiply(Point.fromBytes(point), scalar)),
+  addPoints: costly((a: Uint8Array, b: Uint8Array) => Point.fromBytes(a).add(Point.fromBytes(b)).toBytes() as Bytes),
+  x25519PublicKey: costly((seed: Uint8Array) => x25519.getPublicKey(seed) as Bytes),
+  x25519: costly((seed: Uint8Array, publicKey: Uint8Array) => x25519.getSharedSecret(seed, publicKey) as Bytes),
 });
 
 /** The library refuses to multiply by zero. */

@@ -1,4 +1,5 @@
 /** Ed25519 (RFC 8032) for browsers. Node.js uses its verifier for a small-order R (ADR 46). */
+import { costly } from '#steps';
 import { mulAddUnsafe } from '@noble/curves/abstract/curve.js';
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { equalBytes, requireLength, type Bytes } from '../bytes.js';
@@ -9,6 +10,8 @@ import { isStrictlyEncoded } from './strict.js';
 import { KEY_BYTES, type SigningKey } from './types.js';
 
 const { Point } = ed25519;
+const publicKeyOf = costly((seed: Uint8Array) => ed25519.getPublicKey(seed));
+const sign = costly((message: Uint8Array, seed: Uint8Array) => ed25519.sign(message, seed));
 
 class PortableSigningKey implements SigningKey {
   readonly publicKey: Bytes;
@@ -16,11 +19,11 @@ class PortableSigningKey implements SigningKey {
 
   constructor(seed: Uint8Array) {
     this.#seed = SecretBytes.from(seed);
-    this.publicKey = ed25519.getPublicKey(seed);
+    this.publicKey = publicKeyOf(seed);
   }
 
   sign(message: Uint8Array): Bytes {
-    return ed25519.sign(message, this.#seed.reveal());
+    return sign(message, this.#seed.reveal());
   }
 
   seed(): SecretBytes {
@@ -54,7 +57,10 @@ export function generateSigningKeyPair(rng: Rng): SigningKey {
  * @returns whether the signature is good; false, never an error, for malformed bytes
  */
 export function verifyEd25519(publicKey: Uint8Array, message: Uint8Array, signature: Uint8Array): boolean {
-  if (!isStrictlyEncoded(publicKey, signature)) return false;
+  return isStrictlyEncoded(publicKey, signature) && satisfiesEquation(signature, publicKey, message);
+}
+
+const satisfiesEquation = costly((signature: Uint8Array, publicKey: Uint8Array, message: Uint8Array): boolean => {
   const a = findPoint(publicKey);
   if (a === null) return false;
   const r = signature.subarray(0, KEY_BYTES);
@@ -62,7 +68,7 @@ export function verifyEd25519(publicKey: Uint8Array, message: Uint8Array, signat
   const k = Point.Fn.create(littleEndian(sha512(r, publicKey, message)));
   // One joint multiplication needs no table of multiples of B, which a node would have to build and keep.
   return equalBytes(mulAddUnsafe(Point, [Point.BASE, a.negate()], [s, k]).toBytes(), r);
-}
+});
 
 /** Returns null if the curve has no point with this y, which the library reports only by throwing. */
 function findPoint(encoded: Uint8Array): InstanceType<typeof Point> | null {

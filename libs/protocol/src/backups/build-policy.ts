@@ -1,5 +1,5 @@
 /** Builds and signs a backup's policy on the owner's device. */
-import { hkdfSha512, SecretBytes, utf8, type Rng, type SigningKey } from '@wardkeep/crypto/internal';
+import { hkdfSha512, SecretBytes, utf8, type Rng, type SigningKey, inSteps } from '@wardkeep/crypto/internal';
 import type { ClaimParcel } from '../encryption/attached-parcels.js';
 import type { Membership } from '../membership/membership.js';
 import type { Suite } from '../membership/suite.js';
@@ -65,17 +65,19 @@ export async function buildPolicy(input: PolicyInput, rng: Rng): Promise<BuiltPo
       ? { plan: null, parcels: [], parcelDigests: [] }
       : await sealPlan(context, plan, planKey, rng, input.contentKey);
   planKey.wipe();
-  const policy = signStatement<'policy'>(
-    {
-      type: 'policy',
-      ...commonFields(config, 'owner', ownerKey, issuedAt),
-      backupId,
-      number,
-      paths,
-      plan: sealed.plan,
-      parcelDigests: sealed.parcelDigests,
-    },
-    ownerKey,
+  const policy = await inSteps(() =>
+    signStatement<'policy'>(
+      {
+        type: 'policy',
+        ...commonFields(config, 'owner', ownerKey, issuedAt),
+        backupId,
+        number,
+        paths,
+        plan: sealed.plan,
+        parcelDigests: sealed.parcelDigests,
+      },
+      ownerKey,
+    ),
   );
   return { policy, parcels: sealed.parcels };
 }

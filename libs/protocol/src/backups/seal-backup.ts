@@ -8,6 +8,8 @@ import {
   sha256,
   type Rng,
   type SigningKey,
+  inSteps,
+  pause,
 } from '@wardkeep/crypto/internal';
 import type { ClaimParcel } from '../encryption/attached-parcels.js';
 import { encodeBundle, maxSecretBytes, type BackupSecret } from '../encryption/bundle.js';
@@ -96,15 +98,20 @@ export async function sealBackupWithClaimKey(
   // Argon2id runs off this thread, while the secret sharing runs on it.
   const preparing = Promise.all(asked.map(async ([path, wanted]) => preparePath(path, wanted, config, rng, suite)));
   const [prepared, lookupId] = await Promise.all([preparing, input.lookupId]);
-  const locked = prepared.map((path) => lockPath(path));
+  const locked = await Promise.all(
+    prepared.map(async (path) => {
+      await pause();
+      return lockPath(path);
+    }),
+  );
   const header = headerOf(input, lookupId, nonce, locked);
   const hash = headerHash(config.federationId, header);
   const payload = sealAead(dek.reveal(), bundle, payloadAad(hash), rng);
   bundle.fill(0);
   const split = await Promise.all(locked.map(async (path) => splitKey(path, dek, hash, config, rng)));
   dek.wipe();
-  const manifest = signManifest(input, header, split, payload);
-  const epochPart = signEpochPart(input, manifest, split);
+  const manifest = await inSteps(() => signManifest(input, header, split, payload));
+  const epochPart = await inSteps(() => signEpochPart(input, manifest, split));
   const [{ policy, parcels: policyParcels }, parcels] = await Promise.all([
     buildPolicy({ ...input, suite, backupId: header.backupId, policy: policyWithAllPaths(input) }, rng),
     Promise.all(config.guardians.map((guardian) => parcelFor(guardian, input, manifest, { lookupId, nonce }, split))),

@@ -6,7 +6,7 @@ import {
   sealAead,
   SecretBytes,
   sha256,
-  shareScalar,
+  shareScalarInSteps,
   splitShards,
   type Rng,
   type ScalarBytes,
@@ -82,11 +82,15 @@ export async function preparePath(
   const { recoverThreshold } = config.size;
   const oprfKey = randomScalar(rng);
   const releaseSecret = randomScalar(rng);
-  const oprf = shareScalar(oprfKey, recoverThreshold, indexes, rng);
+  const sharing = shareScalarInSteps(oprfKey, recoverThreshold, indexes, rng);
   const blinding = suite === 'wardkeep-2' ? { secret: randomScalar(rng), rng } : undefined;
-  const release = shareScalar(releaseSecret, recoverThreshold, indexes, rng, blinding);
+  const [oprf, release, stretched] = await Promise.all([
+    sharing,
+    shareScalarInSteps(releaseSecret, recoverThreshold, indexes, rng, blinding),
+    stretching,
+  ]);
   blinding?.secret.fill(0);
-  return { path, wanted, salt, oprfKey, releaseSecret, oprf, release, stretched: await stretching };
+  return { path, wanted, salt, oprfKey, releaseSecret, oprf, release, stretched };
 }
 
 /** Evaluates the OPRF locally with the whole key k, derives the path's keys and builds its header. Wipes k and s. */

@@ -12,6 +12,7 @@ import {
   type ScalarBytes,
   type SealingKeyPair,
   commitScalar,
+  inSteps,
 } from '@wardkeep/crypto/internal';
 import { openSealed, sealedDigest, sealTo, type SealContext } from '../encryption/hpke-seal.js';
 import { combineReleaseParts, type HeldParts, matchesReleaseCommitments } from '../encryption/parcel.js';
@@ -89,7 +90,9 @@ export async function openReleasedParts(
 ): Promise<ReleasedParts> {
   const { membership, index, requestId } = expected;
   const { federationId, epoch, id: configId } = membership.current;
-  const statement = verifyGuardianStatement(response.release, 'release', membership, { index, configId });
+  const statement = await inSteps(() =>
+    verifyGuardianStatement(response.release, 'release', membership, { index, configId }),
+  );
   const { body } = statement;
   const isExpected = (['claimId', 'manifestId', 'path', 'requestId'] as const).every(
     (field) => body[field] === expected[field],

@@ -1,4 +1,5 @@
 /** Queries the guardians about a claim, then verifies and combines their responses. */
+import { inSteps } from '@wardkeep/crypto/internal';
 import {
   parseGuardianIndex,
   type GuardianIndex,
@@ -64,7 +65,8 @@ export async function queryClaim(
   isEnough?: (responses: ReadonlyMap<GuardianIndex, VerifiedClaimResponse>) => boolean,
 ): Promise<QueriedClaim> {
   const { config } = claim.federation;
-  const kemKey = suiteOf(config) === 'wardkeep-2' ? sessionKemKeyPair(claim.session.signing) : undefined;
+  const kemKey =
+    suiteOf(config) === 'wardkeep-2' ? await inSteps(() => sessionKemKeyPair(claim.session.signing)) : undefined;
   const check = responseVerifier(claim.federation, claim.claimId);
   const { outcomes, ok } = await collect<VerifiedClaimResponse>(
     context,
@@ -76,7 +78,7 @@ export async function queryClaim(
       const response = await guardian.queryClaim({ query, ...(kem && { kem }) }, options);
       // Before the first vote, nothing that is signed in a response reveals an epoch change.
       if ((response.epoch ?? 0) > config.epoch) throw new MovedError(guardian.index, 'EPOCH_OVER');
-      return check(response);
+      return inSteps(() => check(response));
     },
     {
       step: 'query-claim',

@@ -1,5 +1,5 @@
 /** The release phase: collects the parts of t guardians and decrypts the backup. */
-import { decodeBase64url, parsePoint, generateKemKeyPair } from '@wardkeep/crypto/internal';
+import { decodeBase64url, parsePoint, generateKemKeyPair, pause } from '@wardkeep/crypto/internal';
 import {
   buildReleaseRequest,
   combineReleasedParts,
@@ -125,6 +125,7 @@ async function askOne(
   const { index } = guardian;
   const { manifest } = backup;
   const kemKey = suiteOf(config) === 'wardkeep-2' ? generateKemKeyPair(context.rng) : undefined;
+  await pause();
   const kem = kemKey && buildKemOffer(kemKey, context.rng);
   const wanted = { claimId: claim.claimId, manifestId: manifest.id, path, attempt, guardianIndex: index, kem };
   const signers = { session: claim.session.signing, claimKey: keys.claimKey };

@@ -1,5 +1,5 @@
 /** The evaluation phase: runs the threshold OPRF and checks the guess. */
-import { decodeBase64url, encodeBase64url, type SecretBytes } from '@wardkeep/crypto/internal';
+import { decodeBase64url, encodeBase64url, type SecretBytes, inSteps } from '@wardkeep/crypto/internal';
 import {
   derivePathKeys,
   finishEvaluation,
@@ -37,7 +37,9 @@ export async function evaluateGuess(context: ClientContext, counted: CountedGues
   const { config } = guess.claim.federation;
   const outcomes = await evaluate(context, counted);
   const evaluations = outcomes.flatMap((outcome) => (outcome.kind === 'ok' ? [outcome.value] : []));
-  const rwd = finishEvaluation(evaluations, guess.stretched.input.reveal(), guess.blind, config.size);
+  const rwd = await inSteps(() =>
+    finishEvaluation(evaluations, guess.stretched.input.reveal(), guess.blind, config.size),
+  );
   const keys = derivePathKeys(guess.stretched, rwd.reveal(), decodeBase64url(guess.header.salt), guess.path);
   if (encodeBase64url(keys.claimKey.publicKey) !== guess.header.claimKey) {
     rwd.wipe();
@@ -70,7 +72,7 @@ async function evaluate(context: ClientContext, counted: CountedGuess): Promise<
       const { evaluation } = await guardian.evaluate(body, options);
       const { alpha, commitments } = guess;
       const expected = { membership, index: guardian.index, attempt: fields, alpha, commitments: commitments.oprf };
-      return verifyGuardianEvaluation(evaluation, expected);
+      return inSteps(() => verifyGuardianEvaluation(evaluation, expected));
     },
     { step: 'evaluate', need, firstWave: need },
   );

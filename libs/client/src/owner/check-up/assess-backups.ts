@@ -1,5 +1,5 @@
 /** Judges the health of backups from the guardians' proofs in a check-up. */
-import { CryptoError } from '@wardkeep/crypto/internal';
+import { CryptoError, inSteps } from '@wardkeep/crypto/internal';
 import {
   isHeld,
   parseGuardianIndex,
@@ -47,18 +47,18 @@ export interface CheckedBackup {
 export function assessBackups(
   { federation, backups, outcomes }: OwnerKeyResponses,
   now: number,
-): readonly CheckedBackup[] {
+): Promise<readonly CheckedBackup[]> {
   const { size } = federation.config;
   const responses = responsesIn(outcomes);
   const reports = outcomes.flatMap((each) => (each.kind === 'ok' ? [each.value] : []));
-  return backups.map((stored) => {
+  const assessed = backups.map(async (stored) => {
     // No owner key is expected: a backup that was taken over keeps its former owner's manifest until it is rotated.
-    const manifest = verifyManifest(stored.manifest, { federationId: federation.federationId });
-    const before = verifyEpochPart(stored.epochPart, manifest, federation.membership);
-    const part = findCurrentPart(before, manifest, federation, outcomes);
-    const guardians = new Map(
-      outcomes.map((outcome) => [outcome.index, holdingStatusOf(outcome, manifest, part)] as const),
-    );
+    const manifest = await inSteps(() => verifyManifest(stored.manifest, { federationId: federation.federationId }));
+    const before = await inSteps(() => verifyEpochPart(stored.epochPart, manifest, federation.membership));
+    const part = await inSteps(() => findCurrentPart(before, manifest, federation, outcomes));
+    const guardians = new Map<number, HoldingStatus>();
+    for (const outcome of outcomes)
+      guardians.set(outcome.index, await inSteps(() => holdingStatusOf(outcome, manifest, part)));
     const healthy = [...guardians].filter(([, holding]) => holding === 'healthy').map(([index]) => index);
     const { backupId, backupVersion, label } = stored;
     const isUnderHeld = healthy.length < size.guardians;
@@ -81,6 +81,7 @@ export function assessBackups(
     const health = { ...version, guardians, healthy: healthy.length, isUnderHeld, isRecoverable, takenOver, mail };
     return { health, stored, federation, manifest, before, part };
   });
+  return Promise.all(assessed);
 }
 
 export const responsesIn = (outcomes: readonly Outcome<VerifiedHealth>[]): ReadonlyMap<number, CheckUpResponse> =>

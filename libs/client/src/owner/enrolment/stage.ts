@@ -1,5 +1,5 @@
 /** The first phase of an enrolment: each guardian verifies and stores its parts and signs a receipt. */
-import { decodeBase64url } from '@wardkeep/crypto/internal';
+import { decodeBase64url, inSteps } from '@wardkeep/crypto/internal';
 import {
   parseEnvelopeOf,
   ProtocolError,
@@ -47,8 +47,8 @@ export async function stage(
   const { membership } = federation;
   const version = versionOf(stored);
   const inForce = { configId: membership.current.id };
-  const known = stored.receipts.map(({ index, receipt }) =>
-    verifyReceipt(receipt, membership, version, { ...inForce, index }),
+  const known = await inSteps(() =>
+    stored.receipts.map(({ index, receipt }) => verifyReceipt(receipt, membership, version, { ...inForce, index })),
   );
   // A signed commit fixes its set of receipts. A second commit would be an equivocation.
   if (stored.commit !== null) return { version, receipts: known, outcomes: [] };

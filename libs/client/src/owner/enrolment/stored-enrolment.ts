@@ -1,4 +1,5 @@
 /** Persists the progress of an enrolment. */
+import { inSteps } from '@wardkeep/crypto/internal';
 import {
   parseEnvelope,
   parseEnvelopeOf,
@@ -60,7 +61,7 @@ export async function saveCommit(
   const owner = getOwnerKey(state, stored);
   const common = { config, ownerKey: owner.key, issuedAt: context.clock.now() };
   const parcels = new Map(stored.parcels.map(({ index, parcel }) => [index, parcel]));
-  const signed = signCommit(version, receipts, parcels, common);
+  const signed = await inSteps(() => signCommit(version, receipts, parcels, common));
   const entry = { ...withReceipts(stored, receipts), commit: signed.text as string };
   await replace(context, entry);
   return entry;

@@ -1,0 +1,42 @@
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { build } from 'esbuild';
+import { ROOT } from '../processes.mjs';
+import { CLIENT_OPTIONS, CRYPTO_OPTIONS, SCRIPT_OPTIONS } from './options.mjs';
+import { unicodeProperties } from './unicode-properties.mjs';
+
+/* Makes the portable build: a module in each of the crypto and client packages, and one script that has both. */
+
+/** Accumulates, because the client's script includes the crypto package. */
+const included = new Set();
+
+function licenceOf(folder) {
+  const { name, version, license } = JSON.parse(readFileSync(join(ROOT, folder, 'package.json'), 'utf8'));
+  const files = readdirSync(join(ROOT, folder)).filter((file) => /^(licen[cs]e|notice)/i.test(file));
+  const texts = files.map((file) => readFileSync(join(ROOT, folder, file), 'utf8').trim());
+  return [`# ${name} ${version} (${license})`, ...texts, ''].join('\n\n');
+}
+
+/** @param {import('esbuild').BuildOptions} options */
+async function bundle(name, options) {
+  const folder = `libs/${name}/dist/portable`;
+  const outfile = `${folder}/bundle.js`;
+  const { metafile } = await build({ ...options, entryPoints: [`${folder}/index.js`], outfile, metafile: true });
+  const [loop] = /for \(.* of [^)\n]*\byield .*/.exec(readFileSync(join(ROOT, outfile), 'utf8')) ?? [];
+  if (loop !== undefined) throw new Error(`QuickJS cannot compile this loop, so await its list before it: ${loop}`);
+  for (const path of Object.keys(metafile.outputs[outfile].inputs)) {
+    const [dependency] = /^.*node_modules\/(@[^/]+\/)?[^/]+/.exec(path) ?? [];
+    if (dependency !== undefined) included.add(dependency);
+  }
+  writeFileSync(join(ROOT, folder, 'LICENSES.txt'), [...included].map(licenceOf).join(''));
+}
+
+const define = { ...CRYPTO_OPTIONS.define, UNICODE_PROPERTIES: JSON.stringify(unicodeProperties()) };
+await bundle('crypto', { ...CRYPTO_OPTIONS, define });
+await bundle('client', CLIENT_OPTIONS);
+await build({
+  ...SCRIPT_OPTIONS,
+  entryPoints: ['libs/client/dist/portable/bundle.js'],
+  outfile: 'libs/client/dist/portable/wardkeep.js',
+  minify: true,
+});
