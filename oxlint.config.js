@@ -100,6 +100,8 @@ export default {
       files: ['docs/examples/fedimint-wallet/*.js'],
       globals: globals('FormData', 'createImageBitmap', 'document', 'navigator'),
     },
+    { files: ['docs/examples/native-wallet/*.js'], globals: globals('XMLHttpRequest') },
+    { files: ['test/portable/**/*.{js,cjs}'], globals: globals('require') },
     { files: ['**/*.{ts,tsx}'], rules: TYPESCRIPT_RULES },
     // The compiler checks the types of tests, which may use `any` to look into responses.
     { files: ['**/*.{ts,tsx}'], excludeFiles: TESTS, rules: TYPED_RULES },

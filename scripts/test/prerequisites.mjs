@@ -24,6 +24,7 @@ export function useInstalledPrerequisites(env) {
   env['WARDKEEP_NODES'] ||= join(tools, 'nodes');
   env['WARDKEEP_DEBIAN_ROOT'] ||= join(tools, 'debian');
   env['WARDKEEP_STARTOS_MODULES'] ||= join(tools, 'startos/node_modules');
+  env['WARDKEEP_REACT_NATIVE_MODULES'] ||= join(tools, 'react-native/node_modules');
   if (existsSync(fixtures)) env['WARDKEEP_FIXTURES'] ||= fixtures;
 }
 

@@ -8,8 +8,12 @@ import type { Section } from '../frame/section.js';
 import { openChromium } from './chromium-engine.js';
 import { DelayedLink, SET_UP_ROUND_TRIPS, type SeenRequest } from './delayed-link.js';
 import type { Engine, OpenEngine } from './engine.js';
+import { openPortable } from './portable-engine.js';
 
-const ENGINES: readonly OpenEngine[] = [openChromium];
+const ENGINES: readonly OpenEngine[] = [
+  openChromium,
+  ...(['Hermes', 'QuickJS', 'JavaScriptCore'] as const).map((name) => (link: DelayedLink) => openPortable(name, link)),
+];
 const ROUND_TRIP_MS = 100;
 /** The identity and the memorable information are stretched at the same cost. */
 const ARGON2ID = { ...KDF_FLOOR, outputBytes: 64 };

@@ -2,7 +2,7 @@ import { afterAll, beforeAll } from '@jest/globals';
 import { createRequire } from 'node:module';
 import argon2 from 'argon2';
 
-const LIGHT_PRELOAD = /--import=\S*\/light-guardian\.mjs\S*/;
+const LIGHT_PRELOAD = /--import=\S*\/(light-guardian|argon2-light)\.mjs\S*/;
 
 /** A second instance of the package, which `argon2-light.mjs` has not patched. */
 function loadUnpatched(): typeof argon2 {
@@ -26,6 +26,6 @@ export function useRealArgon2(): void {
   });
   afterAll(() => {
     Object.assign(argon2, { hash });
-    Object.assign(process.env, { NODE_OPTIONS, WARDKEEP_PORTAL_APP });
+    Object.assign(process.env, { NODE_OPTIONS }, WARDKEEP_PORTAL_APP && { WARDKEEP_PORTAL_APP });
   });
 }
