@@ -4,10 +4,10 @@ import {
   encodeInvite,
   fingerprintOf,
   parseNodeAddress,
-  verifyMembership,
   type Membership,
   type MembershipRecord,
   type UrlAnnouncement,
+  verifyMembershipInSteps,
 } from '@wardkeep/protocol/internal';
 import {
   withProgress,
@@ -57,7 +57,7 @@ export async function findFederation(context: ClientContext, url: string): Promi
   return withProgress(context, 'find-federation', async () => {
     const node = new GuardianApi(0, [address], context.transport);
     const { membership: record, announcements } = await node.federation({ signal: context.signal });
-    const membership = await inSteps(() => readMembership(record));
+    const membership = await readMembership(record);
     const { current: config } = membership;
     const known = new Map<string, UrlAnnouncement>();
     await inSteps(() => learnAnnouncements(known, announcements, membership));
@@ -74,9 +74,9 @@ export async function findFederation(context: ClientContext, url: string): Promi
   });
 }
 
-function readMembership(record: MembershipRecord): Membership {
+async function readMembership(record: MembershipRecord): Promise<Membership> {
   try {
-    return verifyMembership(record);
+    return await verifyMembershipInSteps(record);
   } catch (cause) {
     throw new InvalidAnswerError(0, 'CONFIG_INVALID', 'its membership fails verification', { cause });
   }

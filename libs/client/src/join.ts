@@ -21,11 +21,11 @@ import {
   readState,
   requireNotSplit,
   TooFewGuardiansError,
-  verifiedMembership,
   type ClientContext,
   type JoinedFederation,
   type Outcome,
 } from './internal/index.js';
+import { verifiedMembershipInSteps } from './internal/merge-memberships.js';
 import { recordingSplits, stateOf, withFederation } from './refresh-federation.js';
 
 /** Number of an invite's nodes to ask at first. Others are added when one is slow or fails. */
@@ -67,7 +67,7 @@ export async function discover(context: ClientContext, inviteText: string): Prom
   const found = await withProgress(context, 'find-federation', () =>
     findMembership(context, invite, federationId, floor),
   );
-  const known = stored === undefined ? [] : [await inSteps(() => verifiedMembership(stored.membership, federationId))];
+  const known = stored === undefined ? [] : [await verifiedMembershipInSteps(stored.membership, federationId)];
   const membership = await recordingSplits(context, async () => [...known, found.membership].reduce(mergeMemberships));
   await inSteps(() => learnAnnouncements(found.announcements, stored?.announcements ?? [], membership));
   return { ...found, membership, federationId, invite };
@@ -117,7 +117,7 @@ async function findMembership(
     nodes,
     async (node, options) => {
       const response = await node.federation(options);
-      const membership = await inSteps(() => verifiedMembership(response.membership, federationId));
+      const membership = await verifiedMembershipInSteps(response.membership, federationId);
       requireNewEnough(membership, invite, floor);
       return { membership, announcements: response.announcements };
     },

@@ -200,3 +200,4 @@ export { hasFedimintWalletTitle } from './encryption/fedimint/kind.js';
 export { findFedimintWallet } from './encryption/fedimint/wallet.js';
 export { SAFELISTED_TYPE } from './api/frame.js';
 export { canNormalize, TOO_NEW } from './input/engine-unicode.js';
+export { verifyMembershipInSteps } from './membership/verify-membership.js';

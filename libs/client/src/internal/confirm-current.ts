@@ -16,7 +16,7 @@ import { TooFewGuardiansError } from './errors.js';
 import { federationOf, type JoinedFederation } from './federation.js';
 import { learnAnnouncements } from './announcements.js';
 import type { GuardianApi } from './guardian-api.js';
-import { mergeMemberships, verifiedMembership } from './merge-memberships.js';
+import { mergeMemberships, verifiedMembershipInSteps } from './merge-memberships.js';
 import type { Outcome } from './outcome.js';
 
 /** Bounded, because a guardian can announce new URLs indefinitely. */
@@ -73,16 +73,18 @@ class FederationKnowledge {
   }
 
   /** Ignores anything that fails verification. */
-  merge({ membership, announcements, windingDown = [] }: FederationResponse): void {
+  async merge({ membership, announcements, windingDown = [] }: FederationResponse): Promise<void> {
     try {
-      const reported = verifiedMembership(membership, this.membership.federationId);
+      const reported = await verifiedMembershipInSteps(membership, this.membership.federationId);
       const joined = mergeMemberships(this.membership, reported);
       if (joined.current.id !== this.membership.current.id) this.#learned = true;
       this.membership = joined;
     } catch (error) {
       if (!(error instanceof ProtocolError || error instanceof CryptoError)) throw error;
     }
-    if (learnAnnouncements(this.known, announcements, this.membership)) this.#learned = true;
+    await inSteps(() => {
+      if (learnAnnouncements(this.known, announcements, this.membership)) this.#learned = true;
+    });
     for (const text of windingDown) this.declared.add(text);
   }
 }
@@ -109,7 +111,7 @@ async function collectFreshnessProofs(
           guardian.currency({ nonce }, options),
           guardian.federation(options),
         ]);
-        if (response.status === 'fulfilled') await inSteps(() => knowledge.merge(response.value));
+        if (response.status === 'fulfilled') await knowledge.merge(response.value);
         if (proof.status === 'rejected') throw proof.reason;
         return inSteps(() => verifyFreshnessProof(proof.value.currency, knowledge.membership, nonce, guardian.index));
       },
@@ -137,5 +139,5 @@ async function askSources(
   const { ok } = await collect(context, sources, (node, options) => node.federation(options), {
     step: 'find-federation',
   });
-  for (const { value } of ok) await inSteps(() => knowledge.merge(value));
+  for (const { value } of ok) await knowledge.merge(value);
 }

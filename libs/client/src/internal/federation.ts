@@ -12,7 +12,7 @@ import type { ClientContext } from './context.js';
 import { InputError } from './errors.js';
 import type { GuardianApi } from './guardian-api.js';
 import { PeerLocator } from './guardian-locator.js';
-import { splitError, verifiedMembership } from './merge-memberships.js';
+import { splitError, verifiedMembership, verifiedMembershipInSteps } from './merge-memberships.js';
 import type { DeviceState, FederationState } from './state/device-state.js';
 import { readState } from './state/store.js';
 
@@ -91,7 +91,7 @@ export async function openFederation(context: ClientContext, federationId?: Fede
   const state = await readState(context);
   const stored = federationId === undefined ? onlyFederation(state) : getFederationState(state, federationId);
   requireNotSplit(stored);
-  const membership = await inSteps(() => verifiedMembership(stored.membership, stored.federationId));
+  const membership = await verifiedMembershipInSteps(stored.membership, stored.federationId);
   const known = new Map<string, UrlAnnouncement>();
   await inSteps(() => learnAnnouncements(known, stored.announcements, membership));
   return federationOf(context, membership, known, stored.windingDown);

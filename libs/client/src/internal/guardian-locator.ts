@@ -13,7 +13,7 @@ import { learnAnnouncements, guardianUrlsOf } from './announcements.js';
 import { collect, type GuardianCall } from './collect.js';
 import type { ClientContext } from './context.js';
 import { GuardianApi, type GuardianLocator } from './guardian-api.js';
-import { verifiedMembership } from './merge-memberships.js';
+import { verifiedMembership, verifiedMembershipInSteps } from './merge-memberships.js';
 import type { FederationState } from './state/device-state.js';
 import { changeState, readState } from './state/store.js';
 import type { GuardianTransport } from './transport.js';
@@ -106,7 +106,7 @@ export class PeerLocator implements GuardianLocator {
     const timeoutMs = Math.min(SEARCH_MS, context.patience.timeoutMs);
     const ask: GuardianCall<FederationResponse> = async (node, options) => {
       const response = await node.federation(options);
-      if (this.#isLonger(response.membership)) this.#isOutdated = true;
+      if (await this.#isLonger(response.membership)) this.#isOutdated = true;
       return response;
     };
     const { ok } = await collect(quiet, plain, ask, {
@@ -122,9 +122,12 @@ export class PeerLocator implements GuardianLocator {
   }
 
   /** @throws ProtocolError for a longer chain that does not verify, which discards that guardian's response */
-  #isLonger(record: MembershipRecord): boolean {
+  async #isLonger(record: MembershipRecord): Promise<boolean> {
     const { length } = this.#membership.chain;
-    return record.successors.length >= length && verifiedMembership(record, this.#federationId).chain.length > length;
+    return (
+      record.successors.length >= length &&
+      (await verifiedMembershipInSteps(record, this.#federationId)).chain.length > length
+    );
   }
 
   #learn(announcements: readonly string[]): void {

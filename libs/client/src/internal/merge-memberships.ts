@@ -11,18 +11,30 @@ import {
   type Instance,
   type Membership,
   type MembershipRecord,
+  verifyMembershipInSteps,
 } from '@wardkeep/protocol/internal';
 import { FederationSplitError } from './errors.js';
 
 /** Memoized, because a record has dozens of signatures and honest nodes return identical records. */
-const verifiedRecord = memoize((text) => {
-  const [federationId, record] = JSON.parse(text) as [FederationId, unknown];
-  return verifyMembership(membershipRecord.parse(record), federationId);
-}, 16);
+const cacheOf = memoize((): { verified?: Membership; verifying?: Promise<Membership> } => ({}), 16);
 
 /** Memoized `verifyMembership`, with the same errors. */
 export function verifiedMembership(record: MembershipRecord, federationId: FederationId): Membership {
-  return verifiedRecord(JSON.stringify([federationId, record]));
+  const cache = cacheOf(JSON.stringify([federationId, record]));
+  return (cache.verified ??= verifyMembership(membershipRecord.parse(record), federationId));
+}
+
+/** As {@link verifiedMembership}, for a record that may be new. Concurrent calls share the work. */
+export async function verifiedMembershipInSteps(
+  record: MembershipRecord,
+  federationId: FederationId,
+): Promise<Membership> {
+  const cache = cacheOf(JSON.stringify([federationId, record]));
+  if (cache.verified !== undefined) return cache.verified;
+  cache.verifying ??= verifyMembershipInSteps(membershipRecord.parse(record), federationId).finally(
+    () => delete cache.verifying,
+  );
+  return (cache.verified = await cache.verifying);
 }
 
 /**

@@ -12,7 +12,8 @@ describe('foldedRemainder', () => {
   });
 
   it('equals it for any value and modulus', () => {
-    const expectEqual = (value: bigint, modulus: bigint) => expect(foldedRemainder(value, modulus)).toBe(value % modulus);
+    const expectEqual = (value: bigint, modulus: bigint) =>
+      expect(foldedRemainder(value, modulus)).toBe(value % modulus);
     fc.assert(fc.property(fc.bigInt(-(2n ** 800n), 2n ** 800n), fc.constantFrom(P, P + 2n, 7n), expectEqual));
   });
 });

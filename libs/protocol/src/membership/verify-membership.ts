@@ -1,4 +1,5 @@
 /** The serialised membership, and its verification from the founding config on (docs/protocol/membership.md). */
+import { inSteps } from '@wardkeep/crypto/internal';
 import * as z from 'zod';
 import { isProtocolError, ProtocolError } from '../errors.js';
 import { parseEnvelope, parseEnvelopeOf } from '../statements/envelope.js';
@@ -39,25 +40,46 @@ export function verifyMembership(
   federationId?: FederationId,
   options: { readonly partial?: boolean } = {},
 ): Membership {
+  const [found, ...steps] = verificationSteps(record, federationId, options);
+  return steps.reduce((membership, step) => step(membership), found());
+}
+
+/** As {@link verifyMembership}, without blocking the portable build however long the chain is. */
+export async function verifyMembershipInSteps(
+  record: MembershipRecord,
+  federationId?: FederationId,
+): Promise<Membership> {
+  const [found, ...steps] = verificationSteps(record, federationId, {});
+  let membership = await inSteps(found);
+  for (const step of steps) membership = await inSteps(() => step(membership));
+  return membership;
+}
+
+/** One pure step for each epoch, and one for the terms. */
+function verificationSteps(
+  record: MembershipRecord,
+  federationId: FederationId | undefined,
+  options: { readonly partial?: boolean },
+): readonly [() => Membership, ...((before: Membership) => Membership)[]] {
   const instances = instancesByEpoch(record.instances);
   // Add an epoch's instances before verifying its successor, whose votes may be signed with their keys.
-  const grown = (membership: Membership): Membership => {
-    const { epoch } = membership.current;
-    const texts = instances.get(epoch) ?? [];
-    instances.delete(epoch);
-    return withInstances(membership, texts, options);
-  };
-  let membership = grown(membershipOf(verifyFoundingConfig(record.founding, federationId)));
-  for (const { config: text, certificate } of record.successors) {
-    const config = verifySuccessorConfig(text, membership, { superseded: true });
-    const step = { config, certificate: verifyCommitCertificate(certificate, membership, config) };
-    const chain: ConfigChain = [...membership.chain, step];
-    membership = grown(new Membership({ chain, instances: membership.instances }));
-  }
-  if (instances.size > 0)
-    throw new ProtocolError('WRONG_EPOCH', 'an instance is from an epoch that is not in the chain');
-  const votes = record.terms.map((text) => verifyTermsVote(text, membership, { superseded: true }));
-  return membership.with({ terms: findTerms(votes, membership) });
+  const grown = (membership: Membership): Membership =>
+    withInstances(membership, instances.get(membership.current.epoch) ?? [], options);
+  return [
+    () => grown(membershipOf(verifyFoundingConfig(record.founding, federationId))),
+    ...record.successors.map(({ config: text, certificate }) => (membership: Membership) => {
+      const config = verifySuccessorConfig(text, membership, { superseded: true });
+      const step = { config, certificate: verifyCommitCertificate(certificate, membership, config) };
+      const chain: ConfigChain = [...membership.chain, step];
+      return grown(new Membership({ chain, instances: membership.instances }));
+    }),
+    (membership) => {
+      if (![...instances.keys()].every((epoch) => membership.chain.some(({ config }) => config.epoch === epoch)))
+        throw new ProtocolError('WRONG_EPOCH', 'an instance is from an epoch that is not in the chain');
+      const votes = record.terms.map((text) => verifyTermsVote(text, membership, { superseded: true }));
+      return membership.with({ terms: findTerms(votes, membership) });
+    },
+  ];
 }
 
 function instancesByEpoch(instances: MembershipRecord['instances']): Map<number, InstanceTexts[]> {
