@@ -34,9 +34,11 @@ async function bundle(name, options) {
 const define = { ...CRYPTO_OPTIONS.define, UNICODE_PROPERTIES: JSON.stringify(unicodeProperties()) };
 await bundle('crypto', { ...CRYPTO_OPTIONS, define });
 await bundle('client', CLIENT_OPTIONS);
-await build({
-  ...SCRIPT_OPTIONS,
-  entryPoints: ['libs/client/dist/portable/bundle.js'],
-  outfile: 'libs/client/dist/portable/wardkeep.js',
-  minify: true,
-});
+const entryPoints = ['libs/client/dist/portable/bundle.js'];
+const [script] = (await build({ ...SCRIPT_OPTIONS, entryPoints, minify: true, write: false })).outputFiles;
+// Esbuild leaves regular expressions as they are, and a host that misread their encoding would normalise differently.
+const ascii = script.text.replace(
+  /[\u0080-\uffff]/g,
+  (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`,
+);
+writeFileSync(join(ROOT, 'libs/client/dist/portable/wardkeep.js'), ascii);

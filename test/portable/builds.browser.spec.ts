@@ -129,14 +129,6 @@ describeWith(['hermes', 'qjs', 'jsc'], 'the builds of the client', () => {
       await claim(next, identity);
       const { wallets } = await next.call('restoreWallet', { app, memorable });
       expect(wallets.toSorted((a: Json, b: Json) => a.walletNumber - b.walletNumber)).toMatchObject([wallet, second]);
-      console.log(
-        [phone, next].map((c) =>
-          c.turnsMs
-            .toSorted((a, b) => b - a)
-            .slice(0, 25)
-            .join(),
-        ),
-      );
     },
     SLOW_MS,
   );

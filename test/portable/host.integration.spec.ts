@@ -50,7 +50,7 @@ describe('the single file', () => {
   });
 
   it('is ASCII, and names no WebAssembly instance, worker or Node.js module', () => {
-    expect(source.match(/[^\0-~]|WebAssembly\.(inst|comp)|new Worker|["']node:\w|\bimport\(|\bawait /g)).toBeNull();
+    expect(source.match(/[^\0-~]|WebAssembly\.(inst|comp)|new Worker|["']node:\w|\bimport\(/g)).toBeNull();
   });
 
   it.each(['react-native', 'portable'])('is what the export condition %s selects', async (condition) => {

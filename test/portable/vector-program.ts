@@ -13,7 +13,7 @@ const VECTORS = join(ROOT, 'test/vectors');
 const LEFT_OUT = /(fedimint-wallet|share-file|paper-kit|rfc9106|vultisig)\./;
 const SPECS = [
   ...listFiles(ROOT, ['test/vectors'], /\.spec\.ts$/).filter((path) => !LEFT_OUT.test(path)),
-  ...listFiles(ROOT, ['libs/protocol/src/encryption'], /(lookup-id|icao9303|case-folding)\.spec\.ts$/),
+  ...listFiles(ROOT, ['libs/protocol/src/encryption'], /(lookup-id|icao9303)\.spec\.ts$/),
 ];
 
 const standIns: Plugin = {

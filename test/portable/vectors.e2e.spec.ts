@@ -76,9 +76,10 @@ for (const engine of ['Hermes', 'QuickJS', 'JavaScriptCore'] as const) {
           texts.filter((_, at) =>
             [0, 1].some((kind) => actual[at][kind] !== wanted[at]?.[kind] && (actual[at][kind] === null) === isRefused),
           );
-        console.log(engine, texts.length, differing(true).length, differing(true).slice(0, 30).map(escape).join(' '));
         expect(differing(false).map(escape)).toEqual([]);
         expect(differing(true).length).toBeLessThan(texts.length / 20);
+        // This Hermes predates Unicode 14, and its Vithkuqi capitals.
+        expect(differing(true).some((text) => text.includes('\u{10570}'))).toBe(engine === 'Hermes');
       },
       SLOW_MS,
     );

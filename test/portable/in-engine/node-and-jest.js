@@ -65,7 +65,7 @@ export function expect(actual) {
 expect.objectContaining = (part) => partial.add(part) && part;
 
 /** These take an interpreter minutes, or build input that is too deep for its JSON parser. */
-const NOT_VECTORS = /against noble's VOPRF|idempotent for every code point|however deep/;
+const NOT_VECTORS = /against noble's VOPRF|however deep/;
 
 export async function runSpecs() {
   const failures = [];
