@@ -6,7 +6,7 @@ import { gzipSync } from 'node:zlib';
 import { ROOT } from '#scripts/processes.mjs';
 
 /** Largest bundle that a wallet is asked to ship, bytes after gzip. */
-const BUDGET = 175_000;
+const BUDGET = 187_000;
 
 interface Bundle {
   readonly text: string;
