@@ -100,8 +100,14 @@ export default {
       files: ['docs/examples/fedimint-wallet/*.js'],
       globals: globals('FormData', 'createImageBitmap', 'document', 'navigator'),
     },
-    { files: ['docs/examples/native-wallet/*.js'], globals: globals('XMLHttpRequest') },
-    { files: ['test/portable/**/*.{js,cjs}'], globals: globals('require') },
+    {
+      files: ['docs/examples/native-wallet/*.js'],
+      globals: globals('Wardkeep', 'XMLHttpRequest', 'nativePost', 'nativeRandom'),
+    },
+    {
+      files: ['test/portable/**/*.{js,cjs}'],
+      globals: globals('VECTOR_FILES', 'drainMicrotasks', 'loadSegment', 'os', 'readline', 'require', 'std'),
+    },
     { files: ['**/*.{ts,tsx}'], rules: TYPESCRIPT_RULES },
     // The compiler checks the types of tests, which may use `any` to look into responses.
     { files: ['**/*.{ts,tsx}'], excludeFiles: TESTS, rules: TYPED_RULES },

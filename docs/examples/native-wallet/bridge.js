@@ -2,7 +2,6 @@
  * Connects wardkeep.js to a native program through JSON text. Evaluate it after that file.
  * The program defines `nativePost(json)` and `nativeRandom(length)` first, and calls `receive(json)` afterwards.
  */
-/* global Wardkeep, nativePost, nativeRandom */
 (() => {
   const { clientContext, decodeBase64url, encodeBase64url, SecretBytes, setHost } = Wardkeep;
 

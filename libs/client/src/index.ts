@@ -1,3 +1,3 @@
-/** The Wardkeep client for wallets and tools: one function per operation. Runs in Node.js and in browsers. */
+/** The Wardkeep client for wallets and tools: one function per operation. */
 export * from './current.js';
 export * from './deprecated.js';

@@ -1,5 +1,4 @@
 /* As much of Jest and Node.js as the vector specs use. A missing matcher fails its test. */
-/* global VECTOR_FILES */
 import { decodeBase64url, decodeHex } from '@wardkeep/crypto/internal';
 
 const steps = [];

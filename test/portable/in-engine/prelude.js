@@ -5,8 +5,8 @@
     'Intl SharedArrayBuffer WebAssembly atob btoa console performance queueMicrotask clearTimeout setTimeout';
   for (const name of extras.split(' ')) delete scope[name];
 
-  const escape = (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
-  scope.nativePost = (json) => print(`\n@${json.replace(/[^ -~]/g, escape)}`);
+  const toEscape = (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
+  scope.nativePost = (json) => print(`\n@${json.replace(/[^ -~]/g, toEscape)}`);
 
   // A shell cannot call out synchronously, so it gets its randomness in advance, as base64url.
   let used = 0;

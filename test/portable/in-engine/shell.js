@@ -1,7 +1,5 @@
 /* Evaluates each line of the standard input and then its promise jobs. */
-/* global drainMicrotasks, loadSegment, os, readline, std */
 (() => {
-  // oxlint-disable-next-line no-eval -- the test is the only source of lines
   const evaluate = globalThis.eval;
   if ('HermesInternal' in globalThis) {
     // The other end is hermes-shell.mjs.

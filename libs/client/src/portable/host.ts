@@ -19,13 +19,8 @@ export interface Host extends CryptoHost {
 const FUNCTIONS = ['randomBytes', 'setTimeout', 'clearTimeout', 'argon2id', 'http'] as const;
 
 /**
- * Call this once, before anything else.
+ * Call this once, before anything else. The project's `docs/guides/native-wallets.md` has adapters.
  *
- * @example
- * ```ts
- * setHost({ randomBytes, setTimeout, clearTimeout, argon2id, http });
- * const context = clientContext({ store });
- * ```
  * @throws CryptoError HOST_INVALID
  */
 export function setHost(host: Host): void {

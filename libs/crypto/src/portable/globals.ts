@@ -21,7 +21,7 @@ export function setTimeout(callback: () => void, ms: number): unknown {
 
 export function clearTimeout(timer: unknown): void {
   const { clearTimeout: clear } = getHost();
-  if (timer !== undefined) clear(timer as never);
+  if (timer !== undefined) clear(timer);
 }
 
 export const performance = { now: (): number => Date.now() };

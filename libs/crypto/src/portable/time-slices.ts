@@ -46,6 +46,7 @@ export function timeSliced<This, Args extends unknown[]>(body: (this: This, ...a
               (error: unknown) => resume(() => step('throw', error)),
             );
         } catch (error) {
+          // eslint-disable-next-line typescript/prefer-promise-reject-errors -- an async function rejects with whatever it throws
           reject(error);
         }
       };
