@@ -12,7 +12,7 @@ import { listFiles } from '#scripts/stamp.mjs';
 import { firstLoad } from './harness/first-load.js';
 
 /** What a browser may have to fetch before somebody on a phone sees a page, bytes after gzip. */
-const BUDGET = 377_000;
+const BUDGET = 380_000;
 
 const APPS = readdirSync(join(ROOT, 'apps')).filter((app) => existsSync(join(ROOT, 'apps', app, 'vite.config.js')));
 

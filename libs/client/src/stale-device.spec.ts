@@ -187,6 +187,10 @@ const CLAIMANT: readonly Row[] = [
 const EXEMPT: readonly OperationName[] = [
   // Reaches guardians only through `resumeEnrolment`.
   'finishEnrolments',
+  // These combine the other operations, and wallets.e2e.spec.ts takes them through a reshare.
+  'checkWallets',
+  'protectWallet',
+  'restoreWallet',
   // Has a test of its own below.
   'listUnreachableGuardians',
   'confirmMail',
