@@ -85,7 +85,7 @@ describe('when a wallet maker installs the packages in an empty project', () => 
     const page = await readFile(join(reference, 'functions/index.joinAndEnrol.html'), 'utf8');
     expect(page).toContain('Fedimint meta that contains one');
     const pages = await readdir(reference, { recursive: true });
-    expect(pages).toContain('classes/index.SecretBytes.html');
+    expect(pages).toContain('classes/portable.SecretBytes.html');
     expect(pages.filter((name) => /\.(Zod\w+|Uint8Array|AbortSignal)\.html$/.test(name))).toEqual([]);
   });
 
@@ -228,6 +228,34 @@ describe("when a wallet maker runs the README's examples", () => {
     expect(phone.shown).toEqual(['unprotected', 'claim', 'outdated', 'taken-over']);
     expect(impostor.shown).toEqual(['waiting', 'restore-unfinished', 'stopped']);
     expect(next).toMatchObject({ shown: ['waiting', 'restore-unfinished', 'restored'], wallets: [wallet] });
+  });
+
+  it('updates a wallet with heirs after another has failed, and restores it beside one with other words', async () => {
+    const { walletBackup } = await load('wallet');
+    const [phone, next, identity, phrase] = [newDevice(), newDevice(), newIdentity(), 'a red kite over Chur'];
+    const first = { wallet: { ...wallet, invites: [] }, invite, identity, memorable };
+    const { backupId } = await installed.protectWallet(phone, { ...first, inheritance: { phrase } });
+    await installed.protectWallet(phone, {
+      ...first,
+      wallet: { ...first.wallet, walletNumber: 9 },
+      memorable: 'seven herons',
+    });
+    const events: object[] = [];
+    const record = (event: object) => events.push(event);
+    const host = {
+      name: wallet.app,
+      savedWallets: () => [{ ...wallet, walletNumber: 9 }, wallet],
+      askMemorable: () => memorable,
+      askHeirsPhrase: () => phrase,
+      choose: (backups: Answer[]) => backups.find((each) => each.backupId === backupId),
+      show: () => true,
+      ...{ showError: record, showRestore: record, saveAndRecover: record },
+    };
+    await walletBackup(phone.store, host).check();
+    await walletBackup(next.store, host).restore({ invite, identity, contact });
+    await approve(next, identity);
+    await walletBackup(next.store, host).restore({});
+    expect(events).toMatchObject([{ code: 'WRONG_MEMORABLE' }, { status: 'waiting' }, wallet, { remaining: 1 }]);
   });
 
   const itWithChromium = findChromium() === null && !arePrerequisitesRequired() ? it.skip : it;

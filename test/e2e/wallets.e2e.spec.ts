@@ -149,7 +149,8 @@ describe('protectWallet', () => {
     const wallet = { ...ONE, invites: INVITES.slice(1) };
     expect(await noticesOf(device, wallet)).toMatchObject([{ type: 'outdated', invites: null }]);
     await fails(protectWallet(device, { wallet, memorable }), 'INVITES_DROPPED');
-    await fails(protectWallet(device, { wallet: THREE, memorable, identity: newIdentity() }), 'CHANGE_NOT_CONFIRMED');
+    for (const each of [TWO, THREE])
+      await fails(protectWallet(device, { wallet: each, memorable, identity: newIdentity() }), 'CHANGE_NOT_CONFIRMED');
     expect(await protectWallet(device, { wallet, memorable, mayDropInvites: true })).toMatchObject({
       backupVersion: 2,
     });
@@ -241,6 +242,7 @@ describe('restoreWallet', () => {
     expect(await noticesOf(next, ...all)).toEqual([]);
     expect(await restoreWallet(next, { app, memorable })).toMatchObject({ status: 'stopped', reason: 'finished' });
     expect(await noticesOf(device, ...all)).toMatchObject(Array(4).fill({ type: 'taken-over' }));
+    expect(await noticesOf(device, TWO)).toMatchObject(Array(4).fill({ type: 'taken-over' }));
     await fails(protectWallet(device, { wallet: TWO, memorable }), 'OWNER_KEY_REPLACED');
   });
 
@@ -269,6 +271,16 @@ describe('restoreWallet', () => {
     expect(await restored(next, second)).toMatchObject({ wallets: [second.wallet], remaining: 0 });
     expect(await noticesOf(next, ONE, second.wallet)).toEqual([]);
     expect(await noticesOf(faulty(next, OFFLINE), ONE, second.wallet)).toMatchObject([{ type: 'unchecked' }]);
+  });
+
+  it("counts her other phone's wallet, and still restores it after the first is saved", async () => {
+    const wallet = { ...ONE, walletNumber: 1 };
+    const { identity, backupId } = await protect();
+    const other = await protect({ identity, wallet });
+    const next = await approvedDevice(identity);
+    expect(await restored(next, { backup: backupId })).toMatchObject({ remaining: 0, fromOtherDevices: 1 });
+    await noticesOf(next, ONE);
+    expect(await restored(next, { backup: other.backupId })).toMatchObject({ wallets: [wallet], fromOtherDevices: 0 });
   });
 
   it('reads a seed with invite notes, which the next update converts', async () => {
@@ -310,6 +322,11 @@ describe('checkWallets', () => {
       releasableAt: expect.closeTo(time.clock.now() + 3_600_000, -5),
     });
     const claim = { type: 'claim', words: step.words, approvals: 2 };
+    expect(await noticesOf(device, ONE, { ...ONE, invites: ['fed11x'] }, null!)).toMatchObject([
+      claim,
+      { type: 'invalid', wallet: 1 },
+      { type: 'invalid', wallet: 2 },
+    ]);
     for (const shift of [DAY, -400 * DAY]) {
       const wrong = federation.device({ store: device.store, clockShiftMs: time.shiftMs + shift });
       expect(await noticesOf(wrong, ONE)).toMatchObject([

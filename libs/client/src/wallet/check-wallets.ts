@@ -1,6 +1,12 @@
 /** The call that a wallet makes at each start (ADR 87). */
 import { cryptoReady } from '@wardkeep/crypto/internal';
-import { collectWindingDown, isWindingDown, type FederationId, type FedimintWallet } from '@wardkeep/protocol/internal';
+import {
+  collectWindingDown,
+  isWindingDown,
+  type FederationId,
+  type FedimintWallet,
+  isProtocolError,
+} from '@wardkeep/protocol/internal';
 import { openFederation, readState, type ClientContext, type DeviceState } from '../internal/index.js';
 import { checkUp } from '../owner/check-up.js';
 import { mailOf } from '../owner/confirm-mail.js';
@@ -9,6 +15,7 @@ import { canonicalWallet, findWalletBackup, isUpToDate } from './held-wallet.js'
 import { inTurn } from './in-turn.js';
 import { byUrgency, checkUpNotices, type WalletNotice } from './notices.js';
 import { codeOf, finishPending, finishRestores, type Exclusively } from './pending-work.js';
+import { hasPhrase } from './update-wallet.js';
 
 /**
  * Finishes pending work, runs a check-up, and returns what the user must be shown, most urgent first. Call it whenever
@@ -24,7 +31,7 @@ import { codeOf, finishPending, finishRestores, type Exclusively } from './pendi
  * }
  * ```
  * @param wallets - those that the app has saved durably; their restore ends with this call
- * @throws InputError STATE_MALFORMED, STATE_UNSUPPORTED; ProtocolError FEDIMINT_WALLET_INVALID
+ * @throws InputError STATE_MALFORMED, STATE_UNSUPPORTED
  */
 export function checkWallets(
   context: ClientContext,
@@ -40,15 +47,31 @@ export async function checkWalletsWith(
   exclusively: Exclusively,
 ): Promise<readonly WalletNotice[]> {
   await cryptoReady();
-  const wallets = given.map(canonicalWallet);
-  const unfinished = [...(await finishPending(context, exclusively)), ...(await finishRestores(context, wallets))];
+  const wallets = given.map(readWallet);
+  const valid = wallets.flatMap((each) => ('type' in each ? [] : each));
+  const unfinished = [...(await finishPending(context, exclusively)), ...(await finishRestores(context, valid))];
   const federations = new Set((await readState(context)).backups.map(({ federationId }) => federationId));
   const reported = await Promise.all([...federations].map((id) => checkFederation(context, id)));
-  const known = await storedNotices(await readState(context), wallets);
+  // An update would fail for a backup that another device has taken or renewed.
+  const lost = reported
+    .flat()
+    .flatMap((each) => (each.type === 'taken-over' || each.type === 'replaced' ? each.backupId : []));
+  const stored = await storedNotices(await readState(context), wallets);
+  const known = stored.filter((each) => each.type !== 'outdated' || !lost.includes(each.backupId));
   // Guardians also report that they cannot send mail if they have no address.
   const isKnown = (notice: WalletNotice): boolean =>
     'backupId' in notice && known.some((each) => each.type === notice.type && each.backupId === notice.backupId);
   return [...unfinished, ...known, ...reported.flat().filter((each) => !isKnown(each))].sort(byUrgency);
+}
+
+/** A malformed wallet becomes a notice, because an error would hide a claim on any other. */
+function readWallet(given: FedimintWallet, wallet: number): FedimintWallet | WalletNotice {
+  try {
+    return canonicalWallet(given);
+  } catch (error) {
+    if (!isProtocolError(error, 'FEDIMINT_WALLET_INVALID')) throw error;
+    return { type: 'invalid', wallet, message: error.message };
+  }
 }
 
 async function checkFederation(context: ClientContext, federationId: FederationId): Promise<WalletNotice[]> {
@@ -81,12 +104,27 @@ function withClockSetBack(context: ClientContext, ms: number): ClientContext {
 }
 
 /** The notices that need no request. */
-async function storedNotices(state: DeviceState, wallets: readonly FedimintWallet[]): Promise<WalletNotice[]> {
+async function storedNotices(
+  state: DeviceState,
+  wallets: readonly (FedimintWallet | WalletNotice)[],
+): Promise<WalletNotice[]> {
   const notices = wallets.flatMap((each, wallet): WalletNotice[] => {
+    if ('type' in each) return [each];
     const held = findWalletBackup(state, each);
     if (held === null) return [{ type: 'unprotected', wallet }];
     const { federationId, backupId } = held.version;
-    return isUpToDate(held) ? [] : [{ type: 'outdated', federationId, backupId, wallet, invites: held.added }];
+    return isUpToDate(held)
+      ? []
+      : [
+          {
+            type: 'outdated',
+            federationId,
+            backupId,
+            wallet,
+            invites: held.added,
+            needsPhrase: hasPhrase(held.version),
+          },
+        ];
   });
   for (const backup of state.backups.filter(({ endsAt }) => endsAt === undefined)) {
     const { federationId, backupId } = backup;

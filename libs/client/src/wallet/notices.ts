@@ -29,7 +29,7 @@ type BackupNotice =
   /** An interrupted backup or update. Unless it `isWaiting` for guardians, it needs `protectWallet`. */
   | { type: 'pending'; isWaiting: boolean; code: string | null }
   /** The backup of `wallets[wallet]` needs `protectWallet`. It lacks `invites`; null if the device cannot tell which. */
-  | { type: 'outdated'; wallet: number; invites: readonly string[] | null };
+  | { type: 'outdated'; wallet: number; invites: readonly string[] | null; needsPhrase: boolean };
 
 type FederationNotice =
   /** Claims and health are unknown, usually because the device is offline. Earlier notices may still hold. */
@@ -47,11 +47,13 @@ export type WalletNotice = Readonly<
   | (FederationNotice & { federationId: FederationId })
   /** `wallets[wallet]` has no backup. */
   | { type: 'unprotected'; wallet: number }
+  /** `wallets[wallet]` is malformed, so its backup cannot be found or updated. The `message` names the field. */
+  | { type: 'invalid'; wallet: number; message: string }
 >;
 
 const URGENCY: Readonly<Record<WalletNotice['type'], number>> = {
   ...{ claim: 0, 'taken-over': 1, released: 2, 'death-notice': 3, deleted: 4, replaced: 5, 'restore-unfinished': 6 },
-  ...{ unprotected: 7, outdated: 8, pending: 9, unhealthy: 10, 'winding-down': 11, 'clock-wrong': 12 },
+  ...{ invalid: 7, unprotected: 7, outdated: 8, pending: 9, unhealthy: 10, 'winding-down': 11, 'clock-wrong': 12 },
   ...{ unchecked: 13, 'no-warning': 14 },
 };
 

@@ -72,6 +72,8 @@ export interface RestoredStep {
   readonly others: readonly (OpenedItem & { readonly secrets: readonly BackupSecret[] })[];
   /** How many of her items still wait or need other words; null if guardians could not be asked. */
   readonly remaining: number | null;
+  /** How many further backups under her name are from another device, hers or a stranger's; null like `remaining`. */
+  readonly fromOtherDevices: number | null;
   /** Why the next backup did not open, such as a `WrongMemorableError`. */
   readonly error?: unknown;
 }

@@ -128,6 +128,7 @@ async function openWallets(
     ),
     others: read.flatMap(({ item, others: secrets }) => (secrets.length === 0 ? [] : [{ ...item, secrets }])),
     remaining: progress === undefined ? null : progress.total - progress.restored,
+    fromOtherDevices: report?.items?.filter((item) => item.isOfOtherKey && item.deletedAt === undefined).length ?? null,
     ...(stopped && { error: stopped.error }),
   };
 }

@@ -30,6 +30,8 @@ import type { ProtectWalletRequest } from './protection.js';
 
 const pathsOf = ({ manifest }: StoredBackup) => parseEnvelopeOf(manifest, 'manifest').body.header.paths;
 
+export const hasPhrase = (backup: StoredBackup): boolean => pathsOf(backup).inheritance?.unlock === 'phrase';
+
 const wouldLose = (reason: string): InputError =>
   new InputError('CHANGE_NOT_CONFIRMED', `the backup was not updated: ${reason}`);
 
@@ -47,8 +49,11 @@ export async function updateWallet(
   const { federationId, backupId } = stored;
   const { memorable, minReceipts, otherSecrets = [] } = request;
   const { enrolments } = await readState(context);
+  const { federation } = await openOwnBackup(context, backupId, federationId);
   const isCurrent = isUpToDate(held) && !enrolments.some((each) => isSameBackup(each, stored));
   if (isCurrent && otherSecrets.length === 0) {
+    // She may be correcting her name, which must not look like a success.
+    if (request.identity !== undefined) await confirmIdentity(context, federation, stored, request);
     if (typeof memorable === 'string') await confirmMemorable(context, stored, memorable);
     return null;
   }
@@ -57,7 +62,6 @@ export async function updateWallet(
   if (typeof memorable !== 'string')
     throw new InputError('MEMORABLE_MISSING', 'updating the backup needs its memorable information');
   // These fail without costing a rehearsal.
-  const { federation } = await openOwnBackup(context, backupId, federationId);
   const identity = await confirmIdentity(context, federation, stored, request);
   const phrase = await confirmPhrase(context, stored, request);
   const differences = await compareOthers(held, request, await confirmMemorable(context, stored, memorable));
@@ -108,7 +112,7 @@ async function confirmPhrase(
   stored: StoredBackup,
   { phrase }: ProtectWalletRequest,
 ): Promise<string | null> {
-  if (pathsOf(stored).inheritance?.unlock !== 'phrase') return null;
+  if (!hasPhrase(stored)) return null;
   const { backupId, federationId } = stored;
   if (phrase && (await testSecretPhrase(context, { backupId, federationId, phrase })) === 'match') return phrase;
   throw new InputError('PHRASE_UNCONFIRMED', 'this backup has a phrase for heirs: give the same phrase again');

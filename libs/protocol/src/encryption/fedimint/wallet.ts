@@ -68,7 +68,7 @@ function canonical(wallet: FedimintWallet): FedimintWallet {
  * @throws ProtocolError FEDIMINT_WALLET_INVALID, which names the field and never quotes it
  */
 export function encodeFedimintWallet(wallet: FedimintWallet): Bytes {
-  const { mnemonic, invites, app, walletNumber } = canonical(wallet);
+  const { mnemonic, invites, app, walletNumber } = canonical({ ...wallet });
   const fields = [`App: ${app}`, `Wallet number: ${walletNumber}`, `Seed words: ${mnemonic}`];
   const federations = invites.map((invite) => `Invite: ${invite}`);
   return utf8([`${FEDIMINT_WALLET_TITLE}1`, '', ...fields, ...federations, '', ...ADVICE, ''].join('\n'));
