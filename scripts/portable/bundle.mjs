@@ -35,7 +35,9 @@ const define = { ...CRYPTO_OPTIONS.define, UNICODE_PROPERTIES: JSON.stringify(un
 await bundle('crypto', { ...CRYPTO_OPTIONS, define });
 await bundle('client', CLIENT_OPTIONS);
 const entryPoints = ['libs/client/dist/portable/bundle.js'];
-const [script] = (await build({ ...SCRIPT_OPTIONS, entryPoints, minify: true, write: false })).outputFiles;
+// Errors take their names from their classes.
+const minify = { minifySyntax: true, minifyWhitespace: true };
+const [script] = (await build({ ...SCRIPT_OPTIONS, entryPoints, ...minify, write: false })).outputFiles;
 // Esbuild leaves regular expressions as they are, and a host that misread their encoding would normalise differently.
 const ascii = script.text.replace(
   /[\u0080-\uffff]/g,

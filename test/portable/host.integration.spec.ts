@@ -10,7 +10,7 @@ import { encodeInvite } from '@wardkeep/protocol/internal';
 import { build } from 'esbuild';
 import { ROOT } from '#scripts/processes.mjs';
 import type { Json } from './embedded-client.js';
-import { SCRIPT } from './programs.js';
+import { SCRIPT, BRIDGE } from './programs.js';
 
 const source = readFileSync(SCRIPT, 'utf8');
 const script = new Script(source);
@@ -179,5 +179,43 @@ describe("the host's HTTP", () => {
     await expect(Wardkeep.join(contextWith({ http }, { signal }), INVITE)).rejects.toMatchObject({
       name: 'AbortError',
     });
+  });
+});
+
+describe('the example bridge', () => {
+  const bridged = Object.assign(load(), {
+    nativeRandom: (length: number) => randomBytes(length).toString('base64url'),
+  });
+  runInContext(readFileSync(BRIDGE, 'utf8'), bridged);
+  const send = (message: object) => bridged.receive(JSON.stringify(message));
+
+  /** Replies like a program whose structs have every member. Only short timers fire. */
+  const call = (name: string, args: unknown[], replies: Json = {}) =>
+    new Promise<Json>((resolve) => {
+      bridged.nativePost = (json: string) => {
+        const { id, need, input, ...rest } = JSON.parse(json);
+        const reply = { id, call: null, output: null, error: null, ...replies[need] };
+        if (need === undefined && id === 0) resolve(rest);
+        else if (need !== undefined && !(input.ms > 1000)) setImmediate(() => send(reply));
+      };
+      send({ id: 0, call: name, args });
+    });
+
+  it('accepts null members in a reply', async () => {
+    expect(await call('checkWallets', [[]])).toEqual({ result: [] });
+  });
+
+  it.each([
+    ['HOST_INVALID', 'exportState', { argon2id: { output: { $bytes: 'AA==' } } }],
+    ['HOST_INVALID', 'noSuchCall', {}],
+    ['HOST_FAILED', 'readState', { load: { error: 'the key store is locked' } }],
+  ])('reports %s for %s', async (code, name, replies) => {
+    expect(await call(name, ['a passphrase'], replies)).toMatchObject({ error: { code } });
+  });
+
+  it("keeps an error's name and the host's cause", async () => {
+    const { error } = await call('join', [INVITE], { http: { error: 'no permission' } });
+    expect(error.name).toBe('TooFewGuardiansError');
+    expect(JSON.stringify(error.outcomes)).toContain('http: no permission');
   });
 });

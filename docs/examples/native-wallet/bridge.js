@@ -9,7 +9,8 @@
     const original = this[key];
     if (original instanceof SecretBytes) return { $secret: encodeBase64url(original.reveal()) };
     if (original instanceof Uint8Array) return { $bytes: encodeBase64url(original) };
-    if (original instanceof Error) return { ...original, name: original.name, message: original.message };
+    if (original instanceof Error)
+      return { ...original, name: original.name, message: original.message, cause: original.cause };
     if (original instanceof Map) return Object.fromEntries(original);
     return original instanceof Set ? [...original] : value;
   }
@@ -19,7 +20,16 @@
     return typeof value?.$bytes === 'string' ? decodeBase64url(value.$bytes) : value;
   }
 
+  function decode(json) {
+    try {
+      return JSON.parse(json, reviver);
+    } catch (error) {
+      throw failure('HOST_INVALID', error.message);
+    }
+  }
+
   const post = (message) => nativePost(JSON.stringify(message, replacer));
+  const failure = (code, message) => Object.assign(new Error(message), { code });
   const waiting = new Map();
   let lastId = 0;
 
@@ -34,13 +44,15 @@
     if (waiting.delete(id)) post({ cancel: id });
   }
 
-  const ask = (need, input, onCancel) =>
-    new Promise((resolve, reject) => {
-      const id = request(need, input, (reply) =>
-        'error' in reply ? reject(new Error(reply.error)) : resolve(reply.output),
-      );
+  async function ask(need, input, onCancel) {
+    const reply = await new Promise((resolve) => {
+      const id = request(need, input, resolve);
       onCancel?.(() => cancel(id));
     });
+    const { output, error = null } = decode(reply);
+    if (error !== null) throw failure('HOST_FAILED', `${need}: ${error}`);
+    return output;
+  }
 
   setHost({
     randomBytes: (length) => decodeBase64url(nativeRandom(length)),
@@ -51,17 +63,22 @@
   });
   const context = clientContext({ store: { load: () => ask('load', {}), save: (text) => ask('save', { text }) } });
 
+  async function run(json) {
+    const { call, args = [], withContext = true } = decode(json);
+    if (typeof Wardkeep[call] !== 'function') throw failure('HOST_INVALID', 'there is no such call');
+    return Wardkeep[call](...(withContext ? [context, ...args] : args));
+  }
+
   globalThis.receive = (json) => {
-    const message = JSON.parse(json, reviver);
-    const { id, call, args = [], withContext = true } = message;
-    if (call === undefined) {
-      const onReply = waiting.get(id);
-      waiting.delete(id);
-      onReply?.(message);
+    const { id, call } = JSON.parse(json);
+    if (typeof call === 'string') {
+      run(json)
+        .then((result) => post({ id, result: result ?? null }))
+        .catch((error) => post({ id, error }));
       return;
     }
-    new Promise((resolve) => resolve(Wardkeep[call](...(withContext ? [context, ...args] : args))))
-      .then((result) => post({ id, result: result ?? null }))
-      .catch((error) => post({ id, error }));
+    const onReply = waiting.get(id);
+    waiting.delete(id);
+    onReply?.(json);
   };
 })();
