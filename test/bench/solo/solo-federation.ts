@@ -1,7 +1,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { encodeCardBundle, kemKeys, membershipOf, withKemKeys, type SealedConfig } from '@wardkeep/protocol/internal';
-import { collectCards, propose, untilSealed, type GuardianNode, type World } from '../../e2e/harness/index.js';
+import { collectCards, propose, untilSealed, type GuardianNode, type World, waitFor } from '../../e2e/harness/index.js';
 import { queryNode } from '../../faults/corrupt-guardian.js';
 import { CosigningPeers } from './cosigning-peers.js';
 import { useInstalledPostgres } from './installed-postgres.js';
@@ -41,7 +41,10 @@ export async function foundSolo(world: World, database: 'sqlite' | 'postgresql' 
     const policies = { openEnrolment: true, recoveryDelaySeconds: 0, payloadBytes: 1024 * 1024 };
     const { configId } = await propose(node, cards, { name: 'Bench', policies });
     await untilSealed([node], configId);
-    const keys = kemKeys.array().parse(await queryNode(node, 'SELECT sealing, reshare FROM kem_keys', []));
+    // A proposer fetches its peers' keys only after sealing.
+    const readKeys = () => queryNode(node, 'SELECT sealing, reshare FROM kem_keys', []);
+    await waitFor("the peers' X-Wing keys", async () => (await readKeys()).length >= cards.length);
+    const keys = kemKeys.array().parse(await readKeys());
     const { current: config } = withKemKeys(membershipOf(await peers.sealed), keys);
     return { node, config, peers: peers.guardians };
   } finally {
