@@ -20,8 +20,7 @@ export function setTimeout(callback: () => void, ms: number): unknown {
 }
 
 export function clearTimeout(timer: unknown): void {
-  const { clearTimeout: clear } = getHost();
-  if (timer !== undefined) clear(timer);
+  if (timer !== undefined) getHost().clearTimeout.call(undefined, timer);
 }
 
 export const performance = { now: (): number => Date.now() };

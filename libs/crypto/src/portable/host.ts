@@ -9,7 +9,7 @@ export interface CryptoHost {
   readonly randomBytes: (length: number) => Uint8Array;
   readonly setTimeout: (callback: () => void, ms: number) => unknown;
   /** Takes a result of `setTimeout`. */
-  clearTimeout(this: void, timer: unknown): void;
+  clearTimeout(timer: unknown): void;
   /** Argon2id version 0x13 (RFC 9106) of raw bytes, without secret or associated data. Run it off the JavaScript thread. */
   readonly argon2id: (password: Uint8Array, salt: Uint8Array, params: Argon2idParams) => Promise<Uint8Array>;
 }
