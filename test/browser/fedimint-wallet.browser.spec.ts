@@ -36,7 +36,7 @@ let person: Person;
 let page: Page;
 const people: Person[] = [];
 const logged: string[] = [];
-/** What the current device's pages have told Fedimint's workers. */
+/** Messages from the current device to Fedimint's workers. */
 let joins: { readonly mnemonic: string | undefined; readonly isForced: boolean }[] = [];
 
 async function fedimint(...setting: Parameters<typeof serveFedimint>): Promise<RunningFedimint> {

@@ -42,7 +42,7 @@ interface FedimintRequest {
 /** A running federation. */
 export interface RunningFedimint {
   readonly invite: string;
-  /** What clients have asked any guardian. */
+  /** Requests that any guardian has received. */
   readonly requests: FedimintRequest[];
   /** Methods that get no response. */
   readonly ignored: Set<string>;

@@ -1,7 +1,7 @@
 /** The part of `AbortController` that the client uses. React Native's own has no reasons and no `AbortSignal.any`. */
 type Listener = () => void;
 
-/** What every implementation of a signal has. */
+/** The members common to all abort signals. */
 export interface AnySignal {
   readonly aborted: boolean;
   readonly reason?: unknown;

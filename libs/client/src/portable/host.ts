@@ -10,7 +10,7 @@ import {
 import { clientContext as defaultContext, type ClientContext } from '../internal/context.js';
 import { hostTransport, type Http } from './host-transport.js';
 
-/** What the portable build needs from its host, besides the store of each context. */
+/** The host functions of the portable build. Each context also needs a store. */
 export interface Host extends CryptoHost {
   /** Resolves with any response, and rejects if none arrives. */
   readonly http: Http;

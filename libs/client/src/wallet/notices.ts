@@ -1,4 +1,4 @@
-/** What a wallet has to show its user, and how a check-up translates into it. */
+/** Notices for a wallet to show, and their derivation from a check-up. */
 import type { BackupId, FederationId, FederationSize } from '@wardkeep/protocol/internal';
 import { claimOverview } from '../browser/views.js';
 import type { DeviceState, StoredBackup } from '../internal/index.js';

@@ -26,7 +26,7 @@ export interface ProtectWalletRequest extends Settings {
 /** Result of `protectWallet`. */
 export interface ProtectedWallet {
   readonly status: 'enrolled' | 'updated' | 'unchanged';
-  /** Of the Wardkeep guardians. */
+  /** The Wardkeep federation, not a Fedimint one. */
   readonly federationId: FederationId;
   readonly backupId: BackupId;
   readonly backupVersion: number;

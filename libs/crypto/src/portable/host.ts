@@ -1,4 +1,4 @@
-/** What the portable build takes from its host for cryptography. */
+/** The host functions that the portable build uses for cryptography. */
 import type { Argon2idParams } from '../argon2id/params.js';
 import type { Bytes } from '../bytes.js';
 import { CryptoError } from '../errors.js';
