@@ -16,3 +16,4 @@ export { addPoints, subtractScalars } from './group.js';
 export { getHost, setCryptoHost, takeHostBytes, type CryptoHost } from './portable/host.js';
 export { inSteps, pause } from '#steps';
 export { shareScalarInSteps } from './feldman.js';
+export { LruCache } from './lru-cache.js';

@@ -1,5 +1,5 @@
 /** Verifies and merges the memberships that different nodes return. */
-import { memoize } from '@wardkeep/crypto/internal';
+import { LruCache } from '@wardkeep/crypto/internal';
 import {
   membershipRecord,
   parseEnvelopeOf,
@@ -15,13 +15,14 @@ import {
 } from '@wardkeep/protocol/internal';
 import { FederationSplitError } from './errors.js';
 
-/** Memoized, because a record has dozens of signatures and honest nodes return identical records. */
-const cacheOf = memoize((): { verified?: Membership; verifying?: Promise<Membership> } => ({}), 16);
+/** A record has dozens of signatures, and honest nodes return identical records. Invalid records take no place. */
+const verified = new LruCache<Membership>(16);
+const verifying = new Map<string, Promise<Membership>>();
 
 /** Memoized `verifyMembership`, with the same errors. */
 export function verifiedMembership(record: MembershipRecord, federationId: FederationId): Membership {
-  const cache = cacheOf(JSON.stringify([federationId, record]));
-  return (cache.verified ??= verifyMembership(membershipRecord.parse(record), federationId));
+  const key = JSON.stringify([federationId, record]);
+  return verified.get(key) ?? verified.set(key, verifyMembership(membershipRecord.parse(record), federationId));
 }
 
 /** As {@link verifiedMembership}, for a record that may be new. Concurrent calls share the work. */
@@ -29,12 +30,16 @@ export async function verifiedMembershipInSteps(
   record: MembershipRecord,
   federationId: FederationId,
 ): Promise<Membership> {
-  const cache = cacheOf(JSON.stringify([federationId, record]));
-  if (cache.verified !== undefined) return cache.verified;
-  cache.verifying ??= verifyMembershipInSteps(membershipRecord.parse(record), federationId).finally(
-    () => delete cache.verifying,
-  );
-  return (cache.verified = await cache.verifying);
+  const key = JSON.stringify([federationId, record]);
+  const known = verified.get(key) ?? verifying.get(key);
+  if (known !== undefined) return known;
+  const work = verifyMembershipInSteps(membershipRecord.parse(record), federationId);
+  verifying.set(key, work);
+  try {
+    return verified.set(key, await work);
+  } finally {
+    verifying.delete(key);
+  }
 }
 
 /**
