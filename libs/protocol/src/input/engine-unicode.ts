@@ -28,11 +28,13 @@ const NEWER_COMPOSITES = [0x105c9, 0x11383, 0x11938, 0x16121, 0x16d68];
 
 const FOLDS = /(?!\p{Default_Ignorable_Code_Point})\p{Changes_When_NFKC_Casefolded}/u;
 
+let nonStarterRanges: number[][] | undefined;
+
 export function isNonStarter(codePoint: number): boolean {
-  return (NON_STARTERS.match(/\S+/g) ?? []).some((range) => {
-    const [first = 0, last = first] = range.split('-').map((hex) => Number.parseInt(hex, 16));
-    return codePoint >= first && codePoint <= last;
-  });
+  nonStarterRanges ??= (NON_STARTERS.match(/\S+/g) ?? []).map((range) =>
+    range.split('-').map((hex) => Number.parseInt(hex, 16)),
+  );
+  return nonStarterRanges.some(([first = 0, last = first]) => codePoint >= first && codePoint <= last);
 }
 
 const isUnchanged = (character: string): boolean =>
