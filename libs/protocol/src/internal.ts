@@ -197,7 +197,7 @@ export {
 export { combineReleaseParts, releasePartsAt, wipeParts } from './encryption/parcel.js';
 export { OPENER_FILES } from './share-files/opener-files.js';
 export { hasFedimintWalletTitle } from './encryption/fedimint/kind.js';
-export { findFedimintWallet } from './encryption/fedimint/wallet.js';
+export { canonicalWallet, findFedimintWallet } from './encryption/fedimint/wallet.js';
 export { SAFELISTED_TYPE } from './api/frame.js';
 export { canNormalize, TOO_NEW } from './input/engine-unicode.js';
 export { verifyMembershipInSteps } from './membership/verify-membership.js';

@@ -7,7 +7,7 @@ import type { ClientContext } from './context.js';
 import { InvalidAnswerError, UnreachableError } from './guardian-errors.js';
 import { problemOf, unverifiedError } from './response-errors.js';
 import { transferTimeMs } from './stall-timer.js';
-import { TransportError, type GuardianTransport, type TransportResponse } from './transport.js';
+import { joinUrl, TransportError, type GuardianTransport, type TransportResponse } from './transport.js';
 
 const RESPONSE_SCHEMAS = {
   federation: protocol.federationResponse,
@@ -244,7 +244,7 @@ export class GuardianApi {
     let last: unknown;
     let unverified: Error | undefined;
     for (const [at, base] of this.#urlsInOrder()) {
-      const url = `${base.replace(/\/+$/, '')}${path}`;
+      const url = joinUrl(base, path);
       try {
         const response = await this.transport.send({ url, method, path, body, signal, ...timing });
         const check = signer

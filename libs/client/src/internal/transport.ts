@@ -117,6 +117,8 @@ export function fetchTransport(fetcher?: typeof fetch): GuardianTransport {
 const browserTransports = new WeakSet<GuardianTransport>();
 const PRECONNECT_TIMEOUT_MS = 5000;
 
+export const joinUrl = (base: string, path: string): string => `${base.replace(/\/+$/, '')}${path}`;
+
 /**
  * Opens a browser's connection to a node ahead of its use, with the cheapest request: a worker has no other way. A wallet's
  * own transport gets no such request, and in Node it could keep the process alive.
@@ -124,7 +126,7 @@ const PRECONNECT_TIMEOUT_MS = 5000;
 export function preconnect(transport: GuardianTransport, base: string): void {
   if (!browserTransports.has(transport)) return;
   const path = '/health/live';
-  const url = `${base.replace(/\/+$/, '')}${path}`;
+  const url = joinUrl(base, path);
   // The request that needs the connection reports an unreachable node.
   transport.send({ url, method: 'GET', path, timeoutMs: PRECONNECT_TIMEOUT_MS }).catch(() => undefined);
 }

@@ -1,6 +1,7 @@
 /** The call that a wallet makes at each start (ADR 87). */
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import {
+  canonicalWallet,
   collectWindingDown,
   isWindingDown,
   type FederationId,
@@ -11,7 +12,7 @@ import { openFederation, readState, type ClientContext, type DeviceState } from 
 import { checkUp } from '../owner/check-up.js';
 import { mailOf } from '../owner/confirm-mail.js';
 import { refreshFederation } from '../refresh-federation.js';
-import { canonicalWallet, findWalletBackup, isUpToDate } from './held-wallet.js';
+import { findWalletBackup, isUpToDate } from './held-wallet.js';
 import { inTurn } from './in-turn.js';
 import { byUrgency, checkUpNotices, type WalletNotice } from './notices.js';
 import { codeOf, finishPending, finishRestores, type Exclusively } from './pending-work.js';
@@ -37,7 +38,7 @@ export function checkWallets(
   context: ClientContext,
   wallets: readonly FedimintWallet[],
 ): Promise<readonly WalletNotice[]> {
-  return checkWalletsWith(context, wallets, (work) => inTurn(context, work));
+  return checkWalletsWith(context, wallets, (work) => inTurn(context.store, work));
 }
 
 /** As {@link checkWallets}, with the lock that enrolments of this store take. */

@@ -1,11 +1,5 @@
 /** Finds the backup or pending enrolment that holds a wallet. Makes no request. */
-import {
-  encodeFedimintWallet,
-  FEDIMINT_WALLET_KIND,
-  parseEnvelopeOf,
-  parseFedimintWallet,
-  type FedimintWallet,
-} from '@wardkeep/protocol/internal';
+import { FEDIMINT_WALLET_KIND, parseEnvelopeOf, type FedimintWallet } from '@wardkeep/protocol/internal';
 import { isRenewed } from '../claimant/recovery/take-over.js';
 import type { DeviceState, StoredBackup } from '../internal/index.js';
 import type { StoredSecret } from '../internal/state/contents-state.js';
@@ -20,14 +14,6 @@ export interface HeldWallet<Version = StoredBackup> {
   readonly others: readonly StoredSecret[];
   /** The invites that the version lacks; null if it may have one that the wallet lacks. */
   readonly added: readonly string[] | null;
-}
-
-/** @throws ProtocolError FEDIMINT_WALLET_INVALID */
-export function canonicalWallet(wallet: FedimintWallet): FedimintWallet {
-  const bytes = encodeFedimintWallet(wallet);
-  const parsed = parseFedimintWallet(bytes);
-  bytes.fill(0);
-  return parsed;
 }
 
 /** Wallets stored a `bip39` seed and such notes before they had a kind of their own. */

@@ -1,6 +1,7 @@
 /** Backs up a Fedimint wallet, and keeps that backup up to date (ADR 87). */
 import { cryptoReady, encodeBase64url, SecretBytes } from '@wardkeep/crypto/internal';
 import {
+  canonicalWallet,
   encodeFedimintWallet,
   FEDIMINT_WALLET_KIND,
   parseInvite,
@@ -23,7 +24,7 @@ import { joinAndEnrol } from '../owner/join-and-enrol.js';
 import { resumeEnrolment } from '../owner/resume-enrolment.js';
 import { distinctLabel, toLabel } from '../owner/secret-label.js';
 import { refreshFederation } from '../refresh-federation.js';
-import { canonicalWallet, findHeld, findWalletBackup, hasRecoveryPath } from './held-wallet.js';
+import { findHeld, findWalletBackup, hasRecoveryPath } from './held-wallet.js';
 import { inTurn } from './in-turn.js';
 import type { ProtectedWallet, ProtectWalletRequest } from './protection.js';
 import { updateWallet } from './update-wallet.js';
@@ -52,7 +53,9 @@ export async function protectWallet(context: ClientContext, request: ProtectWall
   const encoded = encodeFedimintWallet(wallet);
   const secret = { label: 'Fedimint wallet', kind: FEDIMINT_WALLET_KIND, bytes: SecretBytes.from(encoded) };
   encoded.fill(0);
-  return inTurn(context, () => protect(context, { ...request, wallet }, secret)).finally(() => secret.bytes.wipe());
+  return inTurn(context.store, () => protect(context, { ...request, wallet }, secret)).finally(() =>
+    secret.bytes.wipe(),
+  );
 }
 
 async function protect(

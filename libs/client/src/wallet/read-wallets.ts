@@ -1,5 +1,6 @@
 /** Separates the wallets in a recovered backup from its other secrets. */
 import {
+  canonicalWallet,
   FEDIMINT_WALLET_KIND,
   findFedimintWallet,
   findText,
@@ -7,7 +8,6 @@ import {
   type BackupSecret,
   type FedimintWallet,
 } from '@wardkeep/protocol/internal';
-import { canonicalWallet } from './held-wallet.js';
 import type { RestoredWallet } from './restoration.js';
 
 type Wallet = Pick<RestoredWallet, keyof FedimintWallet>;

@@ -45,7 +45,7 @@ import { restoreStepOf } from './restore-step.js';
 export async function restoreWallet(context: ClientContext, request: RestoreWalletRequest): Promise<WalletRestore> {
   await cryptoReady();
   if (typeof request.app !== 'string') throw new InputError('INPUT_INVALID', 'app must be the name of this app');
-  return inTurn(context, async () => {
+  return inTurn(context.store, async () => {
     const { claim, step } = await continueClaim(context, request);
     const { claimId } = claim;
     const shown = { claimId, words: verificationWords(claimId) };

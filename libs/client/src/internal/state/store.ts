@@ -1,5 +1,6 @@
 /** The device store, and serialised updates to it. */
 import { EMPTY_STATE, encodeDeviceState, parseDeviceState, type DeviceState } from './device-state.js';
+import { createStoreQueue } from './store-queue.js';
 
 /** Storage for the device state, such as a file or IndexedDB. It holds one text, which contains private keys. */
 export interface DeviceStore {
@@ -14,8 +15,8 @@ export interface DeviceStore {
   exclusively?<T>(work: () => Promise<T>): Promise<T>;
 }
 
-/** The last queued update of each store, so that concurrent operations do not overwrite each other. */
-const queues = new WeakMap<DeviceStore, Promise<unknown>>();
+/** Keeps concurrent operations from overwriting each other's updates. */
+const queueUpdate = createStoreQueue();
 
 /**
  * Reads the device state. Makes no request.
@@ -47,12 +48,7 @@ export async function changeState(
     await store.save(encodeDeviceState(next));
     return next;
   };
-  const turn = (queues.get(store) ?? Promise.resolve()).then(() => store.exclusively?.(perform) ?? perform());
-  queues.set(
-    store,
-    turn.catch(() => undefined),
-  );
-  return turn;
+  return queueUpdate(store, () => store.exclusively?.(perform) ?? perform());
 }
 
 /** An in-memory store, for tests and for wallets that persist the exported state themselves. */

@@ -51,7 +51,13 @@ function parseInvites(value: unknown): string[] {
   return [...new Set(codes)].sort();
 }
 
-function canonical(wallet: FedimintWallet): FedimintWallet {
+/**
+ * Validates a wallet, and returns it as a backup stores it.
+ *
+ * @throws ProtocolError FEDIMINT_WALLET_INVALID, also if an untyped caller gives no object
+ */
+export function canonicalWallet(given: FedimintWallet): FedimintWallet {
+  const wallet = { ...given };
   const { walletNumber } = wallet;
   const app = trimmed(wallet.app);
   if (app === '' || app.length > MAX_APP_LENGTH || UNSAFE.test(app))
@@ -68,7 +74,7 @@ function canonical(wallet: FedimintWallet): FedimintWallet {
  * @throws ProtocolError FEDIMINT_WALLET_INVALID, which names the field and never quotes it
  */
 export function encodeFedimintWallet(wallet: FedimintWallet): Bytes {
-  const { mnemonic, invites, app, walletNumber } = canonical({ ...wallet });
+  const { mnemonic, invites, app, walletNumber } = canonicalWallet(wallet);
   const fields = [`App: ${app}`, `Wallet number: ${walletNumber}`, `Seed words: ${mnemonic}`];
   const federations = invites.map((invite) => `Invite: ${invite}`);
   return utf8([`${FEDIMINT_WALLET_TITLE}1`, '', ...fields, ...federations, '', ...ADVICE, ''].join('\n'));
@@ -105,7 +111,7 @@ export function parseFedimintWallet(bytes: Uint8Array): FedimintWallet {
   };
   const digits = only('Wallet number');
   const walletNumber = /^\d+$/.test(digits) ? Number(digits) : Number.NaN;
-  return canonical({ mnemonic: only('Seed words'), invites: all('Invite'), app: only('App'), walletNumber });
+  return canonicalWallet({ mnemonic: only('Seed words'), invites: all('Invite'), app: only('App'), walletNumber });
 }
 
 /** Like {@link parseFedimintWallet}, for callers that fall back to the bytes. Null if malformed or too new. */
