@@ -9,6 +9,7 @@ import * as native from '@wardkeep/crypto/internal';
 import { encodeInvite } from '@wardkeep/protocol/internal';
 import { build } from 'esbuild';
 import { ROOT } from '#scripts/processes.mjs';
+import { noteFailure } from '../support/record-codes.mjs';
 import type { Json } from './embedded-client.js';
 import { SCRIPT, BRIDGE } from './programs.js';
 
@@ -22,6 +23,7 @@ const INVITE = encodeInvite({
   guardianUrls: ['https://guardian.example'],
 });
 const coded = (code: string) => expect.objectContaining({ code });
+const failureOf = (call: Promise<unknown>) => call.then(() => null, noteFailure);
 
 const argon2id = (password: Uint8Array, salt: Uint8Array, { memoryKib, passes, parallelism, outputBytes }: Json) =>
   hashRaw(password, { salt, memoryCost: memoryKib, timeCost: passes, parallelism, outputLen: outputBytes });
@@ -123,7 +125,7 @@ describe('a faulty host', () => {
     ],
     ['returns hexadecimal', async (...args) => (await argon2id(...args)).toString('hex')],
   ])('encrypts nothing if its Argon2id %s', async (_, faulty) => {
-    await expect(Wardkeep.exportState(contextWith({ argon2id: faulty }), 'a passphrase')).rejects.toEqual(
+    expect(await failureOf(Wardkeep.exportState(contextWith({ argon2id: faulty }), 'a passphrase'))).toEqual(
       coded('HOST_INVALID'),
     );
   });
@@ -132,7 +134,7 @@ describe('a faulty host', () => {
     const old = load(`const { normalize } = String.prototype;
       String.prototype.normalize = function (form) { return this.includes('\u32ff') ? String(this) : normalize.call(this, form) }`).Wardkeep;
     const context = contextWith({}, {}, old);
-    await expect(old.exportState(context, 'a passphrase \u32ff')).rejects.toEqual(coded('PASSPHRASE_UNSUPPORTED'));
+    expect(await failureOf(old.exportState(context, 'a passphrase \u32ff'))).toEqual(coded('PASSPHRASE_UNSUPPORTED'));
     expect(await old.exportState(context, 'a passphrase')).toMatch(/^wardkeep/i);
   });
 });

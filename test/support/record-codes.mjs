@@ -40,9 +40,9 @@ function look(error, name) {
 }
 
 /**
- * Writes down a failure that came out of a browser, where nothing else does.
+ * Writes down a failure that came out of a browser or another realm, where nothing else does.
  * @template {{ readonly code: string } | null} Failure
- * @param {Failure} failure what the page's own code threw
+ * @param {Failure} failure what the product's code threw there
  * @returns {Failure} the same
  */
 export function noteFailure(failure) {
