@@ -2,7 +2,7 @@ import { listSpecs, PROJECTS } from './scripts/test/projects.mjs';
 
 /**
  * Test kinds by suffix: `.spec.ts` starts no node and opens no database, `.integration.spec.ts` has a real database,
- * `.e2e.spec.ts` nodes that listen on loopback, `.browser.spec.ts` a real browser. `scripts/test/tiers.mjs` says when each file runs.
+ * `.e2e.spec.ts` nodes that listen on loopback, `.browser.spec.ts` a real browser. A slow file names its tier in its first line.
  *
  * Files run outside Jest's VM, and those of one worker share their modules: a file leaves globals as it found them.
  */

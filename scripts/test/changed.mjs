@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { basename, dirname } from 'node:path';
 import { ROOT } from '../processes.mjs';
 import { PROJECTS } from './projects.mjs';
-import { tiersOf } from './tiers.mjs';
+import { tierOf } from './tiers.mjs';
 
 /* Selects specs by folder and chapter, because the import graph of any change reaches nearly every spec. */
 
@@ -49,9 +49,10 @@ function specsBeside(path, specs) {
  * CI runs, and the quick specs of its chapter.
  * @param {string[]} changed paths relative to the root
  * @param {string[]} specs every spec file
+ * @param {(path: string) => string} [readTier]
  * @returns {string[]} some of `specs`
  */
-export function selectSpecs(changed, specs) {
+export function selectSpecs(changed, specs, readTier = tierOf) {
   const sources = changed.filter((path) => !/\.spec\.ts$/.test(path));
   const stems = new Set(sources.map(stemOf));
   const beside = new Set(sources.flatMap((path) => specsBeside(path, specs)));
@@ -61,7 +62,7 @@ export function selectSpecs(changed, specs) {
     beside.has(spec) || chapters.has(chapterOf(spec)) || checking.some(([, beginning]) => spec.startsWith(beginning));
   return specs.filter((spec) => {
     if (changed.includes(spec) || stems.has(stemOf(spec))) return true;
-    const [tier] = tiersOf(spec);
+    const tier = readTier(spec);
     if (tier === 'quick') return isNear(spec);
     return tier === 'ci' && beside.has(spec) && !PROJECTS.e2e(spec) && !PROJECTS.browser(spec);
   });

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { ROOT } from '../processes.mjs';
 import { findChromium, findNode, findPostgres } from './prerequisites.mjs';
 import { listSpecs, PROJECTS } from './projects.mjs';
-import { TIERS, tiersOf } from './tiers.mjs';
+import { TIERS, tierOf } from './tiers.mjs';
 
 /**
  * @typedef {object} Suite one run of Jest
@@ -120,7 +120,7 @@ export const stepsOfSuites = (names, specs = listSpecs()) =>
  */
 export function stepsOfTiers(tiers, specs = listSpecs()) {
   return tiers.flatMap((tier) => {
-    const own = specs.filter((path) => tiersOf(path).includes(tier));
+    const own = specs.filter((path) => tierOf(path) === tier);
     const steps = stepsOfSuites(TIERED, own).filter(({ paths }) => paths.length > 0);
     const named = steps.map((step) => ({ ...step, name: `${step.name} (${tier})` }));
     return [...named, ...stepsOfSuites(REPEATS[tier], specs)];

@@ -1,3 +1,4 @@
+// @tier full
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';
 import { claimAs, newIdentity } from '../e2e/claims/index.js';

@@ -1,3 +1,4 @@
+// @tier full
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { join } from '@wardkeep/client/internal';
 import { readFile } from 'node:fs/promises';

@@ -1,3 +1,4 @@
+// @tier full
 /** The admin app keeps form input until the operator discards it. */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';

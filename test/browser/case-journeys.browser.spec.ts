@@ -1,3 +1,4 @@
+// @tier full
 /** A guardian decides cases on a phone, with a passkey and by touch. */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import {

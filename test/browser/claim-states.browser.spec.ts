@@ -1,3 +1,4 @@
+// @tier full
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { ClientContext } from '@wardkeep/client/internal';
 import { encodePaperCode, parseInvite } from '@wardkeep/protocol/internal';

@@ -1,3 +1,4 @@
+// @tier full
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { BrowserClient } from '@wardkeep/client/browser';
 import type { SecretBytes, utf8 } from '@wardkeep/crypto';

@@ -1,3 +1,4 @@
+// @tier full
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { decodeBase64url } from '@wardkeep/crypto';
 import { decodeFrame, encodeBodyWhole, encodeInvite, FRAME_TYPE, PUBLIC_ROUTES } from '@wardkeep/protocol';

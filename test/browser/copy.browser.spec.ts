@@ -1,3 +1,4 @@
+// @tier full
 import { expect, test } from '@jest/globals';
 import { World } from '../e2e/harness/index.js';
 import { addOperator, launchChromium, Person, signIn } from './harness/index.js';

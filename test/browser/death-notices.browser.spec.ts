@@ -1,3 +1,4 @@
+// @tier full
 /** Admin app tasks about a death, other than voting: death notices, country checklists and owner key overrides. */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { checkIn, veto, type ClientContext } from '@wardkeep/client/internal';

@@ -1,3 +1,4 @@
+// @tier full
 /** A Fedimint wallet's secret as its owner and heirs get it outside the wallet. */
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';

@@ -1,3 +1,4 @@
+// @tier full
 /**
  * The example wallet, with Fedimint's real wasm client and real Wardkeep nodes. The Fedimint guardians are mocks without
  * e-cash, so the test compares the keys that two clients derive, not their balances.

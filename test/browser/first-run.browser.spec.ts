@@ -1,3 +1,4 @@
+// @tier full
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import type { ChildProcess } from 'node:child_process';

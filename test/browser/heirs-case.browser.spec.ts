@@ -1,3 +1,4 @@
+// @tier full
 /** An inheritance claim in the admin app, from admission to the waiting period. */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Locator, Page } from 'playwright-core';

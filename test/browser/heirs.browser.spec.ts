@@ -1,3 +1,4 @@
+// @tier full
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { generateSecretPhrase, type ClientContext } from '@wardkeep/client/internal';
 import { encodeClaimCode } from '@wardkeep/protocol/internal';

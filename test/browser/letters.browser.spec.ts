@@ -1,3 +1,4 @@
+// @tier full
 /** Print layout of letters and recovery kits. */
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import type { FederationView } from '@wardkeep/client/browser';

@@ -1,3 +1,4 @@
+// @tier full
 /** QR codes that hold links: each is scanned from the screen, and its link is opened in another browser. */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import {

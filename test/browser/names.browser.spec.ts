@@ -1,3 +1,4 @@
+// @tier full
 /** A married owner's recovery, and an inheritance under her former name. */
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import type { Browser, Locator, Page } from 'playwright-core';

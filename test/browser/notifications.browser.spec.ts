@@ -1,3 +1,4 @@
+// @tier full
 /** An operator sets up ntfy and mail, and follows a notification to its case. */
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';

@@ -1,3 +1,4 @@
+// @tier full
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { openClaim, recover, sendEvidence, veto } from '@wardkeep/client/internal';
 import { cryptoReady, utf8 } from '@wardkeep/crypto/internal';

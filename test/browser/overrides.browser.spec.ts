@@ -1,3 +1,4 @@
+// @tier full
 /** An override on a claim that has opened one of two backups, and the recovery of the one that a thief replaced. */
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { finishRecovery, recover, rotate, veto } from '@wardkeep/client/internal';

@@ -1,3 +1,4 @@
+// @tier full
 /** The guardians' and claimants' screens after an owner has changed the beneficiary or deleted a backup. */
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { changePolicy, deleteBackup, nameExecutors, recover, withdrawClaim } from '@wardkeep/client/internal';

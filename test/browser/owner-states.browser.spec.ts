@@ -1,3 +1,4 @@
+// @tier full
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { systemRng } from '@wardkeep/crypto/internal';

@@ -1,3 +1,4 @@
+// @tier full
 /** A recovery kit that is split over several sheets of paper. */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';

@@ -1,3 +1,4 @@
+// @tier full
 import { expect, test } from '@jest/globals';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';

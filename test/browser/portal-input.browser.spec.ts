@@ -1,3 +1,4 @@
+// @tier full
 /** How the portal handles typed and pasted input. */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';

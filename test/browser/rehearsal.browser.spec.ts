@@ -1,3 +1,4 @@
+// @tier full
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import type { Browser } from 'playwright-core';
 import { RunningFederation } from '../e2e/harness/index.js';

@@ -1,3 +1,4 @@
+// @tier full
 /** A renewal shows its differences on the review, and signs only what the owner saw (ADR 63). */
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { PUBLIC_ROUTES } from '@wardkeep/protocol/internal';

@@ -1,3 +1,4 @@
+// @tier full
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { RESTORE_PIECE_BYTES } from '@wardkeep/protocol/internal';
 import { execFileSync } from 'node:child_process';

@@ -1,3 +1,4 @@
+// @tier full
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { PUBLIC_ROUTES } from '@wardkeep/protocol/internal';
 import { openChromium } from '../bench/device/chromium-engine.js';

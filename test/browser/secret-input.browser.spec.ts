@@ -1,3 +1,4 @@
+// @tier full
 /** Seeds, files and memorable information as owners enter them in the portal. */
 import { createCipheriv, createHash } from 'node:crypto';
 import { gzipSync } from 'node:zlib';

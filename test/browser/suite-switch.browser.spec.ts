@@ -1,3 +1,4 @@
+// @tier full
 /** A suite 1 federation switches in the admin app, and an owner renews and recovers. */
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { rotate } from '@wardkeep/client/internal';

@@ -1,3 +1,4 @@
+// @tier full
 /** Transferring the device state by QR codes: one browser's codes are photographed and read by another. */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';

@@ -1,3 +1,4 @@
+// @tier full
 /** An owner's key is stored under one guardian's address, and each guardian's mail links to its own. */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { enrol, recover } from '@wardkeep/client/internal';

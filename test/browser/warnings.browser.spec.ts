@@ -1,3 +1,4 @@
+// @tier full
 /** Warning emails: the owner sets an address in the portal, and operators see why delivery fails. */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';

@@ -1,3 +1,4 @@
+// @tier full
 /** One owner's life in one federation with default waiting periods. She and her heirs use only the portal. */
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import type { IdentityInput } from '@wardkeep/protocol/internal';

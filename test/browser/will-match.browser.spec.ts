@@ -1,3 +1,4 @@
+// @tier full
 /** A guardian matches the will of an owner who has nothing else. */
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import type { Browser } from 'playwright-core';

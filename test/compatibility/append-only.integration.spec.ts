@@ -1,3 +1,4 @@
+// @tier ci
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import {

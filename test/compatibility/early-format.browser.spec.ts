@@ -1,3 +1,4 @@
+// @tier ci
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';

@@ -1,3 +1,4 @@
+// @tier ci
 import { execFile } from 'node:child_process';
 import {
   cpSync,

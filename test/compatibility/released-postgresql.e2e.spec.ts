@@ -1,3 +1,4 @@
+// @tier full
 import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
 import { describeOnPostgres } from '@wardkeep/testing/describe-postgres';
 import { caseOn } from '../e2e/claims/people.js';

@@ -1,3 +1,4 @@
+// @tier ci
 import { readFileSync, rmSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { encodeInvite, openKit, parsePaperCode, parsePaperKit, readKitLines } from '@wardkeep/protocol';

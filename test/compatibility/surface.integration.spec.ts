@@ -1,3 +1,4 @@
+// @tier ci
 /** Programs written against a release keep working: nothing of its recorded surface may be removed. */
 import { beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { readFileSync } from 'node:fs';

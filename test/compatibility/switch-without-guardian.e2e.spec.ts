@@ -1,3 +1,4 @@
+// @tier full
 // One guardian never upgrades, and the others switch to suite 2 in the reshare that removes it.
 import { afterEach, describe, expect, it, jest } from '@jest/globals';
 import { checkUp, readState, recover } from '@wardkeep/client/internal';

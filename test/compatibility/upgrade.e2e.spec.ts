@@ -1,3 +1,4 @@
+// @tier ci
 import { jest } from '@jest/globals';
 import { describeUpgrades, MAIN_RELEASE } from './upgrade.fixture.js';
 

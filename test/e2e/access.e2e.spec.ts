@@ -1,3 +1,4 @@
+// @tier full
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { encodeBase64url, generateSigningKeyPair, systemRng, utf8 } from '@wardkeep/crypto/internal';
 import '@wardkeep/testing';

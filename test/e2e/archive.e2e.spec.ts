@@ -1,3 +1,4 @@
+// @tier full
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import { execFile } from 'node:child_process';

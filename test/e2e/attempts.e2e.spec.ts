@@ -1,3 +1,4 @@
+// @tier full
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { claimStatus, fetchTransport, readState, recover, WrongMemorableError } from '@wardkeep/client/internal';
 import { alphaDigestOf, parseEnvelopeOf, verifyTicket } from '@wardkeep/protocol/internal';

@@ -1,3 +1,4 @@
+// @tier full
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { checkUp, deleteBackup, recover, rehearse, sendEvidence, type ClientContext } from '@wardkeep/client/internal';
 import { utf8 } from '@wardkeep/crypto/internal';

@@ -1,3 +1,4 @@
+// @tier full
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import type { ClaimQueryResponse } from '@wardkeep/protocol/internal';
 import '@wardkeep/testing';

@@ -1,3 +1,4 @@
+// @tier ci
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import {
   decodeBase64url,

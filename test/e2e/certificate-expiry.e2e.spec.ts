@@ -1,3 +1,4 @@
+// @tier full
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { CertificateCheckWorker } from '@wardkeep/guardian/dist/modules/monitoring/conditions/certificate-check.worker.js';
 import { ConditionsService } from '@wardkeep/guardian/dist/modules/monitoring/conditions/conditions.service.js';

@@ -1,3 +1,4 @@
+// @tier full
 /** A change never loses anything unasked (ADR 63), in the library and on the command line. */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import {

@@ -1,3 +1,4 @@
+// @tier full
 /** Less common inheritance commands: death notices, continuing a claim on another device, and owner key overrides. */
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { mkdirSync, writeFileSync } from 'node:fs';

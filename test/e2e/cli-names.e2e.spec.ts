@@ -1,3 +1,4 @@
+// @tier full
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { caseOn, untilKnown } from './claims/index.js';

@@ -1,3 +1,4 @@
+// @tier full
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { type GuardianNode, RunningFederation, waitFor } from './harness/index.js';
 import { mustSucceed, wardkeep, wardkeepText, type Json } from './wardkeep.js';

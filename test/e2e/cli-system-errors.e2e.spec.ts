@@ -1,3 +1,4 @@
+// @tier full
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { fileStore } from '@wardkeep/client/node';
 import { execFile } from 'node:child_process';

@@ -1,3 +1,4 @@
+// @tier full
 /** An owner with several items on the command line: a guardian that is down, one alarm and one check-in. */
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { writeFileSync } from 'node:fs';

@@ -1,3 +1,4 @@
+// @tier full
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { claimStatus, openClaim, recover } from '@wardkeep/client/internal';
 import '@wardkeep/testing';

@@ -1,3 +1,4 @@
+// @tier full
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { claimAs, enrolPerson, failureOf, RawClaimant, untilApproved, untilReleasable } from './claims/index.js';

@@ -1,3 +1,4 @@
+// @tier full
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { validate } from 'dockerfile-utils';
 import { once } from 'node:events';

@@ -1,3 +1,4 @@
+// @tier full
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { checkUp, openFederation } from '@wardkeep/client/internal';
 import { membershipOf, parseEnvelope, type SealedConfig, verifyGuardianStatement } from '@wardkeep/protocol/internal';

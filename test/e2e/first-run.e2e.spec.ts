@@ -1,3 +1,4 @@
+// @tier full
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import { existsSync } from 'node:fs';

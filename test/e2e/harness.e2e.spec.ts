@@ -1,3 +1,4 @@
+// @tier full
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { join, readState } from '@wardkeep/client/internal';
 import { verifyFreshnessProof, type Membership } from '@wardkeep/protocol/internal';

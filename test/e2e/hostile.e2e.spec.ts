@@ -1,3 +1,4 @@
+// @tier full
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import '@wardkeep/testing';
 import { FederationUnderAttack } from './hostile/federation-under-attack.js';

@@ -1,3 +1,4 @@
+// @tier full
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { claimStatus, enrol, openClaim, recover, rotate, WrongMemorableError } from '@wardkeep/client/internal';

@@ -1,3 +1,4 @@
+// @tier full
 import { isPostgresTested, type PostgresServer, startPostgres } from '@wardkeep/testing/postgres';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { existsSync, readFileSync } from 'node:fs';

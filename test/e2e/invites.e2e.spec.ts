@@ -1,3 +1,4 @@
+// @tier full
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { checkUp, enrol, join, recover, resumeEnrolment, rotate, type ClientContext } from '@wardkeep/client/internal';
 import { SecretBytes, systemRng, utf8 } from '@wardkeep/crypto/internal';

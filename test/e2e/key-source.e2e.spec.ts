@@ -1,3 +1,4 @@
+// @tier full
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { systemRng } from '@wardkeep/crypto/internal';
 import { createRootKeyFile, KeySource, RootKey } from '@wardkeep/guardian/dist/platform/keystore/index.js';

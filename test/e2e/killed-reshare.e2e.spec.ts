@@ -1,3 +1,4 @@
+// @tier ci
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { checkUp } from '@wardkeep/client/internal';
 import { setTimeout as sleep } from 'node:timers/promises';

@@ -1,3 +1,4 @@
+// @tier full
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { openFederation, readState, recover, resumeEnrolment, type TransportRequest } from '@wardkeep/client/internal';
 import { decodeBase64url, equalBytes, leafHash, merkleRoot, utf8, verifyCheckpoint } from '@wardkeep/crypto/internal';

@@ -1,3 +1,4 @@
+// @tier full
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { checkUp, recover } from '@wardkeep/client/internal';
 import { sha256, utf8 } from '@wardkeep/crypto/internal';

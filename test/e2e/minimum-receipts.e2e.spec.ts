@@ -1,3 +1,4 @@
+// @tier full
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { checkUp, readState, recover, type ClientContext } from '@wardkeep/client/internal';
 import '@wardkeep/testing';

@@ -1,3 +1,4 @@
+// @tier full
 /** A guardian without a mail server, whose operators use a real ntfy server. */
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { caseReference, type ConditionsResponse } from '@wardkeep/protocol/internal';

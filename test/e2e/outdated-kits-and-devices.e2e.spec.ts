@@ -1,3 +1,4 @@
+// @tier full
 /** Kits, letters and devices from a federation's first epoch, used while and after every founder is replaced. */
 import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
 import {

@@ -1,3 +1,4 @@
+// @tier full
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import type { ClientContext } from '@wardkeep/client/internal';
 import { encodeBech32m } from '@wardkeep/crypto/internal';

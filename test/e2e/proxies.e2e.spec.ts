@@ -1,3 +1,4 @@
+// @tier full
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { encodeBodyWhole, RESTORE_PIECE_BYTES } from '@wardkeep/protocol/internal';
 import { findFreePort } from '@wardkeep/testing/free-ports';

@@ -1,3 +1,4 @@
+// @tier full
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { copyFile, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

@@ -1,3 +1,4 @@
+// @tier ci
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { checkUp, recover } from '@wardkeep/client/internal';
 import { queryNode } from '../faults/corrupt-guardian.js';

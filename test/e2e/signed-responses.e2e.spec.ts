@@ -1,3 +1,4 @@
+// @tier full
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { checkUp, recover, veto } from '@wardkeep/client/internal';
 import { queryNode } from '../faults/corrupt-guardian.js';

@@ -1,3 +1,4 @@
+// @tier full
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { randomBytes } from 'node:crypto';
 import { enrol, readState, recover, resumeEnrolment, type ProgressEvent } from '@wardkeep/client/internal';

@@ -1,3 +1,4 @@
+// @tier ci
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { checkUp, recover, type ClientContext } from '@wardkeep/client/internal';
 import type { IdentityInput } from '@wardkeep/protocol/internal';

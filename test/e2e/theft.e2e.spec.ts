@@ -1,3 +1,4 @@
+// @tier full
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { decodeBase64url, fromUtf8, sha256 } from '@wardkeep/crypto/internal';
 import { lookupId, normalizeIdentity, parseEnvelopeOf } from '@wardkeep/protocol/internal';

@@ -1,3 +1,4 @@
+// @tier full
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { fetchTransport, recover, veto } from '@wardkeep/client/internal';
 import '@wardkeep/testing';

@@ -1,3 +1,4 @@
+// @tier full
 /** Enrols and recovers a real Vultisig vault share on the command line. */
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';

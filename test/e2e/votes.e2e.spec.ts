@@ -1,3 +1,4 @@
+// @tier ci
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { claimStatus, recover } from '@wardkeep/client/internal';
 import { generateSealingKeyPair, generateSigningKeyPair, systemRng } from '@wardkeep/crypto/internal';

@@ -1,3 +1,4 @@
+// @tier full
 /** One backup's warning address across renewals, a restore, recoveries and a reshare. */
 import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
 import { changeOwnerContact, checkUp, readPolicy, recover, rotate } from '@wardkeep/client/internal';

@@ -1,3 +1,4 @@
+// @tier ci
 import { describe, expect, it } from '@jest/globals';
 import { ALL_PASSED, runSweep, TIMEOUT_MS } from './run-sweep.js';
 

@@ -1,3 +1,4 @@
+// @tier full
 import { expect, it } from '@jest/globals';
 import { describeWith } from '../support/prerequisites.js';
 import { checkModel } from './spin.mjs';

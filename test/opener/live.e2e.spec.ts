@@ -1,3 +1,4 @@
+// @tier full
 import { createReadStream } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { recoverFromShares } from '@wardkeep/client/emergency';

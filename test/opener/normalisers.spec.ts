@@ -1,3 +1,4 @@
+// @tier ci
 import { beforeAll, expect, it } from '@jest/globals';
 import { checkSecretPhrase, generateSecretPhrase } from '@wardkeep/client/internal';
 import { fromUtf8 } from '@wardkeep/crypto/internal';

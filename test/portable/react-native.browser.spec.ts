@@ -1,3 +1,4 @@
+// @tier full
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from '@jest/globals';

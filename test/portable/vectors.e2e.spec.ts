@@ -1,3 +1,4 @@
+// @tier full
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { useRealArgon2 } from '../browser/harness/real-argon2.js';

@@ -2,28 +2,42 @@ import { describe, expect, it } from '@jest/globals';
 import { selectSpecs } from '#scripts/test/changed.mjs';
 import { listSpecs } from '#scripts/test/projects.mjs';
 import { stepsOfSuites, stepsOfTiers, SUITES } from '#scripts/test/suites.mjs';
-import { LISTED, TIERS, tiersOf } from '#scripts/test/tiers.mjs';
+import { tierOf, TIERS } from '#scripts/test/tiers.mjs';
 
 const specs = listSpecs();
 
+describe('the tier of a spec', () => {
+  it.each([...TIERS])('is %s if its first line says so', (tier) => {
+    expect(tierOf('a.e2e.spec.ts', `// @tier ${tier}\nimport 'a';\n`)).toBe(tier);
+  });
+
+  it.each(['a.spec.ts', 'a.integration.spec.ts'])('is quick by default for %s', (path) => {
+    expect(tierOf(path, "import 'a';\n")).toBe('quick');
+  });
+
+  it.each(['a.e2e.spec.ts', 'a.browser.spec.ts'])('has no default for %s', (path) => {
+    expect(() => tierOf(path, "import 'a';\n")).toThrow(`${path} must name one tier`);
+  });
+
+  it.each([
+    ['unknown', '// @tier slow\n'],
+    ['below the first line', "import 'a';\n// @tier ci\n"],
+    ['in a block comment', '/** @tier ci */\n'],
+    ['named twice', '// @tier ci\n// @tier full\n'],
+  ])('is refused if it is %s', (_, source) => {
+    expect(() => tierOf('a.spec.ts', source)).toThrow('a.spec.ts must name one tier');
+  });
+});
+
 describe('the test tiers', () => {
-  it('have every spec file exactly once', () => {
+  it('have every spec file', () => {
     expect(specs.length).toBeGreaterThan(600);
-    expect(specs.filter((path) => tiersOf(path).length !== 1)).toEqual([]);
-  });
-
-  it('have no default for a new end-to-end or browser spec', () => {
-    expect(['test/e2e/new.e2e.spec.ts', 'test/browser/new.browser.spec.ts'].flatMap(tiersOf)).toEqual([]);
-  });
-
-  it('list no file that does not exist', () => {
-    const listed = Object.values(LISTED).flat();
-    expect(listed.filter((beginning) => !specs.some((path) => path.startsWith(beginning)))).toEqual([]);
+    expect(new Set(specs.map((path) => tierOf(path)))).toEqual(new Set(TIERS));
   });
 
   it.each([...TIERS])('run every file of the %s tier in that tier', (tier) => {
     const run = new Set(stepsOfTiers([tier]).flatMap(({ paths }) => paths));
-    expect(specs.filter((path) => tiersOf(path).includes(tier) && !run.has(path))).toEqual([]);
+    expect(specs.filter((path) => tierOf(path) === tier && !run.has(path))).toEqual([]);
   });
 
   it('have no prerequisite in the quick tier', () => {
@@ -43,7 +57,10 @@ describe('the specs that test:changed selects', () => {
   const CLAIM = 'libs/protocol/src/claims/claim.spec.ts';
   const VETOES = 'test/e2e/vetoes.e2e.spec.ts';
   const [DOCS, LINT] = ['test/repository/docs.spec.ts', 'test/repository/new.spec.ts'];
-  const select = (...changed: string[]) => selectSpecs(changed, [TICKET!, LIMIT!, NODE, CLAIM, VETOES, DOCS, LINT]);
+  const select = (...changed: string[]) =>
+    selectSpecs(changed, [TICKET!, LIMIT!, NODE, CLAIM, VETOES, DOCS, LINT], (path) =>
+      path === VETOES ? 'ci' : 'quick',
+    );
 
   it.each(['libs/protocol/src/release/ticket.ts', 'apps/guardian/src/modules/release/shares/release.service.ts'])(
     'are those of the same chapter in every package, for %s',

@@ -1,3 +1,4 @@
+// @tier full
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { runInVirtualTime, TIMEOUT_MS } from '../simulation/simulate.js';
 import type { Report } from './main.js';

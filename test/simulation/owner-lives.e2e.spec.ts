@@ -1,3 +1,4 @@
+// @tier full
 import { describe, expect, it } from '@jest/globals';
 import { simulate, TIMEOUT_MS } from './simulate.js';
 

@@ -1,3 +1,4 @@
+// @tier ci
 import { describe, expect, it } from '@jest/globals';
 import { simulate, TIMEOUT_MS } from './simulate.js';
 

@@ -1,3 +1,4 @@
+// @tier ci
 import argon2 from 'argon2';
 import { describe, expect, it } from '@jest/globals';
 import { encodeHex, utf8 } from '@wardkeep/crypto/internal';

@@ -1,3 +1,4 @@
+// @tier ci
 import { afterAll, describe, expect, it } from '@jest/globals';
 import { openAesGcm, pbkdf2Sha256, utf8 } from '@wardkeep/crypto/internal';
 import '@wardkeep/testing';

@@ -1,3 +1,4 @@
+// @tier ci
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { Validator } from '@seriousme/openapi-schema-validator';
 import { encodeBase64url, systemRng } from '@wardkeep/crypto/internal';

@@ -1,3 +1,4 @@
+// @tier ci
 import { beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { cryptoReady, fromUtf8, SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { parseEnvelopeOf, type SealedBackup } from '@wardkeep/protocol/internal';

@@ -1,3 +1,4 @@
+// @tier ci
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import type { ConfigView, InvitationView, ReshareView } from '@wardkeep/protocol/internal';
 import { once } from 'node:events';

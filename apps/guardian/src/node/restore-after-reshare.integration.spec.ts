@@ -1,3 +1,4 @@
+// @tier ci
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { FederationStatus } from '@wardkeep/protocol/internal';

@@ -1,3 +1,4 @@
+// @tier ci
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import {
   cryptoReady,

@@ -1,3 +1,4 @@
+// @tier ci
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import { decodeBase64url, SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { encodeInvite, parseEnvelopeOf, type BackupId } from '@wardkeep/protocol/internal';

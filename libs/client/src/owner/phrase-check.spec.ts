@@ -1,3 +1,4 @@
+// @tier ci
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import {
   cryptoReady,

@@ -1,3 +1,4 @@
+// @tier full
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { countRows, Database } from '../../platform/database/index.js';
 import { hashSetupCode, SETUP_CODE_TTL_MS } from '../../platform/keystore/setup-code.js';

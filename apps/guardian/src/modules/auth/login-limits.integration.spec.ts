@@ -1,3 +1,4 @@
+// @tier full
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { ADMIN_ROUTES, type AdminRoute } from '@wardkeep/protocol/internal';
 import { FakeClock } from '../../testing/fake-clock.js';

@@ -1,3 +1,4 @@
+// @tier ci
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { type BuiltClaim, type SealedBackup, statementIdField } from '@wardkeep/protocol/internal';
 import { NonceRepository } from '../../platform/nonces/nonce.repository.js';

@@ -1,3 +1,4 @@
+// @tier ci
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { Database } from '../../platform/database/index.js';
 import { keyOf, textOf } from '../../testing/claimants.fixture.js';

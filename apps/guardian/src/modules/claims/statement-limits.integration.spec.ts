@@ -1,3 +1,4 @@
+// @tier ci
 // Tests statement bounds of docs/reference/limits.md up to the last accepted statement. Nearby specs cover other types.
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { encodeBase64url, systemRng } from '@wardkeep/crypto/internal';

@@ -1,3 +1,4 @@
+// @tier ci
 import { once } from 'node:events';
 import { type ClientRequest, request } from 'node:http';
 import { connect } from 'node:net';

@@ -1,3 +1,4 @@
+// @tier ci
 import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
 import type { BuiltClaim, SealedBackup } from '@wardkeep/protocol/internal';
 import { originOf } from '@wardkeep/testing';

@@ -1,3 +1,4 @@
+// @tier full
 import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
 import type { BuiltClaim } from '@wardkeep/protocol/internal';
 import { codeOf, OPERATOR } from '../../testing/claimants.fixture.js';

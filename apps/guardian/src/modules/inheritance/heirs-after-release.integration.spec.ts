@@ -1,3 +1,4 @@
+// @tier ci
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { parseEnvelopeOf, type BuiltClaim, type SealedBackup } from '@wardkeep/protocol/internal';
 import { codeOf, EPOCHS, keyOf, OPERATOR, textOf } from '../../testing/claimants.fixture.js';

@@ -1,3 +1,4 @@
+// @tier ci
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { claimQueryResponse, MAX_JOINS, type BuiltClaim, type SealedBackup } from '@wardkeep/protocol/internal';
 import { RecipientsService } from '../notifications/queue/recipients.service.js';

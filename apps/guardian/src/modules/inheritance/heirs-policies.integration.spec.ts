@@ -1,3 +1,4 @@
+// @tier ci
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { encodeBase64url, sha256, utf8 } from '@wardkeep/crypto/internal';
 import { digestField, type BuiltClaim, type InheritancePolicy, type SealedBackup } from '@wardkeep/protocol/internal';

@@ -1,3 +1,4 @@
+// @tier ci
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { encodeBase64url } from '@wardkeep/crypto/internal';
 import { backupIdField, parseEnvelopeOf, type BuiltClaim, type VoteRequest } from '@wardkeep/protocol/internal';

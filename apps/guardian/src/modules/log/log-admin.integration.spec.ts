@@ -1,3 +1,4 @@
+// @tier ci
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { decodeBase64url, leafHash, merkleRoot, verifyCheckpoint, utf8 } from '@wardkeep/crypto/internal';
 import { type LogExportLine, logExportLine, membersResponse } from '@wardkeep/protocol/internal';

@@ -1,3 +1,4 @@
+// @tier ci
 import { expect, it, jest } from '@jest/globals';
 import { Logger } from '@nestjs/common';
 import { SecretBytes, systemRng } from '@wardkeep/crypto/internal';

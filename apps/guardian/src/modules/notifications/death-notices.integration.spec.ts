@@ -1,3 +1,4 @@
+// @tier ci
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { describeOnBothEngines } from '../../testing/databases.js';
 import { codeOf, IDENTITY, OPERATOR } from '../../testing/claimants.fixture.js';

@@ -1,3 +1,4 @@
+// @tier ci
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import type { SealedBackup } from '@wardkeep/protocol/internal';
 import { originOf } from '@wardkeep/testing';

@@ -1,3 +1,4 @@
+// @tier full
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { encodeBase64url, systemRng } from '@wardkeep/crypto/internal';
 import { Database } from '../../platform/database/index.js';

@@ -1,3 +1,4 @@
+// @tier full
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { keyOf } from '../../testing/claimants.fixture.js';
 import { DAY, Lifetime } from '../reshare/lifetime.fixture.js';

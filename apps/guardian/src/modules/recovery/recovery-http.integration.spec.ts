@@ -1,3 +1,4 @@
+// @tier ci
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { blind, encodeBase64url, systemRng, utf8 } from '@wardkeep/crypto/internal';
 import {

@@ -1,3 +1,4 @@
+// @tier ci
 import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
 import { buildWillOwnerKey, type BuiltClaim, EMPTY_PLAN, type SealedBackup } from '@wardkeep/protocol/internal';
 import { originOf } from '@wardkeep/testing';

@@ -1,3 +1,4 @@
+// @tier ci
 import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
 import { blind, encodeBase64url, systemRng, utf8 } from '@wardkeep/crypto/internal';
 import {

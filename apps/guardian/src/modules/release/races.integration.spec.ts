@@ -1,3 +1,4 @@
+// @tier ci
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { blind, systemRng, utf8, type Blinded } from '@wardkeep/crypto/internal';
 import {

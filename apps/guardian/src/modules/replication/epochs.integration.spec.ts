@@ -1,3 +1,4 @@
+// @tier ci
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { encodeBase64url, systemRng, utf8 } from '@wardkeep/crypto/internal';
 import {

@@ -1,3 +1,4 @@
+// @tier ci
 import { once } from 'node:events';
 import { copyFile, readFile, writeFile } from 'node:fs/promises';
 import { type IncomingMessage, request } from 'node:http';

@@ -1,3 +1,4 @@
+// @tier ci
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { signStatement } from '@wardkeep/protocol/internal';
 import { Database } from '../../platform/database/index.js';

@@ -1,3 +1,4 @@
+// @tier full
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { BackupCopyService } from '../backups/enrolment/backup-copy.service.js';
 import { FederationService } from '../membership/federation.service.js';

@@ -1,3 +1,4 @@
+// @tier full
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { buildPolicy, parseEnvelopeOf } from '@wardkeep/protocol/internal';
 import { systemRng } from '@wardkeep/crypto/internal';

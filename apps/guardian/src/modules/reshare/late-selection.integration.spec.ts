@@ -1,3 +1,4 @@
+// @tier full
 import { afterAll, expect, it } from '@jest/globals';
 import { eventually, type NodeFederation, startTestFederation } from '../../testing/test-federation.js';
 import { RecipientService } from './dealing/recipient.service.js';

@@ -1,3 +1,4 @@
+// @tier full
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { encodeBase64url, generateSealingKeyPair, systemRng } from '@wardkeep/crypto/internal';
 import type { SealedConfig } from '@wardkeep/protocol/internal';

@@ -1,3 +1,4 @@
+// @tier full
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { encodeBase64url, generateKemKeyPair, systemRng } from '@wardkeep/crypto/internal';
 import { type Suite, suiteOf } from '@wardkeep/protocol/internal';

@@ -1,3 +1,4 @@
+// @tier full
 import { afterAll, afterEach, beforeAll, expect, it, jest } from '@jest/globals';
 import type { FederationStatus, InvitationView } from '@wardkeep/protocol/internal';
 import { NodeConfig } from '../../platform/config/node-config.js';

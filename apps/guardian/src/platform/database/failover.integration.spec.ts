@@ -1,3 +1,4 @@
+// @tier full
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from '@jest/globals';
 import { describeOnPostgres } from '@wardkeep/testing/describe-postgres';

@@ -1,3 +1,4 @@
+// @tier ci
 import { connect, type Socket } from 'node:net';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { FakeClock } from '../../testing/fake-clock.js';

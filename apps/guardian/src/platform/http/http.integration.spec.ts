@@ -1,3 +1,4 @@
+// @tier ci
 import { connect } from 'node:net';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { startTestNode, type TestNode } from '../../testing/test-node.js';

@@ -1,3 +1,4 @@
+// @tier ci
 import { beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { EPOCHS } from '@wardkeep/testing';
 import { deviceOf } from '../../epoch-transition.fixture.js';

@@ -1,3 +1,4 @@
+// @tier ci
 import { beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { cryptoReady, fromUtf8, generateSigningKeyPair, systemRng, type SigningKey } from '@wardkeep/crypto/internal';
 import { openOwnPlan, parseEnvelopeOf, planKeyOf, signStatement, verifyOwnerKey } from '@wardkeep/protocol/internal';

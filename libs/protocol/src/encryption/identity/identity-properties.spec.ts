@@ -1,3 +1,4 @@
+// @tier ci
 import { describe, expect, it } from '@jest/globals';
 import { parseCanonicalIdentity } from './canonical-identity.js';
 import { BORN, canonical, normalize } from './names.fixture.js';

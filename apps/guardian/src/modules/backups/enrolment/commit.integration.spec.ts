@@ -1,3 +1,4 @@
+// @tier ci
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { encodeBase64url } from '@wardkeep/crypto/internal';
 import { DEFAULT_INHERITANCE, type SealedBackup } from '@wardkeep/protocol/internal';

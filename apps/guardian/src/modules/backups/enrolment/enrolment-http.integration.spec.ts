@@ -1,3 +1,4 @@
+// @tier ci
 import { Agent, request as httpRequest } from 'node:http';
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { encodeBase64url } from '@wardkeep/crypto/internal';

@@ -1,3 +1,4 @@
+// @tier ci
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { LIMITS, type SealedBackup } from '@wardkeep/protocol/internal';
 import { signAsGuardian } from '@wardkeep/testing';

@@ -1,3 +1,4 @@
+// @tier ci
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { encodeBase64url } from '@wardkeep/crypto/internal';
 import { inviteKeyOf } from '@wardkeep/protocol/internal';

@@ -1,3 +1,4 @@
+// @tier ci
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { systemRng } from '@wardkeep/crypto/internal';
 import { buildClaim } from '@wardkeep/protocol/internal';

@@ -1,3 +1,4 @@
+// @tier ci
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { blind, systemRng, utf8 } from '@wardkeep/crypto/internal';
 import type { BuiltClaim, SealedBackup, VoteRequest } from '@wardkeep/protocol/internal';

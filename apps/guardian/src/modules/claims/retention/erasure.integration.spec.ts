@@ -1,3 +1,4 @@
+// @tier ci
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { leafHash, merkleRoot, utf8 } from '@wardkeep/crypto/internal';
 import type { BuiltClaim } from '@wardkeep/protocol/internal';

@@ -1,3 +1,4 @@
+// @tier ci
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { encodeBase64url, generateSealingKeyPair, SecretBytes, systemRng } from '@wardkeep/crypto/internal';
 import { buildPolicy, copyPlanKey, EMPTY_PLAN, type BuiltClaim, type SealedBackup } from '@wardkeep/protocol/internal';

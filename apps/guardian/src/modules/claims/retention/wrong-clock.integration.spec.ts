@@ -1,3 +1,4 @@
+// @tier ci
 import { afterAll, afterEach, beforeAll, expect, it } from '@jest/globals';
 import { Database, selectRows } from '../../../platform/database/index.js';
 import { OutboxService } from '../../../platform/outbox/outbox.service.js';

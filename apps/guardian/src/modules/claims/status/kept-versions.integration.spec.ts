@@ -1,3 +1,4 @@
+// @tier ci
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import type { SealedBackup } from '@wardkeep/protocol/internal';
 import { keyOf, textOf } from '../../../testing/claimants.fixture.js';

@@ -1,3 +1,4 @@
+// @tier ci
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { Database } from '../../../platform/database/index.js';
 import { updateRows } from '../../../testing/tables.js';

@@ -1,3 +1,4 @@
+// @tier ci
 import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
 import type { SealedBackup } from '@wardkeep/protocol/internal';
 import { AsyncLocalStorage } from 'node:async_hooks';

@@ -1,3 +1,4 @@
+// @tier ci
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { type BuiltClaim, type SealedBackup, EMPTY_PLAN } from '@wardkeep/protocol/internal';
 import { originOf } from '@wardkeep/testing';

@@ -1,3 +1,4 @@
+// @tier ci
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { encodeBase64url } from '@wardkeep/crypto/internal';
 import { inviteKeyOf, parseInvite } from '@wardkeep/protocol/internal';

@@ -1,3 +1,4 @@
+// @tier ci
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { collectWindingDown, isWindingDown, verifyMembership } from '@wardkeep/protocol/internal';
 import { describeOnBothEngines } from '../../../testing/databases.js';

@@ -1,3 +1,4 @@
+// @tier ci
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import type { BackupId, BuiltClaim } from '@wardkeep/protocol/internal';
 import { codeOf, OPERATOR } from '../../../testing/claimants.fixture.js';

@@ -1,3 +1,4 @@
+// @tier ci
 import { existsSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';

@@ -1,3 +1,4 @@
+// @tier ci
 import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
 import { ClockWatch } from '../../../platform/clock/clock.js';
 import { describeOnBothEngines } from '../../../testing/databases.js';

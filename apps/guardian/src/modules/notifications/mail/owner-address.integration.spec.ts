@@ -1,3 +1,4 @@
+// @tier ci
 import { afterEach, expect, it } from '@jest/globals';
 import { encodeBase64url, systemRng } from '@wardkeep/crypto/internal';
 import { buildPolicy, EMPTY_PLAN, type Plan } from '@wardkeep/protocol/internal';

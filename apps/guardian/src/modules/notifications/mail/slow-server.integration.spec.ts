@@ -1,3 +1,4 @@
+// @tier full
 import { setTimeout } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
 import { findFreePort } from '@wardkeep/testing/free-ports';

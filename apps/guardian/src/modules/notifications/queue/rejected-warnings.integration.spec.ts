@@ -1,3 +1,4 @@
+// @tier full
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { OutboxService } from '../../../platform/outbox/outbox.service.js';
 import { IDENTITY, OPERATOR } from '../../../testing/claimants.fixture.js';

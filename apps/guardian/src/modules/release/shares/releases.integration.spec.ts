@@ -1,3 +1,4 @@
+// @tier ci
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { blind, systemRng, type SigningKey } from '@wardkeep/crypto/internal';
 import {
