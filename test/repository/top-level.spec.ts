@@ -12,6 +12,7 @@ const ALLOWED = new Set([
   '.oxfmtrc.json',
   '.prettierignore',
   '.prettierrc.json',
+  'CHANGELOG.md',
   'CONTRIBUTING.md',
   'LICENSE',
   'README.md',
