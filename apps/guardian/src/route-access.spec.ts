@@ -1,0 +1,58 @@
+/**
+ * Compares the access rules of every controller, including those of a sealed or restoring node, with
+ * `route-access.txt`. That file is edited by hand, so that each change of access is deliberate and shows in a review.
+ */
+import 'reflect-metadata';
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, it } from '@jest/globals';
+import { RequestMethod } from '@nestjs/common';
+import { HTTP_CODE_METADATA, METHOD_METADATA, PATH_METADATA } from '@nestjs/common/constants.js';
+import { ACCESS, BODY_LIMIT, PAYLOAD_LIMIT, RATE_BUCKET, STEP_UP, TOKEN_KIND } from './platform/http/access.js';
+import { describeCaller } from './platform/http/routes.js';
+import { isAdminChange } from './platform/http/step-up.js';
+import { BODY_SCHEMA, QUERY_SCHEMA } from './platform/http/zod-parameters.js';
+
+type Controller = new () => object;
+
+async function loadControllers(): Promise<Controller[]> {
+  const files = readdirSync(new URL('.', import.meta.url), { recursive: true, encoding: 'utf8' });
+  const modules = await Promise.all(
+    files.filter((file) => file.endsWith('.controller.ts')).map((file) => import(`./${file.replace(/ts$/, 'js')}`)),
+  );
+  return modules
+    .flatMap((module) => Object.values<Controller>(module))
+    .filter((each) => typeof each === 'function' && Reflect.hasMetadata(PATH_METADATA, each));
+}
+
+function describeAccess(controller: Controller, handler: object): string {
+  const read = (key: string) => Reflect.getMetadata(key, handler) ?? Reflect.getMetadata(key, controller);
+  const method = RequestMethod[read(METHOD_METADATA)]!;
+  const segments = [controller, handler].flatMap((each) => Reflect.getMetadata(PATH_METADATA, each).split('/'));
+  const path = `/${segments.filter(Boolean).join('/')}`;
+  const rule = read(ACCESS);
+  return [
+    `${method} ${path}`,
+    rule.listener,
+    describeCaller(rule),
+    read(HTTP_CODE_METADATA) ?? (method === 'POST' ? 201 : 200),
+    (read(STEP_UP) || isAdminChange(rule, method, path)) && 'step-up',
+    read(TOKEN_KIND) && `token ${read(TOKEN_KIND)}`,
+    read(RATE_BUCKET) && `rate ${read(RATE_BUCKET)}`,
+    read(QUERY_SCHEMA) && 'query',
+    read(BODY_SCHEMA) && `body ${read(BODY_LIMIT) ?? 'default'}`,
+    read(PAYLOAD_LIMIT) && `payload ${read(PAYLOAD_LIMIT)}`,
+    /^(Sealed|Restoring)/.exec(controller.name)?.[0].toLowerCase(),
+  ]
+    .filter(Boolean)
+    .join(' | ');
+}
+
+it('every route has the access that route-access.txt records', async () => {
+  const found = (await loadControllers()).flatMap((controller) =>
+    Object.values(Object.getOwnPropertyDescriptors(controller.prototype))
+      .filter(({ value }) => typeof value === 'function' && Reflect.hasMetadata(METHOD_METADATA, value))
+      .map(({ value }) => describeAccess(controller, value)),
+  );
+  const recorded = readFileSync(new URL('route-access.txt', import.meta.url), 'utf8');
+  expect(found.sort()).toEqual(recorded.trimEnd().split('\n'));
+});
