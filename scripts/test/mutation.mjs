@@ -19,20 +19,20 @@ const LEFT_OUT = ['dist', '/docs', '/deploy', '/apps/admin', '/apps/portal', '/a
 const isFile = (path) => /\.ts(:[\d:-]+)?$/.test(path);
 
 /** The short histories cover nearly every line of the decision code, so they would add minutes to each survivor. */
-const SPECS = listSpecs().filter((spec) => !/\/owner\/(long-)?histories\.spec/.test(spec));
+const SPECS = listSpecs().filter((spec) => !/\/decision\/(long-)?histories\.spec/.test(spec));
 
 const isDecisionCode = (path) => DECISION_CODE.some((each) => path.startsWith(each));
 
+/** The protocol's specs that import decision code, except the slow ones about dealing in a reshare. */
 const DECISION_SPECS = SPECS.filter((spec) => {
   const imports = readFileSync(join(ROOT, spec), 'utf8').matchAll(/ from '(\.[^']+)\.js'/g);
-  const isNear = DECISION_CODE.some((each) => [each, dirname(each)].includes(dirname(spec)));
   return (
-    (isNear || spec.endsWith('/reshare/successor-rules.spec.ts')) &&
+    /^libs\/protocol\/src\/(?!reshare\/(?!successor-rules))/.test(spec) &&
     [...imports].some(([, path]) => isDecisionCode(join(dirname(spec), `${path}.ts`)))
   );
 });
 
-/** For decision code, the specs of its folders that import any of it. Otherwise those in, beside and above the path. */
+/** For decision code, the specs that import any of it. Otherwise those in, beside and above the path. */
 function specsOf(path) {
   const top = JUDGED.find((folder) => path === folder || path.startsWith(`${folder}/`));
   if (top === undefined || !existsSync(join(ROOT, path.replace(/:[\d:-]+$/, ''))))

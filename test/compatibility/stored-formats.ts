@@ -22,7 +22,7 @@ const FORMAT_FILES: Readonly<Record<string, string>> = {
   kitSheet: 'libs/protocol/src/recovery/paper-kit/split-kit.ts',
   lookupId: 'libs/protocol/src/encryption/identity/lookup-id.ts',
   manifest: 'libs/protocol/src/statements/backups.ts',
-  paperCode: 'libs/protocol/src/membership/invite/paper-code.ts',
+  paperCode: 'libs/protocol/src/invite/paper-code.ts',
   protocol: 'libs/protocol/src/membership/preflight.ts',
   shareFile: 'libs/protocol/src/share-files/header.ts',
   statement: 'libs/protocol/src/statements/define.ts',

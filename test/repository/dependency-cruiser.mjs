@@ -1,20 +1,34 @@
 /* Configuration of dependency-cruiser, for `npm run check:imports`. Type imports count; specs and fixtures are exempt. */
-import { MODULES } from './import-rules.mjs';
+import { MODULES, PROTOCOL_FOLDERS } from './import-rules.mjs';
 
 const GUARDIAN = '^apps/guardian/src/';
-
-const filesOf = (name) => `${GUARDIAN}modules/${name}/`;
+const PROTOCOL = '^libs/protocol/src/';
+const ENTRY_POINT = '/(index|internal|current|deprecated)\\.ts$';
 
 const forbid = (name, from, to) => ({ name, severity: 'error', from, to });
+
+/** Every folder of `parent` must be listed, and may import only those before it. */
+function layered(kind, parent, names) {
+  const paths = names.map((name) => `${parent}${name}/`);
+  return [
+    forbid(`${kind}-is-listed`, {}, { path: `${parent}.+/`, pathNot: paths }),
+    ...paths
+      .slice(0, -1)
+      .map((path, at) => forbid(`${kind}-imports-only-lower`, { path }, { path: paths.slice(at + 1) })),
+  ];
+}
 
 export default {
   forbidden: [
     forbid('no-cycle', {}, { circular: true }),
     forbid('platform-imports-no-module', { path: `${GUARDIAN}platform/` }, { path: `${GUARDIAN}(modules|node)/` }),
     forbid('module-imports-no-node', { path: `${GUARDIAN}modules/` }, { path: `${GUARDIAN}node/` }),
-    forbid('module-is-listed', {}, { path: `${GUARDIAN}modules/`, pathNot: MODULES.map(filesOf) }),
-    ...MODULES.slice(0, -1).map((name, at) =>
-      forbid('module-imports-only-lower', { path: filesOf(name) }, { path: MODULES.slice(at + 1).map(filesOf) }),
+    ...layered('module', `${GUARDIAN}modules/`, MODULES),
+    ...layered('folder', PROTOCOL, PROTOCOL_FOLDERS),
+    forbid(
+      'shared-file-imports-no-folder',
+      { path: `${PROTOCOL}[^/]+$`, pathNot: ENTRY_POINT },
+      { path: `${PROTOCOL}.+/` },
     ),
   ],
   options: {

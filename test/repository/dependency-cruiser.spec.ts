@@ -22,26 +22,45 @@ const IMPORTS = {
   'modules/log/i.spec': '../claims/a',
 };
 
-it('reports cycles, upward imports and unlisted modules, and exempts specs', () => {
-  for (const [name, imported] of Object.entries(IMPORTS)) {
-    const path = join(folder, 'apps/guardian/src', `${name}.ts`);
+function violationsIn(source: string, imports: Record<string, string>): string[] {
+  for (const [name, imported] of Object.entries(imports)) {
+    const path = join(folder, source, `${name}.ts`);
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(path, `import type { T } from '${imported}.js';\nexport type U = T;\n`);
   }
   const program = join(ROOT, 'node_modules/dependency-cruiser/bin/dependency-cruise.mjs');
   const config = join(ROOT, 'test/repository/dependency-cruiser.mjs');
-  const { stdout } = spawnSync(process.execPath, [program, '--config', config, '--output-type', 'json', 'apps'], {
+  const { stdout } = spawnSync(process.execPath, [program, '--config', config, '--output-type', 'json', source], {
     cwd: folder,
     encoding: 'utf8',
   });
   const found = JSON.parse(stdout).summary.violations.map(
     ({ rule, from }: { rule: { name: string }; from: string }) => `${rule.name} ${from.split('/src/')[1]}`,
   );
-  expect(found.sort()).toEqual([
+  return found.sort();
+}
+
+it('reports cycles, upward imports and unlisted modules, and exempts specs', () => {
+  expect(violationsIn('apps/guardian/src', IMPORTS)).toEqual([
     'module-imports-only-lower modules/backups/c.ts',
     'module-imports-only-lower modules/claims/a.ts',
     'module-is-listed platform/g.ts',
     'no-cycle modules/log/e.ts',
     'platform-imports-no-module platform/g.ts',
+  ]);
+});
+
+it("reports a cycle between the protocol's folders although no file is in a cycle", () => {
+  const imports = {
+    'claims/a': '../decision/b',
+    'decision/b': '../claims/c',
+    'claims/c': '../limits',
+    limits: './unlisted/d',
+    'unlisted/d': 'zod',
+  };
+  expect(violationsIn('libs/protocol/src', imports)).toEqual([
+    'folder-imports-only-lower decision/b.ts',
+    'folder-is-listed limits.ts',
+    'shared-file-imports-no-folder limits.ts',
   ]);
 });

@@ -49,3 +49,29 @@ export const MODULES = Object.freeze([
   'events',
   'monitoring',
 ]);
+
+/** The folders of `libs/protocol/src`, lowest first. As with the modules, a folder may import only those before it. */
+export const PROTOCOL_FOLDERS = Object.freeze([
+  'input',
+  'statements',
+  'early-recognition',
+  'membership',
+  'decision',
+  'encryption',
+  'invite',
+  'backups',
+  'claims',
+  'inheritance',
+  'recovery',
+  'release',
+  'rehearsal',
+  'cases',
+  'repair',
+  'reshare',
+  'share-files',
+  'monitoring',
+  'api',
+  'replication',
+  'early-format',
+  'deprecated',
+]);

@@ -1,4 +1,4 @@
-/** The public API under its current names, grouped by protocol chapter. New internals go into `internal.ts`. */
+/** The public API under its current names, grouped by protocol chapter. Add a name only if wallets need it. */
 export { isProtocolError, PROTOCOL_ERROR_CODES, ProtocolError, type ProtocolErrorCode } from './errors.js';
 export { KDF_CEILING, KDF_FLOOR, LIMITS } from './limits.js';
 export type { Verdict } from './verdict.js';
@@ -128,13 +128,13 @@ export {
   verifyAcknowledgement,
   verifyInstanceClaim,
 } from './membership/instances.js';
-export { encodeInvite, parseInvite } from './membership/invite/invite-code.js';
-export { inviteKeyOf, signInviteUse, verifyInviteUse } from './membership/invite/invite-use.js';
-export { INVITE_LIMITS, type Invite } from './membership/invite/invite.js';
-export { codeLink, inviteLink } from './membership/invite/link.js';
-export { looksLikeAddress, parseNodeAddress } from './membership/invite/node-address.js';
-export { encodePaperCode, type PaperCode, parsePaperCode } from './membership/invite/paper-code.js';
-export { printableCode, type PrintableCode } from './membership/invite/printable-code.js';
+export { encodeInvite, parseInvite } from './invite/invite-code.js';
+export { inviteKeyOf, signInviteUse, verifyInviteUse } from './invite/invite-use.js';
+export { INVITE_LIMITS, type Invite } from './invite/invite.js';
+export { codeLink, inviteLink } from './invite/link.js';
+export { looksLikeAddress, parseNodeAddress } from './invite/node-address.js';
+export { encodePaperCode, type PaperCode, parsePaperCode } from './invite/paper-code.js';
+export { printableCode, type PrintableCode } from './invite/printable-code.js';
 export {
   hasGuardian,
   Membership,
@@ -232,8 +232,8 @@ export type { PathToSeal } from './encryption/seal-path.js';
 export { PATH_KDF, stretchMemorable, wipeStretched, type StretchedMemorable } from './encryption/stretch.js';
 
 // Backups
-export type { KnownPolicy } from './backups/applicable-policies.js';
-export { deletionCovers, readCommit, type CommitFacts } from './backups/backup-history.js';
+export type { KnownPolicy } from './decision/conditions/applicable-policies.js';
+export { deletionCovers, readCommit, type CommitFacts } from './decision/owner/backup-history.js';
 export { backupIdOf, newOrigin } from './backups/backup-id.js';
 export {
   buildPolicy,
@@ -253,7 +253,12 @@ export {
 } from './backups/inspect-version.js';
 export { findMailAddress, findOwnerMail, withOwnerContact, type OwnerContactChange } from './backups/owner-contact.js';
 export { type ClaimContact, encodeClaimContact, parseClaimContact } from './claims/claim-contact.js';
-export { firstVersionDecision, overrideDecision, ownerDecision, type OwnerActions } from './backups/owner-rights.js';
+export {
+  firstVersionDecision,
+  overrideDecision,
+  ownerDecision,
+  type OwnerActions,
+} from './decision/owner/owner-rights.js';
 export {
   copyPlanKey,
   deriveContentKey,
@@ -313,7 +318,7 @@ export {
   stagingCutoffs,
   versionDecision,
   type BackupStatus,
-} from './backups/version-rules.js';
+} from './decision/owner/version-rules.js';
 
 // Claims
 export {
@@ -329,8 +334,8 @@ export {
   type BackupFacts,
   type BackupState,
   type KnownVote,
-} from './claims/backup-state.js';
-export { findQuorumCertificate, type QuorumCertificate } from './claims/certificate.js';
+} from './decision/status/backup-state.js';
+export { findQuorumCertificate, type QuorumCertificate } from './decision/votes/certificate.js';
 export type { CaseFacts } from './cases/case-facts.js';
 export { caseProgress, undecidedProgress } from './cases/case-progress.js';
 export {
@@ -352,8 +357,9 @@ export {
   type ClaimantDetails,
   type ClaimParcelContext,
 } from './claims/claim-parcel.js';
-export { claimedPath, claimRules, overrideEffectiveAt, type ClaimKind } from './claims/claim-rules.js';
+export { claimedPath, claimRules, overrideEffectiveAt, type ClaimKind } from './decision/votes/claim-rules.js';
 export {
+  CLAIM_STATUSES,
   CLAIM_TRANSITIONS,
   claimState,
   CLOSED_STATUSES,
@@ -365,7 +371,7 @@ export {
   type ClaimState,
   type ClaimStatus,
   type ClosedStatus,
-} from './claims/claim-state.js';
+} from './decision/status/claim-state.js';
 export {
   buildClaim,
   requireFresh,
@@ -426,7 +432,7 @@ export {
   type Tally,
   type Vote,
   type Vouch,
-} from './claims/vote.js';
+} from './decision/votes/vote.js';
 
 // Recovery
 export {
@@ -447,7 +453,7 @@ export {
   type TypedKitLines,
 } from './recovery/paper-kit/read-kit.js';
 export { splitKit, type KitSheet } from './recovery/paper-kit/split-kit.js';
-export { policyInForce, type PolicyInForce } from './recovery/policy-in-force.js';
+export { policyInForce, type PolicyInForce } from './decision/conditions/policy-in-force.js';
 export {
   hasOverrideQuorum,
   isVoidedByOverride,
@@ -456,7 +462,7 @@ export {
   verifyVeto,
   type OverriddenKey,
   type Override,
-} from './recovery/veto.js';
+} from './decision/votes/veto.js';
 
 // Inheritance
 export {
@@ -466,14 +472,14 @@ export {
   sealDeathNotice,
   verifyDeathNotice,
 } from './inheritance/death-notice.js';
-export { effectiveApprovalIds } from './inheritance/certificate-time.js';
-export { earlierClaim, heirsBackupState, type HeirsFacts } from './inheritance/heirs-state.js';
-export { agreedNames, effectiveMatches, type Match } from './inheritance/heirs-certificate.js';
-export type { EarlierClaim, HeirsProgress, HeirsRejectionCode, Waiting } from './inheritance/heirs-progress.js';
-export { heirsTermsOn, looserForHeirs, policiesForHeirs, type HeirsTerms } from './inheritance/heirs-terms.js';
+export { effectiveApprovalIds } from './decision/heirs/certificate-time.js';
+export { earlierClaim, heirsBackupState, type HeirsFacts } from './decision/heirs/heirs-state.js';
+export { agreedNames, effectiveMatches, type Match } from './decision/heirs/heirs-certificate.js';
+export type { EarlierClaim, HeirsProgress, HeirsRejectionCode, Waiting } from './decision/status/heirs-progress.js';
+export { heirsTermsOn, looserForHeirs, policiesForHeirs, type HeirsTerms } from './decision/conditions/heirs-terms.js';
 export { buildJoin, verifyJoin, type BuiltJoin } from './inheritance/join.js';
-export { isOverrideDateValid, overriddenSince } from './inheritance/override-for-heirs.js';
-export { bounceInForce, effectiveHolds, type Certified, type KnownHold } from './inheritance/waiting.js';
+export { isOverrideDateValid, overriddenSince } from './decision/votes/override-for-heirs.js';
+export { bounceInForce, effectiveHolds, type Certified, type KnownHold } from './decision/heirs/waiting.js';
 
 // Release
 export {
@@ -486,7 +492,7 @@ export {
   verifyAttemptRequest,
   type AttemptFields,
 } from './release/attempt.js';
-export { claimableVersions, type HeldVersion } from './release/claimable-versions.js';
+export { claimableVersions, type HeldVersion } from './decision/owner/claimable-versions.js';
 export {
   finishEvaluation,
   verifyGuardianEvaluation,
@@ -494,7 +500,7 @@ export {
   type ProvenEvaluation,
 } from './release/evaluation.js';
 export { guessesLeft, limitInForce, unlockOf, verifyUnlock, type Unlock } from './release/guess-limit.js';
-export { releaseDecision, type ReleaseFacts } from './release/release-decision.js';
+export { releaseDecision, type ReleaseFacts } from './decision/release-decision.js';
 export {
   buildOwnerKey,
   buildReleaseRequest,
@@ -530,7 +536,7 @@ export {
   type MergedHistory,
   type ReportedStatus,
 } from './replication/merge-reports.js';
-export { ID_RANGES, RangeDigests, rangeOf, type RangeDigest } from './replication/range-digests.js';
+export { ID_RANGES, RangeDigests, rangeOf, type RangeDigest } from './repair/range-digests.js';
 export {
   isPlainRefresh,
   observeReplication,
@@ -542,8 +548,8 @@ export {
   type RepairPlan,
   type RepairSignal,
   type RepairState,
-} from './replication/repair-plan.js';
-export { ReplicationTally, type Replication, type VersionReports } from './replication/replication-tally.js';
+} from './repair/repair-plan.js';
+export { ReplicationTally, type Replication, type VersionReports } from './repair/replication-tally.js';
 
 // Reshare
 export type { AgreementStatus, ReshareAgreement } from './reshare/agreement.js';
@@ -986,7 +992,6 @@ export {
 export {
   checkUpBody,
   checkUpResponse,
-  CLAIM_STATUSES,
   claimQueryBody,
   claimQueryResponse,
   commitRequest,

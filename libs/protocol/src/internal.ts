@@ -16,7 +16,7 @@ export {
   type NameState,
   nameStateOf,
   requireClaimedName,
-} from './inheritance/names.js';
+} from './decision/heirs/names.js';
 export {
   cardCheckRequest,
   type CardCheckRequest,
@@ -53,7 +53,7 @@ export {
 export { ACTIVE_HEADER } from './api/admin/routes.js';
 export { deathConfirmationRequest, type DeathConfirmationRequest } from './api/admin/case-actions.js';
 export { findLookupGap, type LookupGap } from './api/admin/case-lookup.js';
-export { effectiveLaterChecks, isMoreThanCopy, type LaterCheck } from './inheritance/death-checks.js';
+export { effectiveLaterChecks, isMoreThanCopy, type LaterCheck } from './decision/heirs/death-checks.js';
 export { FULL_DEATH_CHECKS, NAME_PROOFS } from './statements/inheritance.js';
 export { HOLDINGS_AT_ONCE, holdingsBody, holdingsResponse } from './api/peer-versions.js';
 export {
@@ -75,15 +75,15 @@ export {
 } from './claims/unavailable-backups.js';
 export { findRestart } from './claims/notifications.js';
 export { findLaterClaim, findPendingChange, namedSince } from './inheritance/pending-change.js';
-export { deletionTakesEffectAt } from './backups/version-rules.js';
+export { deletionTakesEffectAt } from './decision/owner/version-rules.js';
 export { supportsFeature, type Feature } from './membership/features.js';
-export { itemsAtStake, itemStatusOf, visibleVersions, visibleWills } from './owner/claim-views.js';
-export { deriveClaim, isOpenTo, lineageOf, type ClaimedVersion, type DerivedClaim } from './owner/derive-claim.js';
-export { isItemReleased } from './owner/fresh-start.js';
-export { erasureDueAt, isKeptByClaim, isKeptByOverride, neededSuccessors } from './owner/erasure.js';
-export { formerPoliciesOf } from './owner/federation-history.js';
-export { findOverrideQuorum, type KnownOverride, type OverrideTarget } from './owner/override-quorum.js';
-export { deriveOwners, type ItemState } from './owner/owner-state.js';
+export { itemsAtStake, itemStatusOf, visibleVersions, visibleWills } from './decision/claim-views.js';
+export { deriveClaim, isOpenTo, lineageOf, type ClaimedVersion, type DerivedClaim } from './decision/derive-claim.js';
+export { isItemReleased } from './decision/owner/fresh-start.js';
+export { erasureDueAt, isKeptByClaim, isKeptByOverride, neededSuccessors } from './decision/erasure.js';
+export { formerPoliciesOf } from './decision/owner/federation-history.js';
+export { findOverrideQuorum, type KnownOverride, type OverrideTarget } from './decision/votes/override-quorum.js';
+export { deriveOwners, type ItemState } from './decision/owner/owner-state.js';
 export type {
   Ballots,
   ClaimRecord,
@@ -93,24 +93,24 @@ export type {
   ReleaseRecord,
   VersionRecord,
   WillsRecord,
-} from './owner/records.js';
-export { recoveryDeadline } from './claims/claim-state.js';
-export { isWillAtStake, willPathOf, type ClaimedWill } from './owner/wills.js';
-export { isCoveredBy, newestPolicyOf, versionsOf, type StandingPolicy } from './owner/versions.js';
-export { joinHistories, ownerHistory, unlessEmpty, type OwnerHistory } from './replication/owner-history.js';
+} from './decision/owner/records.js';
+export { recoveryDeadline } from './decision/status/claim-state.js';
+export { isWillAtStake, willPathOf, type ClaimedWill } from './decision/wills.js';
+export { isCoveredBy, newestPolicyOf, versionsOf, type StandingPolicy } from './decision/owner/versions.js';
+export { joinHistories, ownerHistory, unlessEmpty, type OwnerHistory } from './decision/owner/owner-history.js';
 export { requireCurrentOrRestriction } from './replication/late-statements.js';
 export { sealBackupWithClaimKey } from './backups/seal-backup.js';
-export { keyToOverride } from './backups/owner-rights.js';
+export { keyToOverride } from './decision/owner/owner-rights.js';
 export { RELATED_LIMITS, relatedItems, relatedItemsBody } from './api/peer-records.js';
 export { buildWillOwnerKey } from './recovery/will-owner-key.js';
-export { WILL_STATUSES, type WillStatus } from './recovery/will-status.js';
+export { WILL_STATUSES, type WillStatus } from './decision/will-status.js';
 export {
   followsWillTakeOver,
   isTakeOver,
   looserThanKept,
   TAKE_OVER_TYPES,
   willStatusOf,
-} from './recovery/will-take-over.js';
+} from './decision/will-take-over.js';
 export type { CaseWill } from './api/admin/case-will.js';
 export { willMatchRequest, type WillMatchRequest } from './api/admin/case-actions.js';
 export { overrideScope, type OverrideScope } from './recovery/override-scope.js';
@@ -145,7 +145,7 @@ export {
 export { finishOprf } from './release/evaluation.js';
 export { commonFields } from './statements/envelope.js';
 export { MAX_ATTEMPTS } from './statements/fields.js';
-export { committedPartId } from './backups/backup-history.js';
+export { committedPartId } from './decision/owner/backup-history.js';
 export { successorSize, successorThresholds } from './membership/federation-size.js';
 export {
   absentGuardians,
@@ -165,7 +165,7 @@ export {
   withSignatureRequest,
 } from './api/signed-response.js';
 export { hasPayload } from './api/frame.js';
-export { findCarriedPolicy, fitToGuardians } from './backups/carried-policy.js';
+export { findCarriedPolicy, fitToGuardians } from './decision/conditions/carried-policy.js';
 export {
   cardVersionOf,
   findKemDigest,

@@ -1,5 +1,6 @@
 /** The items in a claim query's response. */
 import * as z from 'zod';
+import { CLAIMED_BACKUP_STATUSES } from '../decision/status/backup-state.js';
 import { base64urlOf, base64urlUpTo, envelopeTextField, timestampField } from '../statements/fields.js';
 
 export const claimedBackup = z.object({
@@ -7,7 +8,7 @@ export const claimedBackup = z.object({
   epochPart: envelopeTextField,
   /** The standing policy, which a claimant keeps when taking the backup over. */
   policy: envelopeTextField,
-  status: z.enum(['waiting', 'releasable', 'vetoed', 'released']),
+  status: z.enum(CLAIMED_BACKUP_STATUSES),
   /** Approvals that this backup's policy asks for. */
   approvalsNeeded: z.int().min(1),
   releasableAt: timestampField.nullable(),

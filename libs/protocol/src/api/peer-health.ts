@@ -1,6 +1,6 @@
 /** Peer API schemas for anti-entropy and repair (docs/protocol/repair.md). Format 1 nodes lack these routes. */
 import * as z from 'zod';
-import { ID_RANGES } from '../replication/range-digests.js';
+import { ID_RANGES } from '../repair/range-digests.js';
 import { base64urlOf, digestField, statementIdField } from '../statements/fields.js';
 
 /** Rows that a guardian reads for one page of a listing. */

@@ -1,6 +1,6 @@
 /** Peer API schemas for transferring the records of backups and claims (docs/protocol/replication.md). */
 import { canonicalize } from '@wardkeep/crypto/internal';
-import { ownerHistory } from '../replication/owner-history.js';
+import { ownerHistory } from '../decision/owner/owner-history.js';
 import {
   backupIdField,
   digestField,

@@ -1,8 +1,9 @@
 /** Request and response schemas of the public API, which clients use. */
 import * as z from 'zod';
 import { kemOffer } from '../claims/session-kem.js';
+import { CLAIM_STATUSES } from '../decision/status/claim-state.js';
 import { LIMITS } from '../limits.js';
-import { inviteUse } from '../membership/invite/invite-use.js';
+import { inviteUse } from '../invite/invite-use.js';
 import { membershipRecord } from '../membership/verify-membership.js';
 import {
   base64urlOf,
@@ -218,7 +219,6 @@ export type HeirsBackup = z.infer<typeof heirsBackup>;
 
 /** POST /v1/claims/query: body is a `claim-query`. Backups are listed only after certificate and delay. */
 export const claimQueryBody = z.strictObject({ query: envelopeTextField, kem: kemOffer.optional() });
-export const CLAIM_STATUSES = ['open', 'approved', 'released', 'rejected', 'vetoed', 'withdrawn', 'expired'] as const;
 export const claimQueryResponse = z.object({
   status: z.enum(CLAIM_STATUSES),
   openedAt: timestampField,

@@ -1,5 +1,4 @@
 /** The rules by which an interrupted renewal leaves the old version or the new one (docs/protocol/backups.md). */
-import type { HoldingsResponse } from '../api/peer-versions.js';
 import { LIMITS } from '../limits.js';
 import type { FederationSize, GuardianIndex } from '../membership/federation-size.js';
 import type { GuardianStatement } from '../membership/guardian-statement.js';
@@ -8,7 +7,7 @@ import { parseEnvelopeOf } from '../statements/envelope.js';
 import type { Body } from '../statements/registry.js';
 
 /** The responses of current guardians, the asking one included. */
-export type Holdings = ReadonlyMap<GuardianIndex, Readonly<Record<keyof HoldingsResponse, readonly string[]>>>;
+export type Holdings = ReadonlyMap<GuardianIndex, Readonly<Record<'committed' | 'intact', readonly string[]>>>;
 
 /** Commits end this long before staged shares may be dropped, so that neither skew nor delay lets both happen. */
 const MARGIN_MS = 3_600_000;

@@ -1,9 +1,9 @@
 import { describe, expect, it } from '@jest/globals';
-import { backupState, type KnownVote } from '../claims/backup-state.js';
+import { backupState, type KnownVote } from '../decision/status/backup-state.js';
 import { CLAIM_ID, NOW } from '../claims/claims.fixture.js';
-import type { Match } from '../inheritance/heirs-certificate.js';
-import { heirsBackupState } from '../inheritance/heirs-state.js';
-import type { HeirsTerms } from '../inheritance/heirs-terms.js';
+import type { Match } from '../decision/heirs/heirs-certificate.js';
+import { heirsBackupState } from '../decision/heirs/heirs-state.js';
+import type { HeirsTerms } from '../decision/conditions/heirs-terms.js';
 import {
   approvalBy,
   BACKUP,
@@ -16,7 +16,7 @@ import {
   NOTARY,
   SPOUSE,
   TERMS,
-} from '../inheritance/heirs.fixture.js';
+} from '../decision/heirs/heirs.fixture.js';
 import { FIRST } from '../membership/members.fixture.js';
 import type { CaseBackupFacts, CaseFacts } from './case-facts.js';
 import { caseProgress } from './case-progress.js';

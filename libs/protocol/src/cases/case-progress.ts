@@ -1,6 +1,6 @@
 /** Decides a claim's stage and what waits for one guardian. The inbox, the case page, the CLI and mail all use it. */
-import { claimRules } from '../claims/claim-rules.js';
-import { tallyBallot } from '../claims/vote.js';
+import { claimRules } from '../decision/votes/claim-rules.js';
+import { tallyBallot } from '../decision/votes/vote.js';
 import type { CaseBackupFacts, CaseFacts } from './case-facts.js';
 import { CASE_TASKS, type CaseProgress, type CaseStage, type CaseTask } from './case-task.js';
 import { findHeirsTask, nameTasks } from './heirs-tasks.js';

@@ -1,6 +1,6 @@
 /** What one guardian can do for a backup that lacks the heirs' certificate, or a name that is not searched. */
-import { tallyBallot } from '../claims/vote.js';
-import { isMoreThanCopy } from '../inheritance/death-checks.js';
+import { tallyBallot } from '../decision/votes/vote.js';
+import { isMoreThanCopy } from '../decision/heirs/death-checks.js';
 import {
   agreedNames,
   approvalsForHeirs,
@@ -8,8 +8,8 @@ import {
   hasSeen,
   isAppointed,
   type Match,
-} from '../inheritance/heirs-certificate.js';
-import type { HeirsTerms } from '../inheritance/heirs-terms.js';
+} from '../decision/heirs/heirs-certificate.js';
+import type { HeirsTerms } from '../decision/conditions/heirs-terms.js';
 import type { CaseBackupFacts, CaseFacts } from './case-facts.js';
 import type { CaseTask } from './case-task.js';
 

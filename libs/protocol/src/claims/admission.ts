@@ -5,7 +5,7 @@ import type { GuardianIndex } from '../membership/federation-size.js';
 import { verifyGuardianStatement, type GuardianStatement } from '../membership/guardian-statement.js';
 import type { Membership } from '../membership/membership.js';
 import { ALLOWED, rejection, type Verdict } from '../verdict.js';
-import type { Vote } from './vote.js';
+import type { Vote } from '../decision/votes/vote.js';
 
 /** A guardian's verified admission of a claim. */
 export type Admission = GuardianStatement<'admission'>;

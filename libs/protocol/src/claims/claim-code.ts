@@ -1,6 +1,6 @@
 /** A claim's id as a code that the claimant shows and a guardian scans. */
 import { CryptoError, decodeBase64url, decodeBech32m, encodeBase64url, encodeBech32m } from '@wardkeep/crypto/internal';
-import { findCode } from '../membership/invite/find-code.js';
+import { findCode } from '../invite/find-code.js';
 import type { StatementId } from '../statements/fields.js';
 
 const PREFIX = 'wc';

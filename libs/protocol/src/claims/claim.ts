@@ -25,7 +25,7 @@ import { commonFields, signStatement, type ParsedStatement, type VerifiedStateme
 import { publicKeyText, type FederationId, type SealingKeyText, type StatementId } from '../statements/fields.js';
 import { verifyParsed } from '../statements/verify.js';
 import { sealDetails, type ClaimantDetails } from './claim-parcel.js';
-import { claimRules } from './claim-rules.js';
+import { claimRules } from '../decision/votes/claim-rules.js';
 
 /** A claim's session keys. Their holder is the claimant. */
 export interface ClaimSession {

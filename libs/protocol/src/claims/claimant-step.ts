@@ -2,9 +2,9 @@
 import { decodeBase64url } from '@wardkeep/crypto/internal';
 import { LIMITS } from '../limits.js';
 import type { FederationSize } from '../membership/federation-size.js';
-import type { WillStatus } from '../recovery/will-status.js';
-import type { ClaimKind } from './claim-rules.js';
-import type { ClaimStatus } from './claim-state.js';
+import type { WillStatus } from '../decision/will-status.js';
+import type { ClaimKind } from '../decision/votes/claim-rules.js';
+import type { ClaimStatus } from '../decision/status/claim-state.js';
 
 /** The steps that end a claim. */
 const ENDINGS = ['stopped', 'rejected', 'withdrawn', 'expired'] as const;

@@ -2,7 +2,7 @@
 import { encodeBase64url, sha256, signingKeyPairFromSeed, utf8, type Rng } from '@wardkeep/crypto/internal';
 import { ProtocolError, type ProtocolErrorCode } from '../errors.js';
 import { FIRST, guardianStatement, ISSUED_AT } from '../membership/members.fixture.js';
-import { verifyVote, type Vote } from './vote.js';
+import { verifyVote, type Vote } from '../decision/votes/vote.js';
 
 export const CLAIM_ID = encodeBase64url(sha256(utf8('claim')));
 export const OTHER_CLAIM_ID = encodeBase64url(sha256(utf8('other claim')));

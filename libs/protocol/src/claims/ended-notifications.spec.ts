@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { type Claim, START, Story, willFor } from '../owner/story.fixture.js';
+import { type Claim, START, Story, willFor } from '../decision/story.fixture.js';
 import { dueClaimNotifications } from './notifications.js';
 
 function endedFor(claim: Claim, days = 0) {

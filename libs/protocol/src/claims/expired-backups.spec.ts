@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { type Claim, Story, willFor } from '../owner/story.fixture.js';
+import { type Claim, Story, willFor } from '../decision/story.fixture.js';
 import { expiredBackups } from './unavailable-backups.js';
 
 const delayOf = (days: number) => ({ recovery: { delaySeconds: days * 86_400 } });

@@ -1,9 +1,9 @@
 import { describe, expect, it } from '@jest/globals';
-import type { HeirsProgress } from '../inheritance/heirs-progress.js';
+import type { HeirsProgress } from '../decision/status/heirs-progress.js';
 import { rejection } from '../verdict.js';
-import type { BackupState } from './backup-state.js';
-import type { QuorumCertificate } from './certificate.js';
-import { CLAIM_TRANSITIONS, type ClaimStatus } from './claim-state.js';
+import type { BackupState } from '../decision/status/backup-state.js';
+import type { QuorumCertificate } from '../decision/votes/certificate.js';
+import { CLAIM_TRANSITIONS, type ClaimStatus } from '../decision/status/claim-state.js';
 import { NOW } from './claims.fixture.js';
 import { dueClaimNotifications, reminderSender } from './notifications.js';
 import fc from 'fast-check';

@@ -2,9 +2,9 @@
 import { decodeBase64url } from '@wardkeep/crypto/internal';
 import { LIMITS } from '../limits.js';
 import type { SealedConfig } from '../membership/config.js';
-import type { BackupState } from './backup-state.js';
-import { claimRules, type ClaimKind } from './claim-rules.js';
-import type { ClaimStatus } from './claim-state.js';
+import type { BackupState } from '../decision/status/backup-state.js';
+import { claimRules, type ClaimKind } from '../decision/votes/claim-rules.js';
+import type { ClaimStatus } from '../decision/status/claim-state.js';
 
 /** Notification events of a claim, in order. */
 export const CLAIM_NOTIFICATION_EVENTS = [

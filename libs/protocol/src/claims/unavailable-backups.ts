@@ -1,10 +1,10 @@
 /** Tells a claimant why the claim cannot open a backup (docs/protocol/claims.md). */
 import { LIMITS } from '../limits.js';
-import type { ClaimedVersion } from '../owner/derive-claim.js';
-import type { ClaimedWill } from '../owner/wills.js';
+import type { ClaimedVersion } from '../decision/derive-claim.js';
+import type { ClaimedWill } from '../decision/wills.js';
 import type { ManifestHeader } from '../statements/backups.js';
-import { claimRules, type ClaimKind } from './claim-rules.js';
-import { type ClaimState, hasExpiredFor, isClosedStatus } from './claim-state.js';
+import { claimRules, type ClaimKind } from '../decision/votes/claim-rules.js';
+import { type ClaimState, hasExpiredFor, isClosedStatus } from '../decision/status/claim-state.js';
 
 /** Most pressing first. `after-release`: the owner committed the current version after a release to this claim. */
 export const UNAVAILABLE_REASONS = ['damaged', 'after-release', 'expired', 'left-behind', 'deleted'] as const;

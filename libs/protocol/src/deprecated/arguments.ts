@@ -2,7 +2,7 @@
 /* eslint-disable @typescript-eslint/prefer-function-type -- only a call signature can be deprecated apart from its function */
 import * as limit from '../release/guess-limit.js';
 import * as ticket from '../release/ticket.js';
-import * as rules from '../claims/claim-rules.js';
+import * as rules from '../decision/votes/claim-rules.js';
 import { ProtocolError } from '../errors.js';
 import { LIMITS } from '../limits.js';
 import type { SealedConfig } from '../membership/config.js';
@@ -11,8 +11,8 @@ import type { GuardianStatementType } from '../membership/guardian-statement.js'
 import type { Membership, SignedBy } from '../membership/membership.js';
 import type { Path } from '../statements/fields.js';
 import { isConfig, requireFounding, toMembership, withMembership } from './config-form.js';
-import * as veto from '../recovery/veto.js';
-import * as policies from '../recovery/policy-in-force.js';
+import * as veto from '../decision/votes/veto.js';
+import * as policies from '../decision/conditions/policy-in-force.js';
 import * as receipt from '../backups/receipts.js';
 import * as enrolment from '../backups/verify-enrolment.js';
 import * as policy from '../backups/verify-policy.js';

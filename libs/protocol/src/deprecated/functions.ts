@@ -1,11 +1,11 @@
 /** Functions of earlier releases that nothing in Wardkeep uses any more. */
-import { findQuorumCertificate, type QuorumCertificate } from '../claims/certificate.js';
+import { findQuorumCertificate, type QuorumCertificate } from '../decision/votes/certificate.js';
 import { verifyParsedClaim } from '../claims/claim.js';
-import type { Vote } from '../claims/vote.js';
+import type { Vote } from '../decision/votes/vote.js';
 import { ProtocolError } from '../errors.js';
 import { verifyFoundingConfig, type SealedConfig } from '../membership/config.js';
 import type { FederationSize } from '../membership/federation-size.js';
-import { isVoidedByOverride, type OverriddenKey } from '../recovery/veto.js';
+import { isVoidedByOverride, type OverriddenKey } from '../decision/votes/veto.js';
 import { conflictKey } from '../statements/conflict.js';
 import { isSignedBy, parseEnvelopeOf, type ParsedStatement, type VerifiedStatement } from '../statements/envelope.js';
 import type { FederationId, SigningKeyText, StatementId } from '../statements/fields.js';

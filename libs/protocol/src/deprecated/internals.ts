@@ -7,7 +7,7 @@ import * as dateOfBirth from '../encryption/identity/date-of-birth.js';
 import * as lookupId from '../encryption/identity/lookup-id.js';
 import * as mrzName from '../encryption/identity/mrz-name.js';
 import * as nameWords from '../encryption/identity/name-words.js';
-import * as invite from '../membership/invite/invite-use.js';
+import * as invite from '../invite/invite-use.js';
 import * as stretch from '../encryption/stretch.js';
 import * as assessMemorable from '../encryption/memorable/assess-memorable.js';
 import * as normalizeMemorable from '../encryption/memorable/normalize-memorable.js';

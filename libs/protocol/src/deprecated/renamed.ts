@@ -377,7 +377,7 @@ export {
 export {
   /** @deprecated Internal. */
   tallyVotes,
-} from '../claims/vote.js';
+} from '../decision/votes/vote.js';
 export {
   /** @deprecated Internal. */
   isTruncationOf,
@@ -423,7 +423,7 @@ export {
   REPAIR_NOTICE_MS,
   /** @deprecated Internal. */
   REPAIR_STAGES,
-} from '../replication/repair-plan.js';
+} from '../repair/repair-plan.js';
 export {
   /** @deprecated Internal. */
   agreementStatus as agreementStanding,

@@ -1,28 +1,11 @@
 /** The export of an early-format node: the container of a share file, with a format number and tables of its own. */
 import { ProtocolError } from '../errors.js';
 import { SHARE_FILE_SUFFIX, shareFileHeader, shareFileName, type ShareFileHeader } from '../share-files/header.js';
-import { EARLY_FORMAT_GUIDE } from './recognise.js';
-import { findEarlyConfig } from './statements.js';
-
-/**
- * Version 1 of the export. The number is far above those of share files, which stay free, and a release without this reader asks
- * for an update instead of reporting damage.
- */
-const EARLY_EXPORT_FORMAT = 1001;
+import { EARLY_EXPORT_FORMAT } from '../early-recognition/early-export.js';
+import { findEarlyConfig } from '../early-recognition/statements.js';
 
 /** The early format had neither reshare nor restore. */
 export const EARLY_EPOCH = 1;
-
-/** Whether a share file's header is that of an export. */
-export const isEarlyExport = ({ format }: Pick<ShareFileHeader, 'format'>): boolean => format === EARLY_EXPORT_FORMAT;
-
-/** The error for an export where a share file is expected. */
-export const unrestorableExport = (): ProtocolError =>
-  new ProtocolError(
-    'SHARE_FILE_EARLY_FORMAT',
-    'this is the export of an early-format node, which cannot be restored: ' +
-      `owners open their backups from it with wardkeep emergency recover (${EARLY_FORMAT_GUIDE})`,
-  );
 
 /** Rows that are copied unchanged from the old database. */
 export interface EarlyTable {

@@ -9,7 +9,7 @@ import {
   type EarlyVersion,
 } from './open-version.js';
 import type { EarlyExport } from './read-export.js';
-import { verifyEarlyManifest } from './statements.js';
+import { verifyEarlyManifest } from '../early-recognition/statements.js';
 
 interface VersionName {
   readonly backupVersion: number;

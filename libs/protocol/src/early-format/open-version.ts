@@ -29,7 +29,7 @@ import { lineField, type Path } from '../statements/fields.js';
 import { EARLY_EPOCH } from './export-format.js';
 import { normalizeEarlyMemorable } from './normalize.js';
 import type { EarlyExport } from './read-export.js';
-import { parseJson, verifyEarlyEpochPart, type EarlyManifest } from './statements.js';
+import { parseJson, verifyEarlyEpochPart, type EarlyManifest } from '../early-recognition/statements.js';
 import * as z from 'zod';
 
 /** The reason that one version cannot be opened. The codes match the client's for format 1. */

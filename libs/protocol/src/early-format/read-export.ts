@@ -15,7 +15,7 @@ import type { ShareFileHeader } from '../share-files/header.js';
 import type { OpenShareFile, ShareRow } from '../share-files/read-share-file.js';
 import { EARLY_EPOCH } from './export-format.js';
 import { normalizeEarlyIdentity } from './normalize.js';
-import { findEarlyConfig } from './statements.js';
+import { findEarlyConfig } from '../early-recognition/statements.js';
 import * as z from 'zod';
 
 const LOOKUP_KDF = Object.freeze({ memoryKib: 64 * 1024, passes: 3, parallelism: 4, outputBytes: 32 });

@@ -4,7 +4,7 @@ import { FIRST, guardianStatement } from '../membership/members.fixture.js';
 import { LIMITS } from '../limits.js';
 import { parseEnvelopeOf } from '../statements/envelope.js';
 import { deathNoticeStatus, sealDeathNotice, verifyDeathNotice } from './death-notice.js';
-import { DAY } from './heirs.fixture.js';
+import { DAY } from '../decision/heirs/heirs.fixture.js';
 
 const NOW = Date.UTC(2026, 2, 1);
 const { config, membership } = FIRST;

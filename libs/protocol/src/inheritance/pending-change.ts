@@ -1,11 +1,11 @@
 /** Explains conditions for heirs that came too late for a claim (docs/protocol/inheritance.md). It decides no release. */
-import type { KnownPolicy } from '../backups/applicable-policies.js';
+import type { KnownPolicy } from '../decision/conditions/applicable-policies.js';
 import { LIMITS } from '../limits.js';
 import type { Membership } from '../membership/membership.js';
-import type { ClaimedVersion } from '../owner/derive-claim.js';
-import type { ClaimRecord, HeirsRecord } from '../owner/records.js';
-import { effectiveMatches, heirsCertificate } from './heirs-certificate.js';
-import { heirsTerms, looserForHeirs, policiesForHeirs, type HeirsTerms } from './heirs-terms.js';
+import type { ClaimedVersion } from '../decision/derive-claim.js';
+import type { ClaimRecord, HeirsRecord } from '../decision/owner/records.js';
+import { effectiveMatches, heirsCertificate } from '../decision/heirs/heirs-certificate.js';
+import { heirsTerms, looserForHeirs, policiesForHeirs, type HeirsTerms } from '../decision/conditions/heirs-terms.js';
 
 /** Times are milliseconds since 1970. */
 interface PendingChange {

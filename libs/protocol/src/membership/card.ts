@@ -1,6 +1,6 @@
 /** Guardian cards, URL announcements, and the bundle of both that operators exchange in the ceremony. */
 import { decodeBase64url, requireSealingKey } from '@wardkeep/crypto/internal';
-import { EarlyNodeError, isEarlyCard } from '../early-format/recognise.js';
+import { EarlyNodeError, isEarlyCard } from '../early-recognition/recognise.js';
 import { ProtocolError } from '../errors.js';
 import { parseEnvelopeOf, type VerifiedStatement } from '../statements/envelope.js';
 import { verifyParsed } from '../statements/verify.js';

@@ -1,5 +1,5 @@
 /** Selects the items for which a guardian signs an override. A statement names one item, but it is a key that is stolen. */
-import { keyToOverride } from '../backups/owner-rights.js';
+import { keyToOverride } from '../decision/owner/owner-rights.js';
 
 /** One version under the claim. */
 interface Candidate {

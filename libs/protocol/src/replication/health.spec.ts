@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { FederationSize, parseGuardianIndex } from '../membership/federation-size.js';
-import { RangeDigests, rangeOf } from './range-digests.js';
-import { ReplicationTally } from './replication-tally.js';
+import { RangeDigests, rangeOf } from '../repair/range-digests.js';
+import { ReplicationTally } from '../repair/replication-tally.js';
 
 function digestsOf(ids: readonly string[]): RangeDigests {
   const digests = new RangeDigests();

@@ -2,7 +2,7 @@
 import type { RecordEntry } from '../api/peer-records.js';
 import type { PeerStatement } from '../api/peer.js';
 import type { FederationSize, GuardianIndex } from '../membership/federation-size.js';
-import { corroboratedHistory, unlessEmpty, type OwnerHistory } from './owner-history.js';
+import { corroboratedHistory, unlessEmpty, type OwnerHistory } from '../decision/owner/owner-history.js';
 
 /** One guardian's unverified report on one record. */
 export interface HistoryReport {

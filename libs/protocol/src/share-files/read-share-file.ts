@@ -10,7 +10,7 @@ import {
   SecretBytes,
 } from '@wardkeep/crypto/internal';
 import type { z } from 'zod';
-import { isEarlyExport, unrestorableExport } from '../early-format/export-format.js';
+import { isEarlyExport, unrestorableExport } from '../early-recognition/early-export.js';
 import { ProtocolError, type ProtocolErrorCode } from '../errors.js';
 import {
   SHARE_FILE_FORMAT,

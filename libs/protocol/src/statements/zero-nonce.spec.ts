@@ -10,7 +10,7 @@ import {
 } from '@wardkeep/crypto/internal';
 import { CLAIM_ID, keyOf, NOW, textOf } from '../claims/claims.fixture.js';
 import { verifyCard } from '../membership/card.js';
-import { verifyVeto } from '../recovery/veto.js';
+import { verifyVeto } from '../decision/votes/veto.js';
 import { parseEnvelopeOf, signStatement } from './envelope.js';
 
 const ORDER = 2n ** 252n + 27742317777372353535851937790883648493n;

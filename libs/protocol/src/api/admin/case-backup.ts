@@ -1,6 +1,6 @@
 /** Admin API schema for one backup in a case. */
 import * as z from 'zod';
-import { DOUBLING_REASONS } from '../../inheritance/heirs-progress.js';
+import { DOUBLING_REASONS } from '../../decision/status/heirs-progress.js';
 import { pathField, timestampField } from '../../statements/fields.js';
 import { identityView } from './case-names.js';
 import { idText, type ReadonlyView } from './view.js';

@@ -1,6 +1,6 @@
 /** The operators' view of a will under a recovery. */
 import * as z from 'zod';
-import { WILL_STATUSES } from '../../recovery/will-status.js';
+import { WILL_STATUSES } from '../../decision/will-status.js';
 import { timestampField } from '../../statements/fields.js';
 import { idText, type ReadonlyView } from './view.js';
 

@@ -3,7 +3,7 @@ import * as z from 'zod';
 import { CASE_GROUPS, CASE_STAGES, CASE_TASKS } from '../../cases/case-task.js';
 import { DEATH_CHECKS, evidenceItem, VOTE_METHODS, voteReason } from '../../statements/claims.js';
 import { indexField, pathField, statementIdField, timestampField } from '../../statements/fields.js';
-import { CLAIM_STATUSES } from '../public.js';
+import { CLAIM_STATUSES } from '../../decision/status/claim-state.js';
 import { caseBackup } from './case-backup.js';
 import { identityView, nameView } from './case-names.js';
 import { idText, type ReadonlyView } from './view.js';

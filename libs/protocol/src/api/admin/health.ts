@@ -1,6 +1,6 @@
 /** Admin API schemas for the health of stored backups (docs/protocol/repair.md). */
 import * as z from 'zod';
-import { REPAIR_STAGES } from '../../replication/repair-plan.js';
+import { REPAIR_STAGES } from '../../repair/repair-plan.js';
 import { indexField, timestampField } from '../../statements/fields.js';
 
 /** The running or last scrub. */

@@ -7,7 +7,7 @@ import {
   tallyBallot,
   isFinalClaimStatus,
   admittersOf,
-  type Ballots,
+  type ClaimBallots,
   type ClaimedVersion,
   type DerivedClaim,
   type KnownOverride,
@@ -55,7 +55,7 @@ export interface ClaimContext {
   readonly membership: Membership;
   readonly claim: ClaimRow;
   readonly facts: KnownFacts;
-  readonly ballots: Ballots;
+  readonly ballots: ClaimBallots;
   /** A manifest id, if only that version's owner matters. The items of other owners may then be left out. */
   readonly focus?: string | undefined;
 }

@@ -1,0 +1,52 @@
+/** Selects from a derived claim what its claimant and its owners are shown. */
+import type { BackupState } from './status/backup-state.js';
+import { type ClaimState, hasExpiredFor } from './status/claim-state.js';
+import { isAtStake, type ClaimedVersion, type DerivedClaim } from './derive-claim.js';
+import type { ClaimedWill } from './wills.js';
+
+/** The versions that a claimant may see: claimable ones, after approval and the earlier of their own and the federation's delay. */
+export function visibleVersions<V extends ClaimedVersion>(state: ClaimState, versions: readonly V[], now: number): V[] {
+  const isOver = (at: number | null): boolean => at !== null && at <= now;
+  if (['rejected', 'withdrawn', 'expired'].includes(state.status) || state.approvedAt === null) return [];
+  return versions.filter((each) => each.isClaimable && (isOver(state.delayEndsAt) || isOver(each.state.releasableAt)));
+}
+
+/** The wills that a claimant may see: all, after approval and either the federation's delay or a release. */
+export function visibleWills<W extends ClaimedWill>(state: ClaimState, wills: readonly W[], now: number): W[] {
+  const isLive = state.approvedAt !== null && !['rejected', 'withdrawn', 'expired'].includes(state.status);
+  const isShown = isLive && (state.status === 'released' || (state.delayEndsAt ?? Infinity) <= now);
+  return wills.filter(({ takenBy }) => isShown || takenBy !== null);
+}
+
+/**
+ * The version whose status is that of its item: a released one, or else the claimable one that opens first, or else the newest.
+ * An item that the claim cannot open is omitted, unless it was released, vetoed or overridden.
+ */
+export function itemsAtStake<V extends ClaimedVersion>(versions: readonly V[]): V[] {
+  const opensAt = ({ isClaimable, state }: V): number => (isClaimable ? state.releasableAt : null) ?? Number.MAX_VALUE;
+  const compare = (a: V, b: V): number =>
+    Number(b.state.status === 'released') - Number(a.state.status === 'released') ||
+    Number(b.isClaimable) - Number(a.isClaimable) ||
+    opensAt(a) - opensAt(b) ||
+    b.backupVersion - a.backupVersion;
+  const items = new Map<string, V>();
+  for (const version of versions) {
+    const other = items.get(version.backupId);
+    if (other === undefined || compare(version, other) < 0) items.set(version.backupId, version);
+  }
+  const isNews = ({ isClaimable, overriddenAt, state }: V): boolean =>
+    isClaimable || overriddenAt !== null || state.status === 'released' || state.status === 'vetoed';
+  return [...items.values()].filter((item) => isAtStake(item) && isNews(item));
+}
+
+/** The status of a claim on one item. A claim that has opened one item can end for the others. */
+export function itemStatusOf(
+  { state, ballot, tally }: Pick<DerivedClaim, 'state' | 'ballot' | 'tally'>,
+  { state: own }: Pick<ClaimedVersion, 'state'>,
+  now: number,
+): BackupState['status'] | 'withdrawn' | 'rejected' | 'expired' {
+  if (own.status === 'released') return 'released';
+  if (state.isWithdrawn) return 'withdrawn';
+  if (state.status === 'rejected' || ballot.config.size.hasClosingRejections(tally.rejecters)) return 'rejected';
+  return state.status === 'expired' || hasExpiredFor(state, own, now) ? 'expired' : own.status;
+}

@@ -1,0 +1,38 @@
+/** Selects the policies of a backup that apply to a claim. */
+import type { Body } from '../../statements/registry.js';
+
+/** A policy and the time at which this node received it, in milliseconds since 1970. */
+export interface KnownPolicy {
+  readonly body: Body<'policy'>;
+  readonly receivedAt: number;
+}
+
+/** Defines when a policy is looser than another, and how long such a policy is delayed. */
+interface Loosening<P> {
+  readonly seconds: number;
+  readonly isLooser: (later: P, earlier: P) => boolean;
+}
+
+/**
+ * Returns the policies in force at any time since a claim opened, oldest first.
+ *
+ * A policy that is at least as strict replaces its predecessor at once. A looser one does so only after a delay, and
+ * never during the claim, so a thief of the owner key cannot loosen the conditions of an open claim.
+ *
+ * @param policies - every policy of the backup by owner keys that have rights over it
+ * @param claimOpenedAt - milliseconds by this node's clock; the current time if no claim is open
+ */
+export function applicablePolicies<P extends KnownPolicy>(
+  policies: readonly P[],
+  { seconds, isLooser }: Loosening<P>,
+  claimOpenedAt: number,
+): readonly P[] {
+  const known = policies.toSorted((a, b) => a.body.number - b.body.number || a.receivedAt - b.receivedAt);
+  const wait = seconds * 1000;
+  // A policy whose delay has passed replaces all earlier ones. Of the rest, only those received before the claim opened
+  // can replace another. A node accepts few policies in that window, so the nested scan is cheap.
+  const settled = known.findLastIndex(({ receivedAt }) => receivedAt + wait <= claimOpenedAt);
+  const rest = known.slice(Math.max(settled, 0));
+  const had = rest.flatMap((policy, at) => (policy.receivedAt <= claimOpenedAt ? [{ policy, at }] : []));
+  return rest.filter((policy, at) => !had.some((later) => later.at > at && !isLooser(later.policy, policy)));
+}

@@ -1,0 +1,23 @@
+/** Which approvers have verified a death from more than a copy (docs/protocol/inheritance.md). */
+import type { Approval } from '../votes/vote.js';
+import type { GuardianStatement } from '../../membership/guardian-statement.js';
+import { firstTrustedEpoch, type NameFacts } from './names.js';
+
+/** A guardian's check of a death after its vote, and when this node accepted it, in milliseconds since 1970. */
+export interface LaterCheck {
+  readonly confirmation: GuardianStatement<'death-confirmation'>;
+  readonly knownAt: number;
+}
+
+/** Leaves out the checks of other claims, and those that a reshare for theft has voided. */
+export function effectiveLaterChecks(
+  checks: readonly LaterCheck[],
+  { claimId, ballots }: Pick<NameFacts, 'claimId' | 'ballots'>,
+): readonly LaterCheck[] {
+  const trustedSince = firstTrustedEpoch(ballots);
+  return checks.filter(({ confirmation: { body, by } }) => body.claimId === claimId && by.epoch >= trustedSince);
+}
+
+/** @param laterChecks - from {@link effectiveLaterChecks} */
+export const isMoreThanCopy = ({ statement, guardian }: Approval, laterChecks: readonly LaterCheck[] = []): boolean =>
+  statement.body.death?.check !== 'copy' || laterChecks.some(({ confirmation }) => confirmation.by.index === guardian);

@@ -1,0 +1,36 @@
+/** Selects the versions of a backup that a claim may open. */
+import { isVoidedByOverride, type OverriddenKey } from '../votes/veto.js';
+
+/** A committed version of one backup that a node still holds. */
+export interface HeldVersion {
+  readonly manifestId: string;
+  readonly backupVersion: number;
+  /** The owner key that signed it, which may no longer be in force. */
+  readonly madeBy: string;
+  /** Time at which this node accepted its commit, in milliseconds since 1970. */
+  readonly committedAt: number;
+}
+
+/**
+ * Returns a backup's claimable versions, newest first.
+ *
+ * A replaced version is not claimable, because the owner may have replaced it after its memorable information leaked.
+ * It becomes claimable again if guardians override the key that replaced it, which may have been stolen. Versions
+ * replaced by an earlier owner key stay replaced.
+ *
+ * @param versions - all committed versions that the node holds, in any order
+ * @param overrides - by owner key
+ * @param now - milliseconds since 1970
+ */
+export function claimableVersions<V extends HeldVersion>(
+  versions: readonly V[],
+  overrides: ReadonlyMap<string, OverriddenKey>,
+  now: number,
+): readonly V[] {
+  const newestFirst = versions.toSorted((a, b) => b.backupVersion - a.backupVersion);
+  const overrideOf = ({ madeBy }: V): OverriddenKey | null => overrides.get(madeBy) ?? null;
+  const stands = (version: V): boolean => !isVoidedByOverride(overrideOf(version), version.committedAt, now);
+  const last = newestFirst.findIndex(stands);
+  if (last < 0) return newestFirst;
+  return newestFirst.slice(0, last + 1).filter((version) => stands(version) || overrideOf(version)?.since === null);
+}

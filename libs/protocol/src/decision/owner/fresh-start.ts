@@ -1,0 +1,54 @@
+/** The effect of a release on the versions that the owner commits afterwards. Times are milliseconds since 1970. */
+import type { Membership } from '../../membership/membership.js';
+import type { ItemState, OwnerState } from './owner-state.js';
+import type { ReleaseRecord } from './records.js';
+import type { VersionState } from './versions.js';
+
+/** A version whose shares a claimant may have. */
+export interface Opening {
+  readonly claimId: string;
+  readonly manifestId: string;
+  readonly at: number;
+  /** Whether this node, or t guardians of one config, released it. */
+  readonly isReleased: boolean;
+}
+
+/** Other guardians' releases count only beside a signature by the claim key, which no guardian can forge. */
+export function openingsOf(records: readonly ReleaseRecord[], { chain }: Membership): Opening[] {
+  const groups = new Map<string, [ReleaseRecord, ...ReleaseRecord[]]>();
+  for (const record of records) {
+    const key = `${record.claimId}/${record.manifestId}`;
+    groups.set(key, [record, ...(groups.get(key) ?? [])]);
+  }
+  return [...groups.values()].flatMap((group) => {
+    const guardians = group.flatMap(({ by }) => (typeof by === 'string' ? [] : [by]));
+    if (guardians.length === group.length) return [];
+    const isReleased =
+      group.some(({ by }) => by === 'self') ||
+      chain.some(({ config: { id, size } }) =>
+        size.hasRecoverQuorum(guardians.filter(({ configId }) => configId === id).map(({ index }) => index)),
+      );
+    const [{ claimId, manifestId }] = group;
+    return [{ claimId, manifestId, at: Math.min(...group.map(({ notBefore }) => notBefore)), isReleased }];
+  });
+}
+
+/** The number of one of an item's versions, held or not; undefined for another item's. */
+export const versionNumberOf = ({ record }: ItemState, { manifestId }: Opening): number | undefined =>
+  [...record.commits, ...record.versions].find((each) => each.manifestId === manifestId)?.backupVersion;
+
+/** Whether this node, or t guardians, released any version of an item. */
+export const isItemReleased = (item: ItemState, records: readonly ReleaseRecord[], membership: Membership): boolean =>
+  openingsOf(records, membership).some((each) => each.isReleased && versionNumberOf(item, each) !== undefined);
+
+export const isOfOwner = ({ items }: OwnerState, opening: Opening): boolean =>
+  items.some((item) => versionNumberOf(item, opening) !== undefined);
+
+/** Whether the owner committed a version after one of her items was opened. Version numbers decide where times tie. */
+export function isCommittedAfter(version: VersionState, item: ItemState, opening: Opening): boolean {
+  const opened = versionNumberOf(item, opening);
+  // An override leaves a thief's version claimable beside the older one that the claim opened.
+  return opened === undefined || (version.isVoid && version.backupVersion > opened)
+    ? version.committedAt > opening.at
+    : version.backupVersion > opened;
+}

@@ -1,0 +1,84 @@
+/** Links owner keys by take-overs, to tell which items belong to one person. */
+import type { KeyChange } from './owner-history.js';
+import type { ItemRecord, OwnerAct, TakeOverAct } from './records.js';
+
+/** The items of one owner, and which of her statements count for which. */
+export interface KeyChain {
+  readonly id: string;
+  readonly items: readonly ItemRecord[];
+  /**
+   * A statement by any of her keys counts for all her items, except those that a successor of that key already held. A
+   * lost phone that keeps one item thus has no say over the ones that she has recovered.
+   */
+  countsFor(act: OwnerAct, item: ItemRecord): boolean;
+}
+
+/** Groups the items of one identity by owner. */
+export function keyChainsOf(items: readonly ItemRecord[]): KeyChain[] {
+  const byKey = new Map<string, ItemRecord[]>();
+  for (const item of items) for (const key of keysOf(item)) byKey.set(key, [...(byKey.get(key) ?? []), item]);
+  const seen = new Set<ItemRecord>();
+  return items.flatMap((first) => {
+    if (seen.has(first)) return [];
+    const itemsOf = (key: string): readonly ItemRecord[] => byKey.get(key) ?? [];
+    const keys = reachable(first.ownerKey, (key) => itemsOf(key).flatMap(keysOf));
+    const own = [...new Set([...keys].flatMap(itemsOf))];
+    for (const item of own) seen.add(item);
+    return [chainOf(own, keys)];
+  });
+}
+
+function chainOf(items: readonly ItemRecord[], keys: ReadonlySet<string>): KeyChain {
+  const holders = new Map(items.map((item) => [item, holdersOf(item)]));
+  const changes = items.flatMap(keyChangesOf);
+  const replacersOf = (key: string): string[] => changes.filter(({ from }) => from === key).map(({ to }) => to);
+  // A recovery gives each item its own key, and one device holds them all.
+  const keysBeside = (key: string): string[] => {
+    const installer = changes.find(({ to }) => to === key)?.claimId;
+    return [key, ...changes.filter(({ claimId }) => claimId === installer).map(({ to }) => to)];
+  };
+  const successorsOf = (key: string): string[] => keysBeside(key).flatMap(replacersOf);
+  return {
+    id: [...keys].sort().join(),
+    items,
+    countsFor({ by, backupId, notBefore, isUnplaced = false }, item) {
+      // Guardians accept a statement only from the key that holds the item which it names.
+      if (backupId === item.backupId) return true;
+      if (!keys.has(by)) return isUnplaced;
+      const holder = holders.get(item)?.findLast(({ receivedAt }) => receivedAt <= notBefore)?.by ?? by;
+      return holder === by || !reachable(by, successorsOf).has(holder);
+    },
+  };
+}
+
+/** The take-overs that took effect. If a claimant signs two new owner keys, the first wins. */
+export const takeOversOf = ({ takeOvers }: ItemRecord): readonly TakeOverAct[] =>
+  takeOvers.filter((each) => takeOvers.find(({ claimId }) => claimId === each.claimId) === each);
+
+/** The first commit and the take-overs, oldest first. */
+function holdersOf(item: ItemRecord): readonly (OwnerAct | TakeOverAct)[] {
+  const first = item.commits.toSorted((a, b) => a.backupVersion - b.backupVersion).slice(0, 1);
+  return [...first, ...takeOversOf(item).toSorted((a, b) => a.receivedAt - b.receivedAt)];
+}
+
+/** An item's own take-overs, and those that were reported with it. */
+export function keyChangesOf(item: ItemRecord): KeyChange[] {
+  const own = holdersOf(item).flatMap((act, at, holders) =>
+    'claimId' in act
+      ? [{ backupId: item.backupId, claimId: act.claimId, from: (holders[at - 1] ?? act).by, to: act.by }]
+      : [],
+  );
+  return [...own, ...(item.history?.keyChanges ?? [])];
+}
+
+function keysOf(item: ItemRecord): string[] {
+  const reported = item.history?.keyChanges.flatMap(({ from, to }) => [from, to]) ?? [];
+  return [...new Set([item.ownerKey, ...holdersOf(item).map(({ by }) => by), ...reported])];
+}
+
+export function reachable(start: string, next: (key: string) => readonly string[]): ReadonlySet<string> {
+  const found = new Set([start]);
+  // A set's iterator also visits what is added meanwhile.
+  for (const key of found) for (const other of next(key)) found.add(other);
+  return found;
+}

@@ -1,0 +1,136 @@
+import { describe, expect, it } from '@jest/globals';
+import fc from 'fast-check';
+import { LIMITS } from '../../limits.js';
+import type { Verdict } from '../../verdict.js';
+import {
+  BACKUP_STATUSES,
+  deletionTakesEffectAt,
+  isBackupTransition,
+  isDeletionEffective,
+  policyDecision,
+  policyStepDecision,
+  retirementDueAt,
+  stagingCutoffs,
+  occupiesVersionSlot,
+  versionDecision,
+} from './version-rules.js';
+
+const outcome = <C extends string>(verdict: Verdict<C>) => (verdict.allowed ? 'allowed' : verdict.code);
+const DAY = 86_400_000;
+const JUMP = LIMITS.numberJump;
+type WithPaths = Parameters<typeof retirementDueAt>[1];
+const RECOVERY = { paths: { recovery: {} } } as WithPaths;
+const WILL = { paths: { inheritance: {} } } as WithPaths;
+
+describe('deletionTakesEffectAt', () => {
+  it('is 7 days after acceptance, or 30 with an inheritance path', () => {
+    expect(deletionTakesEffectAt(DAY, RECOVERY)).toBe(8 * DAY);
+    expect(deletionTakesEffectAt(DAY, WILL)).toBe(31 * DAY);
+  });
+});
+
+describe('versionDecision', () => {
+  it.each<[string, number[], number]>([
+    ['allowed', [1], 2],
+    ['allowed', [1, 5], 5 + JUMP],
+    ['VERSION_TOO_HIGH', [1, 5], 6 + JUMP],
+    ['VERSION_TAKEN', [1, 5], 5],
+    ['VERSION_TAKEN', [1, 5], 1],
+    ['VERSION_STALE', [1, 5], 3],
+  ])('is %s for known versions %p and new version %p', (expected, known, version) => {
+    const verdict = versionDecision(known, version);
+    expect(outcome(verdict)).toBe(expected);
+    if (!verdict.allowed) expect(verdict.details).toEqual({ latestVersion: Math.max(...known) });
+  });
+
+  it('allows only a higher version number, by at most LIMITS.numberJump', () => {
+    const number = fc.integer({ min: 1, max: 5000 });
+    fc.assert(
+      fc.property(fc.array(number, { minLength: 1 }), number, (known, version) => {
+        const latest = Math.max(...known);
+        expect(versionDecision(known, version).allowed).toBe(version > latest && version <= latest + JUMP);
+      }),
+    );
+  });
+});
+
+describe('policyDecision', () => {
+  const known = [
+    { id: 'a', number: 1 },
+    { id: 'b', number: 4 },
+  ];
+
+  it.each<[string, string, number]>([
+    ['allowed', 'c', 5],
+    ['allowed', 'b', 4],
+    ['allowed', 'c', 4 + JUMP],
+    ['POLICY_TOO_HIGH', 'c', 5 + JUMP],
+    ['POLICY_STALE', 'c', 4],
+    ['POLICY_STALE', 'a', 1],
+  ])('is %s for policy %s with number %p', (expected, id, number) => {
+    const verdict = policyDecision(known, { id, number });
+    expect(outcome(verdict)).toBe(expected);
+    if (!verdict.allowed) expect(verdict.details).toEqual({ latestPolicy: 4 });
+  });
+
+  it('policyStepDecision allows an old number, but still bounds the jump', () => {
+    expect(outcome(policyStepDecision(known, 1))).toBe('allowed');
+    expect(outcome(policyStepDecision(known, 5 + JUMP))).toBe('POLICY_TOO_HIGH');
+  });
+});
+
+describe('when a version is retired', () => {
+  it('is due 7 days after replacement or deletion, or 120 days with an inheritance path', () => {
+    const now = 1_760_000_000_000;
+    expect(retirementDueAt(now, RECOVERY)).toBe(now + 7 * DAY);
+    expect(retirementDueAt(now, WILL)).toBe(now + 120 * DAY);
+    expect(stagingCutoffs(now)).toEqual({ withoutReceipt: now - DAY, withReceipt: now - 30 * DAY });
+  });
+
+  it('allows no transition out of superseded or deleted', () => {
+    for (const next of BACKUP_STATUSES) {
+      expect([isBackupTransition('superseded', next), isBackupTransition('deleted', next)]).toEqual([false, false]);
+    }
+    expect(isBackupTransition('committed', 'superseded')).toBe(true);
+  });
+});
+
+describe('when a backup with an inheritance path is replaced or deleted', () => {
+  const time = fc.integer({ min: 1, max: 400 * DAY });
+
+  it('occupies a version slot for only 7 days, like a backup without that path', () => {
+    fc.assert(
+      fc.property(time, time, (receivedAt, later) => {
+        const takes = (header: WithPaths) =>
+          occupiesVersionSlot(retirementDueAt(receivedAt, header), header, receivedAt + later);
+        expect(takes(WILL)).toBe(later < 7 * DAY);
+        expect(takes(RECOVERY)).toBe(true);
+      }),
+    );
+    expect(occupiesVersionSlot(null, WILL, Number.MAX_SAFE_INTEGER)).toBe(true);
+  });
+
+  it('applies a deletion after 30 days, unless a claim was opened before then', () => {
+    const deletedAt = 5 * DAY;
+    const isGone = (now: number, claimedSince: number | null) =>
+      isDeletionEffective({ deletedAt, claimedSince, now }, WILL);
+    expect([isGone(35 * DAY - 1, null), isGone(35 * DAY, null)]).toEqual([false, true]);
+    expect([isGone(35 * DAY, 35 * DAY - 1), isGone(35 * DAY, 35 * DAY)]).toEqual([false, true]);
+  });
+
+  it('applies a deletion only if there is one and the path exists, and never reverses it', () => {
+    const claimed = fc.option(time);
+    let deletions = 0;
+    fc.assert(
+      fc.property(time, claimed, time, time, (deletedAt, claimedSince, now, later) => {
+        expect(isDeletionEffective({ deletedAt: null, claimedSince, now }, WILL)).toBe(false);
+        expect(isDeletionEffective({ deletedAt, claimedSince, now }, RECOVERY)).toBe(false);
+        if (!isDeletionEffective({ deletedAt, claimedSince, now }, WILL)) return;
+        expect(isDeletionEffective({ deletedAt, claimedSince, now: now + later }, WILL)).toBe(true);
+        deletions += 1;
+      }),
+      { numRuns: 500 },
+    );
+    expect(deletions).toBeGreaterThan(0);
+  });
+});

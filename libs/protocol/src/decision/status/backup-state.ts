@@ -1,0 +1,91 @@
+/** The state of one backup under one claim, derived from the votes and the owner's policy. */
+import type { HeirsProgress } from './heirs-progress.js';
+import { findQuorumCertificate, type QuorumCertificate } from '../votes/certificate.js';
+import { tallyBallot, type Ballot, type Vote } from '../votes/vote.js';
+
+/** A vote and the time at which this node received it, in milliseconds since 1970. */
+export interface KnownVote {
+  readonly vote: Vote;
+  readonly knownAt: number;
+}
+
+/** The owner's release conditions, with the federation's defaults filled in. */
+interface ReleaseTerms {
+  readonly approvals: number;
+  readonly delaySeconds: number;
+}
+
+export interface BackupFacts {
+  readonly claimId: string;
+  /** From `ballotsOf`. */
+  readonly ballots: readonly [Ballot<KnownVote>, ...Ballot<KnownVote>[]];
+  /** The strictest conditions since the claim opened. */
+  readonly terms: ReleaseTerms;
+  /** Whether a veto holds. */
+  readonly vetoed: boolean;
+  /** Whether this node has released this backup to this claim. */
+  readonly released: boolean;
+  /** The earliest start of the delay, in milliseconds since 1970. */
+  readonly waitsFrom?: number;
+  /** The present time, milliseconds since 1970. */
+  readonly now: number;
+}
+
+export const CLAIMED_BACKUP_STATUSES = ['waiting', 'releasable', 'vetoed', 'released'] as const;
+
+export interface BackupState {
+  readonly status: (typeof CLAIMED_BACKUP_STATUSES)[number];
+  readonly approvalsNeeded: number;
+  readonly certificate: QuorumCertificate | null;
+  /** End of the delay, in milliseconds since 1970; null without a certificate. */
+  readonly releasableAt: number | null;
+  /** Start of the delay, in milliseconds since 1970; absent before it starts. It moves when a wait starts again. */
+  readonly waitingSince?: number;
+  /** Present for an inheritance claim. */
+  readonly heirs?: HeirsProgress;
+}
+
+/**
+ * Returns the time at which the claim reached `approvalsNeeded` approvals. Only effective approvals count, so
+ * withdrawing one restarts the delay.
+ *
+ * @returns milliseconds since 1970; null if there are too few
+ */
+export function enoughApprovalsAt(
+  facts: { readonly claimId: string; readonly votes: readonly KnownVote[] },
+  approvalsNeeded: number,
+): number | null {
+  const byTime = [...facts.votes].sort((a, b) => a.knownAt - b.knownAt);
+  const { approvals } = tallyBallot({ votes: byTime }, facts.claimId);
+  const knownAt = new Map(byTime.map((known) => [known.vote, known.knownAt]));
+  const times = [...approvals.values()].map((approval) => knownAt.get(approval) ?? 0);
+  return times[approvalsNeeded - 1] ?? null;
+}
+
+/** Derives a backup's status under a claim: released, vetoed, releasable, or waiting for approvals or for its delay. */
+export function backupState(facts: BackupFacts): BackupState {
+  const { claimId, ballots, terms, now } = facts;
+  const { ballot, certificate } = certifiedBallot(ballots, claimId, terms.approvals);
+  const approvalsNeeded = ballot.config.size.effectiveApprovals(terms.approvals);
+  const enoughAt = enoughApprovalsAt({ claimId, votes: ballot.votes }, approvalsNeeded);
+  const waitingSince = enoughAt === null ? null : Math.max(enoughAt, facts.waitsFrom ?? 0);
+  const releasableAt = waitingSince === null ? null : waitingSince + terms.delaySeconds * 1000;
+  const status = facts.released
+    ? 'released'
+    : facts.vetoed
+      ? 'vetoed'
+      : releasableAt !== null && now >= releasableAt
+        ? 'releasable'
+        : 'waiting';
+  return { status, approvalsNeeded, certificate, releasableAt, ...(waitingSince !== null && { waitingSince }) };
+}
+
+/** The oldest ballot with a certificate, since certificates survive epoch changes; otherwise the current ballot. */
+function certifiedBallot(ballots: BackupFacts['ballots'], claimId: string, approvals: number) {
+  for (const ballot of ballots) {
+    const votes = ballot.votes.map(({ vote }) => vote);
+    const certificate = findQuorumCertificate(votes, claimId, ballot.config.size, approvals);
+    if (certificate !== null) return { ballot, certificate };
+  }
+  return { ballot: ballots.at(-1) ?? ballots[0], certificate: null };
+}

@@ -1,0 +1,142 @@
+/** A claim's overall status and its transitions (docs/protocol/claims.md). */
+import { ProtocolError } from '../../errors.js';
+import { enoughApprovalsAt, type BackupState, type KnownVote } from './backup-state.js';
+import { claimRules, type ClaimKind } from '../votes/claim-rules.js';
+import { tallyBallot, type Ballot } from '../votes/vote.js';
+
+export const CLAIM_STATUSES = ['open', 'approved', 'released', 'rejected', 'vetoed', 'withdrawn', 'expired'] as const;
+export type ClaimStatus = (typeof CLAIM_STATUSES)[number];
+
+/**
+ * Allowed status transitions. A withdrawn approval, a veto or an override can move a claim backwards. `released`,
+ * `rejected`, `withdrawn` and `expired` are final.
+ */
+export const CLAIM_TRANSITIONS: Readonly<Record<ClaimStatus, readonly ClaimStatus[]>> = Object.freeze({
+  open: ['approved', 'released', 'rejected', 'vetoed', 'withdrawn', 'expired'],
+  approved: ['open', 'released', 'rejected', 'vetoed', 'withdrawn', 'expired'],
+  vetoed: ['open', 'approved', 'released', 'rejected', 'withdrawn', 'expired'],
+  released: [],
+  rejected: [],
+  withdrawn: [],
+  expired: [],
+});
+
+export function isFinalClaimStatus(status: ClaimStatus): boolean {
+  return CLAIM_TRANSITIONS[status].length === 0;
+}
+
+/** @throws ProtocolError TRANSITION_INVALID */
+export function requireClaimTransition(from: ClaimStatus, to: ClaimStatus): void {
+  if (!CLAIM_TRANSITIONS[from].includes(to)) {
+    throw new ProtocolError('TRANSITION_INVALID', `claim cannot go from ${from} to ${to}`);
+  }
+}
+
+/** Input to {@link claimState}. Times are milliseconds since 1970. */
+interface ClaimFacts {
+  readonly claimId: string;
+  readonly kind: ClaimKind;
+  readonly openedAt: number;
+  /** Time of the first admission or approval; null if there is none. */
+  readonly admittedAt: number | null;
+  /** The deadline for its certificate, if it differs from {@link decisionDeadline}. */
+  readonly decidedBy?: number;
+  /** From `ballotsOf`. */
+  readonly ballots: readonly [Ballot<KnownVote>, ...Ballot<KnownVote>[]];
+  readonly isWithdrawn: boolean;
+  /** The state of each backup of the claimed identity. */
+  readonly backups: readonly BackupState[];
+  /** The federation's default delay, which applies even if this node has no backup for the claim. */
+  readonly defaultDelaySeconds: number;
+  readonly now: number;
+}
+
+/** A claim's derived state. Times are milliseconds since 1970. */
+export interface ClaimState {
+  readonly status: ClaimStatus;
+  /** Time at which the quorum certificate was first known. */
+  readonly approvedAt: number | null;
+  /** End of the federation's default delay; a backup's may be longer. Null for heirs, certified per backup. */
+  readonly delayEndsAt: number | null;
+  readonly expiresAt: number;
+  /** Whether the claimant has withdrawn, even if a backup was released first. */
+  readonly isWithdrawn: boolean;
+}
+
+/**
+ * Derives a claim's state. A claim has one deadline for its certificate, and another for the release after its longest
+ * delay. Late approvals do not revive it.
+ */
+export function claimState(facts: ClaimFacts): ClaimState {
+  const { claimId, ballots, backups, now } = facts;
+  const rules = claimRules(facts.kind);
+  const deadline = facts.decidedBy ?? decisionDeadline(facts);
+  const reached = ballots.map(({ config, votes }) =>
+    enoughApprovalsAt({ claimId, votes }, config.size.approvalThreshold),
+  );
+  const reachedAt = reached.find((at) => at !== null) ?? null;
+  // A node that was offline receives the votes late, but peers' `certified` statements may prove an earlier time.
+  const certified = backups.map(({ heirs }) => heirs?.certifiedAt ?? Infinity);
+  const known = reachedAt === null ? null : Math.min(reachedAt, ...certified);
+  const approvedAt = known !== null && known <= deadline ? known : null;
+  const delayEndsAt = approvedAt === null || rules.isForHeirs ? null : approvedAt + facts.defaultDelaySeconds * 1000;
+  const ends = [delayEndsAt, ...backups.map((backup) => backup.releasableAt)].filter((at) => at !== null);
+  const expiresAt =
+    approvedAt === null
+      ? deadline
+      : Math.max(
+          // Another backup's certificate may still arrive until the deadline.
+          rules.isForHeirs ? deadline : 0,
+          ...ends.map((at) => at + rules.readySeconds * 1000),
+          ...backups.map(({ heirs }) => heirs?.expiresAt ?? 0),
+        );
+  const isRejected = isClosedByRejections(ballots, claimId);
+  return { status: statusOf(), approvedAt, delayEndsAt, expiresAt, isWithdrawn: facts.isWithdrawn };
+
+  function statusOf(): ClaimStatus {
+    if (backups.some((backup) => backup.status === 'released')) return 'released';
+    if (facts.isWithdrawn) return 'withdrawn';
+    if (isRejected) return 'rejected';
+    if (now > expiresAt) return 'expired';
+    if (backups.length > 0 && backups.every((backup) => backup.status === 'vetoed')) return 'vetoed';
+    return approvedAt === null ? 'open' : 'approved';
+  }
+}
+
+/** Each backup expires separately: the claim lives as long as the slowest, and anyone can enrol a slower one. */
+export function hasExpiredFor(state: ClaimState, { heirs, releasableAt }: BackupState, now: number): boolean {
+  if (now > state.expiresAt) return true;
+  if (heirs !== undefined) return heirs.refusal?.code === 'CLAIM_EXPIRED';
+  return releasableAt !== null && now > recoveryDeadline(state, releasableAt);
+}
+
+/** The last moment at which a recovery can open or take over an item, in milliseconds since 1970. */
+export const recoveryDeadline = ({ delayEndsAt }: Pick<ClaimState, 'delayEndsAt'>, releasableAt: number): number =>
+  Math.max(delayEndsAt ?? 0, releasableAt) + claimRules('recovery').readySeconds * 1000;
+
+/** Whether enough guardians of one config have rejected a claim to make a certificate impossible. */
+export function isClosedByRejections(ballots: readonly Ballot<KnownVote>[], claimId: string): boolean {
+  return ballots.some((ballot) => ballot.config.size.hasClosingRejections(tallyBallot(ballot, claimId).rejecters));
+}
+
+/** The deadline for a claim's certificate, in milliseconds since 1970. */
+export function decisionDeadline({
+  kind,
+  openedAt,
+  admittedAt,
+}: Pick<ClaimFacts, 'kind' | 'openedAt' | 'admittedAt'>): number {
+  const { unadmittedSeconds, undecidedSeconds } = claimRules(kind);
+  if (unadmittedSeconds === null) return openedAt + undecidedSeconds * 1000;
+  const unadmitted = openedAt + unadmittedSeconds * 1000;
+  if (admittedAt === null || admittedAt > unadmitted) return unadmitted;
+  // Clamped to the opening, so that a backdated admission costs at most the admission period.
+  return Math.max(openedAt, admittedAt) + undecidedSeconds * 1000;
+}
+
+/** Statuses of a claim that ended without a release. All are final except `vetoed`, which guardians can override. */
+export const CLOSED_STATUSES = ['rejected', 'vetoed', 'withdrawn', 'expired'] as const;
+
+export type ClosedStatus = (typeof CLOSED_STATUSES)[number];
+
+export const isClosedStatus = (status: string): status is ClosedStatus =>
+  CLOSED_STATUSES.some((closed) => closed === status);

@@ -1,0 +1,55 @@
+/** Decides the take-over of a will, and what its new owner key may change. Times are milliseconds since 1970. */
+import { findCarriedPolicy, fitToGuardians } from './conditions/carried-policy.js';
+import { hasExpiredFor, type ClaimState } from './status/claim-state.js';
+import { looserForHeirs } from './conditions/heirs-terms.js';
+import type { SealedConfig } from '../membership/config.js';
+import type { VersionState } from './owner/versions.js';
+import type { ClaimedWill } from './wills.js';
+import type { InheritancePolicy } from '../statements/backups.js';
+import type { AnyBody, Body } from '../statements/registry.js';
+import type { WillStatus } from './will-status.js';
+
+/** The statement types that replace an item's owner key. */
+export const TAKE_OVER_TYPES = ['owner-key', 'will-owner-key'] as const;
+
+export const isTakeOver = (body: AnyBody | null): body is Body<'owner-key'> | Body<'will-owner-key'> =>
+  TAKE_OVER_TYPES.some((type) => type === body?.type);
+
+const hasEnded = (claim: ClaimState, will: ClaimedWill, now: number): boolean =>
+  claim.isWithdrawn || ['rejected', 'expired'].includes(claim.status) || hasExpiredFor(claim, will.state, now);
+
+/**
+ * A node accepts a claimant's take-over only if this is `ready`.
+ *
+ * @param isSupported - whether every guardian runs a release that takes over wills
+ */
+export function willStatusOf(claim: ClaimState, will: ClaimedWill, now: number, isSupported = true): WillStatus {
+  if (will.takenBy !== null) return 'taken-over';
+  if (will.deletedAt !== null) return 'deleted';
+  if (hasEnded(claim, will, now)) return 'expired';
+  if (will.vetoedBy.length > 0) return 'vetoed';
+  if (!isSupported) return 'unsupported';
+  if (will.readyAt !== null && claim.approvedAt !== null) return now < will.readyAt ? 'waiting' : 'ready';
+  if (will.link === 'backup') return 'needs-approvals';
+  return will.link === null && will.hasBackup ? 'needs-backup' : 'needs-meeting';
+}
+
+/**
+ * Whether a node follows a take-over that a peer has accepted. The peer may not have known of an objection made after
+ * the wait, and guardians must agree on the owner. One made during the wait binds whatever a peer does.
+ */
+export function followsWillTakeOver(claim: ClaimState, will: ClaimedWill, now: number): boolean {
+  const { releasableAt } = will.state;
+  if (releasableAt === null || claim.approvedAt === null || hasEnded(claim, will, now)) return false;
+  return will.takenBy === null && releasableAt <= now && releasableAt < will.objectedAt;
+}
+
+/** Lists the conditions that a policy would loosen in vain, because the version was taken over unopened. */
+export function looserThanKept(
+  asked: InheritancePolicy,
+  { keptPolicies, paths }: VersionState,
+  config: SealedConfig,
+): readonly string[] {
+  const kept = keptPolicies.flatMap((policies) => findCarriedPolicy(policies, paths)?.body.paths.inheritance ?? []);
+  return [...new Set(kept.flatMap((each) => looserForHeirs(asked, fitToGuardians(each, [each], config))))];
+}
