@@ -1,4 +1,4 @@
-/** The public API under its current names. New internals go into `internal.ts`. */
+/** The public API under its current names. Add a name only if wallets need it. */
 
 // Context and device state
 export { clientContext, systemClock, type ClientContext, type Clock, type RetryPolicy } from './internal/context.js';

@@ -1,4 +1,4 @@
-/** The public API under its current names. New internals go into `internal.ts`. */
+/** The public API under its current names. Add a name only if wallets need it. */
 export { aeadOverhead, openAead, sealAead } from './aead.js';
 export { dearmorAge, isArmoredAge } from './age-armor.js';
 export { AGE_FIRST_LINE, decryptAge, encryptAge, isAgeFile, type Chunks } from './age.js';

@@ -1,203 +1,221 @@
 /**
- * NOT PUBLIC: the entry point of Wardkeep's own programs, which may change in any release. It has the current functions as
- * they are written, without compatibility wrappers, and every export that wallets do not need.
+ * NOT PUBLIC: the entry point of Wardkeep's own programs, which may change in any release. It has the current functions
+ * without compatibility wrappers, and it exports whole files, so a new name needs no entry here.
  *
  * @packageDocumentation
  */
 export * from './current.js';
-export { MAX_EVIDENCE_BYTES } from './claims/evidence.js';
-export { findLostLetters, LOST_LETTERS_CAUSE, parseNewSecretFile } from './input/lost-letters.js';
-export { nameConfirmationRequest, type NameConfirmationRequest } from './api/admin/case-actions.js';
-export {
-  claimedNames,
-  confirmedNames,
-  type KnownConfirmation,
-  type NameFacts,
-  type NameState,
-  nameStateOf,
-  requireClaimedName,
-} from './decision/heirs/names.js';
-export {
-  cardCheckRequest,
-  type CardCheckRequest,
-  cardCheckResponse,
-  type CardCheckResponse,
-  chosenRestoreRequest,
-  type ChosenRestoreRequest,
-  firstRunRequest,
-  type FirstRunRequest,
-  firstRunResponse,
-  type FirstRunResponse,
-  firstRunStep,
-  type FirstRunStep,
-  restoreChoices,
-  type RestoreChoices,
-  UNSET_NODE,
-} from './api/admin/first-run.js';
-export { conditionsQuery, type ConditionsQuery } from './api/admin/conditions.js';
-export {
-  OUTAGE_CONDITION_IDS,
-  type OutageCause,
-  outageCauseOf,
-  VERSION_2_CONDITION_IDS,
-} from './monitoring/conditions.js';
-export {
-  type PasskeyProof,
-  passkeySetup,
-  type PasskeySetup,
-  passkeySetupOptions,
-  type PasskeySetupOptions,
-  setupCodeQuery,
-  type SetupCodeQuery,
-} from './api/admin/operators.js';
-export { ACTIVE_HEADER } from './api/admin/routes.js';
-export { deathConfirmationRequest, type DeathConfirmationRequest } from './api/admin/case-actions.js';
-export { findLookupGap, type LookupGap } from './api/admin/case-lookup.js';
-export { effectiveLaterChecks, isMoreThanCopy, type LaterCheck } from './decision/heirs/death-checks.js';
-export { FULL_DEATH_CHECKS, NAME_PROOFS } from './statements/inheritance.js';
-export { HOLDINGS_AT_ONCE, holdingsBody, holdingsResponse } from './api/peer-versions.js';
-export {
-  droppedVersions,
-  hasFreshReceipts,
-  type Holdings,
-  isCommittedNowhere,
-  isSuccessorHeld,
-  wasDroppedUncommitted,
-} from './backups/succession.js';
-export {
-  expiredBackups,
-  unopenedBackups,
-  mayLearnOfLosses,
-  UNAVAILABLE_REASONS,
-  unavailableBackups,
-  type LostBackup,
-  type UnavailableBackup,
-} from './claims/unavailable-backups.js';
-export { findRestart } from './claims/notifications.js';
-export { findLaterClaim, findPendingChange, namedSince } from './inheritance/pending-change.js';
-export { deletionTakesEffectAt } from './decision/owner/version-rules.js';
-export { supportsFeature, type Feature } from './membership/features.js';
-export { itemsAtStake, itemStatusOf, visibleVersions, visibleWills } from './decision/claim-views.js';
-export { deriveClaim, isOpenTo, lineageOf, type ClaimedVersion, type DerivedClaim } from './decision/derive-claim.js';
-export { isItemReleased } from './decision/owner/fresh-start.js';
-export { erasureDueAt, isKeptByClaim, isKeptByOverride, neededSuccessors } from './decision/erasure.js';
-export { formerPoliciesOf } from './decision/owner/federation-history.js';
-export { findOverrideQuorum, type KnownOverride, type OverrideTarget } from './decision/votes/override-quorum.js';
-export { deriveOwners, type ItemState } from './decision/owner/owner-state.js';
-export type {
-  Ballots,
-  ClaimRecord,
-  HeirsRecord,
-  ItemRecord,
-  OwnerAct,
-  ReleaseRecord,
-  VersionRecord,
-  WillsRecord,
-} from './decision/owner/records.js';
-export { recoveryDeadline } from './decision/status/claim-state.js';
-export { isWillAtStake, willPathOf, type ClaimedWill } from './decision/wills.js';
-export { isCoveredBy, newestPolicyOf, versionsOf, type StandingPolicy } from './decision/owner/versions.js';
-export { joinHistories, ownerHistory, unlessEmpty, type OwnerHistory } from './decision/owner/owner-history.js';
-export { requireCurrentOrRestriction } from './replication/late-statements.js';
-export { sealBackupWithClaimKey } from './backups/seal-backup.js';
-export { keyToOverride } from './decision/owner/owner-rights.js';
-export { RELATED_LIMITS, relatedItems, relatedItemsBody } from './api/peer-records.js';
-export { buildWillOwnerKey } from './recovery/will-owner-key.js';
-export { WILL_STATUSES, type WillStatus } from './decision/will-status.js';
-export {
-  followsWillTakeOver,
-  isTakeOver,
-  looserThanKept,
-  TAKE_OVER_TYPES,
-  willStatusOf,
-} from './decision/will-take-over.js';
-export type { CaseWill } from './api/admin/case-will.js';
-export { willMatchRequest, type WillMatchRequest } from './api/admin/case-actions.js';
-export { overrideScope, type OverrideScope } from './recovery/override-scope.js';
-export { isSignInRefusal, SIGN_IN_REMEDY } from './api/admin/mail.js';
-export {
-  caseReference,
-  ntfyRequest,
-  type NtfyRequest,
-  ntfyResponse,
-  type NtfyResponse,
-  operatorLanguage,
-  type OperatorLanguage,
-  ownLanguageRequest,
-  type OwnLanguageRequest,
-} from './api/admin/operator-notifications.js';
-export { rehearsalMailBody, rehearsalMailResponse, rehearsalQueryResponse } from './api/rehearsal.js';
-export {
-  countedRehearsals,
-  isSameRehearsal,
-  nextRehearsal,
-  rehearsalCounter,
-  rehearsalFieldsOf,
-  rehearsalLimitDecision,
-  rehearsalQuotaDecision,
-  rehearsalTicketDecision,
-  verifyRehearsalEvaluation,
-  verifyRehearsalTicket,
-  verifyRehearsalTickets,
-  type RehearsalCounter,
-  type RehearsalFields,
-} from './rehearsal/rehearsal.js';
-export { finishOprf } from './release/evaluation.js';
-export { commonFields } from './statements/envelope.js';
-export { MAX_ATTEMPTS } from './statements/fields.js';
-export { committedPartId } from './decision/owner/backup-history.js';
-export { successorSize, successorThresholds } from './membership/federation-size.js';
-export {
-  absentGuardians,
-  consentCovers,
-  mayEraseOldEpoch,
-  waivableGuardians,
-  type OperatorConsent,
-} from './reshare/consent.js';
-export { indexNewcomers, successorDecision, successorEpochs, type SuccessorEpochs } from './reshare/successor-rules.js';
-export {
-  type AnsweredRequest,
-  checkResponse,
-  type ResponseCheck,
-  responseKeysOf,
-  signatureRequest,
-  signResponse,
-  withSignatureRequest,
-} from './api/signed-response.js';
-export { hasPayload } from './api/frame.js';
-export { findCarriedPolicy, fitToGuardians } from './decision/conditions/carried-policy.js';
-export {
-  cardVersionOf,
-  findKemDigest,
-  namesWithoutSuite2,
-  postQuantumProtectionOf,
-  SUITE_2_MARK,
-  suiteOfManifest,
-} from './membership/suite.js';
-export {
-  byKemDigest,
-  getKemKeys,
-  kemDigestOf,
-  kemKeys,
-  kemKeysRequest,
-  kemKeysResponse,
-  recipientKeyOf,
-} from './membership/kem-keys.js';
-export { requestNonce, sessionKemKeyPair, verifyKemOffer } from './claims/session-kem.js';
-export { hasClassicalPlan } from './backups/plan.js';
-export { readHeldParts } from './encryption/at-rest.js';
-export type { OpeningKeys } from './encryption/hpke-seal.js';
-export {
-  openAnswer,
-  sealAnswer,
-  sealedAnswerBody,
-  sealedAnswerResponse,
-  type SealedAnswerBody,
-} from './reshare/sealed-answer.js';
-export { combineReleaseParts, releasePartsAt, wipeParts } from './encryption/parcel.js';
-export { OPENER_FILES } from './share-files/opener-files.js';
-export { hasFedimintWalletTitle } from './encryption/fedimint/kind.js';
-export { canonicalWallet, findFedimintWallet } from './encryption/fedimint/wallet.js';
-export { SAFELISTED_TYPE } from './api/frame.js';
-export { canNormalize, TOO_NEW } from './input/engine-unicode.js';
-export { verifyMembershipInSteps } from './membership/verify-membership.js';
+export * from './api/admin/case-actions.js';
+export * from './api/admin/case-backup.js';
+export * from './api/admin/case-lookup.js';
+export * from './api/admin/case-will.js';
+export * from './api/admin/cases.js';
+export * from './api/admin/checklists.js';
+export * from './api/admin/conditions.js';
+export * from './api/admin/death-notices.js';
+export * from './api/admin/federation.js';
+export * from './api/admin/first-run.js';
+export * from './api/admin/health.js';
+export * from './api/admin/instances.js';
+export * from './api/admin/invites.js';
+export * from './api/admin/log.js';
+export * from './api/admin/mail.js';
+export * from './api/admin/operator-notifications.js';
+export * from './api/admin/operators.js';
+export * from './api/admin/reshares.js';
+export * from './api/admin/restore.js';
+export * from './api/admin/routes.js';
+export * from './api/admin/seal.js';
+export * from './api/admin/share-files.js';
+export * from './api/admin/view.js';
+export * from './api/admin/webhook.js';
+export * from './api/frame.js';
+export * from './api/peer-health.js';
+export * from './api/peer-records.js';
+export * from './api/peer-versions.js';
+export * from './api/peer.js';
+export * from './api/public-routes.js';
+export * from './api/public.js';
+export * from './api/rehearsal.js';
+export * from './api/signed-response.js';
+export * from './backups/backup-id.js';
+export * from './backups/build-policy.js';
+export * from './backups/check-up.js';
+export * from './backups/inspect-version.js';
+export * from './backups/owner-contact.js';
+export * from './backups/plan.js';
+export * from './backups/receipts.js';
+export * from './backups/seal-backup.js';
+export * from './backups/succession.js';
+export * from './backups/verify-enrolment.js';
+export * from './backups/verify-epoch-part.js';
+export * from './backups/verify-manifest.js';
+export * from './backups/verify-policy.js';
+export * from './cases/case-facts.js';
+export * from './cases/case-progress.js';
+export * from './cases/case-task.js';
+export * from './claims/admission.js';
+export * from './claims/claim-code.js';
+export * from './claims/claim-contact.js';
+export * from './claims/claim-parcel.js';
+export * from './claims/claim.js';
+export * from './claims/claimant-step.js';
+export * from './claims/evidence-list.js';
+export * from './claims/evidence.js';
+export * from './claims/notifications.js';
+export * from './claims/session-kem.js';
+export * from './claims/unavailable-backups.js';
+export * from './decision/claim-views.js';
+export * from './decision/conditions/applicable-policies.js';
+export * from './decision/conditions/carried-policy.js';
+export * from './decision/conditions/heirs-terms.js';
+export * from './decision/conditions/policy-in-force.js';
+export * from './decision/derive-claim.js';
+export * from './decision/erasure.js';
+export * from './decision/heirs/certificate-time.js';
+export * from './decision/heirs/death-checks.js';
+export * from './decision/heirs/heirs-certificate.js';
+export * from './decision/heirs/heirs-state.js';
+export * from './decision/heirs/names.js';
+export * from './decision/heirs/waiting.js';
+export * from './decision/owner/backup-history.js';
+export * from './decision/owner/claimable-versions.js';
+export * from './decision/owner/federation-history.js';
+export * from './decision/owner/fresh-start.js';
+export * from './decision/owner/owner-history.js';
+export * from './decision/owner/owner-rights.js';
+export * from './decision/owner/owner-state.js';
+export * from './decision/owner/records.js';
+export * from './decision/owner/version-rules.js';
+export * from './decision/owner/versions.js';
+export * from './decision/release-decision.js';
+export * from './decision/status/backup-state.js';
+export * from './decision/status/claim-state.js';
+export * from './decision/status/heirs-progress.js';
+export * from './decision/votes/certificate.js';
+export * from './decision/votes/claim-rules.js';
+export * from './decision/votes/override-for-heirs.js';
+export * from './decision/votes/override-quorum.js';
+export * from './decision/votes/veto.js';
+export * from './decision/votes/vote.js';
+export * from './decision/will-status.js';
+export * from './decision/will-take-over.js';
+export * from './decision/wills.js';
+export * from './encryption/at-rest.js';
+export * from './encryption/attached-parcels.js';
+export * from './encryption/bundle.js';
+export * from './encryption/fedimint/kind.js';
+export * from './encryption/fedimint/wallet.js';
+export * from './encryption/header.js';
+export * from './encryption/hpke-seal.js';
+export * from './encryption/identity/canonical-identity.js';
+export * from './encryption/identity/date-of-birth.js';
+export * from './encryption/identity/lookup-id.js';
+export * from './encryption/identity/mrz-name.js';
+export * from './encryption/identity/normalize-identity.js';
+export * from './encryption/identity/transliteration/cyrillic.js';
+export * from './encryption/identity/typed-identity.js';
+export * from './encryption/memorable/assess-memorable.js';
+export * from './encryption/memorable/normalize-memorable.js';
+export * from './encryption/memorable/quorum-phrase.js';
+export * from './encryption/open-backup.js';
+export * from './encryption/parcel.js';
+export * from './encryption/path-keys.js';
+export * from './encryption/seal-path.js';
+export * from './encryption/stretch.js';
+export * from './errors.js';
+export * from './inheritance/death-notice.js';
+export * from './inheritance/join.js';
+export * from './inheritance/pending-change.js';
+export * from './input/control-characters.js';
+export * from './input/engine-unicode.js';
+export * from './input/lost-letters.js';
+export * from './input/mail-address.js';
+export * from './input/passphrase.js';
+export * from './input/stray-files.js';
+export * from './input/text-file.js';
+export * from './input/url.js';
+export * from './invite/invite-code.js';
+export * from './invite/invite-use.js';
+export * from './invite/invite.js';
+export * from './invite/link.js';
+export * from './invite/node-address.js';
+export * from './invite/paper-code.js';
+export * from './invite/printable-code.js';
+export * from './limits.js';
+export * from './membership/card.js';
+export * from './membership/commit-certificate.js';
+export * from './membership/config-signatures.js';
+export * from './membership/config.js';
+export * from './membership/features.js';
+export * from './membership/federation-size.js';
+export * from './membership/freshness-proof.js';
+export * from './membership/guardian-statement.js';
+export * from './membership/instances.js';
+export * from './membership/kem-keys.js';
+export * from './membership/membership.js';
+export * from './membership/portal/page-policy.js';
+export * from './membership/portal/portal-digest.js';
+export * from './membership/preflight.js';
+export * from './membership/propose-config.js';
+export * from './membership/successor-config.js';
+export * from './membership/suite.js';
+export * from './membership/terms.js';
+export * from './membership/verified-facts.js';
+export * from './membership/verify-membership.js';
+export * from './membership/winding-down.js';
+export * from './monitoring/conditions.js';
+export * from './recovery/override-scope.js';
+export * from './recovery/paper-kit/paper-kit.js';
+export * from './recovery/paper-kit/read-kit.js';
+export * from './recovery/paper-kit/split-kit.js';
+export * from './recovery/will-owner-key.js';
+export * from './rehearsal/rehearsal.js';
+export * from './release/attempt.js';
+export * from './release/evaluation.js';
+export * from './release/guess-limit.js';
+export * from './release/release-request.js';
+export * from './release/released-parts.js';
+export * from './release/ticket.js';
+export * from './repair/range-digests.js';
+export * from './repair/repair-plan.js';
+export * from './repair/replication-tally.js';
+export * from './replication/late-statements.js';
+export * from './replication/merge-reports.js';
+export * from './reshare/agreement.js';
+export * from './reshare/ballot-timeouts.js';
+export * from './reshare/ballots.js';
+export * from './reshare/batch-record.js';
+export * from './reshare/batch.js';
+export * from './reshare/check-dealing.js';
+export * from './reshare/consent.js';
+export * from './reshare/course.js';
+export * from './reshare/deal.js';
+export * from './reshare/dealing-progress.js';
+export * from './reshare/dealt-batch.js';
+export * from './reshare/decision.js';
+export * from './reshare/misconduct.js';
+export * from './reshare/prepare.js';
+export * from './reshare/proposal.js';
+export * from './reshare/record.js';
+export * from './reshare/reshare-statement.js';
+export * from './reshare/sealed-answer.js';
+export * from './reshare/state-machine.js';
+export * from './reshare/successor-rules.js';
+export * from './reshare/waits.js';
+export * from './share-files/container.js';
+export * from './share-files/header.js';
+export * from './share-files/opener-files.js';
+export * from './share-files/read-share-file.js';
+export * from './share-files/write-share-file.js';
+export * from './statements/backups.js';
+export * from './statements/claims.js';
+export * from './statements/conflict.js';
+export * from './statements/envelope.js';
+export * from './statements/fields.js';
+export * from './statements/inheritance.js';
+export * from './statements/membership.js';
+export * from './statements/registry.js';
+export * from './statements/reshare.js';
+export * from './statements/verify.js';
+export * from './verdict.js';

@@ -4,7 +4,15 @@ import { ed25519 } from '@noble/curves/ed25519.js';
 
 export * from '../internal.js';
 export * from '../deprecated.js';
-export { addPoints, subtractScalars } from '../group.js';
+// Both entries have these names, and a name that two `export *` supply would be dropped.
+export {
+  addPoints,
+  hpkeOverhead,
+  invertScalar,
+  multiplyScalars,
+  scalarFromWide,
+  subtractScalars,
+} from '../deprecated.js';
 export * from './globals.js';
 export { timeSliced } from './time-slices.js';
 
