@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { ROOT } from '#scripts/processes.mjs';
 
 const CHAPTERS = [
@@ -87,13 +87,34 @@ describe('the source files of the libraries', () => {
   });
 });
 
-describe('the architecture decision records', () => {
-  it('each has context, options, outcome and both kinds of consequence', () => {
-    const headings = ['Context', 'Options', 'Outcome', 'Good consequences', 'Bad consequences'];
-    const decisions = pages.filter((page) => page.startsWith('docs/adr/'));
-    expect(decisions.length).toBeGreaterThan(4);
-    for (const page of decisions) {
-      expect([page, ...[...read(page).matchAll(/^## (.+)$/gm)].map((match) => match[1]!)]).toEqual([page, ...headings]);
-    }
+describe('the design decisions', () => {
+  const INDEX = 'docs/adr/README.md';
+  const topics = pages.filter((page) => page.startsWith('docs/adr/') && page !== INDEX);
+
+  it.each(topics)('in %s each name their rejected options and their cost', (topic) => {
+    const decisions = read(topic).split(/^## /m).slice(1);
+    expect(decisions).not.toEqual([]);
+    expect(decisions.filter((text) => !/^\*\*Rejected:\*\*.+^\*\*Cost:\*\*/ms.test(text))).toEqual([]);
+  });
+
+  it('have an index that lists every topic', () => {
+    expect(topics.filter((topic) => !read(INDEX).includes(`](${basename(topic)})`))).toEqual([]);
+  });
+
+  it('have an index that leads from every ADR number to a heading', () => {
+    const unused = [35, 38, 75];
+    const numbers = Array.from({ length: 88 }, (_, at) => at + 1).filter((number) => !unused.includes(number));
+    const shown = [...read(INDEX).matchAll(/ \[(\d+)\]/g)].map(([, number]) => Number(number));
+    const linked = [...read(INDEX).matchAll(/^\[(\d+)\]: (.+)#(.+)$/gm)]
+      .filter(([, , topic, anchor]) => anchorsOf(`docs/adr/${topic!}`).includes(anchor!))
+      .map(([, number]) => Number(number));
+    expect(shown.toSorted((a, b) => a - b)).toEqual(numbers);
+    expect(linked).toEqual(numbers);
+  });
+
+  it('are cited in source files only by pages that exist', () => {
+    const search = ['grep', '-ohE', String.raw`docs/adr/[a-z0-9-]+\.md`, '--', '*.ts', '*.tsx', '*.mjs'];
+    const cited = execFileSync('git', search, { cwd: ROOT, encoding: 'utf8' }).trim().split('\n');
+    expect(cited.filter((page) => !topics.includes(page))).toEqual([]);
   });
 });
