@@ -29,7 +29,8 @@ interface Place {
 }
 
 /**
- * Puts backups straight into the databases of all guardians, as if they had been enrolled.
+ * Puts backups straight into the databases of all guardians, as if they had been enrolled. Each has one version, one
+ * policy and no claims. Its commit is not in the replicated log, so the figures leave out the cost of scanning that log.
  *
  * @param nodes - of one federation in its first epoch, in the order of their indexes; not running
  */
