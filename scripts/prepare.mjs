@@ -6,7 +6,7 @@ import { listFiles } from './stamp.mjs';
 
 /*
  * npm's `prepare` script. For `npm install git+…` npm clones the repository into a temporary folder, runs a second `npm install`
- * there, and packs the `files` and `bundleDependencies` of package.json. This builds them. See docs/adr/0030-install-from-git.md.
+ * there, and packs the `files` and `bundleDependencies` of package.json. This builds them. See docs/adr/deployment.md.
  */
 
 /** npm sets this variable only for that second install. In any other clone there is nothing to prepare. */

@@ -1,7 +1,7 @@
 import { TextRange, TSDocParser } from '@microsoft/tsdoc';
 import ts from 'typescript';
 
-/* The project's rules that Oxlint has no built-in rule for. See docs/adr/0032-native-lint-and-format.md. */
+/* The project's rules that Oxlint has no built-in rule for. See docs/adr/development.md. */
 
 const VAGUE_NAME = /^(utils?|helpers?|managers?)$|(Helpers?|Manager|Utils?)$/;
 const MAX_DEPENDENCIES = 10;

@@ -1,4 +1,4 @@
-/* The Debian package: the archive's files, their native packages, the running Node.js and the files of deploy/debian. See ADR 72. */
+/* The Debian package: the archive's files, their native packages, the running Node.js and the files of deploy/debian. See docs/adr/deployment.md. */
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { chmodSync, existsSync, lstatSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';

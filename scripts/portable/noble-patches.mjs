@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { ROOT } from '../processes.mjs';
 
-/* Noble relies on a JIT compiler. These rewrite its innermost loops for interpreters, and change no result (ADR 85). */
+/* Noble relies on a JIT compiler. These rewrite its innermost loops for interpreters, and change no result (docs/adr/wallets.md). */
 
 /** Fails the build if an upgrade has changed the code. */
 function replaceOnce(code, before, after) {

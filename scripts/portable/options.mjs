@@ -5,7 +5,7 @@ import { transform } from 'esbuild';
 import { ROOT } from '../processes.mjs';
 import { patchNoble } from './noble-patches.mjs';
 
-/* How esbuild makes the portable build from the compiled libraries. ADR 85 gives the reasons. */
+/* How esbuild makes the portable build from the compiled libraries. docs/adr/wallets.md gives the reasons. */
 
 const RUNTIME = join(ROOT, 'libs/crypto/dist/portable');
 export const CRYPTO = '@wardkeep/crypto/internal';

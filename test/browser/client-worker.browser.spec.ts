@@ -57,7 +57,7 @@ beforeEach(async () => {
     const request = route.request();
     const path = Object.values(PUBLIC_ROUTES).find((each) => request.url().endsWith(each.path))?.path ?? '';
     const headers = { 'access-control-allow-origin': '*', 'access-control-allow-headers': 'content-type' };
-    // These nodes act as those from before ADR 88, which tests the client's fallback.
+    // These nodes act as those from before 0.9.0, which tests the client's fallback.
     if (request.headers()['content-type'] === 'text/plain') return route.fulfill({ status: 415, headers });
     const posted = request.postDataBuffer();
     const isFrame = request.headers()['content-type'] === FRAME_TYPE;

@@ -1,5 +1,5 @@
 // @tier full
-/** A renewal shows its differences on the review, and signs only what the owner saw (ADR 63). */
+/** A renewal shows its differences on the review, and signs only what the owner saw (docs/adr/versions.md). */
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { PUBLIC_ROUTES } from '@wardkeep/protocol/internal';
 import type { Browser, Page } from 'playwright-core';

@@ -1,5 +1,5 @@
 // @tier full
-/** A change never loses anything unasked (ADR 63), in the library and on the command line. */
+/** A change never loses anything unasked (docs/adr/versions.md), in the library and on the command line. */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import {
   checkUp,

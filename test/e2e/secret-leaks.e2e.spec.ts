@@ -176,7 +176,7 @@ describe("when nodes log at debug level through a backup's whole lifecycle", () 
       places,
       life.secrets.filter(({ name }) => !name.startsWith('lookup')),
     );
-    // The device state remembers whose item it is (ADR 64).
+    // The device state remembers whose item it is (docs/adr/devices.md).
     expect([...new Set(found.map(({ secret, place }) => `${secret} in ${place}`))]).toEqual([
       `identity in ${folder}/state/state.json`,
     ]);

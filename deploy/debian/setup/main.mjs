@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-/* wardkeep-setup, the command of the Debian package that puts a node on the internet. See ADR 72. */
+/* wardkeep-setup, the command of the Debian package that puts a node on the internet. See docs/adr/deployment.md. */
 import { configureCaddy } from './caddy.mjs';
 import { parseDomain, requireInDns } from './domain.mjs';
 import { configureNode, createSetupCode, planNode, SERVICE } from './guardian.mjs';

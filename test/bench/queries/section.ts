@@ -9,7 +9,7 @@ import type { Section } from '../frame/section.js';
 
 const WORKER = fileURLToPath(new URL('worker.js', import.meta.url));
 
-/** The time and memory of Prisma's client and of Kysely, which decide where each is used (ADR 39). */
+/** The time and memory of Prisma's client and of Kysely, which decide where each is used (docs/adr/database.md). */
 export const queries: Section = {
   name: 'queries',
   measure: async ({ quick }) => {

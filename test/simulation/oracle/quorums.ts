@@ -65,7 +65,7 @@ export function isRejected({ federation }: Situation, { rejections, openedAt }: 
   );
 }
 
-/** A reshare for theft voids all approvals, which may be the thief's (ADR 53). */
+/** A reshare for theft voids all approvals, which may be the thief's (docs/adr/owner.md). */
 export function noteTheft({ owner, now }: Situation): void {
   for (const claim of owner.claims) Object.assign(claim, { approvals: [], voidedAt: now });
 }

@@ -1,4 +1,4 @@
-// Seals and unseals all processes of a guardian together, through a setting in their shared database (ADR 36).
+// Seals and unseals all processes of a guardian together, through a setting in their shared database (docs/adr/database.md).
 import { encodeBase64url, type Rng } from '@wardkeep/crypto/internal';
 import type { Database } from '../platform/database/index.js';
 import type { KeySource, RootKey } from '../platform/keystore/index.js';

@@ -131,7 +131,7 @@ export function preconnect(transport: GuardianTransport, base: string): void {
   transport.send({ url, method: 'GET', path, timeoutMs: PRECONNECT_TIMEOUT_MS }).catch(() => undefined);
 }
 
-/** Origins of nodes from before ADR 88, which accept only a body's own media type. */
+/** Origins of nodes from before 0.9.0, which accept only a body's own media type. */
 const needingPreflight = new Set<string>();
 const UNSUPPORTED_MEDIA_TYPE = 415;
 

@@ -1,4 +1,4 @@
-/** Finishes, without asking the owner again, the enrolments that waited for a guardian (ADR 67). */
+/** Finishes, without asking the owner again, the enrolments that waited for a guardian (docs/adr/devices.md). */
 import { LIMITS, type BackupId } from '@wardkeep/protocol/internal';
 import {
   ClientError,

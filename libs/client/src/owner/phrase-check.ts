@@ -1,5 +1,5 @@
 /**
- * A check of the secret phrase, hidden in the inheritance path's salt (ADR 40).
+ * A check of the secret phrase, hidden in the inheritance path's salt (docs/adr/claims.md).
  *
  * The salt is `nonce ‖ marker ‖ tag`. Without the plan key, it cannot be told from random bytes.
  */

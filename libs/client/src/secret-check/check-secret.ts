@@ -1,4 +1,4 @@
-/** Checks a secret before it is stored (ADR 68). The checks and their word lists are loaded on first use. */
+/** Checks a secret before it is stored (docs/adr/versions.md). The checks and their word lists are loaded on first use. */
 import type { SecretWarning } from './secret-warning.js';
 
 /** The kind of the secret that names, in UTF-8, the app that restores a backup's seed. */

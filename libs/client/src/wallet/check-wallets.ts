@@ -1,4 +1,4 @@
-/** The call that a wallet makes at each start (ADR 87). */
+/** The call that a wallet makes at each start (docs/adr/wallets.md). */
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import {
   canonicalWallet,

@@ -1,4 +1,4 @@
-/** Backs up a Fedimint wallet, and keeps that backup up to date (ADR 87). */
+/** Backs up a Fedimint wallet, and keeps that backup up to date (docs/adr/wallets.md). */
 import { cryptoReady, encodeBase64url, SecretBytes } from '@wardkeep/crypto/internal';
 import {
   canonicalWallet,

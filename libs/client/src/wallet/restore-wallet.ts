@@ -1,4 +1,4 @@
-/** Restores Fedimint wallets on a new device, one step for each call (ADR 87). */
+/** Restores Fedimint wallets on a new device, one step for each call (docs/adr/wallets.md). */
 import { cryptoReady, encodeBase64url } from '@wardkeep/crypto/internal';
 import { identityInputOf, parseInvite, verificationWords } from '@wardkeep/protocol/internal';
 import { claimStatus } from '../claimant/claim-status.js';

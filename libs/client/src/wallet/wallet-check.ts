@@ -1,4 +1,4 @@
-/** The check value by which a device recognises a wallet and its invites without storing either (ADR 87). */
+/** The check value by which a device recognises a wallet and its invites without storing either (docs/adr/wallets.md). */
 import { concatBytes, decodeBase64url, encodeBase64url, equalBytes, hkdfSha512, utf8 } from '@wardkeep/crypto/internal';
 import { findFedimintWallet, type FedimintWallet } from '@wardkeep/protocol/internal';
 

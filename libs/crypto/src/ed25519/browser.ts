@@ -1,4 +1,4 @@
-/** Ed25519 (RFC 8032) for browsers. Node.js uses its verifier for a small-order R (ADR 46). */
+/** Ed25519 (RFC 8032) for browsers. Node.js uses its verifier for a small-order R (docs/adr/cryptography.md). */
 import { costly } from '#steps';
 import { mulAddUnsafe } from '@noble/curves/abstract/curve.js';
 import { ed25519 } from '@noble/curves/ed25519.js';

@@ -80,7 +80,7 @@ export function verifyWith(
   signature: Uint8Array,
 ): boolean {
   if (!isStrictlyEncoded(publicKey, signature)) return false;
-  // ADR 5 accepts an R of small order that satisfies the equation. libsodium and Node.js 26 reject every such R.
+  // Our rule (docs/adr/cryptography.md) accepts an R of small order that satisfies the equation. libsodium and Node.js 26 reject every such R.
   if (hasSmallOrder(signature.subarray(0, KEY_BYTES))) {
     if (sodium !== null && isForged(sodium, publicKey, message, signature)) return false;
     return verifyPortably(publicKey, message, signature);

@@ -1,4 +1,7 @@
-/** The entry point of this package's portable build, which also has the runtime that the client's build shares (ADR 85). */
+/**
+ * The entry point of this package's portable build, which also has the runtime that the client's build shares
+ * (docs/adr/wallets.md).
+ */
 import './polyfills.js';
 import { ed25519 } from '@noble/curves/ed25519.js';
 

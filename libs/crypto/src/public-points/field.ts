@@ -1,5 +1,5 @@
 /**
- * Arithmetic modulo p = 2²⁵⁵ − 19 for public values, in our own implementation (ADR 82). Not constant time.
+ * Arithmetic modulo p = 2²⁵⁵ − 19 for public values, in our own implementation (docs/adr/reshare.md). Not constant time.
  *
  * An element is 12 signed limbs of radix 2²², held in doubles. Limbs of products and of `fromBigInt` are at most 2²² in
  * magnitude. `add` and `subtract` do not carry, and a factor may be the sum of up to four such elements. A column then

@@ -1,5 +1,5 @@
 /**
- * Sums of public ristretto255 elements in extended coordinates, in our own implementation (ADR 82). libsodium offers
+ * Sums of public ristretto255 elements in extended coordinates, in our own implementation (docs/adr/reshare.md). libsodium offers
  * only encoded points, which cost it three square roots for each addition. Variable time: never pass a secret.
  */
 import { bytesToNumberLE, numberToBytesLE } from '@noble/curves/utils.js';

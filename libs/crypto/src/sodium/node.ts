@@ -1,4 +1,4 @@
-/** Loads native libsodium, which speeds up Ed25519 and XChaCha20-Poly1305 on Node.js (ADR 46). */
+/** Loads native libsodium, which speeds up Ed25519 and XChaCha20-Poly1305 on Node.js (docs/adr/cryptography.md). */
 import { createRequire } from 'node:module';
 
 /** The functions of `sodium-native` in use. Each writes its result to its first arguments. */

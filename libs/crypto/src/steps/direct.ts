@@ -1,4 +1,4 @@
-/** Marks where the portable build may return to the event loop (ADR 85). Elsewhere the marks do nothing. */
+/** Marks where the portable build may return to the event loop (docs/adr/wallets.md). Elsewhere the marks do nothing. */
 
 /** A pure function of byte strings that takes an interpreter several milliseconds. */
 export type Primitive = (...inputs: Uint8Array[]) => Uint8Array | boolean;

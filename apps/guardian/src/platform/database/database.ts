@@ -49,7 +49,7 @@ export abstract class Database extends Reader {
 
   /**
    * Reads committed rows through Prisma's client. The client is loaded on first use and then keeps its memory, so the
-   * paths that ADR 39 lists must not call this.
+   * paths that docs/adr/database.md lists must not call this.
    *
    * @param ask - Finds records of the table, with at least the columns of the shape.
    * @param shape - The columns to check; by default all of the table.
@@ -71,7 +71,7 @@ export abstract class Database extends Reader {
    * @param work - May run more than once. It blocks all other writes, so it must await only its `Tx` and must not call
    *   `write`.
    * @throws ProblemError `DISK_FULL`; nothing is changed then.
-   * @throws DatabaseUnavailableError; the changes may have been committed, and `afterCommit` actions do not run (ADR 43).
+   * @throws DatabaseUnavailableError; the changes may have been committed, and `afterCommit` actions do not run (docs/adr/database.md).
    */
   abstract write<T>(work: (tx: Tx) => Promise<T>): Promise<T>;
 

@@ -1,4 +1,4 @@
-// Copies of the SQLite file from before a migration (ADR 25). They keep data that the node erases later, so they expire.
+// Copies of the SQLite file from before a migration (docs/adr/compatibility.md). They keep data that the node erases later, so they expire.
 import { randomUUID } from 'node:crypto';
 import { open, readdir, rename, rm, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';

@@ -1,4 +1,4 @@
-// Sends several statements to PostgreSQL in one round trip (ADR 49).
+// Sends several statements to PostgreSQL in one round trip (docs/adr/database.md).
 import type pg from 'pg';
 import type { SqlValue } from './reader.js';
 

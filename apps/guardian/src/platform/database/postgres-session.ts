@@ -1,4 +1,4 @@
-// One PostgreSQL connection that notices when its server has gone silent (ADR 43).
+// One PostgreSQL connection that notices when its server has gone silent (docs/adr/database.md).
 import { createHash } from 'node:crypto';
 import { Socket } from 'node:net';
 import pg from 'pg';

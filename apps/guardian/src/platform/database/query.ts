@@ -130,7 +130,7 @@ function withPlaceholders(argument: unknown, next: () => Placeholder): unknown {
 }
 
 /**
- * Compiles a query once instead of on every call. For the hot paths that ADR 39 lists.
+ * Compiles a query once instead of on every call. For the hot paths that docs/adr/database.md lists.
  *
  * @param build - Runs once for each structure of the arguments (keys, list lengths, nulls and booleans), and receives placeholders
  * for all strings, numbers and bytes. It may only pass those on to Kysely as values, and must not read any other variable state.

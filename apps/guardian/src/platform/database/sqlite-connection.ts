@@ -1,4 +1,4 @@
-// Wraps the libsql driver and contains all workarounds for its deviations from SQLite (ADR 17).
+// Wraps the libsql driver and contains all workarounds for its deviations from SQLite (docs/adr/database.md).
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';

@@ -18,7 +18,7 @@ const RETRY_MS = 1000;
 /** How long after any other write the log is truncated. This covers replaced values, such as a changed password's hash. */
 export const TRUNCATE_WITHIN_MS = 60_000;
 
-/** The only connection that writes or checkpoints the file of a running node (ADR 17). */
+/** The only connection that writes or checkpoints the file of a running node (docs/adr/database.md). */
 export class SqliteWriter implements WriteConnection {
   readonly #connection: SqliteConnection;
   #hasErased = false;

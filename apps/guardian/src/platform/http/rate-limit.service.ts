@@ -78,7 +78,7 @@ export class RateLimitService {
     return { perMinute: rate.perMinute * factor, burst: rate.burst * factor };
   }
 
-  /** On a public node, loopback may be a tunnel that hides all its clients (ADR 79). */
+  /** On a public node, loopback may be a tunnel that hides all its clients (docs/adr/access.md). */
   #loopbackFactorOf(bucket: string): number {
     const { publicUrl, loopbackRateFactor } = this.config.file;
     return LOAD_BUCKETS.has(bucket) || isLoopback(new URL(publicUrl).hostname) ? loopbackRateFactor : 1;

@@ -34,7 +34,7 @@ type Waiting = { readonly client: string; readonly start: (release: () => void) 
 type Lane = { readonly waiting: Waiting[]; running: number };
 
 /**
- * Orders the requests of unauthenticated clients, and sheds them when too many wait (ADR 48). Only the length of
+ * Orders the requests of unauthenticated clients, and sheds them when too many wait (docs/adr/access.md). Only the length of
  * the queue decides, so a slow machine with few requests sheds nothing.
  */
 export class RequestQueue {

@@ -1,6 +1,6 @@
 /**
  * The name and date of birth that each backup is under. Local storage has them for backups whose device state does not:
- * those of earlier releases, and those for which the owner typed her name onto a sheet (ADR 64).
+ * those of earlier releases, and those for which the owner typed her name onto a sheet (docs/adr/devices.md).
  */
 import type { BackupOverview } from '@wardkeep/client/browser';
 import { type IdentityInput, identityInputOf, plainIdentity, typedIdentity } from '@wardkeep/protocol/internal';

@@ -1,4 +1,7 @@
-/** The search for the address under which this browser has the owner's keys (ADR 67). Only origins travel in its links. */
+/**
+ * The search for the address under which this browser has the owner's keys (docs/adr/devices.md). Only origins travel
+ * in its links.
+ */
 import type { DeviceOverview } from '@wardkeep/client/browser';
 
 interface Search {

@@ -1,4 +1,4 @@
-/** Decides which secret phrase a backup gets, and refuses one that its beneficiaries do not have (ADR 40). */
+/** Decides which secret phrase a backup gets, and refuses one that its beneficiaries do not have (docs/adr/claims.md). */
 import { type BrowserClient, type CallOptions, checkSecretPhrase } from '@wardkeep/client/browser';
 import { canonicalPhrase, type SecretPhraseMatch } from '@wardkeep/client/internal';
 import { isSameMemorable } from '../../backups/enrolment/draft.js';

@@ -1,4 +1,4 @@
-/** Derives inheritance plans from the policies of the owner's backups (ADR 40). */
+/** Derives inheritance plans from the policies of the owner's backups (docs/adr/claims.md). */
 import { mayHaveSameOwner, type OwnPolicy } from '@wardkeep/client/internal';
 import type { BackupOverview, FederationView } from '@wardkeep/client/browser';
 import { LIMITS, normalizeIdentity, type IdentityInput } from '@wardkeep/protocol/internal';

@@ -1,4 +1,4 @@
-/** Applies one set of release conditions to several items, each of which has its own policy (ADR 40). */
+/** Applies one set of release conditions to several items, each of which has its own policy (docs/adr/claims.md). */
 import type { BrowserClient, CallOptions } from '@wardkeep/client/browser';
 import type { ChangePreview, PolicyChange } from '@wardkeep/client/internal';
 import { plainText } from '@wardkeep/protocol/internal';

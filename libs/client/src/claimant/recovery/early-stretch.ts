@@ -1,4 +1,4 @@
-/** Runs a recovery's Argon2id during its query, with the salt that the last status check showed (ADR 88). */
+/** Runs a recovery's Argon2id during its query, with the salt that the last status check showed (docs/adr/devices.md). */
 import { claimedPath, parseEnvelopeOf, wipeStretched, type StretchedMemorable } from '@wardkeep/protocol/internal';
 import type { ClientContext, DeviceStore } from '../../internal/index.js';
 import { textsToTry } from '../../secret-phrase.js';

@@ -1,4 +1,4 @@
-/** Stored form of what a backup version holds (ADR 63). */
+/** Stored form of what a backup version holds (docs/adr/versions.md). */
 import * as z from 'zod';
 
 /** 8 bytes, base64url. */

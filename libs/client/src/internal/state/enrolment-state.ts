@@ -44,12 +44,18 @@ const signedVersion = {
   ownerKey: signingKeyField,
   /** The user's name for the backup. */
   label: z.string().max(200),
-  /** The name that the version is under (ADR 64). Missing unless it was recovered, or enrolled with `remembersName`. */
+  /**
+   * The name that the version is under (docs/adr/devices.md). Missing unless it was recovered, or enrolled with
+   * `remembersName`.
+   */
   identity: typedIdentity.optional(),
   manifest: envelopeTextField,
   epochPart: envelopeTextField,
   policy: envelopeTextField,
-  /** Labels and check values of the version's contents (ADR 63). Missing if an earlier release or another device made it. */
+  /**
+   * Labels and check values of the version's contents (docs/adr/versions.md). Missing if an earlier release or another
+   * device made it.
+   */
   contents: contentsState.optional(),
   /** Missing if the backup has none. */
   vaultShares: z.array(vaultShareState).optional(),

@@ -1,4 +1,7 @@
-/** Derives the stored check values of a version's contents (ADR 63). Nothing here tests a guessable secret offline. */
+/**
+ * Derives the stored check values of a version's contents (docs/adr/versions.md). Nothing here tests a guessable secret
+ * offline.
+ */
 import { encodeBase64url, hkdfSha512, sha256, utf8, type SigningKey } from '@wardkeep/crypto/internal';
 import { FEDIMINT_WALLET_KIND, type BackupId, type BackupSecret } from '@wardkeep/protocol/internal';
 import type { StoredContents, StoredSecret } from '../../internal/state/contents-state.js';

@@ -1,4 +1,4 @@
-/** Tracks a change of name. The name is sealed into each version, so every item needs a renewal (ADR 64). */
+/** Tracks a change of name. The name is sealed into each version, so every item needs a renewal (docs/adr/devices.md). */
 import { normalizeIdentity, type BackupId, type IdentityInput } from '@wardkeep/protocol/internal';
 import {
   changeState,

@@ -1,4 +1,4 @@
-/** The name that a device remembers with a version (ADR 64). */
+/** The name that a device remembers with a version (docs/adr/devices.md). */
 import { equalBytes } from '@wardkeep/crypto/internal';
 import { plainIdentity, typedIdentity, type IdentityInput, type LookupId } from '@wardkeep/protocol/internal';
 import type { DeviceState, StoredBackup } from '../../internal/index.js';

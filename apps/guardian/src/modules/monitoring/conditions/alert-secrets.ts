@@ -1,5 +1,5 @@
 /*
- * Copies of the SMTP password, the ntfy topic and the webhook secret that a sealed node can read, so that it can report being sealed (ADR 42).
+ * Copies of the SMTP password, the ntfy topic and the webhook secret that a sealed node can read, so that it can report being sealed (docs/adr/notifications.md).
  *
  * The database holds each secret encrypted under the root key. The copy is in the data folder, encrypted under a key derived from
  * that ciphertext. Neither place alone reveals the secret, and a replaced secret's copy cannot be opened.

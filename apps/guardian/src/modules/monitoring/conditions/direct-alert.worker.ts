@@ -20,7 +20,7 @@ export type Alert = { readonly destination: string; readonly expiresAt: number }
   | { readonly kind: 'alert-webhook'; readonly content: Parameters<WebhookClient['post']>[0] }
 );
 
-/** Sends and retries alerts from memory, because the outbox needs a database that can be written (ADR 76). */
+/** Sends and retries alerts from memory, because the outbox needs a database that can be written (docs/adr/notifications.md). */
 @Injectable()
 export class DirectAlertWorker implements BeforeApplicationShutdown {
   /** One for each undelivered alert, so that a slow mail server delays no other channel. */
