@@ -5,7 +5,7 @@ import { encodeBase64url, systemRng } from '@wardkeep/crypto/internal';
 import express, { type Response } from 'express';
 import { readFileSync } from 'node:fs';
 import { z } from 'zod';
-import { ROUTES } from './routes.table.js';
+import { ALL_ROUTES } from '@wardkeep/protocol/internal';
 import { type FederationNode, type NodeFederation, startTestFederation } from './testing/test-federation.js';
 
 type Schema = Parameters<typeof z.fromJSONSchema>[0];
@@ -66,7 +66,7 @@ describe('the OpenAPI document', () => {
   });
 
   it('gives every route a unique id, a summary, a success response and error responses', () => {
-    expect(new Set([...operations.values()].map(({ operationId }) => operationId)).size).toBe(ROUTES.length);
+    expect(new Set([...operations.values()].map(({ operationId }) => operationId)).size).toBe(ALL_ROUTES.length);
     const incomplete = [...operations].filter(([, { summary, responses }]) => {
       const [status, success] = Object.entries(responses).find(([each]) => each.startsWith('2')) ?? [];
       const hasErrors = ['4XX', '5XX'].every((each) => responses[each]?.content?.['application/problem+json']?.schema);

@@ -7,10 +7,9 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from '@jest/globals';
 import { RequestMethod } from '@nestjs/common';
 import { HTTP_CODE_METADATA, METHOD_METADATA, PATH_METADATA } from '@nestjs/common/constants.js';
-import { ACCESS, BODY_LIMIT, PAYLOAD_LIMIT, RATE_BUCKET, STEP_UP, TOKEN_KIND } from './platform/http/access.js';
+import { needsStepUp } from '@wardkeep/protocol/internal';
 import { describeCaller } from './platform/http/routes.js';
-import { isAdminChange } from './platform/http/step-up.js';
-import { BODY_SCHEMA, QUERY_SCHEMA } from './platform/http/zod-parameters.js';
+import { findRoute } from './platform/http/route.js';
 
 type Controller = new () => object;
 
@@ -25,22 +24,22 @@ async function loadControllers(): Promise<Controller[]> {
 }
 
 function describeAccess(controller: Controller, handler: object): string {
-  const read = (key: string) => Reflect.getMetadata(key, handler) ?? Reflect.getMetadata(key, controller);
+  const read = (key: string) => Reflect.getMetadata(key, handler);
   const method = RequestMethod[read(METHOD_METADATA)]!;
   const segments = [controller, handler].flatMap((each) => Reflect.getMetadata(PATH_METADATA, each).split('/'));
   const path = `/${segments.filter(Boolean).join('/')}`;
-  const rule = read(ACCESS);
+  const route = findRoute(handler)!;
   return [
     `${method} ${path}`,
-    rule.listener,
-    describeCaller(rule),
-    read(HTTP_CODE_METADATA) ?? (method === 'POST' ? 201 : 200),
-    (read(STEP_UP) || isAdminChange(rule, method, path)) && 'step-up',
-    read(TOKEN_KIND) && `token ${read(TOKEN_KIND)}`,
-    read(RATE_BUCKET) && `rate ${read(RATE_BUCKET)}`,
-    read(QUERY_SCHEMA) && 'query',
-    read(BODY_SCHEMA) && `body ${read(BODY_LIMIT) ?? 'default'}`,
-    read(PAYLOAD_LIMIT) && `payload ${read(PAYLOAD_LIMIT)}`,
+    route.access.listener,
+    describeCaller(route.access),
+    read(HTTP_CODE_METADATA),
+    needsStepUp(route) && 'step-up',
+    route.token && `token ${route.token}`,
+    route.rateBucket && `rate ${route.rateBucket}`,
+    route.query && 'query',
+    route.body && `body ${route.bodyLimit ?? 'default'}`,
+    route.payloadLimit && `payload ${route.payloadLimit}`,
     /^(Sealed|Restoring)/.exec(controller.name)?.[0].toLowerCase(),
   ]
     .filter(Boolean)

@@ -1,7 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { ADMIN_ROUTES } from '@wardkeep/protocol/internal';
-import { describeCaller, listRoutes, type Route } from './platform/http/routes.js';
-import { ROUTES } from './routes.table.js';
+import { ALL_ROUTES, type RouteDeclaration } from '@wardkeep/protocol/internal';
+import { listRoutes } from './platform/http/routes.js';
 import { FakeClock } from './testing/fake-clock.js';
 import { startTestNode, type TestNode } from './testing/test-node.js';
 
@@ -10,7 +9,7 @@ const password = 'correct horse battery';
 
 describe('routes', () => {
   let node: TestNode;
-  let routes: Route[];
+  let routes: RouteDeclaration[];
   let expired: string;
   const clock = new FakeClock();
 
@@ -24,24 +23,17 @@ describe('routes', () => {
   });
   afterAll(() => node.stop());
 
-  const call = async (route: Route, listener: 'public' | 'admin', token?: string): Promise<unknown[]> => {
+  const call = async (route: RouteDeclaration, listener: 'public' | 'admin', token?: string): Promise<unknown[]> => {
     const path = route.path.replaceAll(/:\w+/g, 'x');
     const options = { body: {}, ...(token === undefined ? {} : { token }) };
     const { status, body } = await node.call(listener, route.method, path, options);
     return [route.method, route.path, status, body.code];
   };
 
-  it('match the route table exactly', () => {
-    const found = routes.map(
-      ({ method, path, rule }) => `${method} ${path} | ${rule!.listener} | ${describeCaller(rule!)}`,
-    );
-    expect(found).toEqual([...ROUTES]);
-  });
-
-  it('under /admin/v1 match ADMIN_ROUTES exactly', () => {
-    const named = Object.values(ADMIN_ROUTES).map(({ method, path }) => `${method} ${path}`);
-    const served = routes.map(({ method, path }) => `${method} ${path}`).filter((each) => each.includes('/admin/v1/'));
-    expect(named.sort()).toEqual(served.sort());
+  it('are exactly the declared routes, each served once', () => {
+    expect(routes.filter((route) => !ALL_ROUTES.includes(route)).map(({ path }) => path)).toEqual([]);
+    const addressOf = ({ method, path }: RouteDeclaration): string => `${method} ${path}`;
+    expect(routes.map(addressOf).sort()).toEqual([...new Set(ALL_ROUTES.map(addressOf))].sort());
   });
 
   it.each([
@@ -49,7 +41,7 @@ describe('routes', () => {
     ['a login that does not exist', () => 'A'.repeat(43)],
     ['an expired login', () => expired],
   ])('for operators throw UNAUTHENTICATED for %s', async (_, token) => {
-    const guarded = routes.filter(({ rule }) => rule!.listener === 'admin' && rule!.role !== 'anyone');
+    const guarded = routes.filter(({ access }) => access.listener === 'admin' && access.role !== 'anyone');
     expect(guarded.length).toBeGreaterThan(5);
     for (const route of guarded) {
       expect(await call(route, 'admin', token())).toEqual([route.method, route.path, 401, 'UNAUTHENTICATED']);
@@ -59,7 +51,7 @@ describe('routes', () => {
   it('return NOT_FOUND on the wrong listener', async () => {
     expect(routes.length).toBeGreaterThan(5);
     for (const route of routes) {
-      const { listener } = route.rule!;
+      const { listener } = route.access;
       for (const other of ['public', 'admin'] as const) {
         if (listener === other || listener === 'every') continue;
         expect(await call(route, other)).toEqual([route.method, route.path, 404, 'NOT_FOUND']);

@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path';
 import { once } from 'node:events';
 import { type IncomingMessage, request } from 'node:http';
 import { json, text } from 'node:stream/consumers';
-import type { ShareFileHeader } from '@wardkeep/protocol/internal';
+import type { ShareFileHeader, ShareFileNote } from '@wardkeep/protocol/internal';
 import { FolderLock } from '../platform/config/folder-lock.js';
 import type { NodeConfig } from '../platform/config/node-config.js';
 import { writeNewFile } from '../platform/files/atomic-file.js';
@@ -20,7 +20,7 @@ import {
   SHARE_FILE_HEADER,
   ShareFileWriterService,
 } from '../modules/share-files/share-file-writer.service.js';
-import { noteOf, noteShareFile, type ShareFileNote } from '../modules/share-files/share-file-note.js';
+import { noteOf, noteShareFile } from '../modules/share-files/share-file-note.js';
 import { type OfflineNode, openOwn } from './offline-node.js';
 
 const HOW_TO_OPEN = 'the keys of this node are sealed: start it, run “wardkeep guardian unseal”, then try again';

@@ -2,35 +2,16 @@
 import { type Rng, inSteps } from '@wardkeep/crypto/internal';
 import * as protocol from '@wardkeep/protocol/internal';
 import { refuseEarlyFederation } from '@wardkeep/protocol/early-format';
-import type * as z from 'zod';
 import type { ClientContext } from './context.js';
 import { InvalidAnswerError, UnreachableError } from './guardian-errors.js';
 import { problemOf, unverifiedError } from './response-errors.js';
 import { transferTimeMs } from './stall-timer.js';
 import { joinUrl, TransportError, type GuardianTransport, type TransportResponse } from './transport.js';
 
-const RESPONSE_SCHEMAS = {
-  federation: protocol.federationResponse,
-  currency: protocol.freshnessProofResponse,
-  kemKeys: protocol.kemKeysResponse,
-  stage: protocol.stageResponse,
-  commit: protocol.commitResponse,
-  checkUp: protocol.checkUpResponse,
-  queryRehearsal: protocol.rehearsalQueryResponse,
-  ticketRehearsal: protocol.ticketResponse,
-  evaluateRehearsal: protocol.evaluateResponse,
-  carry: protocol.submitStatementsResponse,
-  openClaim: protocol.openClaimResponse,
-  nameEvidence: protocol.nameEvidenceResponse,
-  evidence: protocol.evidenceResponse,
-  queryClaim: protocol.claimQueryResponse,
-  ticket: protocol.ticketResponse,
-  evaluate: protocol.evaluateResponse,
-  release: protocol.releaseResponse,
-} as const satisfies Record<keyof typeof protocol.PUBLIC_ROUTES, z.ZodType>;
-
-type PublicRoute = keyof typeof RESPONSE_SCHEMAS;
-type ResponseOf<R extends PublicRoute> = z.infer<(typeof RESPONSE_SCHEMAS)[R]>;
+type PublicApi = typeof protocol.PUBLIC_API;
+type PublicRoute = keyof PublicApi;
+type BodyOf<R extends PublicRoute> = protocol.BodyOf<PublicApi[R]>;
+type ResponseOf<R extends PublicRoute> = protocol.ResponseOf<PublicApi[R]>;
 
 /** Timeout and cancellation of one request. */
 export interface RequestOptions {
@@ -111,103 +92,85 @@ export class GuardianApi {
   }
 
   /** Fetches a freshness proof: the node's signature over its current epoch and a nonce. */
-  currency(
-    body: z.input<typeof protocol.freshnessProofRequest>,
-    options?: RequestOptions,
-  ): Promise<ResponseOf<'currency'>> {
+  currency(body: BodyOf<'currency'>, options?: RequestOptions): Promise<ResponseOf<'currency'>> {
     return this.#call('currency', body, options);
   }
 
   /** Fetches guardians' X-Wing keys by the digests in their cards. */
-  kemKeys(body: z.input<typeof protocol.kemKeysRequest>, options?: RequestOptions): Promise<ResponseOf<'kemKeys'>> {
+  kemKeys(body: BodyOf<'kemKeys'>, options?: RequestOptions): Promise<ResponseOf<'kemKeys'>> {
     return this.#call('kemKeys', body, options);
   }
 
   /** Stages a backup version and returns the receipt. */
-  stage(body: protocol.StageRequest, options?: RequestOptions): Promise<ResponseOf<'stage'>> {
+  stage(body: BodyOf<'stage'>, options?: RequestOptions): Promise<ResponseOf<'stage'>> {
     return this.#call('stage', body, options);
   }
 
   /** Commits a staged version. */
-  commit(body: z.input<typeof protocol.commitRequest>, options?: RequestOptions): Promise<ResponseOf<'commit'>> {
+  commit(body: BodyOf<'commit'>, options?: RequestOptions): Promise<ResponseOf<'commit'>> {
     return this.#call('commit', body, options);
   }
 
   /** Fetches proofs of possession and claims for one owner key. */
-  checkUp(body: z.input<typeof protocol.checkUpBody>, options?: RequestOptions): Promise<ResponseOf<'checkUp'>> {
+  checkUp(body: BodyOf<'checkUp'>, options?: RequestOptions): Promise<ResponseOf<'checkUp'>> {
     return this.#call('checkUp', body, options);
   }
 
   /** Submits statements and returns a result for each. */
-  carry(
-    body: z.input<typeof protocol.submitStatementsRequest>,
-    options?: RequestOptions,
-  ): Promise<ResponseOf<'carry'>> {
+  carry(body: BodyOf<'carry'>, options?: RequestOptions): Promise<ResponseOf<'carry'>> {
     return this.#call('carry', body, options);
   }
 
   /** Opens a claim. */
-  openClaim(
-    body: z.input<typeof protocol.openClaimRequest>,
-    options?: RequestOptions,
-  ): Promise<ResponseOf<'openClaim'>> {
+  openClaim(body: BodyOf<'openClaim'>, options?: RequestOptions): Promise<ResponseOf<'openClaim'>> {
     return this.#call('openClaim', body, options);
   }
 
   /** Submits the list of a claim's documents, with their keys. */
-  nameEvidence(body: protocol.NameEvidenceRequest, options?: RequestOptions): Promise<ResponseOf<'nameEvidence'>> {
+  nameEvidence(body: BodyOf<'nameEvidence'>, options?: RequestOptions): Promise<ResponseOf<'nameEvidence'>> {
     return this.#call('nameEvidence', body, options);
   }
 
   /** Uploads one encrypted document. */
-  evidence(body: protocol.EvidenceRequest, options?: RequestOptions): Promise<ResponseOf<'evidence'>> {
+  evidence(body: BodyOf<'evidence'>, options?: RequestOptions): Promise<ResponseOf<'evidence'>> {
     return this.#call('evidence', body, options);
   }
 
   /** Fetches this node's view of a claim. */
-  queryClaim(
-    body: z.input<typeof protocol.claimQueryBody>,
-    options?: RequestOptions,
-  ): Promise<ResponseOf<'queryClaim'>> {
+  queryClaim(body: BodyOf<'queryClaim'>, options?: RequestOptions): Promise<ResponseOf<'queryClaim'>> {
     return this.#call('queryClaim', body, options);
   }
 
   /** Requests a ticket for a guess. An ATTEMPT_TAKEN rejection has `ticket` in its extras. */
-  ticket(body: z.input<typeof protocol.ticketBody>, options?: RequestOptions): Promise<ResponseOf<'ticket'>> {
+  ticket(body: BodyOf<'ticket'>, options?: RequestOptions): Promise<ResponseOf<'ticket'>> {
     return this.#call('ticket', body, options);
   }
 
   /** Requests the node's OPRF evaluation and its proof. */
-  evaluate(body: z.input<typeof protocol.evaluateBody>, options?: RequestOptions): Promise<ResponseOf<'evaluate'>> {
+  evaluate(body: BodyOf<'evaluate'>, options?: RequestOptions): Promise<ResponseOf<'evaluate'>> {
     return this.#call('evaluate', body, options);
   }
 
   /** Requests the rehearsal counter. */
-  queryRehearsal(
-    body: z.input<typeof protocol.ticketBody>,
-    options?: RequestOptions,
-  ): Promise<ResponseOf<'queryRehearsal'>> {
+  queryRehearsal(body: BodyOf<'queryRehearsal'>, options?: RequestOptions): Promise<ResponseOf<'queryRehearsal'>> {
     return this.#call('queryRehearsal', body, options);
   }
 
   /** Requests a ticket for a rehearsal. */
-  ticketRehearsal(
-    body: z.input<typeof protocol.ticketBody>,
-    options?: RequestOptions,
-  ): Promise<ResponseOf<'ticketRehearsal'>> {
+  ticketRehearsal(body: BodyOf<'ticketRehearsal'>, options?: RequestOptions): Promise<ResponseOf<'ticketRehearsal'>> {
     return this.#call('ticketRehearsal', body, options);
   }
 
   /** Requests the evaluation of a rehearsal. */
   evaluateRehearsal(
-    body: z.input<typeof protocol.evaluateBody>,
+    body: BodyOf<'evaluateRehearsal'>,
     options?: RequestOptions,
   ): Promise<ResponseOf<'evaluateRehearsal'>> {
     return this.#call('evaluateRehearsal', body, options);
   }
 
   /** Requests the node's parts, sealed to the session key. */
-  release(body: z.input<typeof protocol.releaseBody>, options?: RequestOptions): Promise<ResponseOf<'release'>> {
+  release(body: BodyOf<'release'>, options?: RequestOptions): Promise<ResponseOf<'release'>> {
     return this.#call('release', body, options);
   }
 
@@ -218,7 +181,7 @@ export class GuardianApi {
   ): Promise<ResponseOf<R>> {
     const response = await this.#send(route, body, options);
     if (response.status >= 400) throw problemOf(this.index, response);
-    const parsed = RESPONSE_SCHEMAS[route].safeParse(response.body);
+    const parsed = protocol.PUBLIC_API[route].response.safeParse(response.body);
     if (!parsed.success) {
       if (route === 'federation') refuseEarlyFederation(response.body);
       const where = parsed.error.issues[0]?.path.map(String).join('.') ?? '';
@@ -229,7 +192,7 @@ export class GuardianApi {
 
   /** Tries each URL in turn, starting with the one that last worked. The timeout is divided among them. */
   async #send(route: PublicRoute, content: object | undefined, options: RequestOptions): Promise<TransportResponse> {
-    const { method, path } = protocol.PUBLIC_ROUTES[route];
+    const { method, path } = protocol.PUBLIC_API[route];
     const timeoutMs = Math.ceil((options.timeoutMs ?? DEFAULT_TIMEOUT_MS) / Math.max(1, this.#urls.length));
     const { payload, signal } = options;
     const timing =

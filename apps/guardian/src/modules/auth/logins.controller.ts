@@ -1,38 +1,27 @@
-import { Controller, Delete, Get, HttpCode, Post, Put, Req, Res } from '@nestjs/common';
+import { Body, Controller, Param, Query, Req, Res } from '@nestjs/common';
 import {
-  type LoginResponse,
-  loginIdParam,
+  ADMIN_API,
   type LoginRequest,
-  loginRequest,
+  type LoginResponse,
   type LoginsResponse,
   type MeResponse,
   type OwnMailRequest,
-  ownMailRequest,
   type OwnPasswordRequest,
-  ownPasswordRequest,
   type SetupCodeQuery,
-  setupCodeQuery,
-  type SetupResponse,
   type SetupRequest,
-  setupRequest,
-  type StepUpResponse,
+  type SetupResponse,
   type StepUpRequest,
-  stepUpRequest,
+  type StepUpResponse,
 } from '@wardkeep/protocol/internal';
 import type { Request, Response } from 'express';
 import {
-  Access,
   callerOf,
   isFromInternet,
   LoginCookieService,
   Operator,
   type OperatorCaller,
-  RateLimit,
   refuseOnInternet,
-  StepUp,
-  ZodBody,
-  ZodParam,
-  ZodQuery,
+  Route,
 } from '../../platform/http/index.js';
 import { SOFTWARE_VERSION } from '../membership/software-version.js';
 import { LoginsService } from './logins.service.js';
@@ -42,7 +31,7 @@ import { PasswordProofService } from './password-proof.service.js';
 import { type NewSetupCode, SetupService } from './setup.service.js';
 
 /** Endpoints for first-time setup, login, step-up authentication and logout. */
-@Controller('admin/v1')
+@Controller()
 export class LoginsController {
   constructor(
     private readonly operators: OperatorsService,
@@ -53,8 +42,7 @@ export class LoginsController {
     private readonly cookie: LoginCookieService,
   ) {}
 
-  @Get('setup')
-  @Access({ listener: 'admin', role: 'anyone' })
+  @Route(ADMIN_API.setup)
   async showSetup(@Req() http: Request): Promise<SetupResponse> {
     const needsOperator = await this.setup.needsOperator();
     const canRestore = await this.setup.isFresh();
@@ -67,33 +55,21 @@ export class LoginsController {
     };
   }
 
-  @Post('setup')
-  @Access({ listener: 'admin', role: 'anyone' })
-  @RateLimit('login')
-  async setUp(
-    @ZodBody(setupRequest) request: SetupRequest,
-    @Req() http: Request,
-  ): Promise<{ name: string; role: 'admin' }> {
+  @Route(ADMIN_API.setUp)
+  async setUp(@Body() request: SetupRequest, @Req() http: Request): Promise<{ name: string; role: 'admin' }> {
     refuseOnInternet(http);
     await this.setup.setUp(request);
     return { name: request.name, role: 'admin' };
   }
 
-  @Post('setup/code')
-  @Access({ listener: 'console' })
-  createSetupCode(
-    @Operator() operator: OperatorCaller,
-    @ZodQuery(setupCodeQuery) query: SetupCodeQuery,
-  ): Promise<NewSetupCode> {
+  @Route(ADMIN_API.createSetupCode)
+  createSetupCode(@Operator() operator: OperatorCaller, @Query() query: SetupCodeQuery): Promise<NewSetupCode> {
     return this.setup.createCode(operator, query);
   }
 
-  @Post('login')
-  @HttpCode(200)
-  @Access({ listener: 'admin', role: 'anyone' })
-  @RateLimit('login')
+  @Route(ADMIN_API.logIn)
   async logIn(
-    @ZodBody(loginRequest) { name, password, cookie }: LoginRequest,
+    @Body() { name, password, cookie }: LoginRequest,
     @Req() http: Request,
     @Res({ passthrough: true }) response: Response,
   ): Promise<LoginResponse> {
@@ -103,48 +79,36 @@ export class LoginsController {
     return this.logins.logIn(operator, { by: 'password', cookie }, response);
   }
 
-  @Post('logout')
-  @HttpCode(204)
-  @Access({ listener: 'admin', role: 'viewer' })
+  @Route(ADMIN_API.logOut)
   async logOut(@Operator() operator: OperatorCaller, @Res({ passthrough: true }) response: Response): Promise<void> {
     if (operator.loginId !== undefined) await this.logins.revoke(operator, operator.loginId);
     if (operator.steppedUpUntil !== undefined) this.cookie.clear(response);
   }
 
-  @Get('me')
-  @Access({ listener: 'admin', role: 'viewer' })
+  @Route(ADMIN_API.me)
   me(@Operator() operator: OperatorCaller): Promise<MeResponse> {
     return this.operators.describe(operator);
   }
 
-  @Put('me/mail')
-  @HttpCode(204)
-  @Access({ listener: 'admin', role: 'viewer' })
-  @StepUp()
-  setMail(@Operator() operator: OperatorCaller, @ZodBody(ownMailRequest) { address }: OwnMailRequest): Promise<void> {
+  @Route(ADMIN_API.setOwnMail)
+  setMail(@Operator() operator: OperatorCaller, @Body() { address }: OwnMailRequest): Promise<void> {
     return this.operators.setMail(operator, address);
   }
 
-  @Put('me/password')
-  @HttpCode(204)
-  @Access({ listener: 'admin', role: 'viewer' })
-  @RateLimit('login')
+  @Route(ADMIN_API.setOwnPassword)
   setPassword(
     @Operator() operator: OperatorCaller,
-    @ZodBody(ownPasswordRequest) request: OwnPasswordRequest,
+    @Body() request: OwnPasswordRequest,
     @Req() http: Request,
   ): Promise<void> {
     refuseOnInternet(http);
     return this.operators.changePassword(operator, request, callerOf(http));
   }
 
-  /** Outside the `login` rate limit, which strangers at the same address can use up. */
-  @Post('step-up')
-  @HttpCode(200)
-  @Access({ listener: 'admin', role: 'viewer' })
+  @Route(ADMIN_API.stepUp)
   async stepUp(
     @Operator() operator: OperatorCaller,
-    @ZodBody(stepUpRequest) request: StepUpRequest,
+    @Body() request: StepUpRequest,
     @Req() http: Request,
   ): Promise<StepUpResponse> {
     if ('password' in request) {
@@ -156,8 +120,7 @@ export class LoginsController {
     return { until: await this.logins.stepUp(operator, 'passkey') };
   }
 
-  @Get('logins')
-  @Access({ listener: 'admin', role: 'viewer' })
+  @Route(ADMIN_API.logins)
   async listLogins(@Operator() operator: OperatorCaller): Promise<LoginsResponse> {
     const logins = (await this.logins.list(operator)).map((row) => ({
       loginId: row.id,
@@ -169,11 +132,8 @@ export class LoginsController {
     return { logins };
   }
 
-  @Delete('logins/:id')
-  @HttpCode(204)
-  @Access({ listener: 'admin', role: 'viewer' })
-  @StepUp()
-  revokeLogin(@Operator() operator: OperatorCaller, @ZodParam('id', loginIdParam) id: string): Promise<void> {
+  @Route(ADMIN_API.revokeLogin)
+  revokeLogin(@Operator() operator: OperatorCaller, @Param('id') id: string): Promise<void> {
     return this.logins.revoke(operator, id);
   }
 }

@@ -1,28 +1,25 @@
-import { Controller, Delete, HttpCode, Post } from '@nestjs/common';
-import { type CaseNoteRequest, caseNoteRequest, noteIdParam, statementIdField } from '@wardkeep/protocol/internal';
-import { Access, Operator, type OperatorCaller, ZodBody, ZodParam } from '../../platform/http/index.js';
+import { Body, Controller, Param } from '@nestjs/common';
+import { ADMIN_API, type CaseNoteRequest } from '@wardkeep/protocol/internal';
+import { Operator, type OperatorCaller, Route } from '../../platform/http/index.js';
 import { CaseNotesService } from './case-notes.service.js';
 
-@Controller('/admin/v1/cases/:claimId/notes')
-@Access({ listener: 'admin', role: 'case-officer' })
+@Controller()
 export class CaseNotesController {
   constructor(private readonly notes: CaseNotesService) {}
 
-  @HttpCode(204)
-  @Post()
+  @Route(ADMIN_API.addNote)
   add(
-    @ZodParam('claimId', statementIdField) claimId: string,
-    @ZodBody(caseNoteRequest) { text }: CaseNoteRequest,
+    @Param('claimId') claimId: string,
+    @Body() { text }: CaseNoteRequest,
     @Operator() operator: OperatorCaller,
   ): Promise<void> {
     return this.notes.add(claimId, text, operator);
   }
 
-  @HttpCode(204)
-  @Delete(':noteId')
+  @Route(ADMIN_API.removeNote)
   remove(
-    @ZodParam('claimId', statementIdField) claimId: string,
-    @ZodParam('noteId', noteIdParam) noteId: string,
+    @Param('claimId') claimId: string,
+    @Param('noteId') noteId: string,
     @Operator() operator: OperatorCaller,
   ): Promise<void> {
     return this.notes.remove(claimId, noteId, operator);

@@ -1,36 +1,21 @@
-import { Controller, Get, HttpCode, Post, Res } from '@nestjs/common';
+import { Body, Controller, Param, Query, Res } from '@nestjs/common';
 import {
+  ADMIN_API,
+  type AdminResponse,
   type BounceRequest,
-  bounceRequest,
+  type CasesQuery,
   type CasesResponse,
   type CaseView,
-  type CasesQuery,
-  casesQuery,
-  digestField,
   type HoldRequest,
-  holdRequest,
   type MatchRequest,
-  matchRequest,
   type OverrideRequest,
-  overrideRequest,
-  type PracticeResponse,
   type PracticeRequest,
-  practiceRequest,
+  type PracticeResponse,
   type StatementId,
-  statementIdField,
   type UnlockRequest,
-  unlockRequest,
 } from '@wardkeep/protocol/internal';
 import type { Response } from 'express';
-import {
-  Access,
-  Operator,
-  StepUp,
-  ZodBody,
-  ZodParam,
-  ZodQuery,
-  type OperatorCaller,
-} from '../../platform/http/index.js';
+import { Operator, type OperatorCaller, Route } from '../../platform/http/index.js';
 import { EvidenceService } from '../claims/evidence/evidence.service.js';
 import { ClaimAdmissionService } from '../claims/intake/claim-admission.service.js';
 import { IntakeLimitService } from '../claims/intake/intake-limit.service.js';
@@ -42,7 +27,7 @@ import { UnlockService } from '../release/attempts/unlock.service.js';
 import { CasesService } from './cases.service.js';
 
 /** The operators' endpoints for reviewing and deciding claims. */
-@Controller('/admin/v1')
+@Controller()
 export class CasesController {
   constructor(
     private readonly cases: CasesService,
@@ -56,33 +41,26 @@ export class CasesController {
     private readonly bounces: BounceService,
   ) {}
 
-  @Access({ listener: 'admin', role: 'viewer' })
-  @Get('cases')
-  list(@ZodQuery(casesQuery) query: CasesQuery): Promise<CasesResponse> {
+  @Route(ADMIN_API.cases)
+  list(@Query() query: CasesQuery): Promise<CasesResponse> {
     return this.cases.list(query);
   }
 
-  @Access({ listener: 'admin', role: 'viewer' })
-  @Get('cases/:claimId')
-  get(@ZodParam('claimId', statementIdField) claimId: string): Promise<CaseView> {
+  @Route(ADMIN_API.case)
+  get(@Param('claimId') claimId: string): Promise<CaseView> {
     return this.cases.get(claimId);
   }
 
-  @Access({ listener: 'admin', role: 'viewer' })
-  @Get('cases/:claimId/evidence/:digest')
-  openEvidence(
-    @ZodParam('claimId', statementIdField) claimId: string,
-    @ZodParam('digest', digestField) digest: string,
-  ): Promise<{ mediaType: string; content: string }> {
+  @Route(ADMIN_API.evidence)
+  openEvidence(@Param('claimId') claimId: string, @Param('digest') digest: string): Promise<AdminResponse<'evidence'>> {
     return this.evidence.open(claimId, digest);
   }
 
   /** Sends the raw file. It is untrusted, so the headers force a download and forbid active content. */
-  @Access({ listener: 'admin', role: 'viewer' })
-  @Get('cases/:claimId/evidence/:digest/file')
+  @Route(ADMIN_API.evidenceFile)
   async downloadEvidence(
-    @ZodParam('claimId', statementIdField) claimId: string,
-    @ZodParam('digest', digestField) digest: string,
+    @Param('claimId') claimId: string,
+    @Param('digest') digest: string,
     @Res() response: Response,
   ): Promise<void> {
     const { mediaType, content } = await this.evidence.read(claimId, digest);
@@ -98,92 +76,68 @@ export class CasesController {
       .send(Buffer.from(content));
   }
 
-  @Access({ listener: 'admin', role: 'case-officer' })
-  @HttpCode(200)
-  @Post('cases/:claimId/admission')
-  async admit(
-    @ZodParam('claimId', statementIdField) claimId: StatementId,
-    @Operator() operator: OperatorCaller,
-  ): Promise<CaseView> {
+  @Route(ADMIN_API.admit)
+  async admit(@Param('claimId') claimId: StatementId, @Operator() operator: OperatorCaller): Promise<CaseView> {
     await this.admissions.admit(claimId, operator);
     return this.cases.get(claimId);
   }
 
-  @Access({ listener: 'admin', role: 'case-officer' })
-  @HttpCode(200)
-  @StepUp()
-  @Post('cases/:claimId/match')
+  @Route(ADMIN_API.match)
   async match(
-    @ZodParam('claimId', statementIdField) claimId: StatementId,
-    @ZodBody(matchRequest) body: MatchRequest,
+    @Param('claimId') claimId: StatementId,
+    @Body() body: MatchRequest,
     @Operator() operator: OperatorCaller,
   ): Promise<CaseView> {
     await this.matches.match(claimId, body, operator);
     return this.cases.get(claimId);
   }
 
-  @Access({ listener: 'admin', role: 'case-officer' })
-  @HttpCode(200)
-  @Post('cases/:claimId/hold')
+  @Route(ADMIN_API.hold)
   async hold(
-    @ZodParam('claimId', statementIdField) claimId: StatementId,
-    @ZodBody(holdRequest) body: HoldRequest,
+    @Param('claimId') claimId: StatementId,
+    @Body() body: HoldRequest,
     @Operator() operator: OperatorCaller,
   ): Promise<CaseView> {
     await this.matches.hold(claimId, body, operator);
     return this.cases.get(claimId);
   }
 
-  @Access({ listener: 'admin', role: 'case-officer' })
-  @HttpCode(200)
-  @StepUp()
-  @Post('cases/:claimId/bounce')
+  @Route(ADMIN_API.bounce)
   async bounce(
-    @ZodParam('claimId', statementIdField) claimId: StatementId,
-    @ZodBody(bounceRequest) body: BounceRequest,
+    @Param('claimId') claimId: StatementId,
+    @Body() body: BounceRequest,
     @Operator() operator: OperatorCaller,
   ): Promise<CaseView> {
     await this.bounces.record(claimId, body, operator);
     return this.cases.get(claimId);
   }
 
-  @Access({ listener: 'admin', role: 'case-officer' })
-  @HttpCode(200)
-  @StepUp()
-  @Post('cases/:claimId/override')
+  @Route(ADMIN_API.override)
   async override(
-    @ZodParam('claimId', statementIdField) claimId: StatementId,
-    @ZodBody(overrideRequest) body: OverrideRequest,
+    @Param('claimId') claimId: StatementId,
+    @Body() body: OverrideRequest,
     @Operator() operator: OperatorCaller,
   ): Promise<CaseView> {
     await this.overrides.override(claimId, body, operator);
     return this.cases.get(claimId);
   }
 
-  @Access({ listener: 'admin', role: 'case-officer' })
-  @HttpCode(200)
-  @StepUp()
-  @Post('cases/:claimId/unlock')
+  @Route(ADMIN_API.unlock)
   unlock(
-    @ZodParam('claimId', statementIdField) claimId: string,
-    @ZodBody(unlockRequest) body: UnlockRequest,
+    @Param('claimId') claimId: string,
+    @Body() body: UnlockRequest,
     @Operator() operator: OperatorCaller,
   ): Promise<{ id: string; limit: number }> {
     return this.unlocks.unlock(claimId, body, operator);
   }
 
-  @Access({ listener: 'admin', role: 'case-officer' })
-  @Post('admission-codes')
+  @Route(ADMIN_API.createAdmissionCode)
   createAdmissionCode(@Operator() operator: OperatorCaller): Promise<{ code: string; expiresAt: number }> {
     return this.admission.createCode(operator);
   }
 
-  @Access({ listener: 'admin', role: 'admin' })
-  @Post('practice')
-  practise(
-    @ZodBody(practiceRequest) { identity }: PracticeRequest,
-    @Operator() operator: OperatorCaller,
-  ): Promise<PracticeResponse> {
+  @Route(ADMIN_API.practise)
+  practise(@Body() { identity }: PracticeRequest, @Operator() operator: OperatorCaller): Promise<PracticeResponse> {
     return this.practice.open(identity, operator);
   }
 }

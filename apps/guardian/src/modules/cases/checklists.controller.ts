@@ -1,14 +1,13 @@
-import { Controller, Get } from '@nestjs/common';
-import type { ChecklistsResponse } from '@wardkeep/protocol/internal';
-import { Access } from '../../platform/http/index.js';
+import { Controller } from '@nestjs/common';
+import { ADMIN_API, type ChecklistsResponse } from '@wardkeep/protocol/internal';
+import { Route } from '../../platform/http/index.js';
 import { ChecklistsService } from './checklists.service.js';
 
-@Controller('/admin/v1')
+@Controller()
 export class ChecklistsController {
   constructor(private readonly own: ChecklistsService) {}
 
-  @Access({ listener: 'admin', role: 'viewer' })
-  @Get('checklists')
+  @Route(ADMIN_API.checklists)
   read(): Promise<ChecklistsResponse> {
     return this.own.read();
   }

@@ -1,30 +1,21 @@
-import { Controller, HttpCode, Post } from '@nestjs/common';
-import {
-  type CaseView,
-  type StatementId,
-  statementIdField,
-  type WillMatchRequest,
-  willMatchRequest,
-} from '@wardkeep/protocol/internal';
-import { Access, Operator, type OperatorCaller, StepUp, ZodBody, ZodParam } from '../../platform/http/index.js';
+import { Body, Controller, Param } from '@nestjs/common';
+import { ADMIN_API, type CaseView, type StatementId, type WillMatchRequest } from '@wardkeep/protocol/internal';
+import { Operator, type OperatorCaller, Route } from '../../platform/http/index.js';
 import { WillService } from '../recovery/will.service.js';
 import { CasesService } from './cases.service.js';
 
 /** Matches a will to a recovery's claimant. */
-@Controller('/admin/v1')
+@Controller()
 export class WillsController {
   constructor(
     private readonly cases: CasesService,
     private readonly wills: WillService,
   ) {}
 
-  @Access({ listener: 'admin', role: 'case-officer' })
-  @HttpCode(200)
-  @StepUp()
-  @Post('cases/:claimId/will-match')
+  @Route(ADMIN_API.matchWill)
   async match(
-    @ZodParam('claimId', statementIdField) claimId: StatementId,
-    @ZodBody(willMatchRequest) body: WillMatchRequest,
+    @Param('claimId') claimId: StatementId,
+    @Body() body: WillMatchRequest,
     @Operator() operator: OperatorCaller,
   ): Promise<CaseView> {
     await this.wills.match(claimId, body, operator);

@@ -1,14 +1,14 @@
-import { Controller, Get, Res } from '@nestjs/common';
+import { Controller, Res } from '@nestjs/common';
 import type { Response } from 'express';
-import { Access, Operator, type OperatorCaller } from '../../platform/http/index.js';
+import { ADMIN_API } from '@wardkeep/protocol/internal';
+import { Operator, type OperatorCaller, Route } from '../../platform/http/index.js';
 import { EventStreamService } from './event-stream.service.js';
 
-@Controller('admin/v1/events')
+@Controller()
 export class EventsController {
   constructor(private readonly streams: EventStreamService) {}
 
-  @Get()
-  @Access({ listener: 'admin', role: 'viewer' })
+  @Route(ADMIN_API.events)
   watch(@Operator() operator: OperatorCaller, @Res() response: Response): void {
     this.streams.open(operator, response);
   }

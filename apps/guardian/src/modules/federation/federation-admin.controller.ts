@@ -1,32 +1,25 @@
-import { Controller, Get, HttpCode, Post, Put } from '@nestjs/common';
+import { Body, Controller, Query } from '@nestjs/common';
 import {
+  ADMIN_API,
   type CardResponse,
+  type ClaimInstanceRequest,
+  type ClaimInstanceResponse,
   type ConfigChoice,
-  configChoice,
-  FederationSize,
   type ConfigHistoryResponse,
+  FederationSize,
   type FederationStatus,
   type NodeRequest,
-  nodeRequest,
   parseCardBundle,
   type ProposalQuery,
-  proposalQuery,
   type ProposalView,
   type ProposeRequest,
-  type ClaimInstanceResponse,
-  claimInstanceRequest,
-  type ClaimInstanceRequest,
-  proposeRequest,
   type TermsProposalView,
   type TermsRequest,
-  termsRequest,
   type UrlsRequest,
-  urlsRequest,
   type WindDownRequest,
-  windDownRequest,
   type WindingDownView,
 } from '@wardkeep/protocol/internal';
-import { Access, Operator, type OperatorCaller, StepUp, ZodBody, ZodQuery } from '../../platform/http/index.js';
+import { Operator, type OperatorCaller, Route } from '../../platform/http/index.js';
 import { fromInput } from '../../platform/problem/index.js';
 import { cardResponseOf } from '../membership/card-responses.js';
 import { OwnCardService } from '../membership/own-card.service.js';
@@ -39,7 +32,7 @@ import { UrlAnnouncementService } from './url-announcement.service.js';
 import { ConfigViewService } from './config-view.service.js';
 
 /** Admin endpoints for the founding ceremony and the federation. */
-@Controller('admin/v1')
+@Controller()
 export class FederationAdminController {
   constructor(
     private readonly own: OwnCardService,
@@ -53,68 +46,47 @@ export class FederationAdminController {
   ) {}
 
   /** Returns the card as text and as QR code content. */
-  @Get('card')
-  @Access({ listener: 'admin', role: 'viewer' })
+  @Route(ADMIN_API.card)
   async card(): Promise<CardResponse> {
     return cardResponseOf(await this.own.bundle(), this.own.key, await this.own.isFixed());
   }
 
-  @Put('node')
-  @Access({ listener: 'admin', role: 'admin' })
-  async setNode(
-    @Operator() operator: OperatorCaller,
-    @ZodBody(nodeRequest) request: NodeRequest,
-  ): Promise<CardResponse> {
+  @Route(ADMIN_API.setNode)
+  async setNode(@Operator() operator: OperatorCaller, @Body() request: NodeRequest): Promise<CardResponse> {
     await this.own.replace(operator, request);
     return this.card();
   }
 
-  @Post('node/claim-instance')
-  @HttpCode(200)
-  @Access({ listener: 'admin', role: 'admin' })
-  @StepUp()
+  @Route(ADMIN_API.claimInstance)
   claimInstance(
     @Operator() operator: OperatorCaller,
-    @ZodBody(claimInstanceRequest) body: ClaimInstanceRequest,
+    @Body() body: ClaimInstanceRequest,
   ): Promise<ClaimInstanceResponse> {
     return this.instance.claim(operator, body);
   }
 
-  @Get('federation')
-  @Access({ listener: 'admin', role: 'viewer' })
+  @Route(ADMIN_API.federation)
   show(): Promise<FederationStatus> {
     return this.status.show();
   }
 
-  @Post('federation/wind-down')
-  @HttpCode(200)
-  @Access({ listener: 'admin', role: 'admin' })
-  @StepUp()
-  windDown(
-    @Operator() operator: OperatorCaller,
-    @ZodBody(windDownRequest) { name }: WindDownRequest,
-  ): Promise<WindingDownView> {
+  @Route(ADMIN_API.windDown)
+  windDown(@Operator() operator: OperatorCaller, @Body() { name }: WindDownRequest): Promise<WindingDownView> {
     return this.winding.declare(operator, name);
   }
 
-  @Get('federation/history')
-  @Access({ listener: 'admin', role: 'viewer' })
+  @Route(ADMIN_API.configHistory)
   history(): Promise<ConfigHistoryResponse> {
     return this.configs.history();
   }
 
-  @Get('federation/proposal')
-  @Access({ listener: 'admin', role: 'viewer' })
-  async listProposals(@ZodQuery(proposalQuery) query: ProposalQuery): Promise<{ proposals: ProposalView[] }> {
+  @Route(ADMIN_API.proposals)
+  async listProposals(@Query() query: ProposalQuery): Promise<{ proposals: ProposalView[] }> {
     return { proposals: await this.configs.listProposals(query.preflight === 'true') };
   }
 
-  @Post('federation/propose')
-  @Access({ listener: 'admin', role: 'admin' })
-  async propose(
-    @Operator() operator: OperatorCaller,
-    @ZodBody(proposeRequest) request: ProposeRequest,
-  ): Promise<ProposalView> {
+  @Route(ADMIN_API.propose)
+  async propose(@Operator() operator: OperatorCaller, @Body() request: ProposeRequest): Promise<ProposalView> {
     const bundles = await fromInput(() => request.cards.map(parseCardBundle));
     const isIncluded = bundles.some(({ card }) => card.body.signer.key === this.own.key);
     const count = bundles.length + (isIncluded ? 0 : 1);
@@ -126,48 +98,32 @@ export class FederationAdminController {
     return this.configs.viewProposal(await this.founding.propose(operator, proposal, bundles));
   }
 
-  @Post('federation/sign')
-  @HttpCode(200)
-  @Access({ listener: 'admin', role: 'admin' })
-  async sign(@Operator() operator: OperatorCaller, @ZodBody(configChoice) choice: ConfigChoice): Promise<ProposalView> {
+  @Route(ADMIN_API.sign)
+  async sign(@Operator() operator: OperatorCaller, @Body() choice: ConfigChoice): Promise<ProposalView> {
     return this.configs.viewProposal(await this.founding.sign(operator, choice.configId));
   }
 
-  @Post('federation/abandon')
-  @HttpCode(200)
-  @Access({ listener: 'admin', role: 'admin' })
-  async abandon(
-    @Operator() operator: OperatorCaller,
-    @ZodBody(configChoice) choice: ConfigChoice,
-  ): Promise<ProposalView> {
+  @Route(ADMIN_API.abandon)
+  async abandon(@Operator() operator: OperatorCaller, @Body() choice: ConfigChoice): Promise<ProposalView> {
     return this.configs.viewProposal(await this.founding.abandon(operator, choice.configId));
   }
 
-  @Get('federation/terms')
-  @Access({ listener: 'admin', role: 'viewer' })
+  @Route(ADMIN_API.terms)
   async listTerms(): Promise<{ proposals: TermsProposalView[] }> {
     return { proposals: await this.terms.list() };
   }
 
   /** Proposes a new name and policies, or signs an existing proposal. */
-  @Post('federation/terms')
-  @HttpCode(200)
-  @Access({ listener: 'admin', role: 'admin' })
-  @StepUp()
+  @Route(ADMIN_API.signTerms)
   async signTerms(
     @Operator() operator: OperatorCaller,
-    @ZodBody(termsRequest) request: TermsRequest,
+    @Body() request: TermsRequest,
   ): Promise<{ proposals: TermsProposalView[] }> {
     return { proposals: await this.terms.sign(operator, request) };
   }
 
-  @Post('federation/urls')
-  @HttpCode(200)
-  @Access({ listener: 'admin', role: 'admin' })
-  announce(
-    @Operator() operator: OperatorCaller,
-    @ZodBody(urlsRequest) request: UrlsRequest,
-  ): Promise<{ urls: readonly string[] }> {
+  @Route(ADMIN_API.setUrls)
+  announce(@Operator() operator: OperatorCaller, @Body() request: UrlsRequest): Promise<{ urls: readonly string[] }> {
     return this.urls.change(operator, request);
   }
 }

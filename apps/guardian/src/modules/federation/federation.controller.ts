@@ -1,14 +1,15 @@
-import { Controller, Get, HttpCode, Post } from '@nestjs/common';
+import { Body, Controller } from '@nestjs/common';
 import {
-  freshnessProofRequest,
   type FederationResponse,
-  toMembershipRecord,
-  kemKeysRequest,
+  type freshnessProofRequest,
   type KemKeys,
+  type kemKeysRequest,
+  PUBLIC_API,
+  toMembershipRecord,
 } from '@wardkeep/protocol/internal';
 import type { z } from 'zod';
 import { Clock } from '../../platform/clock/clock.js';
-import { Access, ZodBody } from '../../platform/http/index.js';
+import { Route } from '../../platform/http/index.js';
 import { AnnouncementRepository } from '../membership/announcement.repository.js';
 import { FederationService } from '../membership/federation.service.js';
 import { KemKeyRepository } from '../membership/kem-key.repository.js';
@@ -16,8 +17,7 @@ import { WindingDownService } from './winding-down/winding-down.service.js';
 import { SOFTWARE_VERSION } from '../membership/software-version.js';
 
 /** Serves the membership record and freshness proofs, which clients verify themselves. */
-@Controller('v1/federation')
-@Access({ listener: 'public', who: 'anyone' })
+@Controller()
 export class FederationController {
   constructor(
     private readonly federation: FederationService,
@@ -27,7 +27,7 @@ export class FederationController {
     private readonly kemKeys: KemKeyRepository,
   ) {}
 
-  @Get()
+  @Route(PUBLIC_API.federation)
   async show(): Promise<FederationResponse> {
     const membership = await this.federation.current();
     const known = await this.announcements.findAll(
@@ -46,17 +46,13 @@ export class FederationController {
     };
   }
 
-  @Post('kem-keys')
-  @HttpCode(200)
-  async keys(@ZodBody(kemKeysRequest) { digests }: z.infer<typeof kemKeysRequest>): Promise<{ keys: KemKeys[] }> {
+  @Route(PUBLIC_API.kemKeys)
+  async keys(@Body() { digests }: z.infer<typeof kemKeysRequest>): Promise<{ keys: KemKeys[] }> {
     return { keys: [...(await this.kemKeys.list(digests)).values()] };
   }
 
-  @Post('currency')
-  @HttpCode(200)
-  async currency(
-    @ZodBody(freshnessProofRequest) { nonce }: z.infer<typeof freshnessProofRequest>,
-  ): Promise<{ currency: string }> {
+  @Route(PUBLIC_API.currency)
+  async currency(@Body() { nonce }: z.infer<typeof freshnessProofRequest>): Promise<{ currency: string }> {
     const { current: config } = await this.federation.current();
     const { text } = await this.federation.sign('currency', { nonce, configId: config.id });
     return { currency: text };

@@ -1,8 +1,8 @@
-import { Controller, Get } from '@nestjs/common';
-import type { HelloResponse } from '@wardkeep/protocol/internal';
+import { Controller } from '@nestjs/common';
+import { type HelloResponse, NODE_API } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { DatabaseReadiness } from '../../platform/health/database-readiness.js';
-import { Access } from '../../platform/http/index.js';
+import { Route } from '../../platform/http/index.js';
 import { helloResponseOf } from '../membership/card-responses.js';
 import { FederationService } from '../membership/federation.service.js';
 import { OwnCardService } from '../membership/own-card.service.js';
@@ -12,7 +12,7 @@ import { ReadinessGuardService } from '../peers/readiness-guard.service.js';
 const CATCH_UP_MS = 60_000;
 
 /** Identifies this node. Unauthenticated, so that nodes can find each other before they are peers. */
-@Controller('peer/v1')
+@Controller()
 export class HelloController {
   #unreadySince: number | undefined;
 
@@ -24,8 +24,7 @@ export class HelloController {
     private readonly readiness: ReadinessGuardService,
   ) {}
 
-  @Get('hello')
-  @Access({ listener: 'public', who: 'peer' })
+  @Route(NODE_API.hello)
   async hello(): Promise<HelloResponse> {
     // Read first: during an epoch transition, the old card beside the new config would look like outdated keys.
     const membership = await this.federation.find();

@@ -1,14 +1,14 @@
-import { Controller, Get, Res } from '@nestjs/common';
+import { Controller, Query, Res } from '@nestjs/common';
 import {
+  ADMIN_API,
   type CheckpointResponse,
   type EquivocationsResponse,
-  type LogResponse,
   type LogExportLine,
   type LogQuery,
-  logQuery,
+  type LogResponse,
 } from '@wardkeep/protocol/internal';
 import type { Response } from 'express';
-import { Access, streamResponse, ZodQuery } from '../../platform/http/index.js';
+import { Route, streamResponse } from '../../platform/http/index.js';
 import { defineProblems } from '../../platform/problem/index.js';
 import { LogReaderService } from './log-reader.service.js';
 
@@ -20,30 +20,29 @@ const reject = defineProblems({
 const linesOf = (values: readonly LogExportLine[]): string =>
   values.map((value) => `${JSON.stringify(value)}\n`).join('');
 
-@Controller('admin/v1/log')
-@Access({ listener: 'admin', role: 'viewer' })
+@Controller()
 export class LogAdminController {
   constructor(private readonly reader: LogReaderService) {}
 
-  @Get()
-  async list(@ZodQuery(logQuery) query: LogQuery): Promise<LogResponse> {
+  @Route(ADMIN_API.log)
+  async list(@Query() query: LogQuery): Promise<LogResponse> {
     return { entries: await this.reader.list(query), size: await this.reader.size() };
   }
 
-  @Get('checkpoint')
+  @Route(ADMIN_API.checkpoint)
   async checkpoint(): Promise<CheckpointResponse> {
     const checkpoint = await this.reader.findCheckpoint();
     if (checkpoint === null) throw reject('LOG_EMPTY', 'log has no entry yet');
     return checkpoint;
   }
 
-  @Get('equivocations')
+  @Route(ADMIN_API.equivocations)
   async equivocations(): Promise<EquivocationsResponse> {
     return { equivocations: await this.reader.listEquivocations() };
   }
 
   /** Streams the checkpoint and all leaves as newline-delimited JSON, with backpressure. */
-  @Get('export')
+  @Route(ADMIN_API.exportLog)
   async export(@Res() response: Response): Promise<void> {
     const checkpoint = await this.checkpoint();
     response.set({

@@ -1,14 +1,13 @@
-import { Controller, Get } from '@nestjs/common';
-import type { MembersResponse } from '@wardkeep/protocol/internal';
-import { Access } from '../../platform/http/index.js';
+import { Controller } from '@nestjs/common';
+import { ADMIN_API, type MembersResponse } from '@wardkeep/protocol/internal';
+import { Route } from '../../platform/http/index.js';
 import { UsageService } from './usage.service.js';
 
-@Controller('admin/v1/members')
+@Controller()
 export class MembersController {
   constructor(private readonly usage: UsageService) {}
 
-  @Get()
-  @Access({ listener: 'admin', role: 'viewer' })
+  @Route(ADMIN_API.members)
   count(): Promise<MembersResponse> {
     return this.usage.count();
   }

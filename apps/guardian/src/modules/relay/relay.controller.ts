@@ -1,16 +1,18 @@
-import { Controller, HttpCode, Post } from '@nestjs/common';
-import { parseEnvelope, type PeerStatement, PUBLIC_ROUTES, submitStatementsRequest } from '@wardkeep/protocol/internal';
+import { Body, Controller } from '@nestjs/common';
+import {
+  parseEnvelope,
+  type PeerStatement,
+  PUBLIC_API,
+  type submitStatementsRequest,
+} from '@wardkeep/protocol/internal';
 import type { z } from 'zod';
-import { Access, BodyLimit, Subscriber, ZodBody } from '../../platform/http/index.js';
+import { Route, Subscriber } from '../../platform/http/index.js';
 import { fromInput, ProblemError } from '../../platform/problem/index.js';
 import { ClaimIntakeService } from '../claims/intake/claim-intake.service.js';
 import { FederationService } from '../membership/federation.service.js';
 import { StatementService } from '../statements/statement.service.js';
 import type { IntakeResult } from '../replication/statement-intake.service.js';
 import { EarlyVetoService } from './early-veto.service.js';
-
-/** Limit on the JSON request body. A client with more statements sends several requests. */
-const RELAY_BYTES = 512 * 1024;
 
 /** Accepts signed statements from any client. The signatures authorise them, not the sender. */
 @Controller()
@@ -22,12 +24,9 @@ export class RelayController {
     private readonly claims: ClaimIntakeService,
   ) {}
 
-  @Access({ listener: 'public', who: 'anyone' })
-  @BodyLimit(RELAY_BYTES)
-  @HttpCode(200)
-  @Post(PUBLIC_ROUTES.carry.path)
+  @Route(PUBLIC_API.carry)
   async carry(
-    @ZodBody(submitStatementsRequest) body: z.infer<typeof submitStatementsRequest>,
+    @Body() body: z.infer<typeof submitStatementsRequest>,
     @Subscriber() address?: string,
   ): Promise<{ results: IntakeResult[]; epoch: number }> {
     const results: IntakeResult[] = [];

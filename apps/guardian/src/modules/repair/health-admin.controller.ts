@@ -1,47 +1,34 @@
-import { Controller, Get, HttpCode, Post } from '@nestjs/common';
-import {
-  automaticRepairRequest,
-  type AutomaticRepairRequest,
-  type BackupHealthResponse,
-} from '@wardkeep/protocol/internal';
-import { Access, Operator, type OperatorCaller, StepUp, ZodBody } from '../../platform/http/index.js';
+import { Body, Controller } from '@nestjs/common';
+import { ADMIN_API, type AutomaticRepairRequest, type BackupHealthResponse } from '@wardkeep/protocol/internal';
+import { Operator, type OperatorCaller, Route } from '../../platform/http/index.js';
 import { HealthService } from './health.service.js';
 
 /** Scrub and repair, for operators. */
-@Controller('admin/v1/backup-health')
+@Controller()
 export class HealthAdminController {
   constructor(private readonly health: HealthService) {}
 
-  @Get()
-  @Access({ listener: 'admin', role: 'viewer' })
+  @Route(ADMIN_API.backupHealth)
   show(): Promise<BackupHealthResponse> {
     return this.health.show();
   }
 
-  @Post('scrub')
-  @HttpCode(200)
-  @Access({ listener: 'admin', role: 'admin' })
+  @Route(ADMIN_API.scrub)
   async scrub(@Operator() operator: OperatorCaller): Promise<BackupHealthResponse> {
     await this.health.scrub(operator);
     return this.health.show();
   }
 
-  @Post('repair')
-  @HttpCode(200)
-  @Access({ listener: 'admin', role: 'admin' })
-  @StepUp()
+  @Route(ADMIN_API.repair)
   async repair(@Operator() operator: OperatorCaller): Promise<BackupHealthResponse> {
     await this.health.repair(operator);
     return this.health.show();
   }
 
-  @Post('automatic')
-  @HttpCode(200)
-  @Access({ listener: 'admin', role: 'admin' })
-  @StepUp()
+  @Route(ADMIN_API.setAutomaticRepair)
   async setAutomatic(
     @Operator() operator: OperatorCaller,
-    @ZodBody(automaticRepairRequest) { isAutomatic }: AutomaticRepairRequest,
+    @Body() { isAutomatic }: AutomaticRepairRequest,
   ): Promise<BackupHealthResponse> {
     await this.health.setAutomatic(operator, isAutomatic);
     return this.health.show();

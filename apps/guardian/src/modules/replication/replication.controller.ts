@@ -1,8 +1,15 @@
-import { Controller, HttpCode, Post } from '@nestjs/common';
-import { quorumReadBody, offerBody, type pullResponse, pullBody, pushBody } from '@wardkeep/protocol/internal';
+import { Body, Controller } from '@nestjs/common';
+import {
+  type offerBody,
+  PEER_API,
+  type pullBody,
+  type pullResponse,
+  type pushBody,
+  type quorumReadBody,
+} from '@wardkeep/protocol/internal';
 import type { z } from 'zod';
 import { Database } from '../../platform/database/index.js';
-import { Access, BodyLimit, Caller, ZodBody } from '../../platform/http/index.js';
+import { Caller, Route } from '../../platform/http/index.js';
 import { LogService } from '../log/log.service.js';
 import type { PeerCaller } from '../peers/peer-auth.service.js';
 import { StatementRepository } from '../statements/statement.repository.js';
@@ -11,12 +18,8 @@ import { IdleRhythmService } from './idle-rhythm.service.js';
 import { SharedStatementService } from './shared-statement.service.js';
 import { type IntakeResult, StatementIntakeService } from './statement-intake.service.js';
 
-/** Fits an escaped batch of 1 MiB, or one claim with parcels for fifty guardians. */
-const PUSH_BYTES = 3 * 1024 * 1024;
-
 /** Peer endpoints for replication and quorum reads. */
-@Controller('peer/v1')
-@Access({ listener: 'public', who: 'peer', by: 'header' })
+@Controller()
 export class ReplicationController {
   constructor(
     private readonly db: Database,
@@ -28,19 +31,16 @@ export class ReplicationController {
     private readonly rhythm: IdleRhythmService,
   ) {}
 
-  @Post('offer')
-  @HttpCode(200)
-  async offer(@ZodBody(offerBody) { ids }: z.infer<typeof offerBody>): Promise<{ wanted: string[] }> {
+  @Route(PEER_API.offer)
+  async offer(@Body() { ids }: z.infer<typeof offerBody>): Promise<{ wanted: string[] }> {
     const known = await this.statements.findKnown(this.db, ids);
     return { wanted: ids.filter((id) => !known.has(id)) };
   }
 
-  @Post('push')
-  @HttpCode(200)
-  @BodyLimit(PUSH_BYTES)
+  @Route(PEER_API.push)
   async push(
     @Caller() caller: PeerCaller,
-    @ZodBody(pushBody) { statements }: z.infer<typeof pushBody>,
+    @Body() { statements }: z.infer<typeof pushBody>,
   ): Promise<{ results: IntakeResult[] }> {
     const results: IntakeResult[] = [];
     // Sequential, because a statement may refer to the one before it.
@@ -48,19 +48,15 @@ export class ReplicationController {
     return { results };
   }
 
-  @Post('bearing')
-  @HttpCode(200)
-  bearing(
-    @ZodBody(quorumReadBody) body: z.infer<typeof quorumReadBody>,
-  ): ReturnType<SharedStatementService['serveQuorumRead']> {
+  @Route(PEER_API.quorumRead)
+  bearing(@Body() body: z.infer<typeof quorumReadBody>): ReturnType<SharedStatementService['serveQuorumRead']> {
     return this.shared.serveQuorumRead(body);
   }
 
-  @Post('pull')
-  @HttpCode(200)
+  @Route(PEER_API.pull)
   async pull(
     @Caller() { index, isGone }: PeerCaller,
-    @ZodBody(pullBody) { after, limit }: z.infer<typeof pullBody>,
+    @Body() { after, limit }: z.infer<typeof pullBody>,
   ): Promise<z.infer<typeof pullResponse>> {
     this.rhythm.notePullBy(index);
     // Everything recorded must be in the log first: it may include a ticket that a restored node must learn about.

@@ -1,14 +1,14 @@
-import { Controller, HttpCode, Post } from '@nestjs/common';
+import { Body, Controller } from '@nestjs/common';
 import { decodeBase64url, requireKemKey } from '@wardkeep/crypto/internal';
 import {
-  reshareContentBody,
+  PEER_API,
+  type reshareContentBody,
   sealAnswer,
-  sealedAnswerBody,
   type SealedAnswerBody,
   suiteOf,
 } from '@wardkeep/protocol/internal';
 import type { z } from 'zod';
-import { Access, ZodBody } from '../../platform/http/index.js';
+import { Route } from '../../platform/http/index.js';
 import { fromInput } from '../../platform/problem/index.js';
 import { peerProblem } from './reshare-peer.controller.js';
 import { ReshareContentRepository } from './state/reshare-content.repository.js';
@@ -16,8 +16,7 @@ import { ReshareContentService } from './state/reshare-content.service.js';
 import { ReshareRecordService } from './state/reshare-record.service.js';
 
 /** Peer endpoints for the texts that reshare statements name by digest. */
-@Controller('peer/v1/reshare')
-@Access({ listener: 'public', who: 'peer', by: 'header' })
+@Controller()
 export class ReshareContentController {
   constructor(
     private readonly stored: ReshareContentRepository,
@@ -25,17 +24,15 @@ export class ReshareContentController {
     private readonly reshares: ReshareRecordService,
   ) {}
 
-  @Post('content')
-  @HttpCode(200)
-  async content(@ZodBody(reshareContentBody) { name }: z.infer<typeof reshareContentBody>): Promise<{ text: string }> {
+  @Route(PEER_API.reshareContent)
+  async content(@Body() { name }: z.infer<typeof reshareContentBody>): Promise<{ text: string }> {
     const text = (await this.stored.find(name)) ?? (await this.#findSuite1Answer(name));
     if (text === null) throw peerProblem('CONTENT_NOT_FOUND', 'this node does not have that reshare content');
     return { text };
   }
 
-  @Post('answer')
-  @HttpCode(200)
-  async answer(@ZodBody(sealedAnswerBody) request: SealedAnswerBody): Promise<{ sealed: string }> {
+  @Route(PEER_API.sealedAnswer)
+  async answer(@Body() request: SealedAnswerBody): Promise<{ sealed: string }> {
     await fromInput(() => {
       requireKemKey(decodeBase64url(request.key));
     });

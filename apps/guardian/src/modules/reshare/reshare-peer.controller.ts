@@ -1,20 +1,20 @@
-import { Controller, HttpCode, Post } from '@nestjs/common';
+import { Body, Controller } from '@nestjs/common';
 import {
-  backupCopiesBody,
+  type backupCopiesBody,
   type BackupCopy,
-  type HistoriesResponse,
-  historiesBody,
   type HistoriesBody,
+  type HistoriesResponse,
+  type namedPeopleBody,
   type namedPeopleResponse,
-  namedPeopleBody,
-  payloadPieceBody,
-  resharePartsBody,
-  nextEpochKeysBody,
-  reshareConsentBody,
+  type nextEpochKeysBody,
+  type payloadPieceBody,
+  PEER_API,
+  type reshareConsentBody,
+  type resharePartsBody,
 } from '@wardkeep/protocol/internal';
 import type { z } from 'zod';
 import { Database } from '../../platform/database/index.js';
-import { Access, Caller, ZodBody } from '../../platform/http/index.js';
+import { Caller, Route } from '../../platform/http/index.js';
 import { defineProblems } from '../../platform/problem/index.js';
 import { BackupCopyService } from '../backups/enrolment/backup-copy.service.js';
 import { DetailsTransferService } from '../claims/identity/details-transfer.service.js';
@@ -36,8 +36,7 @@ export const peerProblem = defineProblems<'CONTENT_NOT_FOUND' | 'EPOCH_REFUSED'>
 const MAX_RESPONSE_CHARACTERS = 2_000_000;
 
 /** Peer endpoints for the reshare data that is not replicated as statements. */
-@Controller('peer/v1/reshare')
-@Access({ listener: 'public', who: 'peer', by: 'header' })
+@Controller()
 export class ResharePeerController {
   constructor(
     private readonly db: Database,
@@ -52,11 +51,8 @@ export class ResharePeerController {
     private readonly kemKeys: KemKeyService,
   ) {}
 
-  @Post('seat')
-  @HttpCode(200)
-  async seat(
-    @ZodBody(nextEpochKeysBody) { epoch }: z.infer<typeof nextEpochKeysBody>,
-  ): Promise<{ card: string; announcement: string }> {
+  @Route(PEER_API.nextEpochKeys)
+  async seat(@Body() { epoch }: z.infer<typeof nextEpochKeysBody>): Promise<{ card: string; announcement: string }> {
     const { current } = await this.federation.current();
     const { highest } = await this.reshares.epochs();
     if (epoch <= current.epoch || epoch > highest)
@@ -65,11 +61,10 @@ export class ResharePeerController {
     return { card: card.text, announcement: announcement.text };
   }
 
-  @Post('backups')
-  @HttpCode(200)
+  @Route(PEER_API.backupCopies)
   async backups(
     @Caller() { guardian }: PeerCaller,
-    @ZodBody(backupCopiesBody) { manifestIds }: z.infer<typeof backupCopiesBody>,
+    @Body() { manifestIds }: z.infer<typeof backupCopiesBody>,
   ): Promise<{ copies: readonly BackupCopy[] }> {
     const copies: BackupCopy[] = [];
     const recipient = await this.kemKeys.recipientKeyOf(guardian);
@@ -85,11 +80,10 @@ export class ResharePeerController {
   }
 
   /** For newcomers of an earlier release. Current ones use `/peer/v1/records/reports`. */
-  @Post('histories')
-  @HttpCode(200)
+  @Route(PEER_API.histories)
   async histories(
     @Caller() { guardian }: PeerCaller,
-    @ZodBody(historiesBody) { backupIds, skip }: HistoriesBody,
+    @Body() { backupIds, skip }: HistoriesBody,
   ): Promise<HistoriesResponse> {
     const subjects = backupIds.map((id) => ({ kind: 'backup', id }) as const);
     const { reports, isCut } = await this.reports.page({ subjects, skip }, await this.kemKeys.recipientKeyOf(guardian));
@@ -97,39 +91,31 @@ export class ResharePeerController {
   }
 
   /** New guardians take over open claims, so they need the people that the claims name. */
-  @Post('people')
-  @HttpCode(200)
+  @Route(PEER_API.namedPeople)
   async people(
     @Caller() { guardian }: PeerCaller,
-    @ZodBody(namedPeopleBody) { after }: z.infer<typeof namedPeopleBody>,
+    @Body() { after }: z.infer<typeof namedPeopleBody>,
   ): Promise<z.infer<typeof namedPeopleResponse>> {
     return this.named.page(after, await this.kemKeys.recipientKeyOf(guardian));
   }
 
-  @Post('payload')
-  @HttpCode(200)
+  @Route(PEER_API.payloadPiece)
   async payload(
-    @ZodBody(payloadPieceBody) { manifestId, from }: z.infer<typeof payloadPieceBody>,
+    @Body() { manifestId, from }: z.infer<typeof payloadPieceBody>,
   ): Promise<{ bytes: string; length: number }> {
     const piece = await this.copies.pieceOf(manifestId, from);
     if (piece === null) throw peerProblem('CONTENT_NOT_FOUND', 'this node does not have that payload');
     return piece;
   }
 
-  @Post('parts')
-  @HttpCode(200)
-  async parts(
-    @ZodBody(resharePartsBody) { reshareId }: z.infer<typeof resharePartsBody>,
-  ): Promise<{ batches: number }> {
+  @Route(PEER_API.reshareParts)
+  async parts(@Body() { reshareId }: z.infer<typeof resharePartsBody>): Promise<{ batches: number }> {
     return { batches: (await this.batches.list(this.db, reshareId)).size };
   }
 
   /** Tells the coordinator whether this guardian's operator has consented to leaving backups behind. */
-  @Post('consent')
-  @HttpCode(200)
-  async consent(
-    @ZodBody(reshareConsentBody) { reshareId, manifestIds }: z.infer<typeof reshareConsentBody>,
-  ): Promise<{ isGiven: boolean }> {
+  @Route(PEER_API.reshareConsent)
+  async consent(@Body() { reshareId, manifestIds }: z.infer<typeof reshareConsentBody>): Promise<{ isGiven: boolean }> {
     return { isGiven: await this.consents.isGiven(reshareId, manifestIds) };
   }
 }

@@ -1,21 +1,17 @@
-import { All, Controller, Get, HttpCode, Post, Req } from '@nestjs/common';
+import { Body, Controller, Req } from '@nestjs/common';
 import {
+  ADMIN_API,
   type CardResponse,
+  EVERY_OTHER_ROUTE,
   type HelloResponse,
+  NODE_API,
+  SEALED_API,
   type SealStatus,
   type UnsealRequest,
-  unsealRequest,
   type WebauthnOptions,
 } from '@wardkeep/protocol/internal';
 import type { Request } from 'express';
-import {
-  Access,
-  isFromInternet,
-  Operator,
-  type OperatorCaller,
-  RateLimit,
-  ZodBody,
-} from '../../platform/http/index.js';
+import { isFromInternet, Operator, type OperatorCaller, Route } from '../../platform/http/index.js';
 import { problem } from '../../platform/problem/index.js';
 import { PasskeyProofService } from '../auth/passkey-proof.service.js';
 import { SealedCardService } from './sealed-card.service.js';
@@ -30,28 +26,22 @@ export class SealedController {
     private readonly passkeys: PasskeyProofService,
   ) {}
 
-  @Get('peer/v1/hello')
-  @Access({ listener: 'public', who: 'peer' })
+  @Route(NODE_API.hello)
   hello(): Promise<HelloResponse> {
     return this.card.hello();
   }
 
-  @Get('admin/v1/card')
-  @Access({ listener: 'admin', role: 'anyone' })
+  @Route(SEALED_API.card)
   showCard(): Promise<CardResponse> {
     return this.card.show();
   }
 
-  @Get('admin/v1/seal')
-  @Access({ listener: 'admin', role: 'anyone' })
+  @Route(ADMIN_API.sealStatus)
   status(): Promise<SealStatus> {
     return this.unsealing.status();
   }
 
-  @Post('admin/v1/login/passkey/options')
-  @HttpCode(200)
-  @Access({ listener: 'admin', role: 'anyone' })
-  @RateLimit('login')
+  @Route(SEALED_API.passkeyLoginOptions)
   passkeyOptions(@Req() http: Request): Promise<WebauthnOptions> {
     return this.passkeys.options('login', null, http);
   }
@@ -60,13 +50,10 @@ export class SealedController {
    * Needs no login, which a sealed node cannot check. Knowing the secret is the authorization. But unlike an unseal key,
    * a passphrase can be guessed and is costly to check, so the internet listener first asks for a passkey.
    */
-  @Post('admin/v1/unseal')
-  @HttpCode(200)
-  @Access({ listener: 'admin', role: 'anyone' })
-  @RateLimit('unseal')
+  @Route(ADMIN_API.unseal)
   async unseal(
     @Operator() operator: OperatorCaller | undefined,
-    @ZodBody(unsealRequest) request: UnsealRequest,
+    @Body() request: UnsealRequest,
     @Req() http: Request,
   ): Promise<SealStatus> {
     if (isFromInternet(http) && (await this.unsealing.status()).opening?.kind === 'passphrase') {
@@ -76,9 +63,7 @@ export class SealedController {
     return this.unsealing.take(request, operator);
   }
 
-  @All('{*path}')
-  @Access({ listener: 'every', who: 'anyone' })
-  @RateLimit('peer')
+  @Route(EVERY_OTHER_ROUTE)
   reject(): never {
     throw problem('SEALED', 'this node is sealed: an operator must unseal it first', { retryAfter: 60 });
   }

@@ -1,18 +1,8 @@
 // Records the most recent share file, so that the admin app can show its age.
-import { FOUNDING_EPOCH, type ShareFileHeader } from '@wardkeep/protocol/internal';
+import { FOUNDING_EPOCH, type ShareFileHeader, shareFileNote, type ShareFileNote } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import type { Tx } from '../../platform/database/index.js';
 import { SettingsRepository } from '../../platform/settings/settings.repository.js';
-
-export const ShareFileNote = z.strictObject({
-  /** Time of the snapshot, in milliseconds since the Unix epoch. */
-  at: z.int(),
-  /** Path of the file; null for a browser download. */
-  to: z.string().nullable(),
-  /** The epoch of its parts, which are useless after a reshare. Notes from before the first reshare omit it. */
-  epoch: z.int().default(FOUNDING_EPOCH),
-});
-export type ShareFileNote = z.infer<typeof ShareFileNote>;
 
 export const noteOf = ({ createdAt, place }: ShareFileHeader, to: string | null): ShareFileNote => ({
   at: createdAt,
@@ -42,5 +32,5 @@ export function noteLatestFile(tx: Tx, note: ShareFileNote): Promise<void> {
 
 export async function findShareFileNote(settings: SettingsRepository): Promise<ShareFileNote | null> {
   const text = await settings.find('share-file');
-  return text === null ? null : ShareFileNote.parse(JSON.parse(text));
+  return text === null ? null : shareFileNote.parse(JSON.parse(text));
 }

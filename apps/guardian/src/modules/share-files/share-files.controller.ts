@@ -1,33 +1,26 @@
-import { Controller, Get, HttpCode, Post, Put, Req, Res } from '@nestjs/common';
+import { Body, Controller, Req, Res } from '@nestjs/common';
 import { encodeHex, sha256 } from '@wardkeep/crypto/internal';
 import {
+  ADMIN_API,
   OPENER_FILES,
+  type ShareFileNote,
   type ShareFileRequest,
-  shareFileRequest,
   type ShareFilesResponse,
   type ShareScheduleRequest,
-  shareScheduleRequest,
 } from '@wardkeep/protocol/internal';
 import type { Request, Response } from 'express';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { NodeConfig } from '../../platform/config/node-config.js';
 import { Database } from '../../platform/database/index.js';
-import {
-  Access,
-  Operator,
-  type OperatorCaller,
-  RateLimit,
-  streamResponse,
-  ZodBody,
-} from '../../platform/http/index.js';
+import { Operator, type OperatorCaller, Route, streamResponse } from '../../platform/http/index.js';
 import { problem } from '../../platform/problem/index.js';
 import { SettingsRepository } from '../../platform/settings/settings.repository.js';
 import { BackupRepository } from '../backups/storage/backup.repository.js';
 import { KeyExportService } from '../seal/key-export.service.js';
 import { describeSetup } from './node-setup.js';
 import { SHARE_FILE_HEADER, ShareFileWriterService } from './share-file-writer.service.js';
-import { findShareFileNote, noteOf, noteShareFile, ShareFileNote } from './share-file-note.js';
+import { findShareFileNote, noteOf, noteShareFile } from './share-file-note.js';
 import { ShareScheduleWorker } from './share-schedule.worker.js';
 
 const findInstalled = (path: string): Promise<Buffer | null> => readFile(path).catch(() => null);
@@ -39,8 +32,7 @@ async function attach(response: Response, name: string, path: string): Promise<v
   response.end(content);
 }
 
-@Controller('admin/v1/share-file')
-@Access({ listener: 'admin', role: 'admin' })
+@Controller()
 export class ShareFilesController {
   /** Cached, because every admin screen requests the status that includes it. */
   #emergencyDigest: Promise<string | null> | undefined;
@@ -55,8 +47,7 @@ export class ShareFilesController {
     private readonly keyExport: KeyExportService,
   ) {}
 
-  @Get()
-  @Access({ listener: 'admin', role: 'viewer' })
+  @Route(ADMIN_API.shareFiles)
   async show(): Promise<ShareFilesResponse> {
     const note = await findShareFileNote(this.settings);
     const last = note && { at: note.at, to: note.to, isOutdated: note.epoch < (await this.writer.epoch()) };
@@ -66,31 +57,26 @@ export class ShareFilesController {
   }
 
   /** Downloads the offline page that opens backups from share files. It is identical on all nodes of one release. */
-  @Get('emergency-page')
-  @Access({ listener: 'admin', role: 'viewer' })
+  @Route(ADMIN_API.emergencyPage)
   async emergencyPage(@Res() response: Response): Promise<void> {
     await attach(response, 'wardkeep-emergency.html', this.config.emergencyPage);
   }
 
-  @Get('opener')
-  @Access({ listener: 'admin', role: 'viewer' })
+  @Route(ADMIN_API.opener)
   async opener(@Res() response: Response): Promise<void> {
     await attach(response, OPENER_FILES.opener, join(this.config.openerFolder, OPENER_FILES.opener));
   }
 
-  @Get('specification')
-  @Access({ listener: 'admin', role: 'viewer' })
+  @Route(ADMIN_API.openingSpecification)
   async specification(@Res() response: Response): Promise<void> {
     await attach(response, OPENER_FILES.specification, join(this.config.openerFolder, OPENER_FILES.specification));
   }
 
   /** Streams a new share file, with backpressure. */
-  @Post()
-  @HttpCode(200)
-  @RateLimit('unseal')
+  @Route(ADMIN_API.makeShareFile)
   async make(
     @Operator() operator: OperatorCaller,
-    @ZodBody(shareFileRequest) body: ShareFileRequest,
+    @Body() body: ShareFileRequest,
     @Req() request: Request,
     @Res() response: Response,
   ): Promise<void> {
@@ -108,18 +94,13 @@ export class ShareFilesController {
   }
 
   /** Records a file that the `backup` command wrote. Only the node may write to its SQLite database. */
-  @Put('last')
-  @HttpCode(204)
-  @Access({ listener: 'console' })
-  async note(@ZodBody(ShareFileNote) note: ShareFileNote): Promise<void> {
+  @Route(ADMIN_API.recordShareFile)
+  async note(@Body() note: ShareFileNote): Promise<void> {
     await this.db.write((tx) => noteShareFile(tx, note));
   }
 
-  @Put('schedule')
-  async set(
-    @Operator() operator: OperatorCaller,
-    @ZodBody(shareScheduleRequest) request: ShareScheduleRequest,
-  ): Promise<ShareFilesResponse> {
+  @Route(ADMIN_API.scheduleShareFiles)
+  async set(@Operator() operator: OperatorCaller, @Body() request: ShareScheduleRequest): Promise<ShareFilesResponse> {
     await this.schedule.set(operator, request);
     return this.show();
   }

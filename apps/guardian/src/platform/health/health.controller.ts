@@ -1,28 +1,26 @@
 import { randomUUID } from 'node:crypto';
-import { Controller, Get, Res } from '@nestjs/common';
+import { Controller, Res } from '@nestjs/common';
 import type { Response } from 'express';
-import { Access } from '../http/access.js';
+import { NODE_API, type ResponseOf } from '@wardkeep/protocol/internal';
 import { PROCESS_HEADER } from './process-header.js';
 import { ReadinessService } from './readiness.service.js';
+import { Route } from '../http/index.js';
 
 /** Liveness and readiness endpoints for load balancers and supervisors. */
-@Controller('health')
-@Access({ listener: 'every', who: 'anyone' })
+@Controller()
 export class HealthController {
   readonly #processId = randomUUID();
 
   constructor(private readonly readiness: ReadinessService) {}
 
-  @Get('live')
-  live(@Res({ passthrough: true }) response: Response): { status: string } {
+  @Route(NODE_API.live)
+  live(@Res({ passthrough: true }) response: Response): ResponseOf<typeof NODE_API.live> {
     response.setHeader(PROCESS_HEADER, this.#processId);
     return { status: 'live' };
   }
 
-  @Get('ready')
-  async ready(
-    @Res({ passthrough: true }) response: Response,
-  ): Promise<{ status: string; checks: Record<string, boolean> }> {
+  @Route(NODE_API.ready)
+  async ready(@Res({ passthrough: true }) response: Response): Promise<ResponseOf<typeof NODE_API.ready>> {
     const checks = await this.readiness.collect();
     const isReady = Object.values(checks).every(Boolean);
     if (!isReady) response.status(503);

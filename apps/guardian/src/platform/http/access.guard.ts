@@ -1,21 +1,15 @@
 import { type CanActivate, type ExecutionContext, Injectable } from '@nestjs/common';
-import { Reflector } from '@nestjs/core';
 import type { Request, Response } from 'express';
-import { ACTIVE_HEADER, OPERATOR_ROLES } from '@wardkeep/protocol/internal';
+import {
+  type AccessRule,
+  ACTIVE_HEADER,
+  needsStepUp,
+  OPERATOR_ROLES,
+  type RouteDeclaration,
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../clock/clock.js';
 import { problem } from '../problem/index.js';
-import {
-  ACCESS,
-  type AccessRule,
-  BODY_LIMIT,
-  findBearerToken,
-  PAYLOAD_LIMIT,
-  RATE_BUCKET,
-  refuseOnInternet,
-  STEP_UP,
-  TOKEN_KIND,
-  type TokenKind,
-} from './access.js';
+import { findBearerToken, refuseOnInternet } from './access.js';
 import { type Admitted, AuthenticationService } from './authentication.service.js';
 import { BodyReaderService, DEFAULT_BODY_LIMIT } from './body-reader.service.js';
 import { callerOf, peerOf } from './client-address.js';
@@ -25,8 +19,7 @@ import { isCorsRequest } from './middleware.js';
 import { contextOf, type OperatorCaller, type RequestContext } from './request-context.js';
 import { RequestRateService } from './request-rate.service.js';
 import { takeSignatureRequest } from './response-signer.js';
-import { isAdminChange, isReading } from './step-up.js';
-import { BODY_SCHEMA } from './zod-parameters.js';
+import { findRoute } from './route.js';
 
 /**
  * Guards every route. It checks listener, rate limit, caller and body in that order, so that cheap checks precede
@@ -36,7 +29,6 @@ import { BODY_SCHEMA } from './zod-parameters.js';
 @Injectable()
 export class AccessGuard implements CanActivate {
   constructor(
-    private readonly reflector: Reflector,
     private readonly rates: RequestRateService,
     private readonly bodies: BodyReaderService,
     private readonly connections: ConnectionLimits,
@@ -49,40 +41,32 @@ export class AccessGuard implements CanActivate {
     const http = execution.switchToHttp();
     const request = http.getRequest<Request>();
     const context = contextOf(request);
-    const targets = [execution.getHandler(), execution.getClass()];
-    const rule = this.reflector.getAllAndOverride<AccessRule | undefined>(ACCESS, targets);
-    if (rule === undefined) throw new Error('route has no access rule');
+    const route = findRoute(execution.getHandler());
+    if (route === undefined) throw new Error('route has no access rule');
+    const rule = route.access;
     if (!matchesListener(rule, context)) throw problem('NOT_FOUND', 'no such route');
     if (rule.listener !== 'every') http.getResponse<Response>().setHeader('Cache-Control', 'no-store');
-    if (context.listener !== 'console') {
-      const bucket = this.reflector.getAllAndOverride<string | undefined>(RATE_BUCKET, targets) ?? defaultBucket(rule);
-      this.rates.take(bucket, request);
-    }
-    const { path } = request.route as { readonly path: string };
+    if (context.listener !== 'console') this.rates.take(route.rateBucket ?? defaultBucket(rule), request);
     if (rule.listener === 'admin' || rule.listener === 'console') {
       await this.#admitOperator(rule, request, context);
-      const isMarked = this.reflector.get<true | undefined>(STEP_UP, execution.getHandler()) === true;
-      if (isMarked || isAdminChange(rule, request.method, path)) this.#requireStepUp(context);
+      if (needsStepUp(route)) this.#requireStepUp(context);
     }
-    const tokenKind = this.reflector.get<TokenKind | undefined>(TOKEN_KIND, execution.getHandler());
-    if (tokenKind !== undefined) await this.authentication.requireToken(tokenKind, findBearerToken(request) ?? '');
+    if (route.token !== undefined) await this.authentication.requireToken(route.token, findBearerToken(request) ?? '');
     const admitted =
       rule.listener === 'public' && rule.by === 'header'
         ? await this.#admitCaller(rule.who, request, context)
         : undefined;
-    if (Reflect.hasMetadata(BODY_SCHEMA, execution.getHandler())) await this.#readBody(execution, admitted?.bodyDigest);
+    if (route.body !== undefined) await this.#readBody(execution, route, admitted?.bodyDigest);
     if (admitted?.signing !== undefined) context.signing = admitted.signing;
-    else if (rule.listener === 'public') takeSignatureRequest(request, path);
+    else if (rule.listener === 'public') takeSignatureRequest(request, route.path);
     return true;
   }
 
-  async #readBody(execution: ExecutionContext, digest: string | undefined): Promise<void> {
-    const handler = execution.getHandler();
+  async #readBody(execution: ExecutionContext, route: RouteDeclaration, digest: string | undefined): Promise<void> {
     const request = execution.switchToHttp().getRequest<Request>();
     const response = execution.switchToHttp().getResponse<Response>();
     const context = contextOf(request);
-    const limit = this.reflector.get<number | undefined>(BODY_LIMIT, handler) ?? DEFAULT_BODY_LIMIT;
-    const payloadLimit = this.reflector.get<number | undefined>(PAYLOAD_LIMIT, handler);
+    const { bodyLimit: limit = DEFAULT_BODY_LIMIT, payloadLimit } = route;
     const pool = context.caller === undefined ? 'anonymous' : 'known';
     const rules = { limit, pool, address: callerOf(request), digest, isCors: isCorsRequest(request) } as const;
     if (payloadLimit === undefined) {
@@ -118,7 +102,7 @@ export class AccessGuard implements CanActivate {
     }
     const cookieToken = this.cookie.find(request);
     if (cookieToken === null) throw problem('UNAUTHENTICATED', 'log in first');
-    const isChange = !isReading(request.method);
+    const isChange = request.method !== 'GET' && request.method !== 'HEAD';
     if (isChange) this.cookie.assertSameOrigin(request);
     const isActive = isChange || request.headers[ACTIVE_HEADER] === '1';
     return this.authentication.operators(cookieToken, this.cookie.carrierOf(request), isActive);

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { Request } from 'express';
-import type { TokenKind } from './access.js';
+import type { TokenKind } from '@wardkeep/protocol/internal';
 import type { OperatorCaller, RequestContext } from './request-context.js';
 
 /** The request data available to the authenticator of a public route. */

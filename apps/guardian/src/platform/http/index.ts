@@ -1,16 +1,4 @@
-export {
-  Access,
-  BodyLimit,
-  Caller,
-  Operator,
-  RateLimit,
-  RawPayload,
-  refuseOnInternet,
-  RequireToken,
-  StepUp,
-  Subscriber,
-  Token,
-} from './access.js';
+export { Caller, Operator, RawPayload, refuseOnInternet, Subscriber, Token } from './access.js';
 export {
   type Admitted,
   AuthenticationService,
@@ -22,5 +10,5 @@ export { callerOf, networkOf } from './client-address.js';
 export { type KnownDevice, LoginCookieService } from './login-cookie.service.js';
 export { RateLimitService } from './rate-limit.service.js';
 export { isFromInternet, type OperatorCaller } from './request-context.js';
+export { Route } from './route.js';
 export { streamResponse } from './stream-response.js';
-export { ZodBody, ZodParam, ZodQuery } from './zod-parameters.js';

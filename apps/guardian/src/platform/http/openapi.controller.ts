@@ -1,6 +1,6 @@
-import { Controller, Get, Header, type INestApplication } from '@nestjs/common';
-import { JSON_TYPE } from '@wardkeep/protocol/internal';
-import { Access } from './access.js';
+import { Controller, Header, type INestApplication } from '@nestjs/common';
+import { JSON_TYPE, NODE_API } from '@wardkeep/protocol/internal';
+import { Route } from './route.js';
 
 /** Serves the OpenAPI document. It is built on the first request, so that it costs no start-up time or idle memory. */
 @Controller()
@@ -12,9 +12,8 @@ export class OpenApiController {
     this.#app = app;
   }
 
-  @Get('openapi.json')
+  @Route(NODE_API.openApi)
   @Header('Content-Type', JSON_TYPE)
-  @Access({ listener: 'every', who: 'anyone' })
   async get(): Promise<string> {
     const { describeApi } = await import('./openapi.js');
     return (this.#text ??= JSON.stringify(this.#app === undefined ? {} : describeApi(this.#app)));

@@ -1,9 +1,15 @@
-/** Builds the OpenAPI document from the controllers' request schemas and the route table's responses. */
+/** Builds the OpenAPI document from the declarations of the routes that a node serves. */
 import type { INestApplication } from '@nestjs/common';
-import { FRAME_TYPE, JSON_TYPE, PEER_HEADER, problemResponse } from '@wardkeep/protocol/internal';
+import {
+  FRAME_TYPE,
+  JSON_TYPE,
+  PEER_HEADER,
+  problemResponse,
+  type RouteDeclaration,
+  successStatusOf,
+} from '@wardkeep/protocol/internal';
 import { z } from 'zod';
-import { type DescribedResponse, ROUTE_TABLE } from '../../routes.table.js';
-import { describeCaller, listRoutes, type Route } from './routes.js';
+import { describeCaller, listRoutes } from './routes.js';
 
 type Json = Record<string, unknown>;
 /** Shared response schemas, each named after the first operation that uses it. */
@@ -23,12 +29,12 @@ function toJsonSchema(schema: z.ZodType) {
 }
 
 /** Derived from method and path, so that renaming a controller does not change generated clients. */
-function operationIdOf({ method, path }: Route): string {
+function operationIdOf({ method, path }: RouteDeclaration): string {
   const words = path.replaceAll(':', 'by-').match(/[a-z\d]+/gi) ?? [];
   return method.toLowerCase() + words.map((word) => word.charAt(0).toUpperCase() + word.slice(1)).join('');
 }
 
-function parametersOf({ path, query }: Route): Json[] {
+function parametersOf({ path, query }: RouteDeclaration): Json[] {
   const inPath = [...path.matchAll(/:(\w+)/g)].map(([, name]) => ({
     name,
     in: 'path',
@@ -46,45 +52,56 @@ function parametersOf({ path, query }: Route): Json[] {
   return [...inPath, ...inQuery];
 }
 
-function requestBodyOf({ body, hasPayload }: Route): Json | undefined {
+function requestBodyOf({ body, payloadLimit }: RouteDeclaration): Json | undefined {
   if (body === undefined) return undefined;
+  const hasPayload = payloadLimit !== undefined;
   const content = { [hasPayload ? FRAME_TYPE : JSON_TYPE]: { schema: toJsonSchema(body) } };
   return { description: hasPayload ? FRAME : undefined, required: true, content };
 }
 
-function securityOf({ rule, token }: Route): Json[] {
+function securityOf({ access, token }: RouteDeclaration): Json[] {
   if (token !== undefined) return [{ [token]: [] }];
-  if (rule?.listener === 'admin' && rule.role !== 'anyone') return [{ login: [] }];
-  return rule?.listener === 'public' && rule.by === 'header' ? [{ peer: [] }] : [];
+  if (access.listener === 'admin' && access.role !== 'anyone') return [{ login: [] }];
+  return access.listener === 'public' && access.by === 'header' ? [{ peer: [] }] : [];
 }
 
-function successOf(route: Route, given: z.ZodType | DescribedResponse, names: SchemaNames): Json {
-  const { description, content, alsoWithStatus }: DescribedResponse =
-    given instanceof z.ZodType ? { description: 'Success.', content: { [JSON_TYPE]: given } } : given;
-  const mediaOf = (schema: z.ZodType | null): Json => {
-    if (schema === null) return {};
-    const name = names.get(schema) ?? `${operationIdOf(route)}Response`;
-    names.set(schema, name);
-    return { schema: { $ref: `#/components/schemas/${name}` } };
-  };
-  const media = content && Object.fromEntries(Object.entries(content).map(([type, each]) => [type, mediaOf(each)]));
-  const statuses = alsoWithStatus === undefined ? [route.status] : [route.status, alsoWithStatus];
-  return Object.fromEntries(statuses.map((status) => [status, { description, content: media }]));
+/** The JSON of a success as it is sent: a report with its content, and a frame without its raw payload. */
+function sentSchemaOf({ response, signedContent, mediaTypes = [] }: RouteDeclaration): z.ZodType | undefined {
+  if (!(response instanceof z.ZodObject)) return response;
+  if (signedContent !== undefined) return response.extend({ content: signedContent });
+  return mediaTypes.includes(FRAME_TYPE) ? response.omit({ payload: true }) : response;
 }
 
-function operationOf(route: Route, names: SchemaNames): Json {
-  const { method, path, rule } = route;
-  const [, response, summary] = ROUTE_TABLE.find(([row]) => row.startsWith(`${method} ${path} |`)) ?? [];
+function mediaOf(route: RouteDeclaration, names: SchemaNames): Json {
+  const schema = sentSchemaOf(route);
+  if (schema === undefined) return {};
+  const name = names.get(schema) ?? `${operationIdOf(route)}Response`;
+  names.set(schema, name);
+  return { schema: { $ref: `#/components/schemas/${name}` } };
+}
+
+function successOf(route: RouteDeclaration, names: SchemaNames): Json {
+  const status = successStatusOf(route);
+  if (status === 204) return { [status]: { description: 'Success, without a body.' } };
+  const { responseNote: description = 'Success.', mediaTypes = [JSON_TYPE], alsoWithStatus } = route;
+  const media = mediaOf(route, names);
+  const content = Object.fromEntries(mediaTypes.map((type) => [type, media]));
+  const statuses = alsoWithStatus === undefined ? [status] : [status, alsoWithStatus];
+  return Object.fromEntries(statuses.map((each) => [each, { description, content }]));
+}
+
+function operationOf(route: RouteDeclaration, names: SchemaNames): Json {
+  const { path, summary, access } = route;
   return {
     operationId: operationIdOf(route),
     summary,
     tags: [/^\/(admin|ceremony|health|peer)\//.exec(path)?.[1] ?? 'public'],
-    'x-listener': rule?.listener,
-    'x-caller': rule && describeCaller(rule),
+    'x-listener': access.listener,
+    'x-caller': describeCaller(access),
     security: securityOf(route),
     parameters: parametersOf(route),
     requestBody: requestBodyOf(route),
-    responses: { ...(response && successOf(route, response, names)), '4XX': PROBLEM, '5XX': PROBLEM },
+    responses: { ...successOf(route, names), '4XX': PROBLEM, '5XX': PROBLEM },
   };
 }
 

@@ -3,9 +3,10 @@ import { Controller, Get, type INestApplication } from '@nestjs/common';
 import { DiscoveryModule } from '@nestjs/core';
 import { Test } from '@nestjs/testing';
 import { describe, expect, it } from '@jest/globals';
-import { Access } from './access.js';
+import { ADMIN_API, PEER_API } from '@wardkeep/protocol/internal';
 import { AuthenticationService } from './authentication.service.js';
 import { assertRoutesGuarded } from './routes.js';
+import { Route } from './route.js';
 
 @Controller('v1')
 class Forgotten {
@@ -13,18 +14,24 @@ class Forgotten {
   get(): void {}
 }
 
-@Controller('peer/v1')
+@Controller()
 class Peers {
-  @Get('x')
-  @Access({ listener: 'public', who: 'peer', by: 'header' })
+  @Route(PEER_API.repairSignal)
+  post() {
+    return {};
+  }
+}
+
+@Controller()
+class Misplaced {
+  @Route({ method: 'GET', path: '/v1/x', summary: '', access: { listener: 'public', who: 'peer' } })
   get(): void {}
 }
 
-@Controller('v1')
-class Misplaced {
-  @Get('x')
-  @Access({ listener: 'public', who: 'peer' })
-  get(): void {}
+@Controller('peer')
+class Prefixed {
+  @Route(ADMIN_API.logOut)
+  post(): void {}
 }
 
 async function appWith(controller: new () => object): Promise<INestApplication> {
@@ -38,8 +45,9 @@ async function appWith(controller: new () => object): Promise<INestApplication> 
 
 describe('assertRoutesGuarded', () => {
   it.each([
-    ['has no access rule', Forgotten, 'GET /v1/forgotten'],
-    ['has no authenticator', Peers, 'GET /peer/v1/x'],
+    ['has no access rule', Forgotten, 'Forgotten.get'],
+    ['is not served at its declared path', Prefixed, '/admin/v1/logout'],
+    ['has no authenticator', Peers, 'POST /peer/v1/health/repair'],
     ['is for peers but outside /peer', Misplaced, 'GET /v1/x'],
   ])('throws ROUTES_UNSAFE when a route %s', async (_, controller, route) => {
     const app = await appWith(controller);

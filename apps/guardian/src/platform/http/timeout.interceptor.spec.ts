@@ -1,9 +1,10 @@
 import { afterEach, describe, expect, it, jest } from '@jest/globals';
 import type { ExecutionContext } from '@nestjs/common';
 import { firstValueFrom, NEVER, of, Subject } from 'rxjs';
-import { PAYLOAD_LIMIT } from './access.js';
+import { PUBLIC_API } from '@wardkeep/protocol/internal';
 import { MAX_BODY_MS } from './body-stream.js';
 import { HANDLER_TIMEOUT, TimeoutInterceptor } from './timeout.interceptor.js';
+import { Route } from './route.js';
 
 const contextOf = (handler: object, headersSent = false): ExecutionContext =>
   ({ getHandler: () => handler, switchToHttp: () => ({ getResponse: () => ({ headersSent }) }) }) as never;
@@ -27,8 +28,8 @@ describe('when a handler takes too long', () => {
 
   it('allows more time for a handler that receives a payload', async () => {
     jest.useFakeTimers();
-    const receiving = {};
-    Reflect.defineMetadata(PAYLOAD_LIMIT, 1, receiving);
+    const receiving = () => ({ receipt: '' });
+    Route(PUBLIC_API.stage)({}, 'stage', { value: receiving });
     let failure: unknown = null;
     const answers = interceptor.intercept(contextOf(receiving), { handle: () => NEVER });
     answers.subscribe({ error: (error: unknown) => (failure = error) });

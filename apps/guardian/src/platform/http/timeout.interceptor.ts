@@ -2,8 +2,8 @@ import { type CallHandler, type ExecutionContext, Injectable, type NestIntercept
 import type { Response } from 'express';
 import { mergeMap, NEVER, type Observable, race, throwError, timer } from 'rxjs';
 import { problem } from '../problem/index.js';
-import { PAYLOAD_LIMIT } from './access.js';
 import { MAX_BODY_MS } from './body-stream.js';
+import { findRoute } from './route.js';
 
 /** Maximum time until a handler starts its response, in milliseconds. */
 export const HANDLER_TIMEOUT = 60_000;
@@ -13,7 +13,7 @@ export const HANDLER_TIMEOUT = 60_000;
 export class TimeoutInterceptor implements NestInterceptor {
   intercept(context: ExecutionContext, next: CallHandler): Observable<unknown> {
     // Such a handler also waits for the payload, which has its own time limit.
-    const receives = Reflect.hasMetadata(PAYLOAD_LIMIT, context.getHandler());
+    const receives = findRoute(context.getHandler())?.payloadLimit !== undefined;
     const response = context.switchToHttp().getResponse<Response>();
     const tooLate = timer(receives ? HANDLER_TIMEOUT + MAX_BODY_MS : HANDLER_TIMEOUT).pipe(
       mergeMap(() =>

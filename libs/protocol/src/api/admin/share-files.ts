@@ -5,6 +5,7 @@ import { passkeyProof } from './operators.js';
 import { keySecrets } from './seal.js';
 import type { ReadonlyView } from './view.js';
 import { newPassphraseField } from '../../input/passphrase-field.js';
+import { FOUNDING_EPOCH } from '../../membership/config.js';
 
 /** Anyone with the file could guess a shorter passphrase, however slow each guess is. */
 const MIN_PASSPHRASE_LENGTH = 12;
@@ -77,3 +78,14 @@ export const shareFilesResponse = z.object({
   emergencyDigest: z.string().nullable(),
 });
 export type ShareFilesResponse = ReadonlyView<z.infer<typeof shareFilesResponse>>;
+
+/** The record of a share file that was written or downloaded. */
+export const shareFileNote = z.strictObject({
+  /** Time of the snapshot, in milliseconds since the Unix epoch. */
+  at: z.int(),
+  /** Path of the file; null for a browser download. */
+  to: z.string().nullable(),
+  /** The epoch of its parts, which are useless after a reshare. Notes from before the first reshare omit it. */
+  epoch: z.int().default(FOUNDING_EPOCH),
+});
+export type ShareFileNote = z.infer<typeof shareFileNote>;

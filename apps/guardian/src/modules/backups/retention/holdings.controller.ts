@@ -1,18 +1,16 @@
-import { Controller, HttpCode, Post } from '@nestjs/common';
-import { holdingsBody } from '@wardkeep/protocol/internal';
+import { Body, Controller } from '@nestjs/common';
+import { type holdingsBody, PEER_API } from '@wardkeep/protocol/internal';
 import type { z } from 'zod';
-import { Access, ZodBody } from '../../../platform/http/index.js';
+import { Route } from '../../../platform/http/index.js';
 import { type Held, HoldingsService } from './holdings.service.js';
 
 /** Tells a guardian that is about to erase a version what this node holds. */
-@Controller('peer/v1/holdings')
-@Access({ listener: 'public', who: 'peer', by: 'header' })
+@Controller()
 export class HoldingsController {
   constructor(private readonly holdings: HoldingsService) {}
 
-  @Post()
-  @HttpCode(200)
-  list(@ZodBody(holdingsBody) { manifestIds }: z.infer<typeof holdingsBody>): Promise<Held> {
+  @Route(PEER_API.holdings)
+  list(@Body() { manifestIds }: z.infer<typeof holdingsBody>): Promise<Held> {
     return this.holdings.listOwn(manifestIds);
   }
 }

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { encodeBase64url } from '@wardkeep/crypto/internal';
-import { openEvidence } from '@wardkeep/protocol/internal';
+import { type AdminResponse, openedEvidence, openEvidence } from '@wardkeep/protocol/internal';
 import { Database } from '../../../platform/database/index.js';
 import { claimProblem } from '../claim-problems.js';
 import { ClaimStatusService } from '../status/claim-status.service.js';
@@ -22,9 +22,9 @@ export class EvidenceService {
    *
    * @throws ProblemError CLAIM_NOT_FOUND, EVIDENCE_NOT_FOUND
    */
-  async open(claimId: string, digest: string): Promise<{ mediaType: string; content: string }> {
+  async open(claimId: string, digest: string): Promise<AdminResponse<'evidence'>> {
     const { mediaType, content } = await this.read(claimId, digest);
-    return { mediaType, content: encodeBase64url(content) };
+    return openedEvidence.parse({ mediaType, content: encodeBase64url(content) });
   }
 
   /** Like {@link open}, but returns bytes. */

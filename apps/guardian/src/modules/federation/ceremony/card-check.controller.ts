@@ -1,12 +1,12 @@
-import { Controller, HttpCode, Post } from '@nestjs/common';
+import { Body, Controller } from '@nestjs/common';
 import {
+  ADMIN_API,
   type CardCheckRequest,
-  cardCheckRequest,
   type CardCheckResponse,
   helloResponse,
   parseCardBundle,
 } from '@wardkeep/protocol/internal';
-import { Access, ZodBody } from '../../../platform/http/index.js';
+import { Route } from '../../../platform/http/index.js';
 import { fromInput } from '../../../platform/problem/index.js';
 import { NodeClient } from '../../peers/node.client.js';
 import { PeerRejectedError, PeerUnreachableError } from '../../peers/transport.js';
@@ -14,14 +14,12 @@ import { PeerRejectedError, PeerUnreachableError } from '../../peers/transport.j
 const TIMEOUT_MS = 5000;
 
 /** Tests an address before it is in a proposal, while its operator can still correct it. Unlike a probe of a peer, it stores nothing. */
-@Controller('admin/v1/card/check')
+@Controller()
 export class CardCheckController {
   constructor(private readonly nodes: NodeClient) {}
 
-  @Post()
-  @HttpCode(200)
-  @Access({ listener: 'admin', role: 'admin' })
-  async check(@ZodBody(cardCheckRequest) request: CardCheckRequest): Promise<CardCheckResponse> {
+  @Route(ADMIN_API.checkCard)
+  async check(@Body() request: CardCheckRequest): Promise<CardCheckResponse> {
     const { card, announcement } = await fromInput(() => parseCardBundle(request.card));
     try {
       const { body } = await this.nodes.call(announcement.body.urls, '/peer/v1/hello', {

@@ -1,6 +1,6 @@
-import { Controller, Get } from '@nestjs/common';
-import type { PortalResponse } from '@wardkeep/protocol/internal';
-import { Access } from '../../../platform/http/index.js';
+import { Controller } from '@nestjs/common';
+import { NODE_API, type PortalResponse } from '@wardkeep/protocol/internal';
+import { Route } from '../../../platform/http/index.js';
 import { defineProblems } from '../../../platform/problem/index.js';
 import { PortalService } from './portal.service.js';
 
@@ -10,12 +10,11 @@ const reject = defineProblems({
 });
 
 /** Lists the files and digest of this node's portal, so that anyone can compare them. */
-@Controller('v1/portal')
-@Access({ listener: 'public', who: 'anyone' })
+@Controller()
 export class PortalController {
   constructor(private readonly portal: PortalService) {}
 
-  @Get()
+  @Route(NODE_API.portal)
   async show(): Promise<PortalResponse> {
     const portal = await this.portal.find();
     if (portal === null) throw reject('PORTAL_NOT_SERVED', 'this node serves no portal');

@@ -1,45 +1,36 @@
-import { Controller, Get, HttpCode, Post, Put } from '@nestjs/common';
+import { Body, Controller } from '@nestjs/common';
 import {
-  type MailResponse,
+  ADMIN_API,
   type MailRequest,
-  mailRequest,
-  type MailTestResponse,
+  type MailResponse,
   type MailTestRequest,
-  mailTestRequest,
+  type MailTestResponse,
 } from '@wardkeep/protocol/internal';
-import { Access, Operator, type OperatorCaller, RateLimit, ZodBody } from '../../../platform/http/index.js';
+import { Operator, type OperatorCaller, Route } from '../../../platform/http/index.js';
 import { MailService } from './mail.service.js';
 
 /** The node's mail server and the status of its queues. */
-@Controller('admin/v1/mail')
-@Access({ listener: 'admin', role: 'admin' })
+@Controller()
 export class MailController {
   constructor(private readonly mail: MailService) {}
 
-  @Get()
+  @Route(ADMIN_API.mail)
   show(): Promise<MailResponse> {
     return this.mail.describe();
   }
 
-  @Put()
-  set(@Operator() operator: OperatorCaller, @ZodBody(mailRequest) request: MailRequest): Promise<MailResponse> {
+  @Route(ADMIN_API.setMail)
+  set(@Operator() operator: OperatorCaller, @Body() request: MailRequest): Promise<MailResponse> {
     return this.mail.set(operator, request);
   }
 
-  @Post('check')
-  @HttpCode(204)
-  @RateLimit('login')
+  @Route(ADMIN_API.checkMail)
   check(): Promise<void> {
     return this.mail.check();
   }
 
-  @Post('test')
-  @HttpCode(200)
-  @RateLimit('login')
-  async test(
-    @Operator() operator: OperatorCaller,
-    @ZodBody(mailTestRequest) { to }: MailTestRequest,
-  ): Promise<MailTestResponse> {
+  @Route(ADMIN_API.testMail)
+  async test(@Operator() operator: OperatorCaller, @Body() { to }: MailTestRequest): Promise<MailTestResponse> {
     return { sentAt: await this.mail.test(operator, to) };
   }
 }

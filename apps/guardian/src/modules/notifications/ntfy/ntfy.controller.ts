@@ -1,27 +1,24 @@
-import { Controller, Get, HttpCode, Post, Put } from '@nestjs/common';
-import { type NtfyRequest, ntfyRequest, type NtfyResponse } from '@wardkeep/protocol/internal';
-import { Access, Operator, type OperatorCaller, RateLimit, ZodBody } from '../../../platform/http/index.js';
+import { Body, Controller } from '@nestjs/common';
+import { ADMIN_API, type NtfyRequest, type NtfyResponse } from '@wardkeep/protocol/internal';
+import { Operator, type OperatorCaller, Route } from '../../../platform/http/index.js';
 import { NtfyService } from './ntfy.service.js';
 
 /** The ntfy topic on which operators get tasks and alerts. */
-@Controller('admin/v1/ntfy')
-@Access({ listener: 'admin', role: 'admin' })
+@Controller()
 export class NtfyController {
   constructor(private readonly ntfy: NtfyService) {}
 
-  @Get()
+  @Route(ADMIN_API.ntfy)
   show(): Promise<NtfyResponse> {
     return this.ntfy.describe();
   }
 
-  @Put()
-  set(@Operator() operator: OperatorCaller, @ZodBody(ntfyRequest) request: NtfyRequest): Promise<NtfyResponse> {
+  @Route(ADMIN_API.setNtfy)
+  set(@Operator() operator: OperatorCaller, @Body() request: NtfyRequest): Promise<NtfyResponse> {
     return this.ntfy.set(operator, request);
   }
 
-  @Post('test')
-  @HttpCode(204)
-  @RateLimit('login')
+  @Route(ADMIN_API.testNtfy)
   test(@Operator() operator: OperatorCaller): Promise<void> {
     return this.ntfy.test(operator);
   }

@@ -1,34 +1,29 @@
-import { Controller, Get, HttpCode, Post, Put } from '@nestjs/common';
+import { Body, Controller } from '@nestjs/common';
 import {
-  type WebhookResponse,
+  ADMIN_API,
   type WebhookRequest,
-  webhookRequest,
+  type WebhookResponse,
   type WebhookSetResponse,
 } from '@wardkeep/protocol/internal';
-import { Access, Operator, type OperatorCaller, ZodBody } from '../../../platform/http/index.js';
+import { Operator, type OperatorCaller, Route } from '../../../platform/http/index.js';
 import { WebhookService } from './webhook.service.js';
 
 /** Lets operators configure the webhook. */
-@Controller('admin/v1/webhook')
-@Access({ listener: 'admin', role: 'admin' })
+@Controller()
 export class WebhookController {
   constructor(private readonly webhook: WebhookService) {}
 
-  @Get()
+  @Route(ADMIN_API.webhook)
   show(): Promise<WebhookResponse> {
     return this.webhook.describe();
   }
 
-  @Put()
-  set(
-    @Operator() operator: OperatorCaller,
-    @ZodBody(webhookRequest) request: WebhookRequest,
-  ): Promise<WebhookSetResponse> {
+  @Route(ADMIN_API.setWebhook)
+  set(@Operator() operator: OperatorCaller, @Body() request: WebhookRequest): Promise<WebhookSetResponse> {
     return this.webhook.set(operator, request);
   }
 
-  @Post('resume')
-  @HttpCode(200)
+  @Route(ADMIN_API.resumeWebhook)
   resume(@Operator() operator: OperatorCaller): Promise<WebhookResponse> {
     return this.webhook.resume(operator);
   }

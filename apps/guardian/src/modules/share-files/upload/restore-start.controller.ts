@@ -1,23 +1,10 @@
 import { join } from 'node:path';
-import { Controller, Get, Post } from '@nestjs/common';
-import {
-  type ChosenRestoreRequest,
-  chosenRestoreRequest,
-  type RestoreChoices,
-  UNSET_NODE,
-} from '@wardkeep/protocol/internal';
+import { Body, Controller } from '@nestjs/common';
+import { ADMIN_API, type ChosenRestoreRequest, type RestoreChoices, UNSET_NODE } from '@wardkeep/protocol/internal';
 import { findFirstRun } from '../../../platform/config/first-run-file.js';
 import { NodeConfig } from '../../../platform/config/node-config.js';
 import { Database } from '../../../platform/database/index.js';
-import {
-  Access,
-  AuthenticationService,
-  Operator,
-  type OperatorCaller,
-  RateLimit,
-  RequireToken,
-  ZodBody,
-} from '../../../platform/http/index.js';
+import { AuthenticationService, Operator, type OperatorCaller, Route } from '../../../platform/http/index.js';
 import { findSetupCode, hashSetupCode } from '../../../platform/keystore/setup-code.js';
 import { problem } from '../../../platform/problem/index.js';
 import { SettingsRepository } from '../../../platform/settings/settings.repository.js';
@@ -29,7 +16,7 @@ import { RestoreUploadService } from './restore-upload.service.js';
 import { notFresh } from './upload-problems.js';
 
 /** Lets the holder of a new node's setup code start a restore. */
-@Controller('admin/v1/setup/restore')
+@Controller()
 export class RestoreStartController {
   constructor(
     private readonly uploads: RestoreUploadService,
@@ -49,30 +36,21 @@ export class RestoreStartController {
   }
 
   /** For the wizard's admin, whose login will not survive the restore. */
-  @Post('code')
-  @Access({ listener: 'admin', role: 'admin' })
+  @Route(ADMIN_API.createRestoreCode)
   async createCode(@Operator() operator: OperatorCaller): Promise<NewSetupCode> {
     await this.#requireRestorable();
     return this.setup.createCode(operator);
   }
 
-  @Get('choices')
-  @Access({ listener: 'admin', role: 'anyone' })
-  @RequireToken('setupCode')
-  @RateLimit('login')
+  @Route(ADMIN_API.restoreChoices)
   async choices(): Promise<RestoreChoices> {
     const firstRun = await findFirstRun(this.config.folder);
     if (firstRun === null) return { url: null, files: [] };
     return { url: this.config.file.publicUrl, files: await listShareFiles(firstRun.shareFilesFolder) };
   }
 
-  @Post()
-  @Access({ listener: 'admin', role: 'anyone' })
-  @RequireToken('setupCode')
-  @RateLimit('login')
-  async start(
-    @ZodBody(chosenRestoreRequest) { stored, url, ...request }: ChosenRestoreRequest,
-  ): Promise<{ token: string }> {
+  @Route(ADMIN_API.startRestore)
+  async start(@Body() { stored, url, ...request }: ChosenRestoreRequest): Promise<{ token: string }> {
     const path = stored === undefined ? undefined : await this.#getStored(stored);
     if ((url ?? this.config.file.publicUrl) === UNSET_NODE.url)
       throw problem('BODY_INVALID', 'url: this node has no address yet');

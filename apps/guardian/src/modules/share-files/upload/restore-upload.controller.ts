@@ -1,21 +1,10 @@
-import { Controller, Delete, Get, HttpCode, Put } from '@nestjs/common';
-import { RESTORE_PIECE_BYTES, type RestorePiece, restorePiece, type RestoreStatus } from '@wardkeep/protocol/internal';
-import {
-  Access,
-  AuthenticationService,
-  type Payload,
-  RateLimit,
-  RawPayload,
-  RequireToken,
-  Token,
-  ZodBody,
-} from '../../../platform/http/index.js';
+import { Body, Controller } from '@nestjs/common';
+import { ADMIN_API, type RestorePiece, type RestoreStatus } from '@wardkeep/protocol/internal';
+import { AuthenticationService, type Payload, RawPayload, Route, Token } from '../../../platform/http/index.js';
 import { RestoreUploadService } from './restore-upload.service.js';
 
 /** The endpoints of an upload in progress. They need no database, because the restore is replacing it. */
-@Controller('admin/v1/setup/restore')
-@Access({ listener: 'admin', role: 'anyone' })
-@RateLimit('restore')
+@Controller()
 export class RestoreUploadController {
   constructor(
     private readonly uploads: RestoreUploadService,
@@ -24,25 +13,21 @@ export class RestoreUploadController {
     authentication.registerToken('upload', (token) => uploads.requireToken(token));
   }
 
-  @Put()
-  @RequireToken('upload')
+  @Route(ADMIN_API.sendRestorePiece)
   async put(
     @Token() token: string,
-    @ZodBody(restorePiece) { offset }: RestorePiece,
-    @RawPayload(RESTORE_PIECE_BYTES) payload: Payload,
+    @Body() { offset }: RestorePiece,
+    @RawPayload() payload: Payload,
   ): Promise<RestoreStatus> {
     return this.uploads.put(token, offset, await payload.read());
   }
 
-  @Get()
-  @RequireToken('upload')
+  @Route(ADMIN_API.restoreStatus)
   status(@Token() token: string): RestoreStatus {
     return this.uploads.status(token);
   }
 
-  @Delete()
-  @HttpCode(204)
-  @RequireToken('upload')
+  @Route(ADMIN_API.cancelRestore)
   cancel(): void {
     this.uploads.cancel();
   }

@@ -1,13 +1,12 @@
-import { All, Controller } from '@nestjs/common';
-import { Access, RateLimit } from '../../../platform/http/index.js';
+import { Controller } from '@nestjs/common';
+import { EVERY_OTHER_ROUTE } from '@wardkeep/protocol/internal';
+import { Route } from '../../../platform/http/index.js';
 import { restoreRunning } from './upload-problems.js';
 
 /** Rejects every request that needs the database while a restore replaces it. */
 @Controller()
 export class RestoringController {
-  @All('{*path}')
-  @Access({ listener: 'every', who: 'anyone' })
-  @RateLimit('peer')
+  @Route(EVERY_OTHER_ROUTE)
   reject(): never {
     throw restoreRunning();
   }

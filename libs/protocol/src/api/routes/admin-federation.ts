@@ -1,0 +1,128 @@
+/** Admin routes for founding a federation, its terms and its invites. */
+import * as z from 'zod';
+import { inviteIdField } from '../../statements/fields.js';
+import {
+  configChoice,
+  configHistoryResponse,
+  federationStatus,
+  proposalQuery,
+  proposalsResponse,
+  proposalView,
+  proposeRequest,
+  termsRequest,
+  termsResponse,
+  urlsRequest,
+  windDownRequest,
+  windingDownView,
+} from '../admin/federation.js';
+import { createdInvite, invitesQuery, invitesResponse, inviteView, newInvite } from '../admin/invites.js';
+import { ADMIN, VIEWER } from './access.js';
+import type { RouteTable } from './declaration.js';
+
+export const ADMIN_FEDERATION_API = {
+  federation: {
+    method: 'GET',
+    path: '/admin/v1/federation',
+    summary: 'Get the federation status',
+    access: VIEWER,
+    response: federationStatus,
+  },
+  configHistory: {
+    method: 'GET',
+    path: '/admin/v1/federation/history',
+    summary: 'List the configs of all epochs',
+    access: VIEWER,
+    response: configHistoryResponse,
+  },
+  proposals: {
+    method: 'GET',
+    path: '/admin/v1/federation/proposal',
+    summary: 'List founding proposals',
+    access: VIEWER,
+    query: proposalQuery,
+    response: proposalsResponse,
+  },
+  propose: {
+    method: 'POST',
+    path: '/admin/v1/federation/propose',
+    summary: 'Propose a federation',
+    access: ADMIN,
+    body: proposeRequest,
+    status: 201,
+    response: proposalView,
+  },
+  sign: {
+    method: 'POST',
+    path: '/admin/v1/federation/sign',
+    summary: 'Sign a founding proposal',
+    access: ADMIN,
+    body: configChoice,
+    response: proposalView,
+  },
+  abandon: {
+    method: 'POST',
+    path: '/admin/v1/federation/abandon',
+    summary: 'Abandon a founding proposal',
+    access: ADMIN,
+    body: configChoice,
+    response: proposalView,
+  },
+  setUrls: {
+    method: 'POST',
+    path: '/admin/v1/federation/urls',
+    summary: 'Announce new URLs for this node',
+    access: ADMIN,
+    body: urlsRequest,
+    response: z.object({ urls: urlsRequest.shape.urls }),
+  },
+  terms: {
+    method: 'GET',
+    path: '/admin/v1/federation/terms',
+    summary: 'List proposed names and policies',
+    access: VIEWER,
+    response: termsResponse,
+  },
+  signTerms: {
+    method: 'POST',
+    path: '/admin/v1/federation/terms',
+    summary: 'Propose or sign a name and policies',
+    access: ADMIN,
+    body: termsRequest,
+    response: termsResponse,
+  },
+  windDown: {
+    method: 'POST',
+    path: '/admin/v1/federation/wind-down',
+    summary: 'Declare a wind-down',
+    access: ADMIN,
+    body: windDownRequest,
+    response: windingDownView,
+  },
+  invites: {
+    method: 'GET',
+    path: '/admin/v1/invites',
+    summary: 'List invites for owners',
+    access: VIEWER,
+    query: invitesQuery,
+    response: invitesResponse,
+  },
+  createInvite: {
+    method: 'POST',
+    path: '/admin/v1/invites',
+    summary: 'Create an invite; its code is returned only once',
+    access: ADMIN,
+    stepUp: false,
+    body: newInvite,
+    status: 201,
+    response: createdInvite,
+  },
+  revokeInvite: {
+    method: 'POST',
+    path: '/admin/v1/invites/:id/revoke',
+    summary: 'Revoke an invite',
+    access: ADMIN,
+    stepUp: false,
+    params: { id: inviteIdField },
+    response: inviteView,
+  },
+} as const satisfies RouteTable;
