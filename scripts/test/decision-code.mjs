@@ -9,6 +9,7 @@ export const DECISION_CODE = Object.freeze(
     'release/attempt.ts',
     'release/guess-limit.ts',
     'release/ticket.ts',
+    'times.ts',
   ].map((path) => `libs/protocol/src/${path}`),
 );
 

@@ -248,7 +248,7 @@ export function withPeerProgress(
     const views = [{ ...item, opensAtBeforeBounce }, ...reports];
     const quorumTime = (timeOf: (view?: ItemProgress) => number | null | undefined): number => {
       const times = Array.from({ length: size.guardians }, (_, at) => timeOf(views[at]) ?? assumed);
-      return times.sort((a, b) => a - b)[size.approvalThreshold - 1] ?? assumed;
+      return size.quorumReachedAt(times) ?? assumed;
     };
     const opensAt = quorumTime((view) => view?.opensAt);
     const before = quorumTime((view) => view?.opensAtBeforeBounce ?? view?.opensAt);

@@ -211,3 +211,21 @@ it.each([
   const size = FederationSize.of(n, q, q);
   expect([size.acknowledgementsFor(false), size.acknowledgementsFor(true)]).toEqual([usual, attended]);
 });
+
+describe('the values that guardians of a 3-of-5 federation with q = 4 report', () => {
+  const size = FederationSize.of(5, 3, 4);
+  const agreedOn = (values: readonly number[]) => [
+    size.quorumReachedAt(values),
+    size.highestWithApprovalQuorum(values),
+    size.highestWithRecoverQuorum(values),
+  ];
+
+  it('give the q-th lowest, the q-th highest and the t-th highest, without being reordered', () => {
+    expect(agreedOn(Object.freeze([30, 1000, 9, 0, 200]))).toEqual([200, 9, 30]);
+  });
+
+  it('give null one report below the threshold', () => {
+    expect(agreedOn([0, 5, 5])).toEqual([null, null, 0]);
+    expect(agreedOn([5, 5])).toEqual([null, null, null]);
+  });
+});

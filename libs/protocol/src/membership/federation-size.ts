@@ -79,6 +79,32 @@ export class FederationSize implements FederationSizeNumbers {
   }
 
   /**
+   * The first time, or attempt number, by which q guardians had done something: the q-th lowest value. Fewer than q
+   * guardians cannot bring it forward.
+   *
+   * @param times - one for each guardian that reports
+   * @returns null if fewer than q report
+   */
+  quorumReachedAt(times: Iterable<number>): number | null {
+    return [...times].sort((a, b) => a - b)[this.approvalThreshold - 1] ?? null;
+  }
+
+  /**
+   * The highest value that q guardians reach or exceed. Fewer than q guardians cannot inflate it.
+   *
+   * @param values - one for each guardian that reports
+   * @returns null if fewer than q report
+   */
+  highestWithApprovalQuorum(values: Iterable<number>): number | null {
+    return nthHighest(values, this.approvalThreshold);
+  }
+
+  /** As {@link FederationSize.highestWithApprovalQuorum}, for t guardians. */
+  highestWithRecoverQuorum(values: Iterable<number>): number | null {
+    return nthHighest(values, this.recoverThreshold);
+  }
+
+  /**
    * Number of other guardians that must acknowledge an instance: min(q, n − 1), or q − 1 in an attended restore.
    *
    * @param isAttended - whether an operator has attested that the former machine is destroyed
@@ -226,6 +252,10 @@ export function successorThresholds(
   const most = guardians === before.guardians ? guardians : Math.max(least, guardians - 1);
   const carried = (threshold: number): number => Math.min(most, least + threshold - majority(before.guardians));
   return { recoverThreshold: carried(before.recoverThreshold), approvalThreshold: carried(before.approvalThreshold) };
+}
+
+function nthHighest(values: Iterable<number>, rank: number): number | null {
+  return [...values].sort((a, b) => b - a)[rank - 1] ?? null;
 }
 
 /** floor(n/2) + 1, the smallest whole number above n/2. */

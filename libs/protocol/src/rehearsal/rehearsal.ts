@@ -119,8 +119,8 @@ export function nextRehearsal(
   const first = firstAttempt(lasts, size);
   for (const attempt of [first, first + 1]) {
     const willing = [...counters.values()].filter(({ last, limit }) => last < attempt && attempt <= limit);
-    const limit = willing.map((each) => each.limit).sort((a, b) => b - a)[size.approvalThreshold - 1];
-    if (limit !== undefined) return { attempt, limit };
+    const limit = size.highestWithApprovalQuorum(willing.map((each) => each.limit));
+    if (limit !== null) return { attempt, limit };
   }
   const exhausted = [...counters.values()].filter(({ last, limit }) => Math.max(first, last + 1) > limit);
   return exhausted.length >= size.rejectionsToClose ? 'used-up' : 'undecided';

@@ -105,7 +105,6 @@ export function firstAttempt(reported: ReadonlyMap<GuardianIndex, number>, size:
  * @returns null if fewer than q guardians responded
  */
 export function nextAttempt(proven: ReadonlyMap<GuardianIndex, number>, size: FederationSize): number | null {
-  const sorted = [...proven.values()].sort((a, b) => a - b);
-  const spent = sorted[size.approvalThreshold - 1];
-  return spent === undefined ? null : spent + 1;
+  const spent = size.quorumReachedAt(proven.values());
+  return spent === null ? null : spent + 1;
 }

@@ -44,7 +44,7 @@ export function limitInForce(guessLimit: number, unlocks: readonly Unlock[], mem
 function agreedLimit(unlocks: readonly Unlock[], size: FederationSize): number {
   const highest = new Map<GuardianIndex, number>();
   for (const { guardian, limit } of unlocks) highest.set(guardian, Math.max(limit, highest.get(guardian) ?? 0));
-  return [...highest.values()].sort((a, b) => b - a)[size.approvalThreshold - 1] ?? 0;
+  return size.highestWithApprovalQuorum(highest.values()) ?? 0;
 }
 
 /** The remaining guesses, given the `limit` from `highestAttempt` and the `last` attempt number counted. */

@@ -94,16 +94,16 @@ function mergeEntry(
   now: number,
 ): Omit<MergedEntry, 'text' | 'from'> {
   const witnessed = new Map([...listed].flatMap(([by, entry]) => (by.isWitness ? [[by.index, entry] as const] : [])));
-  const upper = [...witnessed.values()].map(({ receivedAt }) => receivedAt).toSorted((a, b) => a - b);
-  const lower = [...witnessed.values()].map(({ notBefore = 0 }) => notBefore).toSorted((a, b) => b - a);
-  const receivedAt = Math.min(upper[size.approvalThreshold - 1] ?? now, now);
+  const upper = [...witnessed.values()].map(({ receivedAt }) => receivedAt);
+  const lower = [...witnessed.values()].map(({ notBefore = 0 }) => notBefore);
+  const receivedAt = Math.min(size.quorumReachedAt(upper) ?? now, now);
   const offered = [...listed.values()];
   return {
     isCorroborated: size.hasRecoverQuorum(witnessed.keys()),
     isConfirmed: size.hasApprovalQuorum(witnessed.keys()),
     receivedAt,
-    notBefore: Math.min(lower[size.approvalThreshold - 1] ?? 0, receivedAt),
-    firstReportedAt: Math.min(upper[0] ?? now, now),
+    notBefore: Math.min(size.highestWithApprovalQuorum(lower) ?? 0, receivedAt),
+    firstReportedAt: Math.min(...upper, now),
     shared: offered.some(({ shared }) => shared),
     parcels: offered.flatMap(({ parcels }) => (parcels === undefined ? [] : [parcels])),
     planKeys: offered.flatMap(({ planKey }) => planKey ?? []),

@@ -185,7 +185,7 @@ export class Ballots {
     const highest = new Map<GuardianIndex, number>();
     for (const { index, ballot } of this.#promises.values())
       highest.set(index, Math.max(ballot, highest.get(index) ?? 0));
-    return [...highest.values()].toSorted((a, b) => b - a)[this.size.approvalThreshold - 1] ?? 0;
+    return this.size.highestWithApprovalQuorum(highest.values()) ?? 0;
   }
 
   /** Guardians that have voted in a ballot. */

@@ -155,7 +155,7 @@ function majorityCountOf(summaries: Summaries, { size }: Membership): number {
   const counts = [...summaries.values()].map(({ versions }) =>
     (versions ?? []).reduce((sum, { count }) => sum + count, 0),
   );
-  return counts.sort((a, b) => b - a)[size.recoverThreshold - 1] ?? 0;
+  return size.highestWithRecoverQuorum(counts) ?? 0;
 }
 
 /** Divides all ranges into groups. Ranges without a difference need no listing, and all go into the first. */

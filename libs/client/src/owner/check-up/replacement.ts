@@ -27,7 +27,7 @@ export function findReplacement(own: OwnVersion, reports: readonly Report[], siz
     );
     return Math.max(0, ...later.map(({ backupVersion }) => backupVersion));
   });
-  return newest.sort((a, b) => b - a)[size.recoverThreshold - 1] ?? 0;
+  return size.highestWithRecoverQuorum(newest) ?? 0;
 }
 
 /** @returns null unless the text is a manifest of that key; responses contain other statements too */

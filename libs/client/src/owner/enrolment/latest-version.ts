@@ -77,7 +77,7 @@ export async function fetchLatestVersion(
   if (origin === undefined) return null;
   // The t-th highest is at most an honest guardian's number.
   const highest = (name: 'backupVersion' | 'policyNumber' | 'committedPolicyNumber'): number =>
-    reports.map(({ value }) => value[name]).sort((a, b) => b - a)[size.recoverThreshold - 1] ?? 0;
+    size.highestWithRecoverQuorum(reports.map(({ value }) => value[name])) ?? 0;
   return {
     numbers: { origin, backupVersion: highest('backupVersion') + 1, policyNumber: highest('policyNumber') + 1 },
     committedPolicyNumber: highest('committedPolicyNumber'),

@@ -65,7 +65,7 @@ export function nameStateOf(digest: string, { claimId, ballots, confirmations }:
       const approvedAt = Math.min(issuedAt, ballot.votes.find(({ vote }) => vote === approval)?.knownAt ?? issuedAt);
       return Math.max(approvedAt, readAt);
     });
-    return times.sort((a, b) => a - b)[ballot.config.size.approvalThreshold - 1] ?? [];
+    return ballot.config.size.quorumReachedAt(times) ?? [];
   });
   return {
     digest,

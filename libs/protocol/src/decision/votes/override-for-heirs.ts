@@ -51,5 +51,5 @@ export function overriddenSince(
     if (!isAbout || death === undefined || since === undefined) continue;
     if (isOverrideDateValid({ since, issuedAt }, death)) sinceByGuardian.set(guardian, since);
   }
-  return [...sinceByGuardian.values()].sort((a, b) => a - b)[ballot.config.size.approvalThreshold - 1] ?? null;
+  return ballot.config.size.quorumReachedAt(sinceByGuardian.values());
 }
