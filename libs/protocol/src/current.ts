@@ -328,13 +328,7 @@ export {
   type Admission,
   type NamedEvidence,
 } from './claims/admission.js';
-export {
-  backupState,
-  enoughApprovalsAt,
-  type BackupFacts,
-  type BackupState,
-  type KnownVote,
-} from './decision/status/backup-state.js';
+export { backupState, enoughApprovalsAt, type BackupFacts, type BackupState } from './decision/status/backup-state.js';
 export { findQuorumCertificate, type QuorumCertificate } from './decision/votes/certificate.js';
 export type { CaseFacts } from './cases/case-facts.js';
 export { caseProgress, undecidedProgress } from './cases/case-progress.js';
@@ -428,6 +422,7 @@ export {
   voteOf,
   type Approval,
   type Ballot,
+  type KnownVote,
   type KnownVouch,
   type Tally,
   type Vote,
@@ -473,7 +468,8 @@ export {
   verifyDeathNotice,
 } from './inheritance/death-notice.js';
 export { effectiveApprovalIds } from './decision/heirs/certificate-time.js';
-export { earlierClaim, heirsBackupState, type HeirsFacts } from './decision/heirs/heirs-state.js';
+export { earlierClaim } from './decision/heirs/earlier-claim.js';
+export { heirsBackupState, type HeirsFacts } from './decision/heirs/heirs-state.js';
 export { agreedNames, effectiveMatches, type Match } from './decision/heirs/heirs-certificate.js';
 export type { EarlierClaim, HeirsProgress, HeirsRejectionCode, Waiting } from './decision/status/heirs-progress.js';
 export { heirsTermsOn, looserForHeirs, policiesForHeirs, type HeirsTerms } from './decision/conditions/heirs-terms.js';

@@ -1,12 +1,12 @@
 /** The inputs from which a case's stage and tasks are derived. Times are milliseconds since 1970, by this node's clock. */
-import type { BackupState, KnownVote } from '../decision/status/backup-state.js';
-import type { ClaimKind } from '../decision/votes/claim-rules.js';
-import type { ClaimState } from '../decision/status/claim-state.js';
-import type { Ballot } from '../decision/votes/vote.js';
+import type { HeirsTerms } from '../decision/conditions/heirs-terms.js';
 import type { LaterCheck } from '../decision/heirs/death-checks.js';
 import type { Match } from '../decision/heirs/heirs-certificate.js';
-import type { HeirsTerms } from '../decision/conditions/heirs-terms.js';
 import type { NameState } from '../decision/heirs/names.js';
+import type { BackupState } from '../decision/status/backup-state.js';
+import type { ClaimState } from '../decision/status/claim-state.js';
+import type { ClaimKind } from '../decision/votes/claim-rules.js';
+import type { Ballot, KnownVote } from '../decision/votes/vote.js';
 
 /** A claimable version of a backup, or a will under a recovery. */
 export interface CaseBackupFacts {

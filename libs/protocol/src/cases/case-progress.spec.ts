@@ -1,9 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
-import { backupState, type KnownVote } from '../decision/status/backup-state.js';
 import { CLAIM_ID, NOW } from '../claims/claims.fixture.js';
+import type { HeirsTerms } from '../decision/conditions/heirs-terms.js';
 import type { Match } from '../decision/heirs/heirs-certificate.js';
 import { heirsBackupState } from '../decision/heirs/heirs-state.js';
-import type { HeirsTerms } from '../decision/conditions/heirs-terms.js';
 import {
   approvalBy,
   BACKUP,
@@ -17,6 +16,8 @@ import {
   SPOUSE,
   TERMS,
 } from '../decision/heirs/heirs.fixture.js';
+import { backupState } from '../decision/status/backup-state.js';
+import type { KnownVote } from '../decision/votes/vote.js';
 import { FIRST } from '../membership/members.fixture.js';
 import type { CaseBackupFacts, CaseFacts } from './case-facts.js';
 import { caseProgress } from './case-progress.js';

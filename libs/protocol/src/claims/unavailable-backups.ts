@@ -1,10 +1,11 @@
 /** Tells a claimant why the claim cannot open a backup (docs/protocol/claims.md). */
-import { LIMITS } from '../limits.js';
-import type { ClaimedVersion } from '../decision/derive-claim.js';
-import type { ClaimedWill } from '../decision/wills.js';
-import type { ManifestHeader } from '../statements/backups.js';
+import type { ClaimedVersion } from '../decision/claimed-versions.js';
+import { hasExpiredFor, isClosedStatus, type ClaimState } from '../decision/status/claim-state.js';
 import { claimRules, type ClaimKind } from '../decision/votes/claim-rules.js';
-import { type ClaimState, hasExpiredFor, isClosedStatus } from '../decision/status/claim-state.js';
+import type { ClaimedWill } from '../decision/wills.js';
+import { LIMITS } from '../limits.js';
+import type { ManifestHeader } from '../statements/backups.js';
+import { isReached } from '../times.js';
 
 /** Most pressing first. `after-release`: the owner committed the current version after a release to this claim. */
 export const UNAVAILABLE_REASONS = ['damaged', 'after-release', 'expired', 'left-behind', 'deleted'] as const;
@@ -24,7 +25,7 @@ export interface LostBackup extends UnavailableBackup {
 /** Heirs learn of backups with the q-th approval. A recovery's claimant does after the federation's delay, or a release. */
 export function mayLearnOfLosses(kind: ClaimKind, state: ClaimState, now: number): boolean {
   if (state.approvedAt === null || isClosedStatus(state.status)) return false;
-  return claimRules(kind).isForHeirs || state.status === 'released' || (state.delayEndsAt ?? Infinity) <= now;
+  return claimRules(kind).isForHeirs || state.status === 'released' || isReached(state.delayEndsAt, now);
 }
 
 /** Lists the backups without a claimable version, for a claimant who {@link mayLearnOfLosses}. */

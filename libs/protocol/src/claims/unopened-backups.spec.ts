@@ -1,5 +1,5 @@
 import { expect, it } from '@jest/globals';
-import type { ClaimedVersion } from '../decision/derive-claim.js';
+import type { ClaimedVersion } from '../decision/claimed-versions.js';
 import { unopenedBackups } from './unavailable-backups.js';
 
 const version = (backupId: string, more = {}) =>

@@ -1,20 +1,23 @@
-/** Selects from a derived claim what its claimant and its owners are shown. */
+/** Selects from a derived claim what its claimant and its owners are shown (promise 10). */
+import { compareTimes, isReached } from '../times.js';
+import { isAtStake, type ClaimedVersion } from './claimed-versions.js';
+import type { DerivedClaim } from './derive-claim.js';
 import type { BackupState } from './status/backup-state.js';
-import { type ClaimState, hasExpiredFor } from './status/claim-state.js';
-import { isAtStake, type ClaimedVersion, type DerivedClaim } from './derive-claim.js';
+import { hasExpiredFor, type ClaimState } from './status/claim-state.js';
 import type { ClaimedWill } from './wills.js';
 
 /** The versions that a claimant may see: claimable ones, after approval and the earlier of their own and the federation's delay. */
 export function visibleVersions<V extends ClaimedVersion>(state: ClaimState, versions: readonly V[], now: number): V[] {
-  const isOver = (at: number | null): boolean => at !== null && at <= now;
   if (['rejected', 'withdrawn', 'expired'].includes(state.status) || state.approvedAt === null) return [];
-  return versions.filter((each) => each.isClaimable && (isOver(state.delayEndsAt) || isOver(each.state.releasableAt)));
+  return versions.filter(
+    (each) => each.isClaimable && (isReached(state.delayEndsAt, now) || isReached(each.state.releasableAt, now)),
+  );
 }
 
 /** The wills that a claimant may see: all, after approval and either the federation's delay or a release. */
 export function visibleWills<W extends ClaimedWill>(state: ClaimState, wills: readonly W[], now: number): W[] {
   const isLive = state.approvedAt !== null && !['rejected', 'withdrawn', 'expired'].includes(state.status);
-  const isShown = isLive && (state.status === 'released' || (state.delayEndsAt ?? Infinity) <= now);
+  const isShown = isLive && (state.status === 'released' || isReached(state.delayEndsAt, now));
   return wills.filter(({ takenBy }) => isShown || takenBy !== null);
 }
 
@@ -23,11 +26,11 @@ export function visibleWills<W extends ClaimedWill>(state: ClaimState, wills: re
  * An item that the claim cannot open is omitted, unless it was released, vetoed or overridden.
  */
 export function itemsAtStake<V extends ClaimedVersion>(versions: readonly V[]): V[] {
-  const opensAt = ({ isClaimable, state }: V): number => (isClaimable ? state.releasableAt : null) ?? Number.MAX_VALUE;
+  const opensAt = ({ isClaimable, state }: V): number | null => (isClaimable ? state.releasableAt : null);
   const compare = (a: V, b: V): number =>
     Number(b.state.status === 'released') - Number(a.state.status === 'released') ||
     Number(b.isClaimable) - Number(a.isClaimable) ||
-    opensAt(a) - opensAt(b) ||
+    compareTimes(opensAt(a), opensAt(b)) ||
     b.backupVersion - a.backupVersion;
   const items = new Map<string, V>();
   for (const version of versions) {

@@ -1,9 +1,10 @@
 import { describe, expect, it } from '@jest/globals';
-import { occupiesVersionSlot } from './owner/version-rules.js';
 import { erasureDueAt, isKeptByClaim, isKeptByOverride, neededSuccessors } from './erasure.js';
+import { isCoveredBy } from './owner/deletions.js';
 import { deriveOwners } from './owner/owner-state.js';
+import { newestPolicyOf } from './owner/standing-policies.js';
+import { occupiesVersionSlot } from './owner/version-rules.js';
 import { DAY, START, Story, willFor, type Claim } from './story.fixture.js';
-import { isCoveredBy, newestPolicyOf } from './owner/versions.js';
 
 const PLAIN = { recovery: {} };
 const backup = (paths: object = PLAIN) => new Story().enrol('a', 'phone', paths).wait(1);

@@ -1,37 +1,42 @@
 /** When a version may be erased (docs/protocol/owner.md). Times are milliseconds since 1970. */
-import { retirementDueAt } from './owner/version-rules.js';
 import { LIMITS } from '../limits.js';
+import { earliest, isReached } from '../times.js';
 import type { DerivedClaim } from './derive-claim.js';
+import { deletionsOf } from './owner/deletions.js';
 import type { ItemState } from './owner/owner-state.js';
 import type { ClaimRecord, ItemRecord, VersionRecord } from './owner/records.js';
-import { deletionsOf } from './owner/versions.js';
+import { retirementDueAt } from './owner/version-rules.js';
 
 /**
  * When the retention of a replaced or deleted version ends; null for any other. Only the owner key in force counts,
- * because a former one may have been stolen.
+ * because a former one may have been stolen (promise 6).
  */
 export function erasureDueAt(item: ItemRecord, version: VersionRecord): number | null {
   const replacing = laterCommits(item, version).filter(({ by }) => by === item.ownerKey);
-  const endedAt = Math.min(...[...replacing, ...deletionsOf(item, version)].map(({ receivedAt }) => receivedAt));
-  if (endedAt === Infinity) return null;
+  const endedAt = earliest(...[...replacing, ...deletionsOf(item, version)].map(({ receivedAt }) => receivedAt));
+  if (endedAt === null) return null;
   // A damaged manifest may have a path for heirs.
   const isDamaged = Object.keys(version.paths).length === 0;
   return isDamaged ? endedAt + LIMITS.withdrawnSeconds * 1000 : retirementDueAt(endedAt, version);
 }
 
-/** Manifest ids of the later versions, of which t guardians must hold one. Empty once the owner's deletion has run out. */
+/**
+ * A replaced version is erased only once t guardians hold a later one, unless the owner has deleted the item (promise 6).
+ *
+ * @returns the manifest ids of the later versions; empty once her deletion has run out
+ */
 export function neededSuccessors(item: ItemRecord, version: VersionRecord, now: number): string[] {
   const isDeleted = (each: VersionRecord): boolean =>
     deletionsOf(item, each).some(({ receivedAt }) => receivedAt + LIMITS.ownerChangeSeconds * 1000 <= now);
   const later = item.versions.filter((each) => each.backupVersion > version.backupVersion && isDeleted(each));
-  const isOver = isDeleted(version) && later.every((each) => (erasureDueAt(item, each) ?? Infinity) <= now);
+  const isOver = isDeleted(version) && later.every((each) => isReached(erasureDueAt(item, each), now));
   return isOver ? [] : laterCommits(item, version).map(({ manifestId }) => manifestId);
 }
 
 const laterCommits = ({ commits }: ItemRecord, version: VersionRecord) =>
   commits.filter(({ backupVersion }) => backupVersion > version.backupVersion);
 
-/** Whether an override of its owner key keeps an item's versions. One for heirs does so during its delay too. */
+/** An override of its owner key keeps an item's versions, and the heirs' override does so during its delay too (promise 6). */
 export function isKeptByOverride({ overrides, ownerKey }: ItemRecord, kind: ClaimRecord['kind'], now: number): boolean {
   const override = overrides.get(ownerKey);
   return override !== undefined && (kind === 'inheritance' || override.effectiveAt <= now);
@@ -39,7 +44,7 @@ export function isKeptByOverride({ overrides, ownerKey }: ItemRecord, kind: Clai
 
 /**
  * Whether a claim on its owner keeps an item's versions. A vetoed recovery does, because guardians may override the key.
- * Anybody can report a death, so heirs need a guardian's approval and no veto.
+ * Anybody can report a death, so heirs need a guardian's approval and no veto (promises 6 and 8).
  *
  * @param now - a time that a quorum agreed with, which may be earlier than that of `state`
  */
@@ -54,10 +59,11 @@ export function isKeptByClaim(
   state: DerivedClaim['state'],
   now: number,
 ): boolean {
-  // A withdrawal revokes overrides, and must not hand the thief his deletion before she can claim again.
-  if ((state.isWithdrawn && hasOverrides !== true) || state.status === 'rejected' || state.expiresAt <= now)
-    return false;
+  if (state.status === 'rejected' || state.expiresAt <= now) return false;
+  // A withdrawn claim that had overrides keeps the versions until it would have expired. The withdrawal revoked those
+  // overrides, so a thief's deletion could otherwise erase the versions before the owner can claim again.
+  if (state.isWithdrawn && hasOverrides !== true) return false;
   if (kind === 'recovery') return true;
   const rejecters = votes.filter(({ vote }) => vote.decision === 'reject').map(({ vote }) => vote.by.index);
-  return votes.some(({ vote }) => !rejecters.includes(vote.by.index)) && item.standing(vetoes).length === 0;
+  return votes.some(({ vote }) => !rejecters.includes(vote.by.index)) && item.filterEffective(vetoes).length === 0;
 }

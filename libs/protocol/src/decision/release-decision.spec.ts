@@ -1,12 +1,12 @@
 import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
-import { backupState, type BackupState, type KnownVote } from './status/backup-state.js';
-import { claimState } from './status/claim-state.js';
 import { CLAIM_ID, NOW, voteOf } from '../claims/claims.fixture.js';
-import { ballotsOf } from './votes/vote.js';
-import { EPOCHS } from '../membership/members.fixture.js';
 import { LIMITS } from '../limits.js';
+import { EPOCHS } from '../membership/members.fixture.js';
 import { releaseDecision, type ReleaseFacts } from './release-decision.js';
+import { backupState, type BackupState } from './status/backup-state.js';
+import { claimState } from './status/claim-state.js';
+import { ballotsOf, type KnownVote } from './votes/vote.js';
 
 const HOUR = 3_600_000;
 const MONTH = LIMITS.claimLifetimeSeconds * 1000;

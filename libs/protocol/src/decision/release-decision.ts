@@ -1,11 +1,11 @@
 /** The conditions that a node checks before every ticket, evaluation and release (docs/protocol/release.md). */
-import type { BackupState, KnownVote } from './status/backup-state.js';
+import { rejection, type RuleRejection, type Verdict } from '../verdict.js';
+import type { BackupState } from './status/backup-state.js';
+import { hasExpiredFor, type ClaimState, type ClaimStatus } from './status/claim-state.js';
+import type { HeirsRejectionCode } from './status/heirs-progress.js';
 import type { QuorumCertificate } from './votes/certificate.js';
 import type { ClaimKind } from './votes/claim-rules.js';
-import { type ClaimState, type ClaimStatus, hasExpiredFor } from './status/claim-state.js';
-import { tallyBallot, type Ballot } from './votes/vote.js';
-import type { HeirsRejectionCode } from './status/heirs-progress.js';
-import { rejection, type Verdict } from '../verdict.js';
+import { tallyBallot, type Ballot, type KnownVote } from './votes/vote.js';
 
 type ReleaseRejectionCode =
   | 'CLAIM_IS_PRACTICE'
@@ -43,21 +43,18 @@ type ReleaseVerdict = Verdict<ReleaseRejectionCode, { readonly certificate: Quor
 /**
  * Decides whether a node may issue tickets, evaluations and shares of one backup to one claim. The claim must be live,
  * the version must be claimable and belong to the claimed identity, enough distinct guardians must approve, the delay
- * must be over by this node's clock, and no veto may hold.
+ * must be over by this node's clock, and no veto may hold (promises 1 to 4).
  *
  * @param now - milliseconds since 1970
  * @returns the quorum certificate, or a rejection. `NOT_APPROVED` has the details `approvals` and `approvalsNeeded`,
  *   and `DELAY_NOT_OVER` has `releasableAt`
  */
 export function releaseDecision(facts: ReleaseFacts, now: number): ReleaseVerdict {
-  const { state, status, backup } = facts;
-  if (facts.isPractice) return rejection('CLAIM_IS_PRACTICE', 'nothing is released to a practice claim');
-  if (state.isWithdrawn || status === 'withdrawn')
-    return rejection('CLAIM_WITHDRAWN', 'claim was withdrawn by its claimant');
-  if (state.status === 'rejected' || status === 'rejected') return rejection('CLAIM_REJECTED', 'claim was rejected');
-  if (now > state.expiresAt || status === 'expired') return rejection('CLAIM_EXPIRED', 'claim has expired');
+  const { state, backup } = facts;
+  const closed = refusalOfClaim(facts, now);
+  if (closed !== null) return closed;
   const { approvals, needed } = currentApprovals(facts);
-  // Check this first, so that an unapproved claimant cannot learn whether a backup exists.
+  // Check this first, so that an unapproved claimant cannot learn whether a backup exists (promise 10).
   if (state.approvedAt === null) return notApproved(approvals, needed);
   if (backup === null) return rejection('BACKUP_NOT_FOUND', 'the claimed identity has no such backup here');
   if (!facts.isClaimable)
@@ -75,6 +72,19 @@ export function releaseDecision(facts: ReleaseFacts, now: number): ReleaseVerdic
   if (now < releasableAt)
     return rejection('DELAY_NOT_OVER', 'the waiting period of the backup is not over', { releasableAt });
   return { allowed: true, certificate };
+}
+
+/** Nothing goes to a practice claim, or to one that has ended by either its stored or its derived status (promise 1). */
+function refusalOfClaim(
+  { isPractice, state, status }: ReleaseFacts,
+  now: number,
+): RuleRejection<ReleaseRejectionCode> | null {
+  if (isPractice) return rejection('CLAIM_IS_PRACTICE', 'nothing is released to a practice claim');
+  if (state.isWithdrawn || status === 'withdrawn')
+    return rejection('CLAIM_WITHDRAWN', 'claim was withdrawn by its claimant');
+  if (state.status === 'rejected' || status === 'rejected') return rejection('CLAIM_REJECTED', 'claim was rejected');
+  if (now > state.expiresAt || status === 'expired') return rejection('CLAIM_EXPIRED', 'claim has expired');
+  return null;
 }
 
 /** The current config's effective approvals and its threshold q. */

@@ -1,13 +1,13 @@
 /** Builds the records of one identity as guardian 1 of a 3-of-5 federation stores them, without signatures. */
-import type { KnownVote } from './status/backup-state.js';
-import { claimRules, type ClaimKind } from './votes/claim-rules.js';
-import { ballotsOf } from './votes/vote.js';
 import { FIRST, guardianStatement, ISSUED_AT } from '../membership/members.fixture.js';
 import { Membership } from '../membership/membership.js';
-import { releaseDecision } from './release-decision.js';
-import { deriveClaim, type ClaimedVersion, type DerivedClaim } from './derive-claim.js';
+import type { ClaimedVersion } from './claimed-versions.js';
+import { deriveClaim, type DerivedClaim } from './derive-claim.js';
 import { formerPoliciesOf } from './owner/federation-history.js';
 import type { ClaimRecord, ItemRecord, OwnerAct, ReleaseRecord } from './owner/records.js';
+import { releaseDecision } from './release-decision.js';
+import { claimRules, type ClaimKind } from './votes/claim-rules.js';
+import { ballotsOf, type KnownVote } from './votes/vote.js';
 
 export const DAY = 86_400_000;
 export const START = ISSUED_AT;

@@ -1,13 +1,14 @@
 /** Decides the take-over of a will, and what its new owner key may change. Times are milliseconds since 1970. */
-import { findCarriedPolicy, fitToGuardians } from './conditions/carried-policy.js';
-import { hasExpiredFor, type ClaimState } from './status/claim-state.js';
-import { looserForHeirs } from './conditions/heirs-terms.js';
 import type { SealedConfig } from '../membership/config.js';
-import type { VersionState } from './owner/versions.js';
-import type { ClaimedWill } from './wills.js';
 import type { InheritancePolicy } from '../statements/backups.js';
 import type { AnyBody, Body } from '../statements/registry.js';
+import { isReached } from '../times.js';
+import { findCarriedPolicy, fitToGuardians } from './conditions/carried-policy.js';
+import { looserForHeirs } from './conditions/heirs-terms.js';
+import type { VersionState } from './owner/versions.js';
+import { hasExpiredFor, type ClaimState } from './status/claim-state.js';
 import type { WillStatus } from './will-status.js';
+import type { ClaimedWill } from './wills.js';
 
 /** The statement types that replace an item's owner key. */
 export const TAKE_OVER_TYPES = ['owner-key', 'will-owner-key'] as const;
@@ -19,7 +20,7 @@ const hasEnded = (claim: ClaimState, will: ClaimedWill, now: number): boolean =>
   claim.isWithdrawn || ['rejected', 'expired'].includes(claim.status) || hasExpiredFor(claim, will.state, now);
 
 /**
- * A node accepts a claimant's take-over only if this is `ready`.
+ * A node accepts a claimant's take-over only if this is `ready` (promises 2, 3 and 8).
  *
  * @param isSupported - whether every guardian runs a release that takes over wills
  */
@@ -36,12 +37,12 @@ export function willStatusOf(claim: ClaimState, will: ClaimedWill, now: number, 
 
 /**
  * Whether a node follows a take-over that a peer has accepted. The peer may not have known of an objection made after
- * the wait, and guardians must agree on the owner. One made during the wait binds whatever a peer does.
+ * the wait, and guardians must agree on the owner. One made during the wait binds whatever a peer does (promise 3).
  */
 export function followsWillTakeOver(claim: ClaimState, will: ClaimedWill, now: number): boolean {
   const { releasableAt } = will.state;
   if (releasableAt === null || claim.approvedAt === null || hasEnded(claim, will, now)) return false;
-  return will.takenBy === null && releasableAt <= now && releasableAt < will.objectedAt;
+  return will.takenBy === null && releasableAt <= now && !isReached(will.objectedAt, releasableAt);
 }
 
 /** Lists the conditions that a policy would loosen in vain, because the version was taken over unopened. */

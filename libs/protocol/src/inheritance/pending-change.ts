@@ -1,11 +1,12 @@
 /** Explains conditions for heirs that came too late for a claim (docs/protocol/inheritance.md). It decides no release. */
-import type { KnownPolicy } from '../decision/conditions/applicable-policies.js';
+import type { ClaimedVersion } from '../decision/claimed-versions.js';
+import { replacesFrom, type KnownPolicy } from '../decision/conditions/applicable-policies.js';
+import { heirsTerms, looserForHeirs, policiesForHeirs, type HeirsTerms } from '../decision/conditions/heirs-terms.js';
+import { effectiveMatches, heirsCertificate } from '../decision/heirs/heirs-certificate.js';
+import type { ClaimRecord, HeirsRecord } from '../decision/owner/records.js';
 import { LIMITS } from '../limits.js';
 import type { Membership } from '../membership/membership.js';
-import type { ClaimedVersion } from '../decision/derive-claim.js';
-import type { ClaimRecord, HeirsRecord } from '../decision/owner/records.js';
-import { effectiveMatches, heirsCertificate } from '../decision/heirs/heirs-certificate.js';
-import { heirsTerms, looserForHeirs, policiesForHeirs, type HeirsTerms } from '../decision/conditions/heirs-terms.js';
+import { addSeconds } from '../times.js';
 
 /** Times are milliseconds since 1970. */
 interface PendingChange {
@@ -25,8 +26,8 @@ const BY_CONDITIONS: ReadonlySet<string> = new Set([
 /** The later times at which a looser policy's delay ends, earliest first. */
 const delayEnds = (policies: readonly KnownPolicy[], after: number): number[] =>
   policies
-    .map(({ receivedAt }) => receivedAt + LIMITS.looserInheritanceSeconds * 1000)
-    .filter((at) => at > after && Number.isFinite(at))
+    .flatMap((policy) => addSeconds(replacesFrom(policy), LIMITS.looserInheritanceSeconds) ?? [])
+    .filter((at) => at > after)
     .sort((a, b) => a - b);
 
 /** The fields in which the newest policy is looser than another that applies to a claim. */

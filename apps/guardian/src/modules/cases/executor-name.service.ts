@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { memoize } from '@wardkeep/crypto/internal';
-import { parseEnvelopeOf, type Plan } from '@wardkeep/protocol/internal';
+import { compareTimes, replacesFrom, parseEnvelopeOf, type Plan } from '@wardkeep/protocol/internal';
 import { PlanService } from '../backups/policies/plan.service.js';
 import { ClaimIdentityService } from '../claims/identity/claim-identity.service.js';
 import type { BackupSnapshot, ClaimSnapshot } from '../claims/status/claim-snapshot.js';
@@ -55,7 +55,7 @@ export class ExecutorNameService {
   private async findOriginal(digest: string, { row, policies }: BackupSnapshot): Promise<Executor | undefined> {
     const [first] = policies
       .filter(({ body }) => body.paths.inheritance?.executors.some((each) => each.digest === digest))
-      .toSorted((a, b) => a.receivedAt - b.receivedAt || a.body.number - b.body.number);
+      .toSorted((a, b) => compareTimes(replacesFrom(a), replacesFrom(b)) || a.body.number - b.body.number);
     const { ownerKey, origin } = parseEnvelopeOf(row.manifest, 'manifest').body.header;
     // A newcomer may lack the policies from before a take-over.
     if (first === undefined || ![ownerKey, origin.ownerKey].includes(first.body.signer.key)) return undefined;

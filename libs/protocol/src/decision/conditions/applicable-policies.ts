@@ -1,11 +1,18 @@
 /** Selects the policies of a backup that apply to a claim. */
 import type { Body } from '../../statements/registry.js';
+import { addSeconds, compareTimes, isReached } from '../../times.js';
 
 /** A policy and the time at which this node received it, in milliseconds since 1970. */
 export interface KnownPolicy {
   readonly body: Body<'policy'>;
   readonly receivedAt: number;
+  /** False if a thief may have signed it. Such a policy adds its conditions, but ends nothing that came before it. */
+  readonly replacesEarlier?: boolean | undefined;
 }
+
+/** The time from which a policy counts as the owner's word and can replace earlier ones; null if it never does. */
+export const replacesFrom = ({ receivedAt, replacesEarlier }: Omit<KnownPolicy, 'body'>): number | null =>
+  replacesEarlier === false ? null : receivedAt;
 
 /** Defines when a policy is looser than another, and how long such a policy is delayed. */
 interface Loosening<P> {
@@ -17,7 +24,7 @@ interface Loosening<P> {
  * Returns the policies in force at any time since a claim opened, oldest first.
  *
  * A policy that is at least as strict replaces its predecessor at once. A looser one does so only after a delay, and
- * never during the claim, so a thief of the owner key cannot loosen the conditions of an open claim.
+ * never during the claim, so a thief of the owner key cannot loosen the conditions of an open claim (promise 1).
  *
  * @param policies - every policy of the backup by owner keys that have rights over it
  * @param claimOpenedAt - milliseconds by this node's clock; the current time if no claim is open
@@ -27,12 +34,13 @@ export function applicablePolicies<P extends KnownPolicy>(
   { seconds, isLooser }: Loosening<P>,
   claimOpenedAt: number,
 ): readonly P[] {
-  const known = policies.toSorted((a, b) => a.body.number - b.body.number || a.receivedAt - b.receivedAt);
-  const wait = seconds * 1000;
+  const known = policies.toSorted(
+    (a, b) => a.body.number - b.body.number || compareTimes(replacesFrom(a), replacesFrom(b)),
+  );
   // A policy whose delay has passed replaces all earlier ones. Of the rest, only those received before the claim opened
   // can replace another. A node accepts few policies in that window, so the nested scan is cheap.
-  const settled = known.findLastIndex(({ receivedAt }) => receivedAt + wait <= claimOpenedAt);
+  const settled = known.findLastIndex((policy) => isReached(addSeconds(replacesFrom(policy), seconds), claimOpenedAt));
   const rest = known.slice(Math.max(settled, 0));
-  const had = rest.flatMap((policy, at) => (policy.receivedAt <= claimOpenedAt ? [{ policy, at }] : []));
+  const had = rest.flatMap((policy, at) => (isReached(replacesFrom(policy), claimOpenedAt) ? [{ policy, at }] : []));
   return rest.filter((policy, at) => !had.some((later) => later.at > at && !isLooser(later.policy, policy)));
 }

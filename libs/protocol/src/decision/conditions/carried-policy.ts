@@ -5,6 +5,7 @@ import type { KnownPolicy } from './applicable-policies.js';
 
 /**
  * Returns the policy that a device may sign again for a version: the newest one with the version's paths.
+ * A device never signs voided conditions again unasked (promise 1).
  *
  * @param policies - the backup's policies that are neither void nor merely staged
  */
@@ -24,6 +25,7 @@ const votersOf = ({ executors }: InheritancePolicy): number[] =>
 /**
  * Adapts conditions that the owner signed for other guardians, to what `approvalsForHeirs` makes of them now. Conditions
  * that she has not signed before are not lowered, so that validation rejects them if they cannot be met.
+ * She can thus renew whichever guardians have left (promise 8).
  *
  * @param signed - her standing policies for heirs
  */

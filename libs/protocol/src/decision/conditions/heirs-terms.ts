@@ -1,10 +1,13 @@
 /** Release conditions for heirs: the strictest policy since their claim opened (docs/protocol/inheritance.md). */
-import { applicablePolicies, type KnownPolicy } from './applicable-policies.js';
 import { LIMITS } from '../../limits.js';
 import type { Membership } from '../../membership/membership.js';
-import { policyInForce } from './policy-in-force.js';
 import type { HeirPaper, InheritancePolicy, PathHeader } from '../../statements/backups.js';
 import type { Path } from '../../statements/fields.js';
+import { applicablePolicies, type KnownPolicy } from './applicable-policies.js';
+import { policyInForce } from './policy-in-force.js';
+
+/** The released form of {@link HeirsTerms} has a number for `notBefore` even if the owner has set no date. */
+const NO_DATE = 0;
 
 /** A named executor, with their guardian index if they are also a guardian. */
 interface NamedExecutor {
@@ -40,7 +43,7 @@ interface HeirsRules {
 
 /**
  * Returns the conditions on the inheritance path: field by field, the strictest of the policies in force since the
- * claim opened.
+ * claim opened (promise 1).
  *
  * A looser policy takes effect after 30 days. A changed plan counts as looser, so that nobody's contact details
  * disappear at once.
@@ -102,11 +105,10 @@ export function looserForHeirs(
   const [a, b] = [later, earlier];
   const named = new Map(b.executors.map((each) => [each.digest, each.guardianIndex]));
   const isLess: Readonly<Record<keyof InheritancePolicy, boolean>> = {
-    // An omitted waiting period means the federation's, which may be longer or shorter, so it counts as looser.
-    waitingSeconds: a.waitingSeconds !== b.waitingSeconds && (a.waitingSeconds ?? 0) < (b.waitingSeconds ?? Infinity),
+    waitingSeconds: mayBeShorter(a.waitingSeconds, b.waitingSeconds),
     approvals: (a.approvals ?? 0) < (b.approvals ?? 0),
     together: a.together < b.together,
-    notBefore: (a.notBefore ?? 0) < (b.notBefore ?? 0),
+    notBefore: (a.notBefore ?? NO_DATE) < (b.notBefore ?? NO_DATE),
     silenceSeconds: a.silenceSeconds < b.silenceSeconds,
     standIn: a.standIn && !b.standIn,
     papers: b.papers.some((paper) => !a.papers.includes(paper)),
@@ -116,6 +118,12 @@ export function looserForHeirs(
       a.executors.some((each) => named.has(each.digest) && named.get(each.digest) !== each.guardianIndex),
   };
   return (Object.keys(isLess) as (keyof InheritancePolicy)[]).filter((field) => isLess[field]);
+}
+
+/** An omitted waiting period means the federation's, which can change. A switch to or from it counts as looser. */
+function mayBeShorter(later: number | undefined, earlier: number | undefined): boolean {
+  if (earlier === undefined) return later !== undefined;
+  return later === undefined ? earlier > 0 : later < earlier;
 }
 
 function termsOf(asked: InheritancePolicy | undefined, { membership, unlock }: HeirsRules): HeirsTerms {
@@ -129,7 +137,7 @@ function termsOf(asked: InheritancePolicy | undefined, { membership, unlock }: H
     together: asked?.together ?? 1,
     standIn: asked?.standIn ?? true,
     papers: asked?.papers ?? [],
-    notBefore: asked?.notBefore ?? 0,
+    notBefore: asked?.notBefore ?? NO_DATE,
     silenceSeconds: asked?.silenceSeconds ?? 0,
     isThroughRecovery: false,
   };
@@ -137,15 +145,10 @@ function termsOf(asked: InheritancePolicy | undefined, { membership, unlock }: H
 
 /** Combines two sets of conditions, so that both are met. */
 export function strictest(a: HeirsTerms, b: HeirsTerms): HeirsTerms {
-  const byBoth = a.named.flatMap(({ digest, guardianIndex }) => {
-    const again = b.named.find((each) => each.digest === digest);
-    // An executor who is a guardian in either policy is barred from voting.
-    return again === undefined ? [] : [{ digest, guardianIndex: guardianIndex ?? again.guardianIndex }];
-  });
   return {
     waitingSeconds: Math.max(a.waitingSeconds, b.waitingSeconds),
     approvals: Math.max(a.approvals, b.approvals),
-    named: !a.asksNamed ? b.named : !b.asksNamed ? a.named : byBoth,
+    named: namedByBoth(a, b),
     asksNamed: a.asksNamed || b.asksNamed,
     together: Math.max(a.together, b.together),
     standIn: a.standIn && b.standIn,
@@ -154,4 +157,18 @@ export function strictest(a: HeirsTerms, b: HeirsTerms): HeirsTerms {
     silenceSeconds: Math.max(a.silenceSeconds, b.silenceSeconds),
     isThroughRecovery: a.isThroughRecovery,
   };
+}
+
+/**
+ * While two policies apply, an heir must be named in each one that names anybody (promise 1). If the owner has just
+ * replaced one heir with another, neither counts as named.
+ */
+function namedByBoth(a: HeirsTerms, b: HeirsTerms): readonly NamedExecutor[] {
+  if (!a.asksNamed) return b.named;
+  if (!b.asksNamed) return a.named;
+  return a.named.flatMap(({ digest, guardianIndex }) => {
+    const again = b.named.find((each) => each.digest === digest);
+    // An executor who is a guardian in either policy is barred from voting.
+    return again === undefined ? [] : [{ digest, guardianIndex: guardianIndex ?? again.guardianIndex }];
+  });
 }

@@ -1,7 +1,7 @@
 /** Release conditions for a recovery: the strictest policy since the claim opened (docs/protocol/recovery.md). */
-import { applicablePolicies, type KnownPolicy } from './applicable-policies.js';
 import { LIMITS } from '../../limits.js';
 import type { Membership } from '../../membership/membership.js';
+import { applicablePolicies, type KnownPolicy } from './applicable-policies.js';
 
 /** The conditions on one backup's recovery path for one claim. */
 export interface PolicyInForce {
@@ -15,7 +15,7 @@ export interface PolicyInForce {
 
 /**
  * Returns, field by field, the strictest of the policies in force at any time since the claim opened. A looser policy
- * takes effect after 7 days.
+ * takes effect after 7 days (promise 1).
  *
  * @param policies - every policy of the backup by owner keys that have rights over it
  * @param rules - supplies the federation's defaults
@@ -29,6 +29,7 @@ export function policyInForce(
   const known = policies.map((policy) => ({
     body: policy.body,
     receivedAt: policy.receivedAt,
+    replacesEarlier: policy.replacesEarlier,
     asks: conditionsOf(policy, rules),
   }));
   const loosening = {

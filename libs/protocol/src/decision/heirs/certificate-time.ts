@@ -1,10 +1,10 @@
 /** When the heirs' certificate for a backup was formed (docs/protocol/inheritance.md). Times are milliseconds since 1970. */
-import type { KnownVote } from '../status/backup-state.js';
-import { tallyBallot, type Ballot } from '../votes/vote.js';
 import type { GuardianIndex } from '../../membership/federation-size.js';
+import { earliest, latest } from '../../times.js';
+import type { HeirsTerms } from '../conditions/heirs-terms.js';
+import { tallyBallot, type Ballot, type KnownVote } from '../votes/vote.js';
 import type { LaterCheck } from './death-checks.js';
 import { effectiveMatches, heirsCertificate, type Match } from './heirs-certificate.js';
-import type { HeirsTerms } from '../conditions/heirs-terms.js';
 import { waitingSince, type Certified } from './waiting.js';
 
 export interface CertificateHistory {
@@ -26,7 +26,7 @@ export interface CertificateHistory {
 
 /**
  * Returns the time at which the approvals and matches that still stand first formed a certificate. It is never before a
- * `certified` statement, with which a node warns the owner, and null without one.
+ * `certified` statement, with which a node warns the owner, and null without one (promise 2).
  *
  * @param epoch - of the votes in the certificate
  */
@@ -40,13 +40,12 @@ export function findCertifiedAt(facts: CertificateHistory, epoch: number): numbe
   );
   const first = attestedAt(facts, epoch, new Set(certified.flatMap(({ body }) => body.votes)));
   if (matchedAt === undefined || first === null) return attested;
-  const here = Math.max(
-    first,
-    formedAt(facts, (knownAt) => knownAt),
-  );
+  const receivedAt = formedAt(facts, (knownAt) => knownAt);
+  if (receivedAt === null) return null;
+  const here = latest(first, receivedAt);
   if (attested === null || attested >= here) return here;
   // This node received the statements late. The others cannot have had them before they were signed.
-  return Math.max(attested, formedAt(facts, Math.min));
+  return latest(attested, formedAt(facts, Math.min));
 }
 
 /**
@@ -61,11 +60,11 @@ function attestedAt({ ballots, certified, self }: CertificateHistory, epoch: num
       const ofConfig = certified.filter(({ by }) => guardians.some(({ index }) => index === by.index));
       return waitingSince({ certified: ofConfig, standing, size, self }) ?? [];
     });
-  return times.length === 0 ? null : Math.min(...times);
+  return earliest(...times);
 }
 
 /** The earliest time from which the certificate has held without a break, counting only approvals that still stand. */
-function formedAt(facts: CertificateHistory, timeOf: (knownAt: number, issuedAt: number) => number): number {
+function formedAt(facts: CertificateHistory, timeOf: (knownAt: number, issuedAt: number) => number): number | null {
   const ofVote = ({ vote, knownAt }: KnownVote): number => timeOf(knownAt, vote.statement.body.issuedAt);
   const ofMatch = ({ id, body }: Match): number => timeOf(facts.matchedAt?.get(id) ?? body.issuedAt, body.issuedAt);
   // One guardian's check completes a certificate, so the date that it gives must not move the start of the wait.
@@ -84,7 +83,7 @@ function formedAt(facts: CertificateHistory, timeOf: (knownAt: number, issuedAt:
     ...checks.map(({ knownAt }) => knownAt),
   ]);
   const times = [...changes].sort((a, b) => a - b);
-  return Math.min(...times.slice(times.findLastIndex((time) => !holdsAt(time)) + 1));
+  return times[times.findLastIndex((time) => !holdsAt(time)) + 1] ?? null;
 }
 
 /** The ids of a ballot's effective approvals. */

@@ -1,7 +1,7 @@
 /** Which approvers have verified a death from more than a copy (docs/protocol/inheritance.md). */
-import type { Approval } from '../votes/vote.js';
 import type { GuardianStatement } from '../../membership/guardian-statement.js';
-import { firstTrustedEpoch, type NameFacts } from './names.js';
+import { firstTrustedEpoch, type Approval } from '../votes/vote.js';
+import type { NameFacts } from './names.js';
 
 /** A guardian's check of a death after its vote, and when this node accepted it, in milliseconds since 1970. */
 export interface LaterCheck {

@@ -2,8 +2,9 @@ import { describe, expect, it } from '@jest/globals';
 import { CLAIM_ID, NOW } from '../../claims/claims.fixture.js';
 import { parseGuardianIndex } from '../../membership/federation-size.js';
 import { FIRST } from '../../membership/members.fixture.js';
-import { earlierClaim, heirsBackupState, type HeirsFacts } from './heirs-state.js';
 import type { EarlierClaim } from '../status/heirs-progress.js';
+import { earlierClaim } from './earlier-claim.js';
+import { heirsBackupState, type HeirsFacts } from './heirs-state.js';
 import { approvalBy, BACKUP, ballotsWith, certifiedBy, DAY, matchBy, NOTARY, SPOUSE, TERMS } from './heirs.fixture.js';
 
 const quorum = FIRST.indexes.slice(0, FIRST.config.size.approvalThreshold);

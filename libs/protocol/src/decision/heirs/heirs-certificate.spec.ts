@@ -1,8 +1,9 @@
 import { describe, expect, it } from '@jest/globals';
 import { CLAIM_ID, NOW, voteOf } from '../../claims/claims.fixture.js';
-import type { KnownVote } from '../status/backup-state.js';
 import { EPOCHS, FIRST } from '../../membership/members.fixture.js';
-import { agreedNames, approvalsForHeirs, heirsCertificate, effectiveMatches, type Match } from './heirs-certificate.js';
+import type { HeirsTerms } from '../conditions/heirs-terms.js';
+import type { KnownVote } from '../votes/vote.js';
+import { agreedNames, approvalsForHeirs, effectiveMatches, heirsCertificate, type Match } from './heirs-certificate.js';
 import {
   approvalBy,
   BACKUP,
@@ -15,7 +16,6 @@ import {
   SPOUSE,
   TERMS,
 } from './heirs.fixture.js';
-import type { HeirsTerms } from '../conditions/heirs-terms.js';
 
 const PAPERS = ['death', 'identity'].map((kind) => ({ kind, digest: null }));
 const appointed = { seen: [...PAPERS, { kind: 'appointment', digest: null }] };

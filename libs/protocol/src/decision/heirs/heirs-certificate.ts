@@ -2,14 +2,14 @@
  * The heirs' certificate: guardians agree that a backup belongs to the deceased and that the claimant is an heir
  * (docs/protocol/inheritance.md).
  */
-import { findQuorumCertificate, type QuorumCertificate } from '../votes/certificate.js';
-import { tallyBallot, type Approval, type Ballot, type Vote } from '../votes/vote.js';
 import type { SealedConfig } from '../../membership/config.js';
 import type { GuardianIndex } from '../../membership/federation-size.js';
 import type { GuardianStatement } from '../../membership/guardian-statement.js';
 import { rejection, type Verdict } from '../../verdict.js';
-import { isMoreThanCopy, type LaterCheck } from './death-checks.js';
 import type { HeirsTerms } from '../conditions/heirs-terms.js';
+import { findQuorumCertificate, type QuorumCertificate } from '../votes/certificate.js';
+import { tallyBallot, type Approval, type Ballot, type Vote } from '../votes/vote.js';
+import { isMoreThanCopy, type LaterCheck } from './death-checks.js';
 import { confirmedNames } from './names.js';
 
 /** A guardian's verified statement of which backups belong to the deceased, and who the heirs are. */
@@ -62,13 +62,13 @@ export function approvalsForHeirs(
   const executors = named.flatMap(({ guardianIndex }) => guardianIndex ?? []);
   const barred = new Set(guardians.map(({ index }) => index).filter((index) => executors.includes(index)));
   const left = size.guardians - barred.size;
-  // A reshare may leave fewer than q others. Barring the executors would then make the backup unrecoverable.
+  // A reshare may leave fewer than q others. Barring the executors would then make the backup unrecoverable (promise 7).
   if (left < size.approvalThreshold) return { needed: size.approvalThreshold, barred: new Set() };
   return { needed: Math.min(Math.max(approvals, size.approvalThreshold), left), barred };
 }
 
 /**
- * Decides whether one config's guardians have certified a backup for the claimant:
+ * Decides whether one config's guardians have certified a backup for the claimant (promise 1):
  *
  * - enough guardians approve the claim, match the backup and have seen all required documents;
  * - at least one of them verified the death from more than a copy;

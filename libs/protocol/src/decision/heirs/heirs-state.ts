@@ -1,11 +1,13 @@
 /** The state of one backup under one inheritance claim (docs/protocol/inheritance.md). */
-import type { BackupState } from '../status/backup-state.js';
 import { LIMITS } from '../../limits.js';
+import { addSeconds, earliest, latest } from '../../times.js';
 import { rejection, type RuleRejection } from '../../verdict.js';
-import { findCertifiedAt, type CertificateHistory } from './certificate-time.js';
-import { approvalsForHeirs, effectiveMatches, heirsCertificate } from './heirs-certificate.js';
+import { backupStatusOf, type BackupState } from '../status/backup-state.js';
 import type { EarlierClaim, HeirsProgress, HeirsRejectionCode, Waiting } from '../status/heirs-progress.js';
-import { waitingOf, type WaitingFacts, firstWarningAt } from './waiting.js';
+import { findCertifiedAt, type CertificateHistory } from './certificate-time.js';
+import { isContinued } from './earlier-claim.js';
+import { approvalsForHeirs, effectiveMatches, heirsCertificate } from './heirs-certificate.js';
+import { waitingOf, type WaitingFacts } from './waiting.js';
 
 /** Input to {@link heirsBackupState}. Times are milliseconds since 1970. */
 export interface HeirsFacts extends Omit<WaitingFacts, 'since' | 'hasStandIn'>, CertificateHistory {
@@ -38,41 +40,62 @@ export function heirsBackupState(facts: HeirsFacts): BackupState & { readonly he
   const { ballot, verdict } = found;
   const approvalsNeeded = approvalsForHeirs(terms, ballot.config).needed;
   if (!verdict.allowed) {
-    const missing = facts.vetoed ? vetoed() : now > facts.decidedBy ? expired() : verdict;
-    const heirs = { refusal: missing, ...NO_CERTIFICATE };
-    return { status: statusOf(facts, false), approvalsNeeded, certificate: null, releasableAt: null, heirs };
+    const heirs = { refusal: refusalWithoutCertificate(facts, verdict), ...NO_CERTIFICATE };
+    return { status: backupStatusOf(facts, false), approvalsNeeded, certificate: null, releasableAt: null, heirs };
   }
   const { certificate, hasStandIn, heir } = verdict;
-  const matchedAt = findCertifiedAt(facts, ballot.config.epoch);
-  // A renamed backup can be matched through a replaced version, before its present name is confirmed.
-  const certifiedAt = matchedAt === null ? null : Math.max(matchedAt, facts.namedAt ?? 0);
-  const known = facts.earlier ?? null;
-  // A claim that cannot succeed must not end the claim that it continues.
-  const isInTime = certifiedAt !== null && certifiedAt <= facts.decidedBy && !facts.vetoed;
-  const isKept = known !== null && isInTime && isContinued(known, heir, certifiedAt);
-  const earlier = isKept ? known : null;
-  // Once this node's share is out, a longer wait protects nothing and would only block the heir's retry.
-  const bouncedAt = facts.released ? null : (facts.bouncedAt ?? null);
-  // Heirs who had to wait for an override get the full release window after it.
-  const overriddenUntil = (facts.overriddenAt ?? 0) + LIMITS.readySeconds * 1000;
-  const waitFrom = (waitsFrom: number): Waiting => {
-    const waited = waitingOf({ ...facts, earlier, bouncedAt, hasStandIn, waitsFrom, since: certifiedAt ?? now });
-    return { ...waited, expiresAt: Math.max(waited.expiresAt, overriddenUntil) };
+  const certifiedAt = certifiedUnderName(facts, ballot.config.epoch);
+  const earlier = findContinuedClaim(facts, heir, certifiedAt);
+  const { waiting, restartedAt } = waitingAfterRestart({ ...facts, earlier, hasStandIn, since: certifiedAt ?? now });
+  const refusal = refusalWithCertificate(facts, certifiedAt, waiting);
+  const since = certifiedAt === null ? null : earliest(certifiedAt, earlier?.since);
+  return {
+    status: backupStatusOf(facts, refusal === null),
+    approvalsNeeded,
+    certificate,
+    releasableAt: waiting.until,
+    ...(certifiedAt !== null && { waitingSince: latest(certifiedAt, restartedAt) }),
+    heirs: { refusal, certifiedAt, since, earlier, heir, waiting, expiresAt: waiting.expiresAt },
   };
-  const { waitsFrom = 0 } = facts;
-  // A fresh start does not revive a claim that has expired for this backup.
-  const restart = waitsFrom > waitFrom(0).expiresAt ? 0 : waitsFrom;
-  const waiting = waitFrom(restart);
-  const rejected = rejectionOf(facts, certifiedAt, waiting);
-  const since = certifiedAt === null ? null : Math.min(certifiedAt, earlier?.since ?? Infinity);
-  const { expiresAt } = waiting;
-  const heirs = { refusal: rejected, certifiedAt, since, earlier, heir, waiting, expiresAt };
-  const status = statusOf(facts, rejected === null);
-  return { status, approvalsNeeded, certificate, releasableAt: waiting.until, ...startOf(certifiedAt, restart), heirs };
 }
 
-const startOf = (certifiedAt: number | null, restart: number): Pick<BackupState, 'waitingSince'> =>
-  certifiedAt === null ? {} : { waitingSince: Math.max(certifiedAt, restart) };
+/**
+ * A version's wait starts only once guardians have also confirmed the name that it is under (promise 2). They can match a
+ * renamed backup before that, through a replaced version.
+ */
+function certifiedUnderName(facts: HeirsFacts, epoch: number): number | null {
+  const matchedAt = findCertifiedAt(facts, epoch);
+  return matchedAt === null ? null : latest(matchedAt, facts.namedAt);
+}
+
+/** A continuation ends the earlier claim, so a claim that cannot succeed continues nothing (promise 7). */
+function findContinuedClaim(facts: HeirsFacts, heir: string | null, certifiedAt: number | null): EarlierClaim | null {
+  const { earlier = null } = facts;
+  if (earlier === null || certifiedAt === null) return null;
+  if (certifiedAt > facts.decidedBy || facts.vetoed) return null;
+  return isContinued(earlier, heir, certifiedAt) ? earlier : null;
+}
+
+/** A fresh start restarts the wait (promise 4), but does not revive a claim that had expired for this backup by then. */
+function waitingAfterRestart({ waitsFrom, ...facts }: HeirsFacts & WaitingFacts): {
+  readonly waiting: Waiting;
+  readonly restartedAt: number | null;
+} {
+  const original = waitingForHeirs(facts);
+  if (waitsFrom === undefined || waitsFrom > original.expiresAt) return { waiting: original, restartedAt: null };
+  return { waiting: waitingForHeirs({ ...facts, waitsFrom }), restartedAt: waitsFrom };
+}
+
+/** Heirs who had to wait for an override get the full release window after it (promise 7). */
+function waitingForHeirs(facts: HeirsFacts & WaitingFacts): Waiting {
+  const waiting = waitingOf(withoutLateBounce(facts));
+  return { ...waiting, expiresAt: latest(waiting.expiresAt, addSeconds(facts.overriddenAt, LIMITS.readySeconds)) };
+}
+
+/** A bounce is ignored once this node's share is out. A longer wait would only block the heir's retry (promise 7). */
+function withoutLateBounce(facts: HeirsFacts & WaitingFacts): WaitingFacts {
+  return facts.released ? { ...facts, bouncedAt: null } : facts;
+}
 
 const NO_CERTIFICATE = Object.freeze({
   certifiedAt: null,
@@ -83,7 +106,17 @@ const NO_CERTIFICATE = Object.freeze({
   expiresAt: null,
 });
 
-function rejectionOf(
+/** Heirs are told what the certificate lacks only while completing it would help them (promise 10). */
+function refusalWithoutCertificate(
+  facts: HeirsFacts,
+  missing: RuleRejection<HeirsRejectionCode>,
+): RuleRejection<HeirsRejectionCode> {
+  if (facts.vetoed) return vetoed();
+  return facts.now > facts.decidedBy ? expired() : missing;
+}
+
+/** A certified backup opens from the end of its wait until its expiry, unless a veto holds (promises 2 and 3). */
+function refusalWithCertificate(
   { vetoed: isVetoed, now, decidedBy }: HeirsFacts,
   certifiedAt: number | null,
   { until, reason, expiresAt }: Waiting,
@@ -102,48 +135,3 @@ const WAITING_MESSAGES: Readonly<Record<Waiting['reason'], string>> = Object.fre
 
 const vetoed = () => rejection('CLAIM_VETOED', 'the owner of the backup has vetoed this claim');
 const expired = () => rejection('CLAIM_EXPIRED', 'claim has expired for this backup');
-
-function statusOf({ released, vetoed: isVetoed }: HeirsFacts, isReady: boolean): BackupState['status'] {
-  if (released) return 'released';
-  if (isVetoed) return 'vetoed';
-  return isReady ? 'releasable' : 'waiting';
-}
-
-/** Facts about the earlier claim of an heir who lost a device, and keeps its waiting time. */
-interface EarlierFacts extends Pick<EarlierClaim, 'isSamePerson' | 'isOwnerTold' | 'toldAt' | 'holds'> {
-  /** Whether rejections closed it. */
-  readonly isRejected: boolean;
-  /** The deadline for its certificate, in milliseconds since 1970. */
-  readonly decidedBy: number;
-}
-
-/**
- * Extracts what a continuing claim inherits from an earlier one, or null if that was vetoed, rejected or never
- * certified. A withdrawal is ignored, because anyone who finds the lost device could sign one.
- *
- * @param state - the backup's state under the earlier claim
- */
-export function earlierClaim(
-  { status, certificate, heirs }: BackupState,
-  { isRejected, decidedBy, ...about }: EarlierFacts,
-): EarlierClaim | null {
-  if (isRejected || status === 'vetoed' || certificate === null || heirs === undefined) return null;
-  const { certifiedAt, since, expiresAt, heir } = heirs;
-  if (certifiedAt === null || certifiedAt > decidedBy || since === null || expiresAt === null) return null;
-  const holds = [...about.holds, ...(heirs.earlier?.holds ?? [])];
-  const toldAt = firstWarningAt(about, heirs.earlier);
-  const warning = toldAt === null ? {} : { isOwnerTold: true, toldAt };
-  return { ...about, ...warning, holds, since, expiresAt, heir };
-}
-
-/**
- * Whether a newly certified claim continues an earlier one: it must have the same heir, and be certified before the
- * earlier one expires.
- *
- * @param heir - the executor that guardians identified the new claimant as
- * @param certifiedAt - milliseconds since 1970
- */
-function isContinued(earlier: EarlierClaim, heir: string | null, certifiedAt: number): boolean {
-  const isSame = heir === null ? earlier.heir === null && earlier.isSamePerson : earlier.heir === heir;
-  return isSame && certifiedAt <= earlier.expiresAt;
-}

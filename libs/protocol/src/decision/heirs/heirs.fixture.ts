@@ -1,15 +1,14 @@
 /** Inheritance claims of the specs: what guardians say of them, and what owners ask. */
 import { encodeBase64url, sha256, utf8 } from '@wardkeep/crypto/internal';
 import { CLAIM_ID, NOW, voteOf } from '../../claims/claims.fixture.js';
-import { ballotsOf, type KnownVouch } from '../votes/vote.js';
-import type { KnownVote } from '../status/backup-state.js';
-import type { KnownPolicy } from '../conditions/applicable-policies.js';
-import { FIRST, guardianStatement, type Federation } from '../../membership/members.fixture.js';
 import { verifyGuardianStatement } from '../../membership/guardian-statement.js';
+import { FIRST, guardianStatement, type Federation } from '../../membership/members.fixture.js';
 import type { InheritancePolicy } from '../../statements/backups.js';
+import type { KnownPolicy } from '../conditions/applicable-policies.js';
+import type { HeirsTerms } from '../conditions/heirs-terms.js';
+import { ballotsOf, type KnownVote, type KnownVouch } from '../votes/vote.js';
 import type { LaterCheck } from './death-checks.js';
 import type { Match } from './heirs-certificate.js';
-import type { HeirsTerms } from '../conditions/heirs-terms.js';
 import type { Certified } from './waiting.js';
 
 export const DAY = 86_400_000;

@@ -1,18 +1,18 @@
 import { describe, expect, it } from '@jest/globals';
-import type { KnownVote } from '../status/backup-state.js';
 import { CLAIM_ID, NOW, voteOf } from '../../claims/claims.fixture.js';
 import { verifyGuardianStatement } from '../../membership/guardian-statement.js';
 import {
   EPOCHS,
-  type Federation,
   FIRST,
   guardianStatement,
   reshared,
   SECOND,
+  type Federation,
 } from '../../membership/members.fixture.js';
 import type { Body } from '../../statements/registry.js';
+import type { KnownVote } from '../votes/vote.js';
 import { approvalBy, ballotsWith, DAY, digestOf, NAME } from './heirs.fixture.js';
-import { claimedNames, confirmedNames, type KnownConfirmation, nameStateOf, requireClaimedName } from './names.js';
+import { claimedNames, confirmedNames, nameStateOf, requireClaimedName, type KnownConfirmation } from './names.js';
 
 const MAIDEN = digestOf('maiden');
 const LATER = NOW + DAY;

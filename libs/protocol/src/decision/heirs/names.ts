@@ -1,9 +1,10 @@
 /** Which names of the deceased are searched for backups (docs/protocol/inheritance.md). Times are milliseconds since 1970. */
-import { tallyBallot, type Ballot, type Vote } from '../votes/vote.js';
 import { ProtocolError } from '../../errors.js';
 import type { GuardianIndex } from '../../membership/federation-size.js';
 import type { GuardianStatement } from '../../membership/guardian-statement.js';
 import type { Body } from '../../statements/registry.js';
+import { earliest, latest } from '../../times.js';
+import { firstTrustedEpoch, tallyBallot, type Ballot, type Vote } from '../votes/vote.js';
 
 /** A guardian's confirmation of a name, and the time at which this node accepted it. */
 export interface KnownConfirmation {
@@ -42,10 +43,6 @@ export function requireClaimedName({ nameDigest }: Body<'name-confirmation'>, cl
     throw new ProtocolError('WRONG_SUBJECT', 'the claim does not give this name for a deceased');
 }
 
-/** A thief may have signed whatever precedes a reshare for theft. */
-export const firstTrustedEpoch = (ballots: NameFacts['ballots']): number =>
-  ballots.findLast(({ config }) => config.statement.body.afterTheft)?.config.epoch ?? 0;
-
 /** Counts the guardians whose standing approval lists a name, or who approve and have confirmed it since. */
 export function nameStateOf(digest: string, { claimId, ballots, confirmations }: NameFacts): NameState {
   const trustedSince = firstTrustedEpoch(ballots);
@@ -58,23 +55,24 @@ export function nameStateOf(digest: string, { claimId, ballots, confirmations }:
     const times = [...tallyBallot(ballot, claimId).approvals.values()].flatMap((approval) => {
       const { death, issuedAt } = approval.statement.body;
       const later = relevant.filter(({ confirmation }) => confirmation.by.index === approval.guardian);
-      const readAt = death?.names.includes(digest) === true ? 0 : Math.min(...later.map(({ knownAt }) => knownAt));
-      if (readAt === Infinity) return [];
+      const isInVote = death?.names.includes(digest) === true;
+      const confirmedAt = earliest(...later.map(({ knownAt }) => knownAt));
+      if (!isInVote && confirmedAt === null) return [];
       confirmedBy.add(approval.guardian);
       // A node that was offline receives the votes late, which must not lengthen the wait.
       const approvedAt = Math.min(issuedAt, ballot.votes.find(({ vote }) => vote === approval)?.knownAt ?? issuedAt);
-      return Math.max(approvedAt, readAt);
+      return isInVote ? approvedAt : latest(approvedAt, confirmedAt);
     });
     return ballot.config.size.quorumReachedAt(times) ?? [];
   });
   return {
     digest,
     confirmedBy: [...confirmedBy].sort((a, b) => a - b),
-    searchedSince: quorums.length === 0 ? null : Math.min(...quorums),
+    searchedSince: earliest(...quorums),
   };
 }
 
-/** The digests of the names that q guardians have confirmed, and since when. Only these find backups. */
+/** The digests of the names that q guardians have confirmed, and since when. Only these find backups (promise 1). */
 export function confirmedNames(facts: NameFacts): ReadonlyMap<string, number> {
   const mentioned = new Set([
     ...facts.ballots.flatMap(({ votes }) => votes.flatMap(({ vote }) => vote.statement.body.death?.names ?? [])),

@@ -2,8 +2,10 @@
 import { LIMITS } from '../../limits.js';
 import type { FederationSize, GuardianIndex } from '../../membership/federation-size.js';
 import type { GuardianStatement } from '../../membership/guardian-statement.js';
-import { DOUBLING_REASONS, type DoublingReason, type EarlierClaim, type Waiting } from '../status/heirs-progress.js';
+import { addSeconds, earliest, isReached, latest } from '../../times.js';
+import { replacesFrom, type KnownPolicy } from '../conditions/applicable-policies.js';
 import type { HeirsTerms } from '../conditions/heirs-terms.js';
+import { DOUBLING_REASONS, type DoublingReason, type EarlierClaim, type Waiting } from '../status/heirs-progress.js';
 
 /** A guardian's verified statement of when its node first saw a backup's certificate. */
 export type Certified = GuardianStatement<'certified'>;
@@ -20,20 +22,16 @@ interface StartFacts {
 
 /**
  * Returns the start of the waiting period: the earlier of this node's own time and the q-th earliest reported time. A
- * node that was offline does not lengthen the wait, and fewer than q guardians cannot shorten it.
+ * node that was offline does not lengthen the wait, and fewer than q guardians cannot shorten it (promises 2 and 7).
  *
  * @returns milliseconds since 1970; null if neither time is known
  */
 export function waitingSince({ certified, standing: effectiveIds, size, self }: StartFacts): number | null {
-  const earliest = new Map<GuardianIndex, number>();
+  const times = new Map<GuardianIndex, number>();
   for (const { by, body } of certified) {
-    if (!body.votes.every((vote) => effectiveIds.has(vote))) continue;
-    earliest.set(by.index, Math.min(body.at, earliest.get(by.index) ?? Infinity));
+    if (body.votes.every((vote) => effectiveIds.has(vote))) times.set(by.index, earliest(body.at, times.get(by.index)));
   }
-  const own = self === null ? undefined : earliest.get(self);
-  const byQuorum = [...earliest.values()].sort((a, b) => a - b)[size.approvalThreshold - 1];
-  const known = [own, byQuorum].filter((at) => at !== undefined);
-  return known.length === 0 ? null : Math.min(...known);
+  return earliest(self === null ? null : times.get(self), size.quorumReachedAt(times.values()));
 }
 
 /** A guardian's hold and the time at which this node accepted it, in milliseconds since 1970. */
@@ -44,7 +42,7 @@ export interface KnownHold {
 
 /**
  * Returns the time of each guardian's first hold, in milliseconds since 1970. Further holds by the same guardian, under
- * any key, are ignored.
+ * any key, are ignored: one guardian can pause a claim, but cannot block it (promises 2 and 7).
  *
  * @param holds - on one claim, in order of arrival
  */
@@ -54,18 +52,22 @@ export function effectiveHolds(holds: readonly KnownHold[]): readonly number[] {
 
 /**
  * Returns the time of a backup's bounce if it applies to a claim, and otherwise null. It applies to every claim, so that
- * opening another gains nothing, unless the owner signed a policy, which can correct the address, before that claim opened.
+ * opening another gains nothing, unless the owner signed a policy, which can correct the address, before that claim opened
+ * (promise 2).
  *
  * @param bouncedAt - when this node's operator recorded that mail to the owner bounced; null if none did
  * @param policies - the backup's policies whose owner key still has rights
  */
 export function bounceInForce(
   bouncedAt: number | null,
-  policies: readonly { readonly receivedAt: number }[],
+  policies: readonly Omit<KnownPolicy, 'body'>[],
   openedAt: number,
 ): number | null {
   if (bouncedAt === null) return null;
-  return policies.some(({ receivedAt }) => receivedAt > bouncedAt && receivedAt <= openedAt) ? null : bouncedAt;
+  const mayBeCorrected = policies.some(
+    (policy) => policy.receivedAt > bouncedAt && isReached(replacesFrom(policy), openedAt),
+  );
+  return mayBeCorrected ? null : bouncedAt;
 }
 
 /** Input to {@link waitingOf}. Times are milliseconds since 1970. */
@@ -78,7 +80,7 @@ export interface WaitingFacts {
   readonly isOwnerTold: boolean;
   /** When it did; absent if that was at the start. */
   readonly toldAt?: number;
-  /** When this guardian took office. */
+  /** When this guardian took office; absent for a founder. */
   readonly joinedAt?: number;
   /** The earliest start of the period, also for a continuing claim. */
   readonly waitsFrom?: number;
@@ -98,70 +100,120 @@ export interface WaitingFacts {
   readonly earlier?: EarlierClaim | null;
 }
 
+/** Whether a warning has reached the owner, and when. */
+type Warning = Pick<WaitingFacts, 'isOwnerTold' | 'toldAt'>;
+
 /**
- * Computes when the heirs' wait ends: the latest of the waiting period, the owner's `notBefore`, the required silence,
- * and 14 days after each hold.
- *
- * A continuing claim keeps the earlier start, but waits up to another week so that the owner learns of the new device.
- *
- * The waiting period is doubled, at most once, if a stand-in takes part, heirs use the recovery path, no notification
- * reached the owner, mail to the owner bounced, or the owner had long been silent and may have lost the device. A late
- * notification leaves the owner one period, or the rest of the doubled one if that is less.
+ * Computes when the heirs' wait ends. If mail to the owner has bounced, she counts as not warned, whatever a mail server
+ * accepted (promise 2).
  */
 export function waitingOf(facts: WaitingFacts): Waiting {
   const { bouncedAt = null, earlier = null } = facts;
-  const before = waitingWith(facts, firstWarningAt(facts, earlier));
+  const before = waitingWith(facts, firstWarning(facts, earlier));
   if (bouncedAt === null) return before;
-  const after = waitingWith(facts, null);
+  const after = waitingWith(facts, { isOwnerTold: false });
   // A bounce after the longer wait must not be reported as an extension.
   if (bouncedAt >= after.until) return before;
   return after.until > before.until ? { ...after, untilBeforeBounce: before.until } : after;
 }
 
-/** The time of the first notification that reached the owner under any of these claims, or null. */
-export function firstWarningAt(
-  ...claims: readonly (Pick<EarlierClaim, 'isOwnerTold' | 'toldAt'> | null)[]
-): number | null {
-  const times = claims.flatMap((claim) => (claim?.isOwnerTold === true ? [claim.toldAt ?? 0] : []));
-  return times.length === 0 ? null : Math.min(...times);
+/** The first warning that reached the owner, under a claim or the one that it continues. */
+export function firstWarning(...claims: readonly (Warning | null)[]): Warning {
+  const times = claims.flatMap((claim) => (claim?.isOwnerTold === true ? [claim.toldAt] : []));
+  if (times.length === 0) return { isOwnerTold: false };
+  return times.every((at) => at !== undefined)
+    ? { isOwnerTold: true, toldAt: Math.min(...times) }
+    : { isOwnerTold: true };
 }
 
-function waitingWith(facts: WaitingFacts, toldAt: number | null): Waiting {
-  const { terms, openedAt, signedBefore, signedLast, earlier = null, joinedAt = 0, waitsFrom = 0, now = 0 } = facts;
-  const certifiedAt = Math.min(facts.since, earlier?.since ?? Infinity);
-  const since = Math.max(certifiedAt, waitsFrom);
-  const holds = [...facts.holds, ...(earlier?.holds ?? [])];
-  const longAgo = openedAt - LIMITS.longSilenceSeconds * 1000;
-  const reasons: Readonly<Record<DoublingReason, boolean>> = {
-    'stand-in': facts.hasStandIn,
-    'recovery-path': terms.isThroughRecovery,
-    'owner-not-told': toldAt === null,
-    'owner-silent': signedBefore === null || signedBefore < longAgo,
+/** Heirs wait for the last of five things: the period, the owner's date, a continuation's notice, silence and holds. */
+function waitingWith(facts: WaitingFacts, warning: Warning): Waiting {
+  const { terms, earlier = null, now } = facts;
+  const fixedUntil = latest(terms.notBefore, continuationNoticeEnd(facts));
+  const silentAt = silenceEnd(facts);
+  const others = latest(fixedUntil, silentAt, holdsEnd(facts));
+  const delayUntil = latest(periodEnd(facts, warning), fixedUntil);
+  const until = latest(delayUntil, others);
+  const delivered = firstWarning(facts, earlier);
+  const ifTold = delivered.isOwnerTold ? delivered : { isOwnerTold: true, ...(now !== undefined && { toldAt: now }) };
+  const doubledBy = doublingReasons(facts, warning);
+  return {
+    reason: reasonToWait(until, delayUntil, silentAt),
+    until,
+    untilIfTold: latest(periodEnd(facts, ifTold), others),
+    // Nodes differ on whether the owner was notified. Expiry assumes the doubled period, so that every node offers the
+    // full release window (promise 7).
+    expiresAt: addSeconds(latest(doubledPeriodEnd(facts), others), LIMITS.readySeconds),
+    isDoubled: doubledBy.length > 0,
+    doubledBy,
   };
-  const doubledBy = DOUBLING_REASONS.filter((reason) => reasons[reason]);
-  const isDoubled = doubledBy.length > 0;
-  const isDoubledAnyway = doubledBy.some((reason) => reason !== 'owner-not-told');
-  const once = terms.waitingSeconds;
-  const twice = Math.max(once, Math.min(2 * once, LIMITS.longestWaitingSeconds));
-  const silentSince = terms.silenceSeconds === 0 || signedLast === null ? 0 : signedLast + terms.silenceSeconds * 1000;
-  const heldUntil = Math.max(0, ...holds.map((at) => at + LIMITS.holdSeconds * 1000));
-  const again = earlier === null ? 0 : facts.since + Math.min(LIMITS.continuedSeconds, once) * 1000;
-  const others = Math.max(terms.notBefore, silentSince, heldUntil, again);
-  // The guardians before a newcomer have already tried to warn the owner.
-  const notice = joinedAt > certifiedAt ? Math.min(LIMITS.lastNoticeSeconds, once) : once;
-  const endIfTold = (at: number): number =>
-    Math.max(since + (isDoubledAnyway ? twice : once) * 1000, Math.min(since + twice * 1000, at + notice * 1000));
-  const period = endIfTold(toldAt ?? Infinity);
-  const until = Math.max(period, others);
-  const untilIfTold = Math.max(endIfTold(firstWarningAt(facts, earlier) ?? now), others);
-  const reason =
-    until === Math.max(period, terms.notBefore, again)
-      ? 'DELAY_NOT_OVER'
-      : until === silentSince
-        ? 'OWNER_NOT_SILENT'
-        : 'HELD';
-  // Nodes differ on whether the owner was notified. Expiry assumes the doubled period, so that every node offers the
-  // full release window.
-  const expiresAt = Math.max(since + twice * 1000, others) + LIMITS.readySeconds * 1000;
-  return { reason, until, untilIfTold, expiresAt, isDoubled, doubledBy };
+}
+
+/** Heirs are told of the condition that is met last (promise 10). */
+function reasonToWait(until: number, delayUntil: number, silentAt: number | null): Waiting['reason'] {
+  if (until === delayUntil) return 'DELAY_NOT_OVER';
+  return until === silentAt ? 'OWNER_NOT_SILENT' : 'HELD';
+}
+
+/** A continuation inherits the time that the earlier claim has waited (promise 2). */
+const firstCertifiedAt = ({ since, earlier }: WaitingFacts): number => earliest(since, earlier?.since);
+
+/** The period starts with the certificate, or again with the owner's fresh start (promises 2 and 4). */
+const periodStart = (facts: WaitingFacts): number => latest(firstCertifiedAt(facts), facts.waitsFrom);
+
+/**
+ * The waiting period doubles if the evidence is weaker (promise 2): a stand-in takes part, heirs use the recovery path, no
+ * warning has reached the owner, or she had long been silent and may have lost her device.
+ */
+function doublingReasons(facts: WaitingFacts, { isOwnerTold }: Warning): DoublingReason[] {
+  const { signedBefore, openedAt } = facts;
+  const applies: Readonly<Record<DoublingReason, boolean>> = {
+    'stand-in': facts.hasStandIn,
+    'recovery-path': facts.terms.isThroughRecovery,
+    'owner-not-told': !isOwnerTold,
+    'owner-silent': signedBefore === null || addSeconds(signedBefore, LIMITS.longSilenceSeconds) < openedAt,
+  };
+  return DOUBLING_REASONS.filter((reason) => applies[reason]);
+}
+
+/** A period doubles only once, however many reasons apply, and not beyond the longest period allowed (promise 7). */
+function doubledPeriodEnd(facts: WaitingFacts): number {
+  const once = facts.terms.waitingSeconds;
+  return addSeconds(periodStart(facts), Math.max(once, Math.min(2 * once, LIMITS.longestWaitingSeconds)));
+}
+
+/**
+ * A late warning leaves the owner one period, or the rest of the doubled period if that is less (promise 2). Without a
+ * warning, a 30-day wait ends on day 60. A warning on day 10 ends it on day 40, and one on day 50 still on day 60.
+ */
+function periodEnd(facts: WaitingFacts, warning: Warning): number {
+  if (doublingReasons(facts, warning).length > 0) return doubledPeriodEnd(facts);
+  const singleEnd = addSeconds(periodStart(facts), facts.terms.waitingSeconds);
+  const noticeEnd = addSeconds(warning.toldAt, noticeSeconds(facts));
+  return earliest(latest(singleEnd, noticeEnd), doubledPeriodEnd(facts));
+}
+
+/**
+ * A guardian that took office during the wait gives only seven days' notice after its own warning, because the guardians
+ * before it have already tried to warn the owner (promise 2).
+ */
+function noticeSeconds(facts: WaitingFacts): number {
+  const { joinedAt, terms } = facts;
+  const isNewcomer = joinedAt !== undefined && joinedAt > firstCertifiedAt(facts);
+  return isNewcomer ? Math.min(LIMITS.lastNoticeSeconds, terms.waitingSeconds) : terms.waitingSeconds;
+}
+
+/** A continuation waits up to a week from its own certificate, so that the owner learns of the new device (promise 2). */
+function continuationNoticeEnd({ earlier = null, since, terms }: WaitingFacts): number | null {
+  return earlier === null ? null : addSeconds(since, Math.min(LIMITS.continuedSeconds, terms.waitingSeconds));
+}
+
+/** If the owner requires a silence, it runs from her last sign of life on any of her items (promise 5). */
+function silenceEnd({ terms, signedLast }: WaitingFacts): number | null {
+  return terms.silenceSeconds === 0 ? null : addSeconds(signedLast, terms.silenceSeconds);
+}
+
+/** Nothing opens for 14 days after a guardian's hold, also one on the claim that this one continues (promise 2). */
+function holdsEnd({ holds, earlier }: WaitingFacts): number | null {
+  return addSeconds(latest(...holds, ...(earlier?.holds ?? [])), LIMITS.holdSeconds);
 }

@@ -33,7 +33,8 @@ export function readCommit({ issuedAt, receipts }: Pick<Body<'commit'>, 'issuedA
 }
 
 /**
- * Whether a deletion covers a version: only if it was both signed and received after the commit. In doubt the data is kept.
+ * Whether a deletion covers a version: only if it was both signed and received after the commit. In doubt the data is
+ * kept (promise 6).
  *
  * @param committedAt - when this node counts the version as committed; a signed time after that is wrong, and is ignored
  */

@@ -16,7 +16,10 @@ export interface HeldVersion {
  *
  * A replaced version is not claimable, because the owner may have replaced it after its memorable information leaked.
  * It becomes claimable again if guardians override the key that replaced it, which may have been stolen. Versions
- * replaced by an earlier owner key stay replaced.
+ * replaced by an earlier owner key stay replaced (promises 4 and 6).
+ *
+ * After a recovery's override, which has no date, the void versions stay on offer too, because only the owner can tell
+ * which are hers. Heirs get void versions only if no other remains.
  *
  * @param versions - all committed versions that the node holds, in any order
  * @param overrides - by owner key

@@ -1,28 +1,28 @@
 /** How changes of terms and of guardians bear on a claim. Times are milliseconds since 1970. */
-import { claimRules } from '../votes/claim-rules.js';
-import { decisionDeadline, isFinalClaimStatus } from '../status/claim-state.js';
 import { LIMITS } from '../../limits.js';
 import type { ChainedConfig, FormerPolicies, Membership } from '../../membership/membership.js';
 import { findTerms, type TermsVote } from '../../membership/terms.js';
 import { parseEnvelope } from '../../statements/envelope.js';
+import { decisionDeadline, isFinalClaimStatus } from '../status/claim-state.js';
+import { claimRules } from '../votes/claim-rules.js';
 import type { ClaimRecord } from './records.js';
 
-const starts = new WeakMap<ChainedConfig, number>();
+const starts = new WeakMap<ChainedConfig, number | null>();
 
-/** The median time of a config's commit certificate, which is the same on every node; 0 for the founding config. */
-function startOf(chained: ChainedConfig): number {
+/** The median time of a config's commit certificate, which is the same on every node; null for the founding config. */
+function startOf(chained: ChainedConfig): number | null {
   const known = starts.get(chained);
   if (known !== undefined) return known;
   const times = (chained.certificate?.proof ?? []).map((text) => parseEnvelope(text).body.issuedAt);
-  const start = times.sort((a, b) => a - b)[Math.floor(times.length / 2)] ?? 0;
+  const start = times.sort((a, b) => a - b)[Math.floor(times.length / 2)] ?? null;
   starts.set(chained, start);
   return start;
 }
 
-/** When a guardian took office; 0 for a founder or for no guardian. */
-export function joinedAt({ chain }: Membership, guardian: number | null): number {
+/** When a guardian took office; null for a founder or for no guardian. */
+export function findJoinedAt({ chain }: Membership, guardian: number | null): number | null {
   const first = chain.find(({ config }) => config.guardians.some(({ index }) => index === guardian));
-  return first === undefined ? 0 : startOf(first);
+  return first === undefined ? null : startOf(first);
 }
 
 /**
@@ -48,12 +48,12 @@ export function formerPoliciesOf(
     return found;
   });
   return periods.flatMap(({ policies }, at) => {
-    const next = periods[at + 1];
-    return next === undefined ? [] : [{ policies, until: next.from }];
+    const until = periods[at + 1]?.from ?? null;
+    return until === null ? [] : [{ policies, until }];
   });
 }
 
-/** The longest default waits since a claim opened. A shorter one is delayed like an owner's looser policy. */
+/** The longest default waits since a claim opened. A shorter one is delayed like an owner's looser policy (promise 1). */
 export function defaultsSince(membership: Membership, openedAt: number): Pick<Membership, 'policies' | 'current'> {
   const { policies, current, own } = membership;
   const longest = (wait: 'recoveryDelaySeconds' | 'inheritanceWaitingSeconds', delaySeconds: number): number => {
@@ -70,11 +70,13 @@ export function approvalsVoidedAt({ votes, stored }: ClaimRecord, { chain }: Mem
   const theft = chain.findLast(({ config }) => config.statement.body.afterTheft);
   if (theft === undefined) return null;
   const hasLost = votes.some(({ vote }) => vote.decision === 'approve' && vote.by.epoch < theft.config.epoch);
-  const hadEnded = isFinalClaimStatus(stored.status) && stored.expiresAt < startOf(theft);
-  return hasLost && !hadEnded ? startOf(theft) : null;
+  const voidedAt = startOf(theft);
+  if (!hasLost || voidedAt === null) return null;
+  const hadEnded = isFinalClaimStatus(stored.status) && stored.expiresAt < voidedAt;
+  return hadEnded ? null : voidedAt;
 }
 
-/** The deadline for a claim's certificates. Its time starts again when its approvals are voided. */
+/** The deadline for a claim's certificates. Its time starts again when its approvals are voided (promise 7). */
 export function deadlineOf(claim: ClaimRecord, membership: Membership): number {
   const deadline = decisionDeadline(claim);
   const voidedAt = approvalsVoidedAt(claim, membership);

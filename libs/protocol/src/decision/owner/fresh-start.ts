@@ -13,7 +13,10 @@ export interface Opening {
   readonly isReleased: boolean;
 }
 
-/** Other guardians' releases count only beside a signature by the claim key, which no guardian can forge. */
+/**
+ * A version counts as opened once this node has released it, or the claimant has signed a request for it (promise 4). Other
+ * guardians' releases alone do not count, because a corrupt guardian could invent one to delay a claim (promise 7).
+ */
 export function openingsOf(records: readonly ReleaseRecord[], { chain }: Membership): Opening[] {
   const groups = new Map<string, [ReleaseRecord, ...ReleaseRecord[]]>();
   for (const record of records) {
@@ -44,11 +47,13 @@ export const isItemReleased = (item: ItemState, records: readonly ReleaseRecord[
 export const isOfOwner = ({ items }: OwnerState, opening: Opening): boolean =>
   items.some((item) => versionNumberOf(item, opening) !== undefined);
 
-/** Whether the owner committed a version after one of her items was opened. Version numbers decide where times tie. */
+/** Whether the owner committed a version after one of her items was opened, which is a fresh start (promise 4). */
 export function isCommittedAfter(version: VersionState, item: ItemState, opening: Opening): boolean {
-  const opened = versionNumberOf(item, opening);
-  // An override leaves a thief's version claimable beside the older one that the claim opened.
-  return opened === undefined || (version.isVoid && version.backupVersion > opened)
-    ? version.committedAt > opening.at
-    : version.backupVersion > opened;
+  const openedNumber = versionNumberOf(item, opening);
+  const isLaterInTime = version.committedAt > opening.at;
+  if (openedNumber === undefined) return isLaterInTime;
+  // Within one item the version numbers decide, because times can tie.
+  if (version.backupVersion <= openedNumber) return false;
+  // After an override, a claim can open an older version while the thief's newer one already exists.
+  return !version.isVoid || isLaterInTime;
 }

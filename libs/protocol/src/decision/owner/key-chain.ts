@@ -7,13 +7,13 @@ export interface KeyChain {
   readonly id: string;
   readonly items: readonly ItemRecord[];
   /**
-   * A statement by any of her keys counts for all her items, except those that a successor of that key already held. A
-   * lost phone that keeps one item thus has no say over the ones that she has recovered.
+   * A statement by any of the owner's keys counts for all her items, later ones included (promises 3 and 5). The exception:
+   * once she has recovered an item, new statements from the lost device no longer apply to that item (promise 7).
    */
   countsFor(act: OwnerAct, item: ItemRecord): boolean;
 }
 
-/** Groups the items of one identity by owner. */
+/** Groups the items of one identity by owner: two items have one owner if a key or take-overs link them. */
 export function keyChainsOf(items: readonly ItemRecord[]): KeyChain[] {
   const byKey = new Map<string, ItemRecord[]>();
   for (const item of items) for (const key of keysOf(item)) byKey.set(key, [...(byKey.get(key) ?? []), item]);
@@ -31,13 +31,6 @@ export function keyChainsOf(items: readonly ItemRecord[]): KeyChain[] {
 function chainOf(items: readonly ItemRecord[], keys: ReadonlySet<string>): KeyChain {
   const holders = new Map(items.map((item) => [item, holdersOf(item)]));
   const changes = items.flatMap(keyChangesOf);
-  const replacersOf = (key: string): string[] => changes.filter(({ from }) => from === key).map(({ to }) => to);
-  // A recovery gives each item its own key, and one device holds them all.
-  const keysBeside = (key: string): string[] => {
-    const installer = changes.find(({ to }) => to === key)?.claimId;
-    return [key, ...changes.filter(({ claimId }) => claimId === installer).map(({ to }) => to)];
-  };
-  const successorsOf = (key: string): string[] => keysBeside(key).flatMap(replacersOf);
   return {
     id: [...keys].sort().join(),
     items,
@@ -45,10 +38,25 @@ function chainOf(items: readonly ItemRecord[], keys: ReadonlySet<string>): KeyCh
       // Guardians accept a statement only from the key that holds the item which it names.
       if (backupId === item.backupId) return true;
       if (!keys.has(by)) return isUnplaced;
-      const holder = holders.get(item)?.findLast(({ receivedAt }) => receivedAt <= notBefore)?.by ?? by;
-      return holder === by || !reachable(by, successorsOf).has(holder);
+      const holder = holders.get(item)?.findLast(({ receivedAt }) => receivedAt <= notBefore)?.by;
+      return holder === undefined || !isSuccessorKey(holder, by, changes);
     },
   };
+}
+
+/** Whether take-overs lead from the device of a former key to another key. */
+function isSuccessorKey(key: string, former: string, changes: readonly KeyChange[]): boolean {
+  const replacersOf = (each: string): string[] => changes.filter(({ from }) => from === each).map(({ to }) => to);
+  return key !== former && reachable(former, (each) => keysOfDevice(each, changes).flatMap(replacersOf)).has(key);
+}
+
+/**
+ * The keys that one claim installed belong to one device. A recovery installs one key for all of an owner's items, but
+ * earlier clients installed one for each item, and guardians accept both.
+ */
+function keysOfDevice(key: string, changes: readonly KeyChange[]): string[] {
+  const installer = changes.find(({ to }) => to === key)?.claimId;
+  return [key, ...changes.filter(({ claimId }) => claimId === installer).map(({ to }) => to)];
 }
 
 /** The take-overs that took effect. If a claimant signs two new owner keys, the first wins. */

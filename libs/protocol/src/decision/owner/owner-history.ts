@@ -65,7 +65,10 @@ export function corroboratedHistory(
       renamed: renamed.filter((each) => isCorroborated((other) => other.renamed.includes(each))),
       keyChanges: keyChanges.filter((change) => isCorroborated(({ texts }) => texts.has(textOf(change)))),
       lastSigns: lastSigns.filter((sign) =>
-        isCorroborated(({ times }) => (times.get(signerOf(sign)) ?? -1) >= sign.at),
+        isCorroborated(({ times }) => {
+          const reportedAt = times.get(signerOf(sign));
+          return reportedAt !== undefined && reportedAt >= sign.at;
+        }),
       ),
     })),
   );

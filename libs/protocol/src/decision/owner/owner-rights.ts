@@ -14,7 +14,7 @@ interface OwnerFacts {
   readonly overriddenAt: number | null;
 }
 
-/** Decides whether a key may still act for a backup. `now` is in milliseconds since 1970. */
+/** Decides whether a key may still act for a backup (promises 7 and 8). `now` is in milliseconds since 1970. */
 export function ownerDecision(facts: OwnerFacts, now: number): Verdict<OwnerRejectionCode> {
   if (facts.ownerKey !== facts.ownerKeyInForce)
     return rejection('OWNER_KEY_REPLACED', 'this backup now belongs to another owner key');
@@ -62,7 +62,7 @@ export interface OwnerActions {
 
 /**
  * Decides whether guardians may override a backup's owner key. The key must have obstructed the claim: by a veto, a
- * check-in, a policy, a deletion or a newer version.
+ * check-in, a policy, a deletion or a newer version (promise 7).
  *
  * @param backup - null if the claimed identity has no such backup here
  * @returns if allowed, the owner key to override

@@ -1,17 +1,16 @@
 /** The inputs from which an owner's state is derived (docs/protocol/owner.md). Times are milliseconds since 1970. */
-import type { CommitFacts } from './backup-history.js';
-import type { KnownVote } from '../status/backup-state.js';
-import type { ClaimKind } from '../votes/claim-rules.js';
-import type { ClaimStatus } from '../status/claim-state.js';
-import type { Ballot } from '../votes/vote.js';
+import type { GuardianIndex } from '../../membership/federation-size.js';
+import type { ManifestHeader } from '../../statements/backups.js';
+import type { Body } from '../../statements/registry.js';
 import type { LaterCheck } from '../heirs/death-checks.js';
 import type { Match } from '../heirs/heirs-certificate.js';
 import type { Certified, KnownHold } from '../heirs/waiting.js';
-import type { GuardianIndex } from '../../membership/federation-size.js';
-import type { OverriddenKey } from '../votes/veto.js';
+import type { ClaimStatus } from '../status/claim-state.js';
+import type { ClaimKind } from '../votes/claim-rules.js';
+import { isVoidedByOverride, type OverriddenKey } from '../votes/veto.js';
+import type { Ballot, KnownVote } from '../votes/vote.js';
+import type { CommitFacts } from './backup-history.js';
 import type { OwnerHistory } from './owner-history.js';
-import type { ManifestHeader } from '../../statements/backups.js';
-import type { Body } from '../../statements/registry.js';
 
 /** A statement of an owner about one item. Guardians accepted it between `notBefore` and `receivedAt`. */
 export interface OwnerAct {
@@ -142,3 +141,10 @@ export interface HeirsRecord {
   readonly bouncedAt: ReadonlyMap<string, number>;
   readonly continues: { readonly claim: ClaimRecord; readonly isSamePerson: boolean } | null;
 }
+
+/** Whether an override on an item voids what a key signed and guardians accepted at a time. */
+export const isVoid = ({ overrides }: ItemRecord, key: string, acceptedAt: number, now: number): boolean =>
+  isVoidedByOverride(overrides.get(key) ?? null, acceptedAt, now);
+
+export const commitOf = ({ commits }: ItemRecord, { manifestId }: VersionRecord): CommitAct | undefined =>
+  commits.find((commit) => commit.manifestId === manifestId);

@@ -1,6 +1,7 @@
 /** The life cycle of backup versions on one node: numbering, statuses and retention (docs/protocol/backups.md). */
 import { LIMITS } from '../../limits.js';
 import type { ManifestHeader } from '../../statements/backups.js';
+import { addSeconds } from '../../times.js';
 import { ALLOWED, rejection, type Verdict } from '../../verdict.js';
 
 export const BACKUP_STATUSES = ['staged', 'committed', 'superseded', 'quarantined', 'deleted'] as const;
@@ -88,14 +89,17 @@ const latestOf = (known: readonly Pick<NumberedPolicy, 'number'>[]): number =>
 type WithPaths = Pick<ManifestHeader, 'paths'>;
 
 /**
- * Returns the time at which a replaced or deleted version may be erased.
+ * Returns the time at which a replaced or deleted version may be erased. Until then the owner can contest the
+ * change (promise 6).
  *
  * @param receivedAt - when this node accepted the commit or deletion, in milliseconds since 1970
  */
 export function retirementDueAt(receivedAt: number, { paths }: WithPaths): number {
-  const seconds = paths.inheritance === undefined ? LIMITS.ownerChangeSeconds : LIMITS.withdrawnSeconds;
-  return receivedAt + seconds * 1000;
+  return addSeconds(receivedAt, retentionSeconds({ paths }));
 }
+
+const retentionSeconds = ({ paths }: WithPaths): number =>
+  paths.inheritance === undefined ? LIMITS.ownerChangeSeconds : LIMITS.withdrawnSeconds;
 
 /**
  * Whether a version counts towards `LIMITS.versionsPerBackup`. One kept only for heirs does not; otherwise a backup
@@ -106,7 +110,7 @@ export function retirementDueAt(receivedAt: number, { paths }: WithPaths): numbe
  */
 export function occupiesVersionSlot(deleteAt: number | null, version: WithPaths, now: number): boolean {
   if (deleteAt === null || version.paths.inheritance === undefined) return true;
-  const receivedAt = deleteAt - retirementDueAt(0, version);
+  const receivedAt = deleteAt - retentionSeconds(version) * 1000;
   return now < receivedAt + LIMITS.ownerChangeSeconds * 1000;
 }
 
@@ -129,7 +133,7 @@ interface DeletionFacts {
 /**
  * Whether a deletion denies a claim a version with an inheritance path. The deletion takes effect after 30 days, except
  * against a claim that was already blocking it. The version is kept longer, in case the owner key was stolen. Versions
- * without that path are simply erased, so this returns false for them.
+ * without that path are simply erased, so this returns false for them (promises 6 and 7).
  */
 export function isDeletionEffective({ deletedAt, claimedSince, now }: DeletionFacts, { paths }: WithPaths): boolean {
   if (deletedAt === null || paths.inheritance === undefined) return false;

@@ -1,13 +1,8 @@
 /** The state of one backup under one claim, derived from the votes and the owner's policy. */
-import type { HeirsProgress } from './heirs-progress.js';
+import { addSeconds, isReached, latest } from '../../times.js';
 import { findQuorumCertificate, type QuorumCertificate } from '../votes/certificate.js';
-import { tallyBallot, type Ballot, type Vote } from '../votes/vote.js';
-
-/** A vote and the time at which this node received it, in milliseconds since 1970. */
-export interface KnownVote {
-  readonly vote: Vote;
-  readonly knownAt: number;
-}
+import { tallyBallot, type Ballot, type KnownVote } from '../votes/vote.js';
+import type { HeirsProgress } from './heirs-progress.js';
 
 /** The owner's release conditions, with the federation's defaults filled in. */
 interface ReleaseTerms {
@@ -47,7 +42,7 @@ export interface BackupState {
 
 /**
  * Returns the time at which the claim reached `approvalsNeeded` approvals. Only effective approvals count, so
- * withdrawing one restarts the delay.
+ * withdrawing one restarts the delay (promise 2).
  *
  * @returns milliseconds since 1970; null if there are too few
  */
@@ -58,26 +53,30 @@ export function enoughApprovalsAt(
   const byTime = [...facts.votes].sort((a, b) => a.knownAt - b.knownAt);
   const { approvals } = tallyBallot({ votes: byTime }, facts.claimId);
   const knownAt = new Map(byTime.map((known) => [known.vote, known.knownAt]));
-  const times = [...approvals.values()].map((approval) => knownAt.get(approval) ?? 0);
+  const times = [...approvals.values()].map((approval) => knownAt.get(approval));
   return times[approvalsNeeded - 1] ?? null;
 }
 
-/** Derives a backup's status under a claim: released, vetoed, releasable, or waiting for approvals or for its delay. */
+/** Derives a backup's state under a recovery. Its delay starts with the last approval that it needs (promise 2). */
 export function backupState(facts: BackupFacts): BackupState {
   const { claimId, ballots, terms, now } = facts;
   const { ballot, certificate } = certifiedBallot(ballots, claimId, terms.approvals);
   const approvalsNeeded = ballot.config.size.effectiveApprovals(terms.approvals);
   const enoughAt = enoughApprovalsAt({ claimId, votes: ballot.votes }, approvalsNeeded);
-  const waitingSince = enoughAt === null ? null : Math.max(enoughAt, facts.waitsFrom ?? 0);
-  const releasableAt = waitingSince === null ? null : waitingSince + terms.delaySeconds * 1000;
-  const status = facts.released
-    ? 'released'
-    : facts.vetoed
-      ? 'vetoed'
-      : releasableAt !== null && now >= releasableAt
-        ? 'releasable'
-        : 'waiting';
+  const waitingSince = enoughAt === null ? null : latest(enoughAt, facts.waitsFrom);
+  const releasableAt = addSeconds(waitingSince, terms.delaySeconds);
+  const status = backupStatusOf(facts, isReached(releasableAt, now));
   return { status, approvalsNeeded, certificate, releasableAt, ...(waitingSince !== null && { waitingSince }) };
+}
+
+/** A release is a fact that a later veto cannot hide (promise 10). Otherwise a veto outranks the wait (promise 3). */
+export function backupStatusOf(
+  { released, vetoed }: Pick<BackupFacts, 'released' | 'vetoed'>,
+  isWaitOver: boolean,
+): BackupState['status'] {
+  if (released) return 'released';
+  if (vetoed) return 'vetoed';
+  return isWaitOver ? 'releasable' : 'waiting';
 }
 
 /** The oldest ballot with a certificate, since certificates survive epoch changes; otherwise the current ballot. */

@@ -1,23 +1,23 @@
 import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
+import { CLAIM_ID, codeOf, keyOf, NOW, OTHER_CLAIM_ID, textOf, voteOf } from '../../claims/claims.fixture.js';
 import { vetoHolds } from '../../deprecated.js';
-import { EPOCHS, FIRST, guardianStatement, SECOND } from '../../membership/members.fixture.js';
-import { parseGuardianIndex } from '../../membership/federation-size.js';
 import { LIMITS } from '../../limits.js';
+import { parseGuardianIndex } from '../../membership/federation-size.js';
+import { EPOCHS, FIRST, guardianStatement, SECOND } from '../../membership/members.fixture.js';
 import { parseEnvelopeOf, signStatement } from '../../statements/envelope.js';
-import { backupState, type BackupFacts, type KnownVote } from './backup-state.js';
+import { overrideEffectiveAt } from '../votes/claim-rules.js';
+import { hasOverrideQuorum, verifyOverride, verifyVeto } from '../votes/veto.js';
+import { ballotsOf, verifyVouch, type KnownVote } from '../votes/vote.js';
+import { backupState, type BackupFacts } from './backup-state.js';
 import {
   CLAIM_TRANSITIONS,
   claimState,
+  isClosedStatus,
   isFinalClaimStatus,
   requireClaimTransition,
   type ClaimStatus,
-  isClosedStatus,
 } from './claim-state.js';
-import { CLAIM_ID, codeOf, keyOf, NOW, OTHER_CLAIM_ID, textOf, voteOf } from '../../claims/claims.fixture.js';
-import { ballotsOf, verifyVouch } from '../votes/vote.js';
-import { overrideEffectiveAt } from '../votes/claim-rules.js';
-import { hasOverrideQuorum, verifyOverride, verifyVeto } from '../votes/veto.js';
 
 const HOUR = 3_600_000;
 const MONTH = LIMITS.claimLifetimeSeconds * 1000;

@@ -1,8 +1,9 @@
 /** A claim's overall status and its transitions (docs/protocol/claims.md). */
 import { ProtocolError } from '../../errors.js';
-import { enoughApprovalsAt, type BackupState, type KnownVote } from './backup-state.js';
+import { addSeconds, earliest, latest } from '../../times.js';
 import { claimRules, type ClaimKind } from '../votes/claim-rules.js';
-import { tallyBallot, type Ballot } from '../votes/vote.js';
+import { tallyBallot, type Ballot, type KnownVote } from '../votes/vote.js';
+import { enoughApprovalsAt, type BackupState } from './backup-state.js';
 
 export const CLAIM_STATUSES = ['open', 'approved', 'released', 'rejected', 'vetoed', 'withdrawn', 'expired'] as const;
 export type ClaimStatus = (typeof CLAIM_STATUSES)[number];
@@ -68,42 +69,52 @@ export interface ClaimState {
  * delay. Late approvals do not revive it.
  */
 export function claimState(facts: ClaimFacts): ClaimState {
-  const { claimId, ballots, backups, now } = facts;
-  const rules = claimRules(facts.kind);
   const deadline = facts.decidedBy ?? decisionDeadline(facts);
-  const reached = ballots.map(({ config, votes }) =>
-    enoughApprovalsAt({ claimId, votes }, config.size.approvalThreshold),
-  );
-  const reachedAt = reached.find((at) => at !== null) ?? null;
-  // A node that was offline receives the votes late, but peers' `certified` statements may prove an earlier time.
-  const certified = backups.map(({ heirs }) => heirs?.certifiedAt ?? Infinity);
-  const known = reachedAt === null ? null : Math.min(reachedAt, ...certified);
-  const approvedAt = known !== null && known <= deadline ? known : null;
-  const delayEndsAt = approvedAt === null || rules.isForHeirs ? null : approvedAt + facts.defaultDelaySeconds * 1000;
-  const ends = [delayEndsAt, ...backups.map((backup) => backup.releasableAt)].filter((at) => at !== null);
-  const expiresAt =
-    approvedAt === null
-      ? deadline
-      : Math.max(
-          // Another backup's certificate may still arrive until the deadline.
-          rules.isForHeirs ? deadline : 0,
-          ...ends.map((at) => at + rules.readySeconds * 1000),
-          ...backups.map(({ heirs }) => heirs?.expiresAt ?? 0),
-        );
-  const isRejected = isClosedByRejections(ballots, claimId);
-  return { status: statusOf(), approvedAt, delayEndsAt, expiresAt, isWithdrawn: facts.isWithdrawn };
-
-  function statusOf(): ClaimStatus {
-    if (backups.some((backup) => backup.status === 'released')) return 'released';
-    if (facts.isWithdrawn) return 'withdrawn';
-    if (isRejected) return 'rejected';
-    if (now > expiresAt) return 'expired';
-    if (backups.length > 0 && backups.every((backup) => backup.status === 'vetoed')) return 'vetoed';
-    return approvedAt === null ? 'open' : 'approved';
-  }
+  const approvedAt = findApprovedAt(facts, deadline);
+  const delayEndsAt = claimRules(facts.kind).isForHeirs ? null : addSeconds(approvedAt, facts.defaultDelaySeconds);
+  const expiresAt = approvedAt === null ? deadline : approvedClaimExpiry(facts, deadline, delayEndsAt);
+  const status = claimStatusOf(facts, approvedAt !== null, expiresAt);
+  return { status, approvedAt, delayEndsAt, expiresAt, isWithdrawn: facts.isWithdrawn };
 }
 
-/** Each backup expires separately: the claim lives as long as the slowest, and anyone can enrol a slower one. */
+/** A claim is approved once q guardians of one config approve it, unless its deadline has passed by then (promise 1). */
+function findApprovedAt({ claimId, ballots, backups }: ClaimFacts, deadline: number): number | null {
+  const [reachedAt] = ballots.flatMap(
+    ({ config, votes }) => enoughApprovalsAt({ claimId, votes }, config.size.approvalThreshold) ?? [],
+  );
+  if (reachedAt === undefined) return null;
+  // A node that was offline receives the votes late, but peers' `certified` statements may prove an earlier time.
+  const approvedAt = earliest(reachedAt, ...backups.map(({ heirs }) => heirs?.certifiedAt));
+  return approvedAt <= deadline ? approvedAt : null;
+}
+
+/**
+ * An approved claim lasts until the claimant has had the time to open its slowest backup (promise 7). An inheritance claim
+ * has no delay of its own. It lasts at least until its deadline, because another backup may still be certified.
+ */
+function approvedClaimExpiry({ kind, backups }: ClaimFacts, deadline: number, delayEndsAt: number | null): number {
+  const { readySeconds } = claimRules(kind);
+  return latest(
+    addSeconds(delayEndsAt, readySeconds) ?? deadline,
+    ...backups.flatMap(({ releasableAt, heirs }) => [addSeconds(releasableAt, readySeconds), heirs?.expiresAt]),
+  );
+}
+
+/** A claim shows as vetoed only if every backup is, because another owner may have the same name (promise 7). */
+function claimStatusOf(facts: ClaimFacts, isApproved: boolean, expiresAt: number): ClaimStatus {
+  const { claimId, ballots, backups, now } = facts;
+  if (backups.some((backup) => backup.status === 'released')) return 'released';
+  if (facts.isWithdrawn) return 'withdrawn';
+  if (isClosedByRejections(ballots, claimId)) return 'rejected';
+  if (now > expiresAt) return 'expired';
+  if (backups.length > 0 && backups.every((backup) => backup.status === 'vetoed')) return 'vetoed';
+  return isApproved ? 'approved' : 'open';
+}
+
+/**
+ * A claim expires for each backup separately (promise 1). The claim itself lasts as long as its slowest backup needs, so a
+ * claimant could otherwise keep old approvals valid by enrolling a slow backup under the same name.
+ */
 export function hasExpiredFor(state: ClaimState, { heirs, releasableAt }: BackupState, now: number): boolean {
   if (now > state.expiresAt) return true;
   if (heirs !== undefined) return heirs.refusal?.code === 'CLAIM_EXPIRED';
@@ -112,7 +123,7 @@ export function hasExpiredFor(state: ClaimState, { heirs, releasableAt }: Backup
 
 /** The last moment at which a recovery can open or take over an item, in milliseconds since 1970. */
 export const recoveryDeadline = ({ delayEndsAt }: Pick<ClaimState, 'delayEndsAt'>, releasableAt: number): number =>
-  Math.max(delayEndsAt ?? 0, releasableAt) + claimRules('recovery').readySeconds * 1000;
+  addSeconds(latest(releasableAt, delayEndsAt), claimRules('recovery').readySeconds);
 
 /** Whether enough guardians of one config have rejected a claim to make a certificate impossible. */
 export function isClosedByRejections(ballots: readonly Ballot<KnownVote>[], claimId: string): boolean {

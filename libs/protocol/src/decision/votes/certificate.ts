@@ -13,6 +13,8 @@ export interface QuorumCertificate {
 }
 
 /**
+ * A release needs the approvals of q distinct guardians, or of more if the owner asked for more (promise 1).
+ *
  * @param votes - verified, in any order; duplicates are ignored
  * @param approvalsNeeded - the number that the backup's policy requires; at least q are always needed
  * @returns null if too few distinct guardians approve

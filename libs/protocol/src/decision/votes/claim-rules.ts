@@ -54,7 +54,8 @@ export function claimedPath(kind: ClaimKind, paths: Readonly<Partial<Record<Path
 }
 
 /**
- * Returns the time at which an override takes effect.
+ * An override takes effect only after a delay, in which an owner who still has her key can reach the guardians
+ * (promise 2).
  *
  * @param knownAt - when this node first had q overrides, in milliseconds since 1970
  * @param kind - the kind of the claim that it was signed for

@@ -1,9 +1,8 @@
 /** Overrides in inheritance claims, which void only what the owner key signed after the owner's death. */
-import type { KnownVote } from '../status/backup-state.js';
-import type { Override } from './veto.js';
-import { tallyBallot, type Ballot } from './vote.js';
 import type { GuardianIndex } from '../../membership/federation-size.js';
 import type { DeathProof } from '../../statements/claims.js';
+import type { Override } from './veto.js';
+import { tallyBallot, type Ballot, type KnownVote } from './vote.js';
 
 interface OverrideSubject {
   readonly claimId: string;
@@ -27,7 +26,7 @@ export function isOverrideDateValid(
 /**
  * Returns the time from which an owner key counts as compromised: the q-th earliest `since` among the approving
  * guardians of one config. An additional override can only make it earlier, so one guardian cannot preserve a thief's
- * actions.
+ * actions (promise 7).
  *
  * @param overrides - verified; each guardian's latest valid one counts
  * @returns milliseconds since 1970; null with fewer than q overrides

@@ -1,10 +1,10 @@
 /** Finds the quorum of an override. Times are milliseconds since 1970. */
-import type { KnownVote } from '../status/backup-state.js';
-import { claimRules, overrideEffectiveAt, type ClaimKind } from './claim-rules.js';
-import { tallyBallot, type Ballot } from './vote.js';
-import { overriddenSince } from './override-for-heirs.js';
 import type { Membership } from '../../membership/membership.js';
+import { earliest, latest } from '../../times.js';
+import { claimRules, overrideEffectiveAt, type ClaimKind } from './claim-rules.js';
+import { overriddenSince } from './override-for-heirs.js';
 import { hasOverrideQuorum, type OverriddenKey, type Override } from './veto.js';
+import { tallyBallot, type Ballot, type KnownVote } from './vote.js';
 
 /** An override and the time at which this node received it. */
 export interface KnownOverride extends Override {
@@ -21,7 +21,7 @@ export interface OverrideTarget {
 
 /**
  * Finds q guardians of one config that both approve the claim and have overridden the key. The delay runs from when
- * their quorum was complete, even on a node that learns of it years later.
+ * their quorum was complete, even on a node that learns of it years later (promise 7).
  */
 export function findOverrideQuorum(
   ballots: readonly Ballot<KnownVote>[],
@@ -43,11 +43,13 @@ export function findOverrideQuorum(
     return hasOverrideQuorum(signed, about, approvers, membership) ? { since: null } : null;
   };
   for (const ballot of ballots) {
-    const found = asOf(Infinity, ballot);
-    if (found === null) continue;
     const times = [...overrides, ...ballot.votes].map(({ knownAt }) => knownAt);
-    const knownAt = Math.min(...times.filter((time) => asOf(time, ballot) !== null));
-    return { ...found, effectiveAt: overrideEffectiveAt(knownAt, about.kind) };
+    const lastAt = latest(...times);
+    if (lastAt === null) continue;
+    const found = asOf(lastAt, ballot);
+    if (found === null) continue;
+    const completedAt = earliest(lastAt, ...times.filter((time) => asOf(time, ballot) !== null));
+    return { ...found, effectiveAt: overrideEffectiveAt(completedAt, about.kind) };
   }
   return null;
 }

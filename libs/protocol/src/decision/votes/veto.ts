@@ -40,7 +40,9 @@ export interface OverriddenKey {
 }
 
 /**
- * Whether an override voids a statement by the owner key. Times are milliseconds since 1970.
+ * Once its delay is over, an override voids the statements of the owner key (promises 3 and 7). A recovery's override
+ * voids all of them. The heirs' override names a date, and voids only those accepted after it.
+ * Times are milliseconds since 1970.
  *
  * @param override - the key's override; null without one
  * @param takenAt - when this node accepted the statement

@@ -5,6 +5,7 @@ import type { GuardianIndex } from '../../membership/federation-size.js';
 import { verifyGuardianStatement, type GuardianStatement } from '../../membership/guardian-statement.js';
 import type { ChainedConfig, Membership, SignedBy } from '../../membership/membership.js';
 import type { Body } from '../../statements/registry.js';
+import { latest } from '../../times.js';
 import { claimRules } from './claim-rules.js';
 
 declare const verifiedVote: unique symbol;
@@ -22,6 +23,12 @@ export type Approval = Voted<'approve'>;
 /** A guardian's rejection of one claim. Only {@link verifyVote} creates one. */
 type Rejection = Voted<'reject'>;
 export type Vote = Approval | Rejection;
+
+/** A vote and the time at which this node received it, in milliseconds since 1970. */
+export interface KnownVote {
+  readonly vote: Vote;
+  readonly knownAt: number;
+}
 
 /**
  * @param expected - `superseded` is as in `verifyGuardianStatement`
@@ -101,7 +108,7 @@ export interface KnownVouch {
 }
 
 /**
- * Assigns votes to the configs in which they count.
+ * Assigns votes to the configs in which they count, so that a reshare loses no claim (promise 7).
  *
  * A vote counts in its own config, and in each later config in which its signer has vouched for it. In the current
  * config, the vouch must be signed with the guardian's current key. A quorum reached in an earlier config stays valid
@@ -118,8 +125,8 @@ export function ballotsOf<V extends { readonly vote: Vote; readonly knownAt?: nu
   vouches: readonly KnownVouch[],
   membership: Membership,
 ): readonly [Ballot<V>, ...Ballot<V>[]] {
-  const vouchedAt = new Map<string, number>();
-  for (const { vouch, knownAt = 0 } of vouches) {
+  const vouchedAt = new Map<string, number | undefined>();
+  for (const { vouch, knownAt } of vouches) {
     const { by, body } = vouch;
     const key = vouchKey(by.configId, by.index, body.voteId);
     const isFormer = by.configId === membership.current.id && !membership.countsNow(by);
@@ -131,11 +138,11 @@ export function ballotsOf<V extends { readonly vote: Vote; readonly knownAt?: nu
   const countedIn = (config: SealedConfig, each: V): V[] => {
     const { vote, knownAt } = each;
     if (vote.by.configId === config.id) return [each];
-    const since = vouchedAt.get(vouchKey(config.id, vote.guardian, vote.statement.id));
-    if (since === undefined) return [];
-    return [knownAt === undefined ? each : { ...each, knownAt: Math.max(knownAt, since) }];
+    const key = vouchKey(config.id, vote.guardian, vote.statement.id);
+    if (!vouchedAt.has(key)) return [];
+    return [knownAt === undefined ? each : { ...each, knownAt: latest(knownAt, vouchedAt.get(key)) }];
   };
-  const trustedSince = membership.chain.findLast(({ config }) => config.statement.body.afterTheft)?.config.epoch ?? 0;
+  const trustedSince = firstTrustedEpoch(membership.chain);
   const isDoubtful = ({ decision, by }: Vote): boolean => decision === 'approve' && by.epoch < trustedSince;
   const effective = votes.filter(({ vote }) => !isWithdrawn(vote) && !isDoubtful(vote));
   const ballotIn = ({ config }: ChainedConfig): Ballot<V> => {
@@ -144,6 +151,13 @@ export function ballotsOf<V extends { readonly vote: Vote; readonly knownAt?: nu
   const [founding, ...later] = membership.chain;
   return [ballotIn(founding), ...later.map(ballotIn)];
 }
+
+/**
+ * Guardians' approvals count only from the last reshare for theft on, because the thief may have signed earlier ones
+ * (promise 1).
+ */
+export const firstTrustedEpoch = (epochs: readonly { readonly config: SealedConfig }[]): number =>
+  epochs.findLast(({ config }) => config.statement.body.afterTheft)?.config.epoch ?? 1;
 
 const vouchKey = (configId: string, guardian: number, voteId: string): string => `${configId}/${guardian}/${voteId}`;
 
@@ -154,8 +168,8 @@ export interface Tally {
 }
 
 /**
- * Counts verified votes by distinct guardian, ignoring those on other claims. A rejection cancels its signer's approval
- * in either order, so all nodes with the same votes get the same tally.
+ * Counts verified votes by distinct guardian, ignoring those on other claims (promise 1). A rejection cancels its
+ * signer's approval in either order, so all nodes with the same votes get the same tally.
  */
 export function tallyVotes(votes: readonly Vote[], claimId: string): Tally {
   const relevant = votes.filter((vote) => vote.claimId === claimId);

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { erasureDueAt, neededSuccessors } from '@wardkeep/protocol/internal';
+import { isReached, erasureDueAt, neededSuccessors } from '@wardkeep/protocol/internal';
 import type { Reads } from '../../../platform/database/index.js';
 import type { BackupRow, DueRow } from '../storage/backup.repository.js';
 import { PendingRecordService } from '../storage/pending-record.service.js';
@@ -29,7 +29,7 @@ export class DueVersionsService {
     const { rows, item } = await this.columns.read(reader, backupId);
     const row = rows.find((each) => each.manifest_id === id);
     const version = item.versions.find(({ manifestId }) => manifestId === id);
-    if (row === undefined || version === undefined || (erasureDueAt(item, version) ?? Infinity) > now) return null;
+    if (row === undefined || version === undefined || !isReached(erasureDueAt(item, version), now)) return null;
     if ((await this.pending.findLocked(reader, [{ kind: 'backup', id: backupId }])).size > 0) return null;
     for (const keeps of this.#keepers) if (await keeps(reader, row, now)) return null;
     return row.status === 'committed' ? neededSuccessors(item, version, now) : [];

@@ -178,7 +178,7 @@ export class ClaimStatusService {
       const version = item?.versions.find(({ manifestId }) => manifestId === row.manifest_id);
       if (item === undefined || version === undefined || !isOpenTo({ kind, openedAt }, version, membership)) return [];
       const isReleased = isItemReleased(item, releases, membership);
-      return [[row.backup_id, { row, isReleased, isVetoed: item.standing(vetoes).length > 0 }] as const];
+      return [[row.backup_id, { row, isReleased, isVetoed: item.filterEffective(vetoes).length > 0 }] as const];
     });
     return [...new Map(named).values()];
   }

@@ -46,7 +46,7 @@ export class RelatedItemsService {
     const now = this.clock.now();
     const veto = { backupId: own.backup_id, by: own.owner_key, issuedAt: now, notBefore: now, receivedAt: now };
     const items = await this.#list(reader, own, [tag], kind);
-    return items.filter((item) => item.standing([veto]).length > 0).map(({ record }) => record.backupId);
+    return items.filter((item) => item.filterEffective([veto]).length > 0).map(({ record }) => record.backupId);
   }
 
   async #list(reader: Reads, own: Version, tags: readonly Uint8Array[], kind: ClaimKind): Promise<ItemState[]> {

@@ -1,6 +1,13 @@
 import { Injectable } from '@nestjs/common';
 import { encodeBase64url, utf8 } from '@wardkeep/crypto/internal';
-import { findOwnerMail, policiesForHeirs, type Plan, type ClaimedVersion } from '@wardkeep/protocol/internal';
+import {
+  isReached,
+  replacesFrom,
+  findOwnerMail,
+  policiesForHeirs,
+  type Plan,
+  type ClaimedVersion,
+} from '@wardkeep/protocol/internal';
 import { Database } from '../../../platform/database/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
 import { PlanService } from '../../backups/policies/plan.service.js';
@@ -63,7 +70,9 @@ export class RecipientsService {
     for (const row of rows) {
       const { backup_id: backupId } = row;
       const { policies = [] } = versions.find((each) => each.manifestId === row.manifest_id) ?? {};
-      const known = policies.filter(({ receivedAt }) => receivedAt <= (asked.until ?? Infinity));
+      const known = policies.filter(
+        (policy) => asked.until === undefined || isReached(replacesFrom(policy), asked.until),
+      );
       for (const { id } of policiesForHeirs(known, asked.opened_at).toReversed()) {
         const plan = await this.plans.find(id);
         for (const { place, mail } of peopleIn(id, plan)) {

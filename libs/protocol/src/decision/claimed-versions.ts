@@ -1,0 +1,197 @@
+/** Which of an owner's versions a claim may open, and from when it waits for each. Times are milliseconds since 1970. */
+import { LIMITS } from '../limits.js';
+import type { Membership } from '../membership/membership.js';
+import type { Path } from '../statements/fields.js';
+import { earliest, latest } from '../times.js';
+import type { HeirsTerms } from './conditions/heirs-terms.js';
+import { heirsVersionState, termsForHeirs } from './heirs-version.js';
+import { findRevivedAt } from './owner/deletions.js';
+import { isCommittedAfter, versionNumberOf, type Opening } from './owner/fresh-start.js';
+import { summaryOf, type ItemState, type OwnerState, type VersionSummary } from './owner/owner-state.js';
+import type { ClaimRecord } from './owner/records.js';
+import { isDeletionEffective } from './owner/version-rules.js';
+import type { VersionState } from './owner/versions.js';
+import { recoveryVersionState } from './recovery-version.js';
+import { enoughApprovalsAt, type BackupState } from './status/backup-state.js';
+import { keysInstalledBy, overrideFor, type Target, type Viewpoint } from './target.js';
+import { claimedPath, claimRules, type ClaimKind } from './votes/claim-rules.js';
+
+/** One version under one claim. */
+export interface ClaimedVersion extends VersionSummary, Pick<Target, 'on' | 'path'> {
+  readonly state: BackupState;
+  /** The conditions for heirs; null for a recovery. */
+  readonly terms: HeirsTerms | null;
+  /** The owner keys whose vetoes hold, also after a release. */
+  readonly vetoedBy: readonly string[];
+  /** When the overrides that this claim needs take effect, or null. */
+  readonly overriddenAt: number | null;
+  readonly isClaimable: boolean;
+  /** `after-release`: the owner committed it after a release to this claim, or to one that it continues. */
+  readonly unclaimable: null | 'replaced' | 'deleted' | 'after-release';
+  /** Manifest ids of the item's other current versions, which share its guess limit. */
+  readonly alongside: readonly string[];
+  /** A guess limit for this claim that applies if it is below the manifest's, or null. Unlocks can raise it. */
+  readonly guessCap: number | null;
+}
+
+/** A claim and those that it continues. */
+export function lineageOf(claim: ClaimRecord): ClaimRecord[] {
+  const earlier = claim.heirs?.continues?.claim;
+  return earlier === undefined ? [claim] : [claim, ...lineageOf(earlier)];
+}
+
+/** Whether a claim has opened a version's item, or could still open it. */
+export const isAtStake = ({ unclaimable, state }: ClaimedVersion): boolean =>
+  unclaimable !== 'after-release' || state.status === 'released';
+
+function findPath(kind: ClaimKind, { paths }: VersionState): Pick<Target, 'on' | 'path'> | null {
+  const on = claimedPath(kind, paths);
+  const path = on === null ? undefined : paths[on];
+  return on === null || path === undefined ? null : { on, path };
+}
+
+/** Whether a version has a path for a claim. Heirs use the recovery path if there is no other, unless the owner opted out. */
+export function isOpenTo(
+  { kind, openedAt }: Pick<ClaimRecord, 'kind' | 'openedAt'>,
+  version: VersionState,
+  membership: Membership,
+): boolean {
+  const found = findPath(kind, version);
+  if (found === null) return false;
+  return !claimRules(kind).isForHeirs || termsForHeirs({ version, ...found }, openedAt, membership) !== null;
+}
+
+/** A claim's past dealings with one owner. */
+interface ClaimHistory {
+  readonly claim: ClaimRecord;
+  /** The openings of the owner's items, by any claim. */
+  readonly openings: readonly Opening[];
+  /** The openings that are releases to this claim. */
+  readonly releases: readonly Opening[];
+  /** The owner keys that this claim's take-overs installed. */
+  readonly installedKeys: ReadonlySet<string>;
+}
+
+type ItemVersion = Pick<Target, 'item' | 'version'>;
+
+/** Derives each of an owner's versions that is under the claimed name and has a path for this kind of claim. */
+export function versionsUnder(
+  claim: ClaimRecord,
+  owner: OwnerState,
+  openings: readonly Opening[],
+  viewpoint: Viewpoint,
+): ClaimedVersion[] {
+  const releases = openings.filter(({ claimId, isReleased }) => claimId === claim.claimId && isReleased);
+  const history = { claim, openings, releases, installedKeys: keysInstalledBy(claim, owner) };
+  return owner.items.flatMap((item) =>
+    item.versions
+      .filter(({ manifestId }) => claim.covers.has(manifestId))
+      .flatMap((version) => deriveClaimedVersion({ item, version }, history, viewpoint) ?? []),
+  );
+}
+
+function deriveClaimedVersion(
+  subject: ItemVersion,
+  history: ClaimHistory,
+  viewpoint: Viewpoint,
+): ClaimedVersion | null {
+  const { item, version } = subject;
+  const { claim } = history;
+  const found = findPath(claim.kind, version);
+  if (found === null) return null;
+  const { on, path } = found;
+  const supersession = findSupersession(subject, history);
+  const released = supersession === null ? isReleasedTo(history, version) : isAnyVersionReleasedTo(history, item);
+  const target = { item, version, on, path, released, waitsFrom: earliestWaitStart(subject, history) };
+  const { isForHeirs } = claimRules(claim.kind);
+  const derived = (isForHeirs ? heirsVersionState : recoveryVersionState)(target, claim, viewpoint);
+  if (derived === null) return null;
+  const vetoedBy = [...new Set(item.filterEffective(claim.vetoes).map(({ by }) => by))].sort();
+  const claimedSince = blocksDeletionSince(claim, vetoedBy.length > 0);
+  const isDeleted = isDeletionEffective({ deletedAt: version.deletedAt, claimedSince, now: viewpoint.now }, version);
+  const unclaimable = supersession ?? (isDeleted ? 'deleted' : null);
+  return {
+    on,
+    path,
+    vetoedBy,
+    unclaimable,
+    state: derived.state,
+    terms: derived.terms,
+    overriddenAt: overrideFor(item, claim),
+    isClaimable: unclaimable === null,
+    alongside: item.versions.filter((each) => each.isCurrent && each !== version).map((each) => each.manifestId),
+    guessCap: guessCapOf(claim.kind, on),
+    ...summaryOf(item, version),
+  };
+}
+
+const isReleasedTo = ({ releases }: ClaimHistory, { manifestId }: VersionState): boolean =>
+  releases.some((each) => each.manifestId === manifestId);
+
+/** A version that the claim cannot open shows the release of its item, so that a renewal hides no release (promise 10). */
+const isAnyVersionReleasedTo = ({ releases }: ClaimHistory, item: ItemState): boolean =>
+  releases.some((each) => versionNumberOf(item, each) !== undefined);
+
+/** A claim opens neither a version that the owner has replaced, nor one that she made to shut the claim out (promise 4). */
+function findSupersession(subject: ItemVersion, history: ClaimHistory): 'replaced' | 'after-release' | null {
+  if (!subject.version.isCurrent && !mayFetchAgain(subject, history)) return 'replaced';
+  return isBarredByFreshStart(subject, history) ? 'after-release' : null;
+}
+
+/**
+ * Once a claim has opened one of the owner's items, neither it nor its continuations open a version that she commits
+ * afterwards, of any item (promise 4). That includes every version made by a key that the claim installed.
+ */
+function isBarredByFreshStart(
+  { item, version }: ItemVersion,
+  { claim, openings, installedKeys }: ClaimHistory,
+): boolean {
+  if (installedKeys.has(version.madeBy)) return true;
+  const lineage = lineageOf(claim).map(({ claimId }) => claimId);
+  return openings.some((opening) => lineage.includes(opening.claimId) && isCommittedAfter(version, item, opening));
+}
+
+/**
+ * A recovery may fetch the version that it opened again, while only its own first renewal has replaced that version. The
+ * device may have crashed after that renewal and before it showed the secrets (promise 6).
+ */
+function mayFetchAgain({ item: { record }, version }: ItemVersion, history: ClaimHistory): boolean {
+  const { installedKeys } = history;
+  if (!isReleasedTo(history, version) || !installedKeys.has(record.ownerKey)) return false;
+  const newer = record.commits.filter(({ backupVersion }) => backupVersion > version.backupVersion);
+  return (
+    new Set(newer.map(({ manifestId }) => manifestId)).size === 1 && newer.every(({ by }) => installedKeys.has(by))
+  );
+}
+
+/**
+ * The time before which a version's waiting period does not start, however early the claim was approved; null if only the
+ * approvals matter. An ordinary renewal does not restart a wait.
+ */
+function earliestWaitStart(subject: ItemVersion, history: ClaimHistory): number | null {
+  const { item, version } = subject;
+  // The claim never opens this version, so the version must not prolong the claim.
+  if (isBarredByFreshStart(subject, history)) return null;
+  // Promise 4: after a release to one claim, other claims wait a whole period from the owner's next commit.
+  if (history.openings.some((opening) => isCommittedAfter(version, item, opening))) return version.committedAt;
+  // Promise 2: a wait starts once the item exists, or exists again after a deletion.
+  const revivedAt = findRevivedAt(item.record, version);
+  // The heirs' wait starts with the guardians' match, which already implies that the item exists.
+  if (history.claim.heirs !== undefined) return revivedAt;
+  return latest(item.enrolledAt, revivedAt);
+}
+
+/**
+ * A recovery holds up a pending deletion from the moment that it opens, since a thief may have signed the deletion (promise
+ * 6). Anybody can report a death, so heirs do so only from their first approval, and not against a veto (promise 8).
+ */
+function blocksDeletionSince({ kind, openedAt, ballots, claimId }: ClaimRecord, isVetoed: boolean): number | null {
+  if (!claimRules(kind).isForHeirs) return openedAt;
+  if (isVetoed) return null;
+  return earliest(...ballots.map(({ votes }) => enoughApprovalsAt({ claimId, votes }, 1)));
+}
+
+/** Heirs get fewer guesses on the recovery path, whose memorable information was never meant for them (promise 9). */
+function guessCapOf(kind: ClaimKind, on: Path): number | null {
+  return claimRules(kind).isForHeirs && on === 'recovery' ? LIMITS.guessesOfHeirs : null;
+}

@@ -1,0 +1,43 @@
+/** The subject of the rules for recoveries, heirs and wills, and the facts that they share. */
+import type { GuardianIndex } from '../membership/federation-size.js';
+import type { Membership } from '../membership/membership.js';
+import type { PathHeader } from '../statements/backups.js';
+import type { Path } from '../statements/fields.js';
+import { latest } from '../times.js';
+import { takeOversOf } from './owner/key-chain.js';
+import type { ItemState, OwnerState } from './owner/owner-state.js';
+import type { ClaimRecord } from './owner/records.js';
+import type { VersionState } from './owner/versions.js';
+
+/** The guardian that derives the state, and the time. */
+export interface Viewpoint {
+  readonly membership: Membership;
+  /** The index of the evaluating guardian; null for any other caller. */
+  readonly self: GuardianIndex | null;
+  readonly now: number;
+}
+
+/** A version and the path that a claim opens on it. */
+export interface Target {
+  readonly item: ItemState;
+  readonly version: VersionState;
+  readonly on: Path;
+  readonly path: PathHeader;
+  readonly released: boolean;
+  /** The earliest start of its waiting period, from `earliestWaitStart`. */
+  readonly waitsFrom: number | null;
+}
+
+/** When the overrides that a claim needs for an item take effect: of the keys that vetoed, or else of the key in force. */
+export function overrideFor(item: ItemState, { vetoes }: ClaimRecord): number | null {
+  const { ownerKey, overrides } = item.record;
+  const times = [...vetoes.map(({ by }) => by), ownerKey].flatMap((key) => overrides.get(key)?.effectiveAt ?? []);
+  const isBlocked = item.filterEffective(vetoes).some(({ by }) => !overrides.has(by));
+  return isBlocked ? null : latest(...times);
+}
+
+/** The owner keys that a claim's take-overs have installed on an owner's items. */
+export function keysInstalledBy({ claimId }: ClaimRecord, { items }: OwnerState): ReadonlySet<string> {
+  const takeOvers = items.flatMap(({ record }) => takeOversOf(record));
+  return new Set(takeOvers.filter((each) => each.claimId === claimId).map(({ by }) => by));
+}
