@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import ts from 'typescript';
 import { ROOT } from '#scripts/processes.mjs';
 import { findNodes } from '../compatibility/surface/compiler.js';
+import { auditScopePage } from './audit-scope.js';
 import { cliPage, renamedCommands } from './cli.js';
 import { conditionsPage } from './conditions.js';
 import { configurationPage } from './configuration.js';
@@ -12,7 +13,6 @@ import { limitsPage } from './limits.js';
 import { code, table } from './markdown.js';
 import { labelsPage, statementsPage } from './protocol.js';
 import { sourcesOf } from './source.js';
-import { trustedCorePage } from './trusted-core.js';
 import { webhooksPage } from './webhooks.js';
 
 export const REFERENCE = join(ROOT, 'docs/reference');
@@ -27,7 +27,7 @@ export const PAGES: Readonly<Record<string, () => string>> = {
   'statements.md': statementsPage,
   'derivation-labels.md': labelsPage,
   'webhooks.md': webhooksPage,
-  'trusted-core.md': trustedCorePage,
+  'audit-scope.md': auditScopePage,
   'deprecated.md': deprecatedPage,
 };
 

@@ -44,6 +44,12 @@ describe.each(pages)('when %s is read', (page) => {
     expect(broken.map(([link]) => link)).toEqual([]);
   });
 
+  it('links a function only to a source file that has it', () => {
+    const links = [...text.matchAll(/\[`([a-z]+[A-Z]\w*)`\]\(([^)#\s]+\.ts)\)/g)];
+    const stale = links.filter(([, name, path]) => !new RegExp(`\\b${name}\\b`).test(read(join(dirname(page), path!))));
+    expect(stale.map(([link]) => link)).toEqual([]);
+  });
+
   it('names only source files and folders that exist', () => {
     const named = [...text.matchAll(/`((?:libs|apps|deploy|docs|prisma|scripts|test)\/[\w./-]+)`/g)].map(
       (match) => match[1]!,
