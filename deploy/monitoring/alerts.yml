@@ -155,8 +155,8 @@ groups:
         expr: wardkeep_condition{condition="stale-share-file"} == 1
         labels: { severity: warning }
         annotations:
-          summary: This node has no current share file
-          description: Make a share file and keep it away from this machine. Schedule share files, or fix the folder of the schedule.
+          summary: No current share file is kept away from this node
+          description: Download a share file, or write one with the backup command and move it off this machine. Scheduled files do not count. If one failed, fix its folder.
 
       - alert: WardkeepUndeliveredNotifications
         expr: wardkeep_condition{condition="undelivered-notifications"} == 1

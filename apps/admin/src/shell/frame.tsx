@@ -10,15 +10,16 @@ import { useAdminQuery, useCard, useMe } from '../api/queries.js';
 import { send } from '../api/request.js';
 import { RollbackBanner } from '../modules/federation/rollback-notice.js';
 import { ReshareBanner } from '../modules/reshare/reshare-notices.js';
+import { isCopyOutdated } from '../modules/share-files/kept-copy.js';
 import { Navigation } from './navigation.js';
 
-/** Shown on every page after a reshare, until a share file with the new keys exists. */
+/** Shown on every page after a reshare, until the operator has a share file with the new keys. */
 function OutdatedShareFile(): React.JSX.Element | null {
   const { t } = useTranslation();
   const isAdmin = useMe().data?.role === 'admin';
   const isHere = useLocation().pathname === '/share-files';
   const files = useAdminQuery('shareFiles').data;
-  if (!isAdmin || files?.last?.isOutdated !== true) return null;
+  if (!isAdmin || files === undefined || !isCopyOutdated(files)) return null;
   return (
     <Alert color="red" mb="md" icon={<Icon name="shield" />} title={t('shareFiles.outdatedTitle')} role="alert">
       <Text size="sm">{t('shareFiles.outdated')}</Text>

@@ -8,6 +8,7 @@ import { useCaseNotices } from '../modules/cases/case-notices.js';
 import { CASES_EVERY_MS } from '../modules/cases/use-cases.js';
 import { hasLeft } from '../modules/federation/find-self.js';
 import { listProblems } from '../modules/monitoring/problems.js';
+import { isCopyOutdated } from '../modules/share-files/kept-copy.js';
 import { useAttention } from './use-attention.js';
 
 interface Place {
@@ -30,13 +31,13 @@ function ShareFileAge(): React.JSX.Element | null {
   const files = useAdminQuery('shareFiles', { everyMs: 10 * 60_000 }).data;
   const config = useFederation().data?.config;
   if (files === undefined || hasLeft(config)) return null;
-  const { last } = files;
+  const { last, kept = null } = files;
+  const missing = last === null ? t('shareFiles.ageNone') : t('shareFiles.ageNotKept');
+  const age = kept === null ? missing : t('shareFiles.age', { date: format.date(kept.at) });
   const isStale = [...raised, ...pending].some(({ id }) => id === 'stale-share-file');
   return (
-    <Link to="/share-files" className="admin-share-age" data-old={last === null || isStale}>
-      {last === null ? t('shareFiles.ageNone') : null}
-      {last?.isOutdated === true ? t('shareFiles.ageOutdated') : null}
-      {last?.isOutdated === false ? t('shareFiles.age', { date: format.date(last.at) }) : null}
+    <Link to="/share-files" className="admin-share-age" data-old={kept === null || isStale}>
+      {isCopyOutdated(files) ? t('shareFiles.ageOutdated') : age}
     </Link>
   );
 }

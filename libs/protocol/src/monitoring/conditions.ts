@@ -196,9 +196,9 @@ export const CONDITIONS: Readonly<Record<ConditionId, ConditionDefinition>> = {
   'stale-share-file': {
     severity: 'warning',
     scope: 'node',
-    summary: 'This node has no current share file',
+    summary: 'No current share file is kept away from this node',
     remedy:
-      'Make a share file and keep it away from this machine. Schedule share files, or fix the folder of the schedule.',
+      'Download a share file, or write one with the backup command and move it off this machine. Scheduled files do not count. If one failed, fix its folder.',
     screen: '/share-files',
     raiseAfterMinutes: 60,
     clearAfterMinutes: 0,

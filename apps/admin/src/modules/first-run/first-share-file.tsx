@@ -88,8 +88,8 @@ export function FirstShareFile({ onDone }: { readonly onDone: () => void }): Rea
   const self = findSelf(config)?.index;
   const isMoving = newest?.stage === 'moving' && newest.active.every((index) => index !== self);
   const isJoining = self === undefined || isMoving || newest?.transfer !== undefined;
-  const { last, schedule } = files.data;
-  const isDone = last?.isOutdated === false && (folder === null || schedule?.folder === folder);
+  const { kept, schedule } = files.data;
+  const isDone = kept?.isOutdated === false && (folder === null || schedule?.folder === folder);
   return (
     <>
       {isExplained(status) ? (

@@ -1,5 +1,5 @@
 import { Alert, Anchor, Stack, Text } from '@mantine/core';
-import { ErrorNotice, Icon, Page, SectionCard, useFormat } from '@wardkeep/ui';
+import { ErrorNotice, Icon, Page, SectionCard } from '@wardkeep/ui';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, useLocation } from 'react-router';
@@ -9,6 +9,7 @@ import { HoldersCard } from '../backups/holders-card.js';
 import { ScrubCard } from '../backups/repair.js';
 import { isOutOfService } from '../federation/find-self.js';
 import { InactiveNotice } from '../federation/inactive-notice.js';
+import { KeptCopy } from '../share-files/kept-copy.js';
 import { ProblemCard, ProblemLine } from './problem-card.js';
 import { listProblems, type Problem } from './problems.js';
 import { UsageCards, UsageSummary } from './usage-cards.js';
@@ -29,14 +30,12 @@ function Section(props: {
 
 function ShareFileSummary(): React.JSX.Element {
   const { t } = useTranslation();
-  const format = useFormat();
   const isAdmin = useMe().data?.role === 'admin';
   const { data: files, error } = useAdminQuery('shareFiles');
   if (files === undefined) return <ErrorNotice error={error} />;
-  const { last, since } = files;
   return (
     <Text>
-      {last === null ? t('shareFiles.never') : t('shareFiles.last', { time: format.time(last.at), count: since })}{' '}
+      <KeptCopy files={files} />{' '}
       {isAdmin ? (
         <Anchor component={Link} to="/share-files" underline="always">
           {t('shareFiles.title')}

@@ -2,7 +2,7 @@ import { Alert, Button, Code, Group, List, Stack, Text } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
 import { encodeHex, sha256 } from '@wardkeep/crypto/internal';
 import { OPENER_FILES, type ShareFilesResponse } from '@wardkeep/protocol/internal';
-import { ErrorNotice, Icon, Page, saveFile, SectionCard, useFormat } from '@wardkeep/ui';
+import { ErrorNotice, Icon, Page, saveFile, SectionCard } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useAdminQuery, useFederation } from '../../api/queries.js';
 import { send } from '../../api/request.js';
@@ -10,6 +10,7 @@ import { Loading } from '../../shell/loading.js';
 import { MakeShareFile } from './make-share-file.js';
 import { ARCHIVE, restoreSteps } from './restore-steps.js';
 import { ShareScheduleForm } from './share-schedule.js';
+import { KeptCopy } from './kept-copy.js';
 
 /** Instructions for restoring this guardian on another machine, to keep with the share file. */
 function RestoreCard({
@@ -115,7 +116,6 @@ function EmergencyCard(): React.JSX.Element {
 
 export default function ShareFilesPage(): React.JSX.Element {
   const { t } = useTranslation();
-  const format = useFormat();
   const files = useAdminQuery('shareFiles', { everyMs: 30_000 });
   const found = files.data;
   // A file made with outdated keys would restore nothing.
@@ -132,9 +132,7 @@ export default function ShareFilesPage(): React.JSX.Element {
             </Alert>
           )}
           <Text role="status">
-            {found.last === null
-              ? t('shareFiles.never')
-              : t('shareFiles.last', { time: format.time(found.last.at), count: found.since })}
+            <KeptCopy files={found} />
           </Text>
           <MakeShareFile />
           <ShareScheduleForm key={JSON.stringify(found.schedule)} schedule={found.schedule} />

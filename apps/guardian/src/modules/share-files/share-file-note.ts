@@ -1,4 +1,4 @@
-// Records the most recent share file, so that the admin app can show its age.
+// Records the most recent share files, so that the node can show their age and ask for a new one.
 import { FOUNDING_EPOCH, type ShareFileHeader, shareFileNote, type ShareFileNote } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import type { Tx } from '../../platform/database/index.js';
@@ -14,6 +14,11 @@ export const noteOf = ({ createdAt, place }: ShareFileHeader, to: string | null)
 export async function noteShareFile(tx: Tx, note: ShareFileNote): Promise<void> {
   await noteLatestFile(tx, note);
   await noteKeptEpoch(tx, note);
+  await SettingsRepository.saveIn(
+    tx,
+    note.to === null ? 'share-file/download' : 'share-file/command',
+    JSON.stringify(note),
+  );
 }
 
 export const noteKeptEpoch = (tx: Tx, { epoch }: ShareFileNote): Promise<void> =>
@@ -30,7 +35,10 @@ export function noteLatestFile(tx: Tx, note: ShareFileNote): Promise<void> {
   return SettingsRepository.saveIn(tx, 'share-file', JSON.stringify(note));
 }
 
-export async function findShareFileNote(settings: SettingsRepository): Promise<ShareFileNote | null> {
-  const text = await settings.find('share-file');
+export async function findShareFileNote(
+  settings: SettingsRepository,
+  name: 'share-file' | 'share-file/command' | 'share-file/download' = 'share-file',
+): Promise<ShareFileNote | null> {
+  const text = await settings.find(name);
   return text === null ? null : shareFileNote.parse(JSON.parse(text));
 }

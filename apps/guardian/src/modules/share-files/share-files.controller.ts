@@ -20,8 +20,9 @@ import { BackupRepository } from '../backups/storage/backup.repository.js';
 import { KeyExportService } from '../seal/key-export.service.js';
 import { describeSetup } from './node-setup.js';
 import { SHARE_FILE_HEADER, ShareFileWriterService } from './share-file-writer.service.js';
-import { findShareFileNote, noteOf, noteShareFile } from './share-file-note.js';
+import { findShareFileNote, noteLatestFile, noteOf, noteShareFile } from './share-file-note.js';
 import { ShareScheduleWorker } from './share-schedule.worker.js';
+import { KeptCopyService } from './kept-copy.service.js';
 
 const findInstalled = (path: string): Promise<Buffer | null> => readFile(path).catch(() => null);
 
@@ -45,15 +46,30 @@ export class ShareFilesController {
     private readonly writer: ShareFileWriterService,
     private readonly schedule: ShareScheduleWorker,
     private readonly keyExport: KeyExportService,
+    private readonly keptCopy: KeptCopyService,
   ) {}
 
   @Route(ADMIN_API.shareFiles)
   async show(): Promise<ShareFilesResponse> {
     const note = await findShareFileNote(this.settings);
-    const last = note && { at: note.at, to: note.to, isOutdated: note.epoch < (await this.writer.epoch()) };
+    const epoch = await this.writer.epoch();
+    const last = note && { at: note.at, to: note.to, isOutdated: note.epoch < epoch };
     const since = await this.backups.countCommitted(this.db, last?.at);
+    const copy = await this.keptCopy.find();
+    const kept = copy && {
+      at: copy.at,
+      isOutdated: copy.epoch < epoch,
+      since: await this.backups.countCommitted(this.db, copy.at),
+    };
     const emergencyDigest = await (this.#emergencyDigest ??= this.#digestPage());
-    return { last, since, ...(await this.schedule.describe()), setup: describeSetup(this.config), emergencyDigest };
+    return {
+      last,
+      since,
+      kept,
+      ...(await this.schedule.describe()),
+      setup: describeSetup(this.config),
+      emergencyDigest,
+    };
   }
 
   /** Downloads the offline page that opens backups from share files. It is identical on all nodes of one release. */
@@ -88,8 +104,10 @@ export class ShareFilesController {
       [SHARE_FILE_HEADER]: encodeURIComponent(JSON.stringify({ header, name })),
     });
     if (!(await streamResponse(response, bytes))) return;
+    // The console is on this machine, so its file is no download. The `backup` command reports where it saved the file.
+    const record = operator.via === 'console' ? noteLatestFile : noteShareFile;
     // Recorded before the response ends, so that a client with the complete file also sees the updated status.
-    await this.db.write((tx) => noteShareFile(tx, noteOf(header, null)));
+    await this.db.write((tx) => record(tx, noteOf(header, null)));
     response.end();
   }
 

@@ -70,6 +70,11 @@ export const shareFilesResponse = z.object({
     .nullable(),
   /** Number of backups committed since. */
   since: z.int(),
+  /**
+   * The latest share file that has left the node's disk, and the number of backups committed since; null if the node
+   * knows of none. Scheduled files do not count. Earlier releases omit it.
+   */
+  kept: z.object({ at: timestampField, isOutdated: z.boolean(), since: z.int() }).nullable().optional(),
   schedule: z.object(schedule).nullable(),
   /** The error of the last scheduled run, if it failed. */
   problem: z.string().nullable(),

@@ -98,9 +98,9 @@ const es: AlertTexts = {
         'Vea a qué espera la redistribución. Responda a su pregunta, contacte con los guardianes que indica o cancélela.',
     },
     'stale-share-file': {
-      summary: 'Este nodo no tiene un archivo de fragmentos actual',
+      summary: 'No hay un archivo de fragmentos actual fuera de este nodo',
       remedy:
-        'Cree un archivo de fragmentos y guárdelo fuera de esta máquina. Programe su creación o corrija la carpeta programada.',
+        'Descargue un archivo de fragmentos, o créelo con el comando backup y muévalo fuera de esta máquina. Los programados no cuentan. Si falló uno, corrija su carpeta.',
     },
     'undelivered-notifications': {
       summary: 'Las notificaciones no se están entregando',

@@ -1,5 +1,5 @@
 // @tier ci
-import { mkdir, rm } from 'node:fs/promises';
+import { mkdir, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { ReshareView } from '@wardkeep/protocol/internal';
@@ -27,8 +27,16 @@ let inbox: Inbox;
 let backup: Enrolled;
 let files = 0;
 
-const backUp = async (node: FederationNode): Promise<string> =>
-  (await backUpNode(await loadConfig(node.place), join(node.folder, `../file-${String(files++)}`), null)).file;
+/** Writes a share file, and moves it away as an operator would. */
+async function backUp(node: FederationNode): Promise<string> {
+  const { file } = await backUpNode(
+    await loadConfig(node.place),
+    join(node.folder, `../file-${String(files++)}`),
+    null,
+  );
+  await rename(file, `${file}-moved`);
+  return `${file}-moved`;
+}
 const foundOn = async (node: FederationNode, id: string) => {
   const { raised, pending } = await conditionsOf(node);
   return [...raised, ...pending].find((each) => each.id === id);
@@ -163,18 +171,18 @@ describe('when stored data needs attention', () => {
     await scrub(first);
     await pass(clock, 60, first);
     expect((await conditionsOf(first)).raised).toMatchObject([
-      { id: 'stale-share-file', detail: 'The last share file predates a reshare.' },
+      { id: 'stale-share-file', detail: 'Your copy of the share file predates a reshare.' },
     ]);
   });
 
-  it('asks for a new copy despite a scheduled file, if the operator made one or restored from one', async () => {
+  it('asks for a new copy despite a scheduled file', async () => {
     const folder = join(first.folder, '../same-disk');
     await mkdir(folder);
     const schedule = { folder, everyHours: 24, keep: 1, passphrase: 'a long passphrase' };
     for (const node of [first, second, third]) await node.admin('PUT', '/share-file/schedule', { schedule });
     for (const node of [first, third])
-      expect((await foundOn(node, 'stale-share-file'))?.detail).toContain('Only scheduled files are newer');
-    expect(await foundOn(second, 'stale-share-file')).toBeUndefined();
+      expect((await foundOn(node, 'stale-share-file'))?.detail).toContain('predates a reshare');
+    expect((await foundOn(second, 'stale-share-file'))?.detail).toContain('knows of no share file');
     await backUp(first);
     expect(await raisedOn(first)).toEqual([]);
   });

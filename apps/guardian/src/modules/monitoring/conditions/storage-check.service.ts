@@ -6,8 +6,9 @@ import { SettingsRepository } from '../../../platform/settings/settings.reposito
 import { HealthService } from '../../repair/health.service.js';
 import { BackupRepository } from '../../backups/storage/backup.repository.js';
 import { FederationService } from '../../membership/federation.service.js';
-import { findKeptEpoch, findShareFileNote } from '../../share-files/share-file-note.js';
+import { findKeptEpoch } from '../../share-files/share-file-note.js';
 import { ShareScheduleWorker } from '../../share-files/share-schedule.worker.js';
+import { KeptCopyService } from '../../share-files/kept-copy.service.js';
 import { type ConditionCheck, finding, type Observations } from './condition-state.js';
 import { findServedMembership } from './federation-check.service.js';
 
@@ -28,6 +29,7 @@ export class StorageCheckService implements ConditionCheck {
     private readonly health: HealthService,
     private readonly backups: BackupRepository,
     private readonly schedule: ShareScheduleWorker,
+    private readonly keptCopy: KeptCopyService,
   ) {}
 
   async observe(): Promise<Observations> {
@@ -53,21 +55,19 @@ export class StorageCheckService implements ConditionCheck {
     return { ...observations, 'under-replicated-backups': found };
   }
 
+  /** Judges by the kept copy, because files on the node's own disk are lost with the node. */
   async #findStaleShareFile({ current }: Membership): Promise<ConditionFinding | null> {
-    const note = await findShareFileNote(this.settings);
-    const { schedule, problem } = await this.schedule.describe();
-    const at = note?.at ?? null;
+    const copy = await this.keptCopy.find();
+    const at = copy?.at ?? null;
+    const { problem } = await this.schedule.describe();
     if (problem !== null) return finding('The last scheduled share file could not be written.', { at });
-    if (note === null) {
-      const hasBackups = await this.backups.hasCommitted(this.database);
-      return hasBackups ? finding('This node holds backups, and no share file was made on this machine.') : null;
-    }
-    if (note.epoch < current.epoch) return finding('The last share file predates a reshare.', { at });
-    if (((await findKeptEpoch(this.settings)) ?? current.epoch) < current.epoch)
-      return finding('Your own copy of the share file predates a reshare. Only scheduled files are newer.');
-    const maxAgeMs = Math.max(MAX_SHARE_FILE_AGE_MS, (schedule?.everyHours ?? 0) * HOUR_MS);
-    if (this.clock.now() - note.at <= maxAgeMs || !(await this.backups.hasCommitted(this.database, note.at)))
-      return null;
-    return finding(`The last share file, made at ${new Date(note.at).toISOString()}, lacks newer backups.`, { at });
+    // After a restore or an upgrade, only the epoch of the operator's copy is known.
+    const epoch = copy?.epoch ?? (await findKeptEpoch(this.settings));
+    if (epoch !== null && epoch < current.epoch)
+      return finding('Your copy of the share file predates a reshare.', { at });
+    if (!(await this.backups.hasCommitted(this.database, copy?.at))) return null;
+    if (at === null) return finding('This node holds backups, and knows of no share file that has left its disk.');
+    if (this.clock.now() - at <= MAX_SHARE_FILE_AGE_MS) return null;
+    return finding(`Your copy of the share file, made at ${new Date(at).toISOString()}, lacks newer backups.`, { at });
   }
 }

@@ -1,0 +1,91 @@
+// @tier ci
+import { mkdir, rename } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
+import { backUpNode } from '../../../node/back-up-node.js';
+import { loadConfig } from '../../../platform/config/node-config.js';
+import { type FederationNode, type NodeFederation, startTestFederation } from '../../../testing/test-federation.js';
+import { enrolOn } from '../../reshare/enrolled.fixture.js';
+import { ShiftedClock } from '../../reshare/refresh.fixture.js';
+import { ShareFileWriterService } from '../../share-files/share-file-writer.service.js';
+import { ShareScheduleWorker } from '../../share-files/share-schedule.worker.js';
+import { StorageCheckService } from './storage-check.service.js';
+
+const DAY = 24 * 3_600_000;
+const LOGIN = { name: 'maria', password: 'correct horse battery staple' };
+const clock = new ShiftedClock();
+let federation: NodeFederation;
+let [ada, ben] = [] as unknown as [FederationNode, FederationNode];
+
+const warningOf = async (node: FederationNode) => (await node.get(StorageCheckService).observe())['stale-share-file'];
+
+async function download(): Promise<void> {
+  const { token } = (await ada.call('admin', 'POST', '/admin/v1/login', { body: LOGIN })).body;
+  await ada.call('admin', 'POST', '/admin/v1/step-up', { token, body: { password: LOGIN.password } });
+  const response = await ada.call('admin', 'POST', '/admin/v1/share-file', { token, body: { passphrase: null } });
+  expect(response.status).toBe(200);
+}
+
+beforeAll(async () => {
+  federation = await startTestFederation(3, () => ({ clock }), { openEnrolment: true });
+  [ada, ben] = federation.nodes as [FederationNode, FederationNode];
+  await ada.admin('POST', '/operators', { ...LOGIN, role: 'admin' });
+  // As in the wizard: one download before anyone has enrolled, and daily files on the node's disk.
+  await download();
+  const folder = join(ada.folder, 'daily');
+  await mkdir(folder);
+  const schedule = { folder, everyHours: 24, keep: 7, passphrase: LOGIN.password };
+  await ada.admin('PUT', '/share-file/schedule', { schedule });
+  await enrolOn(federation.nodes);
+});
+afterAll(() => federation.stop());
+
+describe('when the operator has never downloaded a share file', () => {
+  it('warns despite a file that was sent to the console', async () => {
+    await ben.admin('POST', '/share-file', { passphrase: null });
+    expect((await warningOf(ben))?.detail).toContain('knows of no share file');
+  });
+
+  it('counts a file of the backup command only once it is moved away, and by the time when it was made', async () => {
+    const { file, header } = await backUpNode(await loadConfig(ben.place), join(ben.folder, 'by-hand'), null);
+    expect((await warningOf(ben))?.detail).toContain('knows of no share file');
+    await rename(file, join(ben.folder, '../elsewhere'));
+    expect(await warningOf(ben)).toBeNull();
+    expect((await ben.admin('GET', '/share-file')).kept).toEqual({ at: header.createdAt, isOutdated: false, since: 0 });
+  });
+});
+
+describe('when the only download predates every backup', () => {
+  it('does not warn for 30 days', async () => {
+    clock.shift = 29 * DAY;
+    expect(await warningOf(ada)).toBeNull();
+  });
+
+  it.each([31, 365])('warns on day %i with the date of the download, despite the daily file', async (day) => {
+    clock.shift = day * DAY;
+    await ada.get(ShareScheduleWorker).work();
+    const { kept, last, since } = await ada.admin('GET', '/share-file');
+    expect([since, kept.since, Math.floor((last.at - kept.at) / DAY)]).toEqual([0, 1, day]);
+    expect(await warningOf(ada)).toMatchObject({ at: kept.at, detail: expect.stringContaining('lacks newer backups') });
+  });
+
+  it('still warns after an interrupted download', async () => {
+    const writer = ada.get(ShareFileWriterService);
+    const file = await writer.make(null);
+    async function* cutOff(): AsyncGenerator<Uint8Array> {
+      for await (const piece of file.bytes) {
+        yield piece;
+        throw new Error('read failed');
+      }
+    }
+    jest.spyOn(writer, 'make').mockResolvedValueOnce({ ...file, bytes: cutOff() });
+    await expect(download()).rejects.toMatchObject({ code: 'ECONNRESET' });
+    expect((await warningOf(ada))?.detail).toContain('lacks newer backups');
+  });
+
+  it('stops warning after a new download, for as long as that lacks no backup', async () => {
+    await download();
+    clock.shift += 365 * DAY;
+    expect(await warningOf(ada)).toBeNull();
+  });
+});
