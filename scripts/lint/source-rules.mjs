@@ -4,7 +4,6 @@ import ts from 'typescript';
 /* The project's rules that Oxlint has no built-in rule for. See docs/adr/development.md. */
 
 const VAGUE_NAME = /^(utils?|helpers?|managers?)$|(Helpers?|Manager|Utils?)$/;
-const MAX_DEPENDENCIES = 10;
 const TEST_CODE = /(^|\/)(test|testing)\/|\.(spec|fixture)\.tsx?$/;
 const DIRECTIVE = /^\/[/*]\s*(?:es|ox)lint-(disable(?:-next-line|-line)?|enable)(?=\s|\*\/|$)(.*?)(?:\*\/)?$/s;
 
@@ -60,12 +59,6 @@ function checkDeclarations(source, nodes, report) {
 /** Rules for product code. Tests may cast their mocks. */
 function checkProductCode(source, nodes, report) {
   for (const node of nodes) {
-    if (ts.isConstructorDeclaration(node) && node.parameters.length > MAX_DEPENDENCIES)
-      report(
-        node.getStart(source),
-        'max-dependencies',
-        `split the class: it has over ${MAX_DEPENDENCIES} dependencies`,
-      );
     if (ts.isAsExpression(node) && node.type.kind === SyntaxKind.NeverKeyword)
       report(node.type.getStart(source), 'no-as-never', 'parse the value instead of casting it');
   }

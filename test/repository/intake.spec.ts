@@ -34,7 +34,7 @@ describe('the intake of statements', () => {
       // These update the guess counter from what they have read already, whether or not the statements are new.
       'release/attempts/evaluation.service.ts',
       'release/attempts/ticket.service.ts',
-      'release/shares/release-record.service.ts',
+      'release/shares/release.service.ts',
     ]);
   });
 });

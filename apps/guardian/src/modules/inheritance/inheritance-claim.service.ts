@@ -10,9 +10,13 @@ import {
   effectiveApprovalIds,
   statementIdField,
   type HeirsRecord,
+  ballotsOf,
+  claimRules,
+  confirmedNames,
 } from '@wardkeep/protocol/internal';
+import { equalBytes } from '@wardkeep/crypto/internal';
 import { Clock } from '../../platform/clock/clock.js';
-import type { Reads, Tx } from '../../platform/database/index.js';
+import { type Reads, type Tx, together } from '../../platform/database/index.js';
 import type { BackupRow } from '../backups/storage/backup-rows.js';
 import {
   type ClaimKindDefinition,
@@ -22,13 +26,17 @@ import {
   type VoteFields,
 } from '../claims/claim-kind.registry.js';
 import { claimProblem } from '../claims/claim-problems.js';
+import { ClaimNameRepository } from '../claims/claim-name.repository.js';
 import { ClaimRepository, type ClaimRow } from '../claims/claim.repository.js';
 import type { ClaimContext, ClaimSnapshot } from '../claims/status/claim-snapshot.js';
+import { ClaimStatusService } from '../claims/status/claim-status.service.js';
+import { ClaimFactsService } from '../claims/status/claim-facts.service.js';
+import { ClaimIdentityService } from '../claims/identity/claim-identity.service.js';
 import { FederationService } from '../membership/federation.service.js';
 import { StatementService } from '../statements/statement.service.js';
-import { HeirsRecordService } from './heirs-record.service.js';
-import { INHERITANCE_STATEMENT_TYPES, inheritanceFactsOf } from './inheritance-facts.js';
+import { INHERITANCE_STATEMENT_TYPES, inheritanceFactsOf, laterChecksOf, nameFactsOf } from './inheritance-facts.js';
 import { InheritanceIdentityService } from './inheritance-identity.service.js';
+import { OwnerNotificationRepository } from './owner-notification.repository.js';
 
 /** The kind of claim that heirs open after an owner's death (docs/protocol/inheritance.md). */
 @Injectable()
@@ -51,7 +59,11 @@ export class InheritanceClaimService implements ClaimKindDefinition {
 
   constructor(
     kinds: ClaimKindRegistry,
-    private readonly records: HeirsRecordService,
+    private readonly facts: ClaimFactsService,
+    private readonly claimStatus: ClaimStatusService,
+    private readonly identities: ClaimIdentityService,
+    private readonly names: ClaimNameRepository,
+    private readonly notices: OwnerNotificationRepository,
     private readonly federation: FederationService,
     private readonly intake: StatementService,
     private readonly people: InheritanceIdentityService,
@@ -59,14 +71,6 @@ export class InheritanceClaimService implements ClaimKindDefinition {
     private readonly clock: Clock,
   ) {
     kinds.register(this);
-  }
-
-  listTags(reader: Reads, context: ClaimContext): Promise<Uint8Array[]> {
-    return this.records.listTags(reader, context);
-  }
-
-  readHeirs(reader: Reads, context: ClaimContext, rows: readonly BackupRow[]): Promise<HeirsRecord> {
-    return this.records.read(reader, context, rows);
   }
 
   async approvalFields(claim: ClaimRow, { death }: ApprovalRequest): Promise<Partial<VoteFields>> {
@@ -125,6 +129,49 @@ export class InheritanceClaimService implements ClaimKindDefinition {
     const ended = { status: 'withdrawn', approvedAt, expiresAt } as const;
     if (!(await this.claims.move(tx, claimId, status, ended, this.clock.now())))
       throw new Error('continued claim changed during the transaction');
+  }
+
+  /** The lookup tags of those names of the deceased that q guardians have confirmed from documents. */
+  async listTags(reader: Reads, context: ClaimContext): Promise<Uint8Array[]> {
+    return (await this.#listConfirmed(reader, context)).map(({ tag }) => tag);
+  }
+
+  async #listConfirmed(reader: Reads, context: ClaimContext): Promise<{ tag: Uint8Array; since: number }[]> {
+    const confirmed = confirmedNames(nameFactsOf(context));
+    if (confirmed.size === 0) return [];
+    return (await this.names.list(reader, context.claim.claim_id)).flatMap(({ digest, lookup_tag: tag }) => {
+      const since = confirmed.get(digest);
+      return since === undefined ? [] : [{ tag, since }];
+    });
+  }
+
+  /** Loads the inputs of the protocol's `deriveClaim` that only an inheritance claim has. */
+  async readHeirs(reader: Reads, context: ClaimContext, rows: readonly BackupRow[]): Promise<HeirsRecord> {
+    const { claim, facts } = context;
+    const backupIds = [...new Set(rows.map((row) => row.backup_id))];
+    const [names, warnedAt, bouncedAt, continues] = await together([
+      this.#listConfirmed(reader, context),
+      this.notices.listTold(reader, claim.claim_id),
+      this.notices.listBounces(reader, backupIds),
+      this.#readEarlier(reader, context),
+    ]);
+    const matchedAt = new Map(facts.kindStatements.map((row) => [row.id, row.received_at]));
+    const namedAt = new Map(
+      names.flatMap(({ tag, since }) =>
+        rows.filter((row) => equalBytes(row.lookup_tag, tag)).map((row) => [row.manifest_id, since] as const),
+      ),
+    );
+    const laterChecks = laterChecksOf(context);
+    return { ...inheritanceFactsOf(facts), laterChecks, matchedAt, namedAt, warnedAt, bouncedAt, continues };
+  }
+
+  async #readEarlier(reader: Reads, { claim, membership, focus }: ClaimContext): Promise<HeirsRecord['continues']> {
+    const before = claim.continues_id === null ? null : await this.claims.find(reader, claim.continues_id);
+    if (before === null || !claimRules(before.kind).isForHeirs) return null;
+    const facts = await this.facts.of(reader, before.claim_id);
+    const ballots = ballotsOf(facts.votes, facts.vouches, membership);
+    const { record } = await this.claimStatus.readRecord(reader, { claim: before, membership, facts, ballots, focus });
+    return { claim: record, isSamePerson: this.identities.haveSameClaimant(before, claim) };
   }
 }
 

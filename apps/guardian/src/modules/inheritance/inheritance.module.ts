@@ -11,7 +11,6 @@ import { DeathNoticeRepository } from './death-notices/death-notice.repository.j
 import { DeathNoticeService } from './death-notices/death-notice.service.js';
 import { DeathQuestionRepository } from './death-notices/death-question.repository.js';
 import { DeathQuestionService } from './death-notices/death-question.service.js';
-import { HeirsRecordService } from './heirs-record.service.js';
 import { HoldHandler } from './hold.handler.js';
 import { InheritanceClaimService } from './inheritance-claim.service.js';
 import { InheritanceIdentityService } from './inheritance-identity.service.js';
@@ -46,7 +45,6 @@ const EXPORTED = [
     DeathQuestionRepository,
     HoldHandler,
     InheritanceClaimService,
-    HeirsRecordService,
     JoinHandler,
     MatchHandler,
     NameConfirmationHandler,

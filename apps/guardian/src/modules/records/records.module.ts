@@ -17,7 +17,6 @@ import { ReportClient } from './report.client.js';
 import { SourceClient } from './source.client.js';
 import { BackupEntryService } from './backup-entry.service.js';
 import { LocalRecordService } from './local-record.service.js';
-import { RecordMergeService } from './record-merge.service.js';
 
 const EXPORTED = [
   BackupRecordService,
@@ -40,7 +39,6 @@ const EXPORTED = [
     ClaimRecordService,
     LocalRecordService,
     RecordLogRepository,
-    RecordMergeService,
     RecordWorker,
   ],
   exports: EXPORTED,

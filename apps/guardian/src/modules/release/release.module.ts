@@ -20,7 +20,6 @@ import { ClaimedItemsService } from './claimed-items.service.js';
 import { HeldPartsService } from './held-parts.service.js';
 import { PathCommitmentsService } from './path-commitments.service.js';
 import { ReleaseGateService } from './release-gate.service.js';
-import { ReleaseRecordService } from './shares/release-record.service.js';
 import { ReleaseRequestHandler } from './shares/release-request.handler.js';
 import { ReleaseHandler } from './shares/release.handler.js';
 import { ReleaseService } from './shares/release.service.js';
@@ -46,7 +45,6 @@ import { UnavailableBackupsService } from './unavailable-backups.service.js';
     PathCommitmentsService,
     ReleaseGateService,
     ReleaseHandler,
-    ReleaseRecordService,
     ReleaseRequestHandler,
     ReleaseService,
     TicketHandler,

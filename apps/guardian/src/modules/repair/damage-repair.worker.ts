@@ -1,15 +1,21 @@
 import { setImmediate } from 'node:timers/promises';
 import { type BeforeApplicationShutdown, Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
-import { FOUNDING_EPOCH } from '@wardkeep/protocol/internal';
+import { FOUNDING_EPOCH, backupIdField } from '@wardkeep/protocol/internal';
 import { LOG, type Log } from '../../platform/logging/logger.js';
 import { RepeatingTask } from '../../platform/tasks/repeating-task.js';
 import { SerialQueue } from '../../platform/tasks/serial-queue.js';
+import { Database } from '../../platform/database/index.js';
 import { DamageMarkService, type MarkKind } from '../backups/storage/damage-mark.service.js';
+import { BackupRepository } from '../backups/storage/backup.repository.js';
+import { PolicyIntegrityService } from '../backups/policies/policy-integrity.service.js';
 import { FederationService } from '../membership/federation.service.js';
 import { ReplicationLeaseService } from '../replication/replication-lease.service.js';
-import { DamageCheckService } from './damage-check.service.js';
-import { RecordRepairService } from './record-repair.service.js';
+import { EvidenceTransferService } from '../records/evidence-transfer.service.js';
+import { ReportClient } from '../records/report.client.js';
+import { EvidenceRepository } from '../claims/evidence/evidence.repository.js';
+import { DamageCheckService, evidenceKeyOf } from './damage-check.service.js';
 import { ReplicaRepairService } from './replica-repair.service.js';
+import { HealthClient } from './health.client.js';
 
 const EVERY_MS = 6 * 3_600_000;
 /** Debounced, because damage is found in bursts. */
@@ -26,7 +32,13 @@ export class DamageRepairWorker implements OnApplicationBootstrap, BeforeApplica
     private readonly marks: DamageMarkService,
     private readonly checks: DamageCheckService,
     private readonly replicas: ReplicaRepairService,
-    private readonly records: RecordRepairService,
+    private readonly db: Database,
+    private readonly client: HealthClient,
+    private readonly reports: ReportClient,
+    private readonly backups: BackupRepository,
+    private readonly policies: PolicyIntegrityService,
+    private readonly files: EvidenceTransferService,
+    private readonly evidence: EvidenceRepository,
     private readonly lease: ReplicationLeaseService,
     private readonly federation: FederationService,
     @Inject(LOG) private readonly log: Log,
@@ -82,12 +94,35 @@ export class DamageRepairWorker implements OnApplicationBootstrap, BeforeApplica
       if (seen.has(damage.join())) return this.marks.mark(kind, id, damage);
       seen.add(damage.join());
       try {
-        await (kind === 'version' ? this.replicas.repairVersion(id, damage) : this.records.repairEvidence(id));
-        if (damage.includes('policy') || damage.includes('plan-key')) await this.records.repairPolicies(id);
+        await (kind === 'version' ? this.replicas.repairVersion(id, damage) : this.#repairEvidence(id));
+        if (damage.includes('policy') || damage.includes('plan-key')) await this.#repairPolicies(id);
       } catch (error) {
         // The mark stays, and the other items are still repaired.
         this.log.error({ err: error, kind, id }, 'failed to repair a damaged item');
       }
     }
+  }
+
+  /** Replaces damaged policies and plan keys with those in the peers' reports on the backup. */
+  async #repairPolicies(manifestId: string): Promise<void> {
+    const row = await this.backups.findCommitted(this.db, manifestId);
+    if (row === null) return;
+    const { current: config } = await this.federation.current();
+    const subject = { kind: 'backup', id: backupIdField.parse(row.backup_id) } as const;
+    const reports = await this.reports.reports(await this.client.listPeers(), [subject], { config });
+    const entries = (reports.get(subject.id) ?? []).flatMap((report) => report.entries);
+    await this.policies.restore(manifestId, entries, config.epoch);
+  }
+
+  /** Replaces a damaged evidence file with a peer's copy that matches its digest. */
+  async #repairEvidence(id: string): Promise<void> {
+    const [claimId, digest] = evidenceKeyOf(id);
+    const file = (await this.evidence.list(this.db, claimId)).find((each) => each.digest === digest);
+    if (file === undefined) return;
+    const peers = await this.client.listPeers();
+    const content = await this.files.download({ claimId, file, peers }, (copy) => copy.content);
+    if (content === null) return;
+    await this.db.write((tx) => this.evidence.replace(tx, claimId, digest, content));
+    this.log.info({ claimId, digest }, 'evidence was restored from a peer');
   }
 }

@@ -16,7 +16,6 @@ import { HealthClient } from './health.client.js';
 import { HealthService } from './health.service.js';
 import { HolderCensusService } from './holder-census.service.js';
 import { InventoryService } from './inventory.service.js';
-import { RecordRepairService } from './record-repair.service.js';
 import { RepairProposalService } from './repair-proposal.service.js';
 import { RepairWorker } from './repair.worker.js';
 import { ReplicaRepairService } from './replica-repair.service.js';
@@ -25,14 +24,7 @@ import { ScrubWorker } from './scrub.worker.js';
 import { SharedIdRepository } from './shared-id.repository.js';
 import { StatementReconciliationService } from './statement-reconciliation.service.js';
 
-const SCRUB = [
-  ColumnCheckService,
-  DamageCheckService,
-  DamageRepairWorker,
-  RecordRepairService,
-  ReplicaRepairService,
-  ScrubWorker,
-];
+const SCRUB = [ColumnCheckService, DamageCheckService, DamageRepairWorker, ReplicaRepairService, ScrubWorker];
 const ANTI_ENTROPY = [
   AntiEntropyWorker,
   HolderCensusService,

@@ -12,7 +12,6 @@ import { ReplicationController } from './replication.controller.js';
 import { ReplicationHorizonService } from './replication-horizon.service.js';
 import { ReplicationLeaseService } from './replication-lease.service.js';
 import { ReplicationWorker } from './replication.worker.js';
-import { PeerTaskService } from './peer-task.service.js';
 
 const EXPORTED = [
   BackupCountService,
@@ -29,7 +28,6 @@ const EXPORTED = [
   providers: [
     ...EXPORTED,
     ParkedStatementRepository,
-    PeerTaskService,
     IdleRhythmService,
     PushService,
     SharedStatementService,

@@ -1,17 +1,23 @@
 import { type BeforeApplicationShutdown, Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import type { Membership } from '@wardkeep/protocol/internal';
+import type { Rng } from '@wardkeep/crypto/internal';
 import { Database } from '../../platform/database/index.js';
 import { LOG, type Log } from '../../platform/logging/logger.js';
 import { OutboxService } from '../../platform/outbox/outbox.service.js';
-import { RepeatingTask } from '../../platform/tasks/repeating-task.js';
+import { RepeatingTask, type TaskOptions } from '../../platform/tasks/repeating-task.js';
+import { RNG } from '../../platform/clock/rng.js';
 import { FederationService } from '../membership/federation.service.js';
 import { LogService } from '../log/log.service.js';
 import type { Priority } from '../statements/statement-store.service.js';
 import { slowdownOf } from '../peers/pace.js';
 import { ReadinessGuardService } from '../peers/readiness-guard.service.js';
 import { PeerStatusService } from '../peers/peer-status.service.js';
+import { DepartureService } from '../peers/departure.service.js';
+import { HelloClient, HelloError } from '../peers/hello.client.js';
 import { IdleRhythmService } from './idle-rhythm.service.js';
-import { PeerTaskService, type PeerTasks } from './peer-task.service.js';
+import { PullService } from './pull.service.js';
+import { PushService } from './push.service.js';
+import { ReplicationLeaseService } from './replication-lease.service.js';
 
 /** Delay between appending non-urgent statements to the log and pushing them. */
 const DEBOUNCE_MS = 400;
@@ -20,6 +26,11 @@ const BULK_FACTOR = 10;
 const POLL_MS = 1000;
 /** SQLite admits no other process, so there the poll only repeats a reload that has failed. */
 const ALONE_POLL_MS = 15_000;
+const PULL_EVERY_MS = 15_000;
+const HELLO_EVERY_MS = 30_000;
+const HELLO_TIMEOUT_MS = 5000;
+
+type PeerTasks = { readonly push: RepeatingTask; readonly pull: RepeatingTask; readonly probe: RepeatingTask };
 
 /** Schedules push, pull and hello requests. Each peer has its own tasks, so a slow peer delays no other. */
 @Injectable()
@@ -40,7 +51,12 @@ export class ReplicationWorker implements OnApplicationBootstrap, BeforeApplicat
     private readonly status: PeerStatusService,
     private readonly readiness: ReadinessGuardService,
     private readonly outbox: OutboxService,
-    private readonly peerTasks: PeerTaskService,
+    private readonly pushes: PushService,
+    private readonly pulls: PullService,
+    private readonly hello: HelloClient,
+    private readonly lease: ReplicationLeaseService,
+    private readonly departures: DepartureService,
+    @Inject(RNG) private readonly rng: Rng,
     private readonly rhythm: IdleRhythmService,
     @Inject(LOG) private readonly log: Log,
   ) {}
@@ -73,7 +89,7 @@ export class ReplicationWorker implements OnApplicationBootstrap, BeforeApplicat
     const slowdown = slowdownOf(others.length);
     for (const { index } of others) {
       if (this.#tasks.has(index)) continue;
-      const tasks = this.peerTasks.create(index, slowdown, (task) => this.rhythm.findPause(index, task, slowdown));
+      const tasks = this.#createTasks(index, slowdown);
       this.#tasks.set(index, tasks);
       for (const task of [tasks.pull, tasks.push, tasks.probe]) task.poke();
     }
@@ -111,5 +127,53 @@ export class ReplicationWorker implements OnApplicationBootstrap, BeforeApplicat
     if (size <= this.#seenSize) return;
     this.#seenSize = size;
     this.#pushAll('at-once');
+  }
+
+  /**
+   * Creates the tasks for one peer. They idle once the peer has left the federation.
+   *
+   * @param slowdown - Multiplier on the pull and hello intervals.
+   */
+  #createTasks(index: number, slowdown: number): PeerTasks {
+    const every = (task: 'pull' | 'probe', ms: number) => ({
+      everyMs: ms * slowdown,
+      findPause: () => this.rhythm.findPause(index, task, slowdown),
+    });
+    return {
+      push: this.#task(index, 'push', { everyMs: null }, async (signal) => {
+        if (await this.lease.isHeld()) await this.pushes.push(index, signal);
+      }),
+      pull: this.#task(index, 'pull', every('pull', PULL_EVERY_MS), async (signal) => {
+        // Until it has caught up, every process pulls for itself.
+        if (!this.readiness.isInformed || (await this.lease.isHeld())) await this.pulls.pull(index, signal);
+      }),
+      probe: this.#task(index, 'probe', every('probe', HELLO_EVERY_MS), async () => {
+        const keys = (await this.federation.current()).keysOfMember(index);
+        try {
+          await this.status.noteSuccess(index, await this.hello.probe(keys, HELLO_TIMEOUT_MS));
+        } catch (error) {
+          if (error instanceof HelloError) this.status.noteProbe(index, error.code);
+          throw error;
+        }
+      }),
+    };
+  }
+
+  #task(
+    index: number,
+    name: keyof PeerTasks,
+    timing: Pick<TaskOptions, 'everyMs' | 'findPause'>,
+    work: (signal: AbortSignal) => Promise<void>,
+  ): RepeatingTask {
+    return new RepeatingTask({
+      work: async (signal) => {
+        if (!(await this.departures.isGone(await this.federation.current(), index))) await work(signal);
+      },
+      ...timing,
+      chance: () => (this.rng.bytes(1)[0] ?? 0) / 256,
+      onFailure: (error, failures) => {
+        this.log[failures === 1 ? 'info' : 'debug']({ peer: index, task: name, failures, err: error }, 'peer failed');
+      },
+    });
   }
 }

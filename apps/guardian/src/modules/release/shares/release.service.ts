@@ -8,17 +8,23 @@ import {
   type KemOffer,
   verifyKemOffer,
   suiteOfManifest,
+  type ReleaseRequest,
+  sealedDigest,
 } from '@wardkeep/protocol/internal';
-import { Database } from '../../../platform/database/index.js';
+import { Database, together, type Tx } from '../../../platform/database/index.js';
 import { fromInput } from '../../../platform/problem/index.js';
 import { upgradeNeeded } from '../../backups/storage/backup-problems.js';
 import { PayloadRepository } from '../../backups/storage/payload.repository.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { ReadinessGuardService } from '../../peers/readiness-guard.service.js';
 import { QuorumReadService } from '../../replication/quorum-read.service.js';
+import { ClaimSettlementService } from '../../claims/status/claim-settlement.service.js';
+import { LogService } from '../../log/log.service.js';
+import { StatementService } from '../../statements/statement.service.js';
 import { HeldPartsService } from '../held-parts.service.js';
 import { ReleaseGateService } from '../release-gate.service.js';
-import { ReleaseRecordService } from './release-record.service.js';
+import type { Releasable } from '../release-decision.js';
+import { GuessCounterRepository } from '../attempts/guess-counter.repository.js';
 
 /**
  * Releases this guardian's parts (secret shares) to a claimant. `requireReleasable` makes the decision, and the claim
@@ -34,7 +40,10 @@ export class ReleaseService {
     private readonly gate: ReleaseGateService,
     private readonly parts: HeldPartsService,
     private readonly payloads: PayloadRepository,
-    private readonly records: ReleaseRecordService,
+    private readonly log: LogService,
+    private readonly settlement: ClaimSettlementService,
+    private readonly intake: StatementService,
+    private readonly attempts: GuessCounterRepository,
   ) {}
 
   /**
@@ -66,10 +75,41 @@ export class ReleaseService {
       const { signingKey: guardianKey } = this.federation.ownPosition(membership);
       const context = { federationId, epoch, guardianKey, recipient: kemKey ?? claim.sealing_key };
       const sealed = await sealReleasedParts({ ...context, requestId: request.id }, held);
-      const release = await this.db.write((tx) => this.records.record(tx, request, sealed, configId));
+      const release = await this.db.write((tx) => this.#record(tx, request, sealed, configId));
       return { release, sealed, ...(payload === null ? {} : { payload }) };
     } finally {
       wipeParts(held);
     }
   }
+
+  /**
+   * Signs and records the release, in the transaction that must commit before the parts leave the node. Decides again,
+   * because a veto, a rejection or a new epoch may have arrived meanwhile.
+   */
+  async #record(tx: Tx, request: ReleaseRequest, sealed: string, configId: string): Promise<string> {
+    const { claimId, manifestId, path, attempt } = request.body;
+    const { snapshot, backup } = await this.gate.decide(tx, request.body, configId);
+    const certificate = certificateIds(backup);
+    const release = await this.federation.sign('release', {
+      claimId,
+      manifestId,
+      path,
+      requestId: request.id,
+      certificate,
+      sealedDigest: sealedDigest(sealed),
+    });
+    await together([
+      this.intake.take(
+        tx,
+        { statement: request, origin: 'client', skipEffects: true },
+        { statement: release, origin: 'self' },
+      ),
+      this.attempts.addSuccess(tx, manifestId, path, attempt),
+    ]);
+    await this.settlement.release(tx, snapshot, manifestId);
+    await this.log.integrateWithin(tx);
+    return release.text;
+  }
 }
+
+const certificateIds = ({ certificate }: Releasable) => certificate.approvals.map(({ statement }) => statement.id);

@@ -8,21 +8,13 @@ import { InvitationController } from './invitation.controller.js';
 import { InvitationService } from './invitation.service.js';
 import { NewcomerService } from './newcomer.service.js';
 import { QuarantineService } from './quarantine.service.js';
-import { TransitionActionsService } from './transition-actions.service.js';
 import { TransitionService } from './transition.service.js';
 
 /** Joining a federation, entering the next epoch, and erasing the old one. */
 @Module({
   imports: [BackupsModule, DealingModule, NotificationQueueModule, ReshareStateModule],
   controllers: [InvitationController],
-  providers: [
-    EpochErasureService,
-    InvitationService,
-    NewcomerService,
-    QuarantineService,
-    TransitionActionsService,
-    TransitionService,
-  ],
-  exports: [TransitionActionsService],
+  providers: [EpochErasureService, InvitationService, NewcomerService, QuarantineService, TransitionService],
+  exports: [EpochErasureService, QuarantineService, TransitionService],
 })
 export class TransitionModule {}
