@@ -12,6 +12,7 @@ import { findNextRootKey } from '../platform/keystore/next-root-key.js';
 import { createLog } from '../platform/logging/logger.js';
 import { SettingsRepository } from '../platform/settings/settings.repository.js';
 import { RollbackService } from '../platform/rollback/rollback.service.js';
+import { TaskRegistry } from '../platform/tasks/task-registry.js';
 
 /** The services that an offline command needs. None of them does background work. */
 export interface OfflineNode {
@@ -52,7 +53,7 @@ export async function openOffline(config: NodeConfig, database: Database, root: 
   const keystore = new Keystore(root, database, systemRng);
   await keystore.refresh();
   const settings = new SettingsRepository(database);
-  const rollback = new RollbackService(config, database, settings, systemRng, log);
+  const rollback = new RollbackService(config, database, settings, systemRng, log, new TaskRegistry());
   const configs = new ConfigRepository(database);
   const memberships = new MembershipRepository(database, configs, new StatementRepository(), settings);
   const federation = new FederationService(memberships, configs, clock, keystore, rollback, log);

@@ -16,6 +16,7 @@ import { OutboxService } from './outbox/outbox.service.js';
 import { OutboxRepository } from './outbox/outbox.repository.js';
 import { SettingsRepository } from './settings/settings.repository.js';
 import { RollbackService } from './rollback/rollback.service.js';
+import { TaskRegistry } from './tasks/task-registry.js';
 
 /** Objects created before the application starts. */
 export type NodeResources = {
@@ -40,8 +41,8 @@ const valuesOf = (resources: NodeResources): Provider[] => [
 ];
 
 const VALUES = [NodeConfig, Database, Keystore, ConnectionLimits, Clock, RNG, LOG];
-/** Providers without background work, which a sealed node has too. */
-const PASSIVE = [AuditRepository, DatabaseReadiness, ReadinessService, SettingsRepository];
+/** Providers without background work of their own, which a sealed node has too. */
+const PASSIVE = [AuditRepository, DatabaseReadiness, ReadinessService, SettingsRepository, TaskRegistry];
 const ACTIVE = [DiskCapacityService, OutboxService, RollbackService];
 
 /** Global infrastructure that every module can inject. */

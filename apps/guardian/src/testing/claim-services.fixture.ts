@@ -1,6 +1,7 @@
 // The modules of a node that handles claims, and short names for its services.
 import { pino } from 'pino';
 import type { Database } from '../platform/database/index.js';
+import { TaskRegistry } from '../platform/tasks/task-registry.js';
 import { BackupsModule } from '../modules/backups/backups.module.js';
 import { NoOwnerChannelsModule } from '../modules/backups/enrolment/enrolment-node.fixture.js';
 import { RetirementService } from '../modules/backups/retention/retirement.service.js';
@@ -119,6 +120,7 @@ export function claimServicesOf(db: Database, { get, keystore }: Pick<Node, 'get
         get(ClaimNameRepository),
         get(StatementStoreService),
         get(ClaimKindRegistry),
+        get(TaskRegistry),
       ),
   };
 }

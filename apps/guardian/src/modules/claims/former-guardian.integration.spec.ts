@@ -27,7 +27,7 @@ describeOnBothEngines('when a guardian has left', (databases) => {
 
   it('decrypts neither an unchecked claim’s identity nor an owner’s contact', async () => {
     await node.approve(built.claim.id);
-    await node.identityCheck.onApplicationShutdown();
+    await node.identityCheck.stop();
     const late = await node.buildClaim({ ...IDENTITY, surname: 'Late' });
     await node.claims.open({ claim: late.claim.text, parcels: [...late.parcels] });
     const identity = async () => (await node.cases.get(late.claim.id)).identity;
@@ -45,7 +45,7 @@ describeOnBothEngines('when a guardian has left', (databases) => {
     const begun = jest.spyOn(node.federationService, 'find');
     node.identityCheck.wake();
     await eventually(() => begun.mock.calls.length > 0);
-    await node.identityCheck.onApplicationShutdown();
+    await node.identityCheck.stop();
     expect(await node.standing.getClaim(claim.id)).toMatchObject({ identity_status: 'pending' });
   });
 

@@ -89,7 +89,7 @@ describeOnBothEngines('when an owner floods a node with statements', (databases)
       expect(await veto(built.claim.id)).toBe('BACKUP_NOT_CLAIMED');
       expect(await node.count('statements', "type = 'veto'")).toBe(0);
       // While the identity check is pending, the node cannot tell which backups the claim covers.
-      await node.identityCheck.onApplicationShutdown();
+      await node.identityCheck.stop();
       const { claim, parcels } = await node.buildClaim();
       await node.claims.open({ claim: claim.text, parcels: [...parcels] });
       expect([await veto(claim.id), await veto(claim.id), await veto(claim.id)]).toEqual([

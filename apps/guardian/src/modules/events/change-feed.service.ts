@@ -1,10 +1,11 @@
-import { Inject, Injectable, type OnApplicationShutdown, type OnModuleInit } from '@nestjs/common';
+import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
 import type { AdminEvent } from '@wardkeep/protocol/internal';
 import { AuditRepository } from '../../platform/audit/audit.repository.js';
 import { Database } from '../../platform/database/index.js';
 import { LOG, type Log } from '../../platform/logging/logger.js';
 import { SettingsRepository } from '../../platform/settings/settings.repository.js';
-import { RepeatingTask } from '../../platform/tasks/repeating-task.js';
+import type { RepeatingTask } from '../../platform/tasks/repeating-task.js';
+import { TaskRegistry } from '../../platform/tasks/task-registry.js';
 import { ConfigRepository } from '../membership/config.repository.js';
 import { LogService } from '../log/log.service.js';
 import { PeerStatusService } from '../peers/peer-status.service.js';
@@ -30,12 +31,11 @@ type ChangeListener = (events: readonly AdminEvent[]) => void;
 
 /** Turns database changes, by any process, into events for the admin app. Polls only while there is a subscriber. */
 @Injectable()
-export class ChangeFeedService implements OnModuleInit, OnApplicationShutdown {
+export class ChangeFeedService implements OnModuleInit {
   readonly #listeners = new Set<ChangeListener>();
   #position: Position | undefined;
   /** Set while there is a subscriber. */
   #task: RepeatingTask | undefined;
-  #ended: Promise<void> = Promise.resolve();
   #repeats = 0;
 
   constructor(
@@ -48,16 +48,11 @@ export class ChangeFeedService implements OnModuleInit, OnApplicationShutdown {
     private readonly peers: PeerStatusService,
     private readonly registry: StatementRegistryService,
     @Inject(LOG) private readonly log: Log,
+    private readonly taskRegistry: TaskRegistry,
   ) {}
 
   onModuleInit(): void {
     this.logService.onAppended(() => this.#task?.poke(DEBOUNCE_MS));
-  }
-
-  async onApplicationShutdown(): Promise<void> {
-    this.#listeners.clear();
-    await this.#ended;
-    await this.#task?.stop();
   }
 
   /** Calls a listener once the starting position is known, and then with every change. Returns a function that unsubscribes. */
@@ -71,13 +66,13 @@ export class ChangeFeedService implements OnModuleInit, OnApplicationShutdown {
     return () => {
       this.#listeners.delete(listener);
       if (this.#listeners.size > 0) return;
-      this.#ended = this.#task?.stop() ?? this.#ended;
+      void this.#task?.stop();
       this.#task = undefined;
     };
   }
 
   #newTask(): RepeatingTask {
-    return new RepeatingTask({
+    return this.taskRegistry.create({
       work: () => this.#poll(),
       everyMs: POLL_MS,
       retryMs: POLL_MS,

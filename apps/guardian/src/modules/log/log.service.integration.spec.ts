@@ -7,6 +7,7 @@ import { SystemClock } from '../../platform/clock/clock.js';
 import type { Database } from '../../platform/database/index.js';
 import { Keystore } from '../../platform/keystore/keystore.js';
 import { RootKey } from '../../platform/keystore/root-key.js';
+import { TaskRegistry } from '../../platform/tasks/task-registry.js';
 import { type Databases, describeOnBothEngines } from '../../testing/databases.js';
 import { logFor } from '../../testing/log-for.js';
 import { EquivocationRepository } from '../statements/equivocation.repository.js';
@@ -24,7 +25,8 @@ async function processOn(db: Database) {
   const keystore = new Keystore(root, db, systemRng);
   await keystore.refresh();
   const store = new StatementStoreService(clock, new StatementRepository(), new EquivocationRepository());
-  const log = logFor(db, clock, keystore, store);
+  const tasks = new TaskRegistry();
+  const log = logFor(db, clock, keystore, store, tasks);
   const told: unknown[] = [];
   log.onAppended((haste, size) => told.push([haste, size]));
   const record = (origin: StatementOrigin, urgent = false, type: 'vote' | 'reshare-check' = 'vote') => {
@@ -36,7 +38,7 @@ async function processOn(db: Database) {
     while (told.length < times) await sleep(20);
     return told.slice(-1);
   };
-  return { log, told, awaitNotifications, record };
+  return { tasks, log, told, awaitNotifications, record };
 }
 
 async function opened(databases: Databases): Promise<Database> {
@@ -91,7 +93,7 @@ describeOnBothEngines('log', (databases) => {
   it('appends statements that a stopped process recorded but did not append', async () => {
     const db = await opened(databases);
     const [dying, living] = [await processOn(db), await processOn(db)];
-    await dying.log.onApplicationShutdown();
+    await dying.tasks.beforeApplicationShutdown();
     await dying.record('client');
     await living.log.appendOrphaned();
     expect(await living.awaitNotifications(1)).toEqual([['soon', 1]]);

@@ -1,9 +1,10 @@
-import { Injectable, Logger, type OnApplicationBootstrap, type OnApplicationShutdown } from '@nestjs/common';
+import { Injectable, Logger, type OnApplicationBootstrap } from '@nestjs/common';
 import { decodeBase64url, encodeBase64url, MerkleFrontier, signCheckpoint, utf8 } from '@wardkeep/crypto/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database, together, type Tx } from '../../platform/database/index.js';
 import { Keystore } from '../../platform/keystore/keystore.js';
-import { RepeatingTask } from '../../platform/tasks/repeating-task.js';
+import type { RepeatingTask } from '../../platform/tasks/repeating-task.js';
+import { TaskRegistry } from '../../platform/tasks/task-registry.js';
 import { type Priority, StatementStoreService } from '../statements/statement-store.service.js';
 import { StatementRepository } from '../statements/statement.repository.js';
 import { LogRepository } from './log.repository.js';
@@ -29,15 +30,10 @@ const higherPriority = (one: Priority | null, other: Priority): Priority =>
  * envelope.
  */
 @Injectable()
-export class LogService implements OnApplicationBootstrap, OnApplicationShutdown {
+export class LogService implements OnApplicationBootstrap {
   private readonly logger = new Logger(LogService.name);
   private readonly listeners: AppendListener[] = [];
-  private readonly task = new RepeatingTask({
-    work: () => this.integrate(),
-    everyMs: null,
-    retryMs: RETRY_MS,
-    onFailure: (error) => this.logger.error({ err: error }, 'appending to the log failed'),
-  });
+  private readonly task: RepeatingTask;
   /** The highest priority among statements that this process has recorded but not appended; null if there are none. */
   private priority: Priority | null = null;
 
@@ -48,7 +44,14 @@ export class LogService implements OnApplicationBootstrap, OnApplicationShutdown
     store: StatementStoreService,
     private readonly clock: Clock,
     private readonly keystore: Keystore,
+    taskRegistry: TaskRegistry,
   ) {
+    this.task = taskRegistry.create({
+      work: () => this.integrate(),
+      everyMs: null,
+      retryMs: RETRY_MS,
+      onFailure: (error) => this.logger.error({ err: error }, 'appending to the log failed'),
+    });
     store.onRecorded((priority) => this.wake(priority));
   }
 
@@ -97,10 +100,6 @@ export class LogService implements OnApplicationBootstrap, OnApplicationShutdown
   /** Number of leaves. */
   size(): Promise<number> {
     return this.rows.size();
-  }
-
-  async onApplicationShutdown(): Promise<void> {
-    await this.task.stop();
   }
 
   /** Schedules an append: immediately for `at-once`, otherwise with the next batch. */

@@ -1,6 +1,7 @@
-import { type BeforeApplicationShutdown, Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
+import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import { LOG, type Log } from '../../platform/logging/logger.js';
-import { RepeatingTask } from '../../platform/tasks/repeating-task.js';
+import type { RepeatingTask } from '../../platform/tasks/repeating-task.js';
+import { TaskRegistry } from '../../platform/tasks/task-registry.js';
 import { EpochTransitionService } from '../membership/epoch-transition.service.js';
 import { FederationService } from '../membership/federation.service.js';
 import { MailQueueService } from './mail/mail-queue.service.js';
@@ -11,7 +12,7 @@ import { GuardianChangeService } from './queue/guardian-change.service.js';
 
 /** Notifies owners and executors when a reshare changed guardians or their addresses. Resumes after a restart. */
 @Injectable()
-export class GuardianChangeWorker implements OnApplicationBootstrap, BeforeApplicationShutdown {
+export class GuardianChangeWorker implements OnApplicationBootstrap {
   readonly #task: RepeatingTask;
 
   constructor(
@@ -23,9 +24,10 @@ export class GuardianChangeWorker implements OnApplicationBootstrap, BeforeAppli
     private readonly mail: GuardianChangeMailService,
     private readonly push: GuardianChangePushService,
     @Inject(LOG) log: Log,
+    taskRegistry: TaskRegistry,
   ) {
     moves.onBeforeErasing(() => push.queueAll());
-    this.#task = new RepeatingTask({
+    this.#task = taskRegistry.create({
       work: (signal) => this.work(signal),
       everyMs: BATCH_PAUSE_MS,
       onFailure: (error) => log.error({ err: error }, 'failed to notify owners of the change of guardians'),
@@ -34,10 +36,6 @@ export class GuardianChangeWorker implements OnApplicationBootstrap, BeforeAppli
 
   onApplicationBootstrap(): void {
     this.federation.onChanged(() => this.#task.poke(BATCH_PAUSE_MS));
-  }
-
-  async beforeApplicationShutdown(): Promise<void> {
-    await this.#task.stop();
   }
 
   /** Queues the pushes, and one batch of mail if it is this guardian's turn. */

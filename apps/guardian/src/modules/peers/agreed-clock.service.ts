@@ -1,7 +1,8 @@
-import { Injectable, type OnModuleDestroy, type OnModuleInit } from '@nestjs/common';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { Clock } from '../../platform/clock/clock.js';
 import type { Tx } from '../../platform/database/index.js';
 import { OutboxService, type Sender } from '../../platform/outbox/outbox.service.js';
+import { TaskRegistry } from '../../platform/tasks/task-registry.js';
 import { FederationService } from '../membership/federation.service.js';
 import { PeerStatusService } from './peer-status.service.js';
 import { PeerClient } from './peer.client.js';
@@ -14,7 +15,7 @@ const TIMEOUT_MS = 5000;
  * timestamp of a request (docs/protocol/replication.md). Times are milliseconds since 1970.
  */
 @Injectable()
-export class AgreedClockService implements OnModuleInit, OnModuleDestroy {
+export class AgreedClockService implements OnModuleInit {
   readonly #stopping = new AbortController();
   #asking: Promise<void> | null = null;
 
@@ -24,14 +25,13 @@ export class AgreedClockService implements OnModuleInit, OnModuleDestroy {
     private readonly status: PeerStatusService,
     private readonly peers: PeerClient,
     private readonly outbox: OutboxService,
-  ) {}
+    taskRegistry: TaskRegistry,
+  ) {
+    taskRegistry.onShutdown('interrupt', () => this.#stopping.abort());
+  }
 
   onModuleInit(): void {
     this.outbox.expireAsOf(() => this.find());
-  }
-
-  onModuleDestroy(): void {
-    this.#stopping.abort();
   }
 
   /** Returns the current time, or null unless a quorum has agreed with it. Sends nothing, so a transaction may call it. */

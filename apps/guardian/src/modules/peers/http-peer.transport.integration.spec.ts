@@ -6,13 +6,14 @@ import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals
 import { encodeBodyWhole } from '@wardkeep/protocol/internal';
 import { AllowedAddresses } from './allowed-addresses.js';
 import { HttpPeerTransport } from './http-peer.transport.js';
+import { TaskRegistry } from '../../platform/tasks/task-registry.js';
 
 const at = (publicUrl: string, guardianNetworks: readonly string[] = []) =>
-  new HttpPeerTransport({ file: { publicUrl, guardianNetworks } } as never);
+  new HttpPeerTransport({ file: { publicUrl, guardianNetworks } } as never, new TaskRegistry());
 const transport = at('http://127.0.0.1:1');
 let server: Server;
 afterEach(() => {
-  transport.onApplicationShutdown();
+  transport.close();
   server.closeAllConnections();
   server.close();
 });
@@ -197,6 +198,6 @@ describe('when a request is sent to another node', () => {
     ).resolves.toMatchObject({
       status: 200,
     });
-    for (const each of [abroad, inNetwork]) each.onApplicationShutdown();
+    for (const each of [abroad, inNetwork]) each.close();
   });
 });

@@ -3,11 +3,12 @@ import { Agent as HttpAgent, request as httpRequest, type IncomingMessage, type 
 import { Agent as HttpsAgent, request as httpsRequest } from 'node:https';
 import { promisify } from 'node:util';
 import { gunzip } from 'node:zlib';
-import { Injectable, type OnApplicationShutdown } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { NodeConfig } from '../../platform/config/node-config.js';
 import { transferMs } from '../../platform/http/body-stream.js';
 import { parseBoundedJson } from '../../platform/http/bounded-json.js';
 import { GrowingBuffer } from '../../platform/http/growing-buffer.js';
+import { TaskRegistry } from '../../platform/tasks/task-registry.js';
 import { AddressForbiddenError, AllowedAddresses } from './allowed-addresses.js';
 import { type PeerResponse, type PeerRequest, PeerTransport, PeerUnreachableError } from './transport.js';
 
@@ -21,13 +22,14 @@ const MAX_VALUES = 60_000;
 
 /** Node-to-node HTTP with keep-alive. Uses `node:http`, because a fetch library would cost an idle node 20 MB. */
 @Injectable()
-export class HttpPeerTransport extends PeerTransport implements OnApplicationShutdown {
+export class HttpPeerTransport extends PeerTransport {
   readonly #addresses: AllowedAddresses;
   readonly #http = new HttpAgent(AGENT_OPTIONS);
   readonly #https = new HttpsAgent({ ...AGENT_OPTIONS, minVersion: 'TLSv1.2' });
 
-  constructor(config: NodeConfig) {
+  constructor(config: NodeConfig, taskRegistry: TaskRegistry) {
     super();
+    taskRegistry.onShutdown('close', () => this.close());
     this.#addresses = new AllowedAddresses(config.file);
   }
 
@@ -58,7 +60,8 @@ export class HttpPeerTransport extends PeerTransport implements OnApplicationShu
     }
   }
 
-  onApplicationShutdown(): void {
+  /** Closes the connections that are kept alive. */
+  close(): void {
     this.#http.destroy();
     this.#https.destroy();
   }

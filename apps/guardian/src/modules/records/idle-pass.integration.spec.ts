@@ -15,7 +15,7 @@ const life = new Lifetime();
 beforeAll(async () => {
   await life.found();
   // The tests run each pass themselves.
-  await life.first.get(RecordWorker).beforeApplicationShutdown();
+  await life.first.get(RecordWorker).stop();
 });
 afterAll(() => life.stop());
 

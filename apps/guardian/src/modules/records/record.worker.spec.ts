@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
 import { RecordWorker } from './record.worker.js';
+import { TaskRegistry } from '../../platform/tasks/task-registry.js';
 
 const HOUR = 3_600_000;
 
@@ -21,12 +22,22 @@ async function countPassesInAnHour(guardians: number, { hasWork = true, hasDue =
   const readiness = { isInformed: true, beforeNewInstanceReady: () => undefined };
   const [lease, transfer] = [{ isHeld: async () => true }, { catchUp: async () => true, hasWork: async () => hasWork }];
   const sweeper = { allow: jest.fn(), hasDue: async () => hasDue };
-  const given = [Date, federation, readiness, lease, transfer, sweeper, console, { find: async () => Date.now() }];
+  const given = [
+    Date,
+    federation,
+    readiness,
+    lease,
+    transfer,
+    sweeper,
+    console,
+    { find: async () => Date.now() },
+    new TaskRegistry(),
+  ];
   const worker = new RecordWorker(...(given as unknown as ConstructorParameters<typeof RecordWorker>));
   worker.onApplicationBootstrap();
   // A pass on the hour belongs to the next one.
   await jest.advanceTimersByTimeAsync(HOUR - 1);
-  await worker.beforeApplicationShutdown();
+  await worker.stop();
   return sweeper.allow.mock.calls.length;
 }
 

@@ -1,7 +1,8 @@
-import { type BeforeApplicationShutdown, Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
+import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import { Clock } from '../../platform/clock/clock.js';
 import { LOG, type Log } from '../../platform/logging/logger.js';
-import { RepeatingTask } from '../../platform/tasks/repeating-task.js';
+import type { RepeatingTask } from '../../platform/tasks/repeating-task.js';
+import { TaskRegistry } from '../../platform/tasks/task-registry.js';
 import { RetirementWorker } from '../backups/retention/retirement.worker.js';
 import { FederationService } from '../membership/federation.service.js';
 import { AgreedClockService } from '../peers/agreed-clock.service.js';
@@ -17,12 +18,8 @@ const FIRST_PAUSE_MS = 500;
 
 /** Keeps this node's records complete in the background, and allows erasure only after a complete pass. */
 @Injectable()
-export class RecordWorker implements OnApplicationBootstrap, BeforeApplicationShutdown {
-  readonly #task = new RepeatingTask({
-    work: (signal) => this.#work(signal),
-    everyMs: () => this.#everyMs,
-    onFailure: (error) => this.log.error({ err: error }, 'records of other guardians cannot be fetched'),
-  });
+export class RecordWorker implements OnApplicationBootstrap {
+  readonly #task: RepeatingTask;
   #everyMs = EVERY_MS;
   /** Short at first: guardians often restart together, and the others are not up yet. */
   #pauseMs = FIRST_PAUSE_MS;
@@ -38,7 +35,14 @@ export class RecordWorker implements OnApplicationBootstrap, BeforeApplicationSh
     private readonly sweeper: RetirementWorker,
     @Inject(LOG) private readonly log: Log,
     private readonly agreedClock: AgreedClockService,
-  ) {}
+    taskRegistry: TaskRegistry,
+  ) {
+    this.#task = taskRegistry.create({
+      work: (signal) => this.#work(signal),
+      everyMs: () => this.#everyMs,
+      onFailure: (error) => this.log.error({ err: error }, 'records of other guardians cannot be fetched'),
+    });
+  }
 
   onApplicationBootstrap(): void {
     this.readiness.beforeNewInstanceReady((signal) => this.catchUp(signal));
@@ -50,7 +54,8 @@ export class RecordWorker implements OnApplicationBootstrap, BeforeApplicationSh
     });
   }
 
-  async beforeApplicationShutdown(): Promise<void> {
+  /** Ends the periodic passes. {@link catchUp} still works. */
+  async stop(): Promise<void> {
     await this.#task.stop();
   }
 

@@ -1,10 +1,11 @@
-import { type BeforeApplicationShutdown, Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
+import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import type { Membership } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';
 import { LOG, type Log } from '../../platform/logging/logger.js';
-import { RepeatingTask } from '../../platform/tasks/repeating-task.js';
+import type { RepeatingTask } from '../../platform/tasks/repeating-task.js';
 import { SerialQueue } from '../../platform/tasks/serial-queue.js';
+import { TaskRegistry } from '../../platform/tasks/task-registry.js';
 import { FederationService } from '../membership/federation.service.js';
 import { ReplicationLeaseService } from '../replication/replication-lease.service.js';
 import { HealthStateRepository } from './health-state.repository.js';
@@ -19,7 +20,7 @@ const RETRY_MS = 15 * 60_000;
 
 /** Compares this node's statements and holdings with every peer's: at start, daily, after a scrub and in a new epoch. */
 @Injectable()
-export class AntiEntropyWorker implements OnApplicationBootstrap, BeforeApplicationShutdown {
+export class AntiEntropyWorker implements OnApplicationBootstrap {
   readonly #task: RepeatingTask;
   readonly #queue = new SerialQueue();
   #hasRun = false;
@@ -36,8 +37,9 @@ export class AntiEntropyWorker implements OnApplicationBootstrap, BeforeApplicat
     private readonly proposal: RepairProposalService,
     private readonly scrub: ScrubWorker,
     @Inject(LOG) private readonly log: Log,
+    taskRegistry: TaskRegistry,
   ) {
-    this.#task = new RepeatingTask({
+    this.#task = taskRegistry.create({
       work: (signal) => this.step(signal),
       everyMs: TICK_MS,
       retryMs: RETRY_MS,
@@ -54,10 +56,6 @@ export class AntiEntropyWorker implements OnApplicationBootstrap, BeforeApplicat
       this.#task.poke();
     });
     this.#task.poke(TICK_MS);
-  }
-
-  beforeApplicationShutdown(): Promise<void> {
-    return this.#task.stop();
   }
 
   step(signal?: AbortSignal): Promise<void> {

@@ -1,9 +1,10 @@
 import { setImmediate } from 'node:timers/promises';
-import { type BeforeApplicationShutdown, Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
+import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import { FOUNDING_EPOCH, backupIdField } from '@wardkeep/protocol/internal';
 import { LOG, type Log } from '../../platform/logging/logger.js';
-import { RepeatingTask } from '../../platform/tasks/repeating-task.js';
+import type { RepeatingTask } from '../../platform/tasks/repeating-task.js';
 import { SerialQueue } from '../../platform/tasks/serial-queue.js';
+import { TaskRegistry } from '../../platform/tasks/task-registry.js';
 import { Database } from '../../platform/database/index.js';
 import { DamageMarkService, type MarkKind } from '../backups/storage/damage-mark.service.js';
 import { BackupRepository } from '../backups/storage/backup.repository.js';
@@ -24,7 +25,7 @@ const PAGE = 100;
 
 /** Repairs marked items from peers' copies, verifies them again, and clears the marks of intact or erased items. */
 @Injectable()
-export class DamageRepairWorker implements OnApplicationBootstrap, BeforeApplicationShutdown {
+export class DamageRepairWorker implements OnApplicationBootstrap {
   readonly #task: RepeatingTask;
   readonly #queue = new SerialQueue();
 
@@ -42,8 +43,9 @@ export class DamageRepairWorker implements OnApplicationBootstrap, BeforeApplica
     private readonly lease: ReplicationLeaseService,
     private readonly federation: FederationService,
     @Inject(LOG) private readonly log: Log,
+    taskRegistry: TaskRegistry,
   ) {
-    this.#task = new RepeatingTask({
+    this.#task = taskRegistry.create({
       work: async (signal) => {
         if (await this.lease.isHeld()) await this.run(signal);
       },
@@ -62,10 +64,6 @@ export class DamageRepairWorker implements OnApplicationBootstrap, BeforeApplica
       known = epoch;
     });
     this.#task.poke(EVERY_MS);
-  }
-
-  beforeApplicationShutdown(): Promise<void> {
-    return this.#task.stop();
   }
 
   /** One pass over all marks. */

@@ -1,12 +1,13 @@
-import { type BeforeApplicationShutdown, Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
+import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import { type Membership, type RepairPlan, type RepairSignal, reshareRequest } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { Database } from '../../platform/database/index.js';
 import type { OperatorCaller } from '../../platform/http/index.js';
 import { LOG, type Log } from '../../platform/logging/logger.js';
 import { ProblemError } from '../../platform/problem/index.js';
-import { RepeatingTask } from '../../platform/tasks/repeating-task.js';
+import type { RepeatingTask } from '../../platform/tasks/repeating-task.js';
 import { SerialQueue } from '../../platform/tasks/serial-queue.js';
+import { TaskRegistry } from '../../platform/tasks/task-registry.js';
 import { FederationService } from '../membership/federation.service.js';
 import { ReadinessGuardService } from '../peers/readiness-guard.service.js';
 import { ProposalService } from '../reshare/proposal/proposal.service.js';
@@ -24,7 +25,7 @@ const SIGNER: OperatorCaller = { kind: 'operator', name: 'backup repair', role: 
 
 /** Tells peers whether this guardian would sign a refresh, and signs one when `planRepair` says so. */
 @Injectable()
-export class RepairWorker implements OnApplicationBootstrap, BeforeApplicationShutdown {
+export class RepairWorker implements OnApplicationBootstrap {
   readonly #task: RepeatingTask;
   readonly #queue = new SerialQueue();
   /** The signal that each peer last acknowledged. */
@@ -41,8 +42,9 @@ export class RepairWorker implements OnApplicationBootstrap, BeforeApplicationSh
     private readonly proposal: RepairProposalService,
     private readonly reshares: ProposalService,
     @Inject(LOG) private readonly log: Log,
+    taskRegistry: TaskRegistry,
   ) {
-    this.#task = new RepeatingTask({
+    this.#task = taskRegistry.create({
       work: (signal) => this.step(signal),
       everyMs: TICK_MS,
       retryMs: TICK_MS,
@@ -56,10 +58,6 @@ export class RepairWorker implements OnApplicationBootstrap, BeforeApplicationSh
       if (body.type === 'reshare-proposal') this.#task.poke(DEBOUNCE_MS);
     });
     this.#task.poke(TICK_MS);
-  }
-
-  beforeApplicationShutdown(): Promise<void> {
-    return this.#task.stop();
   }
 
   step(abort?: AbortSignal): Promise<void> {

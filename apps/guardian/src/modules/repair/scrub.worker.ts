@@ -1,9 +1,10 @@
-import { type BeforeApplicationShutdown, Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
+import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database, type Tx } from '../../platform/database/index.js';
 import { LOG, type Log } from '../../platform/logging/logger.js';
 import { Pacer } from '../../platform/tasks/pacer.js';
-import { RepeatingTask } from '../../platform/tasks/repeating-task.js';
+import type { RepeatingTask } from '../../platform/tasks/repeating-task.js';
+import { TaskRegistry } from '../../platform/tasks/task-registry.js';
 import { DamageMarkService, type MarkKind } from '../backups/storage/damage-mark.service.js';
 import { ReplicationLeaseService } from '../replication/replication-lease.service.js';
 import { ColumnCheckService } from './column-check.service.js';
@@ -27,7 +28,7 @@ const PAUSE = { monthly: 4, requested: 0.05 } as const;
 
 /** Verifies everything that this node stores, monthly and on request, one item at a time. It resumes after a restart. */
 @Injectable()
-export class ScrubWorker implements OnApplicationBootstrap, BeforeApplicationShutdown {
+export class ScrubWorker implements OnApplicationBootstrap {
   readonly #task: RepeatingTask;
   readonly #listeners: (() => void)[] = [];
 
@@ -41,8 +42,9 @@ export class ScrubWorker implements OnApplicationBootstrap, BeforeApplicationShu
     private readonly repair: DamageRepairWorker,
     private readonly lease: ReplicationLeaseService,
     @Inject(LOG) private readonly log: Log,
+    taskRegistry: TaskRegistry,
   ) {
-    this.#task = new RepeatingTask({
+    this.#task = taskRegistry.create({
       work: async (signal) => {
         const pauseMs = await this.step(signal);
         if (pauseMs !== null) this.#task.poke(pauseMs);
@@ -54,10 +56,6 @@ export class ScrubWorker implements OnApplicationBootstrap, BeforeApplicationShu
 
   onApplicationBootstrap(): void {
     this.#task.poke(TICK_MS);
-  }
-
-  beforeApplicationShutdown(): Promise<void> {
-    return this.#task.stop();
   }
 
   onFinished(listener: () => void): void {

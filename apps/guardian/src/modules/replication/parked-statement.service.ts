@@ -1,9 +1,10 @@
-import { type BeforeApplicationShutdown, Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
+import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import { type PeerStatement, parseEnvelope, type ParsedStatement } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database, type Tx } from '../../platform/database/index.js';
 import { LOG, type Log } from '../../platform/logging/logger.js';
-import { RepeatingTask } from '../../platform/tasks/repeating-task.js';
+import type { RepeatingTask } from '../../platform/tasks/repeating-task.js';
+import { TaskRegistry } from '../../platform/tasks/task-registry.js';
 import { AgreedClockService } from '../peers/agreed-clock.service.js';
 import type { PeerOrigin, StatementOrigin } from '../statements/statement-handler.js';
 import { refsOf } from '../statements/statement-refs.js';
@@ -47,7 +48,7 @@ const RETRIED_AT_ONCE = 64;
  * referenced statement is final (docs/protocol/replication.md).
  */
 @Injectable()
-export class ParkedStatementService implements OnApplicationBootstrap, BeforeApplicationShutdown {
+export class ParkedStatementService implements OnApplicationBootstrap {
   readonly #arrived: Referent[] = [];
   readonly #arrivals: RepeatingTask;
   readonly #rounds: RepeatingTask;
@@ -63,19 +64,16 @@ export class ParkedStatementService implements OnApplicationBootstrap, BeforeApp
     private readonly lease: ReplicationLeaseService,
     @Inject(LOG) private readonly log: Log,
     private readonly agreedClock: AgreedClockService,
+    taskRegistry: TaskRegistry,
   ) {
     const onFailure = (error: unknown): void => this.log.error({ err: error }, 'cannot retry parked statements');
-    this.#arrivals = new RepeatingTask({ work: () => this.#takeArrived(), everyMs: null, onFailure });
-    this.#rounds = new RepeatingTask({ work: (signal) => this.#round(signal), everyMs: RETRY_EVERY_MS, onFailure });
+    this.#arrivals = taskRegistry.create({ work: () => this.#takeArrived(), everyMs: null, onFailure });
+    this.#rounds = taskRegistry.create({ work: (signal) => this.#round(signal), everyMs: RETRY_EVERY_MS, onFailure });
   }
 
   onApplicationBootstrap(): void {
     this.store.onNew((statement) => this.#noteArrival(statement));
     this.#rounds.poke(RETRY_EVERY_MS);
-  }
-
-  async beforeApplicationShutdown(): Promise<void> {
-    await Promise.all([this.#arrivals.stop(), this.#rounds.stop()]);
   }
 
   /** Registers which epochs are parked. Any other future epoch blocks replication until this node enters it. */

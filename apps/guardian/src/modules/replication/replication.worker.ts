@@ -1,10 +1,11 @@
-import { type BeforeApplicationShutdown, Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
+import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import type { Membership } from '@wardkeep/protocol/internal';
 import type { Rng } from '@wardkeep/crypto/internal';
 import { Database } from '../../platform/database/index.js';
 import { LOG, type Log } from '../../platform/logging/logger.js';
 import { OutboxService } from '../../platform/outbox/outbox.service.js';
 import { RepeatingTask, type TaskOptions } from '../../platform/tasks/repeating-task.js';
+import { TaskRegistry } from '../../platform/tasks/task-registry.js';
 import { RNG } from '../../platform/clock/rng.js';
 import { FederationService } from '../membership/federation.service.js';
 import { LogService } from '../log/log.service.js';
@@ -34,14 +35,9 @@ type PeerTasks = { readonly push: RepeatingTask; readonly pull: RepeatingTask; r
 
 /** Schedules push, pull and hello requests. Each peer has its own tasks, so a slow peer delays no other. */
 @Injectable()
-export class ReplicationWorker implements OnApplicationBootstrap, BeforeApplicationShutdown {
+export class ReplicationWorker implements OnApplicationBootstrap {
   readonly #tasks = new Map<number, PeerTasks>();
-  readonly #watch = new RepeatingTask({
-    work: () => this.#poll(),
-    everyMs: () => (this.db.provider === 'sqlite' ? ALONE_POLL_MS : POLL_MS),
-    retryMs: POLL_MS,
-    onFailure: (error) => this.log.error({ err: error }, 'cannot poll the database for changes'),
-  });
+  readonly #watch: RepeatingTask;
   #seenSize = 0;
 
   constructor(
@@ -59,7 +55,15 @@ export class ReplicationWorker implements OnApplicationBootstrap, BeforeApplicat
     @Inject(RNG) private readonly rng: Rng,
     private readonly rhythm: IdleRhythmService,
     @Inject(LOG) private readonly log: Log,
-  ) {}
+    private readonly taskRegistry: TaskRegistry,
+  ) {
+    this.#watch = this.taskRegistry.create({
+      work: () => this.#poll(),
+      everyMs: () => (this.db.provider === 'sqlite' ? ALONE_POLL_MS : POLL_MS),
+      retryMs: POLL_MS,
+      onFailure: (error) => this.log.error({ err: error }, 'cannot poll the database for changes'),
+    });
+  }
 
   async onApplicationBootstrap(): Promise<void> {
     this.logService.onAppended((priority, size) => {
@@ -71,12 +75,6 @@ export class ReplicationWorker implements OnApplicationBootstrap, BeforeApplicat
     this.federation.onChanged((membership) => this.#follow(membership));
     await this.federation.find();
     this.#watch.poke(POLL_MS);
-  }
-
-  async beforeApplicationShutdown(): Promise<void> {
-    const tasks = [...this.#tasks.values()].flatMap(({ push, pull, probe }) => [push, pull, probe]);
-    this.#tasks.clear();
-    await Promise.all([this.#watch, ...tasks].map((task) => task.stop()));
   }
 
   /** Starts tasks for new members, and stops those of former ones. */
@@ -165,7 +163,7 @@ export class ReplicationWorker implements OnApplicationBootstrap, BeforeApplicat
     timing: Pick<TaskOptions, 'everyMs' | 'findPause'>,
     work: (signal: AbortSignal) => Promise<void>,
   ): RepeatingTask {
-    return new RepeatingTask({
+    return this.taskRegistry.create({
       work: async (signal) => {
         if (!(await this.departures.isGone(await this.federation.current(), index))) await work(signal);
       },

@@ -1,4 +1,4 @@
-import { type BeforeApplicationShutdown, Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
+import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import {
   MAX_LEFT_BEHIND,
   parseGuardianIndex,
@@ -8,7 +8,8 @@ import {
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { LOG, type Log } from '../../platform/logging/logger.js';
-import { RepeatingTask } from '../../platform/tasks/repeating-task.js';
+import type { RepeatingTask } from '../../platform/tasks/repeating-task.js';
+import { TaskRegistry } from '../../platform/tasks/task-registry.js';
 import { FederationService } from '../membership/federation.service.js';
 import { ReadinessGuardService } from '../peers/readiness-guard.service.js';
 import { ConsentQuorumService } from './consensus/consent-quorum.service.js';
@@ -20,7 +21,7 @@ const LOG_EVERY_MS = 10_000;
 
 /** Reports what each reshare is waiting for, to operators and in the log. */
 @Injectable()
-export class ReshareWaitService implements OnApplicationBootstrap, BeforeApplicationShutdown {
+export class ReshareWaitService implements OnApplicationBootstrap {
   readonly #task: RepeatingTask;
   /** Number of consecutive checks that have seen each wait. */
   #seen = new Map<string, number>();
@@ -34,18 +35,15 @@ export class ReshareWaitService implements OnApplicationBootstrap, BeforeApplica
     private readonly consents: ConsentQuorumService,
     private readonly progress: PartsProgressService,
     @Inject(LOG) private readonly log: Log,
+    taskRegistry: TaskRegistry,
   ) {
     const onFailure = (error: unknown): void =>
       this.log.error({ err: error }, 'failed to determine what a reshare is waiting for');
-    this.#task = new RepeatingTask({ work: () => this.logLasting(), everyMs: LOG_EVERY_MS, onFailure });
+    this.#task = taskRegistry.create({ work: () => this.logLasting(), everyMs: LOG_EVERY_MS, onFailure });
   }
 
   onApplicationBootstrap(): void {
     this.#task.poke(LOG_EVERY_MS);
-  }
-
-  async beforeApplicationShutdown(): Promise<void> {
-    await this.#task.stop();
   }
 
   /** Combines the waits that the statements show with this node's local state. */

@@ -2,6 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import { encodeBase64url } from '@wardkeep/crypto/internal';
 import type { ReshareAction } from '@wardkeep/protocol/internal';
 import { ReshareWorker } from './reshare.worker.js';
+import { TaskRegistry } from '../../platform/tasks/task-registry.js';
 
 const publicKey = new Uint8Array(32);
 const OLD = { id: 'old', epoch: 1 };
@@ -42,6 +43,7 @@ async function runOnce(effects: Partial<Record<ReshareAction['type'], Effect>>) 
     executed.push({ id: record.id, type });
     if (record.id === 'first') effects[type]?.(record, gate);
   };
+  const tasks = new TaskRegistry();
   const worker = new ReshareWorker(
     {
       current: async () => ({ current: OLD, agreed: NEXT }),
@@ -57,10 +59,11 @@ async function runOnce(effects: Partial<Record<ReshareAction['type'], Effect>>) 
     { list } as never,
     { execute } as never,
     { error: ({ err }: { err: Error }) => errors.push(err.message) } as never,
+    tasks,
   );
   worker.onApplicationBootstrap();
   await bothStarted;
-  await worker.beforeApplicationShutdown();
+  await tasks.beforeApplicationShutdown();
   const ran = (id: string, lane: readonly string[]) =>
     executed.filter((each) => each.id === id && lane.includes(each.type)).map(({ type }) => type);
   return { ran, errors: errors.toSorted() };

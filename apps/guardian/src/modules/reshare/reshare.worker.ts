@@ -1,4 +1,4 @@
-import { type BeforeApplicationShutdown, Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
+import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import { encodeBase64url } from '@wardkeep/crypto/internal';
 import {
   isReshareType,
@@ -10,7 +10,8 @@ import {
 import { Clock } from '../../platform/clock/clock.js';
 import { Keystore } from '../../platform/keystore/keystore.js';
 import { LOG, type Log } from '../../platform/logging/logger.js';
-import { RepeatingTask } from '../../platform/tasks/repeating-task.js';
+import type { RepeatingTask } from '../../platform/tasks/repeating-task.js';
+import { TaskRegistry } from '../../platform/tasks/task-registry.js';
 import { FederationService } from '../membership/federation.service.js';
 import { ReadinessGuardService } from '../peers/readiness-guard.service.js';
 import { StatementStoreService } from '../statements/statement-store.service.js';
@@ -31,7 +32,7 @@ type Lane = 'control' | 'bulk';
  * Bulk work has its own task, so that a large amount of dealing cannot delay a guardian's vote.
  */
 @Injectable()
-export class ReshareWorker implements OnApplicationBootstrap, BeforeApplicationShutdown {
+export class ReshareWorker implements OnApplicationBootstrap {
   readonly #control: RepeatingTask;
   readonly #bulk: RepeatingTask;
 
@@ -45,10 +46,11 @@ export class ReshareWorker implements OnApplicationBootstrap, BeforeApplicationS
     private readonly reshares: ReshareRecordService,
     private readonly actions: ReshareActionsService,
     @Inject(LOG) private readonly log: Log,
+    taskRegistry: TaskRegistry,
   ) {
     const onFailure = (error: unknown): void => this.#logFailure(error);
-    this.#control = new RepeatingTask({ work: () => this.#runAll('control'), everyMs: EVERY_MS, onFailure });
-    this.#bulk = new RepeatingTask({ work: () => this.#runAll('bulk'), everyMs: EVERY_MS, onFailure });
+    this.#control = taskRegistry.create({ work: () => this.#runAll('control'), everyMs: EVERY_MS, onFailure });
+    this.#bulk = taskRegistry.create({ work: () => this.#runAll('bulk'), everyMs: EVERY_MS, onFailure });
   }
 
   onApplicationBootstrap(): void {
@@ -56,10 +58,6 @@ export class ReshareWorker implements OnApplicationBootstrap, BeforeApplicationS
       if (isReshareType(body.type)) this.#poke(DEBOUNCE_MS);
     });
     this.federation.onChanged(() => this.#poke());
-  }
-
-  async beforeApplicationShutdown(): Promise<void> {
-    await Promise.all([this.#control.stop(), this.#bulk.stop()]);
   }
 
   #poke(withinMs?: number): void {

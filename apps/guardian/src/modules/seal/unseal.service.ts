@@ -1,4 +1,4 @@
-import { Inject, Injectable, type OnApplicationBootstrap, type OnApplicationShutdown } from '@nestjs/common';
+import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import type { SecretBytes } from '@wardkeep/crypto/internal';
 import type { SealStatus, UnsealRequest } from '@wardkeep/protocol/internal';
 import { AuditRepository } from '../../platform/audit/audit.repository.js';
@@ -9,8 +9,9 @@ import type { RootKey } from '../../platform/keystore/root-key.js';
 import { findDigest, readSecret, sizeOf, type WrappedKey } from '../../platform/keystore/wrapped-key.js';
 import { LOG, type Log } from '../../platform/logging/logger.js';
 import { problem } from '../../platform/problem/index.js';
-import { RepeatingTask } from '../../platform/tasks/repeating-task.js';
+import type { RepeatingTask } from '../../platform/tasks/repeating-task.js';
 import { SerialQueue } from '../../platform/tasks/serial-queue.js';
+import { TaskRegistry } from '../../platform/tasks/task-registry.js';
 import { SealedCardService } from './sealed-card.service.js';
 
 /** An incomplete set of unseal keys is wiped this long after the first one arrived. */
@@ -23,21 +24,11 @@ const MAX_WAITING = 50;
  * ignored, and get the same response: the numbers of keys given and needed.
  */
 @Injectable()
-export class UnsealService implements OnApplicationBootstrap, OnApplicationShutdown {
+export class UnsealService implements OnApplicationBootstrap {
   /** The unseal keys collected so far, by digest. */
   readonly #given = new Map<string, SecretBytes>();
-  readonly #forgetting = new RepeatingTask({
-    work: async () => this.#forget(),
-    everyMs: null,
-    onFailure: (error) => this.log.error({ err: error }, 'cannot wipe the collected unseal keys'),
-  });
-  readonly #marking = new RepeatingTask({
-    work: async () => {
-      if (this.node.isSealed) await this.source.markSealed(true);
-    },
-    everyMs: null,
-    onFailure: (error) => this.log.error({ err: error }, 'cannot record the seal: node would unseal at its next start'),
-  });
+  readonly #forgetting: RepeatingTask;
+  readonly #marking: RepeatingTask;
   readonly #queue = new SerialQueue();
   #waiting = 0;
 
@@ -48,16 +39,27 @@ export class UnsealService implements OnApplicationBootstrap, OnApplicationShutd
     private readonly database: Database,
     private readonly audit: AuditRepository,
     @Inject(LOG) private readonly log: Log,
-  ) {}
+    taskRegistry: TaskRegistry,
+  ) {
+    this.#forgetting = taskRegistry.create({
+      work: async () => this.#forget(),
+      everyMs: null,
+      onFailure: (error) => this.log.error({ err: error }, 'cannot wipe the collected unseal keys'),
+    });
+    this.#marking = taskRegistry.create({
+      work: async () => {
+        if (this.node.isSealed) await this.source.markSealed(true);
+      },
+      everyMs: null,
+      onFailure: (error) =>
+        this.log.error({ err: error }, 'cannot record the seal: node would unseal at its next start'),
+    });
+    taskRegistry.onShutdown('close', () => this.#forget());
+  }
 
   /** Retries recording the seal, for example after a full disk; otherwise the node would unseal at its next start. */
   onApplicationBootstrap(): void {
     this.#marking.poke();
-  }
-
-  async onApplicationShutdown(): Promise<void> {
-    await Promise.all([this.#forgetting.stop(), this.#marking.stop()]);
-    this.#forget();
   }
 
   /** @returns The progress of unsealing; `opening` is null once the node is unsealed. */

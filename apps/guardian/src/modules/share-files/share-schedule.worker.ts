@@ -1,6 +1,6 @@
 import { readdir, readFile, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { Inject, Injectable, type OnApplicationBootstrap, type OnApplicationShutdown } from '@nestjs/common';
+import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import { decodeBase64url, encodeBase64url, utf8 } from '@wardkeep/crypto/internal';
 import {
   FOUNDING_EPOCH,
@@ -21,7 +21,8 @@ import { LOG, type Log } from '../../platform/logging/logger.js';
 import { defineProblems } from '../../platform/problem/index.js';
 import { SettingsRepository } from '../../platform/settings/settings.repository.js';
 import { codeOf, toStartError } from '../../platform/system-fault.js';
-import { RepeatingTask } from '../../platform/tasks/repeating-task.js';
+import type { RepeatingTask } from '../../platform/tasks/repeating-task.js';
+import { TaskRegistry } from '../../platform/tasks/task-registry.js';
 import { FederationService } from '../membership/federation.service.js';
 import { ReplicationLeaseService } from '../replication/replication-lease.service.js';
 import { ShareFileWriterService } from './share-file-writer.service.js';
@@ -60,15 +61,8 @@ const READ_ONLY =
 
 /** Writes share files into an existing folder on a schedule, and deletes the oldest scheduled ones. */
 @Injectable()
-export class ShareScheduleWorker implements OnApplicationBootstrap, OnApplicationShutdown {
-  readonly #task = new RepeatingTask({
-    work: async () => {
-      // All processes of a guardian notice a reshare at once, and would write the same file.
-      if ((await this.#find()) !== null && (await this.lease.isHeld())) await this.work();
-    },
-    everyMs: EVERY_MS,
-    onFailure: (error) => this.log.error({ err: error }, 'cannot read the share file schedule'),
-  });
+export class ShareScheduleWorker implements OnApplicationBootstrap {
+  readonly #task: RepeatingTask;
 
   constructor(
     private readonly config: NodeConfig,
@@ -81,7 +75,17 @@ export class ShareScheduleWorker implements OnApplicationBootstrap, OnApplicatio
     private readonly audit: AuditRepository,
     private readonly clock: Clock,
     @Inject(LOG) private readonly log: Log,
-  ) {}
+    taskRegistry: TaskRegistry,
+  ) {
+    this.#task = taskRegistry.create({
+      work: async () => {
+        // All processes of a guardian notice a reshare at once, and would write the same file.
+        if ((await this.#find()) !== null && (await this.lease.isHeld())) await this.work();
+      },
+      everyMs: EVERY_MS,
+      onFailure: (error) => this.log.error({ err: error }, 'cannot read the share file schedule'),
+    });
+  }
 
   onApplicationBootstrap(): void {
     let known: number | null = null;
@@ -92,10 +96,6 @@ export class ShareScheduleWorker implements OnApplicationBootstrap, OnApplicatio
       known = epoch;
     });
     this.#task.poke(EVERY_MS);
-  }
-
-  async onApplicationShutdown(): Promise<void> {
-    await this.#task.stop();
   }
 
   /**

@@ -9,6 +9,7 @@ import type { Database } from '../../platform/database/index.js';
 import type { Keystore } from '../../platform/keystore/index.js';
 import { SettingsRepository } from '../../platform/settings/settings.repository.js';
 import { codeOf } from '../../platform/system-fault.js';
+import { TaskRegistry } from '../../platform/tasks/task-registry.js';
 import type { Setup } from './check-configuration.js';
 import type { LiveNode } from './check-node.js';
 import { failed, type Finding, NEEDS_CONFIGURATION, ok, skipped, toSentence } from './finding.js';
@@ -59,7 +60,7 @@ export async function checkStoredMail({ file }: Setup, stored: StoredMail | unde
   const isPartial = settings.password !== null && !canOpen(repository, settings.password);
   const tried = isPartial ? { ...settings, user: '', password: null } : settings;
   try {
-    await new SmtpClient({ file: { publicUrl: file.publicUrl } }, repository).verify(tried);
+    await new SmtpClient({ file: { publicUrl: file.publicUrl } }, repository, new TaskRegistry()).verify(tried);
   } catch (error) {
     if (!(error instanceof MailError)) throw error;
     return [refused(settings, error.message)];

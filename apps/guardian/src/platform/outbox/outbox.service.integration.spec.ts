@@ -6,6 +6,7 @@ import { countWhere, findRow, updateRows } from '../../testing/tables.js';
 import { SystemClock } from '../clock/clock.js';
 import type { Database } from '../database/index.js';
 import { createLog } from '../logging/logger.js';
+import { TaskRegistry } from '../tasks/task-registry.js';
 import { OutboxService, type Sender } from './outbox.service.js';
 import { OutboxRepository } from './outbox.repository.js';
 
@@ -13,7 +14,7 @@ const clock = new SystemClock();
 const log = createLog('silent');
 
 function outboxOn(database: Database, send: Sender): OutboxService {
-  const outbox = new OutboxService(new OutboxRepository(database), clock, systemRng, log);
+  const outbox = new OutboxService(new OutboxRepository(database), clock, systemRng, log, new TaskRegistry());
   outbox.register('note', send);
   return outbox;
 }
@@ -51,7 +52,7 @@ describeOnBothEngines('Outbox', (databases) => {
     // Sooner than the next poll.
     expect(Date.now() - start).toBeLessThan(4500);
     expect(sent).toEqual(['kept']);
-    await outbox.beforeApplicationShutdown();
+    await outbox.stop();
   });
 
   it('retries after a failure, and records the error', async () => {
@@ -68,7 +69,7 @@ describeOnBothEngines('Outbox', (databases) => {
     });
     await until(async () => (await count(database)) === 0);
     expect(attempts).toEqual([0, 1, 2]);
-    await outbox.beforeApplicationShutdown();
+    await outbox.stop();
   });
 
   it('retries at once if asked to while a failing attempt is under way, and leaves scheduled messages alone', async () => {
@@ -87,7 +88,7 @@ describeOnBothEngines('Outbox', (databases) => {
     });
     await until(async () => attempts.length === 2 && (await count(database)) === 1);
     expect(attempts).toEqual([20, 1]);
-    await outbox.beforeApplicationShutdown();
+    await outbox.stop();
   });
 
   it('sends a warning while transfers and mail fill their lanes, and one transfer to each destination', async () => {
@@ -110,7 +111,7 @@ describeOnBothEngines('Outbox', (databases) => {
     await until(() => started.parcel.length === 4 && started.mail.length === 16);
     await database.write((tx) => outbox.enqueue(tx, note('warning')));
     await until(() => started.note.length === 1);
-    await outbox.beforeApplicationShutdown();
+    await outbox.stop();
     expect(started.parcel).toEqual(['0', '1', '2', '3']);
   });
 
@@ -138,7 +139,7 @@ describeOnBothEngines('Outbox', (databases) => {
       expect(signals.map(({ aborted }) => aborted)).toEqual([false]);
       expect((await findRow(database, 'outbox', {}))?.leased_until).toBeGreaterThan(clock.now());
     } finally {
-      await outbox.beforeApplicationShutdown();
+      await outbox.stop();
       jest.useRealTimers();
     }
   });
@@ -148,7 +149,7 @@ describeOnBothEngines('Outbox', (databases) => {
     const down = outboxOn(database, () => Promise.reject(new Error('down')));
     await database.write((tx) => down.enqueue(tx, note('a')));
     await until(async () => ((await findRow(database, 'outbox', {}))?.attempts ?? 0) > 0);
-    await down.beforeApplicationShutdown();
+    await down.stop();
     let sent = 0;
     const up = outboxOn(database, async () => {
       sent++;
@@ -156,7 +157,7 @@ describeOnBothEngines('Outbox', (databases) => {
     await up.retryNow('2');
     await until(async () => (await count(database)) === 0);
     expect(sent).toBe(1);
-    await up.beforeApplicationShutdown();
+    await up.stop();
   });
 
   it('sends each message once when several processes share the database', async () => {
@@ -176,7 +177,7 @@ describeOnBothEngines('Outbox', (databases) => {
     await until(async () => (await count(first)) === 0);
     expect(sent).toHaveLength(100);
     expect(new Set(sent).size).toBe(100);
-    for (const outbox of outboxes) await outbox.beforeApplicationShutdown();
+    for (const outbox of outboxes) await outbox.stop();
   });
 
   it('takes a message over when the process that leased it has died', async () => {
@@ -190,7 +191,7 @@ describeOnBothEngines('Outbox', (databases) => {
     await new Promise((resolve) => setTimeout(resolve, 100));
     expect(sent).toEqual([]);
     await until(() => sent.length === 1);
-    await outbox.beforeApplicationShutdown();
+    await outbox.stop();
   });
 
   it('drops a duplicate of a queued message, and expired messages', async () => {
@@ -204,7 +205,7 @@ describeOnBothEngines('Outbox', (databases) => {
     });
     await until(async () => (await count(database)) === 0);
     expect(sent).toEqual(['one']);
-    await outbox.beforeApplicationShutdown();
+    await outbox.stop();
   });
 
   it('finishes a running send on shutdown, and starts no new one', async () => {
@@ -218,7 +219,7 @@ describeOnBothEngines('Outbox', (databases) => {
     });
     await database.write((tx) => outbox.enqueue(tx, note('a')));
     await until(async () => typeof (await findRow(database, 'outbox', {}))?.leased_by === 'string');
-    await outbox.beforeApplicationShutdown();
+    await outbox.stop();
     expect([sent, aborted, await count(database)]).toEqual([1, true, 0]);
     await database.write((tx) => outbox.enqueue(tx, note('b')));
     await new Promise((resolve) => setTimeout(resolve, 100));

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { type BeforeApplicationShutdown, Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
+import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import type { Rng } from '@wardkeep/crypto/internal';
 import { Clock, ClockWatch } from '../clock/clock.js';
 import { RNG } from '../clock/rng.js';
@@ -7,6 +7,7 @@ import type { Tx } from '../database/index.js';
 import { LOG, type Log } from '../logging/logger.js';
 import { DeadlineError } from '../tasks/deadline.js';
 import { backoff, RepeatingTask } from '../tasks/repeating-task.js';
+import { TaskRegistry } from '../tasks/task-registry.js';
 import { type Busy, type LeasedMessage, type OutboxMessage, OutboxRepository, STOPPED } from './outbox.repository.js';
 
 /** One delivery attempt of a message. */
@@ -61,17 +62,12 @@ const MIN_PAUSE_MS = 20;
  * durable or neither is. Delivery is at least once, so receivers must be idempotent.
  */
 @Injectable()
-export class OutboxService implements OnApplicationBootstrap, BeforeApplicationShutdown {
+export class OutboxService implements OnApplicationBootstrap {
   readonly #owner = randomUUID();
   readonly #senders = new Map<string, { readonly send: Sender; readonly lane: Lane }>();
   readonly #sending = new Map<number, Sending>();
   readonly #watch = new ClockWatch();
-  readonly #task = new RepeatingTask({
-    work: (signal) => this.#take(signal),
-    everyMs: POLL_MS,
-    retryMs: POLL_MS,
-    onFailure: (error) => this.log.error({ err: error }, 'outbox cannot be read'),
-  });
+  readonly #task: RepeatingTask;
   #findTime = (): Promise<number | null> => Promise.resolve(this.clock.now());
 
   constructor(
@@ -79,7 +75,16 @@ export class OutboxService implements OnApplicationBootstrap, BeforeApplicationS
     private readonly clock: Clock,
     @Inject(RNG) private readonly rng: Rng,
     @Inject(LOG) private readonly log: Log,
-  ) {}
+    private readonly taskRegistry: TaskRegistry,
+  ) {
+    this.#task = this.taskRegistry.create({
+      work: (signal) => this.#take(signal),
+      everyMs: POLL_MS,
+      retryMs: POLL_MS,
+      onFailure: (error) => this.log.error({ err: error }, 'outbox cannot be read'),
+    });
+    taskRegistry.onShutdown('drain', () => this.stop());
+  }
 
   /** Registers the sender for a kind of message. A lease ensures that only one process sends a message at a time. */
   register(kind: string, send: Sender, { lane = 'prompt' }: { readonly lane?: Lane } = {}): void {
@@ -149,7 +154,8 @@ export class OutboxService implements OnApplicationBootstrap, BeforeApplicationS
     this.wake();
   }
 
-  async beforeApplicationShutdown(): Promise<void> {
+  /** Interrupts the deliveries, and waits until their outcomes are stored. */
+  async stop(): Promise<void> {
     await this.#task.stop();
     await Promise.all([...this.#sending.values()].map(({ done }) => done));
   }
@@ -192,7 +198,7 @@ export class OutboxService implements OnApplicationBootstrap, BeforeApplicationS
   #start(lane: Lane, message: LeasedMessage, stopping: AbortSignal): void {
     const onFailure = (error: unknown): void =>
       this.log.error({ err: error, kind: message.kind }, 'outbox cannot be written');
-    const renewal = new RepeatingTask({
+    const renewal = this.taskRegistry.create({
       work: () => this.messages.renew(this.#owner, message.id, this.clock.now() + LEASE_MS),
       everyMs: LEASE_MS / 3,
       onFailure,

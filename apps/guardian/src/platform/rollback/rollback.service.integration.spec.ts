@@ -12,6 +12,7 @@ import type { Database } from '../database/index.js';
 import { SqliteConnection } from '../database/sqlite-connection.js';
 import { createLog } from '../logging/logger.js';
 import { SettingsRepository } from '../settings/settings.repository.js';
+import { TaskRegistry } from '../tasks/task-registry.js';
 import { RollbackService } from './rollback.service.js';
 
 const anyPort = { host: '127.0.0.1', port: 0 };
@@ -31,7 +32,7 @@ describeOnBothEngines('RollbackService', (databases) => {
   const start = async (database: Database): Promise<RollbackService> => {
     const config = new NodeConfig(NodeFile.parse(file), { folder });
     const settings = new SettingsRepository(database);
-    const count = new RollbackService(config, database, settings, systemRng, log);
+    const count = new RollbackService(config, database, settings, systemRng, log, new TaskRegistry());
     await count.raise();
     return count;
   };

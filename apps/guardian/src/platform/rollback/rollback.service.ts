@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { type BeforeApplicationShutdown, Inject, Injectable, type OnModuleInit } from '@nestjs/common';
+import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
 import { encodeBase64url, type Rng } from '@wardkeep/crypto/internal';
 import { z } from 'zod';
 import { RNG } from '../clock/rng.js';
@@ -10,7 +10,8 @@ import { LOG, type Log } from '../logging/logger.js';
 import { problem } from '../problem/index.js';
 import { SettingsRepository } from '../settings/settings.repository.js';
 import { codeOf } from '../system-fault.js';
-import { RepeatingTask } from '../tasks/repeating-task.js';
+import type { RepeatingTask } from '../tasks/repeating-task.js';
+import { TaskRegistry } from '../tasks/task-registry.js';
 
 /** The start counter that is kept outside the database. */
 const StartFile = z.strictObject({
@@ -52,12 +53,8 @@ const RETRY_MS = 60_000;
  * followed by a rollback within the same hour.
  */
 @Injectable()
-export class RollbackService implements OnModuleInit, BeforeApplicationShutdown {
-  readonly #task = new RepeatingTask({
-    work: () => this.raise(),
-    everyMs: EVERY_MS,
-    onFailure: (error) => this.log.error({ err: error }, FAILED),
-  });
+export class RollbackService implements OnModuleInit {
+  readonly #task: RepeatingTask;
   readonly #listeners: (() => void)[] = [];
   #isRolledBack = false;
   /** Whether the marker is stored, as far as this process knows. */
@@ -69,7 +66,18 @@ export class RollbackService implements OnModuleInit, BeforeApplicationShutdown 
     private readonly settings: SettingsRepository,
     @Inject(RNG) private readonly rng: Rng,
     @Inject(LOG) private readonly log: Log,
-  ) {}
+    taskRegistry: TaskRegistry,
+  ) {
+    this.#task = taskRegistry.create({
+      work: () => this.raise(),
+      everyMs: EVERY_MS,
+      onFailure: (error) => this.log.error({ err: error }, FAILED),
+    });
+    // An unavailable database must not block shutdown.
+    taskRegistry.onShutdown('close', () =>
+      this.raise().catch((error: unknown) => this.log.error({ err: error }, FAILED)),
+    );
+  }
 
   async onModuleInit(): Promise<void> {
     await this.#compare();
@@ -83,12 +91,6 @@ export class RollbackService implements OnModuleInit, BeforeApplicationShutdown 
       },
     );
     this.#task.poke(isRaised ? EVERY_MS : RETRY_MS);
-  }
-
-  async beforeApplicationShutdown(): Promise<void> {
-    await this.#task.stop();
-    // An unavailable database must not block shutdown.
-    await this.raise().catch((error: unknown) => this.log.error({ err: error }, FAILED));
   }
 
   /** Whether the node was rolled back or restored and is not yet released. It can serve reads, but is not ready. */

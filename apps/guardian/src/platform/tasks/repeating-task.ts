@@ -21,7 +21,7 @@ const TICK_MS = 5000;
 /** A timer can fire this much before its tick. */
 const EARLY_MS = 20;
 
-/** A background task that runs periodically or on request, and never concurrently with itself. */
+/** A background task that runs periodically or on request, and never concurrently with itself. `TaskRegistry` creates it. */
 export class RepeatingTask {
   readonly #stop = new AbortController();
   #timer: NodeJS.Timeout | undefined;
@@ -30,7 +30,11 @@ export class RepeatingTask {
   #pokedFor: number | undefined;
   #failures = 0;
 
-  constructor(private readonly options: TaskOptions) {}
+  /** @param onStopped - Called once the task is stopped and its last run has ended. */
+  constructor(
+    private readonly options: TaskOptions,
+    private readonly onStopped?: () => void,
+  ) {}
 
   /** Requests a run within the given time. */
   poke(withinMs = 0): void {
@@ -53,6 +57,7 @@ export class RepeatingTask {
     this.#stop.abort();
     clearTimeout(this.#timer);
     await this.#running;
+    this.onStopped?.();
   }
 
   #schedule(delayMs: number): void {

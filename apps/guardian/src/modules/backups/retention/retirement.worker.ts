@@ -1,6 +1,7 @@
-import { type BeforeApplicationShutdown, Inject, Injectable } from '@nestjs/common';
+import { Inject, Injectable } from '@nestjs/common';
 import { LOG, type Log } from '../../../platform/logging/logger.js';
-import { RepeatingTask } from '../../../platform/tasks/repeating-task.js';
+import type { RepeatingTask } from '../../../platform/tasks/repeating-task.js';
+import { TaskRegistry } from '../../../platform/tasks/task-registry.js';
 import { RetirementService } from './retirement.service.js';
 
 const RETRY_MS = 10 * 60_000;
@@ -10,15 +11,16 @@ const RETRY_MS = 10 * 60_000;
  * restored could otherwise erase a version whose deletion has since been undone.
  */
 @Injectable()
-export class RetirementWorker implements BeforeApplicationShutdown {
+export class RetirementWorker {
   readonly #task: RepeatingTask;
   #syncedAt = 0;
 
   constructor(
     private readonly retirement: RetirementService,
     @Inject(LOG) private readonly log: Log,
+    taskRegistry: TaskRegistry,
   ) {
-    this.#task = new RepeatingTask({
+    this.#task = taskRegistry.create({
       work: (signal) => this.sweep(signal),
       everyMs: null,
       retryMs: RETRY_MS,
@@ -34,10 +36,6 @@ export class RetirementWorker implements BeforeApplicationShutdown {
   allow(syncedAt: number): void {
     this.#syncedAt = syncedAt;
     this.#task.poke();
-  }
-
-  async beforeApplicationShutdown(): Promise<void> {
-    await this.#task.stop();
   }
 
   private async sweep(signal: AbortSignal): Promise<void> {

@@ -1,9 +1,10 @@
-import { Inject, Injectable, type OnApplicationBootstrap, type OnApplicationShutdown } from '@nestjs/common';
+import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import type { ClaimantDetails } from '@wardkeep/protocol/internal';
 import { Database } from '../../../platform/database/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';
-import { RepeatingTask } from '../../../platform/tasks/repeating-task.js';
+import type { RepeatingTask } from '../../../platform/tasks/repeating-task.js';
+import { TaskRegistry } from '../../../platform/tasks/task-registry.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { StatementStoreService } from '../../statements/statement-store.service.js';
 import { ClaimKindRegistry } from '../claim-kind.registry.js';
@@ -17,7 +18,7 @@ const LOOK_EVERY_MS = 5000;
 
 /** Checks in the background that a claim's sealed details match its signed digests. The database is the queue. */
 @Injectable()
-export class IdentityCheckWorker implements OnApplicationBootstrap, OnApplicationShutdown {
+export class IdentityCheckWorker implements OnApplicationBootstrap {
   readonly #task: RepeatingTask;
 
   constructor(
@@ -31,8 +32,10 @@ export class IdentityCheckWorker implements OnApplicationBootstrap, OnApplicatio
     private readonly names: ClaimNameRepository,
     private readonly store: StatementStoreService,
     private readonly kinds: ClaimKindRegistry,
+    taskRegistry: TaskRegistry,
   ) {
-    this.#task = new RepeatingTask({
+    taskRegistry.onShutdown('drain', () => this.stop());
+    this.#task = taskRegistry.create({
       work: (signal) => this.checkPending(signal),
       everyMs: LOOK_EVERY_MS,
       onFailure: (error) => log.error({ err: error }, 'claim identity check failed'),
@@ -48,7 +51,8 @@ export class IdentityCheckWorker implements OnApplicationBootstrap, OnApplicatio
     this.#task.poke(LOOK_EVERY_MS);
   }
 
-  async onApplicationShutdown(): Promise<void> {
+  /** Stops checking, and waits for the checks that have begun. */
+  async stop(): Promise<void> {
     await this.#task.stop();
     await this.identities.idle();
   }

@@ -27,12 +27,12 @@ describeOnBothEngines('when a node fails internally on a claimant’s sealed dat
     const { claim, parcels } = await node.buildClaim();
     await node.claims.open({ claim: claim.text, parcels: [...parcels] });
     await eventually(() => failing.mock.calls.length > 0);
-    await node.identityCheck.onApplicationShutdown();
+    await node.identityCheck.stop();
     expect(await node.standing.getClaim(claim.id)).toMatchObject({ identity_status: 'pending' });
     const revived = node.reviveIdentityCheck();
     revived.wake();
     expect(await node.identityChecked(claim.id)).toBe('matches');
-    await revived.onApplicationShutdown();
+    await revived.stop();
   });
 
   it('does not report the failure as an unreadable evidence key', async () => {

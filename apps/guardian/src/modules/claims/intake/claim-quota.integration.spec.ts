@@ -169,7 +169,7 @@ describeOnBothEngines('when a node is flooded with claims', (databases) => {
     });
 
     it('checks pending identities round-robin by origin, regardless of claim age', async () => {
-      await node.identityCheck.onApplicationShutdown();
+      await node.identityCheck.stop();
       const [one = 0] = node.others;
       await fill(3, `peer/${String(one)}`, 'pending');
       for (const surname of ['Second', 'Third']) {

@@ -37,13 +37,13 @@ describeOnBothEngines('when claims are opened', (databases) => {
 
     it('resumes pending identity checks after a restart', async () => {
       const built = await node.buildClaim();
-      await node.identityCheck.onApplicationShutdown();
+      await node.identityCheck.stop();
       await node.claims.open(bodyOf(built));
       expect(await node.count('claims', "identity_status = 'pending'")).toBe(1);
       const revived = node.reviveIdentityCheck();
       revived.onApplicationBootstrap();
       expect(await node.identityChecked(built.claim.id)).toBe('matches');
-      await revived.onApplicationShutdown();
+      await revived.stop();
     });
 
     it('rejects clock skew, missing parcels, a bad signature and claims over the rate limit', async () => {

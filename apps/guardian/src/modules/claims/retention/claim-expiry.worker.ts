@@ -1,7 +1,8 @@
-import { Inject, Injectable, type OnApplicationBootstrap, type OnApplicationShutdown } from '@nestjs/common';
+import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import { Database } from '../../../platform/database/index.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';
-import { RepeatingTask } from '../../../platform/tasks/repeating-task.js';
+import type { RepeatingTask } from '../../../platform/tasks/repeating-task.js';
+import { TaskRegistry } from '../../../platform/tasks/task-registry.js';
 import { AgreedClockService } from '../../peers/agreed-clock.service.js';
 import { ClaimRepository } from '../claim.repository.js';
 import { ClaimSettlementService } from '../status/claim-settlement.service.js';
@@ -11,7 +12,7 @@ const EVERY_MS = 30_000;
 
 /** Periodically applies the effects of time to claims. No request depends on it: each checks the clock itself. */
 @Injectable()
-export class ClaimExpiryWorker implements OnApplicationBootstrap, OnApplicationShutdown {
+export class ClaimExpiryWorker implements OnApplicationBootstrap {
   readonly #task: RepeatingTask;
 
   readonly #sweepTasks: ((now: number) => Promise<void>)[] = [];
@@ -23,8 +24,9 @@ export class ClaimExpiryWorker implements OnApplicationBootstrap, OnApplicationS
     private readonly settlement: ClaimSettlementService,
     private readonly erasure: ClaimErasureService,
     private readonly agreedClock: AgreedClockService,
+    taskRegistry: TaskRegistry,
   ) {
-    this.#task = new RepeatingTask({
+    this.#task = taskRegistry.create({
       work: () => this.sweep(),
       everyMs: EVERY_MS,
       onFailure: (error) => log.error({ err: error }, 'closing expired claims failed'),
@@ -33,10 +35,6 @@ export class ClaimExpiryWorker implements OnApplicationBootstrap, OnApplicationS
 
   onApplicationBootstrap(): void {
     this.#task.poke(EVERY_MS);
-  }
-
-  async onApplicationShutdown(): Promise<void> {
-    await this.#task.stop();
   }
 
   /** Settles expired and waiting claims, runs the registered tasks, and erases data past its retention period. */

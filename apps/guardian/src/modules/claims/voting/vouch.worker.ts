@@ -1,8 +1,9 @@
-import { Inject, Injectable, type OnApplicationBootstrap, type OnApplicationShutdown } from '@nestjs/common';
+import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import { findEffectiveVote } from '@wardkeep/protocol/internal';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';
-import { RepeatingTask } from '../../../platform/tasks/repeating-task.js';
+import type { RepeatingTask } from '../../../platform/tasks/repeating-task.js';
+import { TaskRegistry } from '../../../platform/tasks/task-registry.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { ReadinessGuardService } from '../../peers/readiness-guard.service.js';
 import { StatementService } from '../../statements/statement.service.js';
@@ -18,7 +19,7 @@ const BATCH = 50;
  * is not part of the transition itself: a node that is not ready yet may have lost its own revocation of an approval.
  */
 @Injectable()
-export class VouchWorker implements OnApplicationBootstrap, OnApplicationShutdown {
+export class VouchWorker implements OnApplicationBootstrap {
   readonly #task: RepeatingTask;
 
   constructor(
@@ -29,8 +30,9 @@ export class VouchWorker implements OnApplicationBootstrap, OnApplicationShutdow
     private readonly claims: ClaimRepository,
     private readonly facts: ClaimFactsService,
     private readonly intake: StatementService,
+    taskRegistry: TaskRegistry,
   ) {
-    this.#task = new RepeatingTask({
+    this.#task = taskRegistry.create({
       work: () => this.vouch(),
       everyMs: EVERY_MS,
       onFailure: (error) => log.error({ err: error }, 'vouching for votes of earlier epochs failed'),
@@ -39,10 +41,6 @@ export class VouchWorker implements OnApplicationBootstrap, OnApplicationShutdow
 
   onApplicationBootstrap(): void {
     this.federation.onChanged(() => this.#task.poke());
-  }
-
-  async onApplicationShutdown(): Promise<void> {
-    await this.#task.stop();
   }
 
   /** Once the node is ready, vouches on every claim that this guardian has not signed with its current key. */

@@ -1,13 +1,8 @@
-import {
-  type BeforeApplicationShutdown,
-  Inject,
-  Injectable,
-  type OnApplicationBootstrap,
-  type OnModuleInit,
-} from '@nestjs/common';
+import { Inject, Injectable, type OnApplicationBootstrap, type OnModuleInit } from '@nestjs/common';
 import { ceremonyResponse, encodeBodyWhole, type Guardian, type ProposedConfig } from '@wardkeep/protocol/internal';
 import { LOG, type Log } from '../../../platform/logging/logger.js';
-import { RepeatingTask } from '../../../platform/tasks/repeating-task.js';
+import type { RepeatingTask } from '../../../platform/tasks/repeating-task.js';
+import { TaskRegistry } from '../../../platform/tasks/task-registry.js';
 import { AnnouncementRepository } from '../../membership/announcement.repository.js';
 import { NodeClient } from '../../peers/node.client.js';
 import { PeerRejectedError } from '../../peers/transport.js';
@@ -25,13 +20,8 @@ const TIMEOUT_MS = 5000;
  * signatures of both sides, so the ceremony completes even if the nodes are never all online at once.
  */
 @Injectable()
-export class CeremonyExchangeWorker implements OnModuleInit, OnApplicationBootstrap, BeforeApplicationShutdown {
-  readonly #task = new RepeatingTask({
-    work: (signal) => this.#round(signal),
-    everyMs: null,
-    retryMs: MAX_PAUSE_MS,
-    onFailure: (error) => this.log.error({ err: error }, 'ceremony round failed'),
-  });
+export class CeremonyExchangeWorker implements OnModuleInit, OnApplicationBootstrap {
+  readonly #task: RepeatingTask;
   #pause = MIN_PAUSE_MS;
   #isLastRoundDue = false;
 
@@ -42,7 +32,15 @@ export class CeremonyExchangeWorker implements OnModuleInit, OnApplicationBootst
     private readonly announcements: AnnouncementRepository,
     private readonly nodes: NodeClient,
     @Inject(LOG) private readonly log: Log,
-  ) {}
+    taskRegistry: TaskRegistry,
+  ) {
+    this.#task = taskRegistry.create({
+      work: (signal) => this.#round(signal),
+      everyMs: null,
+      retryMs: MAX_PAUSE_MS,
+      onFailure: (error) => this.log.error({ err: error }, 'ceremony round failed'),
+    });
+  }
 
   onModuleInit(): void {
     this.ceremony.onChanged(() => {
@@ -54,10 +52,6 @@ export class CeremonyExchangeWorker implements OnModuleInit, OnApplicationBootst
 
   onApplicationBootstrap(): void {
     this.#task.poke();
-  }
-
-  async beforeApplicationShutdown(): Promise<void> {
-    await this.#task.stop();
   }
 
   async #round(signal: AbortSignal): Promise<void> {

@@ -1,4 +1,4 @@
-import { Inject, Injectable, type OnApplicationBootstrap, type OnApplicationShutdown } from '@nestjs/common';
+import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import {
   type GuardianStatement,
   isGenerationNear,
@@ -9,7 +9,8 @@ import {
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';
-import { RepeatingTask } from '../../../platform/tasks/repeating-task.js';
+import type { RepeatingTask } from '../../../platform/tasks/repeating-task.js';
+import { TaskRegistry } from '../../../platform/tasks/task-registry.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { MembershipRepository } from '../../membership/membership.repository.js';
 import { ReadinessGuardService } from '../../peers/readiness-guard.service.js';
@@ -34,12 +35,8 @@ const DAY_MS = 86_400_000;
  * instances.
  */
 @Injectable()
-export class AcknowledgementWorker implements OnApplicationBootstrap, OnApplicationShutdown {
-  readonly #task = new RepeatingTask({
-    work: () => this.acknowledge(),
-    everyMs: EVERY_MS,
-    onFailure: (error) => this.log.error({ err: error }, 'cannot acknowledge instance claims'),
-  });
+export class AcknowledgementWorker implements OnApplicationBootstrap {
+  readonly #task: RepeatingTask;
 
   constructor(
     private readonly db: Database,
@@ -51,17 +48,20 @@ export class AcknowledgementWorker implements OnApplicationBootstrap, OnApplicat
     private readonly store: StatementStoreService,
     @Inject(LOG) private readonly log: Log,
     private readonly intake: StatementService,
-  ) {}
+    taskRegistry: TaskRegistry,
+  ) {
+    this.#task = taskRegistry.create({
+      work: () => this.acknowledge(),
+      everyMs: EVERY_MS,
+      onFailure: (error) => this.log.error({ err: error }, 'cannot acknowledge instance claims'),
+    });
+  }
 
   onApplicationBootstrap(): void {
     this.store.onNew(({ body }) => {
       if (body.type === 'instance-claim') this.#task.poke();
     });
     this.#task.poke(EVERY_MS);
-  }
-
-  async onApplicationShutdown(): Promise<void> {
-    await this.#task.stop();
   }
 
   async acknowledge(): Promise<void> {

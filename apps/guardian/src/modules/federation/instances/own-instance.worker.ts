@@ -1,4 +1,4 @@
-import { Inject, Injectable, type OnApplicationBootstrap, type OnApplicationShutdown } from '@nestjs/common';
+import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import {
   acknowledgedAt,
   type ClaimInstanceResponse,
@@ -12,7 +12,8 @@ import type { OperatorCaller } from '../../../platform/http/index.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';
 import { defineProblems } from '../../../platform/problem/index.js';
 import { RollbackService } from '../../../platform/rollback/rollback.service.js';
-import { RepeatingTask } from '../../../platform/tasks/repeating-task.js';
+import type { RepeatingTask } from '../../../platform/tasks/repeating-task.js';
+import { TaskRegistry } from '../../../platform/tasks/task-registry.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { ReadinessGuardService } from '../../peers/readiness-guard.service.js';
 import { PeerClient } from '../../peers/peer.client.js';
@@ -35,13 +36,8 @@ const IDLE_MS = 60_000;
  * before.
  */
 @Injectable()
-export class OwnInstanceWorker implements OnApplicationBootstrap, OnApplicationShutdown {
-  readonly #task = new RepeatingTask({
-    work: (signal) => this.work(signal),
-    everyMs: () => (this.rollback.isRolledBack ? EVERY_MS : IDLE_MS),
-    retryMs: EVERY_MS,
-    onFailure: (error) => this.log.error({ err: error }, 'cannot advance the instance claim'),
-  });
+export class OwnInstanceWorker implements OnApplicationBootstrap {
+  readonly #task: RepeatingTask;
   /** The mark at which this process first saw each acknowledgement. Only a pull that began later is complete. */
   readonly #seen = new Map<string, number>();
 
@@ -54,7 +50,15 @@ export class OwnInstanceWorker implements OnApplicationBootstrap, OnApplicationS
     private readonly claims: InstanceClaimService,
     private readonly audit: AuditRepository,
     @Inject(LOG) private readonly log: Log,
-  ) {}
+    taskRegistry: TaskRegistry,
+  ) {
+    this.#task = taskRegistry.create({
+      work: (signal) => this.work(signal),
+      everyMs: () => (this.rollback.isRolledBack ? EVERY_MS : IDLE_MS),
+      retryMs: EVERY_MS,
+      onFailure: (error) => this.log.error({ err: error }, 'cannot advance the instance claim'),
+    });
+  }
 
   async onApplicationBootstrap(): Promise<void> {
     this.rollback.onRollback(() => {
@@ -65,10 +69,6 @@ export class OwnInstanceWorker implements OnApplicationBootstrap, OnApplicationS
     // The membership was loaded before the rollback was detected.
     if (this.rollback.isRolledBack) await this.federation.refresh();
     this.#task.poke(EVERY_MS);
-  }
-
-  async onApplicationShutdown(): Promise<void> {
-    await this.#task.stop();
   }
 
   /** Takes the next step, if the node is rolled back. */

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { type BeforeApplicationShutdown, Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
+import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import type { Rng } from '@wardkeep/crypto/internal';
 import {
   type Guardian,
@@ -18,7 +18,8 @@ import { AnnouncementRepository } from '../../membership/announcement.repository
 import { PeerRepository } from '../../peers/peer.repository.js';
 import { NodeClient } from '../../peers/node.client.js';
 import { PeerRejectedError } from '../../peers/transport.js';
-import { RepeatingTask } from '../../../platform/tasks/repeating-task.js';
+import type { RepeatingTask } from '../../../platform/tasks/repeating-task.js';
+import { TaskRegistry } from '../../../platform/tasks/task-registry.js';
 import { PortalService } from './portal.service.js';
 
 /** Checks are staggered and start late, so that a node catches up with its peers first. */
@@ -35,7 +36,7 @@ const Listed = z.object({ files: portalFiles });
  * defence against that is a local copy of the portal.
  */
 @Injectable()
-export class PortalMonitorWorker implements OnApplicationBootstrap, BeforeApplicationShutdown {
+export class PortalMonitorWorker implements OnApplicationBootstrap {
   #tasks: RepeatingTask[] = [];
   #watched: readonly Guardian[] = [];
 
@@ -48,16 +49,11 @@ export class PortalMonitorWorker implements OnApplicationBootstrap, BeforeApplic
     private readonly clock: Clock,
     @Inject(RNG) private readonly rng: Rng,
     @Inject(LOG) private readonly log: Log,
+    private readonly taskRegistry: TaskRegistry,
   ) {}
 
   onApplicationBootstrap(): void {
     this.federation.onChanged((membership) => this.#follow(membership));
-  }
-
-  async beforeApplicationShutdown(): Promise<void> {
-    const tasks = this.#tasks;
-    this.#tasks = [];
-    await Promise.all(tasks.map((task) => task.stop()));
   }
 
   /**
@@ -96,7 +92,7 @@ export class PortalMonitorWorker implements OnApplicationBootstrap, BeforeApplic
     this.#watched = others;
     this.#tasks = others.map((guardian, position) => {
       let [round = 0] = this.rng.bytes(1);
-      const task = new RepeatingTask({
+      const task = this.taskRegistry.create({
         work: async (signal) => {
           await this.check(guardian, signal, round);
           round += 1;

@@ -1,9 +1,10 @@
-import { type BeforeApplicationShutdown, Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
+import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import { decodeBase64url, type Rng } from '@wardkeep/crypto/internal';
 import { RNG } from '../../../platform/clock/rng.js';
 import { NodeConfig } from '../../../platform/config/node-config.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';
-import { RepeatingTask } from '../../../platform/tasks/repeating-task.js';
+import type { RepeatingTask } from '../../../platform/tasks/repeating-task.js';
+import { TaskRegistry } from '../../../platform/tasks/task-registry.js';
 import { MailSettingsRepository } from '../../notifications/mail/mail-settings.repository.js';
 import { NtfySettingsRepository } from '../../notifications/ntfy/ntfy-settings.repository.js';
 import { WebhookSettingsRepository } from '../../notifications/webhooks/webhook-settings.repository.js';
@@ -16,16 +17,8 @@ const ALONE_EVERY_MS = 3_600_000;
 
 /** Keeps the copies of the alert secrets current while the node is unsealed. */
 @Injectable()
-export class AlertSecretsWorker implements OnApplicationBootstrap, BeforeApplicationShutdown {
-  readonly #task = new RepeatingTask({
-    work: async () => {
-      const secrets = this.config.file.alertsWhileSealed === false ? [] : await this.#list();
-      await saveAlertSecrets(this.config, secrets, this.rng);
-    },
-    everyMs: () => (this.config.database.provider === 'sqlite' ? ALONE_EVERY_MS : EVERY_MS),
-    retryMs: EVERY_MS,
-    onFailure: (error) => this.log.error({ err: error }, 'cannot save the secrets for alerts while sealed'),
-  });
+export class AlertSecretsWorker implements OnApplicationBootstrap {
+  readonly #task: RepeatingTask;
 
   constructor(
     private readonly config: NodeConfig,
@@ -34,15 +27,22 @@ export class AlertSecretsWorker implements OnApplicationBootstrap, BeforeApplica
     private readonly ntfy: NtfySettingsRepository,
     @Inject(RNG) private readonly rng: Rng,
     @Inject(LOG) private readonly log: Log,
-  ) {}
+    taskRegistry: TaskRegistry,
+  ) {
+    this.#task = taskRegistry.create({
+      work: async () => {
+        const secrets = this.config.file.alertsWhileSealed === false ? [] : await this.#list();
+        await saveAlertSecrets(this.config, secrets, this.rng);
+      },
+      everyMs: () => (this.config.database.provider === 'sqlite' ? ALONE_EVERY_MS : EVERY_MS),
+      retryMs: EVERY_MS,
+      onFailure: (error) => this.log.error({ err: error }, 'cannot save the secrets for alerts while sealed'),
+    });
+  }
 
   onApplicationBootstrap(): void {
     for (const settings of [this.mail, this.webhook, this.ntfy]) settings.onSaved(() => this.#task.poke());
     this.#task.poke();
-  }
-
-  beforeApplicationShutdown(): Promise<void> {
-    return this.#task.stop();
   }
 
   async #list(): Promise<AlertSecret[]> {

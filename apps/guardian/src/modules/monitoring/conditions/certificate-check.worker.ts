@@ -1,9 +1,10 @@
-import { type BeforeApplicationShutdown, Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
+import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import { isCertificateExpiring } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { NodeConfig } from '../../../platform/config/node-config.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';
-import { RepeatingTask } from '../../../platform/tasks/repeating-task.js';
+import type { RepeatingTask } from '../../../platform/tasks/repeating-task.js';
+import { TaskRegistry } from '../../../platform/tasks/task-registry.js';
 import { CertificateClient, type CertificateValidity, type TlsEndpoint } from './certificate.client.js';
 import { type ConditionCheck, finding, type Observations } from './condition-state.js';
 
@@ -23,27 +24,26 @@ type Place = 'at the public URL' | "of this node's listener";
  * proxy's certificate. The listener is read directly too, because a node cannot always reach its own public address.
  */
 @Injectable()
-export class CertificateCheckWorker implements ConditionCheck, OnApplicationBootstrap, BeforeApplicationShutdown {
+export class CertificateCheckWorker implements ConditionCheck, OnApplicationBootstrap {
   readonly #readings = new Map<Place, CertificateValidity & { readonly readAt: number }>();
-  readonly #task = new RepeatingTask({
-    work: (signal) => this.refresh(signal),
-    everyMs: EVERY_MS,
-    onFailure: (error) => this.log.error({ err: error }, 'cannot check the certificates'),
-  });
+  readonly #task: RepeatingTask;
 
   constructor(
     private readonly config: NodeConfig,
     private readonly clock: Clock,
     private readonly client: CertificateClient,
     @Inject(LOG) private readonly log: Log,
-  ) {}
+    taskRegistry: TaskRegistry,
+  ) {
+    this.#task = taskRegistry.create({
+      work: (signal) => this.refresh(signal),
+      everyMs: EVERY_MS,
+      onFailure: (error) => this.log.error({ err: error }, 'cannot check the certificates'),
+    });
+  }
 
   onApplicationBootstrap(): void {
     this.#task.poke(FIRST_MS);
-  }
-
-  beforeApplicationShutdown(): Promise<void> {
-    return this.#task.stop();
   }
 
   async refresh(signal?: AbortSignal): Promise<void> {

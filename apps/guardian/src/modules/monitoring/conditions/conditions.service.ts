@@ -1,5 +1,5 @@
 import { hostname } from 'node:os';
-import { type BeforeApplicationShutdown, Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
+import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import {
   CONDITION_IDS,
   type ConditionId,
@@ -13,8 +13,9 @@ import { Database } from '../../../platform/database/index.js';
 import type { StorageFault } from '../../../platform/database/storage-fault.js';
 import { DatabaseReadiness } from '../../../platform/health/database-readiness.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';
-import { RepeatingTask } from '../../../platform/tasks/repeating-task.js';
+import type { RepeatingTask } from '../../../platform/tasks/repeating-task.js';
 import { SerialQueue } from '../../../platform/tasks/serial-queue.js';
+import { TaskRegistry } from '../../../platform/tasks/task-registry.js';
 import { AlertChannelsService } from './alert-channels.service.js';
 import { AlertService } from './alert.service.js';
 import { ConditionStateRepository } from './condition-state.repository.js';
@@ -43,15 +44,10 @@ const FAULTS: Readonly<Record<StorageFault, string>> = {
 
 /** Evaluates the health conditions (docs/reference/conditions.md), and alerts operators when one is raised or clears. */
 @Injectable()
-export class ConditionsService implements OnApplicationBootstrap, BeforeApplicationShutdown {
+export class ConditionsService implements OnApplicationBootstrap {
   /** Serialized, so that an older observation cannot overwrite a newer one. */
   readonly #updates = new SerialQueue();
-  readonly #task = new RepeatingTask({
-    work: () => this.update(),
-    everyMs: EVERY_MS,
-    retryMs: EVERY_MS,
-    onFailure: (error) => this.log.error({ err: error }, 'cannot update the health conditions'),
-  });
+  readonly #task: RepeatingTask;
   #startedAt: number;
   /** As last read or written. */
   #stored: ConditionStates = {};
@@ -68,16 +64,19 @@ export class ConditionsService implements OnApplicationBootstrap, BeforeApplicat
     private readonly storage: DatabaseReadiness,
     @Inject(CONDITION_CHECKS) private readonly checks: readonly ConditionCheck[],
     @Inject(LOG) private readonly log: Log,
+    taskRegistry: TaskRegistry,
   ) {
+    this.#task = taskRegistry.create({
+      work: () => this.update(),
+      everyMs: EVERY_MS,
+      retryMs: EVERY_MS,
+      onFailure: (error) => this.log.error({ err: error }, 'cannot update the health conditions'),
+    });
     this.#startedAt = clock.now();
   }
 
   onApplicationBootstrap(): void {
     this.#task.poke(FIRST_MS);
-  }
-
-  beforeApplicationShutdown(): Promise<void> {
-    return this.#task.stop();
   }
 
   /** The conditions as of now. It waits for no peer, and also works on a full disk or without the database. */

@@ -1,9 +1,10 @@
-import { type BeforeApplicationShutdown, Inject, Injectable } from '@nestjs/common';
+import { Inject, Injectable } from '@nestjs/common';
 import { utf8 } from '@wardkeep/crypto/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';
 import { RetryLaterError } from '../../../platform/outbox/outbox.service.js';
-import { RepeatingTask } from '../../../platform/tasks/repeating-task.js';
+import type { RepeatingTask } from '../../../platform/tasks/repeating-task.js';
+import { TaskRegistry } from '../../../platform/tasks/task-registry.js';
 import { type Mail, MailError, SmtpClient } from '../../notifications/mail/smtp.client.js';
 import { NtfyClient, type NtfyMessage } from '../../notifications/ntfy/ntfy.client.js';
 import { findPauseEnd, isAccepted, isPermanentFailure } from '../../notifications/queue/http-response.js';
@@ -22,11 +23,7 @@ export type Alert = { readonly destination: string; readonly expiresAt: number }
 
 /** Sends and retries alerts from memory, because the outbox needs a database that can be written (docs/adr/notifications.md). */
 @Injectable()
-export class DirectAlertWorker implements BeforeApplicationShutdown {
-  /** One for each undelivered alert, so that a slow mail server delays no other channel. */
-  readonly #tasks = new Set<RepeatingTask>();
-  #isStopped = false;
-
+export class DirectAlertWorker {
   constructor(
     private readonly clock: Clock,
     private readonly channels: AlertChannelsService,
@@ -34,12 +31,13 @@ export class DirectAlertWorker implements BeforeApplicationShutdown {
     private readonly ntfy: NtfyClient,
     private readonly webhook: WebhookClient,
     @Inject(LOG) private readonly log: Log,
+    private readonly taskRegistry: TaskRegistry,
   ) {}
 
+  /** Each alert has its own task, so that a slow mail server delays no other channel. */
   add(alert: Alert): void {
-    if (this.#isStopped) return;
     let notBefore = 0;
-    const task: RepeatingTask = new RepeatingTask({
+    const task: RepeatingTask = this.taskRegistry.create({
       work: async (signal) => {
         const now = this.clock.now();
         if (now < Math.min(notBefore, alert.expiresAt)) {
@@ -47,7 +45,8 @@ export class DirectAlertWorker implements BeforeApplicationShutdown {
           return;
         }
         if (now < alert.expiresAt) await this.#send(alert, signal);
-        this.#tasks.delete(task);
+        // Not awaited, because stopping waits for this run.
+        void task.stop();
       },
       everyMs: null,
       onFailure: (error, failures) => {
@@ -57,13 +56,7 @@ export class DirectAlertWorker implements BeforeApplicationShutdown {
         this.log.warn({ kind: alert.kind, reason: String(error) }, 'alert was not delivered');
       },
     });
-    this.#tasks.add(task);
     task.poke();
-  }
-
-  async beforeApplicationShutdown(): Promise<void> {
-    this.#isStopped = true;
-    await Promise.all([...this.#tasks].map((task) => task.stop()));
   }
 
   /** An alert for a channel that has been turned off is obsolete. */

@@ -1,8 +1,9 @@
-import { type BeforeApplicationShutdown, Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
+import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';
 import { SettingsRepository } from '../../../platform/settings/settings.repository.js';
-import { RepeatingTask } from '../../../platform/tasks/repeating-task.js';
+import type { RepeatingTask } from '../../../platform/tasks/repeating-task.js';
+import { TaskRegistry } from '../../../platform/tasks/task-registry.js';
 import { CaseTasksService } from '../../cases/case-tasks.service.js';
 import { LogService } from '../../log/log.service.js';
 import { StatementRepository } from '../../statements/statement.repository.js';
@@ -23,7 +24,7 @@ const EVERY_MS = 30_000;
  * crash neither loses nor repeats a message.
  */
 @Injectable()
-export class OperatorMailService implements OnApplicationBootstrap, BeforeApplicationShutdown {
+export class OperatorMailService implements OnApplicationBootstrap {
   readonly #task: RepeatingTask;
 
   constructor(
@@ -35,8 +36,9 @@ export class OperatorMailService implements OnApplicationBootstrap, BeforeApplic
     private readonly channels: OperatorChannelsService,
     private readonly delivery: OperatorMailDeliveryService,
     @Inject(LOG) private readonly log: Log,
+    taskRegistry: TaskRegistry,
   ) {
-    this.#task = new RepeatingTask({
+    this.#task = taskRegistry.create({
       work: () => this.#collect(),
       everyMs: EVERY_MS,
       onFailure: (error) => this.log.error({ err: error }, 'failed to queue operator mail'),
@@ -46,10 +48,6 @@ export class OperatorMailService implements OnApplicationBootstrap, BeforeApplic
   onApplicationBootstrap(): void {
     this.logService.onAppended(() => this.#task.poke(DEBOUNCE_MS));
     this.#task.poke();
-  }
-
-  beforeApplicationShutdown(): Promise<void> {
-    return this.#task.stop();
   }
 
   /** Starts the cursor at the newest statement, unless it is already set. */

@@ -62,7 +62,7 @@ describeOnBothEngines('when the mail server is slow to accept a message', (datab
   it('stops without the reply, and keeps the warning queued', async () => {
     await claim();
     await untilHeld(1);
-    await node.get(OutboxService).beforeApplicationShutdown();
+    await node.get(OutboxService).stop();
     expect(await node.count('outbox', "kind = 'notice' AND leased_by IS NULL AND last_error LIKE 'interrupted%'")).toBe(
       1,
     );

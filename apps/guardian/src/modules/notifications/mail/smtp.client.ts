@@ -1,8 +1,9 @@
 import { isIP } from 'node:net';
 import { domainToASCII, domainToUnicode } from 'node:url';
-import { type BeforeApplicationShutdown, Inject, Injectable } from '@nestjs/common';
+import { Inject, Injectable } from '@nestjs/common';
 import { parseMailSender } from '@wardkeep/protocol/internal';
 import { NodeConfig } from '../../../platform/config/node-config.js';
+import { TaskRegistry } from '../../../platform/tasks/task-registry.js';
 import { type MailSettings, MailSettingsRepository } from './mail-settings.repository.js';
 import { describeFailure, isMailboxRejection, isSyntaxRejection } from './smtp-failure.js';
 
@@ -44,20 +45,18 @@ export class MailError extends Error {
 
 /** Submits mail to the configured SMTP server. */
 @Injectable()
-export class SmtpClient implements BeforeApplicationShutdown {
+export class SmtpClient {
   /** Interrupts each running session. */
   readonly #interrupts = new Set<() => void>();
 
   constructor(
     @Inject(NodeConfig) private readonly config: { readonly file: Pick<NodeConfig['file'], 'publicUrl'> },
     private readonly settings: MailSettingsRepository,
+    taskRegistry: TaskRegistry,
   ) {
+    taskRegistry.onShutdown('interrupt', () => this.#interruptAll());
     // A server that hangs must not keep messages from the one that replaces it.
     settings.onSaved(() => this.#interruptAll());
-  }
-
-  beforeApplicationShutdown(): void {
-    this.#interruptAll();
   }
 
   /**
