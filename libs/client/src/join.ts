@@ -8,6 +8,7 @@ import {
   type Membership,
   type ProtocolErrorCode,
   type UrlAnnouncement,
+  federationIdField,
 } from '@wardkeep/protocol/internal';
 import { EarlyNodeError } from '@wardkeep/protocol/early-format';
 import { confirmCurrent } from './internal/confirm-current.js';
@@ -60,7 +61,7 @@ interface DiscoveredFederation extends FoundMembership {
 /** Fetches and verifies the membership of an invite's federation. Throws as {@link join}. */
 export async function discover(context: ClientContext, inviteText: string): Promise<DiscoveredFederation> {
   const invite = parseInvite(inviteText);
-  const federationId = encodeBase64url(invite.federationId) as FederationId;
+  const federationId = federationIdField.parse(encodeBase64url(invite.federationId));
   const stored = (await readState(context)).federations.find((federation) => federation.federationId === federationId);
   if (stored !== undefined) requireNotSplit(stored);
   const floor = Math.max(invite.epoch, stored?.highestEpoch ?? 1);

@@ -7,6 +7,7 @@
 import { inSteps } from '#steps';
 import { equalBytes } from './bytes.js';
 import { CryptoError } from './errors.js';
+import { requireEntry } from './entry.js';
 import {
   addPoints,
   addScalars,
@@ -147,7 +148,7 @@ export function verifyPart(
 export function combineParts(parts: readonly ScalarPart[]): ScalarBytes {
   const { byIndex } = weightsAtZero(parts.map(({ index }) => index));
   let sum = scalarFromNumber(0);
-  for (const { index, part } of parts) sum = addScalars(sum, multiplyScalars(byIndex.get(index) as ScalarBytes, part));
+  for (const { index, part } of parts) sum = addScalars(sum, multiplyScalars(requireEntry(byIndex.get(index)), part));
   return sum;
 }
 
@@ -168,7 +169,7 @@ export function combineCommitments(
   return commitments.map((_, at) =>
     combinePoints(
       weights,
-      dealt.map((each) => each.commitments[at] as PointBytes),
+      dealt.map((each) => requireEntry(each.commitments[at])),
     ),
   );
 }

@@ -7,6 +7,7 @@ import { ristretto255_hasher } from '@noble/curves/ed25519.js';
 import { concatBytes, utf8, type Bytes } from './bytes.js';
 import { generateDleqProof, prefixed, verifyDleqProof, voprfContext } from './dleq.js';
 import { CryptoError } from './errors.js';
+import { requireEntry } from './entry.js';
 import {
   addPoints,
   invertScalar,
@@ -96,7 +97,7 @@ export function verifyEvaluation(
 export function combineEvaluations(evaluations: readonly IndexedEvaluation[]): PointBytes {
   const { byIndex } = weightsAtZero(evaluations.map(({ index }) => index));
   return evaluations
-    .map(({ index, beta }) => multiplyPoint(byIndex.get(index) as ScalarBytes, beta))
+    .map(({ index, beta }) => multiplyPoint(requireEntry(byIndex.get(index)), beta))
     .reduce((sum, term) => addPoints(sum, term));
 }
 

@@ -12,8 +12,8 @@ import {
   printableCode,
   readKitCode,
   readKitLines,
-  type StatementId,
   type TypedKitLines,
+  statementIdField,
 } from '@wardkeep/protocol/internal';
 import { AS_TYPED, Form, Hint, Icon, Page, PublicWords, QrCode, QrReader, SectionCard } from '@wardkeep/ui';
 import { useRef, useState } from 'react';
@@ -95,7 +95,7 @@ function KitAgain({ kit, altered, next }: KitAgainProps): React.JSX.Element {
   const { federationId, epoch, configHash, guardianUrls } = parseInvite(kit.invite);
   const invite = { federationId, epoch, configHash, guardianUrls };
   const { code, scanned } = printableCode({ kind: 'kit', invite }, undefined);
-  const fingerprint = fingerprintOf(encodeBase64url(configHash) as StatementId);
+  const fingerprint = fingerprintOf(statementIdField.parse(encodeBase64url(configHash)));
   return (
     <Page title={t('sheets.doneTitle')} text={t('sheets.doneText')}>
       {altered.length === 0 ? null : (

@@ -1,17 +1,17 @@
 /** Combines the reports of several guardians, some of which may be Byzantine. */
 
-interface GuardianReport<T> {
-  readonly index: number;
+interface GuardianReport<T, I extends number = number> {
+  readonly index: I;
   readonly value: T;
 }
 
 /** Guardians that reported the same value. */
-interface AgreementGroup<T> {
+interface AgreementGroup<T, I extends number = number> {
   readonly key: string;
   /** The first guardian's value. */
   readonly value: T;
   /** Distinct guardian indexes, ascending. */
-  readonly indexes: readonly number[];
+  readonly indexes: readonly I[];
   /** Each guardian's own value. */
   readonly values: ReadonlyMap<number, T>;
 }
@@ -23,14 +23,14 @@ interface AgreementGroup<T> {
  * @param keyOf - returns equal keys for values that agree
  * @returns the groups, largest first; ties are ordered by key
  */
-export function groupByAgreement<T>(
-  reports: Iterable<GuardianReport<T>>,
+export function groupByAgreement<T, I extends number = number>(
+  reports: Iterable<GuardianReport<T, I>>,
   keyOf: (value: T) => string,
-): readonly AgreementGroup<T>[] {
-  const groups = new Map<string, Map<number, T>>();
+): readonly AgreementGroup<T, I>[] {
+  const groups = new Map<string, Map<I, T>>();
   for (const { index, value } of reports) {
     const key = keyOf(value);
-    const group = groups.get(key) ?? new Map<number, T>();
+    const group = groups.get(key) ?? new Map<I, T>();
     if (!group.has(index)) group.set(index, value);
     groups.set(key, group);
   }

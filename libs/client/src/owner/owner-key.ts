@@ -1,11 +1,6 @@
 /** Selects and creates owner keys. */
-import {
-  encodeBase64url,
-  generateSigningKeyPair,
-  signingKeyPairFromSeed,
-  type SigningKey,
-} from '@wardkeep/crypto/internal';
-import type { FederationId, SigningKeyText } from '@wardkeep/protocol/internal';
+import { generateSigningKeyPair, signingKeyPairFromSeed, type SigningKey } from '@wardkeep/crypto/internal';
+import { type FederationId, publicKeyText } from '@wardkeep/protocol/internal';
 import {
   InputError,
   type ClientContext,
@@ -47,6 +42,6 @@ function newestOf(owners: readonly StoredOwner[]): DeviceOwnerKey | null {
 /** Generates an owner key. The caller stores it. */
 export function makeOwnerKey(context: ClientContext, federationId: FederationId): DeviceOwnerKey {
   const key = generateSigningKeyPair(context.rng);
-  const text = encodeBase64url(key.publicKey) as SigningKeyText;
+  const text = publicKeyText(key);
   return { key, stored: { federationId, key: text, seed: key.seed(), createdAt: context.clock.now() } };
 }

@@ -1,11 +1,10 @@
 /** Submits an owner's veto, check-in or deletion. */
-import { encodeBase64url } from '@wardkeep/crypto/internal';
 import {
   parseEnvelope,
   type BackupId,
   type FederationId,
   type ParsedStatement,
-  type SigningKeyText,
+  publicKeyText,
 } from '@wardkeep/protocol/internal';
 import {
   changeState,
@@ -57,7 +56,7 @@ export async function openOwnBackup(
 /** The fields common to all owner statements. */
 export function ownerStatementFields({ federation, key }: Pick<OwnBackup, 'federation' | 'key'>, issuedAt: number) {
   const { config, federationId } = federation;
-  const signer = { role: 'owner' as const, key: encodeBase64url(key.publicKey) as SigningKeyText };
+  const signer = { role: 'owner' as const, key: publicKeyText(key) };
   return { version: 1 as const, federationId, epoch: config.epoch, signer, issuedAt };
 }
 

@@ -1,5 +1,5 @@
 /** Notices for a wallet to show, and their derivation from a check-up. */
-import type { BackupId, FederationId, FederationSize } from '@wardkeep/protocol/internal';
+import { type BackupId, type FederationId, type FederationSize, backupIdField } from '@wardkeep/protocol/internal';
 import { claimOverview } from '../browser/views.js';
 import type { DeviceState, StoredBackup } from '../internal/index.js';
 import { lacksMailSender, type BackupHealth, type CheckUpResult } from '../owner/check-up/result.js';
@@ -68,7 +68,7 @@ export function checkUpNotices(
   const own = state.claims.map(claimOverview);
   const backups = state.backups.filter((each) => each.federationId === federationId);
   const device = { claims: own, backups: backups.map((each) => ({ ...each, isWill: !hasRecoveryPath(each) })) };
-  const about = (backupId: string) => ({ federationId, backupId: backupId as BackupId });
+  const about = (backupId: string) => ({ federationId, backupId: backupIdField.parse(backupId) });
   const released = new Set([
     ...recoveredElsewhere(result.claims, device, size),
     ...(result.otherReleases ?? []).map(({ backupId }) => backupId),

@@ -6,7 +6,7 @@ import {
   FEDIMINT_WALLET_KIND,
   parseInvite,
   type BackupSecret,
-  type FederationId,
+  federationIdField,
 } from '@wardkeep/protocol/internal';
 import { inviteCodeOf } from '../fedimint-invite.js';
 import {
@@ -108,7 +108,7 @@ async function enrolWallet(
     throw new InputError('MEMORABLE_MISSING', 'a first backup needs memorable information');
   if (invite === undefined || identity === undefined)
     throw new InputError('INPUT_INVALID', 'this wallet has no backup yet: give an invite and an identity');
-  const federationId = encodeBase64url(parseInvite(inviteCodeOf(invite)).federationId) as FederationId;
+  const federationId = federationIdField.parse(encodeBase64url(parseInvite(inviteCodeOf(invite)).federationId));
   const state = await readState(context);
   const earlier = new Set(firstAttempts(state, request).map(({ backupId }) => backupId));
   const taken = state.backups.map((each) => each.label);

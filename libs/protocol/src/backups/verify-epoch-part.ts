@@ -19,7 +19,14 @@ import type { Membership } from '../membership/membership.js';
 import { suiteOf } from '../membership/suite.js';
 import { epochPartFields, type PathHeader } from '../statements/backups.js';
 import { parseEnvelopeOf, type VerifiedStatement } from '../statements/envelope.js';
-import { digestField, pathEntries, samePaths, type Path, type StatementId } from '../statements/fields.js';
+import {
+  digestField,
+  pathEntries,
+  samePaths,
+  type Path,
+  type StatementId,
+  statementIdField,
+} from '../statements/fields.js';
 import { verifyParsed } from '../statements/verify.js';
 import type { VerifiedManifest } from './verify-manifest.js';
 import * as z from 'zod';
@@ -143,7 +150,7 @@ function verifyCertified(text: string, membership: Membership): Proven {
     verifyInclusion(leafHash(bytes), leaf, leaves, way.map(decodeBase64url), decodeBase64url(certificate.root));
   if (!isIncluded)
     throw new ProtocolError('CERTIFICATE_INVALID', 'epoch part is not included in the commit certificate');
-  return { id: encodeBase64url(sha256(bytes)) as StatementId, part, statement: null };
+  return { id: statementIdField.parse(encodeBase64url(sha256(bytes))), part, statement: null };
 }
 
 function parseCertified(text: string): CertifiedEpochPart {

@@ -1,7 +1,7 @@
 /** A claim's id as a code that the claimant shows and a guardian scans. */
 import { CryptoError, decodeBase64url, decodeBech32m, encodeBase64url, encodeBech32m } from '@wardkeep/crypto/internal';
 import { findCode } from '../invite/find-code.js';
-import type { StatementId } from '../statements/fields.js';
+import { type StatementId, statementIdField } from '../statements/fields.js';
 
 const PREFIX = 'wc';
 /** Prefix, separator, 32 bytes and a checksum. */
@@ -21,7 +21,7 @@ export function findClaimCode(text: string): StatementId | null {
       PREFIX,
       findCode(text, `${PREFIX}1`, () => CHARACTERS),
     );
-    return bytes.length === 32 ? (encodeBase64url(bytes) as StatementId) : null;
+    return bytes.length === 32 ? statementIdField.parse(encodeBase64url(bytes)) : null;
   } catch (error) {
     if (error instanceof CryptoError) return null;
     throw error;

@@ -12,6 +12,7 @@ import {
   type Rng,
   type SealingKeyPair,
   type SigningKey,
+  requireEntry,
 } from '@wardkeep/crypto/internal';
 import { requireParcelForEach, type ClaimParcel } from '../encryption/attached-parcels.js';
 import { identityDigest, lookupId, type LookupId } from '../encryption/identity/lookup-id.js';
@@ -22,7 +23,7 @@ import { LIMITS } from '../limits.js';
 import type { SealedConfig } from '../membership/config.js';
 import type { Membership } from '../membership/membership.js';
 import { commonFields, signStatement, type ParsedStatement, type VerifiedStatement } from '../statements/envelope.js';
-import { publicKeyText, type FederationId, type SealingKeyText, type StatementId } from '../statements/fields.js';
+import { publicKeyText, type FederationId, type StatementId, sealingKeyField } from '../statements/fields.js';
 import { verifyParsed } from '../statements/verify.js';
 import { sealDetails, type ClaimantDetails } from './claim-parcel.js';
 import { claimRules } from '../decision/votes/claim-rules.js';
@@ -90,7 +91,7 @@ export async function buildClaim(input: ClaimInput, rng: Rng): Promise<BuiltClai
   // Sequential, because each call uses 64 MiB.
   for (const each of canonical) found.push(await lookupId(each, decodeBase64url(config.federationId)));
   const digests = found.map((each) => encodeBase64url(identityDigest(each, nonce)));
-  const [own, digest] = [found[0], digests[0]] as [LookupId, string];
+  const [own, digest] = [requireEntry(found[0]), requireEntry(digests[0])];
   const others = digests.slice(1, 1 + otherNames.length);
   const details: ClaimantDetails = {
     identity: plainIdentity(identity),
@@ -108,7 +109,7 @@ export async function buildClaim(input: ClaimInput, rng: Rng): Promise<BuiltClai
       kind,
       path: claimRules(kind).path,
       configId: config.id,
-      sealingKey: encodeBase64url(session.sealing.publicKey) as SealingKeyText,
+      sealingKey: sealingKeyField.parse(encodeBase64url(session.sealing.publicKey)),
       identityDigest: digest,
       ...(others.length === 0 ? {} : { otherDigests: others }),
       claimantDigest: heir === undefined ? null : (digests.at(-1) ?? null),

@@ -11,6 +11,7 @@ import {
   type ScalarSharing,
   verifyPart,
   type PointBytes,
+  requireEntry,
 } from '@wardkeep/crypto/internal';
 import { ProtocolError } from '../errors.js';
 import {
@@ -55,7 +56,7 @@ export function releasePartsAt(
   index: number,
 ): Pick<HeldParts, 'releasePart' | 'blindingPart'> {
   const blindingPart = blindingParts?.get(index);
-  return { releasePart: parts.get(index) as ScalarBytes, ...(blindingPart && { blindingPart }) };
+  return { releasePart: requireEntry(parts.get(index)), ...(blindingPart && { blindingPart }) };
 }
 
 /** Checks a part of s. Its blinding is required in suite 2, and forbidden in suite 1, whose clients would reject it. */

@@ -2,7 +2,7 @@
 import { decodeBase64url, wordsFromEntropy } from '@wardkeep/crypto/internal';
 import { ProtocolError } from '../errors.js';
 import { isSignedBy, parseEnvelopeOf, type ParsedStatement } from '../statements/envelope.js';
-import type { FederationId, StatementId } from '../statements/fields.js';
+import { type FederationId, type StatementId, federationIdField } from '../statements/fields.js';
 import type { FederationPolicies } from '../statements/membership.js';
 import type { Body } from '../statements/registry.js';
 import { verifyParsed } from '../statements/verify.js';
@@ -67,7 +67,7 @@ export function verifyProposedConfig(text: string): ProposedConfig {
     throw new ProtocolError('WRONG_SIGNER', 'config must be proposed by one of its guardians');
   }
   verifyParsed(statement, { federationId: null, signerKey: proposer.signingKey });
-  return configOf(statement, guardians, statement.id as string as FederationId);
+  return configOf(statement, guardians, federationIdField.parse(statement.id));
 }
 
 /**

@@ -81,7 +81,7 @@ export class BatchRecord {
   /** Whether an old guardian has dealt this batch or reported that it cannot. */
   hasHeardOf(dealer: number): boolean {
     const isDealt = [...this.dealings.values()].some((each) => each.dealer === dealer);
-    return isDealt || this.lacking.has(dealer as GuardianIndex);
+    return isDealt || [...this.lacking.keys()].some((index) => index === dealer);
   }
 }
 

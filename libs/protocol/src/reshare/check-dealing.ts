@@ -7,6 +7,7 @@ import {
   fromUtf8,
   parsePoint,
   type PointBytes,
+  requireEntry,
 } from '@wardkeep/crypto/internal';
 import { requireParcel } from '../backups/verify-enrolment.js';
 import type { PathCommitments } from '../backups/verify-epoch-part.js';
@@ -104,7 +105,7 @@ function readCommitments(
     if (texts.length !== threshold)
       throw new ProtocolError('COMMITMENT_MISMATCH', `a polynomial must have ${threshold} commitments`);
     const commitments = texts.map((text) => parsePoint(decodeBase64url(text)));
-    if (!equalBytes(commitments[0] as PointBytes, oldShareOf(before, dealer)))
+    if (!equalBytes(requireEntry(commitments[0]), oldShareOf(before, dealer)))
       throw new ProtocolError('COMMITMENT_MISMATCH', "constant term must be the dealer's own share");
     return commitments;
   };

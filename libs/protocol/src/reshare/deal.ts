@@ -11,8 +11,8 @@ import {
   shareScalar,
   utf8,
   type Bytes,
-  type ScalarBytes,
   type SecretBytes,
+  requireEntry,
 } from '@wardkeep/crypto/internal';
 import { sealedDigest, sealTo } from '../encryption/hpke-seal.js';
 import { toParcelFields, type HeldParts, type Parcel, releasePartsAt } from '../encryption/parcel.js';
@@ -156,7 +156,7 @@ function dealPath(
     partsOf: (index: number): HeldParts => ({
       // Shards are not reshared: each recipient combines t of them into E and derives the same new shards.
       shard: parts.shard,
-      oprfPart: oprf.parts.get(index) as ScalarBytes,
+      oprfPart: requireEntry(oprf.parts.get(index)),
       ...releasePartsAt(release, index),
     }),
   };

@@ -1,6 +1,6 @@
 /** A reshare's outcome: decided by ballots, or by operators' settlements if the ballots cannot decide. */
 import { isProtocolError } from '../errors.js';
-import type { FederationSize, GuardianIndex } from '../membership/federation-size.js';
+import type { FederationSize } from '../membership/federation-size.js';
 import type { GuardianStatement } from '../membership/guardian-statement.js';
 import type { StatementId } from '../statements/fields.js';
 import type { Body } from '../statements/registry.js';
@@ -11,7 +11,7 @@ export type Settlement = GuardianStatement<'reshare-settlement'>;
 
 /** The settlements of one reshare. Each guardian's newest generation counts. */
 export class Settlements {
-  readonly #byGuardian = new Map<GuardianIndex, Settlement>();
+  readonly #byGuardian = new Map<number, Settlement>();
 
   /** @param size - the size of the outgoing config */
   constructor(private readonly size: FederationSize) {}
@@ -22,7 +22,7 @@ export class Settlements {
   }
 
   of(index: number): Settlement | null {
-    return this.#byGuardian.get(index as GuardianIndex) ?? null;
+    return this.#byGuardian.get(index) ?? null;
   }
 
   /** @returns all settlements, by ascending guardian index */

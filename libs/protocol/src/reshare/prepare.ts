@@ -7,7 +7,7 @@ import {
   SecretBytes,
   sha256,
   type Bytes,
-  type PointBytes,
+  requireEntry,
 } from '@wardkeep/crypto/internal';
 import type { EpochPartFields, PathCommitments } from '../backups/verify-epoch-part.js';
 import { combineEncryptedKey } from '../encryption/open-backup.js';
@@ -115,8 +115,7 @@ async function preparePath(
   const combine = (kind: 'oprf' | 'release'): string[] => {
     // The constant term is still K or S₀, because each dealer's first commitment was checked against the old
     // polynomial.
-    // eslint-disable-next-line no-unsafe-optional-chaining -- `path` is a key of this map
-    const [constant] = epochPart.paths.get(path)?.[kind] as readonly [PointBytes];
+    const constant = requireEntry(epochPart.paths.get(path)?.[kind][0]);
     const others = dealt.map((each) => ({ index: each.index, commitments: each.commitments[kind].slice(1) }));
     return [constant, ...combineCommitments(others)].map(encodeBase64url);
   };

@@ -18,6 +18,7 @@ import {
   type FederationId,
   type SigningKeyText,
   type StatementId,
+  statementIdField,
 } from './fields.js';
 import { isStatementType, STATEMENT_SCHEMAS, type AnyBody, type Body, type StatementType } from './registry.js';
 import * as z from 'zod';
@@ -60,7 +61,7 @@ export function signingBytes(body: AnyBody): Uint8Array {
 
 /** Identifier of a statement: SHA-256 of its signing bytes, signatures excluded. */
 export function statementId(body: AnyBody): StatementId {
-  return encodeBase64url(sha256(signingBytes(body))) as StatementId;
+  return statementIdField.parse(encodeBase64url(sha256(signingBytes(body))));
 }
 
 /** The fields common to all statements of an owner or a claimant. `issuedAt` is in milliseconds since 1970. */
@@ -133,7 +134,7 @@ export function parseEnvelope(text: string): ParsedStatement {
   if (body.version !== 1) throw new ProtocolError('UNSUPPORTED_VERSION', 'statement version must be 1');
   const checked = checkBody(body);
   const bytes = signingBytesIn(text, checked.type);
-  const id = encodeBase64url(sha256(bytes)) as StatementId;
+  const id = statementIdField.parse(encodeBase64url(sha256(bytes)));
   return memoizeSigningBytes({ id, body: checked, signatures, text }, bytes);
 }
 

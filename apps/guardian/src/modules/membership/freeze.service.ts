@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { StatementId } from '@wardkeep/protocol/internal';
+import { type StatementId, statementIdField } from '@wardkeep/protocol/internal';
 import type { Reads, Tx } from '../../platform/database/index.js';
 import { SettingsRepository } from '../../platform/settings/settings.repository.js';
 import { federationProblem } from './membership-problems.js';
@@ -16,7 +16,8 @@ export class FreezeService {
 
   /** @returns The id of the reshare that froze this guardian, or null. */
   async find(reader?: Reads): Promise<StatementId | null> {
-    return (((await this.settings.find('frozen', reader)) ?? '') as StatementId) || null;
+    const text = await this.settings.find('frozen', reader);
+    return text === null || text === '' ? null : statementIdField.parse(text);
   }
 
   /** Call it in the transaction that records the freeze statement. */

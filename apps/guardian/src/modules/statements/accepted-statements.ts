@@ -6,7 +6,7 @@ import {
   type GuardianStatementType,
   parseEnvelope,
   parseGuardianIndex,
-  type StatementId,
+  statementIdField,
 } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { isFromPeer } from './statement-handler.js';
@@ -27,7 +27,7 @@ export function acceptedOf<T extends GuardianStatementType>(
   if (index === null || configId === null || generation === null)
     throw new Error(`${type} is stored without its signer`);
   return acceptedStatement(text, type, {
-    configId: configId as StatementId,
+    configId: statementIdField.parse(configId),
     index: parseGuardianIndex(index),
     generation,
   });

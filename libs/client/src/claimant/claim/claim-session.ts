@@ -1,13 +1,13 @@
 /** Loads and updates a stored claim and its session keys. */
-import { encodeBase64url, sealingKeyPairFromSeed, signingKeyPairFromSeed, type Rng } from '@wardkeep/crypto/internal';
+import { sealingKeyPairFromSeed, signingKeyPairFromSeed, type Rng } from '@wardkeep/crypto/internal';
 import {
   signStatement,
   type ClaimSession,
   type ParsedStatement,
-  type SigningKeyText,
   type StatementId,
   requestNonce,
   type KemOffer,
+  publicKeyText,
 } from '@wardkeep/protocol/internal';
 import {
   changeState,
@@ -91,7 +91,7 @@ export function buildClaimQuery(
       version: 1,
       federationId: config.federationId,
       epoch: config.epoch,
-      signer: { role: 'claimant', key: encodeBase64url(signing.publicKey) as SigningKeyText },
+      signer: { role: 'claimant', key: publicKeyText(signing) },
       issuedAt: now,
       claimId: participant.claimId,
       nonce: requestNonce(kem, rng),

@@ -33,7 +33,7 @@ export function joinsIn(
     (heirs?.joins ?? []).map((value) => ({ index, value })),
   );
   return groupByAgreement(reports, (text) => text)
-    .filter(({ indexes }) => size.hasRecoverQuorum(indexes as readonly GuardianIndex[]))
+    .filter(({ indexes }) => size.hasRecoverQuorum(indexes))
     .map(({ value }) => parseEnvelopeOf(value, 'join'))
     .map(({ id, body }) => ({ words: verificationWords(id), joinedAt: body.issuedAt }))
     .sort((a, b) => a.joinedAt - b.joinedAt);
@@ -48,7 +48,7 @@ export function unconfirmedNamesIn(
     (heirs?.unconfirmedNames ?? []).map((value) => ({ index, value })),
   );
   return groupByAgreement(reports, String)
-    .filter(({ indexes }) => size.hasRecoverQuorum(indexes as readonly GuardianIndex[]))
+    .filter(({ indexes }) => size.hasRecoverQuorum(indexes))
     .map(({ value }) => value)
     .sort((a, b) => a - b);
 }
@@ -66,7 +66,7 @@ export function heirsIn(
   if (reports.length === 0) return null;
   const all = reports.flatMap(({ index, heirs }) => heirs.backups.map((value) => ({ index, value })));
   return groupByAgreement(all, ({ backupId }) => backupId)
-    .filter(({ indexes }) => size.hasRecoverQuorum(indexes as readonly GuardianIndex[]))
+    .filter(({ indexes }) => size.hasRecoverQuorum(indexes))
     .flatMap(({ value: { backupId }, values }) => {
       const views = [...values].map(([index, value]) => ({ index, value }));
       const [most] = groupByAgreement(views, ({ missing }) => missing ?? '');

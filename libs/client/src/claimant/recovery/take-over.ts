@@ -1,10 +1,5 @@
 /** Takes over a recovered backup: installs a new owner key, then rotates. */
-import {
-  encodeBase64url,
-  generateSigningKeyPair,
-  signingKeyPairFromSeed,
-  type SecretBytes,
-} from '@wardkeep/crypto/internal';
+import { generateSigningKeyPair, signingKeyPairFromSeed, type SecretBytes } from '@wardkeep/crypto/internal';
 import {
   buildOwnerKey,
   parseEnvelopeOf,
@@ -12,6 +7,7 @@ import {
   type BackupId,
   type BackupSecret,
   type SigningKeyText,
+  publicKeyText,
 } from '@wardkeep/protocol/internal';
 import { submitStatements } from '../../internal/submit.js';
 import {
@@ -245,7 +241,7 @@ async function prepare(
     manifestId: backup.manifest.id,
     path,
     backupId,
-    newOwnerKey: encodeBase64url(key.publicKey) as SigningKeyText,
+    newOwnerKey: publicKeyText(key),
   };
   const signers = { session: claim.session.signing, claimKey: correct.keys.claimKey };
   const statement = buildOwnerKey(wanted, claim.federation.config, signers, context.clock.now()).text;

@@ -1,5 +1,11 @@
 import { Injectable } from '@nestjs/common';
-import { type BackupStatus, isBackupTransition, LIMITS, type StatementId } from '@wardkeep/protocol/internal';
+import {
+  type BackupStatus,
+  isBackupTransition,
+  LIMITS,
+  type StatementId,
+  statementIdField,
+} from '@wardkeep/protocol/internal';
 import { columnsOf, countRows, kysely, precompile, selectRows } from '../../../platform/database/index.js';
 import type { NewRow, Reads, RowOf, Tx } from '../../../platform/database/index.js';
 import { liveVersions, queries, UNINDEXED_STATUS } from './backup-queries.js';
@@ -145,9 +151,14 @@ export class BackupRepository {
   async listCommittedIds(reader: Reads): Promise<StatementId[]> {
     const page = committedByKey.select('manifest_id').orderBy('manifest_id').limit(IDS_PER_PAGE);
     const ids: StatementId[] = [];
-    for (;;) {
-      const rows = await reader.all(page.where('manifest_id', '>', ids.at(-1) ?? ''));
-      for (const row of rows) ids.push(row.manifest_id as StatementId);
+    for (let after = ''; ;) {
+      const rows = await reader.all(page.where('manifest_id', '>', after));
+      for (const row of rows) {
+        after = row.manifest_id;
+        const id = statementIdField.safeParse(after);
+        // A damaged id names no version, and must not keep this guardian from the reshare that repairs it.
+        if (id.success) ids.push(id.data);
+      }
       if (rows.length < IDS_PER_PAGE) return ids;
     }
   }

@@ -13,7 +13,8 @@ import {
   isProtocolError,
   type Membership,
   type NewInvite,
-  type SigningKeyText,
+  inviteIdField,
+  publicKeyText,
 } from '@wardkeep/protocol/internal';
 import { AuditRepository } from '../../../platform/audit/audit.repository.js';
 import { Clock } from '../../../platform/clock/clock.js';
@@ -56,11 +57,11 @@ export class InvitesService {
       throw inviteProblem('INVITE_QUOTA_SMALL', `${detail}, got ${request.quotaBytes}`);
     }
     const token = this.rng.bytes(16);
-    const inviteId = encodeBase64url(this.rng.bytes(16)) as InviteId;
+    const inviteId = inviteIdField.parse(encodeBase64url(this.rng.bytes(16)));
     const { uses, quotaBytes, label } = request;
     const expiresAt = this.clock.now() + request.expiresInSeconds * 1000;
     const code = await this.#encode(membership, token, expiresAt);
-    const tokenKey = encodeBase64url(inviteKeyOf(token).publicKey) as SigningKeyText;
+    const tokenKey = publicKeyText(inviteKeyOf(token));
     const statement = await this.federation.sign('invite', { inviteId, tokenKey, uses, expiresAt, quotaBytes });
     await this.statements.publish(statement, undefined, async (tx) => {
       if (label !== undefined) await this.invites.setLabel(tx, inviteId, label);

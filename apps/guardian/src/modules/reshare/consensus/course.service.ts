@@ -7,6 +7,7 @@ import {
   requireCompleteCourse,
   type StatementId,
   parseGuardianIndex,
+  statementIdField,
 } from '@wardkeep/protocol/internal';
 import { ReshareContentService } from '../state/reshare-content.service.js';
 
@@ -24,7 +25,10 @@ export function pagesOf(manifestIds: readonly string[]): readonly string[] {
 export class CourseService {
   constructor(private readonly contents: ReshareContentService) {}
 
-  /** @returns The versions that a guardian had committed when it froze; null while no peer supplies the list. */
+  /**
+   * @returns The versions that a guardian had committed when it froze. Null while no peer supplies the list, and for a
+   *   malformed list, so that its freeze does not count.
+   */
   async committedOf(
     { id: reshareId, freezes, membership }: ReshareRecord,
     freeze: FreezeRecord,
@@ -37,7 +41,11 @@ export class CourseService {
     for (const page of freeze.pages) {
       const text = await this.contents.obtain(reshareId, page, [freeze.index, ...others, ...rest]);
       if (text === null) return null;
-      for (const id of text.split('\n')) found.push(id as StatementId);
+      for (const line of text.split('\n')) {
+        const id = statementIdField.safeParse(line);
+        if (!id.success) return null;
+        found.push(id.data);
+      }
     }
     return found;
   }

@@ -6,10 +6,12 @@ import {
   misconductIn,
   parseEnvelope,
   type ReshareRecord,
-  type ReshareStatement,
   type ReshareView,
   type StatementId,
   fingerprintOf,
+  statementIdField,
+  type ParsedStatement,
+  type ReshareType,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
@@ -73,7 +75,7 @@ export class DisputeService {
     const proved = new Map<string, Proved>();
     for (const pair of pairs) {
       const statements = pair.flatMap((each) => texts.get(each) ?? []);
-      const { body } = parseEnvelope(statements.at(-1) ?? '') as ReshareStatement;
+      const { body } = parseEnvelope(statements.at(-1) ?? '') as ParsedStatement<ReshareType>;
       const what = isReshareType(body.type) ? misconductIn(body.type) : null;
       if (what === null || body.reshareId !== id) continue;
       const { index } = body.signer;
@@ -103,5 +105,5 @@ function settlementsOf({ settlements }: ReshareRecord): ReshareView['settlements
 
 /** The fingerprint covers course and root, because two courses can have the same root. */
 const wordsOf = (courseId: string, root: string): string[] => [
-  ...fingerprintOf(encodeBase64url(sha256(utf8(`${courseId} ${root}`))) as StatementId),
+  ...fingerprintOf(statementIdField.parse(encodeBase64url(sha256(utf8(`${courseId} ${root}`))))),
 ];

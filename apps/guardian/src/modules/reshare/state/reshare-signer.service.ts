@@ -1,11 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import {
-  type Body,
-  conflictKey,
-  type GuardianStatement,
-  type ReshareType,
-  type SealedConfig,
-} from '@wardkeep/protocol/internal';
+import { type Body, conflictKey, type ReshareType, type SealedConfig } from '@wardkeep/protocol/internal';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { StatementService } from '../../statements/statement.service.js';
@@ -53,11 +47,7 @@ export class ReshareSignerService {
     fields: FieldsOf<T>,
     config?: SealedConfig,
   ): Promise<boolean> {
-    const statement = (await this.federation.sign(
-      type,
-      fields,
-      config,
-    )) as unknown as GuardianStatement<'reshare-held'>;
+    const statement = await this.federation.sign(type, fields, config);
     const key = conflictKey(statement.body);
     if (key !== null && (await this.statements.listConflicting(tx, [key])).length > 0) return false;
     await this.intake.take(tx, { statement, origin: 'self' });
