@@ -186,6 +186,15 @@ describe('when an administrator makes a share file', () => {
     await reviewInBothLanguages('share-files');
   });
 
+  it("still asks for a download after a file was written to the node's disk", async () => {
+    const { folder } = federation.at(1);
+    await mustSucceed('guardian', 'backup', '--dir', folder, '--out', folder, '--unencrypted');
+    await page.reload();
+    await expect(page.getByText('This node has no record of a downloaded share file.')).toBeVisible();
+    await expect(page.getByRole('link', { name: 'Download a share file' })).toBeVisible();
+    await reviewInBothLanguages('share-file-not-kept');
+  });
+
   it("downloads restore instructions with this node's URL and the emergency page's digest", async () => {
     const text = await textOfDownload(page, 'Download these steps');
     expect(text).toContain('from its share file');
