@@ -54,6 +54,28 @@ describe.each(cases)('the signed response to $name', ({ request, status, body: j
       expect(check(other)).toBe('unsigned');
   });
 
+  it.each([
+    ['null', '1e999'],
+    ['null', '-1e999'],
+    ['0', '-0'],
+  ])('is not valid once %s is changed to %s, in the response or in the request', (sent, changed) => {
+    const [before, after] = [sent, changed].map((text) => JSON.parse(`{"at":${text}}`));
+    const signed = sign({ ...unsigned, ...before });
+    expect([check(signed), check({ ...signed, ...after })]).toEqual(['valid', 'invalid']);
+
+    const { path } = request;
+    const signer = signingKeyPairFromSeed(decodeBase64url(seed));
+    const checks = [before, after].map((received) => {
+      const response = signResponse({ path, body: received }, { status, body: unsigned }, signer);
+      return checkResponse({ path, body: before }, { status, body: response }, [key]);
+    });
+    expect(checks).toEqual(['valid', 'unsigned']);
+  });
+
+  it('survives JSON with numbers that are sent as null and 0', () => {
+    expect(check(JSON.parse(JSON.stringify(sign({ ...json, a: [Infinity, Number.NaN, -0] }))))).toBe('valid');
+  });
+
   it('survives JSON with undefined members and a cut string', () => {
     expect(check(JSON.parse(JSON.stringify(sign({ ...json, a: undefined, b: [undefined], c: '\ud83d' }))))).toBe(
       'valid',

@@ -10,6 +10,7 @@ export * from './entry.js';
 export * from './feldman.js';
 export * from './group.js';
 export * from './hpke.js';
+export * from './jcs-body.js';
 export * from './kem.js';
 export * from './lru-cache.js';
 export * from './pedersen-generator.js';

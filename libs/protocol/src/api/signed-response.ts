@@ -1,5 +1,8 @@
 /** Signatures that bind a node's response to one request (docs/protocol/responses.md). */
 import {
+  canonicalizeReceived,
+  canonicalizeSent,
+  CryptoError,
   decodeBase64url,
   encodeBase64url,
   type Rng,
@@ -15,8 +18,12 @@ import { base64urlOf, publicKeyText, signatureField, signingKeyField } from '../
 import { hasPayload } from './frame.js';
 
 const NONCE_BYTES = 16;
-/** Far deeper than any body, and shallow enough for the stack. */
-const MAX_DEPTH = 64;
+
+/** Each side has written one of the two bodies, and has parsed the other from bytes that a proxy may have changed. */
+const SIDES = {
+  node: { request: canonicalizeReceived, response: canonicalizeSent },
+  caller: { request: canonicalizeSent, response: canonicalizeReceived },
+};
 
 /** The member with which a public request asks for a signed response, and names the key that the caller knows. */
 export const signatureRequest = z.object({
@@ -55,9 +62,9 @@ export function withSignatureRequest(body: object, key: string, rng: Rng): objec
   return { ...body, signResponse: { key, nonce: encodeBase64url(rng.bytes(NONCE_BYTES)) } };
 }
 
-/** Returns the body with its `responseSignature`, or unchanged if either body nests too deeply to be signed. */
+/** Returns the body with its `responseSignature`, or unchanged if either body has no canonical form. */
 export function signResponse(request: AnsweredRequest, response: Response<object>, key: SigningKey): object {
-  const text = findResponseText(request, response);
+  const text = findResponseText('node', request, response);
   if (text === null) return response.body;
   const signature = encodeBase64url(key.sign(utf8(text)));
   return { ...response.body, responseSignature: { key: publicKeyText(key), signature } };
@@ -73,43 +80,33 @@ export function checkResponse(
   if (!signed.success) return 'unsigned';
   const { key, signature } = signed.data.responseSignature;
   if (!keys.includes(key)) return 'other-key';
-  const text = findResponseText(request, { status, body: body as object });
+  const text = findResponseText('caller', request, { status, body: body as object });
   const isValid = text !== null && verifyEd25519(decodeBase64url(key), utf8(text), decodeBase64url(signature));
   return isValid ? 'valid' : 'invalid';
 }
 
-/** The signed text; null if a body nests too deeply. A request's payload is bound by a digest in its JSON. */
-function findResponseText(request: AnsweredRequest, { status, body }: Response<object>): string | null {
+/** The signed text; null if a body has no canonical form. A request's payload is bound by a digest in its JSON. */
+function findResponseText(
+  side: keyof typeof SIDES,
+  request: AnsweredRequest,
+  { status, body }: Response<object>,
+): string | null {
   const lines = [
     'wardkeep/2/response',
     request.path,
-    'peerHeader' in request ? request.peerHeader : findJsonDigest(request.body),
+    'peerHeader' in request ? request.peerHeader : findJsonDigest(request.body, SIDES[side].request),
     String(status),
-    findJsonDigest({ ...body, responseSignature: undefined }),
+    findJsonDigest({ ...body, responseSignature: undefined }, SIDES[side].response),
     hasPayload(body) ? encodeBase64url(sha256(body.payload)) : '',
   ];
   return lines.includes(null) ? null : lines.join('\n');
 }
 
-function findJsonDigest(body: object): string | null {
-  const json = findSortedJson(hasPayload(body) ? { ...body, payload: undefined } : body, 0);
-  return json === null ? null : encodeBase64url(sha256(utf8(json)));
-}
-
-/** RFC 8785 of what `JSON.stringify` sends. `canonicalize` would reject undefined members, fractions and cut strings. */
-function findSortedJson(value: unknown, depth: number): string | null {
-  if (typeof value !== 'object' || value === null) return JSON.stringify(value ?? null);
-  if (depth === MAX_DEPTH) return null;
-  if (Array.isArray(value)) {
-    const items = value.map((item) => findSortedJson(item, depth + 1));
-    return items.includes(null) ? null : `[${items.join(',')}]`;
+function findJsonDigest(body: object, canonicalize: (body: object) => string): string | null {
+  try {
+    return encodeBase64url(sha256(utf8(canonicalize(hasPayload(body) ? { ...body, payload: undefined } : body))));
+  } catch (error) {
+    if (error instanceof CryptoError && error.code === 'JSON_UNSUPPORTED') return null;
+    throw error;
   }
-  const members: string[] = [];
-  for (const [name, member] of Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1))) {
-    if (member === undefined) continue;
-    const json = findSortedJson(member, depth + 1);
-    if (json === null) return null;
-    members.push(`${JSON.stringify(name)}:${json}`);
-  }
-  return `{${members.join(',')}}`;
 }

@@ -1,5 +1,5 @@
 /** Ties an owner's consent to exactly the change that she was shown. */
-import { encodeBase64url, hmacSha256, SecretBytes, sha256, utf8 } from '@wardkeep/crypto/internal';
+import { canonicalizeSent, encodeBase64url, hmacSha256, SecretBytes, sha256, utf8 } from '@wardkeep/crypto/internal';
 import { InputError, type ClientContext } from '../../internal/index.js';
 import type { ChangePreview, Difference } from './difference.js';
 
@@ -17,14 +17,13 @@ function toPlain(value: unknown): unknown {
   if (value instanceof Uint8Array) return encodeBase64url(sha256(value));
   if (Array.isArray(value)) return value.map(toPlain);
   if (typeof value !== 'object' || value === null) return value;
-  const members = Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1));
-  return Object.fromEntries(members.map(([name, member]) => [name, toPlain(member)]));
+  return Object.fromEntries(Object.entries(value).map(([name, member]) => [name, toPlain(member)]));
 }
 
 /** @param change - what would be signed, and what it would replace */
 export function consentTo({ rng }: ClientContext, change: object): string {
   processKey ??= SecretBytes.random(rng, 32);
-  const message = utf8(JSON.stringify(toPlain(change)));
+  const message = utf8(canonicalizeSent([toPlain(change)]));
   const consent = encodeBase64url(hmacSha256(processKey.reveal(), message));
   message.fill(0);
   return consent;
