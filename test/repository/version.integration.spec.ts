@@ -16,12 +16,16 @@ describe('the version of the root package', () => {
     expect(printed.toString()).toMatch(/^\d+\.\d+\.\d+\+[\da-f]{8,}(-dirty)?\n$/);
   });
 
+  it('fits a card beside the digest of its keys', () => {
+    expect(version.length).toBeLessThanOrEqual(7);
+  });
+
   it('is in the lock file', () => {
     expect(JSON.parse(read('package-lock.json'))).toMatchObject({ version, packages: { '': { version } } });
   });
 
-  it('is the first that the upgrade guide has steps for', () => {
-    expect(/^### (\d.*)$/m.exec(read('docs/operations/upgrading.md'))?.[1]).toBe(version);
+  it('is the first in the changelog', () => {
+    expect(/^## (\d.*)$/m.exec(read('CHANGELOG.md'))?.[1]).toBe(version);
   });
 });
 
