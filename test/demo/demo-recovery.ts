@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { claimAndRecover, enrolOnPhone, restartAndRotate } from './demo-steps.js';
+import { claimAndRecover, enrolOnPhone, restartAndRenew } from './demo-steps.js';
 import { makePerson } from './demo-person.js';
 import { checkTheftResistance } from './demo-theft.js';
 import { DevFederation } from './dev-federation.js';
@@ -32,7 +32,7 @@ export async function runRecoveryDemo(story: Story, scratch: Scratch): Promise<v
   const anna = await makePerson(join(scratch.folder, 'anna'));
   const invite = await enrolOnPhone(story, federation, anna);
   await claimAndRecover(story, federation, anna, invite);
-  await restartAndRotate(story, federation, anna);
+  await restartAndRenew(story, federation, anna);
   await federation.stop();
   await checkTheftResistance(story, federation, anna, scratch.folder);
 }

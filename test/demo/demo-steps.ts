@@ -159,13 +159,13 @@ async function recover(story: Story, federation: DevFederation, anna: DemoPerson
 }
 
 /**
- * Restarts the two stopped nodes and rotates the backup's keys, which invalidates those on the lost phone.
+ * Restarts the two stopped nodes and renews the backup's keys, which invalidates those on the lost phone.
  *
  * @param federation - two of its nodes are down
  * @param anna - the owner, on her laptop
  * @throws Error unless every guardian holds its new share
  */
-export async function restartAndRotate(story: Story, federation: DevFederation, anna: DemoPerson): Promise<void> {
+export async function restartAndRenew(story: Story, federation: DevFederation, anna: DemoPerson): Promise<void> {
   story.chapter('The two offline guardians return');
   const away = SWITCHED_OFF.map((index) => federation.at(index));
   await story.time('restart two nodes', async () => {
@@ -173,14 +173,14 @@ export async function restartAndRotate(story: Story, federation: DevFederation, 
     await federation.untilReady(away);
   });
   const state = ['--state', anna.laptop];
-  const rotated = await story.time('rotate the keys on all five guardians', () =>
-    mustSucceed('rotate', '--resume', ...state),
+  const renewed = await story.time('renew the keys on all five guardians', () =>
+    mustSucceed('renew', '--resume', ...state),
   );
   const { backups } = (await mustSucceed('check-up', ...state)) as { backups: { healthy: number }[] };
   const healthy = backups[0]?.healthy;
   if (healthy !== federation.nodes.length) throw new Error(`only ${String(healthy)} guardians hold their share`);
   story.tell(
-    `They catch up with their peers. The laptop now holds the owner key, and enrols version ${String(rotated.backupVersion)}`,
+    `They catch up with their peers. The laptop now holds the owner key, and enrols version ${String(renewed.backupVersion)}`,
     'with new keys and shares. The lost phone’s keys and the shares released for this recovery do not open it.',
     `${String(healthy)} of 5 guardians prove that they hold their new share.`,
   );

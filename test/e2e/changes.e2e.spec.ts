@@ -3,11 +3,11 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import {
   checkUp,
-  previewRotation,
+  previewRenewal,
   readState,
   recover,
   rotate,
-  rotateChecked,
+  renew,
   type ChangePreview,
   type ClientContext,
 } from '@wardkeep/client/internal';
@@ -58,31 +58,31 @@ describe('when an owner renews a backup that holds a PIN', () => {
     const stored = async () => (await readState(device)).backups[0]?.contents?.secrets;
     const before = await stored();
     expect(before).toEqual([{ label: 'pin', kind: 'file', keyedCheck: expect.any(String) }]);
-    expect(await rotateChecked(device, same)).toMatchObject({ backupVersion: 3 });
+    expect(await renew(device, same)).toMatchObject({ backupVersion: 3 });
     expect(await stored()).not.toEqual(before);
   });
 
   it('names another PIN, and signs only that request, after one rehearsal in all', async () => {
     const { device, same, rehearsals } = await ownerOfPin();
-    const preview = await previewRotation(device, { ...same, secrets: pin('1243') });
+    const preview = await previewRenewal(device, { ...same, secrets: pin('1243') });
     expect(lines(preview)).toEqual(['replaced pin']);
     const agreed = { ...same, secrets: pin('1243'), consent: preview.consent };
     for (const other of [{ memorable: 'a typo' }, { secrets: pin('0000') }])
-      expect(await failureOf(rotateChecked(device, { ...agreed, ...other }))).toBe('InputError CHANGE_NOT_CONFIRMED');
-    expect(await rotateChecked(device, agreed)).toMatchObject({ backupVersion: 3 });
+      expect(await failureOf(renew(device, { ...agreed, ...other }))).toBe('InputError CHANGE_NOT_CONFIRMED');
+    expect(await renew(device, agreed)).toMatchObject({ backupVersion: 3 });
     expect(rehearsals.size).toBe(1);
   });
 
   it('names mistyped memorable information, and still renews once the rehearsals are used up', async () => {
     const { device, same } = await ownerOfPin();
     for (const memorable of ['a red boat', 'a black boat', 'a white boat']) {
-      const typo = await previewRotation(device, { ...same, memorable });
+      const typo = await previewRenewal(device, { ...same, memorable });
       expect(lines(typo)).toEqual(['unknown pin other-memorable', 'replaced memorable']);
     }
-    const preview = await previewRotation(device, same);
+    const preview = await previewRenewal(device, same);
     expect(lines(preview)).toEqual(['unknown pin used-up', 'unknown memorable used-up']);
-    await rotateChecked(device, { ...same, consent: preview.consent });
-    expect(lines(await previewRotation(device, same))).toEqual([]);
+    await renew(device, { ...same, consent: preview.consent });
+    expect(lines(await previewRenewal(device, same))).toEqual([]);
   });
 
   it('compares on a new device, even if the responses to its take-over were lost', async () => {
@@ -94,8 +94,8 @@ describe('when an owner renews a backup that holds a PIN', () => {
     });
     expect((await recover(cutOff, { memorable: same.memorable })).ownership.status).toBe('unchanged');
     expect((await checkUp(claim.device)).backups).toMatchObject([{ holds: ['pin'] }]);
-    expect(lines(await previewRotation(claim.device, same))).toEqual([]);
-    expect(lines(await previewRotation(claim.device, { ...same, secrets: pin('1243') }))).toEqual(['replaced pin']);
+    expect(lines(await previewRenewal(claim.device, same))).toEqual([]);
+    expect(lines(await previewRenewal(claim.device, { ...same, secrets: pin('1243') }))).toEqual(['replaced pin']);
   });
 });
 
@@ -139,7 +139,20 @@ describe('when a script changes a backup', () => {
     expect((await mustSucceed('check-up', ...state())).backups).toMatchObject([{ backupVersion: 2 }]);
   });
 
-  it('otherwise warns, and no longer reports the dropped file as held', async () => {
+  it('refuses a dropped file by default when a script calls renew', async () => {
+    const { code, json } = await wardkeep(['renew', ...owner(), ...passphrase()]);
+    expect([code, json.code, ...lines(json)]).toEqual([1, 'NOT_CONFIRMED', 'dropped seed.txt']);
+    expect((await mustSucceed('check-up', ...state())).backups).toMatchObject([{ backupVersion: 2 }]);
+  });
+
+  it('drops a file with renew --accept-loss, and adds one without the flag', async () => {
+    expect(lines(await mustSucceed('renew', ...owner(), ...seed(), '--accept-loss'))).toEqual([
+      'dropped passphrase.txt',
+    ]);
+    expect(lines(await mustSucceed('renew', ...owner(), ...seed(), ...passphrase()))).toEqual(['added passphrase.txt']);
+  });
+
+  it('only warns when a script calls rotate, and no longer reports the dropped file as held', async () => {
     const { code, json, stderr } = await wardkeep(['rotate', ...owner(), ...passphrase()]);
     expect([code, ...lines(json)]).toEqual([0, 'dropped seed.txt']);
     expect(stderr).toContain('dropped: secret “seed.txt”');

@@ -9,13 +9,13 @@ import {
   finishRecovery,
   memoryStore,
   prepareInheritance,
-  previewRotation,
+  previewRenewal,
   protectWallet,
   readState,
   recover,
   restoreWallet,
   rotate,
-  rotateChecked,
+  renew,
   testSecretPhrase,
   veto,
   type ClientContext,
@@ -139,7 +139,7 @@ describe('protectWallet', () => {
     await fails(protectWallet(device, { wallet: TWO, memorable }), 'MEMORABLE_UNCONFIRMED');
     expect(await readState(device)).toMatchObject({ backups: [{ backupVersion: 1 }], enrolments: [] });
     const renewal = { backupId, identity, secrets: secretsOf(TWO), memorable: 'seven herons', isNewMemorable: true };
-    await rotateChecked(device, { ...renewal, consent: (await previewRotation(device, renewal)).consent });
+    await renew(device, { ...renewal, consent: (await previewRenewal(device, renewal)).consent });
     expect(await protectWallet(device, { wallet: THREE, memorable: 'seven herons' })).toMatchObject({
       backupVersion: 3,
     });

@@ -59,6 +59,20 @@ export {
   /** @deprecated Use `subscribeToPush`. */
   subscribeToPush as takePushes,
 } from './owner/subscribe-to-push.js';
+export {
+  /** @deprecated Use `previewRenewal`. */
+  previewRenewal as previewRotation,
+  /** @deprecated Use `renew`. */
+  renew as rotateChecked,
+  /** @deprecated Use `RenewRequest`. */
+  type RenewRequest as CheckedRotateRequest,
+} from './owner/changes/renew.js';
+export {
+  /** @deprecated Drops any secret that the request omits, without asking. Use `renew`, which needs consent to a loss. */
+  rotate,
+  /** @deprecated Use `RenewRequest`. */
+  type RotateRequest,
+} from './owner/rotate.js';
 
 export {
   /** @deprecated Internal. */

@@ -18,6 +18,7 @@ export * from './owner/life-events/beneficiary-effects.js';
 export * from './owner/life-events/same-person.js';
 export * from './owner/mail-senders.js';
 export * from './owner/numbered-label.js';
+export * from './owner/rotate.js';
 export * from './owner/secret-label.js';
 export * from './owner/unopened-will.js';
 export * from './secret-check/check-text.js';

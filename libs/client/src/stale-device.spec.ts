@@ -22,7 +22,7 @@ import {
   type InMemoryNodes,
   type ScriptedTransport,
 } from '@wardkeep/testing';
-import { ARGUMENT_COUNTS, type OperationName } from './browser/operations.js';
+import { OPERATIONS, type OperationName } from './browser/operations.js';
 import { openedClaim } from './claimant/opened-claim.fixture.js';
 import {
   IDENTITY,
@@ -77,10 +77,10 @@ async function recallStoredGuess(device: client.ClientContext): Promise<unknown>
 }
 
 /** A copy of the device previews, so that the device itself is still stale when it signs. */
-async function rotateAsPreviewed(device: client.ClientContext, backupId: BackupId): Promise<unknown> {
+async function renewAsPreviewed(device: client.ClientContext, backupId: BackupId): Promise<unknown> {
   const copy = { ...device, store: client.memoryStore((await device.store.load())!) };
-  const { consent } = await client.previewRotation(copy, { ...request(), backupId });
-  return client.rotateChecked(device, { ...request(), backupId, consent });
+  const { consent } = await client.previewRenewal(copy, { ...request(), backupId });
+  return client.renew(device, { ...request(), backupId, consent });
 }
 
 const stricter = (backupId: BackupId): client.PolicyChange => ({
@@ -107,7 +107,7 @@ const OWNER: readonly Row[] = [
   ['deleteBackup', 'carry', (device, backupId) => client.deleteBackup(device, backupId), []],
   ['sendMailCode', 'checkUp', (device, backupId) => client.sendMailCode(device, backupId), [newcomerMails]],
   [
-    'takePushes',
+    'subscribeToPush',
     'checkUp',
     (device) => client.subscribeToPush(device, { endpoint: 'https://push.example/a', page: NEWCOMER }),
     [],
@@ -165,8 +165,8 @@ const OWNER: readonly Row[] = [
     [],
   ],
   ['rotate', 'commit', (device, backupId) => client.rotate(device, { ...request(), backupId }), []],
-  ['previewRotation', 'checkUp', (device, backupId) => client.previewRotation(device, { ...request(), backupId }), []],
-  ['rotateChecked', 'commit', rotateAsPreviewed, []],
+  ['previewRenewal', 'checkUp', (device, backupId) => client.previewRenewal(device, { ...request(), backupId }), []],
+  ['renew', 'commit', renewAsPreviewed, []],
   ['previewPolicyChange', 'checkUp', (device, backupId) => client.previewPolicyChange(device, stricter(backupId)), []],
   ['changePolicyChecked', 'carry', (device, backupId) => client.changePolicyChecked(device, stricter(backupId)), []],
   ['rehearse', 'queryRehearsal', (device, backupId) => client.rehearse(device, { backupId, memorable: MEMORABLE }), []],
@@ -176,6 +176,7 @@ const CLAIMANT: readonly Row[] = [
   ['openClaim', 'openClaim', (device) => client.openClaim(device, { identity: IDENTITY }), []],
   ['joinClaim', 'carry', (device) => client.joinClaim(device, { claim: OTHER_CLAIM, identity: IDENTITY }), []],
   ['claimStatus', 'queryClaim', (device) => client.claimStatus(device), [undecided]],
+  ['takeOverWills', 'queryClaim', (device) => client.takeOverWills(device), [undecided]],
   ['joinStatus', 'queryClaim', (device) => client.joinStatus(device), [undecided]],
   ['addEvidence', 'nameEvidence', (device) => client.addEvidence(device, { evidence }), [undecided]],
   ['sendEvidence', 'queryClaim', (device) => client.sendEvidence(device), [undecided]],
@@ -204,13 +205,18 @@ const EXEMPT: readonly OperationName[] = [
   'finishRecovery',
   'forgetDevice',
   'importState',
-  'lookAtVaultShares',
+  'inspectVaultShares',
   'nameExecutors',
   'startNameChange',
   'listNameChanges',
   'endNameChange',
   'overview',
   'readPolicy',
+  // Former names.
+  'lookAtVaultShares',
+  'takePushes',
+  'previewRotation',
+  'rotateChecked',
 ];
 
 /** Real nodes that have departed reject each statement in a 200 response. */
@@ -241,7 +247,7 @@ const switchedOff = drop(({ url }) =>
 describe('when the client has an operation', () => {
   it('is tested across an epoch change, or is listed as exempt', () => {
     const listed = [...[...OWNER, ...CLAIMANT].map(([name]) => name), ...EXEMPT];
-    expect(listed.toSorted()).toEqual(Object.keys(ARGUMENT_COUNTS).toSorted());
+    expect(listed.toSorted()).toEqual(Object.keys(OPERATIONS).toSorted());
   });
 });
 

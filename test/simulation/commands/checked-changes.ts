@@ -1,8 +1,8 @@
 import {
   changePolicyChecked,
   previewPolicyChange,
-  previewRotation,
-  rotateChecked,
+  previewRenewal,
+  renew,
   type ChangePreview,
 } from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
@@ -34,11 +34,11 @@ export const renewChecked = command({
       inheritance: paths.inheritance === undefined ? null : { phrase, policy: paths.inheritance },
       plan,
     };
-    const preview = await life.onDevice(item.device, (device) => previewRotation(device, request));
+    const preview = await life.onDevice(item.device, (device) => previewRenewal(device, request));
     const shown = linesOf(preview, ['contents', 'secret', 'identity', 'memorable', 'phrase']);
     if (shown !== (isSameSecret ? '' : 'replaced secret')) life.fail('status', `renewing ${name} showed "${shown}"`);
     const { consent } = preview;
-    const result = await life.onDevice(item.device, (device) => rotateChecked(device, { ...request, consent }));
+    const result = await life.onDevice(item.device, (device) => renew(device, { ...request, consent }));
     addVersion(life, item, { policy, secret, phrases }, result);
     await life.settle();
   },

@@ -19,7 +19,7 @@ function effectLines(effects: BeneficiaryEffects): string[] {
   return [
     ...removed.map((person) => `${nameOf(person)} stops being a beneficiary at once, also in open claims.`),
     ...stillNamedIn.map((label) => `They still inherit “${label}”: change that backup separately.`),
-    ...(suggestsNewPhrase ? ['They may know the secret phrase: choose a new one with wardkeep rotate.'] : []),
+    ...(suggestsNewPhrase ? ['They may know the secret phrase: choose a new one with wardkeep renew.'] : []),
     ...added.map((person) => `${nameOf(person)} counts ${when}.`),
     ...(hasGap ? ['Until then, your beneficiaries cannot claim this backup.'] : []),
     ...otherPhraseIn.map(
@@ -32,7 +32,7 @@ export function addBeneficiaryCommand(program: Command, session: Session): void 
   defineCommand(program, session, {
     usage: 'beneficiary',
     summary: 'add, remove or replace a beneficiary of a backup',
-    help: `All other conditions stay. To give contact details, or to name a guardian, use wardkeep policy set.\nIf the backup has no heirs yet, use wardkeep rotate --leave-to.\n${IDENTITY_HELP}`,
+    help: `All other conditions stay. To give contact details, or to name a guardian, use wardkeep policy set.\nIf the backup has no heirs yet, use wardkeep renew --leave-to.\n${IDENTITY_HELP}`,
     options: {
       ...STATE_OPTION,
       ...OWN_BACKUP_OPTION,
@@ -64,13 +64,13 @@ export function addBeneficiaryCommand(program: Command, session: Session): void 
         if (preview.needsRenewal)
           throw new CliError(
             'USAGE',
-            'a recovery restored this will unopened: renew it with wardkeep rotate, then add the beneficiary',
+            'a recovery restored this will unopened: renew it with wardkeep renew, then add the beneficiary',
           );
         terminal.err(joinLines(['With this change:', ...effectLines(effects).map((line) => `  ${line}`)]));
         // On a terminal an addition is confirmed too, since it gives someone access.
         const consent = await askConsent(
           { ...preview, needsConsent: preview.needsConsent || terminal.isInteractive },
-          options.refuseLoss && preview.needsConsent,
+          options.refuseLoss && preview.needsConsent ? 'refuse' : 'ask-or-warn',
           terminal,
         );
         const guardians = await changePolicyChecked(context, { ...change, consent });

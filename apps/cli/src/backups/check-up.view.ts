@@ -62,8 +62,8 @@ export function checkUpLines(
 const ENROLMENT_TEXTS = {
   finished: 'finished now; the guardians are back.',
   waiting: 'NOT FINISHED; too few guardians respond. The next check-up tries again.',
-  'needs-owner': 'NOT FINISHED. To continue: wardkeep rotate --resume --backup ID',
-  outdated: 'CANNOT BE FINISHED; the conditions or guardians have changed since. Repeat wardkeep rotate.',
+  'needs-owner': 'NOT FINISHED. To continue: wardkeep renew --resume --backup ID',
+  outdated: 'CANNOT BE FINISHED; the conditions or guardians have changed since. Repeat wardkeep renew.',
   'never-enrolled':
     'CANNOT BE FINISHED; the guardians have changed since. Discard it with wardkeep delete --backup ID, and repeat wardkeep enrol.',
   deleted: 'not renewed, because you deleted the backup. Finishing the renewal would undo that.',
@@ -147,13 +147,11 @@ function backupLines(backup: CheckUpView['backups'][number]): string[] {
     ...(backup.deletedFrom === undefined
       ? []
       : [
-          `  DELETED from ${formatTime(backup.deletedFrom)}. If that was not you, call your guardians. To undo it: wardkeep rotate`,
+          `  DELETED from ${formatTime(backup.deletedFrom)}. If that was not you, call your guardians. To undo it: wardkeep renew`,
         ]),
     ...(recoverable ? [] : ['  The backup cannot be recovered in this state.']),
     ...(underHeld
-      ? [
-          '  If this lasts, ask your guardians to repair it or to replace that guardian. If all respond: wardkeep rotate',
-        ]
+      ? ['  If this lasts, ask your guardians to repair it or to replace that guardian. If all respond: wardkeep renew']
       : []),
     ...postQuantumLines(backup),
   ];

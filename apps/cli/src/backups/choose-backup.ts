@@ -58,7 +58,7 @@ export function choosePending<Pending extends Named>(
   const [one, ...others] = enrolments.filter(({ backupId }) => ids.includes(backupId));
   if (one === undefined) throw new CliError('USAGE', 'nothing is pending for that backup: see wardkeep check-up');
   if (others.length > 0)
-    throw new CliError('AMBIGUOUS', 'several are pending: select one with wardkeep rotate --resume --backup ID');
+    throw new CliError('AMBIGUOUS', 'several are pending: select one with wardkeep renew --resume --backup ID');
   return one;
 }
 
@@ -91,7 +91,7 @@ export function pathsOf(manifest: string): KnownPaths {
 export function warnIfDeleted(endsAt: number | undefined, terminal: Pick<Terminal, 'err'>): void {
   if (endsAt === undefined) return;
   terminal.err(
-    `Warning: this backup is DELETED from ${formatTime(endsAt)}, also for heirs, even with this change. To keep it: wardkeep rotate\n`,
+    `Warning: this backup is DELETED from ${formatTime(endsAt)}, also for heirs, even with this change. To keep it: wardkeep renew\n`,
   );
 }
 

@@ -8,9 +8,26 @@ export const REFUSE_LOSS_OPTION = {
   '--refuse-loss': 'fail if anything would be replaced, dropped or loosened, or cannot be compared',
 } as const;
 
+export const ACCEPT_LOSS_OPTION = {
+  '--accept-loss': 'go ahead without asking, even if something is replaced, dropped or loosened, or cannot be compared',
+} as const;
+
+/** The response to a change that may lose something. The last two ask on a terminal, and differ only in a script. */
+export type LossRule = 'accept' | 'refuse' | 'ask-or-refuse' | 'ask-or-warn';
+
+/** @throws CliError USAGE if both flags are given */
+export function lossRuleOf(
+  { refuseLoss, acceptLoss = false }: { readonly refuseLoss: boolean; readonly acceptLoss?: boolean },
+  byDefault: LossRule,
+): LossRule {
+  if (refuseLoss && acceptLoss) throw new CliError('USAGE', 'give either --accept-loss or --refuse-loss');
+  if (refuseLoss) return 'refuse';
+  return acceptLoss ? 'accept' : byDefault;
+}
+
 const SUBJECTS: Readonly<Record<Difference['subject'], string>> = {
   contents: 'the secrets of the current version',
-  renewal: 'the unfinished renewal (to keep it, first run wardkeep rotate --resume)',
+  renewal: 'the unfinished renewal (to keep it, first run wardkeep renew --resume)',
   secret: 'secret',
   identity: 'name and date of birth',
   memorable: 'memorable information',
@@ -63,23 +80,28 @@ function lineOf({ change, subject, name, values, reason }: Difference): string {
 }
 
 /**
- * Prints a change's differences, and asks for consent on a terminal. Scripts only get the warning.
+ * Prints a change's differences, and applies the rule if they need consent.
  *
  * @returns the consent for the checked call
  * @throws CliError NOT_CONFIRMED
  */
 export async function askConsent(
   { differences, needsConsent, consent }: ChangePreview,
-  refusesLoss: boolean,
+  onLoss: LossRule,
   terminal: Terminal,
 ): Promise<string> {
   const heading = needsConsent ? 'Warning: only what you give now will count.' : 'Changes:';
   // The preview leaves its progress line open.
   const start = terminal.showsProgress ? [''] : [];
   if (differences.length > 0) terminal.err(joinLines([...start, heading, ...differences.map(lineOf)]));
-  if (!needsConsent) return consent;
+  if (!needsConsent || onLoss === 'accept') return consent;
   const extras = { differences };
-  if (refusesLoss) throw new CliError('NOT_CONFIRMED', 'nothing was changed, because of --refuse-loss', { extras });
+  if (onLoss === 'ask-or-refuse' && !terminal.isInteractive)
+    throw new CliError('NOT_CONFIRMED', 'nothing was changed: to accept the differences, pass --accept-loss', {
+      extras,
+    });
+  if (onLoss === 'refuse')
+    throw new CliError('NOT_CONFIRMED', 'nothing was changed, because of --refuse-loss', { extras });
   if (await declines(terminal)) throw new CliError('NOT_CONFIRMED', 'nothing was changed', { extras });
   return consent;
 }

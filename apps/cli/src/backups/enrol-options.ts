@@ -43,7 +43,7 @@ export const LANGUAGE_OPTION = {
 export const languageField = oneOf(['en', 'es'] as const);
 export const mailField = mailAddressField;
 
-/** Options shared by `enrol` and `rotate`. */
+/** Options shared by `enrol` and `renew`. */
 export const BACKUP_OPTIONS = {
   '--identity-file <file>': "the owner's identity (- for stdin; prompts if omitted)",
   '--secret-file <file...>': 'files to back up (- for stdin)',

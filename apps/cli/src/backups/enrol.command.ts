@@ -11,8 +11,8 @@ import {
   readState,
   renewedLabel,
   resumeEnrolment,
-  previewRotation,
-  rotateChecked,
+  previewRenewal,
+  renew,
   type VaultShareInspection,
   ownerDefaults,
 } from '@wardkeep/client/internal';
@@ -25,7 +25,14 @@ import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js
 import { IDENTITY_HELP } from '../input/identity.js';
 import { enrolledMailLines } from '../notifications/mail.command.js';
 import { chooseOwnBackup, choosePending, OWN_BACKUP_OPTION, pathsOf } from './choose-backup.js';
-import { askConsent, confirmSideEffect, REFUSE_LOSS_OPTION } from './consent.js';
+import {
+  ACCEPT_LOSS_OPTION,
+  askConsent,
+  confirmSideEffect,
+  type LossRule,
+  lossRuleOf,
+  REFUSE_LOSS_OPTION,
+} from './consent.js';
 import { BACKUP_OPTIONS, backupFields, readBackup, wipeBackup, type BackupInput } from './enrol-options.js';
 import {
   LEAVE_TO_OPTION,
@@ -67,7 +74,26 @@ const RESUME_OPTION = { '--resume': 'resume an interrupted operation from the st
 const RESUME_HELP =
   'If the command is interrupted or too few guardians are reachable, nothing is lost: run it again with --resume. Once the guardians are back, check-up also finishes it.';
 
-/** `enrol` and `rotate`. */
+const RENEWAL_OPTIONS = {
+  ...STATE_OPTION,
+  ...OWN_BACKUP_OPTION,
+  ...BACKUP_OPTIONS,
+  ...LEAVE_TO_OPTION,
+  '--new-memorable': 'replace the memorable information without testing whether it is the same',
+  ...REFUSE_LOSS_OPTION,
+  ...RESUME_OPTION,
+};
+const renewalSchema = z.strictObject({
+  state: stateField,
+  newMemorable: z.boolean().default(false),
+  refuseLoss: z.boolean().default(false),
+  leaveTo: z.array(z.string()).default([]),
+  backup: z.string().optional(),
+  ...backupFields,
+  resume: z.boolean().default(false),
+});
+
+/** `enrol`, `renew` and the deprecated `rotate`. */
 export function addEnrolCommands(program: Command, session: Session): void {
   defineCommand(program, session, {
     usage: 'enrol',
@@ -96,60 +122,58 @@ export function addEnrolCommands(program: Command, session: Session): void {
   });
 
   defineCommand(program, session, {
-    usage: 'rotate',
+    usage: 'renew',
     summary: 'replace a backup with a new version, with new keys for every guardian',
-    help: `Use it to change the secrets or the memorable information, or after a guardian has lost its part. The old version remains until the new one is committed.\nPass every secret that the backup is to keep. The command lists what changes and, on a terminal, asks before anything is lost. It rehearses the memorable information, so guardians mail you.\nThe policy is unchanged unless you pass --policy-file.\n${IDENTITY_HELP}\n${POLICY_HELP}\n${RESUME_HELP}`,
-    options: {
-      ...STATE_OPTION,
-      ...OWN_BACKUP_OPTION,
-      ...BACKUP_OPTIONS,
-      ...LEAVE_TO_OPTION,
-      '--new-memorable': 'replace the memorable information without testing whether it is the same',
-      ...REFUSE_LOSS_OPTION,
-      ...RESUME_OPTION,
-    },
-    schema: z.strictObject({
-      state: stateField,
-      newMemorable: z.boolean().default(false),
-      refuseLoss: z.boolean().default(false),
-      leaveTo: z.array(z.string()).default([]),
-      backup: z.string().optional(),
-      ...backupFields,
-      resume: z.boolean().default(false),
-    }),
-    async run(call) {
-      const { state, backup } = call.options;
-      if (call.options.resume) return resume(call, 'Rotated.', backup);
-      const files = filesOf(call.options);
-      const known = await withDevice(call, state, async (context) => {
-        const { federationId, backupId, endsAt } = await chooseOwnBackup(context, backup);
-        if (endsAt !== undefined) call.terminal.err(`Warning: ${UNDELETES}\n`);
-        const { manifest, ...before } = await fetchPolicy(context, backupId, federationId);
-        return { federationId, backupId, before, paths: pathsOf(manifest) };
-      });
-      await warnOfUnreachable(call, known.federationId);
-      const beneficiaries = await readBeneficiaries(call.options, known.paths, call.terminal);
-      const input = await readBackup(leavingOptions(call.options), files, call.terminal, known.paths);
-      try {
-        const { federationId, backupId, before } = known;
-        return await withDevice(call, state, async (context) => {
-          const label = await labelOf(context, backupId, input);
-          const given = { ...(await requestOf(context, input, before, federationId)), federationId, backupId, label };
-          const { isPhraseUntested, ...left } = await withBeneficiaries(context, given, beneficiaries, input);
-          const request = { ...left, isNewMemorable: call.options.newMemorable };
-          const shares = await inspectVaultShares(context, request);
-          const preview = withUntestedPhrase(await previewRotation(context, request), isPhraseUntested);
-          const consent = await askConsent(preview, call.options.refuseLoss, call.terminal);
-          const result = await withMail(context, await rotateChecked(context, { ...request, consent }));
-          const names = (await listNameChanges(context)).length === 0 ? [] : (await showNameChanges(context)).text;
-          const { json, text } = outcome(result, 'Rotated.', input, shares);
-          return { json: { ...json, differences: preview.differences }, text: [...text, ...names] };
-        });
-      } finally {
-        wipeBackup(input);
-      }
-    },
+    help: `Use it to change the secrets or the memorable information, or after a guardian has lost its part. The old version remains until the new one is committed.\nPass every secret that the backup is to keep. The command lists what changes and, on a terminal, asks before anything is lost. Without a terminal it fails instead, unless you pass --accept-loss. It rehearses the memorable information, so guardians mail you.\nThe policy is unchanged unless you pass --policy-file.\n${IDENTITY_HELP}\n${POLICY_HELP}\n${RESUME_HELP}`,
+    options: { ...RENEWAL_OPTIONS, ...ACCEPT_LOSS_OPTION },
+    schema: renewalSchema.extend({ acceptLoss: z.boolean().default(false) }),
+    run: (call) => renewBackup(call, 'Renewed.', lossRuleOf(call.options, 'ask-or-refuse')),
   });
+
+  defineCommand(program, session, {
+    usage: 'rotate',
+    summary: 'deprecated: like renew, but without a terminal it only warns of a loss, and goes ahead',
+    options: RENEWAL_OPTIONS,
+    schema: renewalSchema,
+    run: (call) => renewBackup(call, 'Rotated.', lossRuleOf(call.options, 'ask-or-warn')),
+  });
+}
+
+async function renewBackup(
+  call: Call<z.infer<typeof renewalSchema>>,
+  done: string,
+  onLoss: LossRule,
+): Promise<CommandOutcome> {
+  const { state, backup } = call.options;
+  if (call.options.resume) return resume(call, done, backup);
+  const files = filesOf(call.options);
+  const known = await withDevice(call, state, async (context) => {
+    const { federationId, backupId, endsAt } = await chooseOwnBackup(context, backup);
+    if (endsAt !== undefined) call.terminal.err(`Warning: ${UNDELETES}\n`);
+    const { manifest, ...before } = await fetchPolicy(context, backupId, federationId);
+    return { federationId, backupId, before, paths: pathsOf(manifest) };
+  });
+  await warnOfUnreachable(call, known.federationId);
+  const beneficiaries = await readBeneficiaries(call.options, known.paths, call.terminal);
+  const input = await readBackup(leavingOptions(call.options), files, call.terminal, known.paths);
+  try {
+    const { federationId, backupId, before } = known;
+    return await withDevice(call, state, async (context) => {
+      const label = await labelOf(context, backupId, input);
+      const given = { ...(await requestOf(context, input, before, federationId)), federationId, backupId, label };
+      const { isPhraseUntested, ...left } = await withBeneficiaries(context, given, beneficiaries, input);
+      const request = { ...left, isNewMemorable: call.options.newMemorable };
+      const shares = await inspectVaultShares(context, request);
+      const preview = withUntestedPhrase(await previewRenewal(context, request), isPhraseUntested);
+      const consent = await askConsent(preview, onLoss, call.terminal);
+      const result = await withMail(context, await renew(context, { ...request, consent }));
+      const names = (await listNameChanges(context)).length === 0 ? [] : (await showNameChanges(context)).text;
+      const { json, text } = outcome(result, done, input, shares);
+      return { json: { ...json, differences: preview.differences }, text: [...text, ...names] };
+    });
+  } finally {
+    wipeBackup(input);
+  }
 }
 
 async function resume(

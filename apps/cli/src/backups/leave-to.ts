@@ -3,7 +3,7 @@ import {
   type ClientContext,
   type ExecutorInput,
   prepareInheritance,
-  type RotateRequest,
+  type RenewRequest,
 } from '@wardkeep/client/internal';
 import { withOwnerContact } from '@wardkeep/protocol/internal';
 import { CliError } from '../command/cli-error.js';
@@ -44,10 +44,10 @@ export async function readBeneficiaries(
 
 export async function withBeneficiaries(
   context: ClientContext,
-  request: RotateRequest,
+  request: RenewRequest,
   beneficiaries: readonly ExecutorInput[],
   { heirs, contact }: BackupInput,
-): Promise<RotateRequest & { readonly isPhraseUntested?: boolean }> {
+): Promise<RenewRequest & { readonly isPhraseUntested?: boolean }> {
   if (beneficiaries.length === 0 || heirs === null) return request;
   const { plan, ...left } = await prepareInheritance(context, { ...request, beneficiaries, phrase: heirs.phrase });
   return { ...request, ...left, plan: contact === undefined ? plan : withOwnerContact(plan, { contact }) };

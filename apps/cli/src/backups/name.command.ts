@@ -28,7 +28,7 @@ function nameChangeLines(
     ...remaining.map((item) => `  Still under your former name: “${shownLabel(item, willIds)}” (${item.backupId})`),
     remaining.length === 0
       ? `A claim under your former name no longer finds them. ${next}`
-      : 'Renew each with wardkeep rotate and the new name. Until then, a recovery needs one claim for each name.',
+      : 'Renew each with wardkeep renew and the new name. Until then, a recovery needs one claim for each name.',
   ];
 }
 

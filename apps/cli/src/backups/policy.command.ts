@@ -14,7 +14,7 @@ import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js
 import { mailLines } from '../notifications/mail.command.js';
 import { formatDuration } from '../terminal/time.js';
 import { chooseOwnBackup, OWN_BACKUP_OPTION, pathsOf, warnIfDeleted } from './choose-backup.js';
-import { askConsent, REFUSE_LOSS_OPTION } from './consent.js';
+import { askConsent, lossRuleOf, REFUSE_LOSS_OPTION } from './consent.js';
 import type { KnownPaths } from './enrol-options.js';
 import { policyFileOf, resolvePolicy } from './policy-conversion.js';
 import { POLICY_HELP, readPolicyFile, type PolicyFile } from './policy-file.js';
@@ -83,7 +83,7 @@ export function addPolicyCommands(program: Command, session: Session): void {
         const paths = { ...(recovery && { recovery }), ...(inheritance && { inheritance }) };
         const change = { backupId, federationId, paths, plan };
         const preview = await previewPolicyChange(context, change);
-        const consent = await askConsent(preview, call.options.refuseLoss, call.terminal);
+        const consent = await askConsent(preview, lossRuleOf(call.options, 'ask-or-warn'), call.terminal);
         const guardians = await changePolicyChecked(context, { ...change, consent });
         const own: OwnPolicy = await readPolicy(context, backupId, federationId);
         return {
@@ -119,5 +119,5 @@ function requireSamePaths({ heirs, recovery }: PolicyFile, { openers, unlock }: 
   const isOther =
     (heirs !== undefined && openers === 'recovery') || (recovery !== undefined && openers === 'inheritance');
   if (isOther || (heirs?.unlock !== undefined && heirs.unlock !== unlock))
-    throw new CliError('USAGE', 'a policy cannot change how a backup is unlocked: use wardkeep rotate --path');
+    throw new CliError('USAGE', 'a policy cannot change how a backup is unlocked: use wardkeep renew --path');
 }

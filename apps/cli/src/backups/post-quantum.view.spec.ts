@@ -7,7 +7,7 @@ const textOf = (backup: Parameters<typeof postQuantumLines>[0]): string =>
 
 it.each([
   ['wardkeep-1', 1, 'wardkeep-1', 'unavailable', []],
-  ['wardkeep-1', 3, 'wardkeep-2', 'renewable', ['rotate --backup b', 'stay exposed', 'no outside audit']],
+  ['wardkeep-1', 3, 'wardkeep-2', 'renewable', ['renew --backup b', 'stay exposed', 'no outside audit']],
   ['wardkeep-2', 2, 'wardkeep-2', 'this-version', ['stay exposed', 'no outside audit']],
   ['wardkeep-2', 1, 'wardkeep-2', 'from-start', ['no outside audit']],
 ] as const)(
@@ -16,7 +16,7 @@ it.each([
     const postQuantum = postQuantumProtectionOf({ suite, backupVersion }, federation);
     expect(postQuantum).toBe(state);
     const text = textOf({ backupId: 'b', takenOver: null, postQuantum });
-    expect(['rotate --backup b', 'stay exposed', 'no outside audit'].filter((each) => text.includes(each))).toEqual(
+    expect(['renew --backup b', 'stay exposed', 'no outside audit'].filter((each) => text.includes(each))).toEqual(
       advice,
     );
   },

@@ -4,7 +4,7 @@ type Backup = Pick<BackupHealth, 'backupId' | 'postQuantum' | 'deletedFrom' | 'r
 
 const STATES = {
   unavailable: 'not offered by your guardians yet.',
-  renewable: 'not yet. To add it: wardkeep rotate --backup ID',
+  renewable: 'not yet. To add it: wardkeep renew --backup ID',
   'this-version': 'yes, for this version. Earlier versions may have lacked it.',
   'from-start': 'yes.',
 } as const;

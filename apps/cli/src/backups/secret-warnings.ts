@@ -69,7 +69,7 @@ export async function reviewSecrets(
   const app = walletApp ?? (isInFile ? '' : await askWalletApp(found, terminal));
   const secretWarnings = found.filter(({ code }) => code !== 'two-formats' || (app === '' && !isInFile));
   for (const { label, code } of secretWarnings) terminal.err(`Warning about “${label}”: ${ADVICE[code]}\n`);
-  if (secretWarnings.length > 0) terminal.err('Files are saved as they are. To correct one later: wardkeep rotate\n');
+  if (secretWarnings.length > 0) terminal.err('Files are saved as they are. To correct one later: wardkeep renew\n');
   const named = app === '' ? [] : [{ label: 'Wallet app', kind: WALLET_APP_KIND, bytes: SecretBytes.from(utf8(app)) }];
   return { secrets: [...secrets, ...named], secretWarnings };
 }

@@ -96,7 +96,7 @@ describe('when a command fails', () => {
 
 it.each([1, 0])('advises a renewal after a wrong rehearsal that leaves %i', (guessesLeft) => {
   const text = adviceOn('WRONG_MEMORABLE', { guessesLeft, outcome: 'wrong' }).join();
-  expect(text).toContain('wardkeep rotate');
+  expect(text).toContain('wardkeep renew');
   expect(text).not.toContain('guardians');
   expect(text.includes('another spelling')).toBe(guessesLeft > 0);
 });

@@ -5,7 +5,7 @@ import { describeMissing } from '../inheritance/claim.view.js';
 import { formatTime } from '../terminal/time.js';
 
 const RENEWAL_ADVICE =
-  'A recovery keeps all its guesses. If you are unsure, set new memorable information while you have the secret: wardkeep rotate';
+  'A recovery keeps all its guesses. If you are unsure, set new memorable information while you have the secret: wardkeep renew';
 const SPELLING_ADVICE = 'Try another spelling or another phrase. If it was saved with numbers or commas, include them.';
 const WAIT_ADVICE = 'wardkeep claim status --wait returns when you can recover.';
 
@@ -86,7 +86,7 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
     'Nothing is lost, and progress is saved. Try again when more guardians are reachable. If their addresses have changed, ask a guardian for a current one: wardkeep join INVITE --address URL',
   PARTS_NOT_HELD: REPAIR_ADVICE,
   QUOTA_EXCEEDED:
-    'Ask a guardian for an invite with a larger quota, and run: wardkeep join INVITE. It applies from your next enrolment or rotation.',
+    'Ask a guardian for an invite with a larger quota, and run: wardkeep join INVITE. It applies from your next enrolment or renewal.',
   OWN_KEYS_OUTDATED:
     'Restore a share file of the current epoch. If there is none, wardkeep guardian status shows how to replace this node.',
   SCRIPT_NOT_SUPPORTED: 'Type the names as they appear in Latin letters in the passport.',
@@ -94,7 +94,7 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
     'No guess was used. Select the backup from before the device was lost: wardkeep claim recover --backup ID',
   NOT_JOINED: 'Join a federation first: wardkeep join INVITE',
   NOT_ENROLLED: 'To list the backups in this folder: wardkeep check-up. To make one: wardkeep enrol',
-  ENROLMENT_OUTDATED: 'The interrupted enrolment cannot be resumed. Start it again: wardkeep enrol, or wardkeep rotate',
+  ENROLMENT_OUTDATED: 'The interrupted enrolment cannot be resumed. Start it again: wardkeep enrol, or wardkeep renew',
   CLAIMS_UNKNOWN:
     'There may be a claim that you cannot see. Check your connection or call a guardian, then run: wardkeep check-up',
   CLOCK_WRONG: CLOCK_ADVICE,

@@ -88,7 +88,7 @@ export function addMailCommands(program: Command, session: Session): void {
         const { backupId, federationId } = await chooseOwnBackup(context, backup);
         if (findRenewalAtStake(await readState(context), backupId) !== null)
           await confirmSideEffect(
-            'this ends the unfinished renewal; you will have to run wardkeep rotate again.',
+            'this ends the unfinished renewal; you will have to run wardkeep renew again.',
             call.terminal,
           );
         await changeOwnerContact(context, { backupId, federationId, mail, language });

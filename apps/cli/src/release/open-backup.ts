@@ -90,8 +90,8 @@ function ownershipLines(status: Ownership['status'], code: string | null): strin
   const owner = 'This device is now the owner of this backup; the lost device has no rights over it.';
   const later =
     code === null
-      ? 'It is not renewed, and its conditions still apply. Correct them with "wardkeep policy set", then run: wardkeep rotate'
-      : `Some guardians do not have new keys yet (${code}). When all are online, run: wardkeep rotate --resume`;
+      ? 'It is not renewed, and its conditions still apply. Correct them with "wardkeep policy set", then run: wardkeep renew'
+      : `Some guardians do not have new keys yet (${code}). When all are online, run: wardkeep renew --resume`;
   if (status === 'rotated') return [owner, 'Every guardian has new keys for it.'];
   if (status === 'installed') return [owner, later];
   if (code === 'CONDITIONS_UNCONFIRMED')

@@ -21,7 +21,7 @@ function willStep({ status, readyAt, approvalsNeeded }: ClaimedWill): string {
   const until = readyAt === null ? '' : ` until ${formatTime(readyAt)}`;
   const steps: Record<ClaimedWill['status'], string> = {
     'taken-over':
-      'this device now owns it, unopened. If you have not rotated it since, do so before you loosen its conditions or add a beneficiary.',
+      'this device now owns it, unopened. If you have not renewed it since, do so before you loosen its conditions or add a beneficiary.',
     ready: 'its wait is over. To take it over, run: wardkeep claim status',
     waiting: `waiting${until}. Keep this state folder, and within 30 days after that run: wardkeep claim status`,
     'needs-approvals': `it needs ${String(approvalsNeeded)} approvals. Meet more guardians.`,

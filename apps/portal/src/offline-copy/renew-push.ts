@@ -20,7 +20,7 @@ export async function renewPush(): Promise<PushState> {
   const { key } = pushKeyResponse.parse(await (await fetch('v1/push-key')).json());
   const endpoint = await freshEndpoint(registration.pushManager, Uint8Array.from(decodeBase64url(key)), Date.now());
   try {
-    await portalClient().takePushes({ endpoint, page });
+    await portalClient().subscribeToPush({ endpoint, page });
   } catch (error) {
     if (error instanceof Error && 'code' in error && error.code === 'NOT_ENROLLED') return 'noGuardian';
     throw error;

@@ -6,7 +6,7 @@ import { memoryStore, InvalidAnswerError, type GuardianTransport, type ProgressE
 import { connectClient, type WorkerEnd } from './browser-client.js';
 import { cloneStrictly } from './channel/structured-clone.fixture.js';
 import type { ChannelEnd } from './channel/rpc.js';
-import { ARGUMENT_COUNTS } from './operations.js';
+import { OPERATIONS } from './operations.js';
 import { serveClient } from './serve.js';
 import type { BrowserStore } from './store/browser-store.js';
 
@@ -72,7 +72,21 @@ function setUp(options: { transport?: GuardianTransport; store?: Partial<Browser
 describe('when a page calls the client in a worker', () => {
   it('exposes every operation', () => {
     const { client } = setUp();
-    for (const name of Object.keys(ARGUMENT_COUNTS)) expect(client).toHaveProperty(name, expect.any(Function));
+    for (const name of Object.keys(OPERATIONS)) expect(client).toHaveProperty(name, expect.any(Function));
+  });
+
+  it.each(['inspectVaultShares', 'lookAtVaultShares'] as const)('runs %s', async (name) => {
+    const { client } = setUp();
+    await client.join(invite);
+    expect(await client[name]({ secrets: [] })).toEqual([]);
+  });
+
+  it.each(['subscribeToPush', 'takePushes'] as const)('runs %s, which needs a backup', async (name) => {
+    const { client } = setUp();
+    await client.join(invite);
+    await expect(
+      client[name]({ endpoint: 'https://push.example/a', page: guardianAt(federation, 1).url }),
+    ).rejects.toThrowCode('NOT_ENROLLED', 'InputError');
   });
 
   it('joins a federation, reports progress, and stores the result', async () => {

@@ -6,7 +6,7 @@ import type { ProgressListener } from '../internal/index.js';
 import { decodeValue } from './channel/codec.js';
 import { type ChannelEnd, type PageApi, type Settled, toEndpoint, toMessage, type WorkerApi } from './channel/rpc.js';
 import { BrowserError } from './errors.js';
-import { ARGUMENT_COUNTS, type OperationName, type Operations } from './operations.js';
+import { OPERATIONS, type OperationName, type Operations } from './operations.js';
 import { onStateChange } from './store/changes.js';
 
 /** Optional last argument of every operation. */
@@ -17,7 +17,7 @@ export interface CallOptions {
 }
 
 type Remote = {
-  readonly [Name in OperationName]: (
+  readonly [Name in keyof Operations]: (
     ...args: [...Parameters<Operations[Name]>, options?: CallOptions]
   ) => ReturnType<Operations[Name]>;
 };
@@ -92,11 +92,12 @@ export function connectClient(worker: WorkerEnd): BrowserClient {
   }
 
   const invoke = async (operation: OperationName, given: readonly unknown[]): Promise<unknown> => {
-    const { signal, onProgress } = (given[ARGUMENT_COUNTS[operation]] ?? {}) as CallOptions;
+    const { argumentCount } = OPERATIONS[operation];
+    const { signal, onProgress } = (given[argumentCount] ?? {}) as CallOptions;
     if (ended !== null) throw ended;
     signal?.throwIfAborted();
     const id = ++lastId;
-    const { args, onSecrets } = splitListener(operation, given.slice(0, ARGUMENT_COUNTS[operation]));
+    const { args, onSecrets } = splitListener(operation, given.slice(0, argumentCount));
     const onAbort = (): void => {
       void remote.abort(id);
       pending.get(id)?.reject(signal?.reason);
@@ -117,7 +118,7 @@ export function connectClient(worker: WorkerEnd): BrowserClient {
     }
   };
   const operations = Object.fromEntries(
-    (Object.keys(ARGUMENT_COUNTS) as OperationName[]).map((operation) => [
+    (Object.keys(OPERATIONS) as OperationName[]).map((operation) => [
       operation,
       (...args: readonly unknown[]) => invoke(operation, args),
     ]),

@@ -4,6 +4,7 @@ export { restoreBackups } from '../claimant/restore-backups.js';
 export { openItems } from '../executor/open-items.js';
 export { inviteVia } from '../invite-via.js';
 export { MAX_LABEL_LENGTH, toLabel } from '../owner/secret-label.js';
+export { checkSecret } from '../secret-check/check-secret.js';
 export { checkSecretPhrase, generateSecretPhrase, type SecretPhraseCheck } from '../secret-phrase.js';
 export { connectClient, startClient, type BrowserClient, type CallOptions, type WorkerEnd } from './browser-client.js';
 export { BrowserError, type BrowserErrorCode } from './errors.js';

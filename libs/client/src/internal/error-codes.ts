@@ -92,7 +92,7 @@ export const CLIENT_ERROR_CODES = [
   /** The new version would discard another share of the same vault. */
   'VAULT_SHARE_REPLACED',
   // Updates of a wallet's backup.
-  /** Rehearsals are used up or unsupported, so nothing was changed. Renew the backup with `rotateChecked`. */
+  /** Rehearsals are used up or unsupported, so nothing was changed. Renew the backup with `renew`. */
   'MEMORABLE_UNCONFIRMED',
   /** The backup has a phrase for heirs, and the same phrase was not given. */
   'PHRASE_UNCONFIRMED',

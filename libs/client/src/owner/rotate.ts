@@ -15,17 +15,9 @@ export interface RotateRequest extends EnrolRequest {
 }
 
 /**
- * Replaces a backup with a new version that has new keys and shards, and optionally new secrets or memorable
- * information (docs/protocol/backups.md). This also repairs an under-replicated backup and completes the take-over of a
- * recovered one. The old version stays recoverable until the commit. Guardians then keep it for 7 days, and reinstate
- * it only if they override the owner key.
+ * The step of `renew` that enrols the new version. It drops any secret that the request omits without asking, so the
+ * caller must have compared the two versions.
  *
- * It drops any secret that the request omits without asking: prefer `rotateChecked`.
- *
- * @example
- * ```ts
- * await rotate(context, { backupId, identity, secrets, memorable: 'the cabin at the end of the lake' });
- * ```
  * @param request - an omitted label, policy, plan or warning address is kept, even if another device of the owner set
  *   it
  * @throws InputError NOT_ENROLLED unless this device or t guardians know the backup under one of this device's owner

@@ -94,7 +94,7 @@ export function useEnrolment(target: EnrolmentTarget): Enrolment {
       ...(await forHeirs(client, heirs, { federation, backupId, phrase: settled.phrase, contact, language }, options)),
     };
     const preview =
-      backupId === undefined ? null : await client.previewRotation({ ...request, backupId, isNewMemorable }, options);
+      backupId === undefined ? null : await client.previewRenewal({ ...request, backupId, isNewMemorable }, options);
     return { inputs, request, others: settled.others, preview };
   };
   const start = (draft: EnrolmentDraft): void => {
@@ -114,7 +114,7 @@ export function useEnrolment(target: EnrolmentTarget): Enrolment {
       try {
         const result = await (backupId === undefined
           ? client.enrol(request, options)
-          : client.rotateChecked({ ...request, backupId, consent: preview?.consent }, options));
+          : client.renew({ ...request, backupId, consent: preview?.consent }, options));
         onStored();
         const plan = heirs?.plan ?? null;
         const isPlainRenewal = plan !== null && findPlan([plan], backupId) !== null && others.length === 0;

@@ -51,7 +51,7 @@ export function VaultShareNotice({ file, place, onChange }: VaultShareNoticeProp
       const bytes = SecretBytes.from(new Uint8Array(await file.arrayBuffer()));
       const secret = { kind: 'file', label: file.name, bytes, ...(password === '' ? {} : { password }) };
       try {
-        const found = await client.lookAtVaultShares({ ...place, secrets: [secret] }, options);
+        const found = await client.inspectVaultShares({ ...place, secrets: [secret] }, options);
         setShares(found);
         setOpened(password);
         report(found, password, []);

@@ -10,7 +10,7 @@ import { nameExecutors } from '../name-executors.js';
 import { readPolicy } from '../read-policy.js';
 import { rotate } from '../rotate.js';
 import { changePolicyChecked, previewPolicyChange } from './checked-policy.js';
-import { previewRotation, rotateChecked } from './checked-rotation.js';
+import { previewRenewal, renew } from './renew.js';
 import type { ChangePreview } from './difference.js';
 
 const identity = { surname: 'Müller', givenNames: 'Anna', dateOfBirth: '1980-02-03' };
@@ -38,7 +38,7 @@ describe('when an owner changes a backup', () => {
 
   it('names another seed, identity and phrase, and says what it cannot compare', async () => {
     const same = { ...version(), backupId };
-    expect(lines(await previewRotation(device, same))).toEqual([
+    expect(lines(await previewRenewal(device, same))).toEqual([
       'unknown pin unavailable',
       'unknown memorable unavailable',
     ]);
@@ -48,7 +48,7 @@ describe('when an owner changes a backup', () => {
       secrets: [secret('seed', `${'zoo '.repeat(11)}wrong`)],
       inheritance: { phrase: `${phrase}s` },
     };
-    expect(lines(await previewRotation(device, other))).toEqual([
+    expect(lines(await previewRenewal(device, other))).toEqual([
       'replaced seed',
       'dropped pin',
       'replaced identity',
@@ -56,14 +56,14 @@ describe('when an owner changes a backup', () => {
       'replaced phrase',
     ]);
     await changeState(device, (state) => ({ ...state, backups: state.backups.map(({ contents, ...rest }) => rest) }));
-    expect(lines(await previewRotation(device, same))).toContain('unknown contents not-recorded');
+    expect(lines(await previewRenewal(device, same))).toContain('unknown contents not-recorded');
   });
 
   it('drops a secret only with consent, and then forgets its name', async () => {
     const request = { ...version(), backupId, secrets: [pin()] };
-    await expect(rotateChecked(device, request)).rejects.toThrowCode('CHANGE_NOT_CONFIRMED', 'InputError');
-    const { consent } = await previewRotation(device, request);
-    await rotateChecked(device, { ...request, consent });
+    await expect(renew(device, request)).rejects.toThrowCode('CHANGE_NOT_CONFIRMED', 'InputError');
+    const { consent } = await previewRenewal(device, request);
+    await renew(device, { ...request, consent });
     expect((await readState(device)).backups).toMatchObject([
       { backupVersion: 2, label: 'pin', contents: { secrets: [{ label: 'pin' }] } },
     ]);
@@ -71,10 +71,10 @@ describe('when an owner changes a backup', () => {
 
   it('says that guardians lack rehearsals, and renews with consent', async () => {
     for (const script of nodes.transport.nodes.values()) script.queryRehearsal = () => problem(404, 'NOT_FOUND');
-    const preview = await previewRotation(device, { ...version(), backupId });
+    const preview = await previewRenewal(device, { ...version(), backupId });
     expect(lines(preview)).toEqual(['unknown pin unsupported', 'unknown memorable unsupported']);
     const agreed = { ...version(), backupId, consent: preview.consent };
-    expect(await rotateChecked(device, agreed)).toMatchObject({ backupVersion: 2 });
+    expect(await renew(device, agreed)).toMatchObject({ backupVersion: 2 });
   });
 
   it('stores no check value of a guessable secret in a will, and recognises its retyped seed', async () => {
@@ -90,25 +90,25 @@ describe('when an owner changes a backup', () => {
     const stored = (await readState(device)).backups.find((each) => each.backupId === backupId);
     expect(stored?.contents?.secrets?.slice(1)).toEqual(guessable.map(({ label, kind }) => ({ label, kind })));
     const secrets = [secret('renamed', words.toUpperCase()), ...guessable];
-    expect(lines(await previewRotation(device, { ...will, backupId, secrets }))).toEqual(
+    expect(lines(await previewRenewal(device, { ...will, backupId, secrets }))).toEqual(
       guessable.map(({ label }) => `unknown ${label} heirs-only`),
     );
   });
 
   it('outdates a consent and the stored contents when another device renews', async () => {
     const request = { ...version(), backupId };
-    const { consent } = await previewRotation(device, request);
+    const { consent } = await previewRenewal(device, request);
     const tablet = deviceOf(memoryStore((await device.store.load())!), nodes.transport);
     await rotate(tablet, { ...request, secrets: [secret('note', 'under the oak')] });
-    await expect(rotateChecked(device, { ...request, consent })).rejects.toThrowCode('CHANGE_NOT_CONFIRMED');
-    expect(lines(await previewRotation(device, request))).toContain('unknown contents not-recorded');
+    await expect(renew(device, { ...request, consent })).rejects.toThrowCode('CHANGE_NOT_CONFIRMED');
+    expect(lines(await previewRenewal(device, request))).toContain('unknown contents not-recorded');
   });
 
   it('keeps the conditions for heirs that a renewal omits', async () => {
     const paths = { recovery: {}, inheritance: { ...DEFAULT_INHERITANCE, silenceSeconds: 90 * 86_400 } };
     await changePolicyChecked(device, { backupId, paths, plan: EMPTY_PLAN });
     const request = { ...version(), backupId };
-    await rotateChecked(device, { ...request, consent: (await previewRotation(device, request)).consent });
+    await renew(device, { ...request, consent: (await previewRenewal(device, request)).consent });
     expect((await readPolicy(device, backupId)).paths).toEqual(paths);
   });
 

@@ -44,9 +44,9 @@ export interface PreparedInheritance {
  * ```ts
  * const left = await prepareInheritance(context, { backupId, beneficiaries: [{ identity: sister }], phrase });
  * const request = { backupId, identity, secrets, memorable, ...left };
- * const { differences, consent } = await previewRotation(context, request);
+ * const { differences, consent } = await previewRenewal(context, request);
  * // Show the differences, and continue only if the owner agrees.
- * await rotateChecked(context, { ...request, consent });
+ * await renew(context, { ...request, consent });
  * ```
  * @throws InputError INPUT_INVALID if the backup has heirs, or the beneficiaries have another phrase
  * @throws InputError NOT_JOINED, NOT_ENROLLED; ProtocolError as `normalizeIdentity`

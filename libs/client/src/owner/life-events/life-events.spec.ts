@@ -11,7 +11,7 @@ import {
   type InheritancePolicy,
 } from '@wardkeep/protocol/internal';
 import { buildFederation, drop, inMemoryNodes, type InMemoryNodes } from '@wardkeep/testing';
-import * as client from '../../current.js';
+import * as client from '../../internal.js';
 import { deviceOf, inviteTo } from '../../epoch-transition.fixture.js';
 import { changeState } from '../../internal/index.js';
 
@@ -46,8 +46,8 @@ async function leave(label: string, names: string[], conditions: Partial<Inherit
   return enrol(label, { inheritance, plan: { ...EMPTY_PLAN, executors: told }, mail: 'anna@example.org' });
 }
 async function renew(request: client.RotateRequest) {
-  const { consent } = await client.previewRotation(device, request);
-  await client.rotateChecked(device, { ...request, consent });
+  const { consent } = await client.previewRenewal(device, request);
+  await client.renew(device, { ...request, consent });
 }
 
 describe('a change of beneficiaries', () => {

@@ -22,7 +22,7 @@ export interface NameChangeRequest {
 const keptItems = ({ backups }: DeviceState): StoredBackup[] => backups.filter(({ endsAt }) => endsAt === undefined);
 
 /**
- * Notes on the device which items are to get a new name. Makes no request: renew each with `rotateChecked`.
+ * Notes on the device which items are to get a new name. Makes no request: renew each with `renew`.
  *
  * @example
  * ```ts

@@ -18,8 +18,8 @@ import { describeSecrets, identityCheckOf } from './contents.js';
 import type { ChangePreview, Difference, UnknownReason } from './difference.js';
 import { renewedLabel } from './renewed-label.js';
 
-/** Input to {@link previewRotation} and {@link rotateChecked}. */
-export interface CheckedRotateRequest extends RotateRequest {
+/** Input to {@link previewRenewal} and {@link renew}. */
+export interface RenewRequest extends RotateRequest {
   /** The owner means to replace her memorable information, so it is not rehearsed. */
   readonly isNewMemorable?: boolean | undefined;
 }
@@ -31,32 +31,37 @@ export interface CheckedRotateRequest extends RotateRequest {
  *
  * @example
  * ```ts
- * const { differences } = await previewRotation(context, { backupId, identity, secrets, memorable });
+ * const { differences } = await previewRenewal(context, { backupId, identity, secrets, memorable });
  * ```
  * @throws InputError NOT_JOINED, NOT_ENROLLED, INPUT_INVALID, VAULT_SHARE_REPLACED
  * @throws ProtocolError as `normalizeIdentity` and `normalizeMemorable`
  */
-export async function previewRotation(context: ClientContext, request: CheckedRotateRequest): Promise<ChangePreview> {
+export async function previewRenewal(context: ClientContext, request: RenewRequest): Promise<ChangePreview> {
   const renewal = await prepareRenewal(context, request);
   return previewOf(await compareRenewal(context, renewal), renewal.consent);
 }
 
 /**
- * Replaces a backup with a new version, if the owner has agreed to the differences. Omitted conditions are kept.
- * Without `consent` it makes the preview itself, and continues only if nothing can be lost.
+ * Replaces a backup with a new version that has new keys and shards, and optionally new secrets or memorable
+ * information (docs/protocol/backups.md). This also repairs an under-replicated backup and completes the take-over of a
+ * recovered one. The old version stays recoverable until the commit. Guardians then keep it for a time, and reinstate
+ * it only if they override the owner key.
+ *
+ * The owner must have agreed to the differences. Without `consent` it makes the preview itself, and continues only if
+ * nothing can be lost. An omitted label, policy, plan or warning address is kept, even if another of her devices set it.
  *
  * @example
  * ```ts
  * const request = { backupId, identity, secrets, memorable };
- * const { differences, consent } = await previewRotation(context, request);
+ * const { differences, consent } = await previewRenewal(context, request);
  * // Show the differences, and continue only if the owner agrees.
- * await rotateChecked(context, { ...request, consent });
+ * await renew(context, { ...request, consent });
  * ```
- * @throws InputError CHANGE_NOT_CONFIRMED, and as `rotate`
+ * @throws InputError CHANGE_NOT_CONFIRMED, and as `previewRenewal` and `enrol`
  */
-export async function rotateChecked(
+export async function renew(
   context: ClientContext,
-  { consent, ...request }: CheckedRotateRequest & Consent,
+  { consent, ...request }: RenewRequest & Consent,
 ): Promise<EnrolmentResult> {
   const renewal = await prepareRenewal(context, request);
   if (consent === undefined ? needsConsent(await compareRenewal(context, renewal)) : consent !== renewal.consent)
@@ -67,7 +72,7 @@ export async function rotateChecked(
 type Renewal = Awaited<ReturnType<typeof prepareRenewal>>;
 
 /** Finds the version that a renewal replaces, and fills in what the request omits. */
-async function prepareRenewal(context: ClientContext, asked: CheckedRotateRequest) {
+async function prepareRenewal(context: ClientContext, asked: RenewRequest) {
   await cryptoReady();
   const { backupId, despite, identity, memorable } = asked;
   const { federation, stored, owner } = await openOwnBackup(context, backupId, asked.federationId);

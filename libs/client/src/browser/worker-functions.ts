@@ -1,0 +1,135 @@
+/**
+ * The code behind the table in `operations.ts`. Most operations are the library's functions as they are. The others
+ * return a view that can be posted to the page, or load their code on first use.
+ */
+import type { FederationId, FedimintWallet, IdentityInput } from '@wardkeep/protocol/internal';
+import { recover as recoverSecrets, type Recovered, type RecoverInput } from '../claimant/recover.js';
+import { importState as importDeviceState } from '../export-state.js';
+import type { FedimintMeta } from '../fedimint-invite.js';
+import { findFederation as findMembership } from '../find-federation.js';
+import { InputError, openFederation, type ClientContext } from '../internal/index.js';
+import { join as joinFederation } from '../join.js';
+import type { EnrolRequest } from '../owner/enrol.js';
+import { joinAndEnrol as joinAndEnrolSecret } from '../owner/join-and-enrol.js';
+import { refreshFederation as refreshMembership } from '../refresh-federation.js';
+import type { ProtectWalletRequest } from '../wallet/protection.js';
+import type { RestoreWalletRequest } from '../wallet/restoration.js';
+import { federationView, membershipView, type FoundFederationView } from './federation-view.js';
+import type { BrowserStore } from './store/browser-store.js';
+import { deviceOverview } from './views.js';
+
+export { addEvidence } from '../claimant/add-evidence.js';
+export { claimStatus } from '../claimant/claim-status.js';
+export { dropClaim } from '../claimant/drop-claim.js';
+export { finishRecovery } from '../claimant/finish-recovery.js';
+export { openClaim } from '../claimant/open-claim.js';
+export { recallGuess } from '../claimant/recall-guess.js';
+export { sendEvidence } from '../claimant/send-evidence.js';
+export { takeOverWills } from '../claimant/wills/take-over-wills.js';
+export { withdrawClaim } from '../claimant/withdraw-claim.js';
+export { joinClaim } from '../executor/join-claim.js';
+export { joinStatus } from '../executor/join-status.js';
+export { exportPlainState, exportState } from '../export-state.js';
+export { listUnreachableGuardians } from '../list-unreachable-guardians.js';
+export { changeOwnerContact } from '../owner/change-owner-contact.js';
+export { changePolicy } from '../owner/change-policy.js';
+export { changePolicyChecked, previewPolicyChange } from '../owner/changes/checked-policy.js';
+export {
+  previewRenewal,
+  renew,
+  previewRenewal as previewRotation,
+  renew as rotateChecked,
+} from '../owner/changes/renew.js';
+export { checkInForOwner } from '../owner/check-in-for-owner.js';
+export { checkIn } from '../owner/check-in.js';
+export { checkUp } from '../owner/check-up.js';
+export { confirmMail } from '../owner/confirm-mail.js';
+export { deleteBackup } from '../owner/delete-backup.js';
+export { dropEnrolment } from '../owner/drop-enrolment.js';
+export { enrol } from '../owner/enrol.js';
+export { fetchPolicy } from '../owner/fetch-policy.js';
+export { finishEnrolments } from '../owner/finish-enrolments.js';
+export { inspectVaultShares, inspectVaultShares as lookAtVaultShares } from '../owner/inspect-vault-shares.js';
+export { previewBeneficiaryChange } from '../owner/life-events/change-beneficiaries.js';
+export { prepareInheritance } from '../owner/life-events/leave-backup.js';
+export { endNameChange, listNameChanges, startNameChange } from '../owner/life-events/name-change.js';
+export { ownerDefaults } from '../owner/life-events/owner-defaults.js';
+export { nameExecutors } from '../owner/name-executors.js';
+export { readPolicy } from '../owner/read-policy.js';
+export { rehearse } from '../owner/rehearse.js';
+export { resumeEnrolment } from '../owner/resume-enrolment.js';
+export { rotate } from '../owner/rotate.js';
+export { sendMailCode } from '../owner/send-mail-code.js';
+export { subscribeToPush, subscribeToPush as takePushes } from '../owner/subscribe-to-push.js';
+export { testSecretPhrase } from '../owner/test-secret-phrase.js';
+export { veto } from '../owner/veto.js';
+export { deviceOverview as overview };
+
+/** The first argument of every function. */
+export interface WorkerContext extends ClientContext {
+  readonly store: BrowserStore;
+  /** Runs work under the lock that exclusive operations take. */
+  readonly withLock: <T>(work: () => Promise<T>) => Promise<T>;
+  /** Receives recovered secrets before the call ends. */
+  readonly onSecrets: (secrets: Recovered['secrets']) => void;
+}
+
+/** Input to `joinAndEnrol` in the browser. */
+interface JoinAndEnrolRequest extends Omit<EnrolRequest, 'federationId' | 'identity'> {
+  /** The owner's identity, as written in their identity document. */
+  readonly identity: IdentityInput;
+  /** The invite code, or the meta of a Fedimint federation that names one. */
+  readonly invite: string | FedimintMeta;
+}
+
+interface ImportOptions {
+  readonly passphrase?: string;
+  /** Overwrite the existing state of this device. */
+  readonly replace?: boolean;
+}
+
+export const join = async (context: WorkerContext, invite: string) =>
+  federationView(context, await joinFederation(context, invite));
+
+export async function findFederation(context: WorkerContext, url: string): Promise<FoundFederationView> {
+  const { membership, invite, ...addresses } = await findMembership(context, url);
+  return { federation: membershipView(membership, addresses), invite };
+}
+
+export const federation = async (context: WorkerContext, federationId?: FederationId) =>
+  federationView(context, await openFederation(context, federationId));
+
+export const refreshFederation = async (context: WorkerContext, federationId?: FederationId) =>
+  federationView(context, await refreshMembership(context, federationId));
+
+export async function joinAndEnrol(context: WorkerContext, request: JoinAndEnrolRequest) {
+  const { invite, identity, memorable, ...options } = request;
+  const [secret] = options.secrets;
+  if (secret === undefined) throw new InputError('INPUT_INVALID', 'at least one secret is required');
+  return joinAndEnrolSecret(context, invite, secret, identity, memorable, options);
+}
+
+export async function recover(context: WorkerContext, input: RecoverInput): Promise<Recovered> {
+  const recovered = await recoverSecrets(context, { ...input, onSecrets: context.onSecrets });
+  // The page already received them through `onSecrets`.
+  for (const { bytes } of recovered.secrets) bytes.wipe();
+  return { ...recovered, secrets: [] };
+}
+
+const walletCalls = () => import('../wallet/index.js');
+
+export const protectWallet = async (context: WorkerContext, request: ProtectWalletRequest) =>
+  (await walletCalls()).protectWallet(context, request);
+
+export const restoreWallet = async (context: WorkerContext, request: RestoreWalletRequest) =>
+  (await walletCalls()).restoreWallet(context, request);
+
+export const checkWallets = async (context: WorkerContext, wallets: readonly FedimintWallet[]) =>
+  (await walletCalls()).checkWalletsWith(context, wallets, context.withLock);
+
+export async function importState(context: WorkerContext, text: string, options?: ImportOptions) {
+  await importDeviceState(context, text, options);
+  return deviceOverview(context);
+}
+
+export const forgetDevice = ({ store }: WorkerContext): Promise<void> => store.clear();
