@@ -1,4 +1,7 @@
-/** An answer to a complaint holds a shard and lookup ids, so it travels sealed to the guardian that asks (ADR 82). */
+/**
+ * An answer to a complaint holds a shard and lookup ids, so it travels sealed to the guardian that asks
+ * (docs/adr/reshare.md).
+ */
 import { CryptoError, fromUtf8, utf8, type SealingKeyPair } from '@wardkeep/crypto/internal';
 import * as z from 'zod';
 import { openSealed, sealTo, type SealContext } from '../encryption/hpke-seal.js';

@@ -62,7 +62,7 @@ export interface VersionRecord {
 /** One backup or will. Its statements outlive its versions. Each list is in order of arrival. */
 export interface ItemRecord {
   readonly backupId: string;
-  /** The owner key in force, which guardians transfer as state (ADR 33). */
+  /** The owner key in force, which guardians transfer as state (docs/adr/records.md). */
   readonly ownerKey: string;
   readonly versions: readonly VersionRecord[];
   /** The number of its last version under another identity, if it has been renamed to this one. */
@@ -95,7 +95,7 @@ export interface ClaimRecord {
   readonly kind: ClaimKind;
   readonly openedAt: number;
   readonly admittedAt: number | null;
-  /** The status and expiry last stored. The end of a claim is transferred as state (ADR 33). */
+  /** The status and expiry last stored. The end of a claim is transferred as state (docs/adr/records.md). */
   readonly stored: { readonly status: ClaimStatus; readonly expiresAt: number };
   /** All votes, including those that count in no ballot. */
   readonly votes: readonly KnownVote[];
