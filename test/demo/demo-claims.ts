@@ -1,4 +1,3 @@
-import { caseView } from '@wardkeep/protocol/internal';
 import { mustSucceed } from '../e2e/wardkeep.js';
 import type { DemoFamily, Relative } from './demo-family.js';
 import { until, type DevFederation } from './dev-federation.js';
@@ -48,12 +47,11 @@ export async function decideOn(
   { claimId, words, otherName }: DemoClaim,
   { heir, backup, seen, people = 1, documents = 0, persons = [] }: Decision,
 ): Promise<void> {
-  const shown = { method: 'GET', path: `/admin/v1/cases/${claimId}`, answer: caseView } as const;
   const dead = [family.papers('anna'), ...(otherName === null ? [] : [family.papers(otherName)])];
   await atBoth(async (index) => {
     const { console, plan } = federation.at(index);
     await until(`${plan.name} to receive all joins and documents`, async () => {
-      const { heirs, evidence } = await console.send(shown);
+      const { heirs, evidence } = await console.send('case', { params: { claimId } });
       return (
         (1 + (heirs?.joins.length ?? 0) >= people && evidence.filter(({ isHere }) => isHere).length >= documents) ||
         null
@@ -74,7 +72,7 @@ export async function decideOn(
   await atBoth(async (index) => {
     const { console, plan } = federation.at(index);
     await until(`${plan.name} to find the backup`, async () => {
-      const { backups } = await console.send(shown);
+      const { backups } = await console.send('case', { params: { claimId } });
       return backups.some(({ backupId }) => backupId === backup) || null;
     });
     const who = persons.length === 0 ? [] : ['--person', ...persons];

@@ -1,10 +1,4 @@
-import {
-  cardResponse,
-  invitationResponse,
-  resharesResponse,
-  reshareView,
-  type ReshareView,
-} from '@wardkeep/protocol/internal';
+import type { ReshareView } from '@wardkeep/protocol/internal';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { findFreePort } from '@wardkeep/testing/free-ports';
@@ -16,7 +10,6 @@ import { DevNode } from './dev-node.js';
 import type { Scratch } from './scratch-folder.js';
 import type { Story } from './story.js';
 
-const LIST = { method: 'GET', path: '/admin/v1/reshares', answer: resharesResponse } as const;
 const NEWCOMERS = ['Farah', 'Goran', 'Hana'] as const;
 
 /** A reshare from five guardians, one of them lost, to seven, during an enrolment and a recovery. */
@@ -42,22 +35,15 @@ export async function runReshareDemo(story: Story, scratch: Scratch): Promise<vo
   story.chapter('Elif’s node is lost, and Farah, Goran and Hana will join');
   await federation.at(5).stop();
   const newcomers = await story.time('start three new nodes', () => startNewcomers(scratch, at('new')));
-  const cards = await Promise.all(
-    newcomers.map(({ console }) => console.send({ method: 'GET', path: '/admin/v1/card', answer: cardResponse })),
-  );
+  const cards = await Promise.all(newcomers.map(({ console }) => console.send('card')));
   const body = {
     reason: 'loss',
     leaving: [5],
     joining: cards.map(({ card }) => card),
     recoverThreshold: 4,
     approvalThreshold: 4,
-  };
-  const { reshareId, successor } = await federation.first.console.send({
-    method: 'POST',
-    path: '/admin/v1/reshares',
-    body,
-    answer: reshareView,
-  });
+  } as const;
+  const { reshareId, successor } = await federation.first.console.send('proposeReshare', { body });
   story.tell(
     'Ada proposes a reshare. Every guardian sees who leaves, who joins, the new threshold (4 of 7) and the fingerprint:',
     `“${successor.fingerprint.join(' ')}”`,
@@ -136,24 +122,18 @@ async function approve({ plan }: DevNode, person: DemoPerson, words: string): Pr
 }
 
 async function agree({ console, plan }: DevNode, reshareId: string): Promise<void> {
-  await until(`${plan.name} to see the proposal`, async () => (await console.send(LIST)).reshares[0] ?? null);
-  await console.send({ method: 'POST', path: '/admin/v1/reshares/agree', body: { reshareId }, answer: reshareView });
+  await until(`${plan.name} to see the proposal`, async () => (await console.send('reshares')).reshares[0] ?? null);
+  await console.send('agreeToReshare', { body: { reshareId } });
 }
 
 async function accept({ console, plan }: DevNode, reshareId: string): Promise<void> {
-  const show = { method: 'GET', path: '/admin/v1/invitation', answer: invitationResponse } as const;
-  await until(`${plan.name} to be invited`, async () => (await console.send(show)).invitation);
-  await console.send({
-    method: 'POST',
-    path: '/admin/v1/invitation/accept',
-    body: { reshareId },
-    answer: invitationResponse,
-  });
+  await until(`${plan.name} to be invited`, async () => (await console.send('invitation')).invitation);
+  await console.send('acceptInvitation', { body: { reshareId } });
 }
 
 const untilDone = ({ console, plan }: DevNode): Promise<ReshareView> =>
   until(`${plan.name} to finish the reshare`, async () => {
-    const [reshare] = (await console.send(LIST)).reshares;
+    const [reshare] = (await console.send('reshares')).reshares;
     return reshare?.stage === 'done' ? reshare : null;
   });
 

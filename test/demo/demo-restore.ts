@@ -1,4 +1,3 @@
-import { federationStatus } from '@wardkeep/protocol/internal';
 import { cp, mkdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { findFreePort } from '@wardkeep/testing/free-ports';
@@ -9,8 +8,6 @@ import { until } from './dev-federation.js';
 import { DevNode } from './dev-node.js';
 import type { Scratch } from './scratch-folder.js';
 import type { Story } from './story.js';
-
-const STATUS = { method: 'GET', path: '/admin/v1/federation', answer: federationStatus } as const;
 
 /** Restore: a guardian moves to a new machine, and a copy of its old node is superseded. */
 export async function runRestoreDemo(story: Story, scratch: Scratch): Promise<void> {
@@ -63,10 +60,12 @@ export async function runRestoreDemo(story: Story, scratch: Scratch): Promise<vo
   scratch.atEnd(() => copy.killNow());
   await story.time('wait until the copy is superseded', async () => {
     await copy.start();
-    await until('the copy to be superseded', async () => ((await copy.console.send(STATUS)).superseded ? true : null));
+    await until('the copy to be superseded', async () =>
+      (await copy.console.send('federation')).superseded ? true : null,
+    );
   });
-  const { acting } = await copy.console.send(STATUS);
-  if (acting || !(await fresh.console.send(STATUS)).acting)
+  const { acting } = await copy.console.send('federation');
+  if (acting || !(await fresh.console.send('federation')).acting)
     throw new Error('the copy is ready, or the restored node is not');
   story.tell(
     'The other guardians reject the copy. It reports that it is superseded and does not try to take over again.',

@@ -1,5 +1,4 @@
 import { EXIT } from '@wardkeep/cli/dist/command/exit-codes.js';
-import { caseView, createdInvite } from '@wardkeep/protocol/internal';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -32,8 +31,7 @@ export async function foundThreeNodeFederation(
 
 /** Creates a single-use invite on the first guardian. */
 export function inviteFrom(federation: DevFederation): Promise<{ readonly code: string }> {
-  const request = { method: 'POST', path: '/admin/v1/invites', body: { uses: 1 }, answer: createdInvite } as const;
-  return federation.first.console.send(request);
+  return federation.first.console.send('createInvite', { body: { uses: 1 } });
 }
 
 /** Joins the federation and enrols the seed. Returns the number of receipts. */
@@ -190,8 +188,7 @@ export async function restartAndRenew(story: Story, federation: DevFederation, a
 async function expectSpent(federation: DevFederation, claimId: string, spent: number): Promise<void> {
   for (const index of APPROVERS) {
     const { console, plan } = federation.at(index);
-    const path = `/admin/v1/cases/${claimId}`;
-    const { backups } = await console.send({ method: 'GET', path, answer: caseView });
+    const { backups } = await console.send('case', { params: { claimId } });
     const counted = backups[0]?.guesses.spent;
     if (counted !== spent) throw new Error(`${plan.name} counted ${String(counted)} guesses`);
   }

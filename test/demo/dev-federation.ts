@@ -1,4 +1,3 @@
-import { cardResponse, federationStatus, proposalView, proposalsResponse } from '@wardkeep/protocol/internal';
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -82,8 +81,7 @@ export class DevFederation {
 
   /** @returns whether the first node reports the founding ceremony as complete */
   async isSealed(): Promise<boolean> {
-    const status = { method: 'GET', path: '/admin/v1/federation', answer: federationStatus } as const;
-    return (await this.first.console.send(status)).sealed;
+    return (await this.first.console.send('federation')).sealed;
   }
 
   /**
@@ -96,13 +94,9 @@ export class DevFederation {
   async found(onStep: (what: string) => void, delaySeconds = this.#delaySeconds): Promise<readonly string[]> {
     const { recoverThreshold, approvalThreshold } = this.plan;
     this.#delaySeconds = delaySeconds;
-    const cards = await Promise.all(
-      this.nodes.map(({ console }) => console.send({ method: 'GET', path: '/admin/v1/card', answer: cardResponse })),
-    );
+    const cards = await Promise.all(this.nodes.map(({ console }) => console.send('card')));
     onStep(`collected the cards of ${cards.map(({ name }) => name).join(', ')}`);
-    const { configId, fingerprint } = await this.first.console.send({
-      method: 'POST',
-      path: '/admin/v1/federation/propose',
+    const { configId, fingerprint } = await this.first.console.send('propose', {
       body: {
         name: 'Development federation',
         cards: cards.map(({ card }) => card),
@@ -111,7 +105,6 @@ export class DevFederation {
         // The default waiting period for heirs is too long for development.
         policies: { recoveryDelaySeconds: delaySeconds, inheritanceWaitingSeconds: delaySeconds, trial: true },
       },
-      answer: proposalView,
     });
     onStep(`${this.first.plan.name} proposes a ${String(recoverThreshold)}-of-${String(cards.length)} federation`);
     await Promise.all(this.nodes.slice(1).map((node) => this.#compareAndSign(node, configId, fingerprint)));
@@ -121,27 +114,20 @@ export class DevFederation {
   }
 
   async #compareAndSign(node: DevNode, configId: string, fingerprint: readonly string[]): Promise<void> {
-    const list = {
-      method: 'GET',
-      path: '/admin/v1/federation/proposal?preflight=false',
-      answer: proposalsResponse,
-    } as const;
     const shown = await until(`${node.plan.name} to see the proposal`, async () => {
-      const { proposals } = await node.console.send(list);
+      const { proposals } = await node.console.send('proposals', { query: { preflight: false } });
       return proposals.find((proposal) => proposal.configId === configId) ?? null;
     });
     if (shown.fingerprint.join(' ') !== fingerprint.join(' ')) throw new Error('nodes show different fingerprints');
-    const path = '/admin/v1/federation/sign';
-    await node.console.send({ method: 'POST', path, body: { configId }, answer: proposalView });
+    await node.console.send('sign', { body: { configId } });
   }
 
   /** Waits until the nodes have caught up with their peers and are ready to vote, issue tickets and release. */
   async untilReady(nodes: readonly DevNode[]): Promise<void> {
-    const status = { method: 'GET', path: '/admin/v1/federation', answer: federationStatus } as const;
     await Promise.all(
       nodes.map(({ console, plan }) =>
         until(`${plan.name} to be ready`, async () => {
-          const { sealed, acting } = await console.send(status);
+          const { sealed, acting } = await console.send('federation');
           return (sealed && acting) || null;
         }),
       ),

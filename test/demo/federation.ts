@@ -1,6 +1,6 @@
 import { qrLines } from '@wardkeep/cli/dist/terminal/qr.js';
 import { table } from '@wardkeep/cli/dist/terminal/table.js';
-import { createdInvite, loginResponse, setupCompletedResponse } from '@wardkeep/protocol/internal';
+import { loginResponse } from '@wardkeep/protocol/internal';
 import { randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -20,8 +20,8 @@ interface Login {
 
 async function addOperator(node: DevNode): Promise<string> {
   const password = randomBytes(12).toString('base64url');
-  const body = { name: OPERATOR, role: 'admin', password };
-  await node.console.send({ method: 'POST', path: '/admin/v1/operators', body, answer: setupCompletedResponse });
+  const body = { name: OPERATOR, role: 'admin', password } as const;
+  await node.console.send('createOperator', { body });
   await setOperatorMail(node, password);
   return password;
 }
@@ -59,8 +59,7 @@ function show(federation: DevFederation, logins: readonly Login[], invite: strin
 
 async function createInvite(node: DevNode): Promise<string> {
   const body = { uses: 1000 };
-  const invite = { method: 'POST', path: '/admin/v1/invites', body, answer: createdInvite } as const;
-  return (await node.console.send(invite)).code;
+  return (await node.console.send('createInvite', { body })).code;
 }
 
 async function run(options: FederationOptions): Promise<void> {

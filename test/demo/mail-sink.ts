@@ -1,4 +1,3 @@
-import { mailResponse } from '@wardkeep/protocol/internal';
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import { buffer } from 'node:stream/consumers';
 import { SMTPServer } from 'smtp-server';
@@ -38,11 +37,11 @@ export class MailSink {
 
   /** Makes this the mail server of a node, unless someone has configured another one there. */
   async serve(node: DevNode): Promise<void> {
-    const [path, from] = ['/admin/v1/mail', `guardian@${node.mailDomain}`];
-    const before = (await node.console.send({ method: 'GET', path, answer: mailResponse })).settings;
+    const from = `guardian@${node.mailDomain}`;
+    const before = (await node.console.send('mail')).settings;
     if (before !== null && (before.from !== from || before.host !== '127.0.0.1')) return;
-    const settings = { host: '127.0.0.1', port: this.port, security: 'none', user: '', from };
-    await node.console.send({ method: 'PUT', path, body: { settings }, answer: mailResponse });
+    const settings = { host: '127.0.0.1', port: this.port, security: 'none', user: '', from } as const;
+    await node.console.send('setMail', { body: { settings } });
   }
 
   stop(): Promise<void> {

@@ -5,6 +5,7 @@ import { pathToFileURL } from 'node:url';
 import type ts from 'typescript';
 import { ROOT } from '#scripts/processes.mjs';
 import { listFiles } from '#scripts/stamp.mjs';
+import type { RouteDeclaration } from '@wardkeep/protocol/internal';
 import { readCommands } from './commands.js';
 import { compareExports, type BrokenExport } from './compare-exports.js';
 import { createProgram } from './compiler.js';
@@ -29,9 +30,11 @@ const beginsAnother = (line: string, lines: readonly string[]): boolean =>
 export async function readLists(checkout: string): Promise<Lists> {
   const { commands, json, required } = await readCommands(checkout);
   // A test of the node holds this table equal to what the node serves.
-  const table = pathToFileURL(join(checkout, 'apps/guardian/dist/routes.table.js'));
-  const { ROUTES } = (await import(table.href)) as { ROUTES: readonly string[] };
-  const routes = ROUTES.map((route) => route.split(' | ').slice(0, 2).join(' | ').replaceAll(/:\w+/g, '*'));
+  const table = pathToFileURL(join(checkout, 'libs/protocol/dist/api/routes/all.js'));
+  const { ALL_ROUTES } = (await import(table.href)) as { ALL_ROUTES: readonly RouteDeclaration[] };
+  const routes = ALL_ROUTES.map(({ method, path, access }) =>
+    `${method} ${path} | ${access.listener}`.replaceAll(/:\w+/g, '*'),
+  );
   return {
     commands: sorted(commands),
     required: sorted(required),

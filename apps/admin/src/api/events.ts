@@ -1,7 +1,6 @@
 import { useQueryClient } from '@tanstack/react-query';
-import { adminEvent, type AdminEvent } from '@wardkeep/protocol/internal';
+import { ADMIN_API, adminEvent, type AdminEvent } from '@wardkeep/protocol/internal';
 import { useEffect, useState } from 'react';
-import { addressOf } from './request.js';
 
 /** Query keys to invalidate for each kind of event. */
 const REFETCH: Readonly<Record<AdminEvent['kind'], readonly string[]>> = {
@@ -48,7 +47,7 @@ export function useLiveUpdates(loginId: string): boolean {
     const reopenLater = (): void => {
       timer = setTimeout(() => setAttempt((count) => count + 1), AGAIN_MS);
     };
-    const source = new EventSource(addressOf('events'));
+    const source = new EventSource(ADMIN_API.events.path);
     source.onopen = () => {
       setLive(true);
       void queries.invalidateQueries();

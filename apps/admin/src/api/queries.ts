@@ -1,99 +1,39 @@
 import { useQuery, type UseQueryResult } from '@tanstack/react-query';
-import {
-  type AdminRoute,
-  auditResponse,
-  backupHealthResponse,
-  cardResponse,
-  type CardResponse,
-  casesResponse,
-  caseView,
-  type CaseView,
-  checklistsResponse,
-  checkpointResponse,
-  conditionsResponse,
-  type ConditionsResponse,
-  configHistoryResponse,
-  deathNoticesResponse,
-  equivocationsResponse,
-  federationStatus,
-  type FederationStatus,
-  firstRunResponse,
-  invitationResponse,
-  invitesResponse,
-  keySourceView,
-  loginsResponse,
-  mailResponse,
-  membersResponse,
-  meResponse,
-  type MeResponse,
-  ntfyResponse,
-  officersResponse,
-  operatorsResponse,
-  passkeysResponse,
-  proposalsResponse,
-  resharesResponse,
-  sealStatus,
-  setupResponse,
-  shareFilesResponse,
-  termsResponse,
-  webhookResponse,
+import type {
+  AdminApi,
+  AdminRequest,
+  AdminResponse,
+  AdminRoute,
+  CardResponse,
+  CaseView,
+  ConditionsResponse,
+  FederationStatus,
+  MeResponse,
+  PathValues,
+  RequestArguments,
 } from '@wardkeep/protocol/internal';
-import type * as z from 'zod';
-import { call, type ConsoleCallOptions } from './request.js';
+import { callUntyped } from './request.js';
 
-/** Response schemas of the cached routes. `events.ts` invalidates them by route name. */
-const RESPONSES = {
-  setup: setupResponse,
-  me: meResponse,
-  card: cardResponse,
-  firstRun: firstRunResponse,
-  federation: federationStatus,
-  configHistory: configHistoryResponse,
-  proposals: proposalsResponse,
-  terms: termsResponse,
-  reshares: resharesResponse,
-  invitation: invitationResponse,
-  cases: casesResponse,
-  case: caseView,
-  deathNotices: deathNoticesResponse,
-  conditions: conditionsResponse,
-  members: membersResponse,
-  backupHealth: backupHealthResponse,
-  invites: invitesResponse,
-  checklists: checklistsResponse,
-  checkpoint: checkpointResponse,
-  equivocations: equivocationsResponse,
-  officers: officersResponse,
-  operators: operatorsResponse,
-  logins: loginsResponse,
-  passkeys: passkeysResponse,
-  operatorPasskeys: passkeysResponse,
-  audit: auditResponse,
-  mail: mailResponse,
-  ntfy: ntfyResponse,
-  webhook: webhookResponse,
-  shareFiles: shareFilesResponse,
-  keySource: keySourceView,
-  sealStatus,
-} as const satisfies Partial<Record<AdminRoute, z.ZodType>>;
-type CachedRoute = keyof typeof RESPONSES;
+/** The routes whose responses can be cached. `events.ts` invalidates them by route name. */
+type CachedRoute = { [Name in AdminRoute]: AdminApi[Name]['method'] extends 'GET' ? Name : never }[AdminRoute];
 
 /** `everyMs` polls for changes that raise no event. */
-interface QueryOptions extends Pick<ConsoleCallOptions, 'params' | 'query'> {
+interface QueryOptions {
   readonly everyMs?: number;
   readonly isWanted?: boolean;
 }
 
 export function useAdminQuery<K extends CachedRoute>(
   route: K,
-  { params, query, everyMs, isWanted = true }: QueryOptions = {},
-): UseQueryResult<z.output<(typeof RESPONSES)[K]>> {
+  ...options: RequestArguments<AdminRequest<K> & QueryOptions>
+): UseQueryResult<AdminResponse<K>>;
+export function useAdminQuery(
+  route: CachedRoute,
+  { params = {}, query = {}, everyMs, isWanted = true }: PathValues & QueryOptions = {},
+): UseQueryResult {
   return useQuery({
-    queryKey: [route, params ?? {}, query ?? {}],
-    queryFn: ({ signal }) =>
-      call(route, RESPONSES[route], { ...(params && { params }), ...(query && { query }), signal }) as Promise<
-        z.output<(typeof RESPONSES)[K]>
-      >,
+    queryKey: [route, params, query],
+    queryFn: ({ signal }) => callUntyped(route, { params, query, signal }),
     enabled: isWanted,
     ...(everyMs === undefined ? {} : { refetchInterval: everyMs }),
   });

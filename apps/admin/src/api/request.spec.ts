@@ -1,6 +1,5 @@
 import { afterEach, describe, expect, it, jest } from '@jest/globals';
 import { readFileSync } from 'node:fs';
-import * as z from 'zod';
 import { proveByPasskey, withStepUp } from '../modules/auth/prove.js';
 import { ApiError, call, PAGE_ERROR_CODES } from './request.js';
 
@@ -14,14 +13,14 @@ describe("when a page calls its node's API", () => {
 
   it("throws UNREACHABLE for a network failure or a proxy's error page", async () => {
     mockFetch(() => Promise.reject(new TypeError('fetch failed')));
-    await expect(call('me', z.unknown())).rejects.toMatchObject({ code: 'UNREACHABLE', status: 0 });
+    await expect(call('me')).rejects.toMatchObject({ code: 'UNREACHABLE', status: 0 });
     mockFetch(async () => new Response('<h1>Bad gateway</h1>', { status: 502 }));
-    await expect(call('me', z.unknown())).rejects.toMatchObject({ code: 'UNREACHABLE', status: 502 });
+    await expect(call('me')).rejects.toMatchObject({ code: 'UNREACHABLE', status: 502 });
   });
 
   it('throws ANSWER_MALFORMED when the response does not match the schema', async () => {
     mockFetch(async () => Response.json({ name: 1 }));
-    await expect(call('me', z.object({ name: z.string() }))).rejects.toMatchObject({ code: 'ANSWER_MALFORMED' });
+    await expect(call('me')).rejects.toMatchObject({ code: 'ANSWER_MALFORMED' });
   });
 
   it('throws PASSKEY_CANCELLED when the browser returns no passkey assertion', async () => {

@@ -1,9 +1,15 @@
 import {
   ACTIVE_HEADER,
-  ADMIN_ROUTES,
+  ADMIN_API,
+  type AdminRequest,
+  type AdminResponse,
   type AdminRoute,
   CSRF_HEADER,
   encodeBodyWhole,
+  pathTo,
+  type PathValues,
+  type RequestArguments,
+  type RouteDeclaration,
 } from '@wardkeep/protocol/internal';
 import * as z from 'zod';
 import { isActive } from './activity.js';
@@ -44,24 +50,17 @@ const problemSchema = z.looseObject({
   retryAfter: z.number().optional(),
 });
 
-export interface ConsoleCallOptions {
-  /** Values of `:name` in the path. */
-  readonly params?: Readonly<Record<string, string>>;
-  readonly query?: Readonly<Record<string, string | number | boolean | undefined>>;
-  /** Sent as JSON, or as a frame if its `payload` member is bytes. */
-  readonly body?: unknown;
+interface CallOptions {
   /** A bearer token, for routes that need no login. */
   readonly token?: string;
   readonly signal?: AbortSignal;
 }
 
-/** URL of a route on the node that served this page. */
-export function addressOf(route: AdminRoute, { params = {}, query = {} }: ConsoleCallOptions = {}): string {
-  const path = ADMIN_ROUTES[route].path.replace(/:(\w+)/g, (_, name: string) => encodeURIComponent(params[name] ?? ''));
-  const search = new URLSearchParams();
-  for (const [name, value] of Object.entries(query)) if (value !== undefined) search.set(name, String(value));
-  const text = search.toString();
-  return text === '' ? path : `${path}?${text}`;
+type CallArguments<Name extends AdminRoute> = RequestArguments<AdminRequest<Name> & CallOptions>;
+
+export interface UntypedRequest extends PathValues, CallOptions {
+  /** Sent as JSON, or as a frame if its `payload` member is bytes. */
+  readonly body?: unknown;
 }
 
 async function problemOf(response: Response): Promise<ApiError> {
@@ -71,22 +70,21 @@ async function problemOf(response: Response): Promise<ApiError> {
   return new ApiError(code, response.status, detail ?? '', retryAfter ?? null);
 }
 
-/** Sends a request and returns the unread response. @throws ApiError with the node's code, or UNREACHABLE */
-export async function send(route: AdminRoute, options: ConsoleCallOptions = {}): Promise<Response> {
+async function sendUntyped(route: AdminRoute, options: UntypedRequest = {}): Promise<Response> {
   const headers: Record<string, string> = { [CSRF_HEADER]: '1' };
   if (isActive()) headers[ACTIVE_HEADER] = '1';
   const body = options.body === undefined ? null : encodeBodyWhole(options.body);
   if (body !== null) headers['content-type'] = body.type;
   if (options.token !== undefined) headers.authorization = `Bearer ${options.token}`;
   const init: RequestInit = {
-    method: ADMIN_ROUTES[route].method,
+    method: ADMIN_API[route].method,
     headers,
     credentials: 'same-origin',
     cache: 'no-store',
   };
   if (body !== null) init.body = body.bytes;
   if (options.signal !== undefined) init.signal = options.signal;
-  const response = await fetch(addressOf(route, options), init).catch((cause: unknown) => {
+  const response = await fetch(pathTo(ADMIN_API[route], options), init).catch((cause: unknown) => {
     if (options.signal?.aborted === true) throw cause;
     throw new ApiError('UNREACHABLE', 0, '');
   });
@@ -94,21 +92,27 @@ export async function send(route: AdminRoute, options: ConsoleCallOptions = {}):
   return response;
 }
 
-/** Sends a request and parses the response. @throws ApiError as {@link send}, or ANSWER_MALFORMED */
-export async function call<T extends z.ZodType>(
-  route: AdminRoute,
-  schema: T,
-  options: ConsoleCallOptions = {},
-): Promise<z.output<T>> {
-  const response = await send(route, options);
-  const body: unknown = response.status === 204 ? undefined : await response.json().catch(() => null);
-  const parsed = schema.safeParse(body);
+/** Like {@link call}, for hooks whose own signature has checked the request. */
+export async function callUntyped<Name extends AdminRoute>(
+  route: Name,
+  options?: UntypedRequest,
+): Promise<AdminResponse<Name>> {
+  const response = await sendUntyped(route, options);
+  const { response: schema = z.null() }: RouteDeclaration = ADMIN_API[route];
+  const parsed = schema.safeParse(await response.json().catch(() => null));
   if (!parsed.success) {
     const issue = parsed.error.issues[0];
     throw new ApiError('ANSWER_MALFORMED', response.status, `${issue?.path.join('.') ?? ''} ${issue?.message ?? ''}`);
   }
-  return parsed.data;
+  return parsed.data as AdminResponse<Name>;
 }
 
-/** Schema for a response whose body is ignored. */
-export const nothing = z.unknown().transform(() => null);
+/** Sends a request and returns the unread response. @throws ApiError with the node's code, or UNREACHABLE */
+export const send: <Name extends AdminRoute>(route: Name, ...request: CallArguments<Name>) => Promise<Response> =
+  sendUntyped;
+
+/** Sends a request and parses the response. @throws ApiError as {@link send}, or ANSWER_MALFORMED */
+export const call: <Name extends AdminRoute>(
+  route: Name,
+  ...request: CallArguments<Name>
+) => Promise<AdminResponse<Name>> = callUntyped;

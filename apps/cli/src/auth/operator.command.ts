@@ -1,5 +1,4 @@
 import { randomBytes } from 'node:crypto';
-import { setupCodeResponse } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';
@@ -32,7 +31,7 @@ export function addOperatorCommands(program: Command, session: Session): void {
       const password = await choosePassword(options, terminal);
       const { role } = options;
       const body = { name, role, password };
-      await consoleOf(options.dir).send({ method: 'POST', path: '/admin/v1/operators', body, answer: z.unknown() });
+      await consoleOf(options.dir).send('createOperator', { body });
       return outcome(`${name} can log in as ${role}.`, { name, role }, options.generate ? password : null);
     },
   });
@@ -45,9 +44,8 @@ export function addOperatorCommands(program: Command, session: Session): void {
     schema: z.strictObject({ dir: dirField, role: oneOf(ROLES).optional(), ...passwordFields }),
     async run({ options, args: [name = ''], terminal }) {
       const password = await choosePassword(options, terminal);
-      const path = `/admin/v1/operators/${encodeURIComponent(name)}/reset`;
       const body = { password, ...(options.role === undefined ? {} : { role: options.role }) };
-      await consoleOf(options.dir).send({ method: 'POST', path, body, answer: z.unknown() });
+      await consoleOf(options.dir).send('resetOperator', { params: { name }, body });
       return outcome(`${name} has a new password.`, { name }, options.generate ? password : null);
     },
   });
@@ -63,9 +61,7 @@ export function addOperatorCommands(program: Command, session: Session): void {
     schema: z.strictObject({ dir: dirField, operator: z.string().optional(), role: oneOf(ROLES).optional() }),
     async run({ options: { dir, operator, role } }) {
       if (role !== undefined && operator === undefined) throw new CliError('USAGE', '--role needs --operator');
-      const query = new URLSearchParams({ ...(operator === undefined ? {} : { operator }), ...(role && { role }) });
-      const path = `/admin/v1/setup/code?${query.toString()}`;
-      const json = await consoleOf(dir).send({ method: 'POST', path, answer: setupCodeResponse });
+      const json = await consoleOf(dir).send('createSetupCode', { query: { operator, role } });
       const where = json.url === undefined ? 'in the admin app' : `at ${json.url}`;
       return { json, text: [`Setup code, shown only now: ${json.code}`, `Enter it ${where} within 24 hours.`] };
     },

@@ -1,5 +1,5 @@
 import { setTimeout } from 'node:timers/promises';
-import { ADMIN_ROUTES, backupHealthResponse, type BackupHealthResponse } from '@wardkeep/protocol/internal';
+import type { BackupHealthResponse } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { NodeError } from '../command/cli-error.js';
@@ -7,13 +7,12 @@ import { defineCommand, type Session } from '../command/define-command.js';
 import { type NodeConsole, DIR_OPTION, dirField, consoleOf } from '../node/node-console.js';
 import { healthLines, repairLines } from './health.view.js';
 
-const answer = backupHealthResponse;
 const POLL_MS = 500;
 
 /** @returns Null for a node that still runs a release without scrub. */
 export async function findBackupHealth(node: NodeConsole): Promise<BackupHealthResponse | null> {
   try {
-    return await node.send({ ...ADMIN_ROUTES.backupHealth, answer });
+    return await node.send('backupHealth');
   } catch (error) {
     if (error instanceof NodeError && error.code === 'NOT_FOUND') return null;
     throw error;
@@ -30,13 +29,13 @@ export function addHealthCommands(group: Command, session: Session): void {
     schema: z.strictObject({ dir: dirField, detach: z.boolean().default(false) }),
     async run({ options: { dir, detach }, terminal, signal }) {
       const node = consoleOf(dir);
-      let health = await node.send({ ...ADMIN_ROUTES.scrub, answer });
+      let health = await node.send('scrub');
       for (let shown = ''; health.isChecking && !detach;) {
         const line = progressLine(health);
         if (terminal.showsProgress && line !== shown) terminal.err(`${line}\n`);
         shown = line;
         await setTimeout(POLL_MS, undefined, { signal });
-        health = await node.send({ ...ADMIN_ROUTES.backupHealth, answer });
+        health = await node.send('backupHealth');
       }
       return { json: { ...health }, text: healthLines(health) };
     },
@@ -53,11 +52,10 @@ export function addHealthCommands(group: Command, session: Session): void {
     },
     schema: z.strictObject({ dir: dirField, automatic: z.enum(['on', 'off']).optional() }),
     async run({ options: { dir, automatic } }) {
-      const request =
-        automatic === undefined
-          ? ADMIN_ROUTES.repair
-          : { ...ADMIN_ROUTES.setAutomaticRepair, body: { isAutomatic: automatic === 'on' } };
-      const health = await consoleOf(dir).send({ ...request, answer });
+      const node = consoleOf(dir);
+      const health = await (automatic === undefined
+        ? node.send('repair')
+        : node.send('setAutomaticRepair', { body: { isAutomatic: automatic === 'on' } }));
       const setting = automatic === undefined ? [] : [`Automatic repair is ${automatic}.`];
       return { json: { ...health }, text: [...setting, ...repairLines(health.repair)] };
     },

@@ -6,7 +6,7 @@ import { defineCommand, oneOf, type Session } from '../command/define-command.js
 import { IDENTITY_HELP, readIdentity } from '../input/identity.js';
 import { consoleOf, DIR_OPTION, dirField } from '../node/node-console.js';
 import type { Terminal } from '../terminal/terminal.js';
-import { CLAIM_ARGUMENT, decide, findCase } from './find-case.js';
+import { caseOutcome, CLAIM_ARGUMENT, findCase } from './find-case.js';
 
 const PROOF_OPTION = {
   '--name-proof <document>': `the document that shows both names: ${NAME_PROOFS.join(', ')}`,
@@ -57,7 +57,7 @@ export function defineConfirmName(group: Command, session: Session): void {
       const node = consoleOf(dir);
       const claimId = await findCase(node, claim);
       const { input: identity } = await readIdentity(deceasedFile, terminal, 'the deceased');
-      return decide(node, claimId, 'name-confirmation', { identity, proof });
+      return caseOutcome(await node.send('confirmName', { params: { claimId }, body: { identity, proof } }));
     },
   });
 }

@@ -1,14 +1,7 @@
 import { join } from 'node:path';
 import { makeFolder } from '@wardkeep/client/node';
 import { decodeBase64url } from '@wardkeep/crypto/internal';
-import {
-  admissionCodeResponse,
-  CASE_FILTERS,
-  LIMITS,
-  unlockResponse,
-  VOTE_REASONS,
-  openedEvidence,
-} from '@wardkeep/protocol/internal';
+import { CASE_FILTERS, LIMITS, VOTE_REASONS } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';
@@ -29,7 +22,7 @@ import {
   readFormerName,
 } from './case-names.js';
 import { caseLines, caseListLines } from './case.view.js';
-import { chooseBackup, findCase, getCase, listCases, CLAIM_ARGUMENT, decide } from './find-case.js';
+import { caseOutcome, chooseBackup, CLAIM_ARGUMENT, findCase, getCase, listCases } from './find-case.js';
 import { BACKUP_OPTION, documentsField, IDENTITY_OPTION, METHOD_OPTION, methodField } from './meeting-options.js';
 import { defineMatchWillCommand } from './match-will.command.js';
 
@@ -88,7 +81,7 @@ export function addCaseCommands(program: Command, session: Session): void {
     schema: z.strictObject({ dir: dirField }),
     async run({ options: { dir }, args: [claim = ''] }) {
       const node = consoleOf(dir);
-      return decide(node, await findCase(node, claim), 'admission', {});
+      return caseOutcome(await node.send('admit', { params: { claimId: await findCase(node, claim) } }));
     },
   });
 
@@ -114,14 +107,19 @@ export function addCaseCommands(program: Command, session: Session): void {
       const formerName = await readFormerName(about, terminal);
       const death = await readDeath(about, terminal);
       if (death !== undefined) await confirmOmittedNames(await getCase(node, claimId), death.names.length, terminal);
-      return decide(node, claimId, 'vote', {
-        decision: 'approve',
-        identity,
-        formerName,
-        method,
-        documents: document,
-        death,
-      });
+      return caseOutcome(
+        await node.send('vote', {
+          params: { claimId },
+          body: {
+            decision: 'approve',
+            identity,
+            formerName,
+            method,
+            documents: document,
+            death,
+          },
+        }),
+      );
     },
   });
 
@@ -155,7 +153,12 @@ export function addCaseCommands(program: Command, session: Session): void {
       const node = consoleOf(dir);
       const claimId = await findCase(node, claim);
       const reason = kind === undefined ? undefined : { kind, text: note };
-      return decide(node, claimId, 'vote', { decision: 'reject', reason, method, documents: document });
+      return caseOutcome(
+        await node.send('vote', {
+          params: { claimId },
+          body: { decision: 'reject', reason, method, documents: document },
+        }),
+      );
     },
   });
 
@@ -200,14 +203,19 @@ export function addCaseCommands(program: Command, session: Session): void {
       const { input: identity } = await readIdentity(identityFile, terminal);
       const formerName = await readFormerName(names, terminal);
       const dated = since === undefined ? {} : { since: Date.parse(since) };
-      return decide(node, claimId, 'override', {
-        backupId,
-        identity,
-        formerName,
-        method,
-        documents: document,
-        ...dated,
-      });
+      return caseOutcome(
+        await node.send('override', {
+          params: { claimId },
+          body: {
+            backupId,
+            identity,
+            formerName,
+            method,
+            documents: document,
+            ...dated,
+          },
+        }),
+      );
     },
   });
 
@@ -222,13 +230,7 @@ export function addCaseCommands(program: Command, session: Session): void {
       const node = consoleOf(dir);
       const claimId = await findCase(node, claim);
       const { manifestId, path: on } = chooseBackup(await getCase(node, claimId), backup);
-      const path = `/admin/v1/cases/${claimId}/unlock`;
-      const done = await node.send({
-        method: 'POST',
-        path,
-        body: { manifestId, path: on, limit },
-        answer: unlockResponse,
-      });
+      const done = await node.send('unlock', { params: { claimId }, body: { manifestId, path: on, limit } });
       const text = [
         `Voted for a limit of ${String(limit)} guesses. Current limit on this node: ${String(done.limit)}.`,
       ];
@@ -243,8 +245,7 @@ export function addCaseCommands(program: Command, session: Session): void {
     options: { ...DIR_OPTION },
     schema: z.strictObject({ dir: dirField }),
     async run({ options: { dir } }) {
-      const path = '/admin/v1/admission-codes';
-      const { code, expiresAt } = await consoleOf(dir).send({ method: 'POST', path, answer: admissionCodeResponse });
+      const { code, expiresAt } = await consoleOf(dir).send('createAdmissionCode');
       return { json: { code, expiresAt }, text: [code, `Valid for one use, until ${formatTime(expiresAt)}.`] };
     },
   });
@@ -271,8 +272,7 @@ async function saveEvidence(node: NodeConsole, claimId: string, folder: string):
   const written = new NewFiles();
   try {
     for (const [at, { digest }] of evidence.filter(({ isHere }) => isHere).entries()) {
-      const path = `/admin/v1/cases/${claimId}/evidence/${digest}`;
-      const { mediaType, content } = await node.send({ method: 'GET', path, answer: openedEvidence });
+      const { mediaType, content } = await node.send('evidence', { params: { claimId, digest } });
       const file = join(folder, `evidence-${String(at + 1)}.${EXTENSIONS.get(mediaType) ?? 'bin'}`);
       await written.add(file, decodeBase64url(content));
       files.push(file);

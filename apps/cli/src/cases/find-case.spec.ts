@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import type { CaseView } from '@wardkeep/protocol/internal';
+import { ADMIN_API, type AdminRoute, type CaseView, pathTo, type PathValues } from '@wardkeep/protocol/internal';
 import type { NodeConsole } from '../node/node-console.js';
 import { chooseBackup, findCase } from './find-case.js';
 
@@ -40,7 +40,8 @@ describe('when the cases span several pages', () => {
     }));
     const asked: string[] = [];
     const many = {
-      send: async ({ path }: { path: string }) => {
+      send: async (name: AdminRoute, values: PathValues) => {
+        const path = pathTo(ADMIN_API[name], values);
         asked.push(path);
         return { cases: path.includes('beforeId') ? cases.slice(100) : cases.slice(0, 100) };
       },

@@ -1,11 +1,9 @@
 import {
-  caseView,
-  findClaimCode,
-  type CaseView,
-  type CaseBackup,
   type CASE_FILTERS,
-  casesResponse,
+  type CaseBackup,
   type CaseSummary,
+  type CaseView,
+  findClaimCode,
 } from '@wardkeep/protocol/internal';
 import { CliError } from '../command/cli-error.js';
 import type { CommandOutcome } from '../command/define-command.js';
@@ -40,7 +38,7 @@ export async function findCase(node: NodeConsole, named: string): Promise<string
 }
 
 export function getCase(node: NodeConsole, claimId: string): Promise<CaseView> {
-  return node.send({ method: 'GET', path: `/admin/v1/cases/${claimId}`, answer: caseView });
+  return node.send('case', { params: { claimId } });
 }
 
 /**
@@ -68,33 +66,16 @@ const PAGE_SIZE = 100;
 /** Fetches every page, newest first. */
 export async function listCases(node: NodeConsole, status: (typeof CASE_FILTERS)[number]): Promise<CaseSummary[]> {
   const all: CaseSummary[] = [];
-  for (let after = ''; ;) {
-    const path = `/admin/v1/cases?status=${status}&limit=${String(PAGE_SIZE)}${after}`;
-    const { cases } = await node.send({ method: 'GET', path, answer: casesResponse });
+  for (let after = {}; ;) {
+    const { cases } = await node.send('cases', { query: { status, limit: PAGE_SIZE, ...after } });
     all.push(...cases);
     const last = cases.at(-1);
     if (last === undefined || cases.length < PAGE_SIZE) return all;
-    after = `&before=${String(last.openedAt)}&beforeId=${last.claimId}`;
+    after = { before: last.openedAt, beforeId: last.claimId };
   }
 }
 
-/** Posts an action on a case, and returns the updated case. */
-export async function decide(
-  node: NodeConsole,
-  claimId: string,
-  route:
-    | 'admission'
-    | 'vote'
-    | 'name-confirmation'
-    | 'death-confirmation'
-    | 'override'
-    | 'match'
-    | 'will-match'
-    | 'hold'
-    | 'bounce',
-  body: object,
-): Promise<CommandOutcome> {
-  const path = `/admin/v1/cases/${claimId}/${route}`;
-  const view = await node.send({ method: 'POST', path, body, answer: caseView });
+/** The output of a command that has acted on a case. */
+export function caseOutcome(view: CaseView): CommandOutcome {
   return { json: { case: view }, text: caseLines(view) };
 }

@@ -7,7 +7,7 @@ import { IDENTITY_HELP, readIdentity } from '../input/identity.js';
 import { consoleOf, DIR_OPTION, dirField } from '../node/node-console.js';
 import { formatDuration } from '../terminal/time.js';
 import { FORMER_NAME_OPTIONS, formerNameFields, readFormerName } from './case-names.js';
-import { chooseBackup, CLAIM_ARGUMENT, decide, findCase, getCase } from './find-case.js';
+import { caseOutcome, chooseBackup, CLAIM_ARGUMENT, findCase, getCase } from './find-case.js';
 import { BACKUP_OPTION, documentsField, IDENTITY_OPTION, METHOD_OPTION, methodField } from './meeting-options.js';
 
 const HELP = `The claimant proves no secret, so ask whom the will names before you reveal anything, and make sure that they are not a beneficiary.
@@ -38,7 +38,12 @@ export function defineMatchWillCommand(group: Command, session: Session): void {
       const { backupId } = chooseBackup({ backups: wills }, backup);
       const { input: identity } = await readIdentity(identityFile, terminal);
       const formerName = await readFormerName(names, terminal);
-      return decide(node, claimId, 'will-match', { backupId, identity, formerName, method, documents: document });
+      return caseOutcome(
+        await node.send('matchWill', {
+          params: { claimId },
+          body: { backupId, identity, formerName, method, documents: document },
+        }),
+      );
     },
   });
 }

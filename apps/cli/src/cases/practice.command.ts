@@ -1,4 +1,3 @@
-import { practiceResponse } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { defineCommand, type Session } from '../command/define-command.js';
@@ -24,13 +23,7 @@ export function addPracticeCommands(program: Command, session: Session): void {
     schema: z.strictObject({ dir: dirField, identityFile: z.string().optional() }),
     async run({ options: { dir, identityFile }, terminal }) {
       const { input: identity } = await readIdentity(identityFile, terminal);
-      const request = {
-        method: 'POST',
-        path: '/admin/v1/practice',
-        body: { identity },
-        answer: practiceResponse,
-      } as const;
-      const { claimId, words } = await consoleOf(dir).send(request);
+      const { claimId, words } = await consoleOf(dir).send('practise', { body: { identity } });
       const text = [
         `Practice claim ${claimId} is open.`,
         `Play the claimant, and read the other guardians these six words: ${words.join(' ')}`,

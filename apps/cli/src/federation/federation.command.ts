@@ -1,10 +1,4 @@
-import {
-  federationStatus,
-  proposalView,
-  type ProposalView,
-  windingDownView,
-  proposalsResponse,
-} from '@wardkeep/protocol/internal';
+import type { AdminResponse, ProposalView } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';
@@ -62,13 +56,7 @@ export function addFederationCommands(program: Command, session: Session): void 
       };
       const cards = await readCards(options.cardFile, terminal);
       const body = { name, cards, recoverThreshold, approvalThreshold, policies };
-      const answer = proposalView;
-      const proposal = await consoleOf(options.dir).send({
-        method: 'POST',
-        path: '/admin/v1/federation/propose',
-        body,
-        answer,
-      });
+      const proposal = await consoleOf(options.dir).send('propose', { body });
       const next =
         'The proposal was sent. Read the fingerprint to the other guardians; each signs with: wardkeep federation sign --dir DIR';
       return { json: { proposal }, text: [...configLines(proposal), ...sizeAdviceLines(proposal), '', next] };
@@ -82,7 +70,7 @@ export function addFederationCommands(program: Command, session: Session): void 
     schema: z.strictObject({ dir: dirField }),
     async run({ options: { dir } }) {
       const node = consoleOf(dir);
-      const federation = await node.send({ method: 'GET', path: '/admin/v1/federation', answer: federationStatus });
+      const federation = await node.send('federation');
       if (federation.config !== null) {
         const text = [...configLines(federation.config), ...windingDownLines(federation.windingDown)];
         return { json: { ...federation }, text };
@@ -99,7 +87,7 @@ export function addFederationCommands(program: Command, session: Session): void 
     schema: z.strictObject({ dir: dirField }),
     async run({ options: { dir } }) {
       const node = consoleOf(dir);
-      const { config } = await node.send({ method: 'GET', path: '/admin/v1/federation', answer: federationStatus });
+      const { config } = await node.send('federation');
       const shown = config ?? chooseProposal((await listProposals(node, false)).proposals, {});
       const { configId, fingerprint } = shown;
       return { json: { configId, fingerprint }, text: fingerprintLines(fingerprint) };
@@ -134,8 +122,7 @@ export function addFederationCommands(program: Command, session: Session): void 
     async run({ options: { dir, config } }) {
       const node = consoleOf(dir);
       const { configId } = chooseProposal((await listProposals(node, false)).proposals, { configId: config });
-      const path = '/admin/v1/federation/abandon';
-      const proposal = await node.send({ method: 'POST', path, body: { configId }, answer: proposalView });
+      const proposal = await node.send('abandon', { body: { configId } });
       return { json: { proposal }, text: [`Abandoned: ${proposal.name}.`] };
     },
   });
@@ -148,9 +135,7 @@ export function addFederationCommands(program: Command, session: Session): void 
     schema: z.strictObject({ dir: dirField, name: z.string().optional() }),
     async run({ options: { dir, name: named }, terminal }) {
       const name = named ?? (await askName(terminal));
-      const path = '/admin/v1/federation/wind-down';
-      const request = { method: 'POST', path, body: { name }, answer: windingDownView } as const;
-      const windingDown = await consoleOf(dir).send(request);
+      const windingDown = await consoleOf(dir).send('windDown', { body: { name } });
       return { json: { windingDown }, text: ['Declared.', ...windingDownLines(windingDown)] };
     },
   });
@@ -164,8 +149,7 @@ async function askName(terminal: Terminal): Promise<string> {
 }
 
 async function signed(node: NodeConsole, { configId }: ProposalView): Promise<CommandOutcome> {
-  const path = '/admin/v1/federation/sign';
-  const proposal = await node.send({ method: 'POST', path, body: { configId }, answer: proposalView });
+  const proposal = await node.send('sign', { body: { configId } });
   const { missing, status } = proposal;
   const rest = `Signed. Still missing: guardian ${missing.join(', ')}.`;
   const sealed = `${proposal.name} is sealed: all guardians have signed.`;
@@ -187,9 +171,8 @@ function proposalLines(proposals: readonly ProposalView[]): string[] {
 }
 
 /** @param withPreflight - also check connectivity between the guardians, which takes a moment */
-function listProposals(node: NodeConsole, withPreflight: boolean): Promise<z.infer<typeof proposalsResponse>> {
-  const path = `/admin/v1/federation/proposal?preflight=${String(withPreflight)}`;
-  return node.send({ method: 'GET', path, answer: proposalsResponse });
+function listProposals(node: NodeConsole, withPreflight: boolean): Promise<AdminResponse<'proposals'>> {
+  return node.send('proposals', { query: { preflight: withPreflight } });
 }
 
 /**

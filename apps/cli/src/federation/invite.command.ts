@@ -1,11 +1,4 @@
-import {
-  inviteView,
-  invitesResponse,
-  createdInvite,
-  newInvite,
-  type CreatedInvite,
-  type InviteView,
-} from '@wardkeep/protocol/internal';
+import { type CreatedInvite, type InviteView, newInvite } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { defineCommand, wholeNumber, type Session } from '../command/define-command.js';
@@ -15,7 +8,6 @@ import { table } from '../terminal/table.js';
 import { formatTime } from '../terminal/time.js';
 
 const DAY = 86_400;
-const INVITES = '/admin/v1/invites';
 
 /** The node's maximum. */
 const PAGE_SIZE = 500;
@@ -23,13 +15,12 @@ const PAGE_SIZE = 500;
 /** Newest first. */
 async function listInvites(node: NodeConsole): Promise<InviteView[]> {
   const all: InviteView[] = [];
-  for (let after = ''; ;) {
-    const path = `${INVITES}?limit=${String(PAGE_SIZE)}${after}`;
-    const { invites } = await node.send({ method: 'GET', path, answer: invitesResponse });
+  for (let after = {}; ;) {
+    const { invites } = await node.send('invites', { query: { limit: PAGE_SIZE, ...after } });
     all.push(...invites);
     const last = invites.at(-1);
     if (last === undefined || invites.length < PAGE_SIZE) return all;
-    after = `&before=${String(last.createdAt)}&beforeId=${last.inviteId}`;
+    after = { before: last.createdAt, beforeId: last.inviteId };
   }
 }
 
@@ -59,7 +50,7 @@ export function addInviteCommands(program: Command, session: Session): void {
     }),
     async run({ options: { dir, uses, expiresIn, quota, label, qr }, terminal, isJson }) {
       const body = { uses, expiresInSeconds: expiresIn, quotaBytes: quota, label };
-      const invite = await consoleOf(dir).send({ method: 'POST', path: INVITES, body, answer: createdInvite });
+      const invite = await consoleOf(dir).send('createInvite', { body });
       if (qr && !isJson) terminal.err(`${qrLines(invite.link ?? invite.code.toUpperCase()).join('\n')}\n`);
       terminal.err(
         isJson
@@ -97,8 +88,7 @@ export function addInviteCommands(program: Command, session: Session): void {
     options: { ...DIR_OPTION },
     schema: z.strictObject({ dir: dirField }),
     async run({ options: { dir }, args: [id = ''] }) {
-      const path = `${INVITES}/${encodeURIComponent(id)}/revoke`;
-      const invite = await consoleOf(dir).send({ method: 'POST', path, body: {}, answer: inviteView });
+      const invite = await consoleOf(dir).send('revokeInvite', { params: { id } });
       return {
         json: { ...invite },
         text: [`Invite ${invite.inviteId} is revoked on all reachable guardians.`],

@@ -1,4 +1,4 @@
-import { type ConfigView, federationStatus, termsResponse, type TermsProposalView } from '@wardkeep/protocol/internal';
+import type { AdminBody, ConfigView, TermsProposalView } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';
@@ -6,9 +6,6 @@ import { defineCommand, oneOf, wholeNumber, type Session, type CommandOutcome } 
 import { termsLines } from '../membership/config.view.js';
 import { type NodeConsole, DIR_OPTION, dirField, consoleOf } from '../node/node-console.js';
 import { confirmSigning } from '../terminal/confirm.js';
-
-const TERMS = '/admin/v1/federation/terms';
-const SEALED = federationStatus.extend({ config: federationStatus.shape.config.unwrap() });
 
 /** `federation terms|change|agree`. */
 export function addTermsCommands(group: Command, session: Session): void {
@@ -91,13 +88,14 @@ interface Terms {
 
 /** Without a federation, the first request fails with the node's own error. */
 async function fetchTerms(node: NodeConsole): Promise<Terms> {
-  const { proposals } = await node.send({ method: 'GET', path: TERMS, answer: termsResponse });
-  const { config } = await node.send({ method: 'GET', path: '/admin/v1/federation', answer: SEALED });
+  const { proposals } = await node.send('terms');
+  const { config } = await node.send('federation');
+  if (config === null) throw new CliError('ANSWER_INVALID', 'the node has terms but no federation');
   return { config, proposals };
 }
 
-async function sign(node: NodeConsole, body: object): Promise<CommandOutcome> {
-  await node.send({ method: 'POST', path: TERMS, body, answer: termsResponse });
+async function sign(node: NodeConsole, body: AdminBody<'signTerms'>): Promise<CommandOutcome> {
+  await node.send('signTerms', { body });
   return outcome(await fetchTerms(node));
 }
 

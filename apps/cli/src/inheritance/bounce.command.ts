@@ -1,7 +1,7 @@
 import type { CaseView } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
-import { chooseBackup, CLAIM_ARGUMENT, decide, findCase, getCase } from '../cases/find-case.js';
+import { caseOutcome, chooseBackup, CLAIM_ARGUMENT, findCase, getCase } from '../cases/find-case.js';
 import { defineCommand, type Session } from '../command/define-command.js';
 import { consoleOf, DIR_OPTION, dirField } from '../node/node-console.js';
 
@@ -35,7 +35,12 @@ export function defineBounceCommand(group: Command, session: Session): void {
     async run({ options: { dir, backup }, args: [claim = ''] }) {
       const node = consoleOf(dir);
       const view = await getCase(node, await findCase(node, claim));
-      return decide(node, view.claimId, 'bounce', { backupId: chooseBounced(view, backup) });
+      return caseOutcome(
+        await node.send('bounce', {
+          params: { claimId: view.claimId },
+          body: { backupId: chooseBounced(view, backup) },
+        }),
+      );
     },
   });
 }

@@ -1,18 +1,10 @@
-import {
-  deathNoticeResponse,
-  deathNoticesResponse,
-  LIMITS,
-  type DeathNoticesResponse,
-  type DeathNoticeView,
-} from '@wardkeep/protocol/internal';
+import { type DeathNoticesResponse, type DeathNoticeView, LIMITS } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { defineCommand, type Session } from '../command/define-command.js';
 import { IDENTITY_HELP, readIdentity } from '../input/identity.js';
 import { DIR_OPTION, dirField, consoleOf } from '../node/node-console.js';
 import { formatDuration, formatTime } from '../terminal/time.js';
-
-const PATH = '/admin/v1/death-notices';
 
 /** `case death-notice|death-notices`. */
 export function defineDeathCommands(group: Command, session: Session): void {
@@ -33,7 +25,7 @@ export function defineDeathCommands(group: Command, session: Session): void {
     async run({ options: { dir, identityFile, contact }, terminal }) {
       const { input: identity } = await readIdentity(identityFile, terminal, 'the deceased');
       const body = { identity, contact };
-      const { noticeId } = await consoleOf(dir).send({ method: 'POST', path: PATH, body, answer: deathNoticeResponse });
+      const { noticeId } = await consoleOf(dir).send('tellDeath', { body });
       return { json: { noticeId }, text: ['The death notice is being sent to all guardians.'] };
     },
   });
@@ -45,7 +37,7 @@ export function defineDeathCommands(group: Command, session: Session): void {
     options: { ...DIR_OPTION },
     schema: z.strictObject({ dir: dirField }),
     async run({ options: { dir } }) {
-      const { notices } = await consoleOf(dir).send({ method: 'GET', path: PATH, answer: deathNoticesResponse });
+      const { notices } = await consoleOf(dir).send('deathNotices');
       return { json: { notices }, text: deathNoticeLines(notices, Date.now()) };
     },
   });

@@ -9,7 +9,7 @@ import {
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { noBackupText } from '../cases/case-progress.view.js';
-import { findCase, getCase, CLAIM_ARGUMENT, decide } from '../cases/find-case.js';
+import { caseOutcome, CLAIM_ARGUMENT, findCase, getCase } from '../cases/find-case.js';
 import { CliError } from '../command/cli-error.js';
 import { defineCommand, oneOf, type Session } from '../command/define-command.js';
 import { readIdentity } from '../input/identity.js';
@@ -83,7 +83,7 @@ export function defineHeirsCommands(group: Command, session: Session): void {
       const node = consoleOf(dir);
       const view = await getCase(node, await findCase(node, claim));
       const request = matchOf(view, stated);
-      const outcome = await decide(node, view.claimId, 'match', request);
+      const outcome = caseOutcome(await node.send('match', { params: { claimId: view.claimId }, body: request }));
       for (const id of stated.none ? [] : (stated.backup ?? []))
         if (request.backups.every(({ backupId }) => backupId !== id))
           terminal.err(`Backup ${id} names nobody in this claim, so your match leaves it out.\n`);
@@ -108,7 +108,12 @@ export function defineHeirsCommands(group: Command, session: Session): void {
     }),
     async run({ options: { dir, deathCheck: check, independent }, args: [claim = ''] }) {
       const node = consoleOf(dir);
-      return decide(node, await findCase(node, claim), 'death-confirmation', { check, independent });
+      return caseOutcome(
+        await node.send('confirmDeath', {
+          params: { claimId: await findCase(node, claim) },
+          body: { check, independent },
+        }),
+      );
     },
   });
 
@@ -120,7 +125,9 @@ export function defineHeirsCommands(group: Command, session: Session): void {
     schema: z.strictObject({ dir: dirField, reason: z.string() }),
     async run({ options: { dir, reason }, args: [claim = ''] }) {
       const node = consoleOf(dir);
-      return decide(node, await findCase(node, claim), 'hold', { reason });
+      return caseOutcome(
+        await node.send('hold', { params: { claimId: await findCase(node, claim) }, body: { reason } }),
+      );
     },
   });
 }

@@ -1,9 +1,4 @@
-import {
-  ADMIN_ROUTES,
-  conditionsResponse,
-  type ConditionsResponse,
-  type ConditionView,
-} from '@wardkeep/protocol/internal';
+import type { ConditionsResponse, ConditionView } from '@wardkeep/protocol/internal';
 import { NodeError } from '../command/cli-error.js';
 import type { NodeConsole } from '../node/node-console.js';
 import { formatTime } from '../terminal/time.js';
@@ -11,8 +6,7 @@ import { formatTime } from '../terminal/time.js';
 /** @returns Null for a node that still runs a release without health conditions. */
 export async function findConditions(node: NodeConsole): Promise<ConditionsResponse | null> {
   try {
-    const { method, path } = ADMIN_ROUTES.conditions;
-    return await node.send({ method, path: `${path}?version=2`, answer: conditionsResponse });
+    return await node.send('conditions', { query: { version: 2 } });
   } catch (error) {
     if (error instanceof NodeError && error.code === 'NOT_FOUND') return null;
     throw error;

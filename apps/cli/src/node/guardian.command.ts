@@ -1,15 +1,5 @@
 import { resolve } from 'node:path';
-import {
-  cardResponse,
-  claimInstanceResponse,
-  federationStatus,
-  mailResponse,
-  nodeRequest,
-  parseNodeAddress,
-  type FederationStatus,
-  ADMIN_ROUTES,
-  membersResponse,
-} from '@wardkeep/protocol/internal';
+import { type FederationStatus, nodeRequest, parseNodeAddress } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { addHealthCommands, findBackupHealth } from '../backups/health.command.js';
@@ -32,8 +22,6 @@ import { runNodeProgram, startNodeProgram } from './guardian-program.js';
 import { flagsOf, INIT_OPTIONS, initFields, PORT_OPTIONS, portField } from './init-options.js';
 import { DIR_OPTION, dirField, nodeFolder, consoleOf } from './node-console.js';
 import { outdatedKeysLines } from './outdated-keys.view.js';
-
-const MAIL_STATUS = { method: 'GET', path: '/admin/v1/mail', answer: mailResponse } as const;
 
 /** An additional process of an existing guardian has no setup code. */
 const initAnswer = z.object({ database: z.string(), setupCode: z.string().optional() });
@@ -103,7 +91,7 @@ export function addGuardianCommands(program: Command, session: Session): void {
     options: { ...DIR_OPTION, '--out <file>': 'write the card to a new file' },
     schema: z.strictObject({ dir: dirField, out: z.string().optional() }),
     async run({ options: { dir, out }, terminal }) {
-      const card = await consoleOf(dir).send({ method: 'GET', path: '/admin/v1/card', answer: cardResponse });
+      const card = await consoleOf(dir).send('card');
       if (out !== undefined) await writeNewFile(out, Buffer.from(`${card.card}\n`));
       // The QR code goes to standard error, so that the card alone can be redirected to a file.
       const qr = terminal.showsProgress ? qrLines(card.qr) : [];
@@ -130,10 +118,9 @@ export function addGuardianCommands(program: Command, session: Session): void {
     }),
     async run({ options: { dir, url, contact } }) {
       const node = consoleOf(dir);
-      const show = { method: 'GET', path: '/admin/v1/card', answer: cardResponse } as const;
-      const body = { urls: url?.map(parseNodeAddress) ?? (await node.send(show)).urls, contact };
-      await node.send({ method: 'POST', path: '/admin/v1/federation/urls', body, answer: z.unknown() });
-      const now = await node.send(show);
+      const body = { urls: url?.map(parseNodeAddress) ?? (await node.send('card')).urls, contact };
+      await node.send('setUrls', { body });
+      const now = await node.send('card');
       return {
         json: { urls: now.urls, contact: now.contact },
         text: [`Announced: ${now.urls.join(' ')}; ${now.contact}`],
@@ -149,14 +136,11 @@ export function addGuardianCommands(program: Command, session: Session): void {
     schema: z.strictObject({ dir: dirField }),
     async run({ options: { dir } }) {
       const node = consoleOf(dir);
-      const federation = await node.send({ method: 'GET', path: '/admin/v1/federation', answer: federationStatus });
-      const mail = await node.send(MAIL_STATUS);
+      const federation = await node.send('federation');
+      const mail = await node.send('mail');
       const backupHealth = await findBackupHealth(node);
       const health = backupHealth === null || !federation.sealed ? [] : healthLines(backupHealth);
-      const suites =
-        federation.config?.suite === undefined
-          ? null
-          : backupsBySuite(await node.send({ ...ADMIN_ROUTES.members, answer: membersResponse }));
+      const suites = federation.config?.suite === undefined ? null : backupsBySuite(await node.send('members'));
       // Last, because the request for the federation's status has just probed every peer.
       const conditions = await findConditions(node);
       return {
@@ -178,7 +162,7 @@ export function addGuardianCommands(program: Command, session: Session): void {
     options: { ...DIR_OPTION },
     schema: z.strictObject({ dir: dirField }),
     async run({ options: { dir } }) {
-      const mail = await consoleOf(dir).send(MAIL_STATUS);
+      const mail = await consoleOf(dir).send('mail');
       return { json: { ...mail }, text: mailStatusLines(mail) };
     },
   });
@@ -196,9 +180,7 @@ export function addGuardianCommands(program: Command, session: Session): void {
     },
     schema: z.strictObject({ dir: dirField, formerDestroyed: z.boolean().default(false) }),
     async run({ options: { dir, formerDestroyed } }) {
-      const path = '/admin/v1/node/claim-instance';
-      const request = { method: 'POST', path, body: { formerDestroyed }, answer: claimInstanceResponse } as const;
-      const { generation } = await consoleOf(dir).send(request);
+      const { generation } = await consoleOf(dir).send('claimInstance', { body: { formerDestroyed } });
       return {
         json: { generation },
         text: [`Requested generation ${String(generation)}. To check progress: wardkeep guardian status`],

@@ -3,7 +3,17 @@ import { request } from 'node:http';
 import { join, resolve } from 'node:path';
 import { EARLY_FORMAT_GUIDE, isEarlyCardBundle } from '@wardkeep/protocol/early-format';
 import { z } from 'zod';
-import { findText } from '@wardkeep/protocol/internal';
+import {
+  ADMIN_API,
+  type AdminRequest,
+  type AdminResponse,
+  type AdminRoute,
+  findText,
+  pathTo,
+  type PathValues,
+  type RequestArguments,
+  type RouteDeclaration,
+} from '@wardkeep/protocol/internal';
 import { CliError, NodeError } from '../command/cli-error.js';
 import { codeOf, toFileError } from '../input/file-error.js';
 
@@ -12,14 +22,6 @@ const TIMEOUT_MS = 60_000;
 
 /** The system truncates longer socket paths, which would then point elsewhere (unix(7)). */
 const SOCKET_PATH_BYTES = process.platform === 'linux' ? 107 : 103;
-
-interface ConsoleRequest<T> {
-  readonly method: 'GET' | 'POST' | 'PUT' | 'DELETE';
-  readonly path: string;
-  readonly body?: unknown;
-  /** Schema of the response. */
-  readonly answer: z.ZodType<T>;
-}
 
 /** Client for a node's console: HTTP over a Unix socket that only the folder's owner can open. Audited as `console`. */
 export class NodeConsole {
@@ -35,17 +37,24 @@ export class NodeConsole {
    * @throws NodeError if the node rejects the request
    * @throws CliError NODE_NOT_RUNNING, ANSWER_INVALID
    */
-  async send<T>(what: ConsoleRequest<T>): Promise<T> {
+  async send<Name extends AdminRoute>(
+    name: Name,
+    ...request: RequestArguments<AdminRequest<Name>>
+  ): Promise<AdminResponse<Name>>;
+  async send(name: AdminRoute, values: PathValues & { readonly body?: unknown } = {}): Promise<unknown> {
     await rejectEarlyNode(this.folder, async () =>
-      parseJson((await this.#exchange('GET', '/admin/v1/card', undefined)).text),
+      parseJson((await this.#exchange(ADMIN_API.card.method, ADMIN_API.card.path, undefined)).text),
     );
-    const { status, text } = await this.#exchange(what.method, what.path, what.body);
+    const route: RouteDeclaration = ADMIN_API[name];
+    const path = pathTo(route, values);
+    const { status, text } = await this.#exchange(route.method, path, values.body);
     const json = parseJson(text);
     if (status >= 400) throw errorOf(status, json);
-    const parsed = what.answer.safeParse(json);
+    if (route.response === undefined) return null;
+    const parsed = route.response.safeParse(json);
     if (parsed.success) return parsed.data;
     const where = parsed.error.issues[0]?.path.join('.') ?? '';
-    throw new CliError('ANSWER_INVALID', `unexpected response from the node to ${what.path}, at "${where}"`);
+    throw new CliError('ANSWER_INVALID', `unexpected response from the node to ${path}, at "${where}"`);
   }
 
   #exchange(method: string, path: string, body: unknown): Promise<{ status: number; text: string }> {

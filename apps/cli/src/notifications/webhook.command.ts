@@ -1,11 +1,9 @@
-import { webhookResponse, type WebhookResponse } from '@wardkeep/protocol/internal';
+import type { WebhookResponse } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { defineCommand, type Session } from '../command/define-command.js';
 import { consoleOf, DIR_OPTION, dirField } from '../node/node-console.js';
 import { formatTime } from '../terminal/time.js';
-
-const PATH = '/admin/v1/webhook';
 
 export function webhookLines({ url, waiting, lastError, stopped, disabledAt }: WebhookResponse): string[] {
   if (url === null) return ['No webhook is configured. Set one in the admin app under Notifications.'];
@@ -27,10 +25,7 @@ export function defineWebhookCommand(group: Command, session: Session): void {
     options: { ...DIR_OPTION, '--resume': 'enable a disabled webhook, and retry every failed message now' },
     schema: z.strictObject({ dir: dirField, resume: z.boolean().default(false) }),
     async run({ options: { dir, resume } }) {
-      const request = resume
-        ? ({ method: 'POST', path: `${PATH}/resume` } as const)
-        : ({ method: 'GET', path: PATH } as const);
-      const webhook = await consoleOf(dir).send({ ...request, answer: webhookResponse });
+      const webhook = await consoleOf(dir).send(resume ? 'resumeWebhook' : 'webhook');
       return { json: { ...webhook }, text: webhookLines(webhook) };
     },
   });

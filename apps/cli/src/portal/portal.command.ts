@@ -1,6 +1,7 @@
 import type { Command } from 'commander';
 import { once } from 'node:events';
 import { z } from 'zod';
+import { PORTAL_PATH } from '@wardkeep/protocol/internal';
 import { defineCommand, wholeNumber, type Session } from '../command/define-command.js';
 import { OWN_PORTAL, readPortal } from './portal-folder.js';
 import { servePortal } from './serve-portal.js';
@@ -19,7 +20,7 @@ export function addPortalCommands(program: Command, session: Session): void {
   defineCommand(group, session, {
     usage: 'serve',
     summary: 'serve the portal on localhost, in the foreground',
-    help: "Compare the digest with the one in an owner's kit, or with those of several guardians (GET /v1/portal).",
+    help: `Compare the digest with the one in an owner's kit, or with those of several guardians (GET ${PORTAL_PATH}).`,
     options: { ...FOLDER_OPTION, '--port <port>': `port on 127.0.0.1 (default: ${String(PORT)})` },
     schema: z.strictObject({ folder: folderField, port: wholeNumber(0, 65_535).default(PORT) }),
     async run({ options: { folder, port }, signal, report }) {

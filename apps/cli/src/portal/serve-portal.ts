@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { ANY_GUARDIAN, NONCE_MARK, pagePolicy } from '@wardkeep/protocol/internal';
+import { ANY_GUARDIAN, NONCE_MARK, pagePolicy, PORTAL_PATH } from '@wardkeep/protocol/internal';
 import { CliError } from '../command/cli-error.js';
 import { codeOf } from '../input/file-error.js';
 import type { PortalFolder } from './portal-folder.js';
@@ -97,7 +97,7 @@ function respond(portal: PortalFolder, port: number, request: IncomingMessage, r
     response.writeHead(421, headers).end();
     return;
   }
-  if (pathname === '/v1/portal' && request.method === 'GET') {
+  if (pathname === PORTAL_PATH && request.method === 'GET') {
     // The same response as a node's. The owner's kit prints the digest.
     const { digest, files } = portal;
     response.writeHead(200, { ...headers, 'Content-Type': 'application/json' }).end(JSON.stringify({ digest, files }));

@@ -1,13 +1,4 @@
-import {
-  ADMIN_ROUTES,
-  configHistoryResponse,
-  type ConfigView,
-  invitationResponse,
-  type InvitationView,
-  membersResponse,
-  resharesResponse,
-  type ReshareView,
-} from '@wardkeep/protocol/internal';
+import type { ConfigView, InvitationView, ReshareView } from '@wardkeep/protocol/internal';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { CliError } from '../command/cli-error.js';
 import type { NodeConsole } from '../node/node-console.js';
@@ -56,12 +47,12 @@ export function chooseReshare(
 
 /** Newest first. */
 export async function listReshares(node: NodeConsole): Promise<readonly ReshareView[]> {
-  return (await node.send({ ...ADMIN_ROUTES.reshares, answer: resharesResponse })).reshares;
+  return (await node.send('reshares')).reshares;
 }
 
 /** The invitation of a new node; null on any other node. */
 export async function findInvitation(node: NodeConsole): Promise<InvitationView | null> {
-  return (await node.send({ ...ADMIN_ROUTES.invitation, answer: invitationResponse })).invitation;
+  return (await node.send('invitation')).invitation;
 }
 
 /** Lists reshares from the one that invited this node, which it learns of last and only after all have agreed. */
@@ -91,7 +82,7 @@ export async function listToShow(
 export async function knownConfigs(
   node: NodeConsole,
 ): Promise<{ readonly current: ConfigView; readonly names: Map<number, string> }> {
-  const { configs } = await node.send({ ...ADMIN_ROUTES.configHistory, answer: configHistoryResponse });
+  const { configs } = await node.send('configHistory');
   const [current] = configs;
   if (current === undefined)
     throw new CliError('USAGE', 'this node is not in a federation: see wardkeep federation show');
@@ -104,7 +95,7 @@ export const namesIn = ({ guardians }: ConfigView): (readonly [number, string])[
 /** Null outside the dealing stage. */
 export async function findDealingRate(node: NodeConsole, view: ReshareView): Promise<DealingRate | null> {
   if (view.stage !== 'dealing') return null;
-  const { committedVersions } = await node.send({ ...ADMIN_ROUTES.members, answer: membersResponse });
+  const { committedVersions } = await node.send('members');
   return dealingRateOf(view, committedVersions, Date.now());
 }
 

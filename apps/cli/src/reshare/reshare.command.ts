@@ -1,11 +1,9 @@
 import {
-  ADMIN_ROUTES,
   type InvitationView,
   parseCardBundle,
   ProtocolError,
   RESHARE_REASONS,
   type ReshareRequest,
-  reshareView,
   type ReshareView,
   successorSize,
 } from '@wardkeep/protocol/internal';
@@ -87,7 +85,7 @@ export function addReshareCommands(program: Command, session: Session): void {
       const node = consoleOf(dir);
       const body = { ...asked, joining: await readCards(joining, terminal) };
       await confirmSigning(yes, await plannedLines(node, body), terminal);
-      const reshare = await node.send({ ...ADMIN_ROUTES.proposeReshare, body, answer: reshareView });
+      const reshare = await node.send('proposeReshare', { body });
       const next =
         'The proposal was sent. Read the fingerprint to the other guardians; each agrees with: wardkeep reshare agree --dir DIR';
       return { json: { reshare }, text: [...(await linesOf(node, reshare)), '', next] };
@@ -146,7 +144,7 @@ export function addReshareCommands(program: Command, session: Session): void {
       if (question !== null)
         await confirmSigning(yes, questionLines(question, guardianNamer(await namesFor(node, found))), terminal);
       const body = { reshareId, manifestIds: question?.backups?.map(({ manifestId }) => manifestId) };
-      const reshare = await node.send({ ...ADMIN_ROUTES.consentToReshare, body, answer: reshareView });
+      const reshare = await node.send('consentToReshare', { body });
       return { json: { reshare }, text: ['The reshare continues once enough guardians have consented.'] };
     },
   });
@@ -186,7 +184,7 @@ export function addReshareCommands(program: Command, session: Session): void {
       const { reshareId, successor, isAccepted } = invitation;
       if (!isAccepted || fingerprint !== undefined)
         await requireFingerprint(successor.fingerprint, fingerprint, invitationLines(invitation), terminal);
-      await node.send({ ...ADMIN_ROUTES.acceptInvitation, body: { reshareId }, answer: z.unknown() });
+      await node.send('acceptInvitation', { body: { reshareId } });
       const next =
         'This node becomes a guardian automatically when the others are ready: wardkeep reshare show --wait --dir DIR';
       return { json: { invitation: { ...invitation, isAccepted: true } }, text: [`Joined ${successor.name}.`, next] };
@@ -244,7 +242,7 @@ function sendDecision(
   route: 'agreeToReshare' | 'callOffReshare',
   { reshareId }: ReshareView,
 ): Promise<ReshareView> {
-  return node.send({ ...ADMIN_ROUTES[route], body: { reshareId }, answer: reshareView });
+  return node.send(route, { body: { reshareId } });
 }
 
 /** Waits, printing a line for each stage and for each prolonged wait. */

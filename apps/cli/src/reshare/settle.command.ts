@@ -1,4 +1,4 @@
-import { ADMIN_ROUTES, reshareView, type ReshareView } from '@wardkeep/protocol/internal';
+import type { ReshareView } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError, NodeError } from '../command/cli-error.js';
@@ -57,7 +57,7 @@ export function addSettleCommand(group: Command, session: Session): void {
       await confirmSigning(yes, [...disputeLines(found, nameOf), '', `Your choice: ${choice}.`], terminal);
       const outcome = chosen === null ? null : { courseId: chosen.courseId, root: chosen.root };
       const body = { reshareId, outcome };
-      const reshare = await node.send({ ...ADMIN_ROUTES.settleReshare, body, answer: reshareView });
+      const reshare = await node.send('settleReshare', { body });
       const next = `The reshare is settled once ${String(reshare.needed)} guardians have made the same choice: wardkeep reshare show --dir DIR`;
       return { json: { reshare }, text: [`Signed: ${choice}.`, next] };
     },

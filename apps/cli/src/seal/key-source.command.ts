@@ -1,12 +1,4 @@
-import {
-  ADMIN_ROUTES,
-  KEY_SOURCES,
-  keySourceResponse,
-  type KeySourceView,
-  keySourceView,
-  MAX_UNSEAL_KEYS,
-  type NewKeySource,
-} from '@wardkeep/protocol/internal';
+import { KEY_SOURCES, type KeySourceView, MAX_UNSEAL_KEYS, type NewKeySource } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';
@@ -60,8 +52,7 @@ export function addKeySourceCommands(guardian: Command, session: Session): void 
         view.kind === 'file' ? null : await readNodeSecrets(options.currentFile, terminal, '--current-file');
       const present = secrets === null ? [] : await takeCurrent(view, secrets);
       const next = await readNextSource(kind.data, options, terminal);
-      const change = (current: readonly string[]) =>
-        node.send({ ...ADMIN_ROUTES.changeKeySource, body: { present: current, next }, answer: keySourceResponse });
+      const change = (current: readonly string[]) => node.send('changeKeySource', { body: { present: current, next } });
       const answer = await (view.kind === 'passphrase' && secrets !== null && present[0] !== undefined
         ? withPassphrase(present[0], secrets, (passphrase) => change([passphrase]))
         : change(present));
@@ -104,16 +95,15 @@ export function addKeySourceCommands(guardian: Command, session: Session): void 
       const node = consoleOf(dir);
       const { change } = await show(node);
       const body = { nonce: change?.nonce ?? '' };
-      return outcomeOf(await node.send({ ...ADMIN_ROUTES.cancelKeyChange, body, answer: keySourceView }));
+      return outcomeOf(await node.send('cancelKeyChange', { body }));
     },
   });
 }
 
-const show = (node: NodeConsole): Promise<KeySourceView> =>
-  node.send({ ...ADMIN_ROUTES.keySource, answer: keySourceView });
+const show = (node: NodeConsole): Promise<KeySourceView> => node.send('keySource');
 
 const verify = (node: NodeConsole, { change }: KeySourceView, secret: string): Promise<KeySourceView> =>
-  node.send({ ...ADMIN_ROUTES.verifyKey, body: { nonce: change?.nonce ?? '', secret }, answer: keySourceView });
+  node.send('verifyKey', { body: { nonce: change?.nonce ?? '', secret } });
 
 /** Takes the current passphrase, or as many unseal keys as are needed. */
 async function takeCurrent(view: KeySourceView, secrets: NodeSecrets): Promise<string[]> {

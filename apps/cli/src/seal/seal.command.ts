@@ -1,4 +1,4 @@
-import { ADMIN_ROUTES, sealStatus, type SealStatus } from '@wardkeep/protocol/internal';
+import type { AdminBody, SealStatus } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError, NodeError } from '../command/cli-error.js';
@@ -24,7 +24,7 @@ export function addSealCommands(group: Command, session: Session): void {
     schema: z.strictObject({ dir: dirField, secretsFile: z.string().optional() }),
     async run({ options: { dir, secretsFile }, terminal }) {
       const node = consoleOf(dir);
-      const { opening } = await node.send({ ...ADMIN_ROUTES.sealStatus, answer: sealStatus });
+      const { opening } = await node.send('sealStatus');
       if (opening === null) return outcomeOf(opening);
       if (opening.kind === 'file') return outcomeOf((await unseal(node, {})).opening);
       const secrets = await readNodeSecrets(secretsFile, terminal, '--secrets-file');
@@ -41,9 +41,9 @@ export function addSealCommands(group: Command, session: Session): void {
     schema: z.strictObject({ dir: dirField }),
     async run({ options: { dir } }) {
       const node = consoleOf(dir);
-      await node.send({ ...ADMIN_ROUTES.seal, body: {}, answer: z.unknown() });
+      await node.send('seal');
       // The node is sealed by now. If its status is unavailable, assume the worst and warn.
-      const status = await node.send({ ...ADMIN_ROUTES.sealStatus, answer: sealStatus }).catch(() => null);
+      const status = await node.send('sealStatus').catch(() => null);
       const opensAtStart = status?.opening?.opensAtStart ?? status === null;
       return {
         json: { sealed: true, opensAtStart },
@@ -60,8 +60,7 @@ export function addSealCommands(group: Command, session: Session): void {
 
 type Opening = SealStatus['opening'];
 
-const unseal = (node: NodeConsole, body: object): Promise<SealStatus> =>
-  node.send({ ...ADMIN_ROUTES.unseal, body, answer: sealStatus });
+const unseal = (node: NodeConsole, body: AdminBody<'unseal'>): Promise<SealStatus> => node.send('unseal', { body });
 
 const nothingEntered = (): CliError => new CliError('NOT_CONFIRMED', 'nothing was entered: the node is still sealed');
 

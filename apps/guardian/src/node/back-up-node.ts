@@ -4,7 +4,13 @@ import { join, resolve } from 'node:path';
 import { once } from 'node:events';
 import { type IncomingMessage, request } from 'node:http';
 import { json, text } from 'node:stream/consumers';
-import type { ShareFileHeader, ShareFileNote } from '@wardkeep/protocol/internal';
+import {
+  ADMIN_API,
+  type AdminBody,
+  type AdminRoute,
+  type ShareFileHeader,
+  type ShareFileNote,
+} from '@wardkeep/protocol/internal';
 import { FolderLock } from '../platform/config/folder-lock.js';
 import type { NodeConfig } from '../platform/config/node-config.js';
 import { writeNewFile } from '../platform/files/atomic-file.js';
@@ -66,7 +72,7 @@ export async function backUpNode(config: NodeConfig, out: string, passphrase: st
 async function record(config: NodeConfig, note: ShareFileNote): Promise<void> {
   const lock = config.database.provider === 'sqlite' ? FolderLock.tryAcquire(config.folder) : undefined;
   if (lock === null) {
-    await text(await callConsole(config, 'PUT', '/admin/v1/share-file/last', note, AbortSignal.timeout(RECORD_MS)));
+    await text(await callConsole(config, 'recordShareFile', note, AbortSignal.timeout(RECORD_MS)));
     return;
   }
   try {
@@ -77,13 +83,13 @@ async function record(config: NodeConfig, note: ShareFileNote): Promise<void> {
   }
 }
 
-async function callConsole(
+async function callConsole<Name extends AdminRoute>(
   { consoleSocket }: NodeConfig,
-  method: string,
-  path: string,
-  body: object,
+  route: Name,
+  body: AdminBody<Name>,
   signal?: AbortSignal,
 ): Promise<IncomingMessage> {
+  const { method, path } = ADMIN_API[route];
   const sent = request({ socketPath: consoleSocket, method, path, agent: false, signal });
   sent.setHeader('Content-Type', 'application/json');
   sent.end(JSON.stringify(body));
@@ -126,7 +132,7 @@ async function save({ header, name, bytes }: NewShareFile, out: string): Promise
  * @throws StartError SEALED if the node is sealed or not running.
  */
 async function requestShareFile(config: NodeConfig, passphrase: string | null): Promise<NewShareFile> {
-  const response = await callConsole(config, 'POST', '/admin/v1/share-file', { passphrase }).catch((cause: unknown) => {
+  const response = await callConsole(config, 'makeShareFile', { passphrase }).catch((cause: unknown) => {
     throw new StartError('SEALED', HOW_TO_OPEN, { cause });
   });
   if (response.statusCode !== 200) {

@@ -1,5 +1,6 @@
 import type { RequestListener } from 'node:http';
 import type { INestApplication } from '@nestjs/common';
+import { NODE_API } from '@wardkeep/protocol/internal';
 import type { RestoreUploadService } from '../modules/share-files/upload/restore-upload.service.js';
 import { ReadinessService } from '../platform/health/readiness.service.js';
 import { type KeySource, Keystore, NodeSeal, type RootKey } from '../platform/keystore/index.js';
@@ -69,7 +70,7 @@ export class SealableNode extends NodeSeal {
 
   /** The request handler for all listeners. */
   readonly handler: RequestListener = (request, response) => {
-    if (this.#others === null || request.url === '/health/live') this.#listener(request, response);
+    if (this.#others === null || request.url === NODE_API.live.path) this.#listener(request, response);
     else void this.#others.sync.catchUp().then(() => this.#listener(request, response));
   };
 

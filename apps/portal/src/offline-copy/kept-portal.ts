@@ -6,9 +6,10 @@ import {
   NONCE_MARK,
   pageAsBuilt,
   pagePolicy,
-  type PortalResponse,
+  PORTAL_PATH,
   portalDigest,
   type PortalFile,
+  type PortalResponse,
   ProtocolError,
 } from '@wardkeep/protocol/internal';
 import { servedDigest } from './portal-digest.js';
@@ -44,7 +45,7 @@ export const ownDigestQuery = queryOptions({
  * @throws ProtocolError PORTAL_INVALID if the guardian does not serve that version
  */
 export async function takePortal(digest: string): Promise<void> {
-  const { files } = (await (await load('v1/portal')).json()) as PortalResponse;
+  const { files } = (await (await load(PORTAL_PATH.slice(1))).json()) as PortalResponse;
   // `portalDigest` also validates the list.
   if (portalDigest(files) !== digest) throw new ProtocolError('PORTAL_INVALID', 'guardian lists other files by now');
   const loaded = await Promise.all(files.map(loadFile));

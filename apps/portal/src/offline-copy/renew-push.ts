@@ -1,5 +1,5 @@
 import { decodeBase64url } from '@wardkeep/crypto/internal';
-import { pushKeyResponse } from '@wardkeep/protocol/internal';
+import { PUSH_KEY_PATH, pushKeyResponse } from '@wardkeep/protocol/internal';
 import { portalClient } from '../device/client.js';
 import { upgradeWorker } from './kept-portal.js';
 import { freshEndpoint } from './push-subscription.js';
@@ -17,7 +17,7 @@ export async function renewPush(): Promise<PushState> {
   const { federations } = await portalClient().overview();
   const urls = federations.flatMap(({ guardians }) => guardians.flatMap((guardian) => guardian.urls));
   if (!urls.some((url) => page.startsWith(`${url}/`))) return 'noGuardian';
-  const { key } = pushKeyResponse.parse(await (await fetch('v1/push-key')).json());
+  const { key } = pushKeyResponse.parse(await (await fetch(PUSH_KEY_PATH.slice(1))).json());
   const endpoint = await freshEndpoint(registration.pushManager, Uint8Array.from(decodeBase64url(key)), Date.now());
   try {
     await portalClient().subscribeToPush({ endpoint, page });

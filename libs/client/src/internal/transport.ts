@@ -1,5 +1,5 @@
 /** HTTP transport to guardian nodes. */
-import { encodeBody, FRAME_TYPE, SAFELISTED_TYPE, type WireBody } from '@wardkeep/protocol/internal';
+import { encodeBody, FRAME_TYPE, LIVENESS_PATH, SAFELISTED_TYPE, type WireBody } from '@wardkeep/protocol/internal';
 import { ACCEPTED, decodeResponse, MAX_RESPONSE_BYTES } from './response-body.js';
 import { StallTimer } from './stall-timer.js';
 import { findUpload, type UploadInit } from './upload.js';
@@ -125,7 +125,7 @@ export const joinUrl = (base: string, path: string): string => `${base.replace(/
  */
 export function preconnect(transport: GuardianTransport, base: string): void {
   if (!browserTransports.has(transport)) return;
-  const path = '/health/live';
+  const path = LIVENESS_PATH;
   const url = joinUrl(base, path);
   // The request that needs the connection reports an unreachable node.
   transport.send({ url, method: 'GET', path, timeoutMs: PRECONNECT_TIMEOUT_MS }).catch(() => undefined);

@@ -58,7 +58,7 @@ export function responseKeysOf(membership: Membership, index: number) {
 }
 
 /** Adds a {@link signatureRequest} with a fresh nonce to a body. Nodes that do not sign reject it. */
-export function withSignatureRequest(body: object, key: string, rng: Rng): object {
+export function withSignatureRequest<Body extends object>(body: Body, key: string, rng: Rng): Body {
   return { ...body, signResponse: { key, nonce: encodeBase64url(rng.bytes(NONCE_BYTES)) } };
 }
 

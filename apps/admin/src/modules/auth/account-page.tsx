@@ -6,7 +6,6 @@ import { AS_TYPED, ErrorNotice, Form, Icon, Page, SectionCard } from '@wardkeep/
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useAdminQuery, useMe } from '../../api/queries.js';
-import { nothing } from '../../api/request.js';
 import { useAction } from '../../api/use-action.js';
 import { validateWith } from '../../api/validate.js';
 import { LoginList } from './login-list.js';
@@ -27,7 +26,7 @@ function OwnPassword({ name }: { readonly name: string }): React.JSX.Element {
       ...(again === request.password ? {} : { again: t('ownPassword.differs') }),
     }),
   });
-  const change = useAction('setOwnPassword', nothing, {
+  const change = useAction('setOwnPassword', {
     refetch: ['logins', 'audit'],
     done: t('ownPassword.changed'),
     onDone: form.reset,
@@ -123,7 +122,7 @@ function OwnMail({ me }: { readonly me: MeResponse }): React.JSX.Element {
   const { t } = useTranslation();
   const [address, setAddress] = useState(me.mail ?? '');
   const [isWrong, setWrong] = useState(false);
-  const save = useAction('setOwnMail', nothing, { refetch: ['me', 'operators'], done: t('ownMail.saved') });
+  const save = useAction('setOwnMail', { refetch: ['me', 'operators'], done: t('ownMail.saved') });
   const submit = (): void => {
     const typed = address.trim();
     const parsed = ownMailRequest.safeParse({ address: typed === '' ? null : typed });

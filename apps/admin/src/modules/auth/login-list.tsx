@@ -2,7 +2,6 @@ import { Badge, Button, Group, Text } from '@mantine/core';
 import { ErrorNotice, Hint, SectionCard, useFormat, useNow } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useAdminQuery, useMe } from '../../api/queries.js';
-import { nothing } from '../../api/request.js';
 import { useAction } from '../../api/use-action.js';
 
 /** Active sessions, with a button to revoke each. */
@@ -12,7 +11,7 @@ export function LoginList(props: { readonly title: string; readonly onlyOf?: str
   const now = useNow(30_000);
   const me = useMe().data;
   const logins = useAdminQuery('logins');
-  const revoke = useAction('revokeLogin', nothing, { refetch: ['logins'], done: t('logins.ended') });
+  const revoke = useAction('revokeLogin', { refetch: ['logins'], done: t('logins.ended') });
   const shown = logins.data?.logins.filter(({ operator }) => props.onlyOf === undefined || operator === props.onlyOf);
   return (
     <SectionCard title={props.title} text={t('logins.text')}>

@@ -1,10 +1,9 @@
 import { Badge, Button, Group, NativeSelect, Stack, Text } from '@mantine/core';
-import { OPERATOR_ROLES, type OperatorView } from '@wardkeep/protocol/internal';
+import { OPERATOR_ROLES, type OperatorRole, type OperatorView } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Hint, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useAdminQuery } from '../../api/queries.js';
-import { nothing } from '../../api/request.js';
 import { useAction } from '../../api/use-action.js';
 import { ConfirmButton } from '../../shell/confirm-button.js';
 import { PasskeyList } from './passkey-list.js';
@@ -34,8 +33,8 @@ function Changes({ operator }: Pick<Props, 'operator'>): React.JSX.Element {
   const { t } = useTranslation();
   const { name } = operator;
   const refetch = ['operators', 'logins'];
-  const setRole = useAction('setOperatorRole', nothing, { refetch, done: t('operators.roleSet') });
-  const disable = useAction('disableOperator', nothing, { refetch, done: t('operators.disabled') });
+  const setRole = useAction('setOperatorRole', { refetch, done: t('operators.roleSet') });
+  const disable = useAction('disableOperator', { refetch, done: t('operators.disabled') });
   return (
     <>
       <Group gap="sm" align="center">
@@ -45,7 +44,9 @@ function Changes({ operator }: Pick<Props, 'operator'>): React.JSX.Element {
           value={operator.role}
           disabled={setRole.isPending}
           data={OPERATOR_ROLES.map((value) => ({ value, label: t(`roles.${value}`) }))}
-          onChange={(event) => setRole.mutate({ params: { name }, body: { role: event.currentTarget.value } })}
+          onChange={(event) =>
+            setRole.mutate({ params: { name }, body: { role: event.currentTarget.value as OperatorRole } })
+          }
         />
         <ConfirmButton
           label={t('operators.disable')}

@@ -2,7 +2,6 @@ import { Badge, Group, Text } from '@mantine/core';
 import type { PasskeyView } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Hint, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
-import { nothing } from '../../api/request.js';
 import { useAction } from '../../api/use-action.js';
 import { ConfirmButton } from '../../shell/confirm-button.js';
 import { isUsedHere } from './prove.js';
@@ -10,7 +9,7 @@ import { isUsedHere } from './prove.js';
 export function PasskeyList({ passkeys }: { readonly passkeys: readonly PasskeyView[] }): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
-  const remove = useAction('removePasskey', nothing, {
+  const remove = useAction('removePasskey', {
     refetch: ['passkeys', 'operatorPasskeys', 'operators', 'me', 'logins'],
     done: t('passkeys.removed'),
   });

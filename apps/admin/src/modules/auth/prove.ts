@@ -1,13 +1,8 @@
 import { startAuthentication, startRegistration } from '@simplewebauthn/browser';
-import {
-  loginResponse,
-  passkeyView,
-  stepUpResponse,
-  webauthnOptions,
-  type WebauthnOptions,
-} from '@wardkeep/protocol/internal';
+import type { AdminBody, WebauthnOptions } from '@wardkeep/protocol/internal';
 import { ApiError, call } from '../../api/request.js';
 
+type PasskeyProof = Pick<AdminBody<'logInByPasskey'>, 'challengeId' | 'response'>;
 type RequestOptions = Parameters<typeof startAuthentication>[0]['optionsJSON'];
 type CreationOptions = Parameters<typeof startRegistration>[0]['optionsJSON'];
 
@@ -29,19 +24,19 @@ async function byAuthenticator<T extends { readonly id: string }>(work: () => Pr
   return credential;
 }
 
-async function sign({ challengeId, options }: WebauthnOptions): Promise<object> {
+async function sign({ challengeId, options }: WebauthnOptions): Promise<PasskeyProof> {
   const optionsJSON = options as unknown as RequestOptions;
-  return { challengeId, response: await byAuthenticator(() => startAuthentication({ optionsJSON })) };
+  return { challengeId, response: { ...(await byAuthenticator(() => startAuthentication({ optionsJSON }))) } };
 }
 
-async function create({ challengeId, options }: WebauthnOptions): Promise<object> {
+async function create({ challengeId, options }: WebauthnOptions): Promise<PasskeyProof> {
   const optionsJSON = options as unknown as CreationOptions;
-  return { challengeId, response: await byAuthenticator(() => startRegistration({ optionsJSON })) };
+  return { challengeId, response: { ...(await byAuthenticator(() => startRegistration({ optionsJSON }))) } };
 }
 
 /** Answers a new challenge from a route, for a request that carries its own proof. @throws ApiError PASSKEY_CANCELLED */
-export async function passkeyProof(route: 'passkeyLoginOptions' | 'stepUpOptions'): Promise<object> {
-  return sign(await call(route, webauthnOptions, { body: {} }));
+export async function passkeyProof(route: 'passkeyLoginOptions' | 'stepUpOptions'): Promise<PasskeyProof> {
+  return sign(await (route === 'stepUpOptions' ? call(route) : call(route, { body: {} })));
 }
 
 /**
@@ -65,33 +60,33 @@ export async function withStepUp<T>(work: () => Promise<T>, ask: () => Promise<b
  * @throws ApiError PASSKEY_REFUSED, PASSKEY_CANCELLED
  */
 export async function logInByPasskey(name: string): Promise<void> {
-  const ask = (body: object) => call('passkeyLoginOptions', webauthnOptions, { body });
+  const ask = (body: AdminBody<'passkeyLoginOptions'>) => call('passkeyLoginOptions', { body });
   // First without the name, which a browser may have filled in for another node on `localhost`.
   const anyone = await ask({});
   const isListed = ((anyone.options as RequestOptions).allowCredentials ?? []).length > 0;
   const proof = await sign(isListed || name === '' ? anyone : await ask({ name }));
-  await call('logInByPasskey', loginResponse, { body: { ...proof, cookie: true } });
+  await call('logInByPasskey', { body: { ...proof, cookie: true } });
 }
 
 /** The node sets the session token as a cookie. @throws ApiError LOGIN_REFUSED, LOGIN_LOCKED */
 export async function logInByPassword(name: string, password: string): Promise<void> {
-  await call('logIn', loginResponse, { body: { name, password, cookie: true } });
+  await call('logIn', { body: { name, password, cookie: true } });
 }
 
 /** Step-up authentication. @throws ApiError STEP_UP_REFUSED, PASSKEY_CANCELLED */
 export async function proveByPasskey(): Promise<void> {
-  await call('stepUp', stepUpResponse, { body: await passkeyProof('stepUpOptions') });
+  await call('stepUp', { body: await passkeyProof('stepUpOptions') });
 }
 
 /** Step-up authentication. @throws ApiError STEP_UP_REFUSED */
 export async function proveByPassword(password: string): Promise<void> {
-  await call('stepUp', stepUpResponse, { body: { password } });
+  await call('stepUp', { body: { password } });
 }
 
 /** Creates and registers a passkey. @throws ApiError PASSKEY_REFUSED, PASSKEY_CANCELLED, STEP_UP_REQUIRED */
 export async function addPasskey(label: string): Promise<void> {
-  const created = await create(await call('passkeyOptions', webauthnOptions, { body: {} }));
-  await call('addPasskey', passkeyView, { body: { ...created, label } });
+  const created = await create(await call('passkeyOptions'));
+  await call('addPasskey', { body: { ...created, label } });
 }
 
 /**
@@ -102,8 +97,8 @@ export async function addPasskey(label: string): Promise<void> {
  */
 export async function registerByCode(code: string, name: string): Promise<void> {
   const body = { code, ...(name === '' ? {} : { name }) };
-  const created = await create(await call('passkeySetupOptions', webauthnOptions, { body }));
-  await call('setUpPasskey', loginResponse, {
+  const created = await create(await call('passkeySetupOptions', { body }));
+  await call('setUpPasskey', {
     body: { ...body, ...created, label: window.location.hostname.slice(0, 60) },
   });
 }

@@ -1,12 +1,7 @@
 import { Button, PasswordInput, Stack, TextInput } from '@mantine/core';
 import { useForm } from '@mantine/form';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
-import {
-  passkeySetupOptions,
-  setupCompletedResponse,
-  setupRequest,
-  type SetupResponse,
-} from '@wardkeep/protocol/internal';
+import { passkeySetupOptions, setupRequest, type SetupResponse } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Hint, Page, SectionCard } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -36,7 +31,7 @@ export default function SetupPage(props: {
   const create = useMutation({
     mutationFn: async (values: { code: string; name: string; password: string }) => {
       if (byPasskey) return registerByCode(values.code.trim(), values.name);
-      await call('setUp', setupCompletedResponse, { body: { ...values, code: values.code.trim() } });
+      await call('setUp', { body: { ...values, code: values.code.trim() } });
       await logInByPassword(values.name, values.password);
       // The next steps change settings, and would ask for the password again at once.
       return proveByPassword(values.password);

@@ -1,5 +1,5 @@
 import { Button, Checkbox, Group, Progress, Text } from '@mantine/core';
-import { backupHealthResponse, type BackupHealthResponse } from '@wardkeep/protocol/internal';
+import type { BackupHealthResponse } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Icon, SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
@@ -14,7 +14,7 @@ type Repair = BackupHealthResponse['repair'];
 
 function ScrubButton({ variant }: { readonly variant: 'default' | 'filled' }): React.JSX.Element {
   const { t } = useTranslation();
-  const start = useAction('scrub', backupHealthResponse, { refetch: ['backupHealth'] });
+  const start = useAction('scrub', { refetch: ['backupHealth'] });
   return (
     <>
       <ErrorNotice error={start.error} />
@@ -34,7 +34,7 @@ function ScrubButton({ variant }: { readonly variant: 'default' | 'filled' }): R
 
 function AutomaticRepair(props: { readonly isAutomatic: boolean; readonly isAdmin: boolean }): React.JSX.Element {
   const { t } = useTranslation();
-  const automate = useAction('setAutomaticRepair', backupHealthResponse, { refetch: ['backupHealth'] });
+  const automate = useAction('setAutomaticRepair', { refetch: ['backupHealth'] });
   return (
     <>
       <ErrorNotice error={automate.error} />
@@ -93,7 +93,7 @@ export function ScrubCard(props: { readonly health: BackupHealthResponse }): Rea
 function RepairAction({ stage }: Pick<Repair, 'stage'>): React.JSX.Element | null {
   const { t } = useTranslation();
   const isAdmin = useMe().data?.role === 'admin';
-  const agree = useAction('repair', backupHealthResponse, { refetch: ['backupHealth'] });
+  const agree = useAction('repair', { refetch: ['backupHealth'] });
   if (stage === 'agreed') return null;
   if (stage === 'running') {
     return (

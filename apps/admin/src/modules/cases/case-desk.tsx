@@ -4,7 +4,6 @@ import { ErrorNotice, Form, Hint, SectionCard, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useAdminQuery } from '../../api/queries.js';
-import { nothing } from '../../api/request.js';
 import { useAction } from '../../api/use-action.js';
 import { ConfirmButton } from '../../shell/confirm-button.js';
 
@@ -14,7 +13,7 @@ function Assignee({ one, mayChange }: Props): React.JSX.Element {
   const { t } = useTranslation();
   const found = useAdminQuery('officers');
   const officers = found.data?.officers ?? [];
-  const assign = useAction('assign', nothing, { refetch });
+  const assign = useAction('assign', { refetch });
   const { claimId, assignedTo } = one;
   // Keeps the current assignee in the list even if they may no longer vote.
   const names = assignedTo === null || officers.includes(assignedTo) ? officers : [assignedTo, ...officers];
@@ -42,7 +41,7 @@ function Note(props: {
 }) {
   const { t } = useTranslation();
   const format = useFormat();
-  const remove = useAction('removeNote', nothing, { refetch });
+  const remove = useAction('removeNote', { refetch });
   const { author, noteId, text, writtenAt } = props.note;
   return (
     <li className="admin-row">
@@ -69,7 +68,7 @@ function Note(props: {
 function NoteForm({ claimId }: { readonly claimId: string }): React.JSX.Element {
   const { t } = useTranslation();
   const [text, setText] = useState('');
-  const add = useAction('addNote', nothing, { refetch, onDone: () => setText('') });
+  const add = useAction('addNote', { refetch, onDone: () => setText('') });
   return (
     <Form onSubmit={() => add.mutate({ params: { claimId }, body: { text } })}>
       <Stack gap="sm">

@@ -1,6 +1,6 @@
 import { Alert, Badge, Button, Group, Stack, Text } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
-import { caseView, type CaseView, EVIDENCE_KINDS } from '@wardkeep/protocol/internal';
+import { type CaseView, EVIDENCE_KINDS } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Hint, Icon, SectionCard, useFormat } from '@wardkeep/ui';
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -151,7 +151,7 @@ function Piece(props: { readonly claimId: string; readonly item: Item; readonly 
 export function AskForDocuments({ one }: { readonly one: CaseView }): React.JSX.Element {
   const { t } = useTranslation();
   const { isAdmitted } = one;
-  const admit = useAction('admit', caseView, { refetch: ['case', 'cases'], done: t('evidence.asked') });
+  const admit = useAction('admit', { refetch: ['case', 'cases'], done: t('evidence.asked') });
   return (
     <Alert color="gray" icon={<Icon name="info" />} title={isAdmitted ? undefined : t('evidence.askTitle')}>
       <Stack gap="sm">

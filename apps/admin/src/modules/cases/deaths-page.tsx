@@ -15,7 +15,6 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { useAdminQuery, useMe } from '../../api/queries.js';
-import { nothing } from '../../api/request.js';
 import { useAction } from '../../api/use-action.js';
 import { Loading } from '../../shell/loading.js';
 import { EMPTY_IDENTITY, IdentityFields, identityOf, isIdentityTyped } from './identity-fields.js';
@@ -31,7 +30,7 @@ function Fields({ onDone }: { readonly onDone: () => void }): React.JSX.Element 
   const { t } = useTranslation();
   const [identity, setIdentity] = useState(EMPTY_IDENTITY);
   const [contact, setContact] = useState('');
-  const tell = useAction('tellDeath', nothing, { refetch: ['deathNotices'], done: t('deaths.done'), onDone });
+  const tell = useAction('tellDeath', { refetch: ['deathNotices'], done: t('deaths.done'), onDone });
   return (
     <Stack>
       <IdentityFields value={identity} onChange={setIdentity} />

@@ -1,5 +1,5 @@
 import { Box, Button, Chip, Group, Modal, Stack, Text, TextInput, UnstyledButton } from '@mantine/core';
-import { admissionCodeResponse, type CaseSummary, progressOfCase } from '@wardkeep/protocol/internal';
+import { type CaseSummary, progressOfCase } from '@wardkeep/protocol/internal';
 import { CopyText, EmptyState, ErrorNotice, Icon, Page, SectionCard, useFormat, useNow } from '@wardkeep/ui';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -90,7 +90,7 @@ function InboxTable(props: {
 function AdmissionCode(): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
-  const make = useAction('createAdmissionCode', admissionCodeResponse);
+  const make = useAction('createAdmissionCode');
   return (
     <>
       <Button variant="default" size="sm" loading={make.isPending} onClick={() => make.mutate({})}>

@@ -1,5 +1,4 @@
 import { Alert, Button, List, Stack } from '@mantine/core';
-import { practiceResponse } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Icon, Page, SectionCard } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -15,7 +14,7 @@ export default function PracticePage(): React.JSX.Element {
   const { t } = useTranslation();
   const navigate = useNavigate();
   const [identity, setIdentity] = useState(INVENTED);
-  const open = useAction('practise', practiceResponse, {
+  const open = useAction('practise', {
     refetch: ['cases'],
     onDone: ({ claimId }) => void navigate(`/cases/${claimId}`),
   });

@@ -6,9 +6,8 @@ import {
 } from '@tanstack/react-query';
 import {
   type CaseGroup,
-  type CasesResponse,
-  casesResponse,
   type CasesQuery,
+  type CasesResponse,
   type CaseSummary,
   isClosedStatus,
   isInCaseGroup,
@@ -61,8 +60,7 @@ export function useCases(name: FilterName): UseInfiniteQueryResult<InfiniteData<
   const { status } = FILTERS[name];
   return useInfiniteQuery({
     queryKey: ['cases', 'pages', status],
-    queryFn: ({ pageParam, signal }) =>
-      call('cases', casesResponse, { query: { status, limit: PAGE, ...pageParam }, signal }) as Promise<CasesResponse>,
+    queryFn: ({ pageParam, signal }) => call('cases', { query: { status, limit: PAGE, ...pageParam }, signal }),
     placeholderData: keepPreviousData,
     refetchInterval: CASES_EVERY_MS,
     initialPageParam: FIRST,

@@ -1,6 +1,5 @@
 import { Alert, Button, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
-import { cardCheckResponse } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Icon } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useMe } from '../../api/queries.js';
@@ -20,7 +19,7 @@ export function AddressCheck({
   const isAdmin = useMe().data?.role === 'admin';
   const check = useQuery({
     queryKey: ['checkCard', card],
-    queryFn: ({ signal }) => call('checkCard', cardCheckResponse, { body: { card }, signal }),
+    queryFn: ({ signal }) => call('checkCard', { body: { card }, signal }),
     enabled: isAdmin,
   });
   if (!isAdmin) return null;

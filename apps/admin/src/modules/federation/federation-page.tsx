@@ -4,7 +4,6 @@ import { ErrorNotice, Form, Hint, Icon, Page, PublicWords, SectionCard, useForma
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useAdminQuery, useFederation, useMe } from '../../api/queries.js';
-import { nothing } from '../../api/request.js';
 import { useAction } from '../../api/use-action.js';
 import { tidyAddress, validateWith } from '../../api/validate.js';
 import { Fact } from '../../shell/facts.js';
@@ -26,7 +25,7 @@ function UrlForm(props: { readonly urls: readonly string[]; readonly contact: st
   const [urls, setUrls] = useState(props.urls.join(', '));
   const [contact, setContact] = useState(props.contact);
   const [faults, setFaults] = useState<Readonly<Record<string, string>>>({});
-  const save = useAction('setUrls', nothing, { refetch: ['federation', 'card'], done: t('node.saved') });
+  const save = useAction('setUrls', { refetch: ['federation', 'card'], done: t('node.saved') });
   const submit = (): void => {
     const list = urls.split(/[\s,]+/).filter((url) => url !== '');
     const body = { urls: list.map(tidyAddress), contact: contact.trim() };

@@ -1,6 +1,6 @@
 import { Button, Stack, TextInput } from '@mantine/core';
 import { useForm } from '@mantine/form';
-import { type CardResponse, cardResponse, nodeRequest, UNSET_NODE } from '@wardkeep/protocol/internal';
+import { type CardResponse, nodeRequest, UNSET_NODE } from '@wardkeep/protocol/internal';
 import { AS_TYPED, ErrorNotice } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useAction } from '../../api/use-action.js';
@@ -41,7 +41,7 @@ export function NodeForm({ card, onContinue }: Props): React.JSX.Element {
       return { ...faults, ...(url === undefined && urls === undefined ? {} : { url: url ?? urls }) };
     },
   });
-  const save = useAction('setNode', cardResponse, {
+  const save = useAction('setNode', {
     refetch: ['card'],
     ...(onContinue ? {} : { done: t('node.saved') }),
   });

@@ -1,9 +1,8 @@
 import { Alert, Badge, Group, Progress, Stack, Text } from '@mantine/core';
-import { proposalView, type ProposalView } from '@wardkeep/protocol/internal';
+import type { ProposalView } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Hint, Icon, PublicWords, SectionCard } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useMe } from '../../api/queries.js';
-import { nothing } from '../../api/request.js';
 import { useAction } from '../../api/use-action.js';
 import { ConfirmButton } from '../../shell/confirm-button.js';
 import { ConfigFacts } from './config-facts.js';
@@ -86,8 +85,8 @@ export function ProposalPanel({ proposal }: Props): React.JSX.Element {
   const { t } = useTranslation();
   const isAdmin = useMe().data?.role === 'admin';
   const refetch = ['proposals', 'federation', 'card'];
-  const sign = useAction('sign', proposalView, { refetch, done: t('signing.done') });
-  const abandon = useAction('abandon', nothing, { refetch });
+  const sign = useAction('sign', { refetch, done: t('signing.done') });
+  const abandon = useAction('abandon', { refetch });
   const body = { configId: proposal.configId };
   return (
     <>

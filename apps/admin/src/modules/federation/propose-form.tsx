@@ -1,6 +1,6 @@
 import { Alert, Button, Checkbox, Stack } from '@mantine/core';
 import { useForm } from '@mantine/form';
-import { FederationSize, LIMITS, proposalView, proposeRequest } from '@wardkeep/protocol/internal';
+import { type AdminBody, FederationSize, LIMITS, proposeRequest } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Icon } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useAction } from '../../api/use-action.js';
@@ -21,7 +21,7 @@ export function ProposeForm(props: { readonly cards: readonly string[] }): React
   const majority = Math.floor(guardians / 2) + 1;
   const usual = { recoverThreshold: majority, approvalThreshold: majority };
   const validate = validateWith(proposeRequest);
-  const requestOf = (draft: Draft): object => {
+  const requestOf = (draft: Draft): AdminBody<'propose'> => {
     const { name, policies } = termsOf(draft);
     return {
       name,
@@ -39,7 +39,7 @@ export function ProposeForm(props: { readonly cards: readonly string[] }): React
     },
     validate: (draft) => termsFaults(validate(requestOf(draft))),
   });
-  const propose = useAction('propose', proposalView, { refetch: ['proposals', 'card'], done: t('propose.done') });
+  const propose = useAction('propose', { refetch: ['proposals', 'card'], done: t('propose.done') });
   const thresholds = thresholdsOf(form.values, usual);
   if (guardians < FederationSize.MINIMUM) {
     return (

@@ -1,10 +1,5 @@
 import { Alert, Button, Checkbox, Stack, Text } from '@mantine/core';
-import {
-  claimInstanceResponse,
-  type ConfigView,
-  type FederationStatus,
-  type NewInstanceView,
-} from '@wardkeep/protocol/internal';
+import type { ConfigView, FederationStatus, NewInstanceView } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Icon, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -79,7 +74,7 @@ function ClaimForm({ isSuperseded }: { isSuperseded: boolean }): React.JSX.Eleme
   const { t } = useTranslation();
   const [isOpen, setOpen] = useState(false);
   const [formerDestroyed, setFormerDestroyed] = useState(false);
-  const claim = useAction('claimInstance', claimInstanceResponse, {
+  const claim = useAction('claimInstance', {
     refetch: ['federation'],
     done: t('putBack.claimed'),
   });

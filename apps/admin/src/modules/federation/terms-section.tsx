@@ -1,6 +1,6 @@
 import { Alert, Button, Group, Stack, Text } from '@mantine/core';
 import { useForm } from '@mantine/form';
-import { type ConfigView, type TermsProposalView, termsRequest, termsResponse } from '@wardkeep/protocol/internal';
+import { type ConfigView, type TermsProposalView, termsRequest } from '@wardkeep/protocol/internal';
 import { ConfirmByHold, ErrorNotice, Hint, Icon, SectionCard, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -24,7 +24,7 @@ function TermsProposal({ proposal, config, hasRival, isAdmin }: TermsProposalPro
   const { t } = useTranslation();
   const format = useFormat();
   const factsOf = useTermsFacts();
-  const sign = useAction('signTerms', termsResponse, { refetch: ['terms', 'federation'], done: t('terms.signed') });
+  const sign = useAction('signTerms', { refetch: ['terms', 'federation'], done: t('terms.signed') });
   const { number, name, policies, signedBy, isPossible } = proposal;
   const now = factsOf(config);
   const changes = factsOf(proposal).flatMap(([label, value], at) => {
@@ -95,7 +95,7 @@ function ProposeTerms(props: { readonly config: ConfigView; readonly onClose: ()
       return Object.fromEntries(Object.entries(places).filter(([, fault]) => fault !== undefined));
     },
   });
-  const propose = useAction('signTerms', termsResponse, {
+  const propose = useAction('signTerms', {
     refetch: ['terms', 'federation'],
     done: t('terms.proposed'),
     onDone: props.onClose,

@@ -1,5 +1,5 @@
 import { Alert, Button, Stack, Text, TextInput } from '@mantine/core';
-import { type ConfigView, windingDownView, type WindingDownView } from '@wardkeep/protocol/internal';
+import type { ConfigView, WindingDownView } from '@wardkeep/protocol/internal';
 import { ConfirmByHold, ErrorNotice, Icon, SectionCard, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -16,7 +16,7 @@ function Declare({ config }: { readonly config: ConfigView }): React.JSX.Element
   const { t } = useTranslation();
   const [isOpen, setOpen] = useState(false);
   const [typed, setTyped] = useState('');
-  const declare = useAction('windDown', windingDownView, { refetch: ['federation'], done: t('winding.declared') });
+  const declare = useAction('windDown', { refetch: ['federation'], done: t('winding.declared') });
   if (!isOpen) {
     return (
       <div>

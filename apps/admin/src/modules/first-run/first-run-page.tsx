@@ -1,11 +1,10 @@
 import { Alert, Anchor, Button, Stack, Text } from '@mantine/core';
-import { type CardResponse, type FirstRunStep, setupCodeResponse } from '@wardkeep/protocol/internal';
+import type { CardResponse, FirstRunStep } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Hint, Icon, Page, SectionCard } from '@wardkeep/ui';
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Navigate } from 'react-router';
 import { useAdminQuery, useCard, useFederation, useIsFirstRun } from '../../api/queries.js';
-import { nothing } from '../../api/request.js';
 import { useAction } from '../../api/use-action.js';
 import { Loading } from '../../shell/loading.js';
 import { AddressCheck } from '../federation/address-check.js';
@@ -44,7 +43,7 @@ function Address({ card }: StepProps): React.JSX.Element {
 
 function Choice({ go, onRestore }: StepProps): React.JSX.Element {
   const { t } = useTranslation();
-  const restore = useAction('createRestoreCode', setupCodeResponse, { onDone: ({ code }) => onRestore(code) });
+  const restore = useAction('createRestoreCode', { onDone: ({ code }) => onRestore(code) });
   return (
     <>
       {(['found', 'join'] as const).map((step) => (
@@ -117,7 +116,7 @@ function StepPage({
   onRestore,
 }: Omit<StepProps, 'go'> & { readonly step: FirstRunStep }): React.JSX.Element {
   const { t } = useTranslation();
-  const move = useAction('setFirstRun', nothing, { refetch: ['firstRun'] });
+  const move = useAction('setFirstRun', { refetch: ['firstRun'] });
   const go: StepProps['go'] = (to) => move.mutate({ body: { step: to } });
   const { number, Content, back, next } = STEPS[step];
   useEffect(() => {

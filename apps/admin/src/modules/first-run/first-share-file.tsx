@@ -27,8 +27,9 @@ function ShareFileForm({ folder }: { readonly folder: string | null }): React.JS
     mutationFn: async () => {
       // The download comes first, so that an unusable folder does not leave the guardian without any file.
       await withStepUp(() => downloadShareFile({ passphrase }));
+      if (folder === null) return;
       const schedule = { folder, everyHours: 24, keep: 7, passphrase };
-      if (folder !== null) await withStepUp(() => send('scheduleShareFiles', { body: { schedule } }));
+      await withStepUp(() => send('scheduleShareFiles', { body: { schedule } }));
     },
     onSettled: () => queries.invalidateQueries({ queryKey: ['shareFiles'] }),
   });

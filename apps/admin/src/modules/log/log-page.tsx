@@ -1,13 +1,13 @@
 import { Alert, Button, Collapse, Group, NativeSelect, NumberInput, SimpleGrid, Text, TextInput } from '@mantine/core';
 import { useDebouncedValue } from '@mantine/hooks';
 import { useInfiniteQuery, useMutation } from '@tanstack/react-query';
-import { logResponse, type LogResponse, STATEMENT_SCHEMAS } from '@wardkeep/protocol/internal';
+import { ADMIN_API, type LogResponse, STATEMENT_SCHEMAS } from '@wardkeep/protocol/internal';
 import { EmptyState, ErrorNotice, Hint, Icon, Page, SectionCard, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useGuardianKeys } from '../../api/guardian-keys.js';
 import { useAdminQuery, useCard, useFederation } from '../../api/queries.js';
-import { addressOf, call, send } from '../../api/request.js';
+import { call, send } from '../../api/request.js';
 import { Loading } from '../../shell/loading.js';
 import { type LogVerdict, verifyLog } from './verify-log.js';
 
@@ -75,7 +75,7 @@ function LogVerification(): React.JSX.Element {
         </Button>
         <Button
           component="a"
-          href={addressOf('exportLog')}
+          href={ADMIN_API.exportLog.path}
           download="wardkeep-log.ndjson"
           variant="default"
           leftSection={<Icon name="download" />}
@@ -138,8 +138,7 @@ function usePages({ type, guardian, about }: Search) {
   };
   return useInfiniteQuery({
     queryKey: ['log', query],
-    queryFn: ({ pageParam, signal }) =>
-      call('log', logResponse, { query: { ...query, after: pageParam, limit: PAGE }, signal }),
+    queryFn: ({ pageParam, signal }) => call('log', { query: { ...query, after: pageParam, limit: PAGE }, signal }),
     initialPageParam: 0,
     getNextPageParam: ({ entries }) => (entries.length < PAGE ? undefined : (entries.at(-1)?.index ?? 0) + 1),
   });

@@ -4,7 +4,6 @@ import { AS_TYPED, ErrorNotice, Form, SectionCard } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useAdminQuery, useMe } from '../../api/queries.js';
-import { nothing } from '../../api/request.js';
 import { useAction } from '../../api/use-action.js';
 import { MailSetup } from './mail-setup.js';
 import { NtfyForm } from './ntfy-form.js';
@@ -13,7 +12,7 @@ function OwnAddress(): React.JSX.Element {
   const { t } = useTranslation();
   const [address, setAddress] = useState(useMe().data?.mail ?? '');
   const [isWrong, setWrong] = useState(false);
-  const save = useAction('setOwnMail', nothing, { refetch: ['me', 'operators'], done: t('mail.saved') });
+  const save = useAction('setOwnMail', { refetch: ['me', 'operators'], done: t('mail.saved') });
   const submit = (): void => {
     const parsed = ownMailRequest.safeParse({ address: address.trim() });
     setWrong(!parsed.success);

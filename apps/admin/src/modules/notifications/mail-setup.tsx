@@ -1,13 +1,12 @@
 import { Alert, Button, Group, NativeSelect, NumberInput, PasswordInput, Stack, TextInput } from '@mantine/core';
 import { useForm } from '@mantine/form';
 import {
+  type AdminBody,
   isSignInRefusal,
   MAIL_SECURITY,
   mailRequest,
-  mailResponse,
   type MailResponse,
   mailTestRequest,
-  mailTestResponse,
 } from '@wardkeep/protocol/internal';
 import { AS_TYPED, errorDetail, ErrorNotice, Form, Icon, SectionCard } from '@wardkeep/ui';
 import { useState } from 'react';
@@ -21,12 +20,12 @@ import { findProvider, MAIL_PROVIDERS } from './mail-providers.js';
 interface Draft {
   readonly host: string;
   readonly port: number | string;
-  readonly security: string;
+  readonly security: (typeof MAIL_SECURITY)[number];
   readonly user: string;
   readonly password: string;
   readonly from: string;
 }
-const requestOf = ({ password, ...draft }: Draft): object => ({
+const requestOf = ({ password, ...draft }: Draft): AdminBody<'setMail'> => ({
   settings: {
     ...draft,
     host: draft.host.trim(),
@@ -55,7 +54,7 @@ function MailTest(): React.JSX.Element {
   const [typed, setTyped] = useState<string | null>(null);
   const [isWrong, setWrong] = useState(false);
   const to = typed ?? own;
-  const test = useAction('testMail', mailTestResponse, { refetch: ['mail'] });
+  const test = useAction('testMail', { refetch: ['mail'] });
   const submit = (): void => {
     const parsed = mailTestRequest.safeParse({ to: to.trim() });
     setWrong(!parsed.success);
@@ -110,7 +109,7 @@ function MailForm({ mail }: { readonly mail: MailResponse }): React.JSX.Element 
         Object.entries(validate(requestOf(draft))).map(([path, fault]) => [path.replace('settings.', ''), fault]),
       ),
   });
-  const save = useAction('setMail', mailResponse, { refetch: ['mail'], done: t('mail.saved') });
+  const save = useAction('setMail', { refetch: ['mail'], done: t('mail.saved') });
   const provider = findProvider(form.values.host);
   const choose = (host: string): void => {
     const { port = 465, security = 'tls' } = findProvider(host) ?? {};

@@ -1,12 +1,11 @@
 import { Alert, Button, Code, Group, List, NativeSelect, PasswordInput, Stack, TextInput } from '@mantine/core';
 import { useForm } from '@mantine/form';
 import { systemRng } from '@wardkeep/crypto/internal';
-import { ntfyRequest, ntfyResponse, type NtfyResponse } from '@wardkeep/protocol/internal';
-import { AS_TYPED, CopyText, ErrorNotice, Icon, LANGUAGES, SectionCard } from '@wardkeep/ui';
+import { ntfyRequest, type NtfyResponse } from '@wardkeep/protocol/internal';
+import { AS_TYPED, CopyText, ErrorNotice, Icon, type Language, LANGUAGES, SectionCard } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useAdminQuery } from '../../api/queries.js';
-import { nothing } from '../../api/request.js';
 import { useAction } from '../../api/use-action.js';
 import { Loading } from '../../shell/loading.js';
 import { Failure } from './failure.js';
@@ -25,7 +24,7 @@ const isValid = (settings: object): boolean => ntfyRequest.safeParse({ settings 
 
 function Subscribe({ url }: { readonly url: string }): React.JSX.Element {
   const { t } = useTranslation();
-  const test = useAction('testNtfy', nothing, { refetch: ['ntfy'] });
+  const test = useAction('testNtfy', { refetch: ['ntfy'] });
   const slash = url.lastIndexOf('/');
   const topic = url.slice(slash + 1);
   return (
@@ -69,8 +68,8 @@ function TopicForm({ settings }: Pick<NtfyResponse, 'settings'>): React.JSX.Elem
     },
   });
   const [chosen, setChosen] = useState(settings?.language);
-  const language = chosen ?? i18n.language;
-  const save = useAction('setNtfy', ntfyResponse, { refetch: ['ntfy'], done: t('mail.saved') });
+  const language = (chosen ?? i18n.language) as Language;
+  const save = useAction('setNtfy', { refetch: ['ntfy'], done: t('mail.saved') });
   const submit = form.onSubmit(({ url, token }) =>
     save.mutate({ body: { settings: { url, language, ...(token === '' ? {} : { token }) } } }),
   );

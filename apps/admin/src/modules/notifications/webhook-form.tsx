@@ -1,5 +1,5 @@
 import { Alert, Button, Code, Group, Stack, Text, TextInput } from '@mantine/core';
-import { webhookRequest, webhookResponse, type WebhookResponse, webhookSetResponse } from '@wardkeep/protocol/internal';
+import { webhookRequest, type WebhookResponse } from '@wardkeep/protocol/internal';
 import { AS_TYPED, ErrorNotice, Form, SectionCard, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -10,7 +10,7 @@ import { Loading } from '../../shell/loading.js';
 function WebhookFailure({ webhook }: { readonly webhook: WebhookResponse }): React.JSX.Element | null {
   const { t } = useTranslation();
   const format = useFormat();
-  const resume = useAction('resumeWebhook', webhookResponse, { refetch: ['webhook'], done: t('webhook.resumed') });
+  const resume = useAction('resumeWebhook', { refetch: ['webhook'], done: t('webhook.resumed') });
   const { url, lastError, stopped, disabledAt } = webhook;
   if (url === null || (lastError === null && disabledAt === null)) return null;
   const isStopped = disabledAt !== null || stopped > 0;
@@ -40,7 +40,7 @@ export function WebhookForm(): React.JSX.Element {
   const webhook = useAdminQuery('webhook', { everyMs: 5000 });
   const [typed, setTyped] = useState<string | null>(null);
   const [isWrong, setWrong] = useState(false);
-  const save = useAction('setWebhook', webhookSetResponse, { refetch: ['webhook'], done: t('webhook.saved') });
+  const save = useAction('setWebhook', { refetch: ['webhook'], done: t('webhook.saved') });
   const kept = webhook.data?.url ?? null;
   const secret = save.data?.secret ?? null;
   const url = typed ?? kept ?? '';

@@ -2,7 +2,6 @@ import { Alert, Text } from '@mantine/core';
 import { FederationSize, type InvitationView } from '@wardkeep/protocol/internal';
 import { Hint, Icon, PublicWords, SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
-import { nothing } from '../../api/request.js';
 import { useAction } from '../../api/use-action.js';
 import { ConfirmFingerprint } from '../federation/confirm-fingerprint.js';
 import { SizeFacts } from '../federation/size-facts.js';
@@ -15,7 +14,7 @@ interface Props {
 
 function Join({ reshareId }: Pick<InvitationView, 'reshareId'>): React.JSX.Element {
   const { t } = useTranslation();
-  const join = useAction('acceptInvitation', nothing, { refetch: ['invitation', 'federation'] });
+  const join = useAction('acceptInvitation', { refetch: ['invitation', 'federation'] });
   return (
     <ConfirmFingerprint
       label={t('invitation.join')}

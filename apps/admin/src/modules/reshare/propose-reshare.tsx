@@ -1,12 +1,6 @@
 import { Alert, Badge, Button, Checkbox, Group, Radio, Stack, Title } from '@mantine/core';
 import { useForm } from '@mantine/form';
-import {
-  type ConfigView,
-  FederationSize,
-  type PeerView,
-  RESHARE_REASONS,
-  reshareView,
-} from '@wardkeep/protocol/internal';
+import { type ConfigView, FederationSize, type PeerView, RESHARE_REASONS } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Icon, SectionCard } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useAction } from '../../api/use-action.js';
@@ -34,7 +28,7 @@ export function ProposeReshare({ config, peers, onDone }: Props): React.JSX.Elem
   const changes = changesOf(form.values, config, cards);
   const { size, thresholds } = changes;
   const guardians = changes.stays.length + changes.joins.length;
-  const propose = useAction('proposeReshare', reshareView, {
+  const propose = useAction('proposeReshare', {
     refetch: ['reshares'],
     done: t('reshare.proposed'),
     onDone: () => {

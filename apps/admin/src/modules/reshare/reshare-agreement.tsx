@@ -1,5 +1,5 @@
 import { Badge, Group, Stack, Text } from '@mantine/core';
-import { reshareView, type ReshareView } from '@wardkeep/protocol/internal';
+import type { ReshareView } from '@wardkeep/protocol/internal';
 import { Hint, Icon, PublicWords, SectionCard } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useAction } from '../../api/use-action.js';
@@ -14,7 +14,7 @@ interface Props {
 
 function Agree({ reshareId }: Pick<ReshareView, 'reshareId'>): React.JSX.Element {
   const { t } = useTranslation();
-  const agree = useAction('agreeToReshare', reshareView, { refetch: ['reshares'], done: t('reshare.agreed') });
+  const agree = useAction('agreeToReshare', { refetch: ['reshares'], done: t('reshare.agreed') });
   return (
     <ConfirmFingerprint
       label={t('reshare.agree')}

@@ -1,5 +1,5 @@
 import { Alert, Checkbox, List, Radio, Stack, Text } from '@mantine/core';
-import { type ReshareView, reshareView } from '@wardkeep/protocol/internal';
+import type { ReshareView } from '@wardkeep/protocol/internal';
 import { ConfirmByHold, ErrorNotice, Icon, PublicWords, SectionCard, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -26,7 +26,7 @@ function Settle({ reshare }: Pick<Props, 'reshare'>): React.JSX.Element {
   const [chosen, setChosen] = useState('');
   const [isCompared, setCompared] = useState(false);
   const [isDiffering, setDiffering] = useState(false);
-  const settle = useAction('settleReshare', reshareView, { refetch: ['reshares'], done: t('dispute.done') });
+  const settle = useAction('settleReshare', { refetch: ['reshares'], done: t('dispute.done') });
   const outcomes = dispute ?? [];
   const outcome = outcomes.find(({ words }) => words.join(' ') === chosen);
   // If the selected outcome disappears from the list, it must not be submitted as another one.
@@ -81,8 +81,8 @@ function Settle({ reshare }: Pick<Props, 'reshare'>): React.JSX.Element {
         disabled={!isChosen || !isCompared || (others.length > 0 && !isDiffering)}
         loading={settle.isPending}
         onConfirm={() => {
-          const { courseId, root } = outcome ?? {};
-          settle.mutate({ body: { reshareId, outcome: outcome === undefined ? null : { courseId, root } } });
+          const choice = outcome === undefined ? null : { courseId: outcome.courseId, root: outcome.root };
+          settle.mutate({ body: { reshareId, outcome: choice } });
         }}
       />
     </SectionCard>

@@ -1,5 +1,5 @@
 import { Alert, Code, List, ScrollArea, Stack, Text } from '@mantine/core';
-import { type ConfigView, FederationSize, reshareView, type ReshareView } from '@wardkeep/protocol/internal';
+import { type ConfigView, FederationSize, type ReshareView } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Icon, SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useFederation } from '../../api/queries.js';
@@ -60,7 +60,7 @@ function ReshareQuestion({ reshare, isAdmin }: ReshareQuestionProps): React.JSX.
   const { t } = useTranslation();
   const format = useFormat();
   const namesOf = useNames(reshare);
-  const consent = useAction('consentToReshare', reshareView, { refetch: ['reshares'], done: t('reshare.consented') });
+  const consent = useAction('consentToReshare', { refetch: ['reshares'], done: t('reshare.consented') });
   const { question, reshareId, stage } = reshare;
   if (question === null) return null;
   const { missing, leftBehind, backups } = question;
@@ -102,7 +102,7 @@ interface Props {
 function AbortReshare({ reshare }: Pick<Props, 'reshare'>): React.JSX.Element {
   const { t } = useTranslation();
   const { reshareId, needed, isCalledOff } = reshare;
-  const abort = useAction('callOffReshare', reshareView, { refetch: ['reshares'] });
+  const abort = useAction('callOffReshare', { refetch: ['reshares'] });
   if (isCalledOff) {
     return (
       <Alert color="yellow" icon={<Icon name="info" />} role="status">

@@ -1,5 +1,5 @@
 import { Button, Text } from '@mantine/core';
-import { type ConfigView, reshareView } from '@wardkeep/protocol/internal';
+import type { ConfigView } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Hint, SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useNavigate } from 'react-router';
@@ -21,7 +21,7 @@ function SwitchSuite({ config, lacking, isAdmin }: Props): React.JSX.Element {
   const format = useFormat();
   const navigate = useNavigate();
   const running = useAdminQuery('reshares').data?.reshares.find(isUnderWay);
-  const propose = useAction('proposeReshare', reshareView, {
+  const propose = useAction('proposeReshare', {
     refetch: ['reshares'],
     done: t('reshare.proposed'),
     onDone: () => void navigate('/renewal'),

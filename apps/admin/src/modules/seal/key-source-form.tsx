@@ -3,7 +3,6 @@ import {
   KEY_SOURCES,
   type KeySourceKind,
   keySourceRequest,
-  keySourceResponse,
   type KeySourceResponse,
   type KeySourceView,
   MAX_UNSEAL_KEYS,
@@ -35,9 +34,13 @@ export function KeySourceForm(props: {
     'unseal-keys': { kind, count: Number(count), needed: Number(needed) },
   }[kind];
   const request = keySourceRequest.safeParse({ present, next });
-  const change = useAction('changeKeySource', keySourceResponse, { refetch: ['keySource', 'audit'], onDone });
+  const change = useAction('changeKeySource', { refetch: ['keySource', 'audit'], onDone });
   return (
-    <Form onSubmit={() => change.mutate({ body: request.data })}>
+    <Form
+      onSubmit={() => {
+        if (request.success) change.mutate({ body: request.data });
+      }}
+    >
       <Stack>
         <Radio.Group label={t('nodeKey.choose')} value={kind} onChange={(value) => setKind(value)}>
           <Stack gap="sm" mt="xs">

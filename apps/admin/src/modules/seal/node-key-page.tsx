@@ -1,15 +1,9 @@
 import { Alert, Button, Group, Stack, Text, Title } from '@mantine/core';
-import {
-  type KeySourceKind,
-  type KeySourceResponse,
-  keySourceView,
-  type KeySourceView,
-} from '@wardkeep/protocol/internal';
+import type { KeySourceKind, KeySourceResponse, KeySourceView } from '@wardkeep/protocol/internal';
 import { ConfirmByHold, CopyText, ErrorNotice, Form, Hint, Icon, Page, QrCode, SectionCard } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useAdminQuery, useCard } from '../../api/queries.js';
-import { nothing } from '../../api/request.js';
 import { useAction } from '../../api/use-action.js';
 import { ConfirmButton } from '../../shell/confirm-button.js';
 import { PrintButton } from '../../shell/print-button.js';
@@ -71,8 +65,8 @@ function KeyChange({ change }: { readonly change: NonNullable<KeySourceView['cha
   const { nonce, needed, count, verified } = change;
   const kind = change.kind as Exclude<KeySourceKind, 'file'>;
   const [secret, setSecret] = useState('');
-  const verify = useAction('verifyKey', keySourceView, { refetch: REFETCH, onDone: () => setSecret('') });
-  const cancel = useAction('cancelKeyChange', keySourceView, { refetch: REFETCH, done: t('nodeKey.cancelled') });
+  const verify = useAction('verifyKey', { refetch: REFETCH, onDone: () => setSecret('') });
+  const cancel = useAction('cancelKeyChange', { refetch: REFETCH, done: t('nodeKey.cancelled') });
   return (
     <Stack>
       <Alert color="yellow" icon={<Icon name="clock" />} title={t('nodeKey.underWay')}>
@@ -167,7 +161,7 @@ function Kept(props: {
 
 function SealNow({ isOnFile }: { readonly isOnFile: boolean }): React.JSX.Element {
   const { t } = useTranslation();
-  const seal = useAction('seal', nothing, { refetch: ['me'] });
+  const seal = useAction('seal', { refetch: ['me'] });
   return (
     <SectionCard title={t('nodeKey.seal')} text={t('nodeKey.sealText')}>
       <Text size="sm">{t(isOnFile ? 'nodeKey.sealOnFile' : 'nodeKey.sealOthers')}</Text>
@@ -176,7 +170,7 @@ function SealNow({ isOnFile }: { readonly isOnFile: boolean }): React.JSX.Elemen
         label={t('nodeKey.sealSubmit')}
         color="red.9"
         loading={seal.isPending}
-        onConfirm={() => seal.mutate({ body: {} })}
+        onConfirm={() => seal.mutate({})}
       />
     </SectionCard>
   );

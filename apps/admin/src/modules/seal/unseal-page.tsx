@@ -1,6 +1,6 @@
 import { Alert, Button, Code, Progress, Stack, Text } from '@mantine/core';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
-import { sealStatus, type SealStatus } from '@wardkeep/protocol/internal';
+import type { SealStatus } from '@wardkeep/protocol/internal';
 import { errorCode, ErrorNotice, Form, Hint, Icon, Page } from '@wardkeep/ui';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -17,10 +17,10 @@ type Opening = NonNullable<SealStatus['opening']>;
 /** The internet listener checks a passphrase only together with an operator's passkey. */
 async function unseal(secret: string): Promise<SealStatus> {
   try {
-    return await call('unseal', sealStatus, { body: { secret } });
+    return await call('unseal', { body: { secret } });
   } catch (error) {
     if (errorCode(error) !== 'PASSKEY_REQUIRED') throw error;
-    return call('unseal', sealStatus, { body: { secret, passkey: await passkeyProof('passkeyLoginOptions') } });
+    return call('unseal', { body: { secret, passkey: await passkeyProof('passkeyLoginOptions') } });
   }
 }
 

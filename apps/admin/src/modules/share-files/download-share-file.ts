@@ -1,4 +1,5 @@
 import { saveFile } from '@wardkeep/ui';
+import type { AdminBody } from '@wardkeep/protocol/internal';
 import { send } from '../../api/request.js';
 
 const nameOf = (response: Response): string =>
@@ -6,7 +7,7 @@ const nameOf = (response: Response): string =>
   'guardian.wkshare';
 
 /** Has the node make a share file, and the browser save it. */
-export async function downloadShareFile(body: object): Promise<void> {
+export async function downloadShareFile(body: AdminBody<'makeShareFile'>): Promise<void> {
   const response = await send('makeShareFile', { body });
   saveFile(nameOf(response), 'application/octet-stream', await response.blob());
 }

@@ -1,5 +1,5 @@
 import { Button, Group, NumberInput, SimpleGrid, Stack, TextInput } from '@mantine/core';
-import { shareFilesResponse, type ShareFilesResponse, shareScheduleRequest } from '@wardkeep/protocol/internal';
+import { type ShareFilesResponse, shareScheduleRequest } from '@wardkeep/protocol/internal';
 import { AS_TYPED, ErrorNotice, Form, SectionCard } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -13,12 +13,12 @@ export function ShareScheduleForm({ schedule }: Pick<ShareFilesResponse, 'schedu
   const [keep, setKeep] = useState<number | string>(schedule?.keep ?? 7);
   const [passphrase, setPassphrase] = useState('');
   const [wrong, setWrong] = useState<readonly string[]>([]);
-  const save = useAction('scheduleShareFiles', shareFilesResponse, {
+  const save = useAction('scheduleShareFiles', {
     refetch: ['shareFiles'],
     done: t('shareFiles.scheduled'),
     onDone: () => setPassphrase(''),
   });
-  const stop = useAction('scheduleShareFiles', shareFilesResponse, {
+  const stop = useAction('scheduleShareFiles', {
     refetch: ['shareFiles'],
     done: t('shareFiles.unscheduled'),
   });

@@ -2,12 +2,9 @@
 import {
   RESTORE_IDLE_MS,
   RESTORE_PIECE_BYTES,
-  restoreChoices,
   type RestoreChoices,
   type RestoreResult,
-  restoreStartedResponse,
   type RestoreStatus,
-  restoreStatus,
 } from '@wardkeep/protocol/internal';
 import { ApiError, call, send } from '../../api/request.js';
 
@@ -48,8 +45,7 @@ export type StoredFile = RestoreChoices['files'][number];
 const tokenOf = (code: string): string => code.toUpperCase().replace(/[^0-9A-Z]/g, '');
 
 /** @throws ApiError SETUP_REFUSED, RESTORE_NOT_FRESH, RESTORE_RUNNING */
-export const loadChoices = (code: string): Promise<RestoreChoices> =>
-  call('restoreChoices', restoreChoices, { token: tokenOf(code) });
+export const loadChoices = (code: string): Promise<RestoreChoices> => call('restoreChoices', { token: tokenOf(code) });
 
 /** @throws ApiError as {@link loadChoices}, or RESTORE_UNREACHABLE */
 export async function startUpload(
@@ -59,7 +55,7 @@ export async function startUpload(
   url?: string,
 ): Promise<Upload> {
   const [file, stored] = 'madeAt' in chosen ? [new Blob(), { stored: chosen.name }] : [chosen, {}];
-  const { token } = await call('startRestore', restoreStartedResponse, {
+  const { token } = await call('startRestore', {
     token: tokenOf(code),
     body: { size: chosen.size, passphrase: passphrase === '' ? null : passphrase, ...stored, ...(url && { url }) },
   }).catch((error: unknown) => {
@@ -86,7 +82,9 @@ export async function finishUpload(
     for (;;) {
       const signal = AbortSignal.timeout(RESTORE_IDLE_MS);
       try {
-        return await call(piece ? 'sendRestorePiece' : 'restoreStatus', restoreStatus, { token, signal, body: piece });
+        return await (piece
+          ? call('sendRestorePiece', { token, signal, body: piece })
+          : call('restoreStatus', { token, signal }));
       } catch (error) {
         if (!signal.aborted) requireTransient(error);
         if (time.now() >= deadline) throw unreachable();

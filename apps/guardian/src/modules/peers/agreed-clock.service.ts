@@ -87,7 +87,7 @@ export class AgreedClockService implements OnModuleInit {
       if (index === own) return;
       const signal = AbortSignal.any([agreed.signal, this.#stopping.signal]);
       try {
-        await this.peers.post(index, '/peer/v1/offer', { ids: [] }, { signal, timeoutMs: TIMEOUT_MS });
+        await this.peers.safeCall(index, 'offer', { ids: [] }, { signal, timeoutMs: TIMEOUT_MS });
       } catch (error) {
         if (!isPeerFailure(error) && !signal.aborted) throw error;
       }

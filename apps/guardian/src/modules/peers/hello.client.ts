@@ -1,8 +1,8 @@
 import { Injectable } from '@nestjs/common';
 import {
   hasGuardian,
-  helloResponse,
   type Membership,
+  NODE_API,
   parseEnvelopeOf,
   PROTOCOL_VERSION,
   type UrlAnnouncement,
@@ -17,7 +17,7 @@ import { verifyCardCached } from '../membership/memoized-verifiers.js';
 import { NodeClient } from './node.client.js';
 import { PeerRejectedError, PeerUnreachableError, type UnreachableCode } from './transport.js';
 
-const helloVersion = helloResponse.pick({ protocolVersion: true });
+const helloVersion = NODE_API.hello.response.pick({ protocolVersion: true });
 type Hello = { readonly card: string; readonly configId: string | null };
 
 interface HelloResult {
@@ -91,7 +91,7 @@ export class HelloClient {
   ): Promise<HelloResult> {
     const announcement = await this.announcements.findFirst(keys);
     const response = await this.nodes
-      .call(announcement?.body.urls ?? [], '/peer/v1/hello', { method: 'GET', timeoutMs })
+      .call(announcement?.body.urls ?? [], NODE_API.hello.path, { method: 'GET', timeoutMs })
       .catch((error: unknown) => {
         if (error instanceof PeerUnreachableError) throw new HelloError(error.code);
         if (error instanceof PeerRejectedError) throw new HelloError('ANSWER_INVALID');
@@ -102,7 +102,7 @@ export class HelloClient {
     const version = helloVersion.safeParse(response.body);
     if (version.data !== undefined && version.data.protocolVersion !== PROTOCOL_VERSION)
       throw new HelloError('VERSION_DIFFERS');
-    const hello = helloResponse.safeParse(response.body);
+    const hello = NODE_API.hello.response.safeParse(response.body);
     if (!hello.success) throw new HelloError('ANSWER_INVALID');
     const { card, softwareVersion, configId, time, unready } = hello.data;
     if (isOutdated?.(hello.data) === true) throw new HelloError('KEYS_OUTDATED');

@@ -1,16 +1,14 @@
 import { Inject, Injectable } from '@nestjs/common';
 import {
   byKemDigest,
-  encodeBodyWhole,
   findKemDigest,
   getKemKeys,
   type Guardian,
   kemDigestsOf,
   type KemKeys,
-  kemKeysResponse,
   type Membership,
   type ProposedConfig,
-  PUBLIC_ROUTES,
+  PUBLIC_API,
   type SealedConfig,
   suiteOf,
   type UrlAnnouncement,
@@ -107,11 +105,10 @@ export class KemKeyService {
   }
 
   async #ask(urls: readonly string[], digests: readonly string[], done: AbortSignal): Promise<KemKeys[]> {
-    const { method, path } = PUBLIC_ROUTES.kemKeys;
     try {
       // A derived signal, because dozens of listeners on one trigger Node's leak warning.
-      const call = { method, body: encodeBodyWhole({ digests }), signal: AbortSignal.any([done]) };
-      return kemKeysResponse.parse((await this.nodes.call(urls, path, call)).body).keys;
+      const signal = AbortSignal.any([done]);
+      return (await this.nodes.request(urls, PUBLIC_API.kemKeys, { digests }, { signal })).keys;
     } catch (error) {
       if (done.aborted) return [];
       if (!isPeerFailure(error)) throw error;

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import { problemResponse } from '@wardkeep/protocol/internal';
+import { type BodyOf, encodeBodyWhole, problemResponse, type ResponseOf } from '@wardkeep/protocol/internal';
+import type { z } from 'zod';
 import {
   type PeerResponse,
   PeerRejectedError,
@@ -30,6 +31,12 @@ interface NodeCall {
   readonly signal?: AbortSignal | undefined;
 }
 
+interface NodeRoute {
+  readonly method: NodeCall['method'];
+  readonly path: string;
+  readonly response: z.ZodType;
+}
+
 /** Sends unauthenticated requests to another node, trying its URLs in turn. */
 @Injectable()
 export class NodeClient {
@@ -37,6 +44,21 @@ export class NodeClient {
   readonly #preferred = new Map<string, string>();
 
   constructor(private readonly transport: PeerTransport) {}
+
+  /**
+   * Calls a route and parses its response, which is still untrusted.
+   *
+   * @throws ZodError for a malformed response, and the errors of {@link call}.
+   */
+  async request<Route extends NodeRoute>(
+    urls: readonly string[],
+    { method, path, response }: Route,
+    content: BodyOf<Route>,
+    options: Omit<NodeCall, 'method' | 'body'>,
+  ): Promise<ResponseOf<Route>> {
+    const body = content === undefined ? undefined : encodeBodyWhole(content);
+    return response.parse((await this.call(urls, path, { ...options, method, body })).body) as ResponseOf<Route>;
+  }
 
   /**
    * Tries the base URLs in the node's order of preference, and returns a successful response.

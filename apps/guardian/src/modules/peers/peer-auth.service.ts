@@ -5,6 +5,7 @@ import {
   hasGuardian,
   LIMITS,
   type Membership,
+  PEER_API,
   PEER_HEADER,
   PROTOCOL_VERSION,
   type SealedConfig,
@@ -48,9 +49,9 @@ type PeerSender = {
   readonly recipientKey: string;
 };
 
-const PULL = '/peer/v1/pull';
+const PULL = PEER_API.pull.path;
 /** Requests without side effects, whose nonces need not be stored on disk. */
-const READ_ONLY_PATHS: ReadonlySet<string> = new Set([PULL, '/peer/v1/offer', '/peer/v1/bearing']);
+const READ_ONLY_PATHS: ReadonlySet<string> = new Set([PULL, PEER_API.offer.path, PEER_API.quorumRead.path]);
 const SKEW_MS = LIMITS.clockSkewSeconds * 1000;
 /** How many configs back a guardian may still pull. Each one adds signature checks. */
 const MAX_FORMER_CONFIGS = 8;

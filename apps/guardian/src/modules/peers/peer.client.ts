@@ -5,10 +5,15 @@ import {
   encodeBodyWhole,
   hasGuardian,
   type Membership,
+  PEER_API,
   PEER_HEADER,
-  PUBLIC_ROUTES,
+  type PeerBody,
+  type PeerResult,
+  type PeerRoute,
+  PUBLIC_API,
   responseKeysOf,
 } from '@wardkeep/protocol/internal';
+import type { z } from 'zod';
 import { Clock } from '../../platform/clock/clock.js';
 import { RNG } from '../../platform/clock/rng.js';
 import { Keystore } from '../../platform/keystore/keystore.js';
@@ -40,6 +45,33 @@ export class PeerClient {
     private readonly clock: Clock,
     @Inject(RNG) private readonly rng: Rng,
   ) {}
+
+  /**
+   * Calls a guardian and parses its response, which is still untrusted.
+   *
+   * @throws ZodError for a malformed response, and the errors of {@link post}.
+   */
+  async call<Name extends PeerRoute>(
+    index: number,
+    route: Name,
+    body: PeerBody<Name>,
+    options?: PeerCallOptions,
+  ): Promise<PeerResult<Name>> {
+    const parsed = await this.safeCall(index, route, body, options);
+    if (!parsed.success) throw parsed.error;
+    return parsed.data;
+  }
+
+  /** Like {@link call}, but a malformed response is a result and not an error, as with zod's `safeParse`. */
+  async safeCall<Name extends PeerRoute>(
+    index: number,
+    route: Name,
+    body: PeerBody<Name>,
+    options?: PeerCallOptions,
+  ): Promise<z.ZodSafeParseResult<PeerResult<Name>>> {
+    const { path, response } = PEER_API[route];
+    return response.safeParse(await this.post(index, path, body, options)) as z.ZodSafeParseResult<PeerResult<Name>>;
+  }
 
   /**
    * Sends a signed POST to a guardian. If the peer rejects the keys, the request is repeated with those of the previous
@@ -114,8 +146,8 @@ export class PeerClient {
    */
   async submit(index: number, statements: readonly string[], options: PeerCallOptions = {}): Promise<void> {
     const urls = await this.urlsOf(await this.federation.current(), index);
-    const body = encodeBodyWhole({ statements });
-    await this.nodes.call(urls, PUBLIC_ROUTES.carry.path, { method: 'POST', body, ...options });
+    const { method, path } = PUBLIC_API.carry;
+    await this.nodes.call(urls, path, { method, body: encodeBodyWhole({ statements }), ...options });
   }
 
   private async urlsOf(membership: Membership, index: number): Promise<readonly string[]> {

@@ -58,7 +58,7 @@ export class ChangeScanService {
     let after = next;
     for (let [pages, queued] = [0, 0]; pages < MAX_PAGES && queued < MAX_QUEUED; pages++) {
       const page = await this.client.changes(peer, after, witnesses);
-      const isOutdated = this.sources.findProblem(peer, 'records/changes')?.cause === 'outdated';
+      const isOutdated = this.sources.findProblem(peer, 'recordChanges')?.cause === 'outdated';
       if (page === null) return isPulled && isOutdated ? 'statements' : 'failed';
       const related = await this.#queueRelated(peer, page.entries, witnesses);
       if (related === null) return 'failed';

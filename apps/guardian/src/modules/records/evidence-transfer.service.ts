@@ -1,12 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { concatBytes, decodeBase64url, encodeBase64url } from '@wardkeep/crypto/internal';
-import {
-  evidenceDigest,
-  type EvidenceCopy,
-  evidenceCopy,
-  isFinalClaimStatus,
-  ProtocolError,
-} from '@wardkeep/protocol/internal';
+import { type EvidenceCopy, evidenceDigest, isFinalClaimStatus, ProtocolError } from '@wardkeep/protocol/internal';
 import { Database } from '../../platform/database/index.js';
 import { DiskCapacityService } from '../../platform/health/disk-capacity.service.js';
 import { LOG, type Log } from '../../platform/logging/logger.js';
@@ -98,15 +92,15 @@ export class EvidenceTransferService {
     { claimId, file, peers, signal }: Download,
     take: (copy: EvidenceFile) => Promise<T> | T,
   ): Promise<T | null> {
-    for (const peer of this.sources.slowestLast(peers, 'records/evidence')) {
+    for (const peer of this.sources.slowestLast(peers, 'evidenceCopy')) {
       try {
         const copy = await this.#downloadFrom(peer, claimId, file, signal);
         if (copy === null) continue;
         const taken = await take(copy);
-        this.sources.succeed(peer, 'records/evidence');
+        this.sources.succeed(peer, 'evidenceCopy');
         return taken;
       } catch (error) {
-        this.sources.reject(peer, 'records/evidence', error);
+        this.sources.reject(peer, 'evidenceCopy', error);
       }
     }
     return null;
@@ -133,13 +127,7 @@ export class EvidenceTransferService {
     const pieces: Uint8Array[] = [];
     let sealedKey: string | null = null;
     for (let from = 0; from < size; from += PAYLOAD_PIECE) {
-      const response = await this.sources.post(
-        peer,
-        'records/evidence',
-        { claimId, digest, from },
-        evidenceCopy,
-        signal,
-      );
+      const response = await this.sources.post(peer, 'evidenceCopy', { claimId, digest, from }, signal);
       if (!response?.piece) return null;
       pieces.push(decodeBase64url(response.piece.bytes));
       sealedKey = response.piece.key;

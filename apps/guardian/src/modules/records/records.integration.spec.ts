@@ -205,7 +205,7 @@ describe('when the founders are replaced in two reshares', () => {
       return path.endsWith('/changes') ? { ...answer, content: { entries: [], next: 0, end: true } } : answer;
     };
     const isComplete = await node.get(RecordWorker).catchUp();
-    const problem = node.get(SourceClient).findProblem(await indexOf(others[0]!), 'records/changes');
+    const problem = node.get(SourceClient).findProblem(await indexOf(others[0]!), 'recordChanges');
     peers.post = post;
     expect([isComplete, problem?.code]).toEqual([false, 'SIGNATURE_INVALID']);
   });

@@ -4,14 +4,13 @@ import {
   getGuardian,
   type HistoryReport,
   parseGuardianIndex,
+  PEER_API,
+  type PeerBody,
   ProtocolError,
   type RecordChanges,
-  recordChanges,
   type RecordEntry,
   type RecordReport,
-  recordReports,
   type RecordSubject,
-  relatedItems,
   reportSigningText,
   type SealedConfig,
   signedReport,
@@ -54,14 +53,14 @@ export class ReportClient {
 
   /** @returns One page of a guardian's log; null after a failure. */
   changes(index: number, after: number, witnesses: Witnesses): Promise<RecordChanges | null> {
-    return this.#ask(index, 'records/changes', { after }, recordChanges, witnesses);
+    return this.#ask(index, 'recordChanges', { after }, PEER_API.recordChanges.signedContent, witnesses);
   }
 
   /** @returns The other items of some backups' owners; none if the guardian's release cannot tell, and null after a failure. */
   async related(index: number, backupIds: readonly string[], { signal }: Witnesses): Promise<readonly string[] | null> {
-    const response = await this.sources.post(index, 'records/related', { backupIds }, relatedItems, signal);
-    if (response === null && this.sources.findProblem(index, 'records/related')?.cause !== 'outdated') return null;
-    this.sources.succeed(index, 'records/related');
+    const response = await this.sources.post(index, 'relatedItems', { backupIds }, signal);
+    if (response === null && this.sources.findProblem(index, 'relatedItems')?.cause !== 'outdated') return null;
+    this.sources.succeed(index, 'relatedItems');
     return response?.backupIds ?? [];
   }
 
@@ -100,7 +99,7 @@ export class ReportClient {
       } catch (error) {
         signal?.throwIfAborted();
         if (error !== late.signal.reason) throw error;
-        this.sources.fail(index, 'records/reports', 'unreachable', 'PEER_TIMEOUT');
+        this.sources.fail(index, 'recordReports', 'unreachable', 'PEER_TIMEOUT');
       }
       running.delete(index);
       const grace = this.#graceOf(index);
@@ -125,7 +124,7 @@ export class ReportClient {
 
   /** Whether the last request for a guardian's reports failed only for lack of time. */
   isSlow(index: number): boolean {
-    return this.sources.findProblem(index, 'records/reports')?.code === 'PEER_TIMEOUT';
+    return this.sources.findProblem(index, 'recordReports')?.code === 'PEER_TIMEOUT';
   }
 
   #graceOf(index: number): Grace {
@@ -144,11 +143,11 @@ export class ReportClient {
     let entries: RecordEntry[] = [];
     for (let pages = subjects.length + MAX_EXTRA_PAGES; subjects.length > 0; pages--) {
       if (pages === 0) {
-        this.sources.fail(index, 'records/reports', 'invalid', 'ANSWER_TOO_LARGE');
+        this.sources.fail(index, 'recordReports', 'invalid', 'ANSWER_TOO_LARGE');
         return;
       }
       const request = { subjects: [...subjects], skip: entries.length };
-      const page = await this.#ask(index, 'records/reports', request, recordReports, witnesses);
+      const page = await this.#ask(index, 'recordReports', request, PEER_API.recordReports.signedContent, witnesses);
       if (page === null) return;
       for (const [at, report] of page.reports.entries()) {
         entries = entries.concat(report.entries);
@@ -162,13 +161,13 @@ export class ReportClient {
 
   async #ask<T>(
     index: number,
-    route: 'records/changes' | 'records/reports',
-    fields: object,
+    route: 'recordChanges' | 'recordReports',
+    fields: Omit<PeerBody<'recordChanges'>, 'nonce'> | Omit<PeerBody<'recordReports'>, 'nonce'>,
     schema: z.ZodType<T>,
     { config, signal }: Witnesses,
   ): Promise<T | null> {
     const request = { ...fields, nonce: encodeBase64url(this.rng.bytes(32)) };
-    const signed = await this.sources.post(index, route, request, signedReport, signal);
+    const signed = await this.sources.post(index, route, request, signal);
     if (signed === null) return null;
     // The guardian has not entered that epoch yet. Its earlier key may have been stolen.
     if (signed.epoch < config.epoch) {

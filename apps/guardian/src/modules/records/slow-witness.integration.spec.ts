@@ -40,6 +40,6 @@ it('completes a pass without a guardian that reports invented claims one at a ti
   expect(reported.size).toBeLessThan(INVENTED / 2);
   expect(await first.get(PendingRecordService).page('claim', '', 1)).toEqual([]);
   expect(first.lines.map((line): unknown => JSON.parse(line))).toContainEqual(
-    expect.objectContaining({ peer: 3, route: 'records/reports', code: 'PEER_TIMEOUT' }),
+    expect.objectContaining({ peer: 3, route: 'recordReports', code: 'PEER_TIMEOUT' }),
   );
 });

@@ -1,16 +1,18 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { CryptoError } from '@wardkeep/crypto/internal';
-import { isProtocolError, parseGuardianIndex, type SourceProblem } from '@wardkeep/protocol/internal';
-import type { z } from 'zod';
+import {
+  isProtocolError,
+  parseGuardianIndex,
+  type PeerBody,
+  type PeerResult,
+  type PeerRoute,
+  type SourceProblem,
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { LOG, type Log } from '../../platform/logging/logger.js';
 import { DOWNLOAD } from '../peers/node.client.js';
 import { PeerClient } from '../peers/peer.client.js';
 import { isPeerFailure, PeerRejectedError } from '../peers/transport.js';
-
-type Route =
-  | `reshare/${'backups' | 'payload' | 'people'}`
-  | `records/${'changes' | 'related' | 'reports' | 'evidence'}`;
 
 /** A response time that is not held against a guardian, and the sum of delays beyond it that moves one back. */
 const PROMPT_MS = 500;
@@ -38,49 +40,48 @@ export class SourceClient {
   }
 
   /** Returns the failure of the last request to a guardian on a route, or null if it succeeded. */
-  findProblem(index: number, route: Route): SourceProblem | null {
+  findProblem(index: number, route: PeerRoute): SourceProblem | null {
     return this.#problems.get(keyOf(index, route)) ?? null;
   }
 
   /** Orders the guardians to try, so that one that responds just in time cannot set the pace of a whole transfer. */
-  slowestLast(indexes: Iterable<number>, route: Route): number[] {
+  slowestLast(indexes: Iterable<number>, route: PeerRoute): number[] {
     const stepsOf = (index: number): number => Math.floor((this.#delays.get(keyOf(index, route)) ?? 0) / DELAY_STEP_MS);
     return [...indexes].sort((a, b) => stepsOf(a) - stepsOf(b));
   }
 
   /** Records a problem. It is logged when it is new, because requests are repeated every few seconds. */
-  fail(index: number, route: Route, cause: SourceProblem['cause'], code: string, details: object = {}): void {
+  fail(index: number, route: PeerRoute, cause: SourceProblem['cause'], code: string, details: object = {}): void {
     // Changes are polled all the time, and a peer that is down is reported elsewhere.
-    const level = ['records/changes', 'records/related'].includes(route) && cause !== 'invalid' ? 'info' : 'warn';
+    const level = ['recordChanges', 'relatedItems'].includes(route) && cause !== 'invalid' ? 'info' : 'warn';
     if (this.#problems.get(keyOf(index, route))?.code !== code)
       this.log[level]({ peer: index, route, cause, code, ...details }, 'guardian cannot supply a backup or record');
     this.#problems.set(keyOf(index, route), { index: parseGuardianIndex(index), cause, code });
   }
 
   /** Records data that failed verification. Any other error is this node's own, and is thrown. */
-  reject(index: number, route: Route, error: unknown): void {
+  reject(index: number, route: PeerRoute, error: unknown): void {
     if (!isProtocolError(error) && !(error instanceof CryptoError)) throw error;
     this.fail(index, route, 'invalid', error.code, { err: error });
   }
 
   /** Forgets the problem with a route, once the caller has checked a response. */
-  succeed(index: number, route: Route): void {
+  succeed(index: number, route: PeerRoute): void {
     this.#problems.delete(keyOf(index, route));
   }
 
   /** Returns null after a failure. After a slow failure, the guardian is skipped for as long as that took. */
-  async post<T>(
+  async post<Name extends PeerRoute>(
     index: number,
-    route: Route,
-    body: object,
-    schema: z.ZodType<T>,
+    route: Name,
+    body: PeerBody<Name>,
     signal?: AbortSignal,
-  ): Promise<T | null> {
+  ): Promise<PeerResult<Name> | null> {
     const asked = performance.now();
     if (this.clock.now() < (this.#silentUntil.get(index) ?? 0)) return null;
     try {
       const options = { ...DOWNLOAD, signal };
-      const parsed = schema.safeParse(await this.peers.post(index, `/peer/v1/${route}`, body, options));
+      const parsed = await this.peers.safeCall(index, route, body, options);
       if (parsed.success) return parsed.data;
       this.fail(index, route, 'invalid', 'ANSWER_INVALID', { issue: parsed.error.issues[0] });
     } catch (error) {
@@ -101,4 +102,4 @@ export class SourceClient {
   }
 }
 
-const keyOf = (index: number, route: Route): string => `${index}/${route}`;
+const keyOf = (index: number, route: PeerRoute): string => `${index}/${route}`;

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { encodeBase64url, fromUtf8, sha256, utf8 } from '@wardkeep/crypto/internal';
-import { rehearsalMailResponse, type RehearsalFields } from '@wardkeep/protocol/internal';
+import type { RehearsalFields } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database, type Tx } from '../../platform/database/index.js';
@@ -108,8 +108,8 @@ export class RehearsalMailService {
   /** A peer that is down counts as not having sent it. */
   async #hasSent(index: number, digest: string, signal: AbortSignal): Promise<boolean> {
     try {
-      const response = await this.peers.post(index, '/peer/v1/rehearsal-mail', { digest }, { signal });
-      return rehearsalMailResponse.safeParse(response).data?.isSent ?? false;
+      const response = await this.peers.safeCall(index, 'rehearsalMail', { digest }, { signal });
+      return response.data?.isSent ?? false;
     } catch (error) {
       if (isPeerFailure(error) && !signal.aborted) return false;
       throw error;

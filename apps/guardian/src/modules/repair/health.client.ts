@@ -1,19 +1,17 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { type GuardianIndex, parseGuardianIndex, type ReplicationView } from '@wardkeep/protocol/internal';
-import type { z } from 'zod';
+import {
+  type GuardianIndex,
+  parseGuardianIndex,
+  type PeerBody,
+  type PeerResult,
+  type PeerRoute,
+  type ReplicationView,
+} from '@wardkeep/protocol/internal';
 import { LOG, type Log } from '../../platform/logging/logger.js';
 import { FederationService } from '../membership/federation.service.js';
 import { DOWNLOAD } from '../peers/node.client.js';
 import { PeerClient } from '../peers/peer.client.js';
 import { isPeerFailure, PeerRejectedError } from '../peers/transport.js';
-
-const PATHS = {
-  summary: '/peer/v1/health/summary',
-  versions: '/peer/v1/health/versions',
-  statements: '/peer/v1/health/statements',
-  repair: '/peer/v1/health/repair',
-  pull: '/peer/v1/pull',
-} as const;
 
 /** The reason why a peer's holdings are unknown. */
 export type Cause = ReplicationView['unknown'][number]['cause'];
@@ -34,15 +32,14 @@ export class HealthClient {
     return membership.current.guardians.flatMap(({ index }) => (index === own ? [] : parseGuardianIndex(index)));
   }
 
-  async request<T>(
+  async request<Name extends PeerRoute>(
     peer: number,
-    route: keyof typeof PATHS,
-    body: object,
-    schema: z.ZodType<T>,
+    route: Name,
+    body: PeerBody<Name>,
     signal?: AbortSignal,
-  ): Promise<Outcome<T>> {
+  ): Promise<Outcome<PeerResult<Name>>> {
     try {
-      const parsed = schema.safeParse(await this.peers.post(peer, PATHS[route], body, { ...DOWNLOAD, signal }));
+      const parsed = await this.peers.safeCall(peer, route, body, { ...DOWNLOAD, signal });
       if (parsed.success) return { response: parsed.data, cause: null };
       this.log.warn({ peer, route, issue: parsed.error.issues[0] }, 'peer sent an invalid response');
       return { response: null, cause: 'invalid' };

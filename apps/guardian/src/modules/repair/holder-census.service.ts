@@ -8,11 +8,9 @@ import {
   rangeOf,
   type Replication,
   ReplicationTally,
-  type SummaryResponse,
-  versionListResponse,
   type SealedConfig,
   type SummaryBody,
-  summaryResponse,
+  type SummaryResponse,
 } from '@wardkeep/protocol/internal';
 import { FederationService } from '../membership/federation.service.js';
 import { type Cause, HealthClient } from './health.client.js';
@@ -54,9 +52,7 @@ export class HolderCensusService {
     const unknown = new Map<GuardianIndex, Cause>();
     const peers = await this.client.listPeers();
     const outcomes = await Promise.all(
-      peers.map(
-        async (peer) => [peer, await this.client.request(peer, 'summary', roots, summaryResponse, signal)] as const,
-      ),
+      peers.map(async (peer) => [peer, await this.client.request(peer, 'healthSummary', roots, signal)] as const),
     );
     for (const [peer, { response, cause }] of outcomes) {
       // A summary for another epoch says nothing about the current shares.
@@ -123,13 +119,7 @@ export class HolderCensusService {
     let capacity = GROUP_IDS * TOLERANCE;
     let after = '';
     for (let pages = (rows * TOLERANCE) / INVENTORY_PAGE + MARGIN_PAGES; pages > 0 && capacity > 0; pages--) {
-      const { response, cause } = await this.client.request(
-        peer,
-        'versions',
-        { ranges, after },
-        versionListResponse,
-        signal,
-      );
+      const { response, cause } = await this.client.request(peer, 'healthVersions', { ranges, after }, signal);
       if (response === null) return cause;
       for (const [ids, role] of [
         [response.intact, 'holders'],

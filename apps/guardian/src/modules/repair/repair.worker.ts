@@ -1,6 +1,5 @@
 import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import { type Membership, type RepairPlan, type RepairSignal, reshareRequest } from '@wardkeep/protocol/internal';
-import { z } from 'zod';
 import { Database } from '../../platform/database/index.js';
 import type { OperatorCaller } from '../../platform/http/index.js';
 import { LOG, type Log } from '../../platform/logging/logger.js';
@@ -80,7 +79,7 @@ export class RepairWorker implements OnApplicationBootstrap {
     const peers = (await this.client.listPeers()).filter((peer) => signal.hasNeed || this.#sent.get(peer) !== text);
     await Promise.all(
       peers.map(async (peer) => {
-        const { cause } = await this.client.request(peer, 'repair', body, z.unknown(), abort);
+        const { cause } = await this.client.request(peer, 'repairSignal', body, abort);
         if (cause === null || cause === 'outdated') this.#sent.set(peer, text);
       }),
     );

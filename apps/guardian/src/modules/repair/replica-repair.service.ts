@@ -1,5 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { backupCopiesResponse, findEpochPart, findManifest, type VerifiedManifest } from '@wardkeep/protocol/internal';
+import { findEpochPart, findManifest, type VerifiedManifest } from '@wardkeep/protocol/internal';
 import { Database } from '../../platform/database/index.js';
 import { LOG, type Log } from '../../platform/logging/logger.js';
 import { BackupRepository } from '../backups/storage/backup.repository.js';
@@ -54,12 +54,7 @@ export class ReplicaRepairService {
   async #fetchTexts(manifestId: string): Promise<void> {
     const membership = await this.federation.current();
     for (const peer of await this.client.listPeers()) {
-      const response = await this.sources.post(
-        peer,
-        'reshare/backups',
-        { manifestIds: [manifestId] },
-        backupCopiesResponse,
-      );
+      const response = await this.sources.post(peer, 'backupCopies', { manifestIds: [manifestId] });
       const [copy] = response?.copies ?? [];
       if (copy === undefined) continue;
       const manifest = (await this.#findManifest(manifestId)) ?? findManifest(copy.manifest, manifestId, membership);

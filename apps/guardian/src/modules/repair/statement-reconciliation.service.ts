@@ -1,12 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
-import {
-  type GuardianIndex,
-  type Membership,
-  pullResponse,
-  type RangeDigests,
-  statementListResponse,
-  type SummaryResponse,
-} from '@wardkeep/protocol/internal';
+import type { GuardianIndex, Membership, RangeDigests, SummaryResponse } from '@wardkeep/protocol/internal';
 import { Database } from '../../platform/database/index.js';
 import { LOG, type Log } from '../../platform/logging/logger.js';
 import { SOFTWARE_VERSION } from '../membership/software-version.js';
@@ -86,13 +79,7 @@ export class StatementReconciliationService {
     let requests = 0;
     for (let from = start; ranges.length > 0 && from < before;) {
       if (requests++ >= MAX_REQUESTS) return from;
-      const { response } = await this.client.request(
-        peer,
-        'statements',
-        { ranges, from, before },
-        statementListResponse,
-        signal,
-      );
+      const { response } = await this.client.request(peer, 'healthStatements', { ranges, from, before }, signal);
       if (response === null || response.next <= from) return from;
       for (const { logIndex } of await this.#unknownOf(response.entries)) {
         if (logIndex < from || logIndex >= before) return from;
@@ -118,7 +105,7 @@ export class StatementReconciliationService {
 
   /** @returns Whether the peer responded. */
   async #fetch(peer: number, logIndex: number, signal?: AbortSignal): Promise<boolean> {
-    const { response } = await this.client.request(peer, 'pull', { after: logIndex, limit: 1 }, pullResponse, signal);
+    const { response } = await this.client.request(peer, 'pull', { after: logIndex, limit: 1 }, signal);
     const [statement] = response?.statements ?? [];
     if (statement !== undefined) {
       const { accepted, id } = await this.intake.take(statement, peer, 0);

@@ -99,8 +99,8 @@ export class PullService {
   async #fetch(peer: number, after: number, signal?: AbortSignal): Promise<Page> {
     const request = { after, limit: PULLED_AT_ONCE };
     try {
-      const response = await this.peers.post(peer, '/peer/v1/pull', request, { signal, ...DOWNLOAD });
-      return { ...pullResponse.parse(response), unverified: null };
+      const response = await this.peers.call(peer, 'pull', request, { signal, ...DOWNLOAD });
+      return { ...response, unverified: null };
     } catch (error) {
       if (!(error instanceof PeerUnverifiedError)) throw error;
       const page = pullResponse.safeParse(error.body);

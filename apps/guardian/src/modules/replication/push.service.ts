@@ -1,5 +1,4 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { offerResponse, pushResponse } from '@wardkeep/protocol/internal';
 import { LOG, type Log } from '../../platform/logging/logger.js';
 import { LogService } from '../log/log.service.js';
 import { PeerClient } from '../peers/peer.client.js';
@@ -48,7 +47,7 @@ export class PushService {
       const { pushed } = await this.known.cursors(peer);
       if (pushed >= size) return;
       // Probes first, so that the log is not read repeatedly for a peer that stays down.
-      if (this.status.isUnreachable(peer)) await this.peers.post(peer, '/peer/v1/offer', { ids: [] }, { signal });
+      if (this.status.isUnreachable(peer)) await this.peers.safeCall(peer, 'offer', { ids: [] }, { signal });
       const entries = await this.shared.listEntries(pushed, size, peer, OFFERED_AT_ONCE);
       const isAll = entries.length < OFFERED_AT_ONCE;
       const wanted = await this.#wanted(peer, entries, signal);
@@ -61,7 +60,7 @@ export class PushService {
   async #wanted(peer: number, entries: readonly SharedEntry[], signal: AbortSignal): Promise<readonly SharedEntry[]> {
     if (entries.length <= MAX_WITHOUT_OFFER && entries.every(({ isOwn }) => isOwn)) return entries;
     const ids = entries.map(({ id }) => id);
-    const response = offerResponse.parse(await this.peers.post(peer, '/peer/v1/offer', { ids }, { signal }));
+    const response = await this.peers.call(peer, 'offer', { ids }, { signal });
     const wanted = new Set<string>(response.wanted);
     return entries.filter(({ id }) => wanted.has(id));
   }
@@ -77,7 +76,7 @@ export class PushService {
       if (batch.length === 0) throw new Error('statements of the log are missing');
       const statements = batch.map(({ wire }) => wire);
       const options = { signal, timeoutMs: PUSH_TIMEOUT_MS };
-      const { results } = pushResponse.parse(await this.peers.post(peer, '/peer/v1/push', { statements }, options));
+      const { results } = await this.peers.call(peer, 'push', { statements }, options);
       for (const [at, { logIndex }] of batch.entries()) {
         const result = results[at];
         if (result?.accepted === true) continue;

@@ -1,5 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { type PeerStatement, pullResponse } from '@wardkeep/protocol/internal';
+import type { PeerStatement } from '@wardkeep/protocol/internal';
 import { LOG, type Log } from '../../platform/logging/logger.js';
 import { defineProblems } from '../../platform/problem/index.js';
 import { FederationService } from '../membership/federation.service.js';
@@ -129,8 +129,7 @@ export class QuorumReadService {
     try {
       let after = 0;
       for (let page = 0; page < MAX_PAGES; page += 1) {
-        const response = await this.peers.post(peer, '/peer/v1/bearing', { ...body, after }, { signal });
-        const { statements, next, end } = pullResponse.parse(response);
+        const { statements, next, end } = await this.peers.call(peer, 'quorumRead', { ...body, after }, { signal });
         for (const wire of statements) {
           signal.throwIfAborted();
           await this.#take(wire, peer, taking);

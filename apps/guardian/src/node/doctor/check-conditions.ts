@@ -1,5 +1,5 @@
 import { statfs } from 'node:fs/promises';
-import { conditionsResponse, type ConditionView } from '@wardkeep/protocol/internal';
+import { ADMIN_API, type ConditionView, pathTo } from '@wardkeep/protocol/internal';
 import type { Setup } from './check-configuration.js';
 import { needsNode, type NodeState } from './check-node.js';
 import { conditionFinding, failed, type Finding, formatTime, ok, skipped } from './finding.js';
@@ -10,8 +10,9 @@ const GIB = 1024 ** 3;
 export async function checkConditions(setup: Setup, node: NodeState): Promise<Finding[]> {
   if (typeof node === 'string')
     return [...(await checkDisk(setup)), needsNode(node, 'Peers and backups were not checked')];
-  const { status, body } = await node.ask('GET', '/admin/v1/conditions?version=2');
-  const conditions = conditionsResponse.safeParse(body).data;
+  const route = ADMIN_API.conditions;
+  const { status, body } = await node.ask({ ...route, path: pathTo(route, { query: { version: 2 } }) });
+  const conditions = route.response.safeParse(body).data;
   if (conditions === undefined) {
     // A node of another release lacks the route, rejects it while sealed, or has other conditions.
     const isOtherRelease = node.processId === undefined || status === 200;

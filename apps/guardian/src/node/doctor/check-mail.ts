@@ -1,4 +1,4 @@
-import { isSignInRefusal, mailResponse, SIGN_IN_REMEDY } from '@wardkeep/protocol/internal';
+import { ADMIN_API, isSignInRefusal, SIGN_IN_REMEDY } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import {
   type MailSettings,
@@ -41,10 +41,10 @@ export async function readStoredMail(database: Database, keystore: Keystore): Pr
  * @returns Null if the node cannot make the check: it runs an earlier release, or has lost its database.
  */
 export async function checkMailThrough(node: LiveNode, limitMs: number): Promise<Finding[] | null> {
-  const settings = mailResponse.safeParse((await node.ask('GET', '/admin/v1/mail')).body).data?.settings;
+  const settings = ADMIN_API.mail.response.safeParse((await node.ask(ADMIN_API.mail)).body).data?.settings;
   if (settings === undefined) return null;
   if (settings === null) return [NOT_SET];
-  const { status, body } = await node.ask('POST', '/admin/v1/mail/check', limitMs);
+  const { status, body } = await node.ask(ADMIN_API.checkMail, limitMs);
   if (status === 204) return [accepted(settings)];
   const problem = problemBody.safeParse(body).data;
   return problem?.code === 'MAIL_REFUSED' ? [refused(settings, problem.detail.replace(/^mail server: /, ''))] : null;

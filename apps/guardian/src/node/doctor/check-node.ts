@@ -1,7 +1,6 @@
 import { createServer } from 'node:net';
 import { join } from 'node:path';
-import { CONDITIONS } from '@wardkeep/protocol/internal';
-import { z } from 'zod';
+import { CONDITIONS, NODE_API } from '@wardkeep/protocol/internal';
 import { CONSOLE_SOCKET } from '../../platform/config/node-config.js';
 import { PROCESS_HEADER } from '../../platform/health/process-header.js';
 import { listen } from '../../platform/http/listen.js';
@@ -18,24 +17,24 @@ export interface LiveNode {
   readonly isSealed: boolean;
   /** Whether the node can read and write its database; undefined if it has not said. */
   readonly hasDatabase: boolean | undefined;
-  ask(method: 'GET' | 'POST', path: string, limitMs?: number): Promise<JsonResponse>;
+  ask(route: { readonly method: 'GET' | 'POST'; readonly path: string }, limitMs?: number): Promise<JsonResponse>;
 }
 
 /** `unknown`: the console socket cannot be used, so a node may be running. */
 export type NodeState = LiveNode | 'stopped' | 'unknown';
 
-const readiness = z.object({ checks: z.record(z.string(), z.boolean()) });
+const readiness = NODE_API.ready.response.pick({ checks: true });
 const NO_LISTENER = new Set(['ENOENT', 'ENOTDIR', 'ECONNREFUSED']);
 const READ_LOG = "Read the node's log. If it hangs, restart it.";
 
 /** Finds out whether the node runs and is ready. It never takes the folder lock, which would keep the node from starting. */
 export async function checkNode(setup: Setup, stepMs: number): Promise<{ node: NodeState; findings: Finding[] }> {
   const socketPath = join(setup.folder, CONSOLE_SOCKET);
-  const ask: LiveNode['ask'] = (method, path, limitMs = stepMs) =>
+  const ask: LiveNode['ask'] = ({ method, path }, limitMs = stepMs) =>
     requestJson(`http://localhost${path}`, limitMs, { socketPath, method });
   let processId: string | undefined;
   try {
-    processId = (await ask('GET', '/health/live')).headers[PROCESS_HEADER]?.toString();
+    processId = (await ask(NODE_API.live)).headers[PROCESS_HEADER]?.toString();
   } catch (error) {
     const code = codeOf(error);
     if (NO_LISTENER.has(code)) return { node: 'stopped', findings: await checkStopped(setup, stepMs) };
@@ -44,7 +43,7 @@ export async function checkNode(setup: Setup, stepMs: number): Promise<{ node: N
     return { node: 'unknown', findings: [failed(message, remedy)] };
   }
   try {
-    const { checks } = readiness.parse((await ask('GET', '/health/ready')).body);
+    const { checks } = readiness.parse((await ask(NODE_API.ready)).body);
     const node = { processId, isSealed: checks.unsealed === false, hasDatabase: checks.database, ask };
     return { node, findings: [describeReadiness(checks)] };
   } catch {

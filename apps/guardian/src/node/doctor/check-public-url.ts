@@ -1,4 +1,4 @@
-import { cardResponse, helloResponse, isNodeUrl, verifyCard } from '@wardkeep/protocol/internal';
+import { ADMIN_API, isNodeUrl, NODE_API, verifyCard } from '@wardkeep/protocol/internal';
 import { PROCESS_HEADER } from '../../platform/health/process-header.js';
 import { codeOf } from '../../platform/system-fault.js';
 import { DeadlineError } from '../../platform/tasks/deadline.js';
@@ -45,15 +45,15 @@ export async function checkPublicUrl({ file }: Setup, node: NodeState, stepMs: n
 
 /** A node without its database has no card to show. The other checks report that, and the process id still identifies it. */
 function findCard(node: LiveNode) {
-  return node.ask('GET', '/admin/v1/card').then(
-    ({ body }) => cardResponse.safeParse(body).data,
+  return node.ask(ADMIN_API.card).then(
+    ({ body }) => ADMIN_API.card.response.safeParse(body).data,
     () => undefined,
   );
 }
 
 async function checkUrl(url: string, target: Target): Promise<Finding[]> {
   try {
-    const live = await requestJson(`${url}/health/live`, target.stepMs);
+    const live = await requestJson(`${url}${NODE_API.live.path}`, target.stepMs);
     const { valid_from: from, valid_to: to } = live.certificate ?? {};
     const expiry = from === undefined || to === undefined ? null : checkExpiry(`The certificate of ${url}`, from, to);
     return [await identify(url, live, target), ...(expiry === null ? [] : [expiry])];
@@ -76,8 +76,8 @@ async function identify(url: string, live: JsonResponse, target: Target): Promis
     return needsNode(node, `${url} responds${tls}. Where it leads was not checked`);
   }
   // A proxy may forward the health checks but not the peers' routes.
-  const { status, body } = await requestJson(`${url}/peer/v1/hello`, stepMs);
-  const hello = helloResponse.safeParse(body).data;
+  const { status, body } = await requestJson(`${url}${NODE_API.hello.path}`, stepMs);
+  const hello = NODE_API.hello.response.safeParse(body).data;
   const isSameProcess = processId !== undefined && processId === node.processId;
   if (isSameProcess && (hello !== undefined || signingKey === undefined)) return ok(`${url} reaches this node${tls}.`);
   if (hello === undefined) return failed(`${url} does not respond as a guardian (status ${status}).`, ROUTING);

@@ -1,7 +1,6 @@
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { problemResponse, setupCodeResponse } from '@wardkeep/protocol/internal';
-import type { z } from 'zod';
+import { ADMIN_API, type AdminResponse, problemResponse } from '@wardkeep/protocol/internal';
 import { CONSOLE_SOCKET, loadNodeFile, type NodeFile } from '../../platform/config/node-config.js';
 import { StartError } from '../../platform/start-error.js';
 import { codeOf } from '../../platform/system-fault.js';
@@ -10,7 +9,7 @@ import { requestJson } from '../doctor/request-json.js';
 const WAIT_MS = 20_000;
 const STARTING = new Set(['NOT_INITIALISED', 'ENOENT', 'ECONNREFUSED']);
 
-type SetupCode = z.infer<typeof setupCodeResponse>;
+type SetupCode = AdminResponse<'createSetupCode'>;
 
 /** The address of the admin app; undefined if its port changes at each start. Passkeys need `localhost`, not an IP address. */
 export function findAdminUrl(
@@ -47,11 +46,9 @@ async function askConsole(folder: string): Promise<SetupCode> {
   // Not `loadConfig`, which needs the service's DATABASE_URL.
   const file = await loadNodeFile(folder);
   const socketPath = join(folder, CONSOLE_SOCKET);
-  const { status, body } = await requestJson('http://localhost/admin/v1/setup/code', WAIT_MS, {
-    socketPath,
-    method: 'POST',
-  });
-  if (status < 300) return { ...setupCodeResponse.parse(body), url: findAdminUrl(file) };
+  const { method, path, response } = ADMIN_API.createSetupCode;
+  const { status, body } = await requestJson(`http://localhost${path}`, WAIT_MS, { socketPath, method });
+  if (status < 300) return { ...response.parse(body), url: findAdminUrl(file) };
   const { code, detail } = problemResponse.parse(body);
   if (code === 'SEALED')
     throw new StartError(

@@ -2,7 +2,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { performance } from 'node:perf_hooks';
 import { type CallHandler, type ExecutionContext, Injectable, type NestInterceptor } from '@nestjs/common';
-import { PUBLIC_ROUTES } from '@wardkeep/protocol/internal';
+import { PUBLIC_API } from '@wardkeep/protocol/internal';
 import type { Request } from 'express';
 import { from, lastValueFrom, type Observable } from 'rxjs';
 import * as z from 'zod';
@@ -20,7 +20,7 @@ const MAX_VETO_BYTES = 2048;
 const MAX_DISCARDED_BYTES = 64 * 1024;
 const WARN_EVERY_MS = 60_000;
 
-const { carry, commit, evaluate, release } = PUBLIC_ROUTES;
+const { carry, commit, evaluate, release } = PUBLIC_API;
 const LATER_STEPS: ReadonlySet<string> = new Set([carry.path, commit.path, evaluate.path, release.path]);
 const OVERLOADED = overloaded();
 

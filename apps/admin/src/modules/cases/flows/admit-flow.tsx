@@ -13,7 +13,7 @@ export function AdmitFlow({ one }: { readonly one: CaseView }): React.JSX.Elemen
       <ClaimantCard one={one} />
       <Text>{t('heirs.admit.askText')}</Text>
       <ErrorNotice error={error} />
-      <Button size="lg" loading={isPending} onClick={() => sign()}>
+      <Button size="lg" loading={isPending} onClick={() => sign(undefined)}>
         {t('heirs.admit.ask')}
       </Button>
     </>

@@ -1,10 +1,9 @@
 import { Alert, Button, Group, Progress, Stack, Text } from '@mantine/core';
-import type { AdminRoute, CaseTaskKind, CaseView } from '@wardkeep/protocol/internal';
+import type { AdminBody, AdminRequest, AdminRoute, CaseTaskKind, CaseView } from '@wardkeep/protocol/internal';
 import { ConfirmByHold, ErrorNotice, Page } from '@wardkeep/ui';
 import { createContext, type ReactNode, useContext, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, useNavigate } from 'react-router';
-import { nothing } from '../../../api/request.js';
 import { useAction } from '../../../api/use-action.js';
 import { type CaseScreen, linkTo, taskFlows } from '../case-screens.js';
 import { CaseWarnings, PracticeNotice } from '../case-warnings.js';
@@ -30,22 +29,35 @@ interface Flow {
 }
 export const FlowContext = createContext<Flow>({ screen: 'overview', step: null, onSigned: () => undefined });
 
+/** The members of a request, as a form holds them. Values are empty until they are filled in, and the node checks them. */
+type Draft<Body> = { readonly [Member in keyof Body]: unknown };
+
+interface Signing<Body> {
+  readonly sign: (body: Body) => void;
+  readonly error: Error | null;
+  readonly isPending: boolean;
+}
+
 /** Has the node sign, and leaves the flow once the case shows the result. */
-export function useSigning(route: AdminRoute, { claimId }: CaseView, done?: string) {
+export function useSigning<Name extends AdminRoute>(
+  route: Name,
+  { claimId }: CaseView,
+  done?: string,
+): Signing<Draft<AdminBody<Name>>> {
   const { onSigned } = useContext(FlowContext);
-  const { mutate, error, isPending } = useAction(route, nothing, {
+  const { mutate, error, isPending } = useAction<AdminRoute>(route, {
     refetch: ['case', 'cases'],
     ...(done !== undefined && { done }),
   });
-  const sign = (body?: object): void =>
-    mutate({ params: { claimId }, ...(body !== undefined && { body }) }, { onSuccess: onSigned });
+  const sign = (body: unknown): void =>
+    mutate({ params: { claimId }, body } as AdminRequest<AdminRoute>, { onSuccess: onSigned });
   return { sign, error, isPending };
 }
 
-export function Signature(props: {
-  readonly signing: ReturnType<typeof useSigning>;
+export function Signature<Body>(props: {
+  readonly signing: Signing<Body>;
   readonly label: string;
-  readonly body: object;
+  readonly body: NoInfer<Body>;
   readonly parts?: FormParts;
   readonly isGrave?: boolean;
 }): React.JSX.Element {

@@ -3,7 +3,6 @@ import type { CaseBackup, CaseView } from '@wardkeep/protocol/internal';
 import { ConfirmByHold, ErrorNotice, Hint, SectionCard, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { nothing } from '../../../api/request.js';
 import { useAction } from '../../../api/use-action.js';
 
 interface Props {
@@ -15,7 +14,7 @@ function BounceForm(props: { readonly claimId: string; readonly backupId: string
   const { claimId, backupId } = props;
   const { t } = useTranslation();
   const [isOpen, setOpen] = useState(false);
-  const bounce = useAction('bounce', nothing, { refetch: ['case', 'cases'], done: t('bounce.done') });
+  const bounce = useAction('bounce', { refetch: ['case', 'cases'], done: t('bounce.done') });
   if (!isOpen) {
     return (
       <Group>

@@ -4,13 +4,12 @@ import { ConfirmByHold, ErrorNotice, SectionCard, useFormat } from '@wardkeep/ui
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useFederation } from '../../../api/queries.js';
-import { nothing } from '../../../api/request.js';
 import { useAction } from '../../../api/use-action.js';
 
 function HoldForm({ claimId }: { readonly claimId: string }): React.JSX.Element {
   const { t } = useTranslation();
   const [typed, setTyped] = useState('');
-  const hold = useAction('hold', nothing, { refetch: ['case', 'cases'], done: t('hold.done') });
+  const hold = useAction('hold', { refetch: ['case', 'cases'], done: t('hold.done') });
   const reason = typed.trim().normalize('NFC');
   return (
     <Stack gap="sm">

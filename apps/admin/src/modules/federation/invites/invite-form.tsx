@@ -1,6 +1,6 @@
 import { Button, NumberInput, SimpleGrid, Stack, TextInput } from '@mantine/core';
 import { useForm } from '@mantine/form';
-import { type CreatedInvite, createdInvite, newInvite } from '@wardkeep/protocol/internal';
+import { type CreatedInvite, newInvite } from '@wardkeep/protocol/internal';
 import { ErrorNotice, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useFederation } from '../../../api/queries.js';
@@ -44,7 +44,7 @@ export function InviteForm({ onMade }: { readonly onMade: (invite: CreatedInvite
       return Object.fromEntries(Object.entries(places).filter(([, fault]) => fault !== undefined));
     },
   });
-  const make = useAction('createInvite', createdInvite, { refetch: ['invites'], onDone: onMade });
+  const make = useAction('createInvite', { refetch: ['invites'], onDone: onMade });
   return (
     <form onSubmit={form.onSubmit((values) => make.mutate({ body: requestOf(values) }))}>
       <Stack>

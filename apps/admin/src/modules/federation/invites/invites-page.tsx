@@ -15,7 +15,6 @@ import {
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useAdminQuery, useFederation, useMe } from '../../../api/queries.js';
-import { nothing } from '../../../api/request.js';
 import { useAction } from '../../../api/use-action.js';
 import { ConfirmButton } from '../../../shell/confirm-button.js';
 import { Loading } from '../../../shell/loading.js';
@@ -83,7 +82,7 @@ function InviteRow(props: { readonly invite: InviteView; readonly mayChange: boo
   const { t } = useTranslation();
   const format = useFormat();
   const { invite } = props;
-  const revoke = useAction('revokeInvite', nothing, { refetch: ['invites'], done: t('invites.revoked') });
+  const revoke = useAction('revokeInvite', { refetch: ['invites'], done: t('invites.revoked') });
   return (
     <li className="admin-row">
       <Stack gap={6}>

@@ -1,13 +1,12 @@
 import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
 import { fromUtf8, utf8 } from '@wardkeep/crypto/internal';
 import {
-  deliveryResponse,
+  type Body,
+  type CommitRequest,
   getGuardian,
   hasGuardian,
   parseEnvelopeOf,
   verifyReceipt,
-  type Body,
-  type CommitRequest,
 } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { Database } from '../../../platform/database/index.js';
@@ -107,7 +106,7 @@ export class AbsentParcelService implements OnModuleInit {
     const { current } = await this.federation.current();
     if (hasGuardian(current, index)) {
       // Probe first, so that the payload is not read on every retry while the guardian is down.
-      await this.peers.post(index, '/peer/v1/offer', { ids: [] }, { signal }).catch((error: unknown) => {
+      await this.peers.safeCall(index, 'offer', { ids: [] }, { signal }).catch((error: unknown) => {
         this.turns.noteAbsent(index);
         throw error;
       });
@@ -126,11 +125,10 @@ export class AbsentParcelService implements OnModuleInit {
     if (row === null || found === null) return;
     try {
       await this.pushStatements(row, index, signal);
-      const response = await this.peers.post(index, '/peer/v1/parcel', found.content, {
+      const { receipt } = await this.peers.call(index, 'parcel', found.content, {
         timeoutMs: DELIVERY_TIMEOUT_MS,
         signal,
       });
-      const { receipt } = deliveryResponse.parse(response);
       verifyReceipt(receipt, await this.federation.current(), found.version, { index });
       await this.statements.accept({ text: receipt }, `peer/${index}`);
     } catch (error) {
@@ -144,7 +142,7 @@ export class AbsentParcelService implements OnModuleInit {
     const stored = await this.copies.statementsOf(row);
     for (let sent = 0; sent < stored.length; sent += PUSH_BATCH) {
       const statements = stored.slice(sent, sent + PUSH_BATCH).map(toWireStatement);
-      await this.peers.post(index, '/peer/v1/push', { statements }, { signal });
+      await this.peers.safeCall(index, 'push', { statements }, { signal });
     }
   }
 }

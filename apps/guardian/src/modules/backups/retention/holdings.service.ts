@@ -1,10 +1,8 @@
 import { Inject, Injectable } from '@nestjs/common';
 import {
-  backupCopiesResponse,
   type GuardianIndex,
   type Holdings,
   HOLDINGS_AT_ONCE,
-  holdingsResponse,
   parseGuardianIndex,
   type SealedConfig,
 } from '@wardkeep/protocol/internal';
@@ -60,15 +58,15 @@ export class HoldingsService {
 
   async #ask(index: number, manifestIds: readonly string[], signal?: AbortSignal): Promise<Held> {
     try {
-      return holdingsResponse.parse(await this.peers.post(index, '/peer/v1/holdings', { manifestIds }, { signal }));
+      return await this.peers.call(index, 'holdings', { manifestIds }, { signal });
     } catch (error) {
       if (!(error instanceof PeerRejectedError) || error.code !== 'NOT_FOUND') throw error;
     }
     // An earlier release lacks that route, but supplies a copy of each version that is committed there.
     const committed: string[] = [];
     for (const id of manifestIds) {
-      const response = await this.peers.post(index, '/peer/v1/reshare/backups', { manifestIds: [id] }, { signal });
-      if (backupCopiesResponse.parse(response).copies.length > 0) committed.push(id);
+      const response = await this.peers.call(index, 'backupCopies', { manifestIds: [id] }, { signal });
+      if (response.copies.length > 0) committed.push(id);
     }
     return { committed, intact: committed };
   }

@@ -3,7 +3,7 @@ import {
   ADMIN_API,
   type CardCheckRequest,
   type CardCheckResponse,
-  helloResponse,
+  NODE_API,
   parseCardBundle,
 } from '@wardkeep/protocol/internal';
 import { Route } from '../../../platform/http/index.js';
@@ -22,11 +22,11 @@ export class CardCheckController {
   async check(@Body() request: CardCheckRequest): Promise<CardCheckResponse> {
     const { card, announcement } = await fromInput(() => parseCardBundle(request.card));
     try {
-      const { body } = await this.nodes.call(announcement.body.urls, '/peer/v1/hello', {
+      const { body } = await this.nodes.call(announcement.body.urls, NODE_API.hello.path, {
         method: 'GET',
         timeoutMs: TIMEOUT_MS,
       });
-      const hello = helloResponse.safeParse(body);
+      const hello = NODE_API.hello.response.safeParse(body);
       if (!hello.success) return { problem: 'ANSWER_INVALID' };
       return { problem: hello.data.card === card.text ? null : 'CARD_DIFFERS' };
     } catch (error) {

@@ -1,5 +1,5 @@
 import { Inject, Injectable, type OnApplicationBootstrap, type OnModuleInit } from '@nestjs/common';
-import { ceremonyResponse, encodeBodyWhole, type Guardian, type ProposedConfig } from '@wardkeep/protocol/internal';
+import { CEREMONY_API, type Guardian, type ProposedConfig } from '@wardkeep/protocol/internal';
 import { LOG, type Log } from '../../../platform/logging/logger.js';
 import type { RepeatingTask } from '../../../platform/tasks/repeating-task.js';
 import { TaskRegistry } from '../../../platform/tasks/task-registry.js';
@@ -78,20 +78,14 @@ export class CeremonyExchangeWorker implements OnModuleInit, OnApplicationBootst
   async #exchangeWith(config: ProposedConfig, guardian: Guardian, signal: AbortSignal): Promise<void> {
     try {
       const urls = (await this.announcements.find(guardian.signingKey))?.body.urls ?? [];
-      const post = (path: string, content: unknown) =>
-        this.nodes.call(urls, path, {
-          method: 'POST',
-          body: encodeBodyWhole(content),
-          timeoutMs: TIMEOUT_MS,
-          signal,
-        });
-      const response = await post('/ceremony/v1/signatures', { config: config.statement.text }).catch(
-        async (error: unknown) => {
+      const options = { timeoutMs: TIMEOUT_MS, signal };
+      const response = await this.nodes
+        .request(urls, CEREMONY_API.signatures, { config: config.statement.text }, options)
+        .catch(async (error: unknown) => {
           if (!(error instanceof PeerRejectedError) || error.code !== 'PROPOSAL_NOT_FOUND') throw error;
-          return post('/ceremony/v1/proposal', await proposalOf(config, this.announcements));
-        },
-      );
-      const other = verifyProposedConfigCached(ceremonyResponse.parse(response.body).config);
+          return this.nodes.request(urls, CEREMONY_API.proposal, await proposalOf(config, this.announcements), options);
+        });
+      const other = verifyProposedConfigCached(response.config);
       if (other.id === config.id) await this.ceremony.merge(other);
     } catch (error) {
       if (signal.aborted) return;

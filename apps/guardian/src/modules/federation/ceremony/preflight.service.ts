@@ -1,16 +1,15 @@
 import { Inject, Injectable } from '@nestjs/common';
 import {
-  encodeBodyWhole,
+  CEREMONY_API,
   findPreflightFailures,
   type Guardian,
   LIMITS,
-  type PreflightResponse,
-  preflightResponse,
+  type PeerProbeResult,
   type PreflightFailure,
   type PreflightReport,
-  PROTOCOL_VERSION,
+  type PreflightResponse,
   type ProposedConfig,
-  type PeerProbeResult,
+  PROTOCOL_VERSION,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';
@@ -105,16 +104,14 @@ export class PreflightService {
 
   async #ask(config: ProposedConfig, guardian: Guardian): Promise<PreflightReport | null> {
     const urls = (await this.announcements.find(guardian.signingKey))?.body.urls ?? [];
-    const post = (path: string, content: unknown) =>
-      this.nodes.call(urls, path, { method: 'POST', body: encodeBodyWhole(content), timeoutMs: REPORT_TIMEOUT_MS });
-    const ask = () => post('/ceremony/v1/preflight', { configId: config.id });
+    const options = { timeoutMs: REPORT_TIMEOUT_MS };
+    const ask = () => this.nodes.request(urls, CEREMONY_API.preflight, { configId: config.id }, options);
     try {
-      const response = await ask().catch(async (error: unknown) => {
+      return await ask().catch(async (error: unknown) => {
         if (!(error instanceof PeerRejectedError) || error.code !== 'PROPOSAL_NOT_FOUND') throw error;
-        await post('/ceremony/v1/proposal', await proposalOf(config, this.announcements));
+        await this.nodes.request(urls, CEREMONY_API.proposal, await proposalOf(config, this.announcements), options);
         return ask();
       });
-      return preflightResponse.parse(response.body);
     } catch (error) {
       this.log.info({ guardian: guardian.index, err: error }, 'preflight request failed');
       return null;

@@ -4,6 +4,7 @@ import type { Rng } from '@wardkeep/crypto/internal';
 import {
   type Guardian,
   type Membership,
+  NODE_API,
   pageAsBuilt,
   portalDigest,
   type PortalFile,
@@ -112,7 +113,7 @@ export class PortalMonitorWorker implements OnApplicationBootstrap {
 
   async #list(urls: readonly string[], signal: AbortSignal | undefined): Promise<PortalFile[] | null> {
     try {
-      const { body } = await this.nodes.call(urls, '/v1/portal', { method: 'GET', signal });
+      const { body } = await this.nodes.call(urls, NODE_API.portal.path, { method: 'GET', signal });
       return Listed.parse(body).files;
     } catch (error) {
       if (error instanceof PeerRejectedError && error.code === 'PORTAL_NOT_SERVED') return null;

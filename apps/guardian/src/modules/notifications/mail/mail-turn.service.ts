@@ -1,10 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import {
-  changeNotificationsResponse,
-  type ChangeNotificationsStatus,
-  hasGuardian,
-  type Membership,
-} from '@wardkeep/protocol/internal';
+import { type ChangeNotificationsStatus, hasGuardian, type Membership } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
 import { OutboxService } from '../../../platform/outbox/outbox.service.js';
@@ -77,8 +72,8 @@ export class MailTurnService {
   /** A peer that is down, or whose release lacks this route, counts as idle. */
   async #request(index: number, epoch: number, signal?: AbortSignal): Promise<ChangeNotificationsStatus> {
     try {
-      const response = await this.peers.post(index, '/peer/v1/notices', { epoch }, { signal });
-      return changeNotificationsResponse.safeParse(response).data?.status ?? 'idle';
+      const response = await this.peers.safeCall(index, 'changeMail', { epoch }, { signal });
+      return response.data?.status ?? 'idle';
     } catch (error) {
       if (isPeerFailure(error) && signal?.aborted !== true) return 'idle';
       throw error;

@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import {
   type GuardianIndex,
   parseGuardianIndex,
-  reshareConsentResponse,
+  type PeerBody,
   type ReshareRecord,
   type StatementId,
 } from '@wardkeep/protocol/internal';
@@ -60,10 +60,10 @@ export class ConsentQuorumService {
     return this.#pending?.reshareId === id ? this.#pending.guardians : [];
   }
 
-  async #request(index: number, body: object): Promise<boolean> {
+  async #request(index: number, body: PeerBody<'reshareConsent'>): Promise<boolean> {
     try {
-      const response = await this.peers.post(index, '/peer/v1/reshare/consent', body);
-      return reshareConsentResponse.safeParse(response).data?.isGiven === true;
+      const response = await this.peers.safeCall(index, 'reshareConsent', body);
+      return response.data?.isGiven === true;
     } catch (error) {
       if (!isPeerFailure(error)) throw error;
       // A node of the first release has no such route. It asks its operator during the freeze.

@@ -19,7 +19,7 @@ async function minutesWaited({ late = 3, bytes = 4 * LARGEST, isUnreachable = fa
     null,
     { now: () => now },
     { list: async () => ({ size: 1 }) },
-    { post: async (index: number) => ({ batches: index === late ? 0 : 1 }) },
+    { safeCall: async (index: number) => ({ data: { batches: index === late ? 0 : 1 } }) },
     { sumCommittedBytes: async () => bytes },
     { isUnreachable: () => isUnreachable },
   ];

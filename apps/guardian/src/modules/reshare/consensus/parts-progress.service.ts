@@ -1,15 +1,14 @@
 import { Injectable } from '@nestjs/common';
 import {
+  dealingProgress,
   type GuardianIndex,
   hasGuardian,
   parseGuardianIndex,
-  resharePartsResponse,
   type ReshareRecord,
+  type ReshareView,
   type ReshareWait,
   shortfallOf,
   type StatementId,
-  type ReshareView,
-  dealingProgress,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
@@ -95,8 +94,8 @@ export class PartsProgressService {
 
   async #of(index: number, reshareId: StatementId): Promise<number> {
     try {
-      const response = await this.peers.post(index, '/peer/v1/reshare/parts', { reshareId });
-      return resharePartsResponse.safeParse(response).data?.batches ?? 0;
+      const response = await this.peers.safeCall(index, 'reshareParts', { reshareId });
+      return response.data?.batches ?? 0;
     } catch (error) {
       if (isPeerFailure(error)) return 0;
       throw error;

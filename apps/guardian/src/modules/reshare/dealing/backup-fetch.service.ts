@@ -1,12 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
-import {
-  backupCopiesResponse,
-  type BackupCopy,
-  type BackupId,
-  type KnownBackup,
-  type ReshareRecord,
-  type StatementId,
-} from '@wardkeep/protocol/internal';
+import type { BackupCopy, BackupId, KnownBackup, ReshareRecord, StatementId } from '@wardkeep/protocol/internal';
 import { Database } from '../../../platform/database/index.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';
 import { Pacer } from '../../../platform/tasks/pacer.js';
@@ -74,7 +67,7 @@ export class BackupFetchService {
     const suppliers = new Set(await this.handover.oldGuardians(record));
     for (;;) {
       const missing = manifestIds.filter((id) => !found.has(id)).slice(0, COPIES_PER_REQUEST);
-      const [index] = this.sources.slowestLast(suppliers, 'reshare/backups');
+      const [index] = this.sources.slowestLast(suppliers, 'backupCopies');
       if (index === undefined || missing.length === 0) break;
       const copies = await this.#request(record, index, missing);
       if (copies.length === 0) suppliers.delete(index);
@@ -169,19 +162,19 @@ export class BackupFetchService {
   }
 
   async #request(record: ReshareRecord, index: number, manifestIds: readonly string[]): Promise<VerifiedCopy[]> {
-    const response = await this.sources.post(index, 'reshare/backups', { manifestIds }, backupCopiesResponse);
+    const response = await this.sources.post(index, 'backupCopies', { manifestIds });
     if (response === null) return [];
     const verified = response.copies.flatMap((copy) => {
       try {
         const found = this.#verify(record, copy);
         if (found !== null && manifestIds.includes(found.manifest.id)) return found;
-        this.sources.fail(index, 'reshare/backups', 'invalid', 'WRONG_SUBJECT', { manifestId: found?.manifest.id });
+        this.sources.fail(index, 'backupCopies', 'invalid', 'WRONG_SUBJECT', { manifestId: found?.manifest.id });
       } catch (error) {
-        this.sources.reject(index, 'reshare/backups', error);
+        this.sources.reject(index, 'backupCopies', error);
       }
       return [];
     });
-    if (verified.length === response.copies.length) this.sources.succeed(index, 'reshare/backups');
+    if (verified.length === response.copies.length) this.sources.succeed(index, 'backupCopies');
     await this.db.write(async (tx) => {
       for (const { manifest, copy } of verified)
         await this.contents.save(tx, record.id, manifest.id, JSON.stringify(copy));

@@ -2,7 +2,6 @@ import { Injectable } from '@nestjs/common';
 import { concatBytes, decodeBase64url } from '@wardkeep/crypto/internal';
 import {
   parseGuardianIndex,
-  payloadPieceResponse,
   requirePayload,
   type SealedConfig,
   type VerifiedManifest,
@@ -34,18 +33,18 @@ export class PayloadClient {
   ): Promise<Uint8Array | 'lost' | 'later'> {
     const self = this.federation.findSelf(config);
     const lacking = new Set(self === null ? [] : [parseGuardianIndex(self.index)]);
-    for (const index of this.sources.slowestLast(from, 'reshare/payload')) {
+    for (const index of this.sources.slowestLast(from, 'payloadPiece')) {
       if (index === self?.index) continue;
       try {
         const payload = await this.#pieces(index, manifest);
         if (payload !== null) {
           requirePayload(payload, manifest.body.payload);
-          this.sources.succeed(index, 'reshare/payload');
+          this.sources.succeed(index, 'payloadPiece');
           return payload;
         }
-        if (this.sources.findProblem(index, 'reshare/payload')?.code !== 'CONTENT_NOT_FOUND') continue;
+        if (this.sources.findProblem(index, 'payloadPiece')?.code !== 'CONTENT_NOT_FOUND') continue;
       } catch (error) {
-        this.sources.reject(index, 'reshare/payload', error);
+        this.sources.reject(index, 'payloadPiece', error);
       }
       lacking.add(parseGuardianIndex(index));
     }
@@ -57,7 +56,7 @@ export class PayloadClient {
   async #pieces(index: number, { id: manifestId, body }: VerifiedManifest): Promise<Uint8Array | null> {
     const pieces: Uint8Array[] = [];
     for (let from = 0; from < body.payload.length; from += PAYLOAD_PIECE) {
-      const response = await this.sources.post(index, 'reshare/payload', { manifestId, from }, payloadPieceResponse);
+      const response = await this.sources.post(index, 'payloadPiece', { manifestId, from });
       if (response === null) return null;
       const piece = decodeBase64url(response.bytes);
       pieces.push(piece);

@@ -1,12 +1,11 @@
 import { Injectable } from '@nestjs/common';
-import {
-  type BackupId,
-  type HistoryReport,
-  type KnownBackup,
-  namedPeopleResponse,
-  type ReshareRecord,
-  type StatementId,
-  type ReshareView,
+import type {
+  BackupId,
+  HistoryReport,
+  KnownBackup,
+  ReshareRecord,
+  ReshareView,
+  StatementId,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { PendingRecordService } from '../../backups/storage/pending-record.service.js';
@@ -119,9 +118,9 @@ export class RecordHandoverService {
     await Promise.all(
       [...freezes.values()].map(async ({ index }) => {
         for (let after = 0; this.clock.now() < until;) {
-          const response = await this.sources.post(index, 'reshare/people', { after }, namedPeopleResponse);
+          const response = await this.sources.post(index, 'namedPeople', { after });
           if (response === null) return;
-          this.sources.succeed(index, 'reshare/people');
+          this.sources.succeed(index, 'namedPeople');
           for (const { statementId, sealed } of response.people) await this.named.take(statementId, sealed);
           const next = response.next ?? 0;
           if (next <= after) return;

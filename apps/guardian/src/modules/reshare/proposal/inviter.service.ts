@@ -1,13 +1,12 @@
 import { Inject, Injectable } from '@nestjs/common';
 import {
-  encodeBodyWhole,
+  CEREMONY_API,
   type Guardian,
-  peerInvitationResponse,
   type InvitationFailure,
-  toMembershipRecord,
+  parseGuardianIndex,
   type ReshareRecord,
   type ReshareView,
-  parseGuardianIndex,
+  toMembershipRecord,
 } from '@wardkeep/protocol/internal';
 import { LOG, type Log } from '../../../platform/logging/logger.js';
 import { AnnouncementRepository } from '../../membership/announcement.repository.js';
@@ -71,12 +70,9 @@ export class InviterService {
       agreed: agreed?.statement.text ?? null,
     };
     try {
-      const response = await this.nodes.call(urls, '/ceremony/v1/reshare/invitation', {
-        method: 'POST',
-        body: encodeBodyWhole(content),
+      const { signatures, isJoined } = await this.nodes.request(urls, CEREMONY_API.invitation, content, {
         timeoutMs: TIMEOUT_MS,
       });
-      const { signatures, isJoined } = peerInvitationResponse.parse(response.body);
       this.#troubles.delete(signingKey);
       if (isJoined) this.#joined.add(signingKey);
       else if (signatures.length > 0) await this.signer.sign('reshare-agreement', { reshareId, signatures });

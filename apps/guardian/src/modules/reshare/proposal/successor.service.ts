@@ -2,23 +2,23 @@ import { Inject, Injectable } from '@nestjs/common';
 import { encodeBase64url, type Rng } from '@wardkeep/crypto/internal';
 import {
   type CardBundle,
-  encodeBodyWhole,
-  nextEpochKeysResponse,
+  CEREMONY_API,
+  checkResponse,
+  cosignConfig,
+  findKemDigest,
+  indexNewcomers,
+  Membership,
+  namesWithoutSuite2,
+  parseCardBundle,
+  type PeerResult,
+  type ProposedSuccessor,
+  proposeSuccessor,
+  reshareRequest,
+  successorSize,
+  suiteOf,
   verifyCard,
   verifyUrlAnnouncement,
-  reshareRequest,
-  Membership,
-  parseCardBundle,
-  indexNewcomers,
-  successorSize,
-  proposeSuccessor,
-  type ProposedSuccessor,
-  cosignConfig,
-  suiteOf,
-  checkResponse,
-  findKemDigest,
   withSignatureRequest,
-  namesWithoutSuite2,
 } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { Clock } from '../../../platform/clock/clock.js';
@@ -152,7 +152,7 @@ export class SuccessorService {
     if (index === this.federation.self(await this.federation.current()).index) return this.own.prepareNextEpoch(epoch);
     const todo = 'must generate new keys to stay: wait for it, or remove it';
     return fetchCard(
-      (mustSign) => this.peers.post(index, '/peer/v1/reshare/seat', { epoch }, { timeoutMs: TIMEOUT_MS, mustSign }),
+      (mustSign) => this.peers.call(index, 'nextEpochKeys', { epoch }, { timeoutMs: TIMEOUT_MS, mustSign }),
       `guardian ${String(index)} is not responding and ${todo}`,
       { index },
     );
@@ -160,19 +160,16 @@ export class SuccessorService {
 
   /** The key in the card that the newcomer's operator handed over must sign the response with the new card. */
   #cardOfNewcomer({ card, announcement }: CardBundle, epoch: number): Promise<CardBundle> {
-    const path = '/ceremony/v1/reshare/seat';
+    const { path } = CEREMONY_API.newcomerKeys;
     const { name, signer } = card.body;
     return fetchCard(async (mustSign) => {
       const signs = mustSign || findKemDigest(card) !== null;
       const body = signs ? withSignatureRequest({ epoch }, signer.key, this.rng) : { epoch };
       try {
-        const response = await this.nodes.call(announcement.body.urls, path, {
-          method: 'POST',
-          body: encodeBodyWhole(body),
+        return await this.nodes.request(announcement.body.urls, CEREMONY_API.newcomerKeys, body, {
           timeoutMs: TIMEOUT_MS,
           isAuthentic: (received) => !signs || checkResponse({ path, body }, received, [signer.key]) === 'valid',
         });
-        return response.body;
       } catch (cause) {
         const code = findAdvice(cause) ?? '';
         if (cause instanceof PeerUnverifiedError && code === '')
@@ -196,12 +193,12 @@ const isUnfit = (code: string): code is keyof typeof UNFIT => Object.hasOwn(UNFI
 
 /** A node that offers suite 2 can sign, so such a card is taken only from a signed response, also before the switch. */
 async function fetchCard(
-  request: (mustSign: boolean) => Promise<unknown>,
+  request: (mustSign: boolean) => Promise<PeerResult<'nextEpochKeys'>>,
   detail: string,
   extras = {},
 ): Promise<CardBundle> {
   const ask = async (mustSign: boolean): Promise<CardBundle> => {
-    const { card: text, announcement } = nextEpochKeysResponse.parse(await request(mustSign));
+    const { card: text, announcement } = await request(mustSign);
     const card = verifyCard(text);
     return { card, announcement: verifyUrlAnnouncement(announcement, card.body.signer.key) };
   };

@@ -9,10 +9,11 @@ import {
 } from '@wardkeep/crypto/internal';
 import {
   openAnswer,
-  reshareContentResponse,
+  type PeerBody,
+  type PeerResult,
+  type PeerRoute,
   type ReshareRecord,
   sealedAnswerBody,
-  sealedAnswerResponse,
   suiteOf,
 } from '@wardkeep/protocol/internal';
 import { Database, type Tx } from '../../../platform/database/index.js';
@@ -103,7 +104,7 @@ export class ReshareContentService {
     const keyPair = generateKemKeyPair(this.rng);
     const request = sealedAnswerBody.parse({ reshareId, digest, key: encodeBase64url(keyPair.publicKey) });
     for (const index of from) {
-      const { data } = sealedAnswerResponse.safeParse(await this.#post(index, '/peer/v1/reshare/answer', request));
+      const data = await this.#post(index, 'sealedAnswer', request);
       if (data !== undefined) yield await openAnswer(proposal.successor, request, keyPair, data.sealed);
     }
     // A dealer on an earlier release cannot seal. Without this, one false complaint would exclude its dealing.
@@ -112,15 +113,18 @@ export class ReshareContentService {
   }
 
   async #request(index: number, name: string): Promise<string | null> {
-    const response = await this.#post(index, '/peer/v1/reshare/content', { name });
-    return reshareContentResponse.safeParse(response).data?.text ?? null;
+    return (await this.#post(index, 'reshareContent', { name }))?.text ?? null;
   }
 
-  async #post(index: number, path: string, body: object): Promise<unknown> {
+  async #post<Name extends PeerRoute>(
+    index: number,
+    route: Name,
+    body: PeerBody<Name>,
+  ): Promise<PeerResult<Name> | undefined> {
     try {
-      return await this.peers.post(index, path, body, DOWNLOAD);
+      return (await this.peers.safeCall(index, route, body, DOWNLOAD)).data;
     } catch (error) {
-      if (isPeerFailure(error)) return null;
+      if (isPeerFailure(error)) return undefined;
       throw error;
     }
   }

@@ -4,7 +4,6 @@ import {
   claimantMailTurns,
   type ClaimantStep,
   type ClaimMailResponse,
-  claimMailResponse,
   findClaimantStep,
   parseClaimContact,
   withPeerProgress,
@@ -109,8 +108,7 @@ export class ClaimantTurnService {
   /** @returns Null for a peer that is down, lacks the claim, or runs a release without this route. */
   async #ask(index: number, claimId: string, signal: AbortSignal): Promise<PeerReport | null> {
     try {
-      const response = await this.peers.post(index, '/peer/v1/claim-mail', { claimId }, { signal });
-      const report = claimMailResponse.safeParse(response);
+      const report = await this.peers.safeCall(index, 'claimMail', { claimId }, { signal });
       return report.success ? { ...report.data, index } : null;
     } catch (error) {
       if (isPeerFailure(error) && !signal.aborted) return null;
