@@ -1,8 +1,9 @@
 import { mkdtemp, rm } from 'node:fs/promises';
-import { type IncomingHttpHeaders, request } from 'node:http';
+import type { IncomingHttpHeaders } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Writable } from 'node:stream';
+import supertest from 'supertest';
 import { initNode } from '../node/init-node.js';
 import { type RunningNode, startNode, type StartOverrides } from '../node/start-node.js';
 import { loadConfig, type StartOptions } from '../platform/config/node-config.js';
@@ -35,50 +36,34 @@ export type TestNode = {
   stop(): Promise<void>;
 };
 
-const textOf = async (chunks: AsyncIterable<Buffer>): Promise<string> => {
-  const parts: Buffer[] = [];
-  for await (const chunk of chunks) parts.push(chunk);
-  return Buffer.concat(parts).toString();
-};
+type Verb = 'get' | 'head' | 'post' | 'put' | 'delete' | 'options';
 
-export const call = (
+/** Sends one request with supertest, on a new connection. An error status is a response like any other. */
+export async function call(
   where: { socketPath: string } | { port: number },
   method: string,
   path: string,
-  options: CallOptions,
-) =>
-  new Promise<TestResponse>((resolve, reject) => {
-    const { body, token, headers } = options;
-    const raw = options.raw ?? (body === undefined ? undefined : JSON.stringify(body));
-    const sent = request(
-      {
-        ...where,
-        host: '127.0.0.1',
-        method,
-        path,
-        agent: false,
-        headers: {
-          ...(raw === undefined
-            ? {}
-            : { 'content-type': 'application/json', 'content-length': Buffer.byteLength(raw) }),
-          ...(token === undefined ? {} : { authorization: `Bearer ${token}` }),
-          ...headers,
-        },
-      },
-      (response) => {
-        textOf(response).then((text) => {
-          const isJson = /[/+]json/.test(response.headers['content-type'] ?? '');
-          resolve({
-            status: response.statusCode ?? 0,
-            headers: response.headers,
-            body: isJson ? (JSON.parse(text) as unknown) : text,
-          });
-        }, reject);
-      },
-    );
-    sent.on('error', reject);
-    sent.end(raw);
-  });
+  { body, raw = body === undefined ? undefined : JSON.stringify(body), token, headers = {} }: CallOptions,
+): Promise<TestResponse> {
+  const origin =
+    'port' in where ? `http://127.0.0.1:${where.port}` : `http+unix://${where.socketPath.replaceAll('/', '%2F')}`;
+  const listener = supertest(origin);
+  const sent = listener[method.toLowerCase() as Verb](path).unset('accept-encoding').responseType('blob');
+  // Supertest would otherwise encode a buffer as JSON, and tests send malformed bytes on purpose.
+  if (raw !== undefined)
+    sent
+      .type('json')
+      .serialize((bytes: string) => bytes)
+      .send(raw);
+  if (token !== undefined) sent.auth(token, { type: 'bearer' });
+  const response = await sent.set(headers);
+  const text = Buffer.isBuffer(response.body) ? response.body.toString() : '';
+  return {
+    status: response.status,
+    headers: response.headers,
+    body: /[/+]json/.test(response.type) ? (JSON.parse(text) as unknown) : text,
+  };
+}
 
 /**
  * Creates and starts a node in a temporary folder, on free ports. The caller must stop it.
