@@ -11,6 +11,8 @@ import { InputError, openFederation, type ClientContext } from '../internal/inde
 import { join as joinFederation } from '../join.js';
 import type { EnrolRequest } from '../owner/enrol.js';
 import { joinAndEnrol as joinAndEnrolSecret } from '../owner/join-and-enrol.js';
+import type { BeneficiaryChange } from '../owner/life-events/change-beneficiaries.js';
+import type { InheritanceRequest } from '../owner/life-events/leave-backup.js';
 import { refreshFederation as refreshMembership } from '../refresh-federation.js';
 import type { ProtectWalletRequest } from '../wallet/protection.js';
 import type { RestoreWalletRequest } from '../wallet/restoration.js';
@@ -50,8 +52,6 @@ export { enrol } from '../owner/enrol.js';
 export { fetchPolicy } from '../owner/fetch-policy.js';
 export { finishEnrolments } from '../owner/finish-enrolments.js';
 export { inspectVaultShares, inspectVaultShares as lookAtVaultShares } from '../owner/inspect-vault-shares.js';
-export { previewBeneficiaryChange } from '../owner/life-events/change-beneficiaries.js';
-export { prepareInheritance } from '../owner/life-events/leave-backup.js';
 export { endNameChange, listNameChanges, startNameChange } from '../owner/life-events/name-change.js';
 export { ownerDefaults } from '../owner/life-events/owner-defaults.js';
 export { nameExecutors } from '../owner/name-executors.js';
@@ -116,16 +116,22 @@ export async function recover(context: WorkerContext, input: RecoverInput): Prom
   return { ...recovered, secrets: [] };
 }
 
-const walletCalls = () => import('../wallet/index.js');
+const onDemand = () => import('./on-demand.js');
+
+export const previewBeneficiaryChange = async (context: WorkerContext, request: BeneficiaryChange) =>
+  (await onDemand()).previewBeneficiaryChange(context, request);
+
+export const prepareInheritance = async (context: WorkerContext, request: InheritanceRequest) =>
+  (await onDemand()).prepareInheritance(context, request);
 
 export const protectWallet = async (context: WorkerContext, request: ProtectWalletRequest) =>
-  (await walletCalls()).protectWallet(context, request);
+  (await onDemand()).protectWallet(context, request);
 
 export const restoreWallet = async (context: WorkerContext, request: RestoreWalletRequest) =>
-  (await walletCalls()).restoreWallet(context, request);
+  (await onDemand()).restoreWallet(context, request);
 
 export const checkWallets = async (context: WorkerContext, wallets: readonly FedimintWallet[]) =>
-  (await walletCalls()).checkWalletsWith(context, wallets, context.withLock);
+  (await onDemand()).checkWalletsWith(context, wallets, context.withLock);
 
 export async function importState(context: WorkerContext, text: string, options?: ImportOptions) {
   await importDeviceState(context, text, options);
