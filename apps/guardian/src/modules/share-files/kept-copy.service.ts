@@ -25,7 +25,7 @@ export class KeptCopyService {
   async find(): Promise<ShareFileNote | null> {
     const downloaded = await findShareFileNote(this.settings, 'share-file/download');
     const written = await findShareFileNote(this.settings, 'share-file/command');
-    if (written === null || written.to === null) return downloaded;
+    if (typeof written?.to !== 'string') return downloaded;
     if (downloaded !== null && !isNewer(written, downloaded)) return downloaded;
     return (await this.#hasLeftDisk(written.to)) ? written : downloaded;
   }
