@@ -8,6 +8,7 @@ import type { GuardianNode } from '../e2e/harness/guardian-node.js';
 import { acceptAll, agreeAll, reshareViewOn, untilStage } from '../e2e/harness/reshares.js';
 import { waitFor } from '../e2e/harness/wait.js';
 import { PortalUser } from './freeze-portal.js';
+import { interruptWallets, protectWallets, WALLETS } from './freeze-wallets.js';
 import type { Cli } from './programs.js';
 import type { ReleaseSet } from './release-set.js';
 
@@ -60,6 +61,7 @@ export async function makeHistory(stage: Stage): Promise<Omit<ReleaseSet, 'froze
 
   await enrolAndRenew(stage, invite);
   await enrolWill(stage, invite);
+  await protectWallets(stage, invite);
   const owner = await PortalUser.open(browser, first.url);
   const { kit, sheets } = await owner.enrol(invite, PORTAL, KIT_NOTE);
   save('kit.html', kit);
@@ -74,6 +76,7 @@ export async function makeHistory(stage: Stage): Promise<Omit<ReleaseSet, 'froze
   await reshare(nodes);
   await approveOn(nodes.slice(-1), claim, RENEWED.identity);
   const guessesLeft = await guessWrong(stage);
+  await interruptWallets(stage, invite);
 
   const claimant = await PortalUser.open(browser, first.url);
   const claimId = await claimant.claim(invite, PORTAL.identity);
@@ -86,6 +89,7 @@ export async function makeHistory(stage: Stage): Promise<Omit<ReleaseSet, 'froze
     operator: OPERATOR,
     renewed: { ...RENEWED, claimId: String(claim.claimId), guessesLeft },
     will: WILL,
+    wallets: WALLETS,
     portal: { identity, memorable, secrets: { Note: base64(note) }, claimId, kitNote: KIT_NOTE },
   };
 }
@@ -104,6 +108,7 @@ async function enrolAndRenew(stage: Stage, invite: string): Promise<void> {
   ];
   await cli.run('join', invite, ...state);
   await cli.run('enrol', ...who, ...cli.secretOptions({ wallet: base64('replaced by the renewal') }));
+  // Every release has this name of `renew`.
   await cli.run('rotate', ...who, ...cli.secretOptions(RENEWED.secrets));
 }
 

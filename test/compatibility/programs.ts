@@ -5,6 +5,7 @@ import { mkdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { pathToFileURL } from 'node:url';
+import { ROOT } from '#scripts/processes.mjs';
 import type { Answer } from '../e2e/harness/node-console.js';
 import { recordingTerminal } from '../e2e/wardkeep.js';
 
@@ -66,7 +67,7 @@ export class Cli {
     return path;
   }
 
-  /** @returns The options of `enrol` and `rotate` for these secrets. */
+  /** @returns The options of `enrol` and `renew` for these secrets. */
   secretOptions(secrets: Secrets): string[] {
     const files = Object.values(secrets).map((secret) => this.file(Buffer.from(secret, 'base64')));
     return ['--secret-file', ...files, '--label', ...Object.keys(secrets)];
@@ -79,16 +80,31 @@ export class Cli {
     return readSecrets((await this.run('claim', 'recover', '--state', state, ...files, ...options)).secrets);
   }
 
-  protected async execute(args: readonly string[]): Promise<{ code: number | null; json: Answer }> {
+  /**
+   * Calls a function of the checkout's client library in a child process, for the calls that have no command.
+   *
+   * @param unreachablePath - Requests to this path reach no guardian.
+   * @returns The result, or the error's `code` and `message`.
+   */
+  async callLibrary(state: string, call: string, input: unknown, unreachablePath?: string): Promise<Answer> {
+    const request = JSON.stringify({ checkout: this.checkout, state, call, input, unreachablePath });
+    return (await this.#spawn(call, [join(ROOT, 'test/compatibility/wallet-app.mjs'), request])).json;
+  }
+
+  protected execute(args: readonly string[]): Promise<{ code: number | null; json: Answer }> {
     const program = join(this.checkout, 'apps/cli/dist/bundle/wardkeep.js');
+    return this.#spawn(`wardkeep ${args.slice(0, 2).join(' ')}`, [program, ...args, '--json']);
+  }
+
+  async #spawn(name: string, args: readonly string[]): Promise<{ code: number | null; json: Answer }> {
     const home = { HOME: this.folder, XDG_STATE_HOME: this.folder, DATABASE_URL: undefined };
-    const child = spawn(process.execPath, [program, ...args, '--json'], {
+    const child = spawn(process.execPath, args, {
       stdio: ['ignore', 'pipe', 'pipe'],
       env: { ...process.env, ...home, ...this.environment },
       timeout: COMMAND_TIMEOUT_MS,
     });
     const [stdout, stderr] = await Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')]);
-    if (stdout === '') throw new Error(`wardkeep ${args.slice(0, 2).join(' ')} printed nothing: ${stderr}`);
+    if (stdout === '') throw new Error(`${name} printed nothing: ${stderr}`);
     return { code: child.exitCode, json: JSON.parse(stdout) };
   }
 }

@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
+import type { FedimintWallet } from '@wardkeep/protocol/internal';
 import { ROOT } from '#scripts/processes.mjs';
 import type { Secrets } from './programs.js';
 
@@ -51,6 +52,19 @@ export interface FrozenOwner {
   readonly secrets: Secrets;
 }
 
+/** The owner of a Fedimint wallet. */
+export interface FrozenWallet extends Omit<FrozenOwner, 'secrets'> {
+  readonly wallet: FedimintWallet;
+}
+
+/** The wallets of a set, both first backed up before the reshare. */
+export interface FrozenWallets {
+  /** Version 2 lacks the last invite. `cli/wallet-updating` has signed the commit of version 3, but not delivered it. */
+  readonly updating: FrozenWallet;
+  /** Backed up in `cli/wallet-lost`. `cli/wallet-restoring` has taken it over, but the app has not confirmed saving it. */
+  readonly restoring: FrozenWallet;
+}
+
 /** Content of `set.json`. Later sets may add optional members. */
 export interface ReleaseSet {
   /** When the nodes were stopped, in milliseconds since 1970. */
@@ -65,10 +79,19 @@ export interface ReleaseSet {
   readonly will: FrozenOwner & { readonly executor: Identity };
   /** Enrolled in `browser/owner.json`, with `kit.html` and `kit-sheets.html`. Only guardian 1 approved `browser/claimant.json`. */
   readonly portal: FrozenOwner & { readonly claimId: string; readonly kitNote: string };
+  /** Present if the release has the format `fedimintWallet`. */
+  readonly wallets?: FrozenWallets;
 }
 
 /** @returns The releases that have a set, oldest first. */
 export const listReleases = (): Release[] => JSON.parse(readFileSync(RELEASES_FILE, 'utf8')) as Release[];
+
+/** Whether the next set has each of this set's formats in the same version. CI leaves such a set to the full tier. */
+export function isSuperseded({ name, formats }: Release): boolean {
+  const releases = listReleases();
+  const next = releases[releases.findIndex((each) => each.name === name) + 1]?.formats;
+  return formats !== undefined && Object.entries(formats).every(([format, version]) => next?.[format] === version);
+}
 
 /** @returns Paths of all files below a folder, relative to it and sorted. */
 export const filesIn = (folder: string): string[] =>

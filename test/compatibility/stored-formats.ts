@@ -9,6 +9,7 @@ const DECLARATIONS = [
   /(?:version|format|suite|normalization): z\.(?:literal|enum|union)\(([^A-Z)][^)]*)\)/,
   /z\.tuple\(\[\s*z\.literal\((\d+)\)/,
   /= '(wardkeep-[a-z-]+:\d+):'/,
+  /\bversion !== '(\d+)'/,
 ];
 
 /** The file that declares each format. */
@@ -17,6 +18,7 @@ const FORMAT_FILES: Readonly<Record<string, string>> = {
   bundle: 'libs/protocol/src/encryption/bundle.ts',
   deviceState: 'libs/client/src/internal/state/device-state.ts',
   exportedState: 'libs/client/src/export-state.ts',
+  fedimintWallet: 'libs/protocol/src/encryption/fedimint/wallet.ts',
   keySource: 'apps/guardian/src/platform/keystore/key-source.ts',
   kit: 'libs/protocol/src/recovery/paper-kit/paper-kit.ts',
   kitSheet: 'libs/protocol/src/recovery/paper-kit/split-kit.ts',

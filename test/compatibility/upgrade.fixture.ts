@@ -10,6 +10,7 @@ import { approveOn, newIdentity } from '../e2e/claims/people.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
 import { agreeAll, untilStage } from '../e2e/harness/reshares.js';
 import { buildCommit, hasCommit } from './build-commit.js';
+import { WALLETS } from './freeze-wallets.js';
 import { Cli, guardianOf, InProcessCli, readSecrets } from './programs.js';
 import { type FrozenOwner, listReleases } from './release-set.js';
 
@@ -35,6 +36,7 @@ export function describeUpgrades(isWanted: (name: string) => boolean): void {
 }
 
 function testUpgradeFrom(name: string, commit: string): void {
+  const formats = listReleases().find((each) => each.name === name)?.formats;
   let federation: RunningFederation;
   let clients: Record<'old' | 'new', Cli>;
   let oldVersion: string;
@@ -51,7 +53,7 @@ function testUpgradeFrom(name: string, commit: string): void {
   }
 
   /** @returns The state folder of a new device whose claim all guardians have approved. */
-  async function claim(cli: Cli, { identity }: FrozenOwner): Promise<string> {
+  async function claim(cli: Cli, { identity }: Pick<FrozenOwner, 'identity'>): Promise<string> {
     const state = cli.newPath();
     const who = ['--identity-file', cli.file(identity), '--state', state];
     await approveOn(federation.nodes, await cli.run('claim', 'open', federation.plainInvite(), ...who), identity);
@@ -69,7 +71,10 @@ function testUpgradeFrom(name: string, commit: string): void {
     federation = await RunningFederation.found({ ...thresholds, program: guardianOf(release), environment });
     const { world } = federation;
     await import(preload);
-    clients = { old: new InProcessCli(release, world.path('old')), new: new InProcessCli(ROOT, world.path('new')) };
+    clients = {
+      old: new InProcessCli(release, world.path('old'), environment),
+      new: new InProcessCli(ROOT, world.path('new')),
+    };
     const bundled = new Cli(release, world.path('early'), environment);
     const owner = await enrol(bundled);
     early = { owner, state: await claim(bundled, owner) };
@@ -123,6 +128,21 @@ function testUpgradeFrom(name: string, commit: string): void {
       );
     });
 
+    if (formats?.fedimintWallet !== undefined)
+      it('lets the new library update a wallet of the old one, which then recognises and restores it', async () => {
+        const { wallet, memorable } = WALLETS.updating;
+        const [state, identity] = [clients.old.newPath(), newIdentity()];
+        const protect = (cli: Cli, request: object) => cli.callLibrary(state, 'protectWallet', request);
+        const first = { wallet: { ...wallet, invites: [] }, invite: federation.plainInvite(), identity, memorable };
+        expect(await protect(clients.old, first)).toMatchObject({ status: 'enrolled' });
+        expect(await protect(clients.new, { wallet, memorable })).toMatchObject({ status: 'updated' });
+        expect(await protect(clients.old, { wallet })).toMatchObject({ status: 'unchanged', backupVersion: 2 });
+        const device = await claim(clients.new, { identity });
+        await clients.new.run('claim', 'status', '--wait', '--state', device);
+        const restored = await clients.old.callLibrary(device, 'restoreWallet', { app: wallet.app, memorable });
+        expect(restored).toMatchObject({ status: 'restored', wallets: [wallet] });
+      });
+
     it('keeps counting the guesses of a claim from before the upgrade', async () => {
       const cli = clients.old;
       const guess = ['--memorable-file', cli.file(`wrong guess ${upgraded}`), '--out', cli.newPath()];
@@ -137,7 +157,7 @@ function testUpgradeFrom(name: string, commit: string): void {
     });
   });
 
-  const hasSuite2 = listReleases().some((each) => each.name === name && each.formats?.manifest?.includes('wardkeep-2'));
+  const hasSuite2 = formats?.manifest?.includes('wardkeep-2');
   if (!hasSuite2) describe('after the switch to suite 2', testSwitch);
 
   function testSwitch(): void {
