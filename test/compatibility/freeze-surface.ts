@@ -1,16 +1,13 @@
-/** `npm run release:surface [-- --name NAME] [--from CHECKOUT]`: records the public surface of a release, under its version. */
-import { readFileSync, realpathSync } from 'node:fs';
-import { join, relative } from 'node:path';
+/** `npm run release:surface`: brings the record of the public surface up to date, unless the change is incompatible. */
+import { relative } from 'node:path';
 import { parseArgs } from 'node:util';
 import { ROOT } from '#scripts/processes.mjs';
-import { recordSurface } from './surface/snapshot.js';
+import { CURRENT_RECORD, readLists, updateRecord } from './surface/snapshot.js';
 
 try {
-  const { values } = parseArgs({ options: { name: { type: 'string' }, from: { type: 'string', default: ROOT } } });
-  const checkout = realpathSync(values.from);
-  const { version } = JSON.parse(readFileSync(join(checkout, 'package.json'), 'utf8')) as { version: string };
-  const folder = await recordSurface(checkout, values.name ?? version);
-  process.stdout.write(`Recorded ${relative(ROOT, folder)}. Commit it.\n`);
+  parseArgs({ options: {} });
+  updateRecord(CURRENT_RECORD, await readLists(ROOT));
+  process.stdout.write(`Recorded ${relative(ROOT, CURRENT_RECORD)}. Commit it.\n`);
 } catch (error) {
   process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);
   process.exitCode = 1;

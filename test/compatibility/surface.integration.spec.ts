@@ -1,21 +1,23 @@
 // @tier ci
 /** Programs written against a release keep working: nothing of its recorded surface may be removed. */
-import { beforeAll, describe, expect, it, jest } from '@jest/globals';
-import { readFileSync } from 'node:fs';
+import { afterEach, beforeAll, beforeEach, describe, expect, it, jest } from '@jest/globals';
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ROOT } from '#scripts/processes.mjs';
+import { digestOf } from './release-set.js';
 import {
-  EARLY_RELEASE,
+  CURRENT_RECORD,
+  EARLY_RECORD,
+  findBreaks,
   findBrokenExports,
   findNewlyRequired,
+  findRemovedLines,
   findUnrecordedExports,
   findUnrecordedLines,
-  getNewestRecord,
-  listReleases,
   LISTS,
   readLists,
-  readRecordedList,
-  recordSurface,
+  updateRecord,
   type Lists,
 } from './surface/snapshot.js';
 
@@ -26,14 +28,56 @@ beforeAll(async () => {
   current = await readLists(ROOT);
 });
 
-const removedFrom = (release: string, list: keyof Lists): string[] => {
-  const present = new Set(current[list]);
-  return readRecordedList(release, list).filter((line) => !present.has(line));
-};
+describe('the current record, which `npm run release:surface` writes', () => {
+  it('has no export, command, field, route or variable that this checkout breaks', () => {
+    expect(findBreaks(CURRENT_RECORD, current)).toEqual([]);
+  });
 
-describe('when the surface of a release is recorded', () => {
-  it('keeps the first release', () => {
-    expect(listReleases()).toContain('ef02b19f');
+  it('has every public export, with its members and arguments', () => {
+    expect(findUnrecordedExports(CURRENT_RECORD)).toEqual([]);
+  });
+
+  it.each([...LISTS])('has every line of %s.txt', (list) => {
+    expect(findUnrecordedLines(CURRENT_RECORD, list, current[list])).toEqual([]);
+  });
+});
+
+describe('when the surface is recorded again', () => {
+  let record: string;
+  beforeEach(() => {
+    record = mkdtempSync(join(tmpdir(), 'wardkeep-surface-'));
+    cpSync(CURRENT_RECORD, record, { recursive: true });
+  });
+  afterEach(() => rmSync(record, { recursive: true }));
+  const edit = (file: string, from: string | RegExp, to: string): void =>
+    writeFileSync(join(record, file), readFileSync(join(record, file), 'utf8').replace(from, to));
+
+  it('adds an export and a command that the record lacks', () => {
+    edit('exports.d.txt', /^export import parsePaperCode .*\n/m, '');
+    edit('commands.txt', 'wardkeep guardian doctor\n', '');
+    const missing = () => [
+      ...findUnrecordedExports(record),
+      ...findUnrecordedLines(record, 'commands', current.commands),
+    ];
+    expect(missing()).toEqual(['@wardkeep/protocol parsePaperCode', 'wardkeep guardian doctor']);
+    updateRecord(record, current);
+    expect(missing()).toEqual([]);
+  });
+
+  it('names each incompatible change, and leaves the record as it was', () => {
+    edit('exports.d.txt', 'export import parsePaperCode ', 'export import readPaperCode ');
+    edit('exports.d.txt', 'function inviteVia(invite: string, address: string)', 'function inviteVia(invite: string)');
+    for (const list of LISTS) edit(`${list}.txt`, /^/, `one of the ${list}\n`);
+    edit('required.txt', 'wardkeep emergency recover --out\n', '');
+    const before = digestOf(record);
+    const breaks = [
+      '@wardkeep/protocol readPaperCode: removed',
+      ...['', '/browser', '/portable'].map((entry) => `@wardkeep/client${entry} inviteVia(1): now required`),
+      ...LISTS.map((list) => `one of the ${list}: removed`),
+      'wardkeep emergency recover --out: now required',
+    ];
+    expect(() => updateRecord(record, current)).toThrow(breaks.join('\n  '));
+    expect(digestOf(record)).toBe(before);
   });
 
   it('notices an old or new flag that an existing command starts to require', () => {
@@ -41,46 +85,11 @@ describe('when the surface of a release is recorded', () => {
     expect(current.required).not.toContain('wardkeep emergency recover --heirs');
     const breaking = ['wardkeep emergency recover --heirs', 'wardkeep activity --new-flag'];
     const harmless = ['wardkeep emergency recover --out', 'wardkeep new-command --out'];
-    expect(findNewlyRequired('ef02b19f', [...breaking, ...harmless])).toEqual(breaking);
-  });
-
-  it('rejects overwriting a record, or writing outside the records folder', async () => {
-    await expect(recordSurface(ROOT, 'ef02b19f')).rejects.toThrow('already recorded');
-    await expect(recordSurface(ROOT, '../ef02b19f')).rejects.toThrow('not a release name');
+    expect(findNewlyRequired(record, [...breaking, ...harmless])).toEqual(breaking);
   });
 });
 
-describe('the newest record, which `npm run release:surface` writes', () => {
-  it('has every public export, with its members and arguments', () => {
-    expect(findUnrecordedExports(getNewestRecord())).toEqual([]);
-  });
-
-  it.each([...LISTS])('has every line of %s.txt', (list) => {
-    expect(findUnrecordedLines(getNewestRecord(), list, current[list])).toEqual([]);
-  });
-
-  it('would be reported as incomplete if it were that of an earlier release', () => {
-    expect(findUnrecordedExports('c13e4993')).toContain('@wardkeep/protocol parsePaperCode');
-    expect(findUnrecordedLines('c13e4993', 'commands', current.commands)).toContain('wardkeep guardian doctor');
-  });
-});
-
-describe.each(listReleases().filter((name) => name !== EARLY_RELEASE))('the public surface of %s', (release) => {
-  it('has lost no export, and no signature has changed incompatibly', () => {
-    const broken = findBrokenExports(release);
-    expect(broken.flatMap(({ entry, name, breaks }) => breaks.map((each) => `${entry} ${name}${each}`))).toEqual([]);
-  });
-
-  it('has no command with a newly required flag', () => {
-    expect(findNewlyRequired(release, current.required)).toEqual([]);
-  });
-
-  it.each([...LISTS])('has lost no line of %s.txt', (list) => {
-    expect(removedFrom(release, list)).toEqual([]);
-  });
-});
-
-describe(`the public surface of the early format, ${EARLY_RELEASE}`, () => {
+describe('the public surface of the early format', () => {
   const page = readFileSync(join(ROOT, 'docs/reference/deprecated.md'), 'utf8');
   /** The code spans of one section. In a table only those of the first column count. */
   const listedUnder = (heading: string): string[] => {
@@ -90,7 +99,7 @@ describe(`the public surface of the early format, ${EARLY_RELEASE}`, () => {
   };
   let broken: ReturnType<typeof findBrokenExports>;
   beforeAll(() => {
-    broken = findBrokenExports(EARLY_RELEASE);
+    broken = findBrokenExports(EARLY_RECORD);
   });
 
   it('has lost exactly the exports that deprecated.md lists as removed', () => {
@@ -110,6 +119,6 @@ describe(`the public surface of the early format, ${EARLY_RELEASE}`, () => {
   });
 
   it.each([...LISTS])('has lost no line of %s.txt', (list) => {
-    expect(removedFrom(EARLY_RELEASE, list)).toEqual([]);
+    expect(findRemovedLines(EARLY_RECORD, list, current[list])).toEqual([]);
   });
 });

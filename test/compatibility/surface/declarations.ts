@@ -1,8 +1,8 @@
-/** The declaration files of the published packages, as one text per package. */
+/** The declaration files of the published packages, as one text. */
 import { readFileSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
-import ts from 'typescript';
-import { createProgram, findNodes, getFile, type VirtualFiles } from './compiler.js';
+import { join } from 'node:path';
+import { createProgram, type VirtualFiles } from './compiler.js';
+import { flattenDeclarations } from './flatten.js';
 
 export const PACKAGES = ['crypto', 'protocol', 'client'] as const;
 
@@ -22,31 +22,16 @@ export function readEntryPoints(checkout: string): Record<string, string> {
   );
 }
 
-/** Everything that the entry points of a built checkout import, without comments, by package. */
-export function bundleDeclarations(checkout: string): Record<string, string> {
-  const entries = Object.values(readEntryPoints(checkout)).map((path) => join(checkout, path));
-  const program = createProgram(entries);
-  for (const entry of entries) getFile(program, entry);
-  const files = program.getSourceFiles().toSorted((a, b) => (a.fileName < b.fileName ? -1 : 1));
-  const bundle = (name: string): string =>
-    files
-      .filter(({ fileName }) => fileName.startsWith(join(checkout, 'libs', name, 'dist')))
-      .map((file) => `${FILE_MARK}${relative(checkout, file.fileName)}\n${printSelfContained(program, file)}`)
-      .join('');
-  return Object.fromEntries(PACKAGES.map((name) => [name, bundle(name)]));
-}
-
-/** Imports of our own packages become relative, so that a snapshot refers to itself and not to today's build. */
-function printSelfContained(program: ts.Program, file: ts.SourceFile): string {
-  let text = ts.createPrinter({ removeComments: true, newLine: ts.NewLineKind.LineFeed }).printFile(file);
-  for (const literal of findNodes(file, ts.isStringLiteral)) {
-    if (!/^(@wardkeep\/|#)/.test(literal.text)) continue;
-    const target = program.getTypeChecker().getSymbolAtLocation(literal)?.valueDeclaration;
-    if (target === undefined || !ts.isSourceFile(target)) continue;
-    const path = relative(dirname(file.fileName), target.fileName).replace(/\.d\.ts$/, '.js');
-    text = text.replaceAll(literal.getText(), `'./${path}'`);
-  }
-  return text.replace(/^( {4})+/gm, (indent) => '\t'.repeat(indent.length / 4));
+/** The public declarations of a built checkout, and a line for each entry point that names its file in the bundle. */
+export function bundleDeclarations(checkout: string): { bundle: string; entryPoints: string[] } {
+  const entries = Object.entries(readEntryPoints(checkout));
+  const fileOf = (entry: string): string => `${entry.split('/').slice(1).join('-')}.d.ts`;
+  const paths = Object.fromEntries(entries.map(([entry, path]) => [fileOf(entry), join(checkout, path)]));
+  const files = Object.entries(flattenDeclarations(createProgram(Object.values(paths)), paths));
+  return {
+    bundle: files.map(([file, text]) => `${FILE_MARK}${file}\n${text}`).join(''),
+    entryPoints: entries.map(([entry]) => `${entry} ${fileOf(entry)}`),
+  };
 }
 
 /** The files of a bundle, placed under `folder`. */

@@ -1,5 +1,5 @@
-/** The public surface of each release, recorded in `surfaces/NAME`. */
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+/** The public surface and its records. A record is a folder, and is passed as its path. */
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type ts from 'typescript';
@@ -13,8 +13,10 @@ import { bundleDeclarations, PACKAGES, readEntryPoints, unbundleDeclarations } f
 
 const SURFACES = join(ROOT, 'test/compatibility/surfaces');
 
+/** The surface of every release so far. */
+export const CURRENT_RECORD = join(SURFACES, 'current');
 /** The commit before the first release. What it had and is gone is listed in docs/reference/deprecated.md. */
-export const EARLY_RELEASE = 'e0ae1f16';
+export const EARLY_RECORD = join(SURFACES, 'e0ae1f16');
 
 /** The parts of the surface that are lists of facts. Each is one file with one fact per line. */
 export const LISTS = ['commands', 'json', 'routes', 'environment'] as const;
@@ -55,75 +57,68 @@ function readEnvironment(checkout: string): string[] {
 }
 
 /**
- * Records the surface of a built checkout. Every release has a folder of its own, which is never written again.
+ * Replaces a record with the surface of this checkout. A record therefore includes all that it has ever held.
  *
- * @returns the new folder
+ * @throws Error that lists the incompatible changes, if there are any; the record is then unchanged
  */
-export async function recordSurface(checkout: string, name: string): Promise<string> {
-  if (!/^\w[\w.-]*$/.test(name)) throw new Error(`"${name}" is not a release name: use a version or a commit`);
-  const folder = join(SURFACES, name);
-  if (existsSync(folder)) throw new Error(`the surface of ${name} is already recorded, and a record never changes`);
-  const lists = await readLists(checkout);
+export function updateRecord(record: string, lists: Lists): void {
+  const breaks = findBreaks(record, lists);
+  if (breaks.length > 0)
+    throw new Error(['nothing was recorded, because these changes break existing programs:', ...breaks].join('\n  '));
+  const { bundle, entryPoints } = bundleDeclarations(ROOT);
   // A line that only begins longer ones says nothing more than they do.
-  const fields = lists.json.filter((line) => !beginsAnother(line, lists.json));
-  const files = {
-    'entry-points.txt': Object.entries(readEntryPoints(checkout))
-      .map((entry) => `${entry.join(' ')}\n`)
-      .join(''),
-    ...Object.fromEntries(Object.entries(bundleDeclarations(checkout)).map(([each, text]) => [`${each}.d.txt`, text])),
-    ...Object.fromEntries(
-      Object.entries({ ...lists, json: fields }).map(([each, lines]) => [`${each}.txt`, `${lines.join('\n')}\n`]),
-    ),
-  };
-  const unfinished = join(SURFACES, `.${name}`);
-  rmSync(unfinished, { recursive: true, force: true });
-  mkdirSync(unfinished, { recursive: true });
-  for (const [file, text] of Object.entries(files)) writeFileSync(join(unfinished, file), text);
-  renameSync(unfinished, folder);
-  return folder;
+  const json = lists.json.filter((line) => !beginsAnother(line, lists.json));
+  writeFileSync(join(record, 'exports.d.txt'), bundle);
+  for (const [name, lines] of Object.entries({ ...lists, json, 'entry-points': entryPoints }))
+    writeFileSync(join(record, `${name}.txt`), `${lines.join('\n')}\n`);
 }
 
-/** The names of all recorded releases. */
-export const listReleases = (): string[] => readdirSync(SURFACES).filter((name) => !name.startsWith('.'));
-
-/** The record of the highest version. Those named after a commit are older than all of them. */
-export function getNewestRecord(): string {
-  const versions = listReleases().filter((name) => /^\d+\.\d+\.\d+$/.test(name));
-  const newest = versions.sort((a, b) => a.localeCompare(b, 'en', { numeric: true })).at(-1);
-  if (newest === undefined) throw new Error('no version is recorded: run `npm run release:surface`');
-  return newest;
+/** Every way in which this checkout breaks a program that was written against a record. */
+export function findBreaks(record: string, lists: Lists): string[] {
+  return [
+    ...findBrokenExports(record).flatMap(({ entry, name, breaks }) => breaks.map((each) => `${entry} ${name}${each}`)),
+    ...LISTS.flatMap((list) => findRemovedLines(record, list, lists[list])).map((line) => `${line}: removed`),
+    ...findNewlyRequired(record, lists.required).map((line) => `${line}: now required`),
+  ];
 }
 
-const readRecord = (release: string, file: string): string => readFileSync(join(SURFACES, release, file), 'utf8');
+const readRecord = (record: string, file: string): string => readFileSync(join(record, file), 'utf8');
 
 /** The lines of a recorded list. */
-export const readRecordedList = (release: string, list: string): string[] =>
-  readRecord(release, `${list}.txt`).trimEnd().split('\n');
+export const readRecordedList = (record: string, list: string): string[] =>
+  readRecord(record, `${list}.txt`).trimEnd().split('\n');
 
-/** The lines of a current list that a release's record lacks. */
-export function findUnrecordedLines(release: string, list: string, lines: readonly string[]): string[] {
-  const recorded = readRecordedList(release, list);
+/** The recorded lines that a current list lacks. */
+export function findRemovedLines(record: string, list: string, lines: readonly string[]): string[] {
+  const present = new Set(lines);
+  return readRecordedList(record, list).filter((line) => !present.has(line));
+}
+
+/** The lines of a current list that a record lacks. */
+export function findUnrecordedLines(record: string, list: string, lines: readonly string[]): string[] {
+  const recorded = readRecordedList(record, list);
   const known = new Set(recorded);
   return lines.filter((line) => !known.has(line) && !(list === 'json' && beginsAnother(line, recorded)));
 }
 
-/** The flags in `required` that a call written against a release may lack. Commands that are new since then are left out. */
-export function findNewlyRequired(release: string, required: readonly string[]): string[] {
-  const [commands, before] = [readRecordedList(release, 'commands'), readRecordedList(release, 'required')];
+/** The flags in `required` that a call written against a record may lack. Commands that are new since then are left out. */
+export function findNewlyRequired(record: string, required: readonly string[]): string[] {
+  const [commands, before] = [readRecordedList(record, 'commands'), readRecordedList(record, 'required')];
   return required.filter((line) => commands.includes(line.replace(/ --\S+$/, '')) && !before.includes(line));
 }
 
 type EntryPoints = Readonly<Record<string, string | undefined>>;
 type BrokenEntryExport = BrokenExport & { readonly entry: string };
 
-/** One program with the declarations of a release and of this checkout, and the entry points of each as absolute paths. */
-function loadWithRecord(release: string): { program: ts.Program; recorded: EntryPoints; current: EntryPoints } {
+/** One program with the declarations of a record and of this checkout, and the entry points of each as absolute paths. */
+function loadWithRecord(record: string): { program: ts.Program; recorded: EntryPoints; current: EntryPoints } {
   // Inside the checkout, so that `zod` resolves to the same files for both versions.
-  const folder = join(SURFACES, release);
-  const frozen = PACKAGES.flatMap((name) => [...unbundleDeclarations(readRecord(release, `${name}.d.txt`), folder)]);
+  const folder = SURFACES;
+  const bundles = readdirSync(record).filter((file) => file.endsWith('.d.txt'));
+  const frozen = bundles.flatMap((file) => [...unbundleDeclarations(readRecord(record, file), folder)]);
   const below = (root: string, entries: string[][]): Record<string, string> =>
     Object.fromEntries(entries.map(([entry = '', path = '']) => [entry, join(root, path)]));
-  const lines = readRecordedList(release, 'entry-points').map((line) => line.split(' '));
+  const lines = readRecordedList(record, 'entry-points').map((line) => line.split(' '));
   const current = below(ROOT, Object.entries(readEntryPoints(ROOT)));
   return { program: createProgram(Object.values(current), new Map(frozen)), recorded: below(folder, lines), current };
 }
@@ -136,14 +131,14 @@ function compareEntryPoints(program: ts.Program, wanted: EntryPoints, offered: E
   });
 }
 
-/** The exports of a release that this checkout lacks or has changed incompatibly, with the entry point of each. */
-export function findBrokenExports(release: string): BrokenEntryExport[] {
-  const { program, recorded, current } = loadWithRecord(release);
+/** The exports of a record that this checkout lacks or has changed incompatibly, with the entry point of each. */
+export function findBrokenExports(record: string): BrokenEntryExport[] {
+  const { program, recorded, current } = loadWithRecord(record);
   return compareEntryPoints(program, recorded, current);
 }
 
-/** The exports of this checkout that a release's record lacks, or that have gained a member, an argument or a value since. */
-export function findUnrecordedExports(release: string): string[] {
-  const { program, recorded, current } = loadWithRecord(release);
+/** The exports of this checkout that a record lacks, or that have gained a member, an argument or a value since. */
+export function findUnrecordedExports(record: string): string[] {
+  const { program, recorded, current } = loadWithRecord(record);
   return compareEntryPoints(program, current, recorded).map(({ entry, name }) => `${entry} ${name}`);
 }
