@@ -39,7 +39,8 @@ export function appConfig({ port, proxy = {} }) {
       modulePreload: { polyfill: false },
       chunkSizeWarningLimit: 1000,
       reportCompressedSize: false,
-      rolldownOptions: { checks },
+      // Modules that the first page needs anyway go into one file, which compresses better than dozens of small ones.
+      rolldownOptions: { checks, output: { codeSplitting: { groups: [{ name: 'initial', tags: ['$initial'] }] } } },
     },
     server: { host: '127.0.0.1', port, strictPort: true, proxy },
   };
