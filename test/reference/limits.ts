@@ -1,5 +1,4 @@
 /** docs/reference/limits.md, from the protocol's and the guardian's constants and decorators. */
-import { posix } from 'node:path';
 import { runInNewContext } from 'node:vm';
 import type { StatementBound } from '@wardkeep/guardian/dist/modules/statements/statement-handler.js';
 import { aeadOverhead } from '@wardkeep/crypto/internal';
@@ -46,9 +45,9 @@ function evaluate<T = number>(expression: string, file: ts.SourceFile): T {
 
 const valueOf = <T = number>(node: ts.Node): T => evaluate<T>(node.getText(), node.getSourceFile());
 
-/** The uses of a decorator in the guardian, or in one file. */
-function decoratorsOf(name: string, files = sourcesOf(GUARDIAN, new RegExp(`@${name}\\(`))): ts.CallExpression[] {
-  return files
+/** The uses of a decorator in the guardian. */
+function decoratorsOf(name: string): ts.CallExpression[] {
+  return sourcesOf(GUARDIAN, new RegExp(`@${name}\\(`))
     .flatMap((file) => findNodes(file, ts.isCallExpression))
     .filter(({ parent, expression }) => ts.isDecorator(parent) && expression.getText() === name);
 }
@@ -107,14 +106,9 @@ function rateTable(): string {
 }
 
 function routeTable(): string {
-  const pathOf = ({ arguments: [path] }: ts.CallExpression): string => (path ? valueOf<string>(path) : '');
-  const rows = decoratorsOf('BodyLimit').map((limit) => {
-    const method = limit.parent.parent;
-    const on = (node: ts.Node, name: string): ts.CallExpression =>
-      decoratorsOf(name, [limit.getSourceFile()]).find(({ parent }) => parent.parent === node)!;
-    const path = posix.join('/', pathOf(on(method.parent, 'Controller')), pathOf(on(method, 'Post')));
-    return [code(`POST ${path}`), withUnit('bytes', valueOf(limit.arguments[0]!))];
-  });
+  const rows = protocol.ALL_ROUTES.flatMap(({ method, path, bodyLimit }) =>
+    bodyLimit === undefined ? [] : [[code(`${method} ${path}`), withUnit('bytes', bodyLimit)]],
+  );
   return table(['Route', 'Size'], rows.sort());
 }
 

@@ -48,7 +48,7 @@ export const HTTP: Constants = {
     LINGER_BYTES: 'Amount drained of a rejected body',
     MAX_DETAIL: "Characters of an error's detail",
   },
-  'zod-parameters.ts': {
+  'input.pipe.ts': {
     MAX_ISSUES: 'Validation issues in an error',
     MAX_CHARACTERS: 'Characters per validation issue',
   },

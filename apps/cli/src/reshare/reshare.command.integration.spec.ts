@@ -37,6 +37,7 @@ afterEach(async () => {
 function responseTo(method: string, path: string, body: string): unknown {
   if (method === 'POST') {
     posted.push([path.replace('/admin/v1/', ''), JSON.parse(body)]);
+    if (path.endsWith('/invitation/accept')) return { invitation: nodeState.invitation };
     return nodeState.reshares[0]?.[0] ?? reshareWith();
   }
   if (path.endsWith('/history')) return { configs: nodeState.configs };
