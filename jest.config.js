@@ -14,7 +14,14 @@ const project = (displayName, { setupFiles = [], ...rest } = {}) => ({
   testMatch: specs.filter(PROJECTS[displayName]).map((path) => `<rootDir>/${path}`),
   runner: support('runner'),
   cacheDirectory: '<rootDir>/node_modules/.cache/jest',
-  transform: {},
+  // Jest itself compiles only the files that a coverage report lists although no test loaded them.
+  transform: { '\\.ts$': support('coverage-transformer') },
+  coveragePathIgnorePatterns: [
+    '(?<!\\.ts)$',
+    '\\.(spec|fixture|d)\\.ts$',
+    '/src/(generated|testing)/',
+    '<rootDir>/(test|libs/testing)/',
+  ],
   modulePathIgnorePatterns: ['/dist/'],
   setupFiles: [support(displayName === 'portable' ? 'load-browser-sources' : 'load-sources'), ...setupFiles],
   ...rest,
@@ -22,6 +29,7 @@ const project = (displayName, { setupFiles = [], ...rest } = {}) => ({
 
 export default {
   reporters: [support('reporter')],
+  coverageReporters: [['text', { skipEmpty: true }], 'lcov'],
   testSequencer: support('sequencer'),
   projects: [
     project('unit', { setupFiles: [support('argon2-light')] }),

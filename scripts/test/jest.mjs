@@ -22,15 +22,20 @@ const REPORTS = join(STAMPS, 'reports');
  */
 export async function runJest(name, { project, paths, args, isWholeSuite, env, node = process.execPath }) {
   const scratch = makeScratchFolder();
-  const output = join(REPORTS, `${name.match(/[\w-]+/g).join('-')}.json`);
+  const reportName = name.match(/[\w-]+/g).join('-');
+  const output = join(REPORTS, `${reportName}.json`);
+  const collectsCoverage = args.includes('--coverage');
   mkdirSync(REPORTS, { recursive: true });
   rmSync(output, { force: true });
   try {
     const options = ['--selectProjects', project, '--json', '--outputFile', output];
+    // Otherwise each suite would overwrite the report of the one before.
+    if (collectsCoverage && !args.some((arg) => arg.startsWith('--coverageDirectory')))
+      options.push('--coverageDirectory', join('coverage', reportName));
     const code = await runTool('jest/bin/jest.js', [...options, ...args, '--runTestsByPath', ...paths], {
       node,
       env: { ...env, TMPDIR: scratch, NODE_OPTIONS: nodeOptionsOf(project, env) },
-      stdio: ['ignore', 'ignore', 'inherit'],
+      stdio: ['ignore', collectsCoverage ? 'inherit' : 'ignore', 'inherit'],
     });
     if (!existsSync(output)) return failedResult(name, `jest ended with exit code ${code}, and left no report`);
     const isFiltered = args.some((arg) => /^(-t|--testNamePattern)/.test(arg));

@@ -1,5 +1,4 @@
-import { register } from 'node:module';
+import { registerHooks } from './register-hooks.mjs';
 
 /* As `load-sources.mjs`, with the implementations of the crypto package that browsers run. */
-process.setSourceMapsEnabled(true);
-register('./module-hooks.mjs', import.meta.url, { data: { conditions: ['browser'] } });
+registerHooks(['browser']);

@@ -1,5 +1,4 @@
-import { register } from 'node:module';
+import { registerHooks } from './register-hooks.mjs';
 
 /* Set-up file of every Jest project. `load-browser-sources.mjs` replaces it for the browser half of the crypto package. */
-process.setSourceMapsEnabled(true);
-register('./module-hooks.mjs', import.meta.url, { data: { conditions: [] } });
+registerHooks([]);

@@ -1,16 +1,19 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { transformSync } from '@swc/core';
+import coverageTransformer from './coverage-transformer.mjs';
 import { SWC_OPTIONS } from './swc-options.mjs';
 
 /* Node.js module hooks with which tests run the TypeScript sources, outside Jest's VM. */
 
 const GLOBALS = new URL('jest-globals.mjs', import.meta.url).href;
+const PACKAGE_SOURCE = /\/(libs|apps)\/[^/]+\/src\/(?!generated\/).*(?<!\.spec)\.ts$/;
 /** Export conditions for the crypto package's `#` imports. */
 let conditions = [];
+let collectsCoverage = false;
 
 export function initialize(data) {
-  ({ conditions } = data);
+  ({ conditions, collectsCoverage } = data);
 }
 
 export async function resolve(specifier, context, next) {
@@ -31,9 +34,14 @@ export async function resolve(specifier, context, next) {
   return next((existsSync(source) ? source : url).href, context);
 }
 
+function compile(url) {
+  const filename = fileURLToPath(url);
+  const source = readFileSync(filename, 'utf8');
+  if (collectsCoverage && PACKAGE_SOURCE.test(url.pathname)) return coverageTransformer.process(source, filename).code;
+  return transformSync(source, { ...SWC_OPTIONS, filename, swcrc: false, inlineSourcesContent: false }).code;
+}
+
 export function load(url, context, next) {
   if (!new URL(url).pathname.endsWith('.ts')) return next(url, context);
-  const filename = fileURLToPath(url);
-  const options = { ...SWC_OPTIONS, filename, swcrc: false, inlineSourcesContent: false };
-  return { format: 'module', source: transformSync(readFileSync(filename, 'utf8'), options).code, shortCircuit: true };
+  return { format: 'module', source: compile(new URL(url)), shortCircuit: true };
 }
