@@ -1,7 +1,8 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ROOT, runNpm } from './processes.mjs';
+import { addArchiveAddresses } from './archive-addresses.mjs';
+import { readNpmSettings, ROOT, runNpm } from './processes.mjs';
 import { fingerprintContent, readStamp, STAMPS, writeStamp } from './stamp.mjs';
 import { ERRORS_ONLY, step } from './step.mjs';
 
@@ -9,9 +10,21 @@ import { ERRORS_ONLY, step } from './step.mjs';
 const INSTALLED = join(STAMPS, 'installed');
 /** Present while an installation is interrupted or covers only some workspaces, so that it is not taken for a manual one. */
 const INCOMPLETE = join(STAMPS, 'installing');
+/** npm prefers this file to package-lock.json. It exists only during an installation, and git ignores it. */
+const ADDRESSED_LOCK = join(ROOT, 'npm-shrinkwrap.json');
 const QUIET = ['--no-audit', '--no-fund', '--no-update-notifier', '--loglevel', 'error'];
 
 const runNpmQuietly = (args) => runNpm([...args, ...QUIET], ERRORS_ONLY);
+
+async function install(options) {
+  const lock = readFileSync(join(ROOT, 'package-lock.json'), 'utf8');
+  writeFileSync(ADDRESSED_LOCK, addArchiveAddresses(lock, readNpmSettings()));
+  try {
+    return await runNpmQuietly(['install', ...options]);
+  } finally {
+    rmSync(ADDRESSED_LOCK);
+  }
+}
 
 /** npm writes its own record inside node_modules last; one younger than the lock file means an install by hand. */
 function installedByHand() {
@@ -52,7 +65,7 @@ export async function ensureInstalled(workspaces = []) {
     '--include=dev',
     ...workspaces.map((name) => `--workspace=${name}`),
   ];
-  await step('installing packages', () => runNpmQuietly(['install', ...options]));
+  await step('installing packages', () => install(options));
   const unloadable = unloadablePackages();
   if (unloadable.length > 0) await step('building native packages', () => runNpmQuietly(['rebuild', ...unloadable]));
   if (isPartial) writeStamp(INCOMPLETE, partial);

@@ -1,4 +1,4 @@
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 
 /** The root of the checkout, with a trailing slash. */
@@ -6,6 +6,9 @@ export const ROOT = fileURLToPath(new URL('../', import.meta.url));
 
 /** The native compiler is a Go program whose heap mostly grows, so frequent garbage collection frees little. */
 export const COMPILER_GC = { GOGC: '400', GOMEMLIMIT: '1536MiB' };
+
+/** An option of Node.js for tools that allocate many short-lived objects, which are then cheaper to collect. */
+export const LARGE_YOUNG_GENERATION = '--max-semi-space-size=64';
 
 const DEADLY = ['SIGINT', 'SIGTERM', 'SIGHUP'];
 
@@ -35,18 +38,29 @@ export function run(command, args, { env = process.env, cwd = ROOT, stdio = 'inh
   });
 }
 
+/** @returns {[string, string[]]} the command line of npm, the same one that runs this script when there is one */
+function npmCommand(args) {
+  const npm = process.env['npm_execpath'];
+  if (npm !== undefined && /npm-cli\.c?js$/.test(npm))
+    return [process.execPath, [LARGE_YOUNG_GENERATION, npm, ...args]];
+  return [process.platform === 'win32' ? 'npm.cmd' : 'npm', args];
+}
+
 /**
- * Runs npm, the same one that runs this script when there is one.
+ * Runs npm.
  * @param {string[]} args its arguments
  * @param {import('node:child_process').StdioOptions} [stdio]
  * @returns {Promise<number>} its exit code
  */
 export function runNpm(args, stdio = 'inherit') {
-  const npm = process.env['npm_execpath'];
-  // Unpacking allocates many short-lived buffers, which a larger young generation collects more cheaply.
-  if (npm !== undefined && /npm-cli\.c?js$/.test(npm))
-    return run(process.execPath, ['--max-semi-space-size=64', npm, ...args], { stdio });
-  return run(process.platform === 'win32' ? 'npm.cmd' : 'npm', args, { stdio });
+  return run(...npmCommand(args), { stdio });
+}
+
+/** @returns {Record<string, unknown>} npm's settings in this checkout, without the secret ones */
+export function readNpmSettings() {
+  return JSON.parse(
+    execFileSync(...npmCommand(['config', 'list', '--json', '--no-update-notifier']), { cwd: ROOT, encoding: 'utf8' }),
+  );
 }
 
 /**

@@ -45,7 +45,9 @@ describe('when the demo is the first command in a fresh clone', () => {
       'compiling',
       'bundling the programs',
     ]);
-    expect(['node_modules/jest', 'node_modules/vite', 'apps/portal/dist'].filter(has)).toEqual([]);
+    expect(['node_modules/jest', 'node_modules/vite', 'apps/portal/dist', 'npm-shrinkwrap.json'].filter(has)).toEqual(
+      [],
+    );
   });
 
   it('builds enough to initialise a node', async () => {

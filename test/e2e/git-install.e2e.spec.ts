@@ -4,7 +4,8 @@ import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promis
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { ROOT } from '#scripts/processes.mjs';
+import { addArchiveAddresses } from '#scripts/archive-addresses.mjs';
+import { readNpmSettings, ROOT } from '#scripts/processes.mjs';
 import { listFiles } from '#scripts/stamp.mjs';
 import { copyCheckout, runAsUser, runScriptAsUser } from './packaging/as-a-user.js';
 import { getInstallBlock } from './packaging/documented-commands.js';
@@ -31,6 +32,9 @@ beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'wardkeep-git-'));
   const repository = join(folder, 'repository');
   await copyCheckout(repository);
+  // The test is offline, and npm's cache has the archives but not the lists of versions that lead to them.
+  const lock = join(repository, 'package-lock.json');
+  await writeFile(lock, addArchiveAddresses(await readFile(lock, 'utf8'), readNpmSettings()));
   const author = ['-c', 'user.name=Test', '-c', 'user.email=test@example.org', '-c', 'commit.gpgsign=false'];
   for (const args of [['init'], ['add', '--all', '--force'], ['commit', '--message', 'Snapshot']])
     await runAsUser(repository, 'git', ...author, ...args);
