@@ -23,7 +23,8 @@ const COMPILED = ['libs/crypto', 'libs/protocol', 'libs/client', ...PROGRAMS].ma
 const TARGETS = {
   all: {
     workspaces: [],
-    compile: ['--stopBuildOnErrors'],
+    // `test` references every built project. Each checker repeats some work of the others, and the default is four.
+    compile: ['--stopBuildOnErrors', '--checkers', '2', 'test'],
     outputs: [...COMPILED, 'libs/testing/dist', 'test/dist/demo'],
     pages: true,
   },

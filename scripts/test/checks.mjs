@@ -8,7 +8,8 @@ const IMPORT_RULES = 'test/repository/dependency-cruiser.mjs';
 export const CHECKS = Object.freeze({
   async types() {
     let code = 0;
-    for (const project of UNBUILT_PROJECTS) code = (await runCompiler(['-p', project])) || code;
+    // One checker uses the least processor time, and the tests keep the other cores busy.
+    for (const project of UNBUILT_PROJECTS) code = (await runCompiler(['-p', project, '--checkers', '1'])) || code;
     return code;
   },
   format: () => runTool('oxfmt/bin/oxfmt', ['--check']),
