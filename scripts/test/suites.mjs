@@ -81,7 +81,9 @@ export const SUITES = Object.freeze({
   },
 });
 
-const STATIC = ['lint', 'types', 'format', 'imports'];
+/** The static checks of each tier. */
+const STATIC = { quick: ['types', 'format'], ci: ['lint', 'imports'], full: [] };
+const groupOf = (...tiers) => ({ checks: tiers.flatMap((tier) => STATIC[tier]), tiers });
 const runtimes = RUNTIMES.map(([name]) => name);
 
 /** These run each spec file in its own tier. */
@@ -94,10 +96,11 @@ const REPEATS = { quick: [], ci: ['unit-portable'], full: ['postgresql', ...runt
  * @type {Readonly<Record<string, { checks?: string[], tiers?: readonly string[], suites?: string[] }>>}
  */
 export const GROUPS = Object.freeze({
-  default: { checks: STATIC, tiers: ['quick'] },
-  ci: { tiers: ['ci'] },
-  full: { checks: STATIC, tiers: TIERS },
-  extended: { tiers: ['ci', 'full'] },
+  default: groupOf('quick'),
+  check: { checks: Object.values(STATIC).flat(), tiers: ['quick'] },
+  ci: groupOf('ci'),
+  full: groupOf(...TIERS),
+  extended: groupOf('ci', 'full'),
   unit: { suites: ['unit-node', 'unit-crypto', 'unit-portable'] },
   runtimes: { suites: runtimes },
 });

@@ -1,7 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
 import { selectSpecs } from '#scripts/test/changed.mjs';
+import { CHECKS } from '#scripts/test/checks.mjs';
 import { listSpecs } from '#scripts/test/projects.mjs';
-import { stepsOfSuites, stepsOfTiers, SUITES } from '#scripts/test/suites.mjs';
+import { GROUPS, stepsOfSuites, stepsOfTiers, SUITES } from '#scripts/test/suites.mjs';
 import { tierOf, TIERS } from '#scripts/test/tiers.mjs';
 
 const specs = listSpecs();
@@ -38,6 +39,15 @@ describe('the test tiers', () => {
   it.each([...TIERS])('run every file of the %s tier in that tier', (tier) => {
     const run = new Set(stepsOfTiers([tier]).flatMap(({ paths }) => paths));
     expect(specs.filter((path) => tierOf(path) === tier && !run.has(path))).toEqual([]);
+  });
+
+  it.each([
+    ['CI', ['default', 'ci']],
+    ['npm run check', ['check']],
+    ['npm run test:full', ['full']],
+  ])('run each static check once in %s', (_, groups) => {
+    const checks = groups.flatMap((name) => GROUPS[name]!.checks);
+    expect([...checks, 'codes'].sort()).toEqual(Object.keys(CHECKS).sort());
   });
 
   it('have no prerequisite in the quick tier', () => {
