@@ -125,7 +125,13 @@ export function stepsOfTiers(tiers, specs = listSpecs()) {
   return tiers.flatMap((tier) => {
     const own = specs.filter((path) => tierOf(path) === tier);
     const steps = stepsOfSuites(TIERED, own).filter(({ paths }) => paths.length > 0);
-    const named = steps.map((step) => ({ ...step, name: `${step.name} (${tier})` }));
+    // Every worker loads the whole node. A third one repays that only where tests wait a lot, which quick ones do not.
+    const limits = tier === 'quick' ? { workers: 2 } : {};
+    const named = steps.map(({ name, suite, paths }) => ({
+      name: `${name} (${tier})`,
+      suite: { ...suite, ...limits },
+      paths,
+    }));
     return [...named, ...stepsOfSuites(REPEATS[tier], specs)];
   });
 }

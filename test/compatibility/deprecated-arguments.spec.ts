@@ -1,3 +1,4 @@
+// @tier ci
 import { describe, expect, it } from '@jest/globals';
 import { generateSealingKeyPair, multiplyBase, randomScalar, sha256 } from '@wardkeep/crypto';
 import * as protocol from '@wardkeep/protocol';

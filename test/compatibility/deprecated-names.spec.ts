@@ -1,3 +1,4 @@
+// @tier ci
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import * as client from '@wardkeep/client';
 import { encodeBase64url, sha256 } from '@wardkeep/crypto';

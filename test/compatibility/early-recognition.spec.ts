@@ -1,3 +1,4 @@
+// @tier ci
 import { describe, expect, it } from '@jest/globals';
 import { checkUp, clientContext, findFederation, importState, join, memoryStore } from '@wardkeep/client';
 import { fromUtf8 } from '@wardkeep/crypto';

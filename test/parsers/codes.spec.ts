@@ -1,3 +1,4 @@
+// @tier ci
 import { describe, expect, it } from '@jest/globals';
 import { decodeBech32m, encodeBech32m, utf8 } from '@wardkeep/crypto/internal';
 import {

@@ -1,3 +1,4 @@
+// @tier ci
 import { describe, expect, it } from '@jest/globals';
 import { concatBytes, encryptAge, SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { openShareFile, writeShareFile, type ShareFileHeader } from '@wardkeep/protocol/internal';

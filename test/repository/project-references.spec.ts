@@ -1,3 +1,4 @@
+// @tier ci
 /*
  * The compiler builds unrelated projects in parallel, and remembers which files were missing. So a project that imports a
  * package without waiting for it can make a first build fail, in any project.

@@ -1,3 +1,4 @@
+// @tier ci
 import { describe, expect, it } from '@jest/globals';
 import type { Command } from 'commander';
 import { buildProgram, runCli } from './program.js';

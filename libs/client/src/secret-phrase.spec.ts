@@ -1,3 +1,4 @@
+// @tier ci
 import { describe, expect, it } from '@jest/globals';
 import { ENGLISH_MNEMONICS, type Rng } from '@wardkeep/crypto/internal';
 import { checkSecretPhrase, generateSecretPhrase } from './secret-phrase.js';

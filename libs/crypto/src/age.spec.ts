@@ -1,3 +1,4 @@
+// @tier ci
 import { describe, expect, it } from '@jest/globals';
 import { Decrypter, Encrypter } from 'age-encryption';
 import { decryptAge, encryptAge, isAgeFile } from './age.js';

@@ -1,3 +1,4 @@
+// @tier ci
 import { beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { parseEnvelopeOf, toMembershipRecord, verificationWords, type StatementId } from '@wardkeep/protocol/internal';
 import { EPOCHS, guardianAt, nextGeneration, problem, signAsGuardian } from '@wardkeep/testing';

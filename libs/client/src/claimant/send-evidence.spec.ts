@@ -1,3 +1,4 @@
+// @tier ci
 import { beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { openEvidence, parseEnvelopeOf, type NameEvidenceRequest } from '@wardkeep/protocol/internal';
 import { buildFederation, problem, signAsGuardian } from '@wardkeep/testing';

@@ -1,3 +1,4 @@
+// @tier ci
 import { beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { parseEnvelopeOf, verifyWithdrawal } from '@wardkeep/protocol/internal';
 import { drop, EPOCHS, type Fault } from '@wardkeep/testing';

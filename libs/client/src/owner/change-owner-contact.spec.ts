@@ -1,3 +1,4 @@
+// @tier ci
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import { generateSigningKeyPair, SecretBytes, systemRng, utf8 } from '@wardkeep/crypto/internal';
 import { buildPolicy, DEFAULT_INHERITANCE, EMPTY_PLAN, type BackupId } from '@wardkeep/protocol/internal';

@@ -1,3 +1,4 @@
+// @tier ci
 import { beforeEach, expect, it } from '@jest/globals';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import type { BackupId } from '@wardkeep/protocol/internal';

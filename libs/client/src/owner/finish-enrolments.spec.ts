@@ -1,3 +1,4 @@
+// @tier ci
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { EMPTY_PLAN, type BackupId } from '@wardkeep/protocol/internal';

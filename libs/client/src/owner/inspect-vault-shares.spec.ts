@@ -1,3 +1,4 @@
+// @tier ci
 import { beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { buildFederation, inMemoryNodes } from '@wardkeep/testing';

@@ -1,3 +1,4 @@
+// @tier ci
 import { beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import { parseEnvelopeOf, verifyParsed, type BackupId } from '@wardkeep/protocol/internal';

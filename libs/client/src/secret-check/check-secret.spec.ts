@@ -1,3 +1,4 @@
+// @tier ci
 import { describe, expect, it } from '@jest/globals';
 import { utf8 } from '@wardkeep/crypto/internal';
 import fc from 'fast-check';

@@ -1,3 +1,4 @@
+// @tier ci
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
 import { combineCommitments, commitmentAt, commitmentsAt } from '../feldman.js';

@@ -1,3 +1,4 @@
+// @tier ci
 import { describe, expect, it } from '@jest/globals';
 import { encodeBase64url, sha256, signingKeyPairFromSeed, utf8 } from '@wardkeep/crypto/internal';
 import {

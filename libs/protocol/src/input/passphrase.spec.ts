@@ -1,3 +1,4 @@
+// @tier ci
 import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
 import { keySourceRequest } from '../api/admin/seal.js';

@@ -1,3 +1,4 @@
+// @tier ci
 import { describe, expect, it } from '@jest/globals';
 import encodeQR from 'qr';
 import decodeQR from 'qr/decode.js';

@@ -1,3 +1,4 @@
+// @tier ci
 import { describe, expect, it } from '@jest/globals';
 import { encodeBase64url, type SigningKey } from '@wardkeep/crypto/internal';
 import { CLAIM_ID, codeOf } from '../claims/claims.fixture.js';

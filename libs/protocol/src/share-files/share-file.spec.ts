@@ -1,3 +1,4 @@
+// @tier ci
 import { describe, expect, it } from '@jest/globals';
 import { concatBytes, decryptAge, encryptAge, SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { shareFileName, type ShareFileHeader } from './header.js';

@@ -1,3 +1,4 @@
+// @tier ci
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { FakeClock } from '../../testing/fake-clock.js';
 import { startTestNode, type TestNode } from '../../testing/test-node.js';

@@ -1,3 +1,4 @@
+// @tier ci
 import { expect, test } from '@jest/globals';
 import { hash } from 'argon2';
 import { PasswordService } from './password.service.js';

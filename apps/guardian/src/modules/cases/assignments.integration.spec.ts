@@ -1,3 +1,4 @@
+// @tier ci
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { startTestFederation, type NodeFederation } from '../../testing/test-federation.js';
 

@@ -1,3 +1,4 @@
+// @tier ci
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { encodeBase64url, systemRng } from '@wardkeep/crypto/internal';
 import { sealDeathNotice, sealedDigest } from '@wardkeep/protocol/internal';

@@ -1,3 +1,4 @@
+// @tier ci
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import type { BuiltClaim } from '@wardkeep/protocol/internal';
 import { describeOnBothEngines } from '../../testing/databases.js';

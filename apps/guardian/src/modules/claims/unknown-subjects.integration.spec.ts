@@ -1,3 +1,4 @@
+// @tier ci
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { systemRng } from '@wardkeep/crypto/internal';
 import { buildReleaseRequest, type BuiltClaim, type SealedBackup } from '@wardkeep/protocol/internal';

@@ -1,3 +1,4 @@
+// @tier ci
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { systemRng } from '@wardkeep/crypto/internal';
 import { buildJoin, type BuiltClaim } from '@wardkeep/protocol/internal';

@@ -1,3 +1,4 @@
+// @tier ci
 import { afterEach, expect, it } from '@jest/globals';
 import { DamageMarkService } from '../backups/storage/damage-mark.service.js';
 import { type RecoveryNode, startClaimed } from '../../testing/claims-node.fixture.js';

@@ -1,3 +1,4 @@
+// @tier ci
 import { existsSync } from 'node:fs';
 import { mkdir, readdir, readFile, stat } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';

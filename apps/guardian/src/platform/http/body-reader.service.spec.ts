@@ -1,3 +1,4 @@
+// @tier ci
 import { createHash } from 'node:crypto';
 import { Readable } from 'node:stream';
 import { describe, expect, it } from '@jest/globals';

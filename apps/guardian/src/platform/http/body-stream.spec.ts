@@ -1,3 +1,4 @@
+// @tier ci
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { PassThrough } from 'node:stream';
 import { LIMITS } from '@wardkeep/protocol/internal';

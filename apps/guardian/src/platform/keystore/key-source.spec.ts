@@ -1,3 +1,4 @@
+// @tier ci
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { systemRng } from '@wardkeep/crypto/internal';
 import { existsSync } from 'node:fs';

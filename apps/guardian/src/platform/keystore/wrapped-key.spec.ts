@@ -1,3 +1,4 @@
+// @tier ci
 import { describe, expect, it } from '@jest/globals';
 import { SecretBytes, systemRng } from '@wardkeep/crypto/internal';
 import fc from 'fast-check';

@@ -1,3 +1,4 @@
+// @tier ci
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { type GuessEstimator, loadGuessEstimator, MAX_ESTIMATED_LENGTH } from './guess-estimator.js';
 import { collusionTime, rate, strengthOf } from './strength.js';

@@ -1,3 +1,4 @@
+// @tier ci
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import { cryptoReady, SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { DEFAULT_INHERITANCE, EMPTY_PLAN, type BackupId } from '@wardkeep/protocol/internal';

@@ -1,3 +1,4 @@
+// @tier ci
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import { encodeBase64url, generateSigningKeyPair, SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import {

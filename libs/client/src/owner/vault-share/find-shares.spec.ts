@@ -1,3 +1,4 @@
+// @tier ci
 import { describe, expect, it } from '@jest/globals';
 import { concatBytes, utf8 } from '@wardkeep/crypto/internal';
 import { mutatedBytes, outcomesOf } from '@wardkeep/testing';

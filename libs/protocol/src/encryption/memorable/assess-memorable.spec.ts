@@ -1,3 +1,4 @@
+// @tier ci
 import { describe, expect, it } from '@jest/globals';
 import { assessMemorable, MEMORABLE_LEVEL_BITS } from './assess-memorable.js';
 import { COMMON_CHOICES, COMMON_PHRASES, COMMON_WORDS } from './estimate-bits.js';

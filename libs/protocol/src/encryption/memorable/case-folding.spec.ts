@@ -1,3 +1,4 @@
+// @tier ci
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from '@jest/globals';
 import { foldCompatibilityCase } from './case-folding.js';

@@ -1,3 +1,4 @@
+// @tier ci
 import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
 import { systemRng } from '@wardkeep/crypto/internal';
 import { buildEvidenceList, sealEvidence } from '@wardkeep/protocol/internal';

@@ -1,3 +1,4 @@
+// @tier ci
 import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
 import type { BuiltClaim } from '@wardkeep/protocol/internal';
 import { buildRecoveryNode, type RecoveryNode } from '../../../testing/claims-node.fixture.js';

@@ -1,3 +1,4 @@
+// @tier ci
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { encodeBase64url, systemRng } from '@wardkeep/crypto/internal';
 import { describeOnBothEngines } from '../../../testing/databases.js';
