@@ -39,7 +39,7 @@ export const LIMITS = Object.freeze({
   overrideForHeirsSeconds: 90 * DAY,
   /** Shortest wait before a recovery takes over a will that guardians have matched, and no backup proves. */
   matchedWillSeconds: 90 * DAY,
-  /** Time until a looser recovery policy applies, and until a replaced or deleted version is erased, in seconds. */
+  /** Time until a looser recovery policy applies, and until a replaced or deleted version without an inheritance path is erased, in seconds. */
   ownerChangeSeconds: 7 * 24 * 3600,
   /** Time that a recovery claim has to get its certificate, and again to finish after its delay, in seconds. */
   claimLifetimeSeconds: 30 * 24 * 3600,
@@ -65,9 +65,9 @@ export const LIMITS = Object.freeze({
   unadmittedClaimSeconds: 14 * DAY,
   /** Time that an admitted inheritance claim has to get its certificates, in seconds. */
   undecidedClaimSeconds: 180 * DAY,
-  /** Time that heirs have to fetch a backup once it is releasable, in seconds. */
+  /** Time that heirs have to fetch a backup after their wait, counted as if its period were doubled, in seconds. */
   readySeconds: 90 * DAY,
-  /** Time for which a guardian's hold delays a release, in seconds. */
+  /** Time after a guardian's hold in which nothing is released to the heirs, in seconds. */
   holdSeconds: 14 * DAY,
   /**
    * Time that an owner has to sign anything after a death notice before executors and informed people are notified, in

@@ -172,7 +172,7 @@ function earliestWaitStart(subject: ItemVersion, history: ClaimHistory): number 
   const { item, version } = subject;
   // The claim never opens this version, so the version must not prolong the claim.
   if (isBarredByFreshStart(subject, history)) return null;
-  // Promise 4: after a release to one claim, other claims wait a whole period from the owner's next commit.
+  // Promise 4: after a release to one claim, other claims wait a whole period for each version committed since.
   if (history.openings.some((opening) => isCommittedAfter(version, item, opening))) return version.committedAt;
   // Promise 2: a wait starts once the item exists, or exists again after a deletion.
   const revivedAt = findRevivedAt(item.record, version);

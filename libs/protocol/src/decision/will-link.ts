@@ -21,7 +21,7 @@ export interface WillLink {
 }
 
 /**
- * A claimant is linked to a will by opening a backup of the same key, or by the match of a guardian who approves her claim.
+ * A claimant is linked to a will by taking over a backup of the same key, or by the match of a guardian who approves her claim.
  * Her name alone is not enough, because another owner can have the same one (promise 1).
  */
 export function willLinkOf(item: ItemState, owner: OwnerState, claim: ClaimRecord): WillLink {

@@ -101,9 +101,9 @@ function objectionsToTakeOver(
 }
 
 /**
- * A take-over needs the approvals and the waiting period that heirs would need (promises 1 and 2). The period runs from the
- * proof by a backup, or from the guardians' matches, whichever wait ends first. Matches are weaker evidence, so their wait
- * lasts at least `matchedWillSeconds`. No wait starts before the will's present key held it.
+ * A take-over needs the approvals that heirs would need, and their waiting period undoubled (promises 1 and 2). The period
+ * runs from the proof by a backup, or from the guardians' matches, whichever wait ends first. Matches are weaker evidence,
+ * so their wait lasts at least `matchedWillSeconds`. No wait starts before the will's present key held it.
  */
 function takeOverWait(
   { item, terms, taken }: Will,

@@ -6,7 +6,7 @@ import type { Path } from '../../statements/fields.js';
 import { applicablePolicies, type KnownPolicy } from './applicable-policies.js';
 import { policyInForce } from './policy-in-force.js';
 
-/** The released form of {@link HeirsTerms} has a number for `notBefore` even if the owner has set no date. */
+/** {@link HeirsTerms} is a public type, which has a number for `notBefore` even if the owner has set no date. */
 const NO_DATE = 0;
 
 /** A named executor, with their guardian index if they are also a guardian. */

@@ -114,7 +114,7 @@ export function occupiesVersionSlot(deleteAt: number | null, version: WithPaths,
   return now < receivedAt + LIMITS.ownerChangeSeconds * 1000;
 }
 
-/** When a deletion that was accepted at a time takes effect, unless a claim is open then. */
+/** When a deletion that was accepted at a time takes effect. {@link isDeletionEffective} exempts some claims. */
 export const deletionTakesEffectAt = (acceptedAt: number, { paths }: WithPaths): number =>
   acceptedAt + (paths.inheritance === undefined ? LIMITS.ownerChangeSeconds : LIMITS.looserInheritanceSeconds) * 1000;
 
