@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { FederationSize } from '../membership/federation-size.js';
-import { releaseDecision } from './release-decision.js';
 import { itemStatusOf } from './claim-views.js';
+import { releaseDecision } from './release-decision.js';
 import { DAY, START, Story, willFor, type Claim } from './story.fixture.js';
 
 const EXPIRED = 'CLAIM_EXPIRED';
@@ -162,6 +162,26 @@ describe('an inheritance claim', () => {
     expect(claim.outlook().a2).toBe(61);
     story.override('a', 'phone', START);
     expect(claim.outlook().a1).toBe(30);
+  });
+
+  it.each([
+    ['without an inheritance path', 7, { recovery: {} }],
+    ['with an inheritance path', 30, willFor()],
+  ])('waits again for a backup %s only if it is renewed %i days or more after its deletion', (_, days, paths) => {
+    const opensAfterRenewalOn = (day: number) => {
+      const story = new Story().enrol('a').renew('a', paths).delete('a').wait(2);
+      const claim = story.claim().approve();
+      story.wait(day - 2).renew('a');
+      return claim.outlook().a3;
+    };
+    expect([days - 1, days].map(opensAfterRenewalOn)).toEqual([3, days + 1]);
+  });
+
+  it('leaves time to object if an erased backup is renewed under an approved claim', () => {
+    const story = new Story().enrol('a', 'phone', { recovery: {} }).delete('a').wait(8).erase('a');
+    const claim = story.claim().approve();
+    story.wait(7).renew('a');
+    expect(claim.outlook()).toEqual({ a2: 16 });
   });
 
   it('is held for 14 days by each guardian, once', () => {

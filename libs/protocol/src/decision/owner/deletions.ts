@@ -1,8 +1,9 @@
 /** Which of the owner's deletions count for a version. Times are milliseconds since 1970. */
-import { LIMITS } from '../../limits.js';
-import { addSeconds, earliest, latest } from '../../times.js';
+import type { PerPath } from '../../statements/fields.js';
+import { earliest, latest } from '../../times.js';
 import { deletionCovers } from './backup-history.js';
 import { commitOf, isVoid, type ItemRecord, type OwnerAct, type VersionRecord } from './records.js';
+import { deletionTakesEffectAt } from './version-rules.js';
 
 /** Whether a deletion is about this version, and not only about earlier ones. */
 export function isCoveredBy(
@@ -31,13 +32,20 @@ function acceptedAt({ issuedAt, receivedAt }: OwnerAct, { source }: VersionRecor
 }
 
 /** When a commit up to this version last undid a deletion that had already taken effect; null if none did. */
-export function findRevivedAt({ commits, deletions }: ItemRecord, { backupVersion }: VersionRecord): number | null {
-  const times = commits.filter((each) => each.backupVersion <= backupVersion).map(({ receivedAt }) => receivedAt);
-  const revivals = deletions.map(({ receivedAt }) => {
+export function findRevivedAt(item: ItemRecord, { backupVersion }: VersionRecord): number | null {
+  const times = item.commits.filter((each) => each.backupVersion <= backupVersion).map(({ receivedAt }) => receivedAt);
+  const revivals = item.deletions.map(({ receivedAt }) => {
     const renewedAt = earliest(...times.filter((at) => at > receivedAt));
-    return renewedAt !== null && renewedAt >= addSeconds(receivedAt, LIMITS.looserInheritanceSeconds)
-      ? renewedAt
-      : null;
+    const effectiveAt = deletionTakesEffectAt(receivedAt, { paths: pathsAt(item, receivedAt) });
+    return renewedAt !== null && renewedAt >= effectiveAt ? renewedAt : null;
   });
   return latest(...revivals);
+}
+
+/** The paths of the version that was newest at a time. They come from its policy, because the version may be erased. */
+function pathsAt({ commits, policies }: ItemRecord, time: number): PerPath<unknown> {
+  const [newest] = commits
+    .filter(({ receivedAt }) => receivedAt <= time)
+    .sort((a, b) => b.backupVersion - a.backupVersion);
+  return policies.find(({ id }) => id === newest?.policyId)?.body.paths ?? {};
 }

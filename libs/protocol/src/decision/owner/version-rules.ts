@@ -1,6 +1,7 @@
 /** The life cycle of backup versions on one node: numbering, statuses and retention (docs/protocol/backups.md). */
 import { LIMITS } from '../../limits.js';
 import type { ManifestHeader } from '../../statements/backups.js';
+import type { PerPath } from '../../statements/fields.js';
 import { addSeconds } from '../../times.js';
 import { ALLOWED, rejection, type Verdict } from '../../verdict.js';
 
@@ -115,7 +116,7 @@ export function occupiesVersionSlot(deleteAt: number | null, version: WithPaths,
 }
 
 /** When a deletion that was accepted at a time takes effect. {@link isDeletionEffective} exempts some claims. */
-export const deletionTakesEffectAt = (acceptedAt: number, { paths }: WithPaths): number =>
+export const deletionTakesEffectAt = (acceptedAt: number, { paths }: { readonly paths: PerPath<unknown> }): number =>
   acceptedAt + (paths.inheritance === undefined ? LIMITS.ownerChangeSeconds : LIMITS.looserInheritanceSeconds) * 1000;
 
 /** Input to {@link isDeletionEffective}. Times are milliseconds since 1970. */
