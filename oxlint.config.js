@@ -113,6 +113,12 @@ export default {
     { files: ['**/*.{ts,tsx}'], excludeFiles: TESTS, rules: TYPED_RULES },
     // Nest finds what to inject by reading the types of constructor parameters, so those imports must stay values.
     { files: ['apps/guardian/src/**/*.ts'], rules: { 'typescript/consistent-type-imports': 'off' } },
+    {
+      // A nested conditional hides several rules in one expression.
+      files: ['libs/protocol/src/decision/**/*.ts'],
+      excludeFiles: TESTS,
+      rules: { 'no-nested-ternary': 'error' },
+    },
     // Lists of exports, with one name a line.
     {
       files: ['libs/protocol/src/current.ts', 'libs/protocol/src/deprecated/renamed.ts'],
