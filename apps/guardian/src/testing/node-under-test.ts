@@ -130,11 +130,11 @@ export async function startNodeUnderTest(db: Database, clock: FakeClock, { impor
       onPullRequested: () => undefined,
     })
     .overrideProvider(PeerClient)
-    .useValue({
-      call: PeerClient.prototype.call,
-      safeCall: PeerClient.prototype.safeCall,
-      post: (index: number, path: string, content: unknown) => peers.answer(index, path, content),
-    })
+    .useValue(
+      Object.assign(Object.create(PeerClient.prototype) as PeerClient, {
+        post: (index: number, path: string, content: unknown) => peers.answer(index, path, content),
+      }),
+    )
     .compile();
   // The fake peers share the fake clock.
   module.get(PeerStatusService).agreesWith = () => true;

@@ -32,7 +32,7 @@ interface NodeCall {
 }
 
 interface NodeRoute {
-  readonly method: NodeCall['method'];
+  readonly method: 'POST';
   readonly path: string;
   readonly response: z.ZodType;
 }
@@ -46,7 +46,7 @@ export class NodeClient {
   constructor(private readonly transport: PeerTransport) {}
 
   /**
-   * Calls a route and parses its response, which is still untrusted.
+   * Posts to a route and parses its response, which is still untrusted.
    *
    * @throws ZodError for a malformed response, and the errors of {@link call}.
    */
@@ -56,7 +56,7 @@ export class NodeClient {
     content: BodyOf<Route>,
     options: Omit<NodeCall, 'method' | 'body'>,
   ): Promise<ResponseOf<Route>> {
-    const body = content === undefined ? undefined : encodeBodyWhole(content);
+    const body = encodeBodyWhole(content);
     return response.parse((await this.call(urls, path, { ...options, method, body })).body) as ResponseOf<Route>;
   }
 
