@@ -31,7 +31,7 @@ const FORMAT_FILES: Readonly<Record<string, string>> = {
 };
 
 /** Tests, and code that only reads or names the early format. */
-const NOT_CURRENT = /\.(spec|fixture)\.ts$|\/(testing|early-format|deprecated)\b/;
+const NOT_CURRENT = /\.(spec|fixture)\.ts$|\/(testing|early-format|early-recognition|deprecated)\b/;
 
 function versionsIn(checkout: string, path: string): string[] {
   const text = readFileSync(join(checkout, path), 'utf8');
