@@ -147,7 +147,7 @@ export function testReleasedData(release: Release): void {
     expect(parseFedimintWallet(readFileSync(backups[0].secrets[0].file))).toEqual(wallet);
   });
 
-  it('recognises a wallet and its invites, and finishes its interrupted update without the words', async () => {
+  it('recognises a wallet, and finishes its interrupted update although a guardian was restored since', async () => {
     const { wallet } = frozen.set.wallets!.updating;
     const result = await frozen.cli.callLibrary(frozen.path('cli/wallet-updating'), 'protectWallet', { wallet });
     expect(result).toMatchObject({ status: 'updated', backupVersion: 3 });

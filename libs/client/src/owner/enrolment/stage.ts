@@ -47,12 +47,16 @@ export async function stage(
   const { membership } = federation;
   const version = versionOf(stored);
   const inForce = { configId: membership.current.id };
-  const known = await inSteps(() =>
-    stored.receipts.map(({ index, receipt }) => verifyReceipt(receipt, membership, version, { ...inForce, index })),
+  const saved = await inSteps(() =>
+    stored.receipts.map(({ index, receipt }) =>
+      verifyReceipt(receipt, membership, version, { ...inForce, index, superseded: true }),
+    ),
   );
   // A signed commit fixes its set of receipts. A second commit would be an equivocation.
-  if (stored.commit !== null) return { version, receipts: known, outcomes: [] };
-  const held = new Set(stored.receipts.map(({ index }) => index));
+  if (stored.commit !== null) return { version, receipts: saved, outcomes: [] };
+  // A guardian that was restored after its receipt may have lost its parts, so it is asked again.
+  const known = saved.filter(({ by }) => !membership.isSuperseded(by));
+  const held = new Set<number>(known.map(({ by }) => by.index));
   const { token } = getFederationState(await readState(context), federation.federationId);
   const common = {
     ...(token === null ? {} : { invite: signInviteUse(token.reveal(), federation.federationId, stored.ownerKey) }),
