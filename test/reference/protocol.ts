@@ -113,7 +113,8 @@ export function labelsPage(): string {
     // The admin app and the early-format reader only verify what is defined elsewhere.
     .filter(
       ({ node, label }) =>
-        /^wardkeep\/\d\//.test(label) && !/^apps\/admin|\/early-format\//.test(node.getSourceFile().fileName),
+        /^wardkeep\/\d\//.test(label) &&
+        !/^apps\/admin|\/early-(format|recognition)\//.test(node.getSourceFile().fileName),
     );
   const rows = uses
     .filter(({ label }, at) => uses.findIndex((other) => other.label === label) === at)
