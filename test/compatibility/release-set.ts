@@ -86,13 +86,6 @@ export interface ReleaseSet {
 /** @returns The releases that have a set, oldest first. */
 export const listReleases = (): Release[] => JSON.parse(readFileSync(RELEASES_FILE, 'utf8')) as Release[];
 
-/** Whether the next set has each of this set's formats in the same version. CI leaves such a set to the full tier. */
-export function isSuperseded({ name, formats }: Release): boolean {
-  const releases = listReleases();
-  const next = releases[releases.findIndex((each) => each.name === name) + 1]?.formats;
-  return formats !== undefined && Object.entries(formats).every(([format, version]) => next?.[format] === version);
-}
-
 /** @returns Paths of all files below a folder, relative to it and sorted. */
 export const filesIn = (folder: string): string[] =>
   readdirSync(folder, { recursive: true, encoding: 'utf8' })

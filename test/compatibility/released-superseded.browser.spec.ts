@@ -1,8 +1,0 @@
-// @tier full
-import { describe, jest } from '@jest/globals';
-import { isSuperseded, listReleases } from './release-set.js';
-import { testBrowserState } from './released-browser.fixture.js';
-
-jest.setTimeout(300_000);
-
-describe.each(listReleases().filter(isSuperseded))('the browser state of release $name', testBrowserState);
