@@ -1,6 +1,6 @@
 /**
  * Compares the access rules of every controller, including those of a sealed or restoring node, with
- * `route-access.txt`. That file is edited by hand, so that each change of access is deliberate and shows in a review.
+ * `test/repository/route-access.txt`. That file is edited by hand, so that each change of access shows in a review.
  */
 import 'reflect-metadata';
 import { readdirSync, readFileSync } from 'node:fs';
@@ -52,6 +52,6 @@ it('every route has the access that route-access.txt records', async () => {
       .filter(({ value }) => typeof value === 'function' && Reflect.hasMetadata(METHOD_METADATA, value))
       .map(({ value }) => describeAccess(controller, value)),
   );
-  const recorded = readFileSync(new URL('route-access.txt', import.meta.url), 'utf8');
+  const recorded = readFileSync(new URL('../../../test/repository/route-access.txt', import.meta.url), 'utf8');
   expect(found.sort()).toEqual(recorded.trimEnd().split('\n'));
 });
