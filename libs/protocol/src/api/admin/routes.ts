@@ -1,3 +1,4 @@
+/** The headers of the admin API, and its routes' addresses for outside programs. */
 import { ADMIN_API } from '../routes/admin.js';
 import { addressesOf } from '../routes/declaration.js';
 

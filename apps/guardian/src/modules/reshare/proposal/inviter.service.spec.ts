@@ -5,7 +5,7 @@ import { AnnouncementRepository } from '../../membership/announcement.repository
 import { PeerRejectedError, PeerUnreachableError } from '../../peers/transport.js';
 import { InviterService } from './inviter.service.js';
 
-const REPLY = { body: { signatures: [], isJoined: false } };
+const REPLY = { signatures: [], isJoined: false };
 
 it('reports why a newcomer has not joined, until it responds correctly', async () => {
   const before = buildFederation({ guardians: 3 });
@@ -19,7 +19,7 @@ it('reports why a newcomer has not joined, until it responds correctly', async (
     active: new Set(),
   } as unknown as ReshareRecord;
   let answer: () => object;
-  const nodes = { call: () => new Promise((resolve) => resolve(answer())) };
+  const nodes = { request: () => new Promise((resolve) => resolve(answer())) };
   const log = { info: () => undefined };
   const inviter = new InviterService(
     { findAll: async () => [], listCurrent: async () => [] } as never,
@@ -51,11 +51,11 @@ it("gives a newcomer a restored guardian's newest announcement", async () => {
   const announcements = new AnnouncementRepository({} as never);
   announcements.find = async (key) => ([former!, newest!].find(({ body }) => body.signer.key === key) ?? null) as never;
   const sent: string[][] = [];
-  const call = async (_urls: unknown, _path: string, { body }: { body: { bytes: Uint8Array } }) => {
-    sent.push(JSON.parse(Buffer.from(body.bytes).toString()).announcements);
+  const request = async (_urls: unknown, _route: unknown, body: { announcements: string[] }) => {
+    sent.push(body.announcements);
     return REPLY;
   };
-  await new InviterService(announcements, { call } as never, {} as never, {} as never).invite({
+  await new InviterService(announcements, { request } as never, {} as never, {} as never).invite({
     id: 'reshare',
     membership: restored.membership,
     proposal: { successor: config, text: '' },
