@@ -8,14 +8,8 @@ import { ed25519 } from '@noble/curves/ed25519.js';
 export * from '../internal.js';
 export * from '../deprecated.js';
 // Both entries have these names, and a name that two `export *` supply would be dropped.
-export {
-  addPoints,
-  hpkeOverhead,
-  invertScalar,
-  multiplyScalars,
-  scalarFromWide,
-  subtractScalars,
-} from '../deprecated.js';
+export { addPoints, invertScalar, multiplyScalars, scalarFromWide, subtractScalars } from '../group.js';
+export { hpkeOverhead } from '../hpke.js';
 export * from './globals.js';
 export { timeSliced } from './time-slices.js';
 
