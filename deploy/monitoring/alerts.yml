@@ -155,8 +155,8 @@ groups:
         expr: wardkeep_condition{condition="stale-share-file"} == 1
         labels: { severity: warning }
         annotations:
-          summary: No current share file is kept away from this node
-          description: Download a share file, or write one with the backup command and move it off this machine. Scheduled files do not count. If one failed, fix its folder.
+          summary: No current share file was downloaded from this node
+          description: Download a share file in the admin app, and keep it away from this machine. Files written on this machine do not count. If a scheduled one failed, fix its folder.
 
       - alert: WardkeepUndeliveredNotifications
         expr: wardkeep_condition{condition="undelivered-notifications"} == 1

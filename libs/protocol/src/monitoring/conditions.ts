@@ -196,9 +196,9 @@ export const CONDITIONS: Readonly<Record<ConditionId, ConditionDefinition>> = {
   'stale-share-file': {
     severity: 'warning',
     scope: 'node',
-    summary: 'No current share file is kept away from this node',
+    summary: 'No current share file was downloaded from this node',
     remedy:
-      'Download a share file, or write one with the backup command and move it off this machine. Scheduled files do not count. If one failed, fix its folder.',
+      'Download a share file in the admin app, and keep it away from this machine. Files written on this machine do not count. If a scheduled one failed, fix its folder.',
     screen: '/share-files',
     raiseAfterMinutes: 60,
     clearAfterMinutes: 0,

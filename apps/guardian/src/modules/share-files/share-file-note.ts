@@ -14,11 +14,7 @@ export const noteOf = ({ createdAt, place }: ShareFileHeader, to: string | null)
 export async function noteShareFile(tx: Tx, note: ShareFileNote): Promise<void> {
   await noteLatestFile(tx, note);
   await noteKeptEpoch(tx, note);
-  await SettingsRepository.saveIn(
-    tx,
-    note.to === null ? 'share-file/download' : 'share-file/command',
-    JSON.stringify(note),
-  );
+  if (note.to === null) await SettingsRepository.saveIn(tx, 'share-file/download', JSON.stringify(note));
 }
 
 export const noteKeptEpoch = (tx: Tx, { epoch }: ShareFileNote): Promise<void> =>
@@ -37,7 +33,7 @@ export function noteLatestFile(tx: Tx, note: ShareFileNote): Promise<void> {
 
 export async function findShareFileNote(
   settings: SettingsRepository,
-  name: 'share-file' | 'share-file/command' | 'share-file/download' = 'share-file',
+  name: 'share-file' | 'share-file/download' = 'share-file',
 ): Promise<ShareFileNote | null> {
   const text = await settings.find(name);
   return text === null ? null : shareFileNote.parse(JSON.parse(text));

@@ -22,7 +22,6 @@ import { describeSetup } from './node-setup.js';
 import { SHARE_FILE_HEADER, ShareFileWriterService } from './share-file-writer.service.js';
 import { findShareFileNote, noteLatestFile, noteOf, noteShareFile } from './share-file-note.js';
 import { ShareScheduleWorker } from './share-schedule.worker.js';
-import { KeptCopyService } from './kept-copy.service.js';
 
 const findInstalled = (path: string): Promise<Buffer | null> => readFile(path).catch(() => null);
 
@@ -46,7 +45,6 @@ export class ShareFilesController {
     private readonly writer: ShareFileWriterService,
     private readonly schedule: ShareScheduleWorker,
     private readonly keyExport: KeyExportService,
-    private readonly keptCopy: KeptCopyService,
   ) {}
 
   @Route(ADMIN_API.shareFiles)
@@ -55,7 +53,7 @@ export class ShareFilesController {
     const epoch = await this.writer.epoch();
     const last = note && { at: note.at, to: note.to, isOutdated: note.epoch < epoch };
     const since = await this.backups.countCommitted(this.db, last?.at);
-    const copy = await this.keptCopy.find();
+    const copy = await findShareFileNote(this.settings, 'share-file/download');
     const kept = copy && {
       at: copy.at,
       isOutdated: copy.epoch < epoch,

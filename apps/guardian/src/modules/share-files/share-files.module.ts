@@ -4,13 +4,12 @@ import { ReplicationModule } from '../replication/replication.module.js';
 import { ShareFileWriterService } from './share-file-writer.service.js';
 import { ShareFilesController } from './share-files.controller.js';
 import { ShareScheduleWorker } from './share-schedule.worker.js';
-import { KeptCopyService } from './kept-copy.service.js';
 
 /** Share files: a guardian's backups of its own keys and data. */
 @Module({
   imports: [BackupsModule, ReplicationModule],
   controllers: [ShareFilesController],
-  providers: [KeptCopyService, ShareFileWriterService, ShareScheduleWorker],
-  exports: [KeptCopyService, ShareScheduleWorker],
+  providers: [ShareFileWriterService, ShareScheduleWorker],
+  exports: [ShareScheduleWorker],
 })
 export class ShareFilesModule {}

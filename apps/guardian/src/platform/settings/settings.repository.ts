@@ -82,8 +82,7 @@ export type SettingName =
   | `setup-code/${string}`
   /** When the last share file was made, and where it went. */
   | 'share-file'
-  /** The same for the last file of the `backup` command, and for the last complete download. */
-  | 'share-file/command'
+  /** The same for the last complete download. */
   | 'share-file/download'
   /** The epoch of the last share file that an operator made or restored from. */
   | 'share-file-kept'

@@ -71,7 +71,7 @@ export const shareFilesResponse = z.object({
   /** Number of backups committed since. */
   since: z.int(),
   /**
-   * The latest share file that has left the node's disk, and the number of backups committed since; null if the node
+   * The latest share file that was downloaded completely, and the number of backups committed since; null if the node
    * knows of none. Scheduled files do not count. Earlier releases omit it.
    */
   kept: z.object({ at: timestampField, isOutdated: z.boolean(), since: z.int() }).nullable().optional(),

@@ -98,9 +98,9 @@ const es: AlertTexts = {
         'Vea a qué espera la redistribución. Responda a su pregunta, contacte con los guardianes que indica o cancélela.',
     },
     'stale-share-file': {
-      summary: 'No hay un archivo de fragmentos actual fuera de este nodo',
+      summary: 'No se ha descargado un archivo de fragmentos actual de este nodo',
       remedy:
-        'Descargue un archivo de fragmentos, o créelo con el comando backup y muévalo fuera de esta máquina. Los programados no cuentan. Si falló uno, corrija su carpeta.',
+        'Descargue un archivo de fragmentos en la aplicación de administración y guárdelo fuera de esta máquina. Los escritos en esta máquina no cuentan. Si falló uno programado, corrija su carpeta.',
     },
     'undelivered-notifications': {
       summary: 'Las notificaciones no se están entregando',

@@ -1,5 +1,5 @@
 // @tier ci
-import { mkdir, rename, rm } from 'node:fs/promises';
+import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { ReshareView } from '@wardkeep/protocol/internal';
@@ -14,6 +14,7 @@ import { PendingRecordService } from '../../backups/storage/pending-record.servi
 import { type Enrolled, enrolOn } from '../../reshare/enrolled.fixture.js';
 import type { Owner } from '../../reshare/owners.fixture.js';
 import { ShiftedClock, newestReshareOn } from '../../reshare/refresh.fixture.js';
+import { noteOf, noteShareFile } from '../../share-files/share-file-note.js';
 import { ShareScheduleWorker } from '../../share-files/share-schedule.worker.js';
 import { conditionsOf, type Inbox, pass, raisedOn, startInbox } from './conditions.fixture.js';
 import { ConditionsService } from './conditions.service.js';
@@ -27,15 +28,15 @@ let inbox: Inbox;
 let backup: Enrolled;
 let files = 0;
 
-/** Writes a share file, and moves it away as an operator would. */
-async function backUp(node: FederationNode): Promise<string> {
-  const { file } = await backUpNode(
+/** Writes a share file, which a running node can record as downloaded. */
+async function backUp(node: FederationNode, { isDownloaded = true } = {}): Promise<string> {
+  const { file, header } = await backUpNode(
     await loadConfig(node.place),
     join(node.folder, `../file-${String(files++)}`),
     null,
   );
-  await rename(file, `${file}-moved`);
-  return `${file}-moved`;
+  if (isDownloaded) await node.get(Database).write((tx) => noteShareFile(tx, noteOf(header, null)));
+  return file;
 }
 const foundOn = async (node: FederationNode, id: string) => {
   const { raised, pending } = await conditionsOf(node);
@@ -101,7 +102,7 @@ describe('when peers fail', () => {
 
   it('clears when one is unsealed and the other restored from its share file', async () => {
     await second.admin('POST', '/unseal', {});
-    const [file, host, folder] = [await backUp(third), '127.0.0.1', `${third.folder}-new`];
+    const [file, host, folder] = [await backUp(third, { isDownloaded: false }), '127.0.0.1', `${third.folder}-new`];
     const listeners = { public: { host, port: third.port }, admin: { host, port: 0 } };
     const node = { publicUrl: `http://${host}:${String(third.port)}`, ...listeners };
     await restoreNode({ options: { folder }, file, passphrase: null, node, replace: null, isCheck: false });

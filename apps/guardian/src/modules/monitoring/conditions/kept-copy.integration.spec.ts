@@ -1,5 +1,5 @@
 // @tier ci
-import { mkdir, rename } from 'node:fs/promises';
+import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { backUpNode } from '../../../node/back-up-node.js';
@@ -46,12 +46,12 @@ describe('when the operator has never downloaded a share file', () => {
     expect((await warningOf(ben))?.detail).toContain('knows of no share file');
   });
 
-  it('counts a file of the backup command only once it is moved away, and by the time when it was made', async () => {
-    const { file, header } = await backUpNode(await loadConfig(ben.place), join(ben.folder, 'by-hand'), null);
+  it('warns despite a file of the backup command, also once that file is gone', async () => {
+    const { file } = await backUpNode(await loadConfig(ben.place), join(ben.folder, 'by-hand'), null);
     expect((await warningOf(ben))?.detail).toContain('knows of no share file');
-    await rename(file, join(ben.folder, '../elsewhere'));
-    expect(await warningOf(ben)).toBeNull();
-    expect((await ben.admin('GET', '/share-file')).kept).toEqual({ at: header.createdAt, isOutdated: false, since: 0 });
+    await rm(file);
+    expect((await warningOf(ben))?.detail).toContain('knows of no share file');
+    expect((await ben.admin('GET', '/share-file')).kept).toBeNull();
   });
 });
 

@@ -6,9 +6,8 @@ import { SettingsRepository } from '../../../platform/settings/settings.reposito
 import { HealthService } from '../../repair/health.service.js';
 import { BackupRepository } from '../../backups/storage/backup.repository.js';
 import { FederationService } from '../../membership/federation.service.js';
-import { findKeptEpoch } from '../../share-files/share-file-note.js';
+import { findKeptEpoch, findShareFileNote } from '../../share-files/share-file-note.js';
 import { ShareScheduleWorker } from '../../share-files/share-schedule.worker.js';
-import { KeptCopyService } from '../../share-files/kept-copy.service.js';
 import { type ConditionCheck, finding, type Observations } from './condition-state.js';
 import { findServedMembership } from './federation-check.service.js';
 
@@ -29,7 +28,6 @@ export class StorageCheckService implements ConditionCheck {
     private readonly health: HealthService,
     private readonly backups: BackupRepository,
     private readonly schedule: ShareScheduleWorker,
-    private readonly keptCopy: KeptCopyService,
   ) {}
 
   async observe(): Promise<Observations> {
@@ -55,9 +53,9 @@ export class StorageCheckService implements ConditionCheck {
     return { ...observations, 'under-replicated-backups': found };
   }
 
-  /** Judges by the kept copy, because files on the node's own disk are lost with the node. */
+  /** Judges by the last download, because the node has no evidence that any other file has left its machine. */
   async #findStaleShareFile({ current }: Membership): Promise<ConditionFinding | null> {
-    const copy = await this.keptCopy.find();
+    const copy = await findShareFileNote(this.settings, 'share-file/download');
     const at = copy?.at ?? null;
     const { problem } = await this.schedule.describe();
     if (problem !== null) return finding('The last scheduled share file could not be written.', { at });
@@ -66,7 +64,7 @@ export class StorageCheckService implements ConditionCheck {
     if (epoch !== null && epoch < current.epoch)
       return finding('Your copy of the share file predates a reshare.', { at });
     if (!(await this.backups.hasCommitted(this.database, copy?.at))) return null;
-    if (at === null) return finding('This node holds backups, and knows of no share file that has left its disk.');
+    if (at === null) return finding('This node holds backups, and knows of no share file that was downloaded.');
     if (this.clock.now() - at <= MAX_SHARE_FILE_AGE_MS) return null;
     return finding(`Your copy of the share file, made at ${new Date(at).toISOString()}, lacks newer backups.`, { at });
   }
