@@ -152,6 +152,14 @@ describe('when a script changes a backup', () => {
     expect(lines(await mustSucceed('renew', ...owner(), ...seed(), ...passphrase()))).toEqual(['added passphrase.txt']);
   });
 
+  it('refuses new contents with renew --resume, and warns that the older commands ignore them', async () => {
+    expect((await wardkeep(['renew', '--resume', ...state(), ...seed()])).json.code).toBe('USAGE');
+    for (const command of ['enrol', 'rotate'])
+      expect((await wardkeep([command, '--resume', ...state(), ...seed()])).stderr).toContain('reads no new secret');
+    const { json, stderr } = await wardkeep(['renew', '--resume', '--min-receipts=3', ...state()]);
+    expect([json.code, stderr.includes('reads no new secret')]).toEqual(['NOT_ENROLLED', false]);
+  });
+
   it('only warns when a script calls rotate, and no longer reports the dropped file as held', async () => {
     const { code, json, stderr } = await wardkeep(['rotate', ...owner(), ...passphrase()]);
     expect([code, ...lines(json)]).toEqual([0, 'dropped seed.txt']);

@@ -93,6 +93,14 @@ export const backupFields = {
 };
 type BackupOptions = z.output<z.ZodObject<typeof backupFields>>;
 
+/** Whether any option says what a backup is to hold, or who may open it. */
+export function givesContents(options: object): boolean {
+  const names = [...Object.keys(backupFields), 'leaveTo'].filter((name) => name !== 'minReceipts');
+  const isGiven = (value: unknown): boolean =>
+    Array.isArray(value) ? value.length > 0 : value !== undefined && value !== false;
+  return Object.entries(options).some(([name, value]) => names.includes(name) && isGiven(value));
+}
+
 /** The contents of a backup, read from files and prompts. */
 export interface BackupInput {
   readonly identity: IdentityInput;

@@ -33,7 +33,14 @@ import {
   lossRuleOf,
   REFUSE_LOSS_OPTION,
 } from './consent.js';
-import { BACKUP_OPTIONS, backupFields, readBackup, wipeBackup, type BackupInput } from './enrol-options.js';
+import {
+  BACKUP_OPTIONS,
+  backupFields,
+  givesContents,
+  readBackup,
+  wipeBackup,
+  type BackupInput,
+} from './enrol-options.js';
 import {
   LEAVE_TO_OPTION,
   leavingOptions,
@@ -72,7 +79,9 @@ export function vaultShareLines({
 const UNDELETES = 'you deleted this backup, and a renewal undoes that. To delete it again: wardkeep delete';
 const RESUME_OPTION = { '--resume': 'resume an interrupted operation from the state folder' } as const;
 const RESUME_HELP =
-  'If the command is interrupted or too few guardians are reachable, nothing is lost: run it again with --resume. Once the guardians are back, check-up also finishes it.';
+  'If the command is interrupted or too few guardians are reachable, nothing is lost: --resume finishes it with the secrets, words and conditions that you gave then. Once the guardians are back, check-up also finishes it.';
+const RESUME_READS_NOTHING =
+  '--resume finishes the earlier attempt as it was, and reads no new secret, words or conditions. To save those, renew without --resume';
 
 const RENEWAL_OPTIONS = {
   ...STATE_OPTION,
@@ -127,7 +136,10 @@ export function addEnrolCommands(program: Command, session: Session): void {
     help: `Use it to change the secrets or the memorable information, or after a guardian has lost its part. The old version remains until the new one is committed.\nPass every secret that the backup is to keep. The command lists what changes and, on a terminal, asks before anything is lost. Without a terminal it fails instead, unless you pass --accept-loss. It rehearses the memorable information, so guardians mail you.\nThe policy is unchanged unless you pass --policy-file.\n${IDENTITY_HELP}\n${POLICY_HELP}\n${RESUME_HELP}`,
     options: { ...RENEWAL_OPTIONS, ...ACCEPT_LOSS_OPTION },
     schema: renewalSchema.extend({ acceptLoss: z.boolean().default(false) }),
-    run: (call) => renewBackup(call, 'Renewed.', lossRuleOf(call.options, 'ask-or-refuse')),
+    run(call) {
+      if (call.options.resume && givesContents(call.options)) throw new CliError('USAGE', RESUME_READS_NOTHING);
+      return renewBackup(call, 'Renewed.', lossRuleOf(call.options, 'ask-or-refuse'));
+    },
   });
 
   defineCommand(program, session, {
@@ -182,6 +194,7 @@ async function resume(
   named?: string,
 ): Promise<CommandOutcome> {
   const { state, minReceipts } = call.options;
+  if (givesContents(call.options)) call.terminal.err(`Warning: ${RESUME_READS_NOTHING}\n`);
   const result = await withDevice(call, state, async (context) => {
     const device = await readState(context);
     const pending = choosePending(device, named);
