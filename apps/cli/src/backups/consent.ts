@@ -63,7 +63,7 @@ const REASONS: Readonly<Record<UnknownReason, string>> = {
   'other-memorable': 'that takes the former memorable information',
   'used-up': 'the rehearsals are used up',
   unsupported: 'some guardian does not support rehearsals yet',
-  unavailable: 'too few guardians took part in the rehearsal',
+  unavailable: 'too few guardians accepted the rehearsal; to learn why, run wardkeep check-up',
 };
 
 function lineOf({ change, subject, name, values, reason }: Difference): string {
