@@ -51,30 +51,8 @@ import {
 import { showNameChanges } from './name.command.js';
 import { resolvePolicy } from './policy-conversion.js';
 import { POLICY_HELP } from './policy-file.js';
+import { vaultShareLines } from './vault-share.view.js';
 import { warnOfUnreachable } from './warn-of-unreachable.js';
-
-export function vaultShareLines({
-  vault,
-  isEncrypted,
-  isOtherRound,
-  isArchived,
-  fileName,
-}: VaultShareInspection): string[] {
-  if (vault === null) {
-    return [
-      `“${fileName}” is a password-protected Vultisig vault share: keep its password too. To identify the share, pass --vault-password-file.`,
-    ];
-  }
-  const { name, device, signers } = vault;
-  const others = signers.filter((each) => each !== device).join(', ');
-  return [
-    `Vultisig vault “${name}”: the share of ${device}, which signs together with ${others}. ${isArchived === true ? 'It stays inside its archive.' : `It will be recovered as “${fileName}”.`}`,
-    ...(isEncrypted ? ['The share stays encrypted with its password: keep the password too.'] : []),
-    ...(isOtherRound
-      ? ['The guardians also keep an earlier share of this device. Each works only with others from the same round.']
-      : []),
-  ];
-}
 
 const UNDELETES = 'you deleted this backup, and a renewal undoes that. To delete it again: wardkeep delete';
 const RESUME_OPTION = { '--resume': 'resume an interrupted operation from the state folder' } as const;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import type { VaultShareInspection } from '@wardkeep/client/internal';
-import { vaultShareLines } from './enrol.command.js';
+import { vaultShareLines } from './vault-share.view.js';
 
 const vault = {
   id: '02',
