@@ -359,3 +359,24 @@ describe('the take-over of a will', () => {
     expect(willStatusOf(state, wills[0]!, END, false)).toBe('unsupported');
   });
 });
+
+describe('a will that nobody has opened', () => {
+  it('does not keep a vetoed recovery alive if a stranger has planted it', () => {
+    const story = new Story().enrol('seed').enrol('will', 'stranger', will());
+    expect(story.claim().approve().veto('seed').derive().state.status).toBe('vetoed');
+  });
+
+  it('is no fresh start when it is taken over, since nothing was opened', () => {
+    const story = new Story().enrol('seed').enrol('will', 'phone', will());
+    const heirs = story.heirs();
+    takeOver(story, 'new').wait(5).renew('seed');
+    expect(heirs.outlook().seed2).toBe(30);
+  });
+
+  it('keeps its newest version current if an older one was taken over unopened', () => {
+    const story = takeOver(new Story().enrol('will', 'phone', will()).renew('will'), 'new').change('will', will());
+    const item = story.item('will');
+    item.takeOvers = item.takeOvers.map((each) => ({ ...each, manifestId: 'will1' }));
+    expect(versionsOf(item, story.now).map(({ isCurrent }) => isCurrent)).toEqual([false, true]);
+  });
+});

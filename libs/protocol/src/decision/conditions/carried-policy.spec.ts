@@ -55,3 +55,8 @@ describe('when conditions for heirs are fitted to fewer guardians', () => {
       expect(fitToGuardians(asked, [policy([1], 4)], config)).toEqual(asked);
   });
 });
+
+it('lowers the approvals if any one of the standing policies asked for as many', () => {
+  const [few, many] = [2, 5].map((approvals) => ({ ...DEFAULT_INHERITANCE, approvals }));
+  expect(fitToGuardians(many!, [few!, many!], configOf(3)).approvals).toBe(3);
+});

@@ -153,3 +153,26 @@ describe('when mail to the owner has bounced', () => {
     expect(bounceInForce(null, [], 20)).toBeNull();
   });
 });
+
+it.each([
+  ['before', -1, 40],
+  ['with', 0, 40],
+  ['after', 1, 30],
+])(
+  'gives a whole period after a warning on day 10 unless the guardian is new: it joined %s the certificate',
+  (_, joined, day) => {
+    expect(waitingOf(facts({ joinedAt: NOW + joined, toldAt: NOW + 10 * DAY })).until).toBe(NOW + day * DAY);
+  },
+);
+
+it('counts a warning at the start of a continued claim before a late one of its continuation', () => {
+  const earlier = {
+    since: NOW,
+    expiresAt: NOW + 150 * DAY,
+    heir: null,
+    isSamePerson: true,
+    isOwnerTold: true,
+    holds: [],
+  };
+  expect(waitingOf(facts({ earlier, since: NOW + 10 * DAY, toldAt: NOW + 20 * DAY })).until).toBe(NOW + 30 * DAY);
+});
