@@ -66,6 +66,8 @@ interface ClaimHistory {
   readonly claim: ClaimRecord;
   /** The openings of the owner's items, by any claim. */
   readonly openings: readonly Opening[];
+  /** The openings by this claim, or by one that it continues. */
+  readonly ownOpenings: readonly Opening[];
   /** The openings that are releases to this claim. */
   readonly releases: readonly Opening[];
   /** The owner keys that this claim's take-overs installed. */
@@ -81,8 +83,10 @@ export function versionsUnder(
   openings: readonly Opening[],
   viewpoint: Viewpoint,
 ): ClaimedVersion[] {
+  const lineage = new Set(lineageOf(claim).map(({ claimId }) => claimId));
+  const ownOpenings = openings.filter(({ claimId }) => lineage.has(claimId));
   const releases = openings.filter(({ claimId, isReleased }) => claimId === claim.claimId && isReleased);
-  const history = { claim, openings, releases, installedKeys: keysInstalledBy(claim, owner) };
+  const history = { claim, openings, ownOpenings, releases, installedKeys: keysInstalledBy(claim, owner) };
   return owner.items.flatMap((item) =>
     item.versions
       .filter(({ manifestId }) => claim.covers.has(manifestId))
@@ -142,13 +146,9 @@ function findSupersession(subject: ItemVersion, history: ClaimHistory): 'replace
  * Once a claim has opened one of the owner's items, neither it nor its continuations open a version that she commits
  * afterwards, of any item (promise 4). That includes every version made by a key that the claim installed.
  */
-function isBarredByFreshStart(
-  { item, version }: ItemVersion,
-  { claim, openings, installedKeys }: ClaimHistory,
-): boolean {
+function isBarredByFreshStart({ item, version }: ItemVersion, { ownOpenings, installedKeys }: ClaimHistory): boolean {
   if (installedKeys.has(version.madeBy)) return true;
-  const lineage = lineageOf(claim).map(({ claimId }) => claimId);
-  return openings.some((opening) => lineage.includes(opening.claimId) && isCommittedAfter(version, item, opening));
+  return ownOpenings.some((opening) => isCommittedAfter(version, item, opening));
 }
 
 /**
