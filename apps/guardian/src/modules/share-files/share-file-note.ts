@@ -14,7 +14,12 @@ export const noteOf = ({ createdAt, place }: ShareFileHeader, to: string | null)
 export async function noteShareFile(tx: Tx, note: ShareFileNote): Promise<void> {
   await noteLatestFile(tx, note);
   await noteKeptEpoch(tx, note);
-  if (note.to === null) await SettingsRepository.saveIn(tx, 'share-file/download', JSON.stringify(note));
+}
+
+/** Records a share file that has left this machine. Only such a file clears the reminder. */
+export async function noteDownload(tx: Tx, note: ShareFileNote): Promise<void> {
+  await noteShareFile(tx, note);
+  await SettingsRepository.saveIn(tx, 'share-file/download', JSON.stringify(note));
 }
 
 export const noteKeptEpoch = (tx: Tx, { epoch }: ShareFileNote): Promise<void> =>

@@ -20,7 +20,7 @@ import { BackupRepository } from '../backups/storage/backup.repository.js';
 import { KeyExportService } from '../seal/key-export.service.js';
 import { describeSetup } from './node-setup.js';
 import { SHARE_FILE_HEADER, ShareFileWriterService } from './share-file-writer.service.js';
-import { findShareFileNote, noteLatestFile, noteOf, noteShareFile } from './share-file-note.js';
+import { findShareFileNote, noteDownload, noteLatestFile, noteOf, noteShareFile } from './share-file-note.js';
 import { ShareScheduleWorker } from './share-schedule.worker.js';
 
 const findInstalled = (path: string): Promise<Buffer | null> => readFile(path).catch(() => null);
@@ -103,7 +103,7 @@ export class ShareFilesController {
     });
     if (!(await streamResponse(response, bytes))) return;
     // The console is on this machine, so its file is no download. The `backup` command reports where it saved the file.
-    const record = operator.via === 'console' ? noteLatestFile : noteShareFile;
+    const record = operator.via === 'console' ? noteLatestFile : noteDownload;
     // Recorded before the response ends, so that a client with the complete file also sees the updated status.
     await this.db.write((tx) => record(tx, noteOf(header, null)));
     response.end();

@@ -14,7 +14,7 @@ import { PendingRecordService } from '../../backups/storage/pending-record.servi
 import { type Enrolled, enrolOn } from '../../reshare/enrolled.fixture.js';
 import type { Owner } from '../../reshare/owners.fixture.js';
 import { ShiftedClock, newestReshareOn } from '../../reshare/refresh.fixture.js';
-import { noteOf, noteShareFile } from '../../share-files/share-file-note.js';
+import { noteDownload, noteOf } from '../../share-files/share-file-note.js';
 import { ShareScheduleWorker } from '../../share-files/share-schedule.worker.js';
 import { conditionsOf, type Inbox, pass, raisedOn, startInbox } from './conditions.fixture.js';
 import { ConditionsService } from './conditions.service.js';
@@ -35,7 +35,7 @@ async function backUp(node: FederationNode, { isDownloaded = true } = {}): Promi
     join(node.folder, `../file-${String(files++)}`),
     null,
   );
-  if (isDownloaded) await node.get(Database).write((tx) => noteShareFile(tx, noteOf(header, null)));
+  if (isDownloaded) await node.get(Database).write((tx) => noteDownload(tx, noteOf(header, null)));
   return file;
 }
 const foundOn = async (node: FederationNode, id: string) => {
