@@ -29,4 +29,18 @@ describe('when a secret is read from a file', () => {
     const { secrets } = await readBackup(options, [write(name, 'secret')], fakeTerminal());
     expect(secrets).toMatchObject([expected]);
   });
+
+  it.each([
+    ['keeps the kind of its label', ['bip39'], [], 'bip39'],
+    ['takes the kind that is given', ['bip39'], ['file'], 'file'],
+    ['is a file if its label is new', [], [], 'file'],
+    ['is a file if its label had two kinds', ['bip39', 'nsec'], [], 'file'],
+    ['is a file if it is no longer a Fedimint wallet', ['fedimint-wallet'], [], 'file'],
+  ])('in a renewal, %s', async (_, earlierKinds, kind, expected) => {
+    const options = z.object(backupFields).parse({ identityFile, memorableFile, kind });
+    const earlier = [{ label: 'other', kind: 'will' }, ...earlierKinds.map((each) => ({ label: 'seed', kind: each }))];
+    const before = { openers: 'recovery', unlock: null, secrets: earlier } as const;
+    const { secrets } = await readBackup(options, [write('seed', 'secret')], fakeTerminal(), before);
+    expect(secrets).toMatchObject([{ kind: expected }]);
+  });
 });

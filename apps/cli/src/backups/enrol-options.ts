@@ -37,6 +37,11 @@ export interface KnownPaths {
   readonly unlock: PathHeader['unlock'] | null;
 }
 
+/** What this device knows of the version that a renewal replaces. */
+interface ReplacedVersion extends KnownPaths {
+  readonly secrets: readonly Pick<SecretToEnrol, 'label' | 'kind'>[];
+}
+
 export const LANGUAGE_OPTION = {
   '--language <code>': 'language of warnings: en or es (default: unchanged, or en)',
 } as const;
@@ -55,7 +60,7 @@ export const BACKUP_OPTIONS = {
   '--label <label...>':
     'label of each secret, and its file name when recovered, so include any extension (default: its file name)',
   '--kind <kind...>':
-    'type of each secret, such as bip39, vault-share, nsec or will (default: file, or fedimint-wallet if it is one)',
+    'type of each secret, such as bip39, vault-share, nsec or will (default: fedimint-wallet if it is one; otherwise unchanged for its label, or file)',
   '--wallet-app <name>':
     'the app that restores the seed, saved as one more secret; for multisig, also back up the descriptor',
   '--vault-password-file <file...>':
@@ -125,14 +130,13 @@ export interface BackupInput {
  * Reads the contents of a backup.
  *
  * @param files - the secrets, at least one
- * @param before - paths of the version being replaced
  * @throws CliError, or ProtocolError for invalid input
  */
 export async function readBackup(
   options: BackupOptions,
   files: readonly string[],
   terminal: Terminal,
-  before: KnownPaths | null = null,
+  before: ReplacedVersion | null = null,
 ): Promise<BackupInput> {
   const { identityFile, memorableFile, policyFile, phraseFile, vaultPasswordFile } = options;
   requireOneStandardInput(identityFile, memorableFile, policyFile, phraseFile, ...vaultPasswordFile, ...files);
@@ -151,7 +155,7 @@ export async function readBackup(
     memorable: text,
     heirs,
     said,
-    ...(await readSecrets(options, files, terminal)),
+    ...(await readSecrets(options, files, terminal, before)),
     despite: [
       ...(options.vaultSharesTogether ? (['VAULT_SHARES_TOGETHER'] as const) : []),
       ...(options.replaceVaultShare ? (['VAULT_SHARE_REPLACED'] as const) : []),
@@ -169,15 +173,17 @@ async function readSecrets(
   options: BackupOptions,
   files: readonly string[],
   terminal: Terminal,
+  before: ReplacedVersion | null,
 ): Promise<Pick<BackupInput, 'secrets' | 'secretWarnings'>> {
   const passwords = await readVaultPasswords(options.vaultPasswordFile, files.length, terminal);
   const secrets: SecretToEnrol[] = [];
   try {
     for (const [at, file] of files.entries()) {
       const bytes = await readSecret(file, terminal);
-      const kind = options.kind[at] ?? (hasFedimintWalletTitle(bytes.reveal()) ? FEDIMINT_WALLET_KIND : 'file');
+      const names = namesOf(file, options.label[at]);
+      const kind = options.kind[at] ?? defaultKindOf(names.label, bytes.reveal(), before);
       const password = passwords[at] ?? passwords[0];
-      secrets.push({ ...namesOf(file, options.label[at], kind), bytes, password });
+      secrets.push({ ...names, kind, bytes, password });
     }
     return await reviewSecrets(secrets, files, options.walletApp, terminal);
   } catch (error) {
@@ -186,9 +192,18 @@ async function readSecrets(
   }
 }
 
-function namesOf(file: string, label: string | undefined, kind: string): Omit<SecretToEnrol, 'bytes'> {
+/** A renewed secret keeps its kind, because wallets find a seed and its passphrase by their kinds. */
+function defaultKindOf(label: string, bytes: Uint8Array, before: ReplacedVersion | null): string {
+  if (hasFedimintWalletTitle(bytes)) return FEDIMINT_WALLET_KIND;
+  const [kind = 'file', ...others] = new Set(
+    before?.secrets.filter((each) => each.label === label).map((each) => each.kind),
+  );
+  return others.length > 0 || kind === FEDIMINT_WALLET_KIND ? 'file' : kind;
+}
+
+function namesOf(file: string, label: string | undefined): Pick<SecretToEnrol, 'label' | 'fileName'> {
   const fileName = file === '-' ? undefined : basename(file);
-  return { label: toLabel(label ?? fileName ?? '') || 'secret', kind, fileName };
+  return { label: toLabel(label ?? fileName ?? '') || 'secret', fileName };
 }
 
 /** Rejects options for a path that the backup will not have. Ignoring them would hide the mistake until recovery. */

@@ -138,14 +138,14 @@ async function renewBackup(
   if (call.options.resume) return resume(call, done, backup);
   const files = filesOf(call.options);
   const known = await withDevice(call, state, async (context) => {
-    const { federationId, backupId, endsAt } = await chooseOwnBackup(context, backup);
+    const { federationId, backupId, endsAt, contents } = await chooseOwnBackup(context, backup);
     if (endsAt !== undefined) call.terminal.err(`Warning: ${UNDELETES}\n`);
     const { manifest, ...before } = await fetchPolicy(context, backupId, federationId);
-    return { federationId, backupId, before, paths: pathsOf(manifest) };
+    return { federationId, backupId, before, version: { ...pathsOf(manifest), secrets: contents?.secrets ?? [] } };
   });
   await warnOfUnreachable(call, known.federationId);
-  const beneficiaries = await readBeneficiaries(call.options, known.paths, call.terminal);
-  const input = await readBackup(leavingOptions(call.options), files, call.terminal, known.paths);
+  const beneficiaries = await readBeneficiaries(call.options, known.version, call.terminal);
+  const input = await readBackup(leavingOptions(call.options), files, call.terminal, known.version);
   try {
     const { federationId, backupId, before } = known;
     return await withDevice(call, state, async (context) => {
