@@ -243,6 +243,24 @@ describe.each(EPOCHS)('when a device enrols in %s', (_name, build) => {
       expect((await resumeEnrolment(device())).holders).toHaveLength(5);
       expect(held('staged')).toEqual([1, 1, 1, 1, 1]);
     });
+    it.each([
+      ['before the commit is signed', () => drop(urlOf(5))],
+      ['after the commit is signed', () => drop('/commit')],
+    ])('sends the parts again to guardians that lose them %s', async (_, fault) => {
+      await expect(enrol(device(fault()), request())).rejects.toMatchObject({ code: 'TOO_FEW_GUARDIANS' });
+      for (const place of [1, 2, 3]) nodes.guardians.get(at(place))!.staged.clear();
+      expect(await resumeEnrolment(device())).toMatchObject({ missing: [] });
+      expect(held('committed')).toEqual([1, 1, 1, 1, 1]);
+      const commits = new Set(asked('/v1/enrolments/commit').map(({ body }) => (body as { commit: string }).commit));
+      expect(commits.size).toBe(1);
+    });
+    it('reports a guardian as missing if it has lost its parts and does not take them again', async () => {
+      await expect(enrol(device(drop('/commit')), request())).rejects.toMatchObject({ code: 'TOO_FEW_GUARDIANS' });
+      nodes.guardians.get(at(1))!.staged.clear();
+      expect(await resumeEnrolment(device(drop('/stage')))).toMatchObject({ missing: [at(1)], isUnderHeld: true });
+      const [backup] = (await readState({ store })).backups;
+      expect(backup!.receipts.map(({ index }) => index)).toEqual([2, 3, 4, 5].map(at));
+    });
     it('throws NOT_ENROLLED with nothing to resume, and drops an enrolment only before its commit', async () => {
       await expect(resumeEnrolment(device())).rejects.toMatchObject({ code: 'NOT_ENROLLED' });
       await expect(enrol(device(drop('/stage')), request())).rejects.toMatchObject({ code: 'TOO_FEW_GUARDIANS' });

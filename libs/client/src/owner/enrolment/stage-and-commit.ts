@@ -1,21 +1,16 @@
 /** Takes a stored enrolment through staging and commit. */
 import { parseEnvelopeOf, type BackupId, type SealedConfig, type StatementId } from '@wardkeep/protocol/internal';
 import {
-  collect,
   withProgress,
-  guardiansOf,
   InputError,
-  MovedError,
-  RefusedError,
   summarizeOutcomes,
-  quorumError,
   TooFewGuardiansError,
   type ClientContext,
-  type Collected,
   type StoredEnrolment,
   type GuardianOutcome,
   type JoinedFederation,
 } from '../../internal/index.js';
+import { commit } from './commit.js';
 import { stage } from './stage.js';
 import { saveBackup, saveCommit, saveWaiting } from './stored-enrolment.js';
 
@@ -24,9 +19,9 @@ export interface EnrolmentResult {
   readonly backupId: BackupId;
   readonly backupVersion: number;
   readonly manifestId: StatementId;
-  /** Guardians that signed a receipt for their parts. */
+  /** Guardians that signed a receipt for their parts, and are not known to have lost them. */
   readonly holders: readonly number[];
-  /** Guardians without a receipt. The holders deliver their parcels later. */
+  /** The other guardians. The holders deliver or repair their parts later. */
   readonly missing: readonly number[];
   /** True if the backup is under-replicated. Run `checkUp` later to see whether it has healed. */
   readonly isUnderHeld: boolean;
@@ -41,16 +36,13 @@ export interface ReceiptOptions {
   readonly minReceipts?: number | 'fewest' | undefined;
 }
 
-/** Milliseconds to wait for the other holders once q have committed. */
-const GRACE_MS = 3000;
-
 /** @throws InputError INPUT_INVALID if `minReceipts` is out of range */
 export function receiptsNeeded({ config }: JoinedFederation, { minReceipts }: ReceiptOptions): number {
   const { size } = config;
   const need = minReceipts === 'fewest' ? size.minReceipts : (minReceipts ?? size.guardians);
   if (!Number.isInteger(need) || need < size.minReceipts || need > size.guardians) {
-    const bounds = `${String(size.minReceipts)} to ${String(size.guardians)}`;
-    throw new InputError('INPUT_INVALID', `minReceipts must be ${bounds}, got ${String(need)}`);
+    const bounds = [...new Set([size.minReceipts, size.guardians])].join(' to ');
+    throw new InputError('INPUT_INVALID', `minReceipts must be ${bounds} in this federation, got ${String(need)}`);
   }
   return need;
 }
@@ -92,8 +84,9 @@ export async function stageAndCommit(
   );
   const entry = await saveCommit(context, federation, stored, staging);
   const committing = await withProgress(context, 'commit', () => commit(context, federation, entry)).catch(noteWaiting);
-  await saveBackup(context, entry);
-  const holders = entry.receipts.map(({ index }) => index);
+  const receipts = entry.receipts.filter(({ index }) => !committing.lost.includes(index));
+  await saveBackup(context, { ...entry, receipts });
+  const holders = receipts.map(({ index }) => index);
   const missing = guardians.map(({ index }) => index).filter((index) => !holders.includes(index));
   return {
     backupId: entry.backupId,
@@ -109,35 +102,4 @@ export async function stageAndCommit(
 
 export function isSealedFor({ epochPart }: Pick<StoredEnrolment, 'epochPart'>, config: SealedConfig): boolean {
   return parseEnvelopeOf(epochPart, 'epoch-part').body.configId === config.id;
-}
-
-async function commit(
-  context: ClientContext,
-  federation: JoinedFederation,
-  stored: StoredEnrolment,
-): Promise<Collected<unknown>> {
-  const holders = new Set(stored.receipts.map(({ index }) => index));
-  const absentParcels = stored.parcels.filter(({ index }) => !holders.has(index));
-  const body = { commit: stored.commit ?? '', absentParcels };
-  // Other holders get the commit by replication; a reshare keeps what q guardians know (docs/protocol/reshare.md).
-  const need = federation.config.size.approvalThreshold;
-  const committed = await collect(
-    context,
-    guardiansOf(federation, holders),
-    async (guardian, callOptions) => {
-      try {
-        return await guardian.commit(body, callOptions);
-      } catch (error) {
-        throw isDiscardedByReshare(error) ? new MovedError(guardian.index, error.code, { cause: error }) : error;
-      }
-    },
-    { step: 'commit', need, graceMs: GRACE_MS },
-  );
-  if (!committed.enough) throw quorumError('commit', need, committed.outcomes);
-  return committed;
-}
-
-/** If a guardian signed a receipt but no longer knows the version, a reshare has discarded it as uncommitted. */
-function isDiscardedByReshare(error: unknown): error is RefusedError {
-  return error instanceof RefusedError && error.code === 'BACKUP_NOT_FOUND';
 }

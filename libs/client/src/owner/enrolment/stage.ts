@@ -44,19 +44,65 @@ export async function stage(
   stored: StoredEnrolment,
   need: number,
 ): Promise<Staging> {
-  const { membership } = federation;
   const version = versionOf(stored);
-  const inForce = { configId: membership.current.id };
-  const saved = await inSteps(() =>
-    stored.receipts.map(({ index, receipt }) =>
-      verifyReceipt(receipt, membership, version, { ...inForce, index, superseded: true }),
-    ),
-  );
+  const saved = await verifySaved(federation, stored, version);
   // A signed commit fixes its set of receipts. A second commit would be an equivocation.
   if (stored.commit !== null) return { version, receipts: saved, outcomes: [] };
   // A guardian that was restored after its receipt may have lost its parts, so it is asked again.
-  const known = saved.filter(({ by }) => !membership.isSuperseded(by));
-  const held = new Set<number>(known.map(({ by }) => by.index));
+  const known = saved.filter(({ by }) => !federation.membership.isSuperseded(by));
+  const guardians = federation.guardians.filter(({ index }) => known.every(({ by }) => by.index !== index));
+  const { receipts, outcomes } = await sendParts(context, federation, stored, { version, known, guardians, need });
+  if (receipts.length < need) {
+    await saveReceipts(context, stored, receipts);
+    throw failureOf(need, receipts.length, outcomes);
+  }
+  return { version, receipts, outcomes };
+}
+
+/**
+ * Sends the parts again to guardians that have lost them since their receipt. The signed commit keeps its receipts, so
+ * the new ones are not needed: a guardian that then accepts the commit has its parts.
+ */
+export async function stageAgain(
+  context: ClientContext,
+  federation: JoinedFederation,
+  stored: StoredEnrolment,
+  lost: readonly number[],
+): Promise<void> {
+  const version = versionOf(stored);
+  const saved = await verifySaved(federation, stored, version);
+  const known = saved.filter(({ by }) => !lost.includes(by.index) && !federation.membership.isSuperseded(by));
+  const guardians = federation.guardians.filter(({ index }) => lost.includes(index));
+  await sendParts(context, federation, stored, { version, known, guardians, need: known.length + lost.length });
+}
+
+function verifySaved(
+  { membership }: JoinedFederation,
+  stored: StoredEnrolment,
+  version: BackupVersion,
+): Promise<Receipt[]> {
+  const expected = { configId: membership.current.id, superseded: true };
+  return inSteps(() =>
+    stored.receipts.map(({ index, receipt }) => verifyReceipt(receipt, membership, version, { ...expected, index })),
+  );
+}
+
+interface Delivery {
+  readonly version: BackupVersion;
+  /** The receipts of other guardians. They count towards `need`. */
+  readonly known: readonly Receipt[];
+  readonly guardians: JoinedFederation['guardians'];
+  readonly need: number;
+}
+
+async function sendParts(
+  context: ClientContext,
+  federation: JoinedFederation,
+  stored: StoredEnrolment,
+  { version, known, guardians: recipients, need }: Delivery,
+): Promise<Staging> {
+  const { membership } = federation;
+  const inForce = { configId: membership.current.id };
   const { token } = getFederationState(await readState(context), federation.federationId);
   const common = {
     ...(token === null ? {} : { invite: signInviteUse(token.reveal(), federation.federationId, stored.ownerKey) }),
@@ -90,15 +136,12 @@ export async function stage(
       },
       {
         step: 'stage',
-        need: need - held.size,
+        need: need - known.length,
         graceMs: GRACE_MS,
         transfer: Transfer.of(context, { step: 'stage', bytes: common.payload.length, copies: guardians.length }),
       },
     );
-  const first = await ask(
-    federation.guardians.filter(({ index }) => !held.has(index)),
-    [],
-  );
+  const first = await ask(recipients, []);
   const given = [...known, ...first.ok.map(({ value }) => value)];
   // After a take-over, a guardian that never saw the backup requires others' receipts as proof of the new owner.
   const needingProof = first.outcomes.filter(needsOwnerProof).map(({ index }) => index);
@@ -114,10 +157,6 @@ export async function stage(
     ...first.outcomes.filter(({ index }) => second === null || !needingProof.includes(index)),
     ...(second?.outcomes ?? []),
   ];
-  if (receipts.length < need) {
-    await saveReceipts(context, stored, receipts);
-    throw failureOf(need, receipts.length, outcomes);
-  }
   return { version, receipts, outcomes };
 }
 

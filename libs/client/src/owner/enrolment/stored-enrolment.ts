@@ -67,13 +67,14 @@ export async function saveCommit(
   return entry;
 }
 
-/** Stores receipts, so that a resumed enrolment skips those guardians. */
+/** Stores receipts, so that a resumed enrolment skips those guardians. A signed commit fixes its receipts. */
 export async function saveReceipts(
   context: ClientContext,
   stored: StoredEnrolment,
   receipts: readonly Receipt[],
 ): Promise<void> {
-  if (receipts.length > stored.receipts.length) await replace(context, withReceipts(stored, receipts));
+  if (stored.commit === null && receipts.length > stored.receipts.length)
+    await replace(context, withReceipts(stored, receipts));
 }
 
 /** Records that an enrolment only waits for guardians, unlike one that was cancelled or refused. */

@@ -1,0 +1,75 @@
+/** The second phase of an enrolment: the guardians that signed a receipt accept the owner's commit. */
+import {
+  collect,
+  guardiansOf,
+  MovedError,
+  RefusedError,
+  quorumError,
+  type ClientContext,
+  type Collected,
+  type StoredEnrolment,
+  type JoinedFederation,
+  type Outcome,
+} from '../../internal/index.js';
+import { stageAgain } from './stage.js';
+
+/** Milliseconds to wait for the other holders once q have committed. */
+const GRACE_MS = 3000;
+/** The response of a guardian that no longer has the version: it was restored, or a reshare discarded the version. */
+const NOT_HELD = 'BACKUP_NOT_FOUND';
+
+interface Committing {
+  readonly outcomes: readonly Outcome<unknown>[];
+  /** Guardians that have lost their parts since their receipt, and did not take them again. */
+  readonly lost: readonly number[];
+}
+
+/**
+ * Sends the signed commit. A guardian that has lost its parts gets them again, because the device discards them afterwards.
+ *
+ * @throws TooFewGuardiansError or RefusedError if fewer than q guardians commit
+ */
+export async function commit(
+  context: ClientContext,
+  federation: JoinedFederation,
+  stored: StoredEnrolment,
+): Promise<Committing> {
+  // Other holders get the commit by replication; a reshare keeps what q guardians know (docs/protocol/reshare.md).
+  const need = federation.config.size.approvalThreshold;
+  let committed = await sendCommit(context, federation, stored, need);
+  const lacking = committed.outcomes.filter(isNotHeld).map(({ index }) => index);
+  if (lacking.length > 0) {
+    await stageAgain(context, federation, stored, lacking);
+    committed = await sendCommit(context, federation, stored, need);
+  }
+  if (!committed.enough) throw quorumError('commit', need, committed.outcomes);
+  const lost = lacking.filter((index) => committed.ok.every((each) => each.index !== index));
+  return { outcomes: committed.outcomes, lost };
+}
+
+const isNotHeld = (outcome: Outcome<unknown>): boolean => outcome.kind === 'moved' && outcome.error.reason === NOT_HELD;
+
+function sendCommit(
+  context: ClientContext,
+  federation: JoinedFederation,
+  stored: StoredEnrolment,
+  need: number,
+): Promise<Collected<unknown>> {
+  const holders = new Set(stored.receipts.map(({ index }) => index));
+  const absentParcels = stored.parcels.filter(({ index }) => !holders.has(index));
+  const body = { commit: stored.commit ?? '', absentParcels };
+  return collect(
+    context,
+    guardiansOf(federation, holders),
+    async (guardian, callOptions) => {
+      try {
+        return await guardian.commit(body, callOptions);
+      } catch (error) {
+        // Either cause means that this device's view of the federation is out of date.
+        const isMoved = error instanceof RefusedError && error.code === NOT_HELD;
+        throw isMoved ? new MovedError(guardian.index, NOT_HELD, { cause: error }) : error;
+      }
+    },
+    { step: 'commit', need, graceMs: GRACE_MS },
+  );
+}
