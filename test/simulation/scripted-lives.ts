@@ -7,6 +7,7 @@ import { DEATH_CHECK_LIVES } from './death-check-lives.js';
 import { NAME_LIVES } from './name-lives.js';
 import { concludeClaims } from './random-life.js';
 import { REHEARSAL_LIVES } from './rehearsal-lives.js';
+import { RENEWAL_LIVES } from './renewal-lives.js';
 import { RESTORE_LIVES } from './restore-lives.js';
 import type { Script } from './run-life.js';
 import {
@@ -454,6 +455,7 @@ const OWNERS = {
   ...DEATH_CHECK_LIVES,
   ...LIFE_EVENT_SCRIPTS,
   ...WALLET_LIVES,
+  ...RENEWAL_LIVES,
 };
 
 export const SCRIPTS: typeof FAULTS = { ...FAULTS, ...OWNERS };

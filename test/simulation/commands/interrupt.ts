@@ -27,7 +27,7 @@ export async function interrupt(life: Life, cut: Network['cut'], operation: () =
 const renewable = (life: Life): RealItem[] =>
   life.reshare === null ? activeItems(life).filter((item) => canRenew(life, item)) : [];
 
-const resume = (life: Life, item: RealItem) =>
+export const resume = (life: Life, item: RealItem) =>
   life.onDevice(item.device, (device) => resumeEnrolment(device, item.backupId!, { minReceipts: 'fewest' }));
 
 /** A renewal is staged on too few guardians. Unless it is resumed, it changes nothing (promise 1). */
