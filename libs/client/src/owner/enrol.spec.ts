@@ -234,6 +234,11 @@ describe.each(EPOCHS)('when a device enrols in %s', (_name, build) => {
       expect(commits.size).toBe(1);
       expect(await pending()).toEqual([]);
     });
+    it('leaves a crashed enrolment to the check-up if the guardians are offline when it is resumed', async () => {
+      await expect(enrol({ ...device(), store: crashingStore(1, 'after') }, request())).rejects.toThrow(Crash);
+      await expect(resumeEnrolment(device(drop('/v1/')))).rejects.toMatchObject({ code: 'TOO_FEW_GUARDIANS' });
+      expect(await pending()).toMatchObject([{ isWaiting: true }]);
+    });
     it('resumes when answers were lost after the guardians had acted', async () => {
       const lost = device(dropResponse('/v1/enrolments/stage'));
       await expect(enrol(lost, request())).rejects.toMatchObject({ code: 'TOO_FEW_GUARDIANS', got: 0 });
@@ -253,6 +258,15 @@ describe.each(EPOCHS)('when a device enrols in %s', (_name, build) => {
       expect(held('committed')).toEqual([1, 1, 1, 1, 1]);
       const commits = new Set(asked('/v1/enrolments/commit').map(({ body }) => (body as { commit: string }).commit));
       expect(commits.size).toBe(1);
+    });
+    it.each([
+      ['staging', () => drop(urlOf(5))],
+      ['commit', () => drop('/commit')],
+    ])('commits nothing after an interrupted %s while fewer than q guardians respond', async (_, fault) => {
+      await expect(enrol(device(fault()), request())).rejects.toMatchObject({ code: 'TOO_FEW_GUARDIANS' });
+      const offline = [1, 2, 3].map((place) => drop(urlOf(place)));
+      await expect(resumeEnrolment(device(...offline))).rejects.toMatchObject({ code: 'TOO_FEW_GUARDIANS' });
+      expect(held('committed')).toEqual([0, 0, 0, 0, 0]);
     });
     it('reports a guardian as missing if it has lost its parts and does not take them again', async () => {
       await expect(enrol(device(drop('/commit')), request())).rejects.toMatchObject({ code: 'TOO_FEW_GUARDIANS' });

@@ -2,12 +2,13 @@
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import type { BackupId } from '@wardkeep/protocol/internal';
 import { acrossEpochs } from '../internal/across-epochs.js';
-import { type ClientContext, openFederation, readState } from '../internal/index.js';
-import { refreshIfStale } from '../refresh-federation.js';
+import { type ClientContext, readState } from '../internal/index.js';
+import { refreshFederation } from '../refresh-federation.js';
 import { findCommitted } from './enrolment/find-committed.js';
 import {
   type ReceiptOptions,
   type EnrolmentResult,
+  failWaiting,
   isSealedFor,
   stageAndCommit,
 } from './enrolment/stage-and-commit.js';
@@ -34,8 +35,12 @@ export async function resumeEnrolment(
   await cryptoReady();
   const stored = await getPending(context, backupId);
   requireNewestPolicy(await readState(context), stored);
-  const federation = await openFederation(context, stored.federationId);
-  return acrossEpochs(context, await refreshIfStale(context, federation), async (current) =>
+  // Guardians may have lost their parts since their receipts. Unless q of them are there to take the parts again, the
+  // commit could replace the previous version with one that too few hold (promise 6).
+  const federation = await refreshFederation(context, stored.federationId).catch((error: unknown) =>
+    failWaiting(context, stored, error),
+  );
+  return acrossEpochs(context, federation, async (current) =>
     isSealedFor(stored, current.config)
       ? stageAndCommit(context, current, stored, options)
       : findCommitted(context, current, stored),

@@ -70,15 +70,7 @@ export async function stageAndCommit(
 ): Promise<EnrolmentResult> {
   const { guardians } = federation.config;
   const need = receiptsNeeded(federation, options);
-  const noteWaiting = async (error: unknown): Promise<never> => {
-    // A guardian that is an epoch behind returns like one that is offline.
-    if (
-      error instanceof TooFewGuardiansError &&
-      error.outcomes.some(({ kind }) => kind === 'unreachable' || kind === 'moved')
-    )
-      await saveWaiting(context, stored);
-    throw error;
-  };
+  const noteWaiting = (error: unknown) => failWaiting(context, stored, error);
   const staging = await withProgress(context, 'stage', () => stage(context, federation, stored, need)).catch(
     noteWaiting,
   );
@@ -98,6 +90,17 @@ export async function stageAndCommit(
     staged: summarizeOutcomes(staging.outcomes),
     committed: summarizeOutcomes(committing.outcomes),
   };
+}
+
+/** Rethrows an error. If absent guardians caused it, first marks the enrolment so that a check-up finishes it. */
+export async function failWaiting(context: ClientContext, stored: StoredEnrolment, error: unknown): Promise<never> {
+  // A guardian that is an epoch behind returns like one that is offline.
+  if (
+    error instanceof TooFewGuardiansError &&
+    error.outcomes.some(({ kind }) => kind === 'unreachable' || kind === 'moved')
+  )
+    await saveWaiting(context, stored);
+  throw error;
 }
 
 export function isSealedFor({ epochPart }: Pick<StoredEnrolment, 'epochPart'>, config: SealedConfig): boolean {
