@@ -78,7 +78,7 @@ export const enrolmentLines = (
     const outdated = backups.some((each) => each.backupId === backupId) ? 'outdated' : 'never-enrolled';
     const state = code === 'ENROLMENT_OUTDATED' ? outdated : (obstacle ?? status);
     const cause = state === 'needs-owner' && code !== null ? `failed with ${code}. ` : '';
-    return `${label} (${backupId}): ${cause}${ENROLMENT_TEXTS[state]}`;
+    return `${label} (${backupId}): ${cause}${ENROLMENT_TEXTS[state].replace('--backup ID', `--backup=${backupId}`)}`;
   });
 
 const OPENED = '  It has opened this backup. If that was not you, move your funds and call your guardians.';

@@ -43,4 +43,16 @@ describe('when a secret is read from a file', () => {
     const { secrets } = await readBackup(options, [write('seed', 'secret')], fakeTerminal(), before);
     expect(secrets).toMatchObject([{ kind: expected }]);
   });
+
+  it.each([
+    [{}, true],
+    [{ label: ['Seed'] }, false],
+    [{ kind: ['file'] }, false],
+  ])('in a renewal with %j, warns of a lost kind: %s', async (given, isWarned) => {
+    const options = z.object(backupFields).parse({ identityFile, memorableFile, ...given });
+    const before = { openers: 'recovery', unlock: null, secrets: [{ label: 'Seed', kind: 'bip39' }] } as const;
+    const terminal = fakeTerminal();
+    await readBackup(options, [write('seed.txt', 'secret')], terminal, before);
+    expect(terminal.said.err.includes('“Seed” was of kind bip39')).toBe(isWarned);
+  });
 });

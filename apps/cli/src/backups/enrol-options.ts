@@ -1,4 +1,4 @@
-import { type SecretToEnrol, toLabel, type VaultShareConflict } from '@wardkeep/client/internal';
+import { type SecretToEnrol, toLabel, type VaultShareConflict, WALLET_APP_KIND } from '@wardkeep/client/internal';
 import {
   FEDIMINT_WALLET_KIND,
   hasFedimintWalletTitle,
@@ -185,6 +185,7 @@ async function readSecrets(
       const password = passwords[at] ?? passwords[0];
       secrets.push({ ...names, kind, bytes, password });
     }
+    if (before !== null && options.kind.length === 0) warnOfLostKinds(before, secrets, terminal);
     return await reviewSecrets(secrets, files, options.walletApp, terminal);
   } catch (error) {
     wipeBackup({ secrets });
@@ -199,6 +200,17 @@ function defaultKindOf(label: string, bytes: Uint8Array, before: ReplacedVersion
     before?.secrets.filter((each) => each.label === label).map((each) => each.kind),
   );
   return others.length > 0 || kind === FEDIMINT_WALLET_KIND ? 'file' : kind;
+}
+
+/** A plain file under a new label may be an earlier secret whose `--label` was forgotten. */
+function warnOfLostKinds(before: ReplacedVersion, secrets: readonly SecretToEnrol[], terminal: Terminal): void {
+  const isNew = (label: string): boolean => before.secrets.every((each) => each.label !== label);
+  if (!secrets.some(({ label, kind }) => kind === 'file' && isNew(label))) return;
+  const kept = new Set(['file', WALLET_APP_KIND, ...secrets.map(({ kind }) => kind)]);
+  for (const { label, kind } of before.secrets.filter((each) => !kept.has(each.kind)))
+    terminal.err(
+      `Warning: “${label}” was of kind ${kind}, and no new secret is. To keep that, pass its --label or --kind.\n`,
+    );
 }
 
 function namesOf(file: string, label: string | undefined): Pick<SecretToEnrol, 'label' | 'fileName'> {

@@ -11,6 +11,9 @@ import { openBackup, type RecoverOptions } from './open-backup.js';
 import { restoreWith } from './restore.js';
 import { SecretFiles, MAX_SECRETS } from './secret-files.js';
 
+const WHICH_WORDS =
+  "Type the secret phrase that was left for you. The owner's own memorable information opens only a backup that has no inheritance plan.";
+
 /** Runs `claim recover`. */
 export async function runRecover(call: Call<RecoverOptions>): Promise<CommandOutcome> {
   const { out } = call.options;
@@ -29,6 +32,7 @@ async function recoverInto(outputs: SecretFiles, call: Call<RecoverOptions>): Pr
   // Standard input can be read only once.
   let asked: Promise<string> | undefined;
   const read = async (): Promise<string> => {
+    if (mayNeedNone && call.terminal.isInteractive) call.terminal.err(`${WHICH_WORDS}\n`);
     const typed = await readMemorable(memorableFile, call.terminal, { isNew: false });
     return isHeir ? confirmPhrase(typed, call.terminal) : typed;
   };

@@ -170,8 +170,8 @@ export function addShareFileCommands(group: Command, session: Session): void {
       const warnings = await noteShareSeen(report.header);
       const parts =
         damaged === 0
-          ? `All parts of ${String(versions)} backups are intact.`
-          : `Parts of ${String(damaged)} of ${String(versions)} backups are damaged. The running node repairs what it can: wardkeep guardian scrub`;
+          ? `All parts of ${String(versions)} backup versions are intact.`
+          : `Parts of ${String(damaged)} of ${String(versions)} backup versions are damaged. The running node repairs what it can: wardkeep guardian scrub`;
       const next = check ? ['Nothing was changed.'] : restoredLines(folder, report);
       return { json: { ...report, warnings }, text: [describe(report.header), parts, ...next, ...warnings] };
     },
