@@ -1,5 +1,6 @@
 import { mkdtemp, rm } from 'node:fs/promises';
-import type { IncomingHttpHeaders } from 'node:http';
+import { Agent, type IncomingHttpHeaders } from 'node:http';
+import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Writable } from 'node:stream';
@@ -45,10 +46,11 @@ export async function call(
   path: string,
   { body, raw = body === undefined ? undefined : JSON.stringify(body), token, headers = {} }: CallOptions,
 ): Promise<TestResponse> {
-  const origin =
-    'port' in where ? `http://127.0.0.1:${where.port}` : `http+unix://${where.socketPath.replaceAll('/', '%2F')}`;
-  const listener = supertest(origin);
+  const listener = supertest('port' in where ? `http://127.0.0.1:${where.port}` : 'http://localhost');
   const sent = listener[method.toLowerCase() as Verb](path).unset('accept-encoding').responseType('blob');
+  // Supertest's own `http+unix` addresses cannot hold a path with a space.
+  if ('socketPath' in where)
+    sent.agent(Object.assign(new Agent(), { createConnection: () => connect(where.socketPath) }));
   // Supertest would otherwise encode a buffer as JSON, and tests send malformed bytes on purpose.
   if (raw !== undefined)
     sent
