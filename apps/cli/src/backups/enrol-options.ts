@@ -37,7 +37,7 @@ export interface KnownPaths {
   readonly unlock: PathHeader['unlock'] | null;
 }
 
-/** What this device knows of the version that a renewal replaces. */
+/** The paths and recorded secrets of the version that a renewal replaces. */
 interface ReplacedVersion extends KnownPaths {
   readonly secrets: readonly Pick<SecretToEnrol, 'label' | 'kind'>[];
 }

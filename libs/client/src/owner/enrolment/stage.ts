@@ -11,6 +11,7 @@ import {
 import {
   collect,
   getFederationState,
+  guardiansOf,
   readState,
   TooFewGuardiansError,
   Transfer,
@@ -72,7 +73,7 @@ export async function stageAgain(
   const version = versionOf(stored);
   const saved = await verifySaved(federation, stored, version);
   const known = saved.filter(({ by }) => !lost.includes(by.index) && !federation.membership.isSuperseded(by));
-  const guardians = federation.guardians.filter(({ index }) => lost.includes(index));
+  const guardians = guardiansOf(federation, lost);
   await sendParts(context, federation, stored, { version, known, guardians, need: known.length + lost.length });
 }
 
@@ -146,12 +147,7 @@ async function sendParts(
   // After a take-over, a guardian that never saw the backup requires others' receipts as proof of the new owner.
   const needingProof = first.outcomes.filter(needsOwnerProof).map(({ index }) => index);
   const second =
-    needingProof.length === 0 || given.length >= need
-      ? null
-      : await ask(
-          federation.guardians.filter(({ index }) => needingProof.includes(index)),
-          given,
-        );
+    needingProof.length === 0 || given.length >= need ? null : await ask(guardiansOf(federation, needingProof), given);
   const receipts = [...given, ...(second?.ok.map(({ value }) => value) ?? [])];
   const outcomes = [
     ...first.outcomes.filter(({ index }) => second === null || !needingProof.includes(index)),
