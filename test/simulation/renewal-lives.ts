@@ -1,4 +1,5 @@
 // Short lives in which a renewal follows an erasure, or is interrupted by a guardian's restore.
+import { readState } from '@wardkeep/client/internal';
 import { perform } from './commands/command.js';
 import * as the from './commands/index.js';
 import { interrupt, resume } from './commands/interrupt.js';
@@ -30,6 +31,26 @@ const renewAcrossRestore = (step: 'stage' | 'commit', count: number): typeof the
   },
 });
 
+/** Only the guardian without a receipt responds. Its receipt completes the set, but the others may have lost their parts. */
+const resumeWithoutQuorum: typeof the.renew = {
+  ...the.renew,
+  async run(life, item, chosen) {
+    const { federation } = life;
+    const reached = federation.guardians.slice(0, -1);
+    const draft = await draftVersion(life, item, chosen, false);
+    item.owner.contacts.push(Date.now());
+    await interrupt(life, { path: '/v1/enrolments/stage', reached }, draft.send);
+    for (const guardian of reached) await federation.takeOffline(guardian);
+    await interrupt(life, null, () => resume(life, item));
+    for (const guardian of reached) await federation.bringBack(guardian);
+    for (const guardian of reached) await federation.untilCaughtUp(guardian);
+    const { enrolments } = await life.onDevice(item.device, readState);
+    if (enrolments[0]?.commit !== null) life.fail('status', 'the device signed a commit without a quorum');
+    addVersion(life, item, draft, await resume(life, item));
+    await life.settle();
+  },
+};
+
 /** With G3 offline, the recovery needs the parts of the restored guardians. */
 const resumedAfterRestore = (step: 'stage' | 'commit', count: number) =>
   script(
@@ -52,6 +73,7 @@ export const RENEWAL_LIVES: Readonly<Record<string, Script>> = {
     on('Ada', renewErased, terms()),
     concludeClaims,
   ),
+  'staging-resumed-without-quorum': script('2-of-3', enrol('Ada'), on('Ada', resumeWithoutQuorum, terms())),
   'staging-resumed-after-restore': resumedAfterRestore('stage', 1),
   'staging-resumed-after-two-restores': resumedAfterRestore('stage', 2),
   'commit-resumed-after-two-restores': resumedAfterRestore('commit', 2),
