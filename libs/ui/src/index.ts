@@ -8,6 +8,7 @@ export { UnsavedInputGuard } from './leave/unsaved-input-guard.js';
 export { QrCode } from './qr/qr-code.js';
 export { QrReader } from './qr/qr-reader.js';
 export { QrScanner } from './qr/qr-scanner.js';
+export { RescueSheetInput } from './qr/rescue-sheet-input.js';
 export { ConfirmByHold } from './components/confirm-by-hold.js';
 export { CopyText } from './components/copy-text.js';
 export { Countdown } from './components/countdown.js';
