@@ -26,6 +26,7 @@ export * from './api/admin/reshares.js';
 export * from './api/admin/restore.js';
 export * from './api/admin/routes.js';
 export * from './api/admin/seal.js';
+export * from './api/admin/copies.js';
 export * from './api/admin/share-files.js';
 export * from './api/admin/view.js';
 export * from './api/admin/webhook.js';

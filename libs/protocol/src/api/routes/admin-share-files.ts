@@ -1,4 +1,5 @@
 /** Admin routes for share files and the tools that open them. */
+import { copiesRequest, copiesResponse, copyHeadResponse, drillRequest, storageCheckRequest } from '../admin/copies.js';
 import { shareFileNote, shareFileRequest, shareFilesResponse, shareScheduleRequest } from '../admin/share-files.js';
 import { ADMIN, CONSOLE, VIEWER } from './access.js';
 import type { RouteTable } from './declaration.js';
@@ -35,6 +36,58 @@ export const ADMIN_SHARE_FILES_API = {
     access: ADMIN,
     body: shareScheduleRequest,
     response: shareFilesResponse,
+  },
+  copies: {
+    method: 'GET',
+    path: '/admin/v1/copies',
+    summary: 'Get the status of the copies in storage',
+    access: VIEWER,
+    response: copiesResponse,
+  },
+  setCopies: {
+    method: 'PUT',
+    path: '/admin/v1/copies',
+    summary: 'Set the rescue sheet or the storage',
+    access: ADMIN,
+    rateBucket: 'unseal',
+    body: copiesRequest,
+    response: copiesResponse,
+  },
+  stopCopies: {
+    method: 'DELETE',
+    path: '/admin/v1/copies',
+    summary: 'Stop sending copies',
+    access: ADMIN,
+    response: copiesResponse,
+  },
+  checkStorage: {
+    method: 'POST',
+    path: '/admin/v1/copies/check',
+    summary: 'Test storage without saving it',
+    access: ADMIN,
+    body: storageCheckRequest,
+  },
+  copyNow: {
+    method: 'POST',
+    path: '/admin/v1/copies/now',
+    summary: 'Request a copy now',
+    access: ADMIN,
+    response: copiesResponse,
+  },
+  copyHead: {
+    method: 'POST',
+    path: '/admin/v1/copies/head',
+    summary: 'Fetch the start of the newest copy',
+    access: ADMIN,
+    response: copyHeadResponse,
+  },
+  recordDrill: {
+    method: 'POST',
+    path: '/admin/v1/copies/drill',
+    summary: 'Record that the rescue sheet opened a copy',
+    access: ADMIN,
+    body: drillRequest,
+    response: copiesResponse,
   },
   emergencyPage: {
     method: 'GET',
