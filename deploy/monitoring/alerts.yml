@@ -134,7 +134,7 @@ groups:
         expr: wardkeep_condition{condition="under-replicated-backups"} == 1
         labels: { severity: warning }
         annotations:
-          summary: Some backups are under-replicated
+          summary: Some backups need a repair
           description: Agree to the repair refresh, and ask the other operators to do the same.
 
       - alert: WardkeepIncompleteRecords

@@ -152,7 +152,7 @@ describe('when owners are invited', () => {
     await waitFor('its scrub to end', async () => !(await node.get('/admin/v1/backup-health')).isChecking);
     await node.post('/admin/v1/backup-health/repair', {});
     await expectText('Guardian 2 has agreed to a repair, and is waiting for you.');
-    await expectText('Guardian 2 lacks 1 backup');
+    await expectText('Guardian 2 lacks 1 backup version');
     await reviewer.look(page, 'health-proposed');
     await page.getByRole('button', { name: 'Agree to repair' }).click();
     const folded = section('After that').getByText('Repair agreed');

@@ -101,7 +101,7 @@ describe('when an owner keeps an offline copy of the portal', () => {
   it('stores the copy with the digest that the guardian lists', async () => {
     await page.getByText('About this page').click();
     await page.getByRole('button', { name: 'Keep an offline copy' }).click();
-    await expectText('Your offline copy has this digest');
+    await expectText('Your offline copy has this checksum');
     await expectText((await served()).digest);
     await page.evaluate(async () => {
       await navigator.serviceWorker.ready;

@@ -290,7 +290,7 @@ describe('when a code is entered or photographed', () => {
     await openBackups(resident);
     await page.getByRole('link', { name: 'Recovery kit' }).click();
     await page.setViewportSize(SIZES.phone);
-    await expectText('Portal digest');
+    await expectText('Portal checksum');
     const code = await page.locator('.ward-qr').screenshot();
     page = await (await newPerson()).open(`${federation.at(3).url}/#/recover`);
     await takePicture(code);

@@ -166,8 +166,10 @@ describe('when a reshare is in progress', () => {
         { index: 3, what: 'promising', statements: ['{}', '{}'] },
       ],
     });
-    await expectText(/12,000 of 40,000 backups have new shares\. 1,\d{3} per minute, about 2[34] minutes left\./);
-    await expectText(/^Waiting for Guardian 4 to deal new shares\. This wait ends on .* at the latest\.$/);
+    await expectText(
+      /12,000 of 40,000 backup versions have new shares\. 1,\d{3} per minute, about 2[34] minutes left\./,
+    );
+    await expectText(/^Waiting for Guardian 4 to send new shares\. This wait ends on .* at the latest\.$/);
     await expectText('Guardian 3 cannot be trusted');
     await expectText('Guardian 3 voted for two different outcomes.');
     const saving = page.waitForEvent('download');
@@ -198,7 +200,7 @@ describe('when a reshare is in progress', () => {
     });
     const question = page.getByRole('alert', { name: 'Continue anyway?' });
     await expect(question.getByText('Guardian 3 is not ready.')).toBeVisible();
-    await expect(question.getByText('2 backups have too few intact shares')).toBeVisible();
+    await expect(question.getByText('2 backup versions have too few intact shares')).toBeVisible();
     await expect(question.getByText('B'.repeat(43))).toBeVisible();
     await expectText('Share missing or damaged at Guardian 1. No response from Guardian 4.');
     await reviewInBothLanguages('reshare-question');
@@ -353,7 +355,7 @@ describe('when the share file predates the reshare', () => {
     await expect(alert.getByText('still open the backups of their time')).toBeVisible();
     await expect(page.getByRole('link', { name: 'Share file is outdated' })).toBeVisible();
     await alert.getByRole('link', { name: 'Create a share file' }).click();
-    await expect(page.getByRole('heading', { level: 1, name: 'Back up and restore' })).toBeVisible();
+    await expect(page.getByRole('heading', { level: 1, name: 'Share files and restore' })).toBeVisible();
     await reviewInBothLanguages('share-file-outdated');
     await page.getByRole('button', { name: 'Generate one' }).first().click();
     await page.getByRole('button', { name: 'Download share file' }).first().click();

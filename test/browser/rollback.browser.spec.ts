@@ -181,7 +181,7 @@ describe('when a node does not act', () => {
 describe('when an administrator makes a share file', () => {
   it('warns that there is no share file yet, and links to the backup page', async () => {
     await page.getByRole('link', { name: 'No share file yet' }).click();
-    await expect(page.getByRole('heading', { level: 1, name: 'Back up and restore' })).toBeVisible();
+    await expect(page.getByRole('heading', { level: 1, name: 'Share files and restore' })).toBeVisible();
     await expect(page.getByText('If its disk fails now, this guardian is lost.')).toBeVisible();
     await reviewInBothLanguages('share-files');
   });

@@ -34,7 +34,7 @@ let admin: Page;
 
 const expectText = (page: Page, text: string): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
 const renewals = () => owner.getByRole('link', { name: 'Renew to add it' });
-const pressSwitch = () => admin.getByRole('button', { name: 'Switch to suite 2' }).click();
+const pressSwitch = () => admin.getByRole('button', { name: 'Turn on the protection' }).click();
 
 beforeAll(async () => {
   process.env.WARDKEEP_SUITE = 'wardkeep-1';
@@ -70,14 +70,14 @@ it('explains why a refresh would not switch', async () => {
   admin = await signIn(await Person.with(browser), federation.at(1), '/federation');
   await pressSwitch();
   await stepUp(admin);
-  await expectText(admin, 'A guardian’s node does not offer suite 2');
+  await expectText(admin, 'A guardian’s node does not offer post-quantum protection');
   await reviewer.look(admin, 'suite-refused');
 });
 
 it('switches with one button, and tells the other guardians that it is permanent', async () => {
   delete process.env.WARDKEEP_SUITE;
   await pressSwitch();
-  await expectText(admin, 'This reshare switches to suite 2');
+  await expectText(admin, 'This reshare turns on post-quantum protection');
   const other = await signIn(await Person.with(browser), federation.at(2), '/renewal');
   await expectText(other, 'The switch cannot be undone');
   await dismissNotifications(other);

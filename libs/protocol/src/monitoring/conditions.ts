@@ -164,7 +164,7 @@ export const CONDITIONS: Readonly<Record<ConditionId, ConditionDefinition>> = {
   'under-replicated-backups': {
     severity: 'warning',
     scope: 'federation',
-    summary: 'Some backups are under-replicated',
+    summary: 'Some backups need a repair',
     remedy: 'Agree to the repair refresh, and ask the other operators to do the same.',
     screen: '/backup-health',
     raiseAfterMinutes: 60,

@@ -70,7 +70,7 @@ export function HoldersCard({
           <Table.Thead>
             <Table.Tr>
               <Table.Th>{t('health.holders.holders')}</Table.Th>
-              <Table.Th>{t('members.numbers.backups')}</Table.Th>
+              <Table.Th>{t('health.holders.versions')}</Table.Th>
             </Table.Tr>
           </Table.Thead>
           <Table.Tbody>

@@ -22,7 +22,7 @@ export function RollbackNotice({ status, isAdmin }: Props): React.JSX.Element | 
   if (outdatedKeysEpoch !== undefined) {
     return (
       <Alert color="red" icon={<Icon name="warning" />} title={titleOf(status, t)} role="alert">
-        <Text size="sm">{t('putBack.outdatedText', { epoch: outdatedKeysEpoch })}</Text>
+        <Text size="sm">{t('putBack.outdatedText')}</Text>
         {isAdmin ? <Link to="/share-files">{t('putBack.toRestore')}</Link> : null}
       </Alert>
     );

@@ -61,8 +61,8 @@ export function SuiteSection(props: Props): React.JSX.Element {
       {usage?.suite2Backups === undefined ? null : (
         <Facts
           facts={[
-            [t('suite.backups', { suite: 1 }), format.number(usage.backups - usage.suite2Backups)],
-            [t('suite.backups', { suite: 2 }), format.number(usage.suite2Backups)],
+            [t('suite.without'), format.number(usage.backups - usage.suite2Backups)],
+            [t('suite.with'), format.number(usage.suite2Backups)],
           ]}
         />
       )}

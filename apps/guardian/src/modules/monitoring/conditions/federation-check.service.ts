@@ -83,7 +83,7 @@ export class FederationCheckService implements ConditionCheck {
       const names = guardians.map(
         (index) => known.find((each) => each.index === index)?.name ?? `guardian ${String(index)}`,
       );
-      const detail = `The reshare to epoch ${String(proposal.successor.epoch)} is waiting for ${names.join(', ')}.`;
+      const detail = `The reshare is waiting for ${names.join(', ')}.`;
       return finding(detail, { guardians });
     }
     return null;

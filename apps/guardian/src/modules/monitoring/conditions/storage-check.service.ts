@@ -49,7 +49,7 @@ export class StorageCheckService implements ConditionCheck {
     // A reshare replaces every share, so a finding from before it no longer holds.
     if (replication === null) return { ...observations, 'under-replicated-backups': null };
     const lacking = replication.lacking.map(({ index }) => index);
-    const found = counted('Backups that some guardian lacks', replication.underReplicated, lacking);
+    const found = counted('Backup versions that some guardian lacks', replication.underReplicated, lacking);
     return { ...observations, 'under-replicated-backups': found };
   }
 

@@ -131,7 +131,7 @@ describe('mail to operators', () => {
     expect(await queue()).toMatchObject({ waiting: 1, lastError });
     server.failures.clear();
     await eventually(() => server.mails.length === 1);
-    expect(server.mails[0]).toContain('Some backups are under-replicated.');
+    expect(server.mails[0]).toContain('Some backups need a repair.');
     expect(server.mails[0]).toContain('Subject: Wardkeep: Backups need repair (Test)');
     await eventually(async () => (await queue()).waiting === 0);
     server.failures.set('RCPT TO', '550 5.1.1 User unknown');

@@ -6,7 +6,7 @@ export const operatorEn = {
   },
   repair: {
     subject: 'Backups need repair',
-    text: 'Some backups are under-replicated. This node proposes a refresh to restore the missing shares. If automatic repair is on, it agrees after at least 24 hours.',
+    text: 'Some backups need a repair. This node proposes a refresh to restore the missing shares. If automatic repair is on, it agrees after at least 24 hours.',
   },
   admit: { subject: 'A new inheritance claim needs admission', text: 'Admit an inheritance claim' },
   vote: { subject: 'A case needs your vote', text: 'Vote on a claim' },
