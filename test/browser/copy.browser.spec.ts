@@ -1,5 +1,6 @@
 // @tier full
 import { expect, test } from '@jest/globals';
+import { encodeCardCode, parseCardBundle } from '@wardkeep/protocol/internal';
 import { World } from '../e2e/harness/index.js';
 import { addOperator, launchChromium, Person, signIn } from './harness/index.js';
 
@@ -18,7 +19,11 @@ test('Copy shows the text, selected, where the browser has no clipboard, as with
     const selected = await field.evaluate((area: HTMLTextAreaElement) =>
       area.value.slice(area.selectionStart, area.selectionEnd),
     );
-    expect(selected).toBe((await node.get('/admin/v1/card')).card);
+    const { card } = await node.get('/admin/v1/card');
+    expect(selected).toBe(encodeCardCode(parseCardBundle(card)));
+    await page.getByText('If they cannot add it').click();
+    await page.getByRole('button', { name: 'Copy for an older version' }).click();
+    expect(await field.nth(1).inputValue()).toBe(card);
   } finally {
     await browser.close();
     await world.close();

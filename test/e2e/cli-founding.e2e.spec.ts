@@ -75,8 +75,11 @@ describe('when three guardians found a federation on the command line', () => {
     }
     const again = await wardkeep(['guardian', 'card', '--dir', dir(1), '--out', card(1)]);
     expect(again).toMatchObject({ code: 2, json: { code: 'FILE_EXISTS' } });
-    const printed = await wardkeepText(['guardian', 'card', '--dir', dir(1)]);
-    expect(printed.stdout).toBe(await readFile(card(1), 'utf8'));
+    const printed = await wardkeepText(['guardian', 'card', '--dir', dir(2)]);
+    expect(printed.stdout).toMatch(/^wardkeep-card1[a-z\d]+\n$/);
+    expect(await readFile(card(3), 'utf8')).toMatch(/^wardkeep-card:\[/);
+    // The proposal below then takes both forms.
+    await writeFile(card(2), printed.stdout);
   });
 
   it('proposes with cards from standard input, and rejects a truncated card file', async () => {

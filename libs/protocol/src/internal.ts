@@ -148,6 +148,7 @@ export * from './invite/node-address.js';
 export * from './invite/paper-code.js';
 export * from './invite/printable-code.js';
 export * from './limits.js';
+export * from './membership/card-code.js';
 export * from './membership/card.js';
 export * from './membership/commit-certificate.js';
 export * from './membership/config-signatures.js';

@@ -1,4 +1,4 @@
-import { isProtocolError, parseTextFile, visibleLines } from '@wardkeep/protocol/internal';
+import { isCardCode, isProtocolError, parseTextFile, visibleLines } from '@wardkeep/protocol/internal';
 import { parseJsonFile } from '@wardkeep/protocol/json-file';
 import type { z } from 'zod';
 import { CliError } from '../command/cli-error.js';
@@ -36,6 +36,17 @@ export const readText = (file: string, terminal: Terminal, what: string): Promis
 export const readJson = <T>(file: string, terminal: Terminal, what: string, schema: z.ZodType<T>): Promise<T> =>
   readWith(file, terminal, what, (bytes, name) => parseJsonFile(bytes, schema, name));
 
+/** Joins the lines into which a mail program has broken a card's code. */
+function unwrapCodes(lines: readonly string[]): string[] {
+  const cards: string[] = [];
+  for (const line of lines) {
+    const last = cards.at(-1) ?? '';
+    if (isCardCode(last) && /^[a-z\d]+$/i.test(line)) cards[cards.length - 1] = last + line;
+    else cards.push(line);
+  }
+  return cards;
+}
+
 /** Reads guardians' cards, one per line, with the errors of {@link readWith}. */
 export async function readCards(files: readonly string[], terminal: Terminal): Promise<string[]> {
   const cards: string[] = [];
@@ -43,7 +54,7 @@ export async function readCards(files: readonly string[], terminal: Terminal): P
     const lines = visibleLines(await readText(file, terminal, 'card'));
     // A failed copy must not silently leave a guardian out.
     if (lines.length === 0) throw new CliError('FILE_INVALID', `card file ${file} is empty`);
-    cards.push(...lines);
+    cards.push(...unwrapCodes(lines.map((line) => line.trim())));
   }
-  return cards.map((card) => card.trim());
+  return cards;
 }

@@ -1,5 +1,11 @@
 import { resolve } from 'node:path';
-import { type FederationStatus, nodeRequest, parseNodeAddress } from '@wardkeep/protocol/internal';
+import {
+  encodeCardCode,
+  type FederationStatus,
+  nodeRequest,
+  parseCardBundle,
+  parseNodeAddress,
+} from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { addHealthCommands, findBackupHealth } from '../backups/health.command.js';
@@ -87,7 +93,7 @@ export function addGuardianCommands(program: Command, session: Session): void {
   defineCommand(group, session, {
     usage: 'card',
     summary: "print this node's card: the signed public keys and addresses needed to add it to a federation",
-    help: 'A card is not secret. Send it to the guardian who proposes the federation; comparing the fingerprint later proves that it arrived unchanged.',
+    help: 'A card is not secret. Send it to the guardian who proposes the federation; comparing the fingerprint later proves that it arrived unchanged. Releases before 0.11 cannot read the printed code: send them the file from --out.',
     options: { ...DIR_OPTION, '--out <file>': 'write the card to a new file' },
     schema: z.strictObject({ dir: dirField, out: z.string().optional() }),
     async run({ options: { dir, out }, terminal }) {
@@ -98,7 +104,8 @@ export function addGuardianCommands(program: Command, session: Session): void {
       for (const line of qr) terminal.err(`${line}\n`);
       const { name, signingKey, urls } = card;
       const done = `Wrote the card of ${name} to ${out ?? ''}.`;
-      return { json: { name, signingKey, urls, card: card.card }, text: [out === undefined ? card.card : done] };
+      const code = encodeCardCode(parseCardBundle(card.card));
+      return { json: { name, signingKey, urls, card: card.card, code }, text: [out === undefined ? code : done] };
     },
   });
 

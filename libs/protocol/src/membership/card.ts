@@ -4,6 +4,7 @@ import { EarlyNodeError, isEarlyCard } from '../early-recognition/recognise.js';
 import { ProtocolError } from '../errors.js';
 import { parseEnvelopeOf, type VerifiedStatement } from '../statements/envelope.js';
 import { verifyParsed } from '../statements/verify.js';
+import { decodeCardCode, isCardCode } from './card-code.js';
 
 /** A verified, self-signed guardian card. */
 export type GuardianCard = VerifiedStatement<'guardian-card'>;
@@ -54,14 +55,9 @@ export function encodeCardBundle(bundle: CardBundle): string {
   return `${PREFIX}${JSON.stringify([bundle.card.text, bundle.announcement.text])}`;
 }
 
-/**
- * Parses and verifies the output of {@link encodeCardBundle}, ignoring surrounding white space.
- *
- * @throws ProtocolError CARD_INVALID, NODE_EARLY_FORMAT, or as `verifyParsed`
- */
-export function parseCardBundle(text: string): CardBundle {
+function decodeCardBundle(text: string): [card: string, announcement: string] {
   const trimmed = text.trim();
-  if (!trimmed.startsWith(PREFIX)) throw new ProtocolError('CARD_INVALID', `card must start with ${PREFIX}`);
+  if (!trimmed.startsWith(PREFIX)) throw new ProtocolError('CARD_INVALID', 'card must start with wardkeep-card');
   let pair: unknown;
   try {
     pair = JSON.parse(trimmed.slice(PREFIX.length));
@@ -71,6 +67,16 @@ export function parseCardBundle(text: string): CardBundle {
   if (!Array.isArray(pair) || pair.length !== 2 || typeof pair[0] !== 'string' || typeof pair[1] !== 'string') {
     throw new ProtocolError('CARD_INVALID', 'card bundle must contain a card and its URL announcement');
   }
+  return [pair[0], pair[1]];
+}
+
+/**
+ * Parses and verifies a card's code or the output of {@link encodeCardBundle}, ignoring surrounding white space.
+ *
+ * @throws ProtocolError CARD_INVALID, NODE_EARLY_FORMAT, or as `verifyParsed`
+ */
+export function parseCardBundle(text: string): CardBundle {
+  const pair = isCardCode(text) ? decodeCardCode(text) : decodeCardBundle(text);
   if (isEarlyCard(pair[0])) throw new EarlyNodeError('the node of this card');
   const card = verifyCard(pair[0]);
   return { card, announcement: verifyUrlAnnouncement(pair[1], card.body.signer.key) };

@@ -1,5 +1,5 @@
 import { Alert, Button, Group, Radio, SimpleGrid, Stack, Text, Title } from '@mantine/core';
-import type { CardResponse, ProposalView } from '@wardkeep/protocol/internal';
+import { type CardResponse, encodeCardCode, parseCardBundle, type ProposalView } from '@wardkeep/protocol/internal';
 import {
   CopyText,
   ErrorNotice,
@@ -12,11 +12,12 @@ import {
   UnsavedInputGuard,
   useFormat,
 } from '@wardkeep/ui';
-import { type ReactNode, useEffect, useState } from 'react';
+import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, Navigate } from 'react-router';
 import { useAdminQuery, useCard, useFederation, useIsFirstRun, useMe } from '../../api/queries.js';
 import { Loading } from '../../shell/loading.js';
+import { Fold } from '../cases/fold.js';
 import { Invitation } from '../reshare/invitation.js';
 import { useCardDraft } from './card-draft.js';
 import { NodeForm } from './node-form.js';
@@ -34,14 +35,20 @@ interface ExchangeCardsProps {
 
 export function OwnCard({ card }: { readonly card: CardResponse }): React.JSX.Element {
   const { t } = useTranslation();
+  const code = useMemo(() => encodeCardCode(parseCardBundle(card.card)), [card.card]);
   return (
     <Stack>
       <Title order={3}>{t('cards.own')}</Title>
       <Hint>{t('cards.ownText')}</Hint>
+      {/* Nobody sees a QR code's text, so it has the form that every release reads. */}
       <QrCode text={card.card} label={t('cards.ownQr', { name: card.name })} />
       <Group justify="center">
-        <CopyText text={card.card} label={t('cards.copy')} />
+        <CopyText text={code} label={t('cards.copy')} />
       </Group>
+      <Fold label={t('cards.refused')}>
+        <Hint>{t('cards.refusedText')}</Hint>
+        <CopyText text={card.card} label={t('cards.copyOlder')} />
+      </Fold>
     </Stack>
   );
 }
