@@ -25,6 +25,11 @@ export async function* encryptAge(
 ): AsyncGenerator<Uint8Array> {
   const encrypter = new Encrypter();
   setPassphrase(encrypter, passphrase, workFactor);
+  yield* encryptWith(encrypter, plain);
+}
+
+/** Streams a file through an encrypter that has its passphrase or recipient. */
+export async function* encryptWith(encrypter: Encrypter, plain: Chunks): AsyncGenerator<Uint8Array> {
   yield* chunksOf(await encrypter.encrypt(streamOf(plain)));
 }
 
@@ -36,15 +41,27 @@ export async function* encryptAge(
  *   when it ends early or its last chunk is altered; FILE_ALTERED; any error of the input stream
  */
 export async function* decryptAge(file: Chunks, passphrase: string | readonly string[]): AsyncGenerator<Uint8Array> {
-  const source = watch(file);
   const decrypter = new Decrypter();
   for (const each of [passphrase].flat()) addPassphrase(decrypter, each);
+  yield* decryptWith(decrypter, file, wrongPassphrase);
+}
+
+const wrongPassphrase = (): CryptoError =>
+  new CryptoError('PASSPHRASE_WRONG', 'passphrase does not open this file, or the file is altered at its beginning');
+
+/** Streams a file through a decrypter. `wrongKey` makes the error for a file that none of its keys opens. */
+export async function* decryptWith(
+  decrypter: Decrypter,
+  file: Chunks,
+  wrongKey: () => CryptoError,
+): AsyncGenerator<Uint8Array> {
+  const source = watch(file);
   let plain: ReadableStream<Uint8Array>;
   try {
     plain = await decrypter.decrypt(streamOf(source.chunks));
   } catch (error) {
     source.rethrow();
-    throw headerError(error, source.hasEnded());
+    throw headerError(error, source.hasEnded(), wrongKey);
   }
   try {
     yield* chunksOf(plain);
@@ -55,16 +72,12 @@ export async function* decryptAge(file: Chunks, passphrase: string | readonly st
 }
 
 /** The library has no error codes, so this matches its messages. */
-function headerError(error: unknown, hasEnded: boolean): CryptoError {
+export function headerError(error: unknown, hasEnded: boolean, wrongKey: () => CryptoError): CryptoError {
   const message = error instanceof Error ? error.message : '';
-  if (message.startsWith('no identity matched'))
-    return new CryptoError(
-      'PASSPHRASE_WRONG',
-      'passphrase does not open this file, or the file is altered at its beginning',
-    );
+  if (message.startsWith('no identity matched')) return wrongKey();
   if (message === 'invalid header HMAC') return altered();
   if (hasEnded && /^invalid (stanza|header)$/.test(message)) return truncated();
-  return new CryptoError('FILE_MALFORMED', 'file is not a passphrase-encrypted age file');
+  return new CryptoError('FILE_MALFORMED', 'file is not an age file, or is damaged at its beginning');
 }
 
 /** An altered last chunk is indistinguishable from a truncated one. */

@@ -2,6 +2,8 @@
 export const cryptoErrorCodes = Object.freeze([
   /** The ciphertext does not authenticate under this key and associated data. */
   'AEAD_FAILED',
+  /** The identity does not decrypt the age file, or its header is altered. */
+  'AGE_IDENTITY_WRONG',
   /** A bech32m code was mistyped or truncated. */
   'BECH32_CHECKSUM',
   /** The text is not bech32m, or is too long. */
@@ -16,7 +18,7 @@ export const cryptoErrorCodes = Object.freeze([
   'CHECKPOINT_MALFORMED',
   /** An age file fails authentication. */
   'FILE_ALTERED',
-  /** The file is not a passphrase-encrypted age file. */
+  /** The file is not an age file, or its header is damaged. */
   'FILE_MALFORMED',
   /** An age file ends early, or its last chunk is damaged. */
   'FILE_TRUNCATED',

@@ -198,8 +198,18 @@ export const PROTOCOL_ERROR_CODES = [
   'PASSPHRASE_MISSING',
   /** The passphrase does not decrypt the share file. */
   'PASSPHRASE_WRONG',
+  /** The rescue sheet's key or fingerprint is missing or mistyped. The message says which. */
+  'RESCUE_SHEET_INVALID',
+  /** The share file opens with a rescue sheet, and none was given. */
+  'RESCUE_SHEET_MISSING',
+  /** The rescue sheet has a newer format. Update the software. */
+  'RESCUE_SHEET_NEWER',
+  /** The share file was made for another rescue sheet. */
+  'RESCUE_SHEET_WRONG',
   /** The share file is damaged or was modified. */
   'SHARE_FILE_ALTERED',
+  /** The share file's root key lacks the fingerprint on the rescue sheet, so that guardian's node did not write it. */
+  'SHARE_FILE_FORGED',
   /** The share file has a newer format. Update the software. */
   'SHARE_FILE_NEWER',
   /** The end of the share file is missing. */

@@ -213,6 +213,8 @@ export * from './share-files/container.js';
 export * from './share-files/header.js';
 export * from './share-files/opener-files.js';
 export * from './share-files/read-share-file.js';
+export * from './share-files/rescue-sheet.js';
+export * from './share-files/unlock.js';
 export * from './share-files/write-share-file.js';
 export * from './statements/backups.js';
 export * from './statements/claims.js';

@@ -24,8 +24,8 @@ interface Container {
 }
 
 /** Detects a share file's type, and removes a byte order mark, UTF-16, leading white space and armor. */
-export async function openContainer(file: Chunks): Promise<Container> {
-  const { start, rest } = await peek(file);
+export async function openContainer(file: Chunks | Uint8Array): Promise<Container> {
+  const { start, rest } = await peek(file instanceof Uint8Array ? oneChunk(file) : file);
   // Windows PowerShell writes redirected output as UTF-16.
   const encoding = { 0xff_fe: 'utf-16le', 0xfe_ff: 'utf-16be' }[(start[0] ?? 0) * 256 + (start[1] ?? 0)];
   const text = encoding === undefined ? { start, rest } : await peek(toUtf8(joined(start, rest), encoding));
@@ -40,7 +40,7 @@ export async function openContainer(file: Chunks): Promise<Container> {
   return { kind: isCutOff ? 'truncated' : 'unknown', content };
 }
 
-/** Whether a share file needs a passphrase. Only its first bytes are read, and the stream is left open. */
+/** Whether a share file needs a passphrase or a rescue sheet. Only its first bytes are read, and the stream is left open. */
 export async function isEncryptedShareFile(file: Chunks): Promise<boolean> {
   return (await openContainer(file)).kind === 'encrypted';
 }
@@ -69,10 +69,23 @@ export function passphrasesToTry(readings: readonly string[]): string[] {
 const startsWith = (bytes: Uint8Array, start: Uint8Array | readonly number[]): boolean =>
   start.every((byte, at) => byte === bytes[at]);
 
-async function peek(file: Chunks): Promise<{ start: Uint8Array; rest: AsyncIterator<Uint8Array> }> {
+/** Reads at least `length` bytes of a stream, if it has them. `whole` replaces the stream, and begins with those bytes. */
+export async function peekAt(file: Chunks, length = FIRST_BYTES): Promise<{ start: Uint8Array; whole: Chunks }> {
+  const { start, rest } = await peek(file, length);
+  return { start, whole: joined(start, rest) };
+}
+
+async function* oneChunk(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
+  yield await Promise.resolve(bytes);
+}
+
+async function peek(
+  file: Chunks,
+  length = FIRST_BYTES,
+): Promise<{ start: Uint8Array; rest: AsyncIterator<Uint8Array> }> {
   const rest = file[Symbol.asyncIterator]();
   let start: Uint8Array = new Uint8Array();
-  while (start.length < FIRST_BYTES) {
+  while (start.length < length) {
     const next = await rest.next();
     if (next.done === true) break;
     start = concatBytes(start, next.value);

@@ -2,16 +2,14 @@
 import {
   type Chunks,
   concatBytes,
-  CryptoError,
   decodeBase64url,
-  decryptAge,
   encodeBase64url,
   runningSha256,
   SecretBytes,
 } from '@wardkeep/crypto/internal';
 import type { z } from 'zod';
 import { isEarlyExport, unrestorableExport } from '../early-recognition/early-export.js';
-import { ProtocolError, type ProtocolErrorCode } from '../errors.js';
+import { ProtocolError } from '../errors.js';
 import {
   SHARE_FILE_FORMAT,
   shareFileEnd,
@@ -21,7 +19,9 @@ import {
   type ShareFileHeader,
 } from './header.js';
 import type { ShareCell } from './write-share-file.js';
-import { openContainer, passphrasesToTry } from './container.js';
+import { openContainer } from './container.js';
+import { rootKeyFingerprint } from './rescue-sheet.js';
+import { decryptShareFile, isSheetKey, type ShareFileSecret } from './unlock.js';
 
 /** A row and its table. All rows of a table share one `table` object. */
 export interface ShareRow {
@@ -53,31 +53,61 @@ export interface OpenShareFile {
 /**
  * Opens a share file: plain, encrypted, or encrypted and armored.
  *
- * @param passphrase - as typed, or several readings of it, the likeliest first; null to try without one
+ * @param secret - a passphrase as typed, or several readings of it, the likeliest first; a rescue sheet; null to try without either
  * @param options - `acceptsEarlyExport` also accepts an early-format export
- * @throws ProtocolError SHARE_FILE_EARLY_FORMAT, PASSPHRASE_MISSING, PASSPHRASE_WRONG, SHARE_FILE_UNKNOWN,
- *   SHARE_FILE_NEWER, SHARE_FILE_TRUNCATED, SHARE_FILE_ALTERED; or any error of the stream
+ * @throws ProtocolError SHARE_FILE_EARLY_FORMAT, PASSPHRASE_MISSING, PASSPHRASE_WRONG, RESCUE_SHEET_MISSING, RESCUE_SHEET_WRONG,
+ *   SHARE_FILE_FORGED, SHARE_FILE_UNKNOWN, SHARE_FILE_NEWER, SHARE_FILE_TRUNCATED, SHARE_FILE_ALTERED; or any error of the stream
  */
 export async function openShareFile(
   file: Chunks,
-  passphrase: string | readonly string[] | null,
+  secret: ShareFileSecret,
   options: { readonly acceptsEarlyExport?: boolean } = {},
 ): Promise<OpenShareFile> {
+  return readStart(await openLines(file, secret), secret, options.acceptsEarlyExport === true);
+}
+
+/**
+ * Opens only a file's first chunk, which shows that the secret fits and says nothing about the rest.
+ *
+ * @param file - the file, or its first `SHARE_FILE_START_BYTES`
+ * @throws ProtocolError as {@link openShareFile} does
+ */
+export async function readShareFileHeader(
+  file: Chunks | Uint8Array,
+  secret: ShareFileSecret,
+): Promise<ShareFileHeader> {
+  const lines = await openLines(file, secret);
+  try {
+    const { header, rootKey } = await readStart(lines, secret, false);
+    rootKey.wipe();
+    return header;
+  } finally {
+    await lines.return(undefined);
+  }
+}
+
+async function openLines(file: Chunks | Uint8Array, secret: ShareFileSecret): Promise<AsyncGenerator<Uint8Array>> {
   const { kind, content } = await openContainer(file);
   if (kind === 'truncated') throw truncated();
   if (kind === 'unknown') throw unknown();
-  if (kind === 'encrypted' && passphrase === null)
-    throw new ProtocolError('PASSPHRASE_MISSING', 'share file is encrypted: its passphrase is needed');
-  const lines = withShareFileErrors(
-    kind === 'plain'
-      ? asWritten(linesOf(content))
-      : linesOf(decryptAge(content, passphrasesToTry([passphrase ?? ''].flat()))),
-  );
+  return kind === 'plain' ? asWritten(linesOf(content)) : linesOf(decryptShareFile(content, secret));
+}
+
+async function readStart(
+  lines: AsyncGenerator<Uint8Array>,
+  secret: ShareFileSecret,
+  acceptsEarlyExport: boolean,
+): Promise<OpenShareFile> {
   const first = await nextLine(lines);
   const header = headerOf(first);
-  if (isEarlyExport(header) && options.acceptsEarlyExport !== true) throw unrestorableExport();
+  if (isEarlyExport(header) && !acceptsEarlyExport) throw unrestorableExport();
   const key = await nextLine(lines);
   const rootKey = SecretBytes.from(decodeBase64url(readLine(key, shareFileKey).rootKey));
+  // Anyone who knows a sheet's recipient can write a file that the sheet opens.
+  if (isSheetKey(secret) && secret.fingerprint !== undefined && secret.fingerprint !== rootKeyFingerprint(rootKey)) {
+    rootKey.wipe();
+    throw forged();
+  }
   return { header, rootKey, rows: rowsOf(lines, [first, key]) };
 }
 
@@ -185,26 +215,13 @@ function parse(line: Uint8Array): unknown {
   }
 }
 
-const CODES: Readonly<Record<string, ProtocolErrorCode>> = {
-  PASSPHRASE_WRONG: 'PASSPHRASE_WRONG',
-  FILE_MALFORMED: 'SHARE_FILE_UNKNOWN',
-  FILE_TRUNCATED: 'SHARE_FILE_TRUNCATED',
-  FILE_ALTERED: 'SHARE_FILE_ALTERED',
-};
-
-/** Translates errors of the age container into share file errors. */
-async function* withShareFileErrors(lines: AsyncGenerator<Uint8Array>): AsyncGenerator<Uint8Array> {
-  try {
-    yield* lines;
-  } catch (cause) {
-    if (!(cause instanceof CryptoError)) throw cause;
-    const code = CODES[cause.code];
-    throw code === undefined ? cause : new ProtocolError(code, cause.message, { cause });
-  }
-}
-
 const unknown = (): ProtocolError =>
   new ProtocolError('SHARE_FILE_UNKNOWN', 'this is not a share file: choose a .wkshare file created by a guardian');
+const forged = (): ProtocolError =>
+  new ProtocolError(
+    'SHARE_FILE_FORGED',
+    "share file does not match the rescue sheet's fingerprint, so this guardian's node did not write it: use another copy",
+  );
 const truncated = (): ProtocolError =>
   new ProtocolError('SHARE_FILE_TRUNCATED', 'share file is truncated: copy it again from its source');
 const altered = (cause?: unknown): ProtocolError =>
