@@ -124,7 +124,7 @@ function deathLines({ backupId, heardAt, answerBy }: CheckUpView['deaths'][numbe
 }
 
 function backupLines(backup: CheckUpView['backups'][number]): string[] {
-  const { label, backupId, backupVersion, healthy, underHeld, recoverable, guardians, takenOver } = backup;
+  const { label, backupId, backupVersion, healthy, guardians, takenOver } = backup;
   const name = `${label} (${backupId}, version ${String(backupVersion)})`;
   if (takenOver !== null) {
     const { at, approvals } = takenOver;
@@ -149,11 +149,22 @@ function backupLines(backup: CheckUpView['backups'][number]): string[] {
       : [
           `  DELETED from ${formatTime(backup.deletedFrom)}. If that was not you, call your guardians. To undo it: wardkeep renew`,
         ]),
+    ...shortageLines(backup),
+    ...postQuantumLines(backup),
+  ];
+}
+
+function shortageLines({ backupId, isLost, recoverable, underHeld }: CheckUpView['backups'][number]): string[] {
+  if (isLost === true)
+    return [
+      '  LOST: too few guardians still hold their part, so the backup cannot be recovered.',
+      `  Keep your secret safe, and save it again now: wardkeep renew --backup=${backupId}`,
+    ];
+  return [
     ...(recoverable ? [] : ['  The backup cannot be recovered in this state.']),
     ...(underHeld
       ? ['  If this lasts, ask your guardians to repair it or to replace that guardian. If all respond: wardkeep renew']
       : []),
-    ...postQuantumLines(backup),
   ];
 }
 

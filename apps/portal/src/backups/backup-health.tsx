@@ -56,7 +56,7 @@ export function BackupHealthList(props: {
       </ul>
       {health.isRecoverable ? null : (
         <Alert color="red" variant="light" mt="sm" icon={<Icon name="warning" />}>
-          {t('health.notRecoverable')}
+          {t(health.isLost === true ? 'health.lost' : 'health.notRecoverable')}
         </Alert>
       )}
       {health.isRecoverable && health.isUnderHeld ? (

@@ -23,7 +23,7 @@ type BackupNotice =
   /** Another device with the same owner key has deleted or renewed the backup. */
   | { type: 'deleted' | 'replaced' }
   /** Only `healthy` of the `guardians` proved that they hold their parts. */
-  | { type: 'unhealthy'; healthy: number; guardians: number; isRecoverable: boolean }
+  | { type: 'unhealthy'; healthy: number; guardians: number; isRecoverable: boolean; isLost?: true }
   /** No mail would warn her of a claim. */
   | { type: 'no-warning'; reason: 'no-address' | 'no-sender' }
   /** An interrupted backup or update. Unless it `isWaiting` for guardians, it needs `protectWallet`. */
@@ -95,14 +95,14 @@ export function checkUpNotices(
 }
 
 function healthNotices(health: BackupHealth, { endsAt }: StoredBackup, isHeard: boolean): BackupNotice[] {
-  const { healthy, guardians, isRecoverable } = health;
+  const { healthy, guardians, isRecoverable, isLost } = health;
   if (health.takenOver !== null) return [{ type: 'taken-over' }];
   if (health.replacedBy !== undefined) return [{ type: 'replaced' }];
   if (endsAt !== undefined) return [];
   if (health.deletedFrom !== undefined) return [{ type: 'deleted' }];
   const notices: BackupNotice[] = [];
-  if (isHeard && health.isUnderHeld)
-    notices.push({ type: 'unhealthy', healthy, guardians: guardians.size, isRecoverable });
+  if (isLost ?? (isHeard && health.isUnderHeld))
+    notices.push({ type: 'unhealthy', healthy, guardians: guardians.size, isRecoverable, ...(isLost && { isLost }) });
   if (isHeard && lacksMailSender(health.mail)) notices.push({ type: 'no-warning', reason: 'no-sender' });
   return notices;
 }

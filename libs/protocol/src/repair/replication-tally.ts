@@ -28,6 +28,21 @@ export interface Replication {
   readonly digest: string;
 }
 
+/**
+ * A version is `lost` once more than n − t guardians report that they lack it (promise 11), and `uncertain` while that
+ * depends on the `unknown` guardians. A guardian that knows the version as replaced or deleted has not lost it.
+ *
+ * @returns null if t guardians hold it, or if it is retired
+ */
+export function findShortage(
+  size: FederationSize,
+  { holders, retiredBy }: Pick<VersionReports, 'holders' | 'retiredBy'>,
+  unknown: readonly GuardianIndex[],
+): 'lost' | 'uncertain' | null {
+  if (size.hasRecoverQuorum(holders) || size.hasClosingRejections(retiredBy)) return null;
+  return size.hasRecoverQuorum([...holders, ...retiredBy, ...unknown]) ? 'uncertain' : 'lost';
+}
+
 /** Accumulates versions in any order, in constant memory. */
 export class ReplicationTally {
   readonly #byHolders = new Map<number, number>();

@@ -6,24 +6,37 @@ import { LOG, type Log } from '../../platform/logging/logger.js';
 import type { RepeatingTask } from '../../platform/tasks/repeating-task.js';
 import { SerialQueue } from '../../platform/tasks/serial-queue.js';
 import { TaskRegistry } from '../../platform/tasks/task-registry.js';
+import { LostVersionRepository } from '../backups/storage/lost-version.repository.js';
 import { FederationService } from '../membership/federation.service.js';
 import { ReplicationLeaseService } from '../replication/replication-lease.service.js';
 import { HealthStateRepository } from './health-state.repository.js';
 import { HolderCensusService } from './holder-census.service.js';
+import { LossService } from './loss.service.js';
 import { RepairProposalService } from './repair-proposal.service.js';
 import { ScrubWorker, TICK_MS } from './scrub.worker.js';
 import { StatementReconciliationService } from './statement-reconciliation.service.js';
 
-const DAY_MS = 86_400_000;
+/** Short of a day, so that a loss is found, confirmed and told to its owner within one. */
+const INTERVAL_MS = 22 * 3_600_000;
 /** Retry interval while the last result is incomplete or probably outdated. */
 const RETRY_MS = 15 * 60_000;
 
-/** Compares this node's statements and holdings with every peer's: at start, daily, after a scrub and in a new epoch. */
+/** Changes when any guardian is restored. */
+function generationsOf(membership: Membership): string {
+  const { epoch, guardians } = membership.current;
+  return guardians.map(({ index }) => membership.generationOf(epoch, index)).join();
+}
+
+/**
+ * Compares this node's statements and holdings with every peer's: at start, daily, after a scrub, after any guardian's
+ * restore and in a new epoch.
+ */
 @Injectable()
 export class AntiEntropyWorker implements OnApplicationBootstrap {
   readonly #task: RepeatingTask;
   readonly #queue = new SerialQueue();
   #hasRun = false;
+  #comparedGenerations = '';
   #askedAt = Number.NEGATIVE_INFINITY;
 
   constructor(
@@ -35,6 +48,8 @@ export class AntiEntropyWorker implements OnApplicationBootstrap {
     private readonly census: HolderCensusService,
     private readonly reconciler: StatementReconciliationService,
     private readonly proposal: RepairProposalService,
+    private readonly losses: LossService,
+    private readonly lost: LostVersionRepository,
     private readonly scrub: ScrubWorker,
     @Inject(LOG) private readonly log: Log,
     taskRegistry: TaskRegistry,
@@ -67,17 +82,19 @@ export class AntiEntropyWorker implements OnApplicationBootstrap {
       if (!(await this.#isDue(membership, afterRun)) || !(await this.lease.isHeld())) return;
       await this.#compare(membership, afterRun, scrub?.requestedRun ?? 0, signal);
       this.#hasRun = true;
+      this.#comparedGenerations = generationsOf(membership);
     });
   }
 
-  async #isDue({ current }: Membership, afterRun: number): Promise<boolean> {
+  async #isDue(membership: Membership, afterRun: number): Promise<boolean> {
     const last = await this.state.find('comparison');
-    if (!this.#hasRun || last?.configId !== current.id || last.afterRun !== afterRun) return true;
+    if (!this.#hasRun || last?.configId !== membership.current.id || last.afterRun !== afterRun) return true;
+    if (this.#comparedGenerations !== generationsOf(membership)) return true;
     const age = Math.abs(this.clock.now() - last.view.comparedAt);
-    if (age >= DAY_MS || age < RETRY_MS) return age >= DAY_MS;
-    // A guardian can be offline for months, so unreachable peers are retried only hourly.
-    const isRetried =
-      age >= 4 * RETRY_MS && (last.isPartial || last.view.unknown.some(({ cause }) => cause !== 'outdated'));
+    if (age >= INTERVAL_MS || age < RETRY_MS) return age >= INTERVAL_MS;
+    // A guardian can be offline for months, and a loss can last as long, so both are checked only hourly.
+    const isIncomplete = last.isPartial || last.view.unknown.some(({ cause }) => cause !== 'outdated');
+    const isRetried = age >= 4 * RETRY_MS && (isIncomplete || (await this.lost.count()) > 0);
     return isRetried || this.proposal.isUnsettled();
   }
 
@@ -88,7 +105,7 @@ export class AntiEntropyWorker implements OnApplicationBootstrap {
     const root = statements.own.digests.root();
     const { versions, summaries, unknown } = await this.census.collect(membership.current, root, signal);
     const isComplete = await this.reconciler.reconcile(statements, { membership, pulled }, summaries, signal);
-    const replication = await this.census.count(membership, versions, summaries, unknown, signal);
+    const { replication, shortages } = await this.census.count(membership, versions, summaries, unknown, signal);
     const { digest: _digest, ...counts } = replication;
     const view = {
       comparedAt: this.clock.now(),
@@ -101,6 +118,7 @@ export class AntiEntropyWorker implements OnApplicationBootstrap {
       this.#task.poke();
       return;
     }
+    await this.losses.observe(shortages, membership.current.epoch, view.comparedAt);
     await this.db.write(async (tx) => {
       await this.state.save(tx, 'comparison', { configId, afterRun, isPartial: !isComplete, view });
       await this.proposal.observe(tx, configId, replication, [...unknown.keys()]);

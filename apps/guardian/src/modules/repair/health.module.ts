@@ -16,6 +16,7 @@ import { HealthClient } from './health.client.js';
 import { HealthService } from './health.service.js';
 import { HolderCensusService } from './holder-census.service.js';
 import { InventoryService } from './inventory.service.js';
+import { LossService } from './loss.service.js';
 import { RepairProposalService } from './repair-proposal.service.js';
 import { RepairWorker } from './repair.worker.js';
 import { ReplicaRepairService } from './replica-repair.service.js';
@@ -29,6 +30,7 @@ const ANTI_ENTROPY = [
   AntiEntropyWorker,
   HolderCensusService,
   InventoryService,
+  LossService,
   ScanBudgetService,
   SharedIdRepository,
   StatementReconciliationService,
@@ -47,6 +49,6 @@ const ANTI_ENTROPY = [
     RepairProposalService,
     RepairWorker,
   ],
-  exports: [HealthService],
+  exports: [HealthService, HolderCensusService],
 })
 export class HealthModule {}

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import {
+  findShortage,
   type GuardianIndex,
   ID_RANGES,
   INVENTORY_PAGE,
@@ -11,6 +12,7 @@ import {
   type SealedConfig,
   type SummaryBody,
   type SummaryResponse,
+  type VersionReports,
 } from '@wardkeep/protocol/internal';
 import { FederationService } from '../membership/federation.service.js';
 import { type Cause, HealthClient } from './health.client.js';
@@ -25,6 +27,9 @@ const MARGIN_PAGES = 20;
 /** The peers' inventory entries for one version. */
 type Listed = Map<string, { holders: GuardianIndex[]; retiredBy: GuardianIndex[] }>;
 type Summaries = ReadonlyMap<GuardianIndex, SummaryResponse>;
+
+/** The versions in force on this node that fewer than t guardians are known to hold, by manifest id. */
+export type Shortages = ReadonlyMap<string, NonNullable<ReturnType<typeof findShortage>>>;
 
 interface Census {
   readonly membership: Membership;
@@ -69,7 +74,7 @@ export class HolderCensusService {
     summaries: Summaries,
     unknown: Map<GuardianIndex, Cause>,
     signal?: AbortSignal,
-  ): Promise<Replication> {
+  ): Promise<{ replication: Replication; shortages: Shortages }> {
     const rows = Math.max(own.rows, majorityCountOf(summaries, membership));
     const self = parseGuardianIndex(this.federation.self(membership).index);
     for (;;) {
@@ -77,18 +82,44 @@ export class HolderCensusService {
       const differing = new Map(
         known.map(([peer, { versions }]) => [peer, new Set(own.digests.differingFrom(versions))]),
       );
-      const tally = new ReplicationTally(membership.size, [self, ...differing.keys()], [...unknown.keys()]);
-      const failure = await this.#countGroups({ membership, differing, rows, signal }, self, tally);
-      if (failure === null) return tally.result();
+      const silent = [...unknown.keys()];
+      const tally = new ReplicationTally(membership.size, [self, ...differing.keys()], silent);
+      const shortages = new Map<string, 'lost' | 'uncertain'>();
+      const failure = await this.#countGroups({ membership, differing, rows, signal }, self, (reports) => {
+        tally.add(reports);
+        const shortage = reports.isLiveHere ? findShortage(membership.size, reports, silent) : null;
+        if (shortage !== null) shortages.set(reports.manifestId, shortage);
+      });
+      if (failure === null) return { replication: tally.result(), shortages };
       unknown.set(...failure);
     }
+  }
+
+  /** Asks every peer now whether one version is lost. This node need not know the version. */
+  async isLost(membership: Membership, manifestId: string): Promise<boolean> {
+    const { digests } = await this.inventory.digestStatements();
+    const { versions, summaries, unknown } = await this.collect(membership.current, digests.root());
+    const seen = new Map<string, Pick<VersionReports, 'holders' | 'retiredBy'>>();
+    const self = parseGuardianIndex(this.federation.self(membership).index);
+    const rows = Math.max(versions.rows, majorityCountOf(summaries, membership));
+    for (;;) {
+      const known = [...summaries.keys()].filter((peer) => !unknown.has(peer));
+      const differing = new Map(known.map((peer) => [peer, new Set([rangeOf(manifestId)])]));
+      const failure = await this.#countGroups({ membership, differing, rows, signal: undefined }, self, (reports) => {
+        if (reports.manifestId === manifestId) seen.set(manifestId, reports);
+      });
+      if (failure === null) break;
+      unknown.set(...failure);
+    }
+    const reports = seen.get(manifestId) ?? { holders: [], retiredBy: [] };
+    return findShortage(membership.size, reports, [...unknown.keys()]) === 'lost';
   }
 
   /** @returns The first peer that failed; the tally is incomplete then. */
   async #countGroups(
     census: Census,
     self: GuardianIndex,
-    tally: ReplicationTally,
+    visit: (reports: VersionReports) => void,
   ): Promise<[GuardianIndex, Cause] | null> {
     const { membership, differing } = census;
     for (const group of groupsOf(census)) {
@@ -106,9 +137,9 @@ export class HolderCensusService {
         if (holding === 'retired') retiredBy.push(self);
         if (holding === 'intact')
           holders.push(self, ...[...differing].flatMap(([peer, ranges]) => (ranges.has(range) ? [] : peer)));
-        tally.add({ manifestId, isLiveHere: holding === 'intact' || holding === 'lacking', holders, retiredBy });
+        visit({ manifestId, isLiveHere: holding === 'intact' || holding === 'lacking', holders, retiredBy });
       });
-      for (const [manifestId, reports] of listed) tally.add({ manifestId, isLiveHere: false, ...reports });
+      for (const [manifestId, reports] of listed) visit({ manifestId, isLiveHere: false, ...reports });
     }
     return null;
   }

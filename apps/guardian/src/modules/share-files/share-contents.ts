@@ -86,6 +86,7 @@ export const SHARED_SETTINGS: Readonly<Record<SettingKind, Place>> = Object.free
   'last-write-check': 'not needed: the machine writes its own',
   'login-clients': 'not needed: operators log in again',
   'login-failures': 'not needed: they are statistics for operators',
+  'lost-version': 'in the file',
   mail: 'in the file',
   'mail-cursor': 'in the file',
   'mail-error': 'not needed: the next attempt records it again',

@@ -44,6 +44,8 @@ export type SettingName =
   | `login-clients/${string}`
   /** The failed logins with unknown names since their last audit entry. */
   | 'login-failures'
+  /** Marks a version, by its id, that too few guardians hold. */
+  | `lost-version/${string}`
   /** SMTP settings. */
   | 'mail'
   /** The last statement that was checked for mail notifications. */

@@ -66,6 +66,9 @@ export function assessBackups(
     const replacedBy = findReplacement({ ...manifest.body.header, ownerKey: stored.ownerKey }, reports, size);
     const isInForce = replacedBy === 0 && now < (deletedFrom ?? Infinity);
     const isRecoverable = isInForce && size.hasApprovalQuorum(healthy.map(parseGuardianIndex));
+    const takenOver = takeOverOf(backupId, responses, size);
+    const isKept = replacedBy === 0 && (deletedFrom ?? stored.endsAt ?? takenOver) === null;
+    const isLost = isKept && !size.hasRecoverQuorum(possibleHolders(guardians, responses));
     const holds = stored.contents?.secrets?.map((secret) => secret.label);
     const version = {
       backupId,
@@ -75,14 +78,20 @@ export function assessBackups(
       ...(holds && { holds }),
       ...(deletedFrom !== null && { deletedFrom }),
       ...(replacedBy > 0 && { replacedBy }),
+      ...(isLost && { isLost }),
     };
-    const takenOver = takeOverOf(backupId, responses, size);
     const mail = mailSendersOf(stored, responses);
     const health = { ...version, guardians, healthy: healthy.length, isUnderHeld, isRecoverable, takenOver, mail };
     return { health, stored, federation, manifest, before, part };
   });
   return Promise.all(assessed);
 }
+
+/** Only a guardian's signed report counts against a backup: an invalid response may come from a hotel's login page. */
+const possibleHolders = (guardians: BackupHealth['guardians'], responses: ReadonlyMap<number, CheckUpResponse>) =>
+  [...guardians]
+    .filter(([index, holding]) => !responses.has(index) || holding === 'healthy' || holding === 'staged')
+    .map(([index]) => parseGuardianIndex(index));
 
 export const responsesIn = (outcomes: readonly Outcome<VerifiedHealth>[]): ReadonlyMap<number, CheckUpResponse> =>
   new Map(outcomes.flatMap((each) => (each.kind === 'ok' ? [[each.index, each.value.response] as const] : [])));

@@ -33,6 +33,8 @@ export interface BackupHealth {
   readonly isUnderHeld: boolean;
   /** True if at least q guardians are healthy, and this version is neither replaced nor deleted. */
   readonly isRecoverable: boolean;
+  /** Set if more than n − t guardians report that they lack it or hold it damaged. Unreachable ones do not count. */
+  readonly isLost?: true;
   /** The newer version that another device has committed with this owner key. The other members describe this device's version. */
   readonly replacedBy?: number;
   /** When a deletion takes effect, in milliseconds since 1970, whichever device signed it. A renewal undoes it. */

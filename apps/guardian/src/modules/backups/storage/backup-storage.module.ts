@@ -10,6 +10,7 @@ import { DamageMarkService } from './damage-mark.service.js';
 import { EpochPartRepository } from './epoch-part.repository.js';
 import { OwnerHistoryRepository } from './owner-history.repository.js';
 import { OwnerRepository } from './owner.repository.js';
+import { LostVersionRepository } from './lost-version.repository.js';
 import { PayloadRepository } from './payload.repository.js';
 import { PendingRecordService } from './pending-record.service.js';
 import { QuotaService } from './quota.service.js';
@@ -27,6 +28,7 @@ const EXPORTED = [
   EpochPartRepository,
   OwnerHistoryRepository,
   OwnerRepository,
+  LostVersionRepository,
   PayloadRepository,
   PendingRecordService,
   QuotaService,

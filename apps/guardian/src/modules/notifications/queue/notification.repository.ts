@@ -12,6 +12,7 @@ export const NOTIFICATION_EVENTS = [
   'closing',
   'unheard',
   'left-behind',
+  'lost',
 ] as const;
 export type NotificationEvent = (typeof NOTIFICATION_EVENTS)[number];
 

@@ -3,6 +3,7 @@ import { type ClaimKind, LIMITS, type Membership, isWillAtStake } from '@wardkee
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
 import { BackupRepository, type BackupRow } from '../../backups/storage/backup.repository.js';
+import { LostVersionRepository } from '../../backups/storage/lost-version.repository.js';
 import { type ClaimSnapshot, itemsOf } from '../../claims/status/claim-snapshot.js';
 import { ClaimStatusService } from '../../claims/status/claim-status.service.js';
 import { OwnerRecordService } from '../../claims/status/owner-record.service.js';
@@ -15,7 +16,7 @@ import type { Notification } from './notification.repository.js';
 
 /** The current facts behind a notification. */
 export interface Topic {
-  readonly kind: ClaimKind | 'death' | 'winding-down' | 'reshare';
+  readonly kind: ClaimKind | 'death' | 'winding-down' | 'reshare' | 'loss';
   /** Milliseconds since 1970. */
   readonly since: number;
   /** The backups whose owners and named people are notified. */
@@ -41,6 +42,7 @@ export class TopicService {
     private readonly standing: ClaimStatusService,
     private readonly deaths: DeathQuestionService,
     private readonly backups: BackupRepository,
+    private readonly lost: LostVersionRepository,
     private readonly owners: OwnerRecordService,
     private readonly windingDown: WindingDownService,
     private readonly agreedClock: AgreedClockService,
@@ -51,6 +53,7 @@ export class TopicService {
     const { event } = notification;
     if (event === 'closing' || event === 'unheard') return this.findWindingDown(notification);
     if (event === 'left-behind') return this.findLeftBehind(notification);
+    if (event === 'lost') return this.findLoss(notification);
     const isOfDeath = event === 'asked' || event === 'silent' || event === 'answered';
     return isOfDeath ? this.findDeath(notification) : this.findClaim(notification);
   }
@@ -142,6 +145,15 @@ export class TopicService {
       date: null,
       membership: await this.federation.current(),
     };
+  }
+
+  /** Obsolete once enough guardians hold the version again, or the owner has renewed or deleted the backup. */
+  private async findLoss({ backupIds }: Notification): Promise<Topic | null> {
+    const backups: BackupRow[] = [];
+    for (const row of await this.listBackups(backupIds))
+      if (row.delete_at === null && (await this.lost.has(this.database, row.manifest_id))) backups.push(row);
+    if (backups.length === 0) return null;
+    return { kind: 'loss', since: this.clock.now(), backups, date: null, membership: await this.federation.current() };
   }
 
   private async listBackups(ids: readonly string[]): Promise<readonly BackupRow[]> {

@@ -22,6 +22,7 @@ export const en = {
   'subject.will.overruled': 'Your inheritance plan is moving although you stopped it',
   'subject.death.asked': 'Your death was reported: please check in',
   'subject.winding-down.closing': 'Your guardians are closing: move your backup',
+  'subject.loss.lost': 'A backup of yours is lost: save it again',
   'subject.reshare.left-behind': 'Your backup was lost: make a new one',
   'subject.changed.owner': 'Your guardians have changed',
   'subject.changed.others': 'New addresses to keep',
@@ -77,6 +78,8 @@ export const en = {
     'One of your guardians at {federation} has been told that you have died. Please check in by {date}. Otherwise, the people named in your inheritance plan will be notified. This alone releases nothing.',
   'winding-down.closing':
     'Your guardians at {federation} have decided to close their federation. They still hold your backup, but accept no new ones. Back up your secret with other guardians soon, while enough of these are still available. If they do not hear from you by {date}, they will notify the people named in your inheritance plan.',
+  'loss.lost':
+    'Too few of your guardians at {federation} still have their part of the latest version of at least one of your backups. Neither you nor your beneficiaries can recover it now, and it may never come back.',
   'reshare.left-behind':
     'Your guardians at {federation} have renewed their keys, but could not keep your backup: too few of them still had an undamaged part. Neither you nor your beneficiaries can open it any more. Nobody else has gained access to it.',
   rehearsal:
@@ -112,6 +115,8 @@ export const en = {
   'act.death.open':
     'To check in, open this page on a device that holds your backup. If you have no such device, call a guardian.',
   'act.winding-down.open': 'To see the status of your backup, open this page on a device that holds it:',
+  'act.loss.open':
+    'Keep your secret safe, and back it up again today. If you no longer have it, call your guardians: their own files may still hold the missing parts. To see what is lost, open this page on a device that holds your backups:',
   'act.reshare.open': 'Make a new backup now, while you still have your secret:',
   'act.recovery.open':
     'If this was you, you do not need to do anything. If not, open this page on a device that holds your backup, and stop the claim:',

@@ -24,6 +24,7 @@ export const es: Messages = {
   'subject.will.overruled': 'Su plan de herencia se traslada aunque usted lo detuvo',
   'subject.death.asked': 'Han comunicado su fallecimiento: confirme que sigue aquí',
   'subject.winding-down.closing': 'Sus guardianes cesan su actividad: traslade su copia',
+  'subject.loss.lost': 'Se ha perdido una copia suya: guárdela de nuevo',
   'subject.reshare.left-behind': 'Su copia de seguridad se ha perdido: cree otra',
   'subject.changed.owner': 'Sus guardianes han cambiado',
   'subject.changed.others': 'Nuevas direcciones que conviene guardar',
@@ -81,6 +82,8 @@ export const es: Messages = {
     'Han comunicado a uno de sus guardianes de {federation} que usted ha fallecido. Confirme que sigue aquí antes del {date}. De lo contrario, se avisará a las personas de su plan de herencia. Esto, por sí solo, no entrega nada.',
   'winding-down.closing':
     'Sus guardianes de {federation} han decidido cerrar su federación. Conservan su copia, pero no aceptan copias nuevas. Guarde pronto su secreto con otros guardianes, mientras queden suficientes de los actuales. Si no tienen noticias suyas antes del {date}, avisarán a las personas de su plan de herencia.',
+  'loss.lost':
+    'Muy pocos de sus guardianes de {federation} conservan su parte de la última versión de al menos una de sus copias de seguridad. Ni usted ni sus beneficiarios pueden recuperarla ahora, y la pérdida puede ser definitiva.',
   'reshare.left-behind':
     'Sus guardianes de {federation} han renovado sus claves, pero no han podido conservar su copia: muy pocos tenían aún una parte intacta. Ni usted ni sus beneficiarios pueden abrirla ya. Nadie más ha obtenido acceso a ella.',
   rehearsal:
@@ -116,6 +119,8 @@ export const es: Messages = {
   'act.death.open':
     'Para confirmar que sigue aquí, abra esta página en un dispositivo que tenga su copia. Si no tiene ninguno, llame a un guardián.',
   'act.winding-down.open': 'Para ver el estado de su copia, abra esta página en un dispositivo que la tenga:',
+  'act.loss.open':
+    'Conserve su secreto y vuelva a guardarlo hoy. Si ya no lo tiene, llame a sus guardianes: puede que sus archivos aún contengan las partes que faltan. Para ver qué se ha perdido, abra esta página en un dispositivo que tenga sus copias:',
   'act.reshare.open': 'Cree otra copia ahora, mientras aún conserva su secreto:',
   'act.recovery.open':
     'Si ha sido usted, no tiene que hacer nada. Si no, abra esta página en un dispositivo que tenga su copia y detenga la solicitud:',
