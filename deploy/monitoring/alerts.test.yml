@@ -223,6 +223,16 @@ tests:
         exp_samples:
           - { labels: '{alertname="WardkeepDatabaseFailure", instance="a", severity="critical"}', value: 1 }
 
+  - name: backups-lost is raised
+    interval: 1m
+    input_series:
+      - { series: 'wardkeep_condition{job="wardkeep", instance="a", condition="backups-lost"}', values: '0 1' }
+    promql_expr_test:
+      - eval_time: 1m
+        expr: count by (alertname, instance, severity) (ALERTS{alertstate="firing"})
+        exp_samples:
+          - { labels: '{alertname="WardkeepBackupsLost", instance="a", severity="critical"}', value: 1 }
+
   - name: enrolment-stopped is raised
     interval: 1m
     input_series:

@@ -81,6 +81,13 @@ groups:
           summary: Too few guardians are available for a recovery
           description: Check this node's network, then contact the operators of the unavailable guardians. Restore a lost node from its share file.
 
+      - alert: WardkeepBackupsLost
+        expr: wardkeep_condition{condition="backups-lost"} == 1
+        labels: { severity: critical }
+        annotations:
+          summary: Some backups are lost
+          description: Before any reshare, restore the guardians that lack them from share files that have them. Otherwise the owners must save their secrets again.
+
       - alert: WardkeepQuorumAtRisk
         expr: wardkeep_condition{condition="quorum-at-risk"} == 1
         labels: { severity: critical }

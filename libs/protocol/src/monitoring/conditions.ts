@@ -5,6 +5,7 @@ export const CONDITION_IDS = [
   'node-sealed',
   'database-failure',
   'quorum-lost',
+  'backups-lost',
   'quorum-at-risk',
   'damaged-backups',
   'disk-space',
@@ -28,6 +29,9 @@ export const VERSION_2_CONDITION_IDS: readonly ConditionId[] = [
   'enrolment-stopped',
   'rejected-warning',
 ];
+
+/** Programs before 0.11.0 reject a response that has one of these ids. */
+export const VERSION_3_CONDITION_IDS: readonly ConditionId[] = ['backups-lost'];
 
 /** One outage can cause all of these. Alerts and the admin app report them as one problem. */
 export const OUTAGE_CONDITION_IDS: readonly ConditionId[] = [
@@ -157,6 +161,17 @@ export const CONDITIONS: Readonly<Record<ConditionId, ConditionDefinition>> = {
     summary: 'An owner could not be warned',
     remedy: 'Open the waiting cases, and contact the owner another way. Tell the other guardians.',
     screen: '/cases?show=waiting',
+    raiseAfterMinutes: 0,
+    clearAfterMinutes: 0,
+  },
+  /** For an hour, more than n − t guardians have reported that they lack a backup that this node knows. Unreachable guardians do not count. The node tells the owners. */
+  'backups-lost': {
+    severity: 'critical',
+    scope: 'federation',
+    summary: 'Some backups are lost',
+    remedy:
+      'Before any reshare, restore the guardians that lack them from share files that have them. Otherwise the owners must save their secrets again.',
+    screen: '/backup-health',
     raiseAfterMinutes: 0,
     clearAfterMinutes: 0,
   },

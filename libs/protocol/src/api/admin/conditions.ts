@@ -33,7 +33,7 @@ const conditionView = conditionFinding.extend({
 });
 export type ConditionView = ReadonlyView<z.infer<typeof conditionView>>;
 
-/** Version 1 omits the conditions that 0.7.0 added. A version above the node's lists all that it has. */
+/** Version 1 omits the conditions that 0.7.0 added, and versions 1 and 2 those of 0.11.0. A version above the node's lists all that it has. */
 export const conditionsQuery = z.object({ version: z.coerce.number().int().min(1).default(1) });
 export type ConditionsQuery = z.infer<typeof conditionsQuery>;
 

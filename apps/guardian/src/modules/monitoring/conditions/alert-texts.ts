@@ -66,6 +66,11 @@ const es: AlertTexts = {
       summary: 'La federación no puede perder ningún guardián más',
       remedy: 'Recupere los guardianes no disponibles o sustitúyalos en una redistribución mientras haya cuórum.',
     },
+    'backups-lost': {
+      summary: 'Se han perdido copias de seguridad',
+      remedy:
+        'Antes de cualquier redistribución, restaure los guardianes que no las tienen con archivos de fragmentos que las contengan. Si no, los titulares deben guardar de nuevo sus secretos.',
+    },
     'damaged-backups': {
       summary: 'Hay datos dañados',
       remedy:

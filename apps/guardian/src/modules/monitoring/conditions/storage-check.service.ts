@@ -5,6 +5,7 @@ import { Database } from '../../../platform/database/index.js';
 import { SettingsRepository } from '../../../platform/settings/settings.repository.js';
 import { HealthService } from '../../repair/health.service.js';
 import { BackupRepository } from '../../backups/storage/backup.repository.js';
+import { LostVersionRepository } from '../../backups/storage/lost-version.repository.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { findKeptEpoch, findShareFileNote } from '../../share-files/share-file-note.js';
 import { ShareScheduleWorker } from '../../share-files/share-schedule.worker.js';
@@ -26,6 +27,7 @@ export class StorageCheckService implements ConditionCheck {
     private readonly settings: SettingsRepository,
     private readonly federation: FederationService,
     private readonly health: HealthService,
+    private readonly lost: LostVersionRepository,
     private readonly backups: BackupRepository,
     private readonly schedule: ShareScheduleWorker,
   ) {}
@@ -34,6 +36,7 @@ export class StorageCheckService implements ConditionCheck {
     const membership = await findServedMembership(this.federation);
     if (membership === null) {
       return {
+        'backups-lost': null,
         'damaged-backups': null,
         'incomplete-records': null,
         'under-replicated-backups': null,
@@ -42,6 +45,7 @@ export class StorageCheckService implements ConditionCheck {
     }
     const { damaged, incompleteRecords, replication } = await this.health.showFindings(membership);
     const observations: Observations = {
+      'backups-lost': counted('Backups that too few guardians hold', await this.lost.count('confirmed')),
       'damaged-backups': counted('Damaged backup versions and evidence files', damaged.backups + damaged.evidence),
       'incomplete-records': counted('Backups and claims with an incomplete record', incompleteRecords),
       'stale-share-file': await this.#findStaleShareFile(membership),
