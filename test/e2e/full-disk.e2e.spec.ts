@@ -34,7 +34,7 @@ import {
 } from './claims/index.js';
 import { ConsoleRefusal, RunningFederation, waitFor, World, type GuardianNode } from './harness/index.js';
 import { makeNodeFolder } from './interrupted/node-folder.js';
-import { wardkeep } from './wardkeep.js';
+import { wardkeep, wardkeepText } from './wardkeep.js';
 
 const FULL = 2;
 const MEGABYTE = 1024 * 1024;
@@ -64,6 +64,12 @@ describeWithSmallDisk("when a guardian's disk fills up", () => {
     const secrets = [{ label: 'wallet', kind: 'bip39', bytes: SecretBytes.from(utf8('legal winner thank year')) }];
     return enrol(device, { identity: newIdentity(), memorable: 'the blue boat at Arosa', secrets, minReceipts });
   };
+
+  async function expectFullInStatus(): Promise<void> {
+    const { stdout } = await wardkeepText(['guardian', 'status', '--dir', node.folder]);
+    expect(stdout).toMatch(/^Not ready: the disk is full/m);
+    expect(stdout).not.toMatch(/^Ready/m);
+  }
 
   // A node looks for room once a second.
   const untilMeasured = (): Promise<void> => sleep(1100);
@@ -102,6 +108,8 @@ describeWithSmallDisk("when a guardian's disk fills up", () => {
       expect({ holders, missing }).toEqual({ holders: [1, 3, 4, 5], missing: [FULL] });
       expect(staged.find(({ index }) => index === FULL)).toMatchObject({ outcome: 'refused', code: 'DISK_FULL' });
     });
+
+    it('does not call itself ready in its status', expectFullInStatus);
 
     it('throws DISK_FULL for a new claim, which the other guardians accept', async () => {
       const device = await joinedDevice(federation);
@@ -167,6 +175,8 @@ describeWithSmallDisk("when a guardian's disk fills up", () => {
       expect(disk.freeBytes).toBeLessThan(MEGABYTE);
       expect(node.readLog()).not.toContain('"msg":"request failed"');
     });
+
+    it('does not call itself ready in its status', expectFullInStatus);
 
     it('still shows its status, and counts as unavailable at its peers', async () => {
       const statusOf = ({ folder }: GuardianNode) => wardkeep(['guardian', 'status', '--dir', folder]);

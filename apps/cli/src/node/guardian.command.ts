@@ -227,7 +227,9 @@ const attendedLines = (instances: FederationStatus['instances']): string[] =>
         `Guardian ${String(guardian)} was restored on its operator's attestation alone: it counts as potentially Byzantine until the next reshare.`,
     );
 
-function readinessLine({ acting, putBack, superseded, outdatedKeysEpoch }: FederationStatus): string {
+function readinessLine({ acting, putBack, superseded, outdatedKeysEpoch, storageFault }: FederationStatus): string {
+  if (storageFault === 'DISK_FULL') return 'Not ready: the disk is full, so this node refuses new backups and claims.';
+  if (storageFault !== undefined) return `Not ready: this node cannot write to its database (${storageFault}).`;
   if (acting) return 'Ready: this node votes, counts guesses and releases shares.';
   if (outdatedKeysEpoch !== undefined) return 'Not ready, and waiting will not help.';
   if (superseded) return 'Not ready: another machine has replaced this guardian. Shut this one down.';

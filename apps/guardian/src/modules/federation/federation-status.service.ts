@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { FederationStatus, Membership, PeerView } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
+import { DatabaseReadiness } from '../../platform/health/database-readiness.js';
 import { HelloClient, HelloError } from '../peers/hello.client.js';
 import { PeerStatusService } from '../peers/peer-status.service.js';
 import { ReadinessGuardService } from '../peers/readiness-guard.service.js';
@@ -29,6 +30,7 @@ export class FederationStatusService {
     private readonly clock: Clock,
     private readonly winding: WindingDownService,
     private readonly configs: ConfigViewService,
+    private readonly storage: DatabaseReadiness,
   ) {}
 
   /** Probes every peer first. */
@@ -84,7 +86,7 @@ export class FederationStatusService {
       const isAttended = membership.attended.includes(index);
       return generation === 1 ? [] : [{ guardian: index, generation, isAttended }];
     });
-    const readiness = await this.#readiness(membership);
+    const readiness = { ...(await this.#readiness(membership)), ...(await this.#storageFault()) };
     const lacking = await this.configs.viewSwitch(membership);
     return { sealed: true, ...readiness, ...lacking, instances, self, config: view, peers, node, windingDown };
   }
@@ -99,6 +101,11 @@ export class FederationStatusService {
     const acting = this.readiness.isReady && this.federation.findSelf(membership.current) !== null;
     const putBack = await this.instance.describe(membership);
     return { acting, putBack, superseded: putBack === null && this.federation.isSuperseded };
+  }
+
+  async #storageFault(): Promise<Pick<FederationStatus, 'storageFault'>> {
+    const storageFault = (await this.storage.findFault()) ?? this.storage.obstacle;
+    return storageFault === null ? {} : { storageFault };
   }
 
   /** Probes peers. Returns the error codes of those that failed or are not ready, by index. */

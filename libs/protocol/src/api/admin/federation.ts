@@ -210,6 +210,8 @@ export const federationStatus = z.object({
   superseded: z.boolean(),
   /** The epoch of this node's keys. Present if the current config lists this guardian with keys that it lacks. */
   outdatedKeysEpoch: z.int().optional(),
+  /** Why the node cannot store new backups and claims: DISK_FULL, DATABASE_READ_ONLY or DATABASE_UNAVAILABLE. */
+  storageFault: z.string().optional(),
   /** Current guardians that run as a later generation than their first. */
   instances: z.array(instanceView),
   /** Index of this node; null before the federation is sealed. */
