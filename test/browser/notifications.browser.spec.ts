@@ -75,9 +75,9 @@ describeWith(['ntfy'], 'when an operator sets up notifications', () => {
 
   it('states the consequence of having no mail server, and fills in a provider', async () => {
     await expect(page.getByText('an owner may miss the chance to stop an impostor')).toBeVisible();
-    await page.getByLabel('Provider').selectOption({ label: 'iCloud' });
+    await page.getByLabel('Provider').selectOption({ label: 'Gmail' });
     const values = ['Host', 'Port', 'Encryption'].map((label) => page.getByLabel(label).inputValue());
-    expect(await Promise.all(values)).toEqual(['smtp.mail.me.com', '587', 'starttls']);
+    expect(await Promise.all(values)).toEqual(['smtp.gmail.com', '587', 'starttls']);
     await expect(page.getByText('Your usual password will not work.')).toBeVisible();
     await reviewer.look(page, 'notifications');
     expect(reviewer.faults).toEqual([]);

@@ -15,7 +15,7 @@ import { useAdminQuery, useMe } from '../../api/queries.js';
 import { useAction } from '../../api/use-action.js';
 import { validateWith } from '../../api/validate.js';
 import { Loading } from '../../shell/loading.js';
-import { findProvider, MAIL_PROVIDERS } from './mail-providers.js';
+import { findProvider, MAIL_PROVIDERS, SUBMISSION } from './mail-providers.js';
 
 interface Draft {
   readonly host: string;
@@ -98,8 +98,8 @@ function MailForm({ mail }: { readonly mail: MailResponse }): React.JSX.Element 
     mode: 'controlled',
     initialValues: {
       host: settings?.host ?? '',
-      port: settings?.port ?? 465,
-      security: settings?.security ?? 'tls',
+      port: settings?.port ?? SUBMISSION.port,
+      security: settings?.security ?? SUBMISSION.security,
       user: settings?.user ?? '',
       password: '',
       from: settings?.from ?? '',
@@ -111,10 +111,7 @@ function MailForm({ mail }: { readonly mail: MailResponse }): React.JSX.Element 
   });
   const save = useAction('setMail', { refetch: ['mail'], done: t('mail.saved') });
   const provider = findProvider(form.values.host);
-  const choose = (host: string): void => {
-    const { port = 465, security = 'tls' } = findProvider(host) ?? {};
-    form.setValues({ host, port, security });
-  };
+  const choose = (host: string): void => form.setValues({ host, ...SUBMISSION });
   return (
     <form noValidate onSubmit={form.onSubmit((draft) => save.mutate({ body: requestOf(draft) }))}>
       <Stack>

@@ -39,6 +39,12 @@ describe('an SMTP failure', () => {
     expect([isMailboxRejection(error), describeFailure(error, new Map())]).toEqual([false, error.message]);
   });
 
+  it('names each address and blocked ports if a host with several addresses times out', () => {
+    const attempts = ['connect ENETUNREACH 2001:db8::1:465', 'connect ETIMEDOUT 192.0.2.1:465'];
+    const error = new AggregateError(attempts.map((message) => new Error(message)));
+    expect(describeFailure(error, new Map())).toMatch(/often block mail ports.*ENETUNREACH.*ETIMEDOUT/);
+  });
+
   it('is described in one bounded line without control characters or hidden texts', () => {
     const hidden = new Map([
       ['a+b@example.org', '[recipient]'],

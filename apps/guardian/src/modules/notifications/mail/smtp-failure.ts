@@ -33,11 +33,26 @@ export function isSyntaxRejection(error: unknown): boolean {
   return isSyntax && reply.data.command === 'RCPT TO';
 }
 
+const BLOCKED_PORT =
+  'hosting companies often block mail ports; use port 587 with STARTTLS, or ask yours to unblock the port';
+
+/** The error for a host with several addresses has no message of its own. */
+function messageOf(error: unknown): string {
+  if (error instanceof AggregateError) return error.errors.map(messageOf).join(', ');
+  return error instanceof Error ? error.message : String(error);
+}
+
+function describeNetworkError(error: unknown): string {
+  const message = messageOf(error);
+  return /^Connection timeout|connect ETIMEDOUT/.test(message)
+    ? `no connection: ${BLOCKED_PORT} (${message})`
+    : message;
+}
+
 /** A failure in the server's words, as one line. `hidden` maps texts that operators must not see to placeholders. */
 export function describeFailure(error: unknown, hidden: ReadonlyMap<string, string>): string {
   const reply = smtpReply.safeParse(error);
-  const message = error instanceof Error ? error.message : String(error);
-  let text = reply.success ? `${reply.data.command}: ${reply.data.response}` : message;
+  let text = reply.success ? `${reply.data.command}: ${reply.data.response}` : describeNetworkError(error);
   for (const [secret, placeholder] of hidden) {
     if (secret !== '') text = text.replaceAll(new RegExp(secret.replaceAll(/\W/g, '\\$&'), 'gi'), placeholder);
   }

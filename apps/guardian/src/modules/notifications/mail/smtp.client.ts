@@ -27,6 +27,8 @@ const GREETING_TIMEOUT_MS = 5 * 60_000;
 const REPLY_TIMEOUT_MS = 10 * 60_000;
 /** The limit for a message that a person waits for. It ends before their request does. */
 const ATTENDED_MS = 45_000;
+/** Below that limit, so that a blocked port is reported as such. Nothing has been sent yet, so a retry is harmless. */
+const CONNECTION_TIMEOUT_MS = 20_000;
 /** An interrupted session may still end within this time, so that a restart does not repeat a message to a prompt server. */
 const GRACE_MS = 2000;
 /** Shorter, because an operator is waiting. Some servers delay their greeting by six seconds. */
@@ -137,7 +139,7 @@ export class SmtpClient {
       ignoreTLS: security === 'none',
       tls: { minVersion: 'TLSv1.2' },
       ...(user === '' ? {} : { auth: { user, pass } }),
-      connectionTimeout: Math.min(timeoutMs, GREETING_TIMEOUT_MS),
+      connectionTimeout: Math.min(timeoutMs, CONNECTION_TIMEOUT_MS),
       greetingTimeout: Math.min(timeoutMs, GREETING_TIMEOUT_MS),
       socketTimeout: timeoutMs,
       socketCloseTimeout: GRACE_MS,
