@@ -1,6 +1,10 @@
 #!/usr/bin/env node
+import { setDefaultAutoSelectFamilyAttemptTimeout } from 'node:net';
+import { ADDRESS_ATTEMPT_MS } from '@wardkeep/protocol/internal';
 import { runCli } from './program.js';
 import { systemTerminal } from './terminal/terminal.js';
+
+setDefaultAutoSelectFamilyAttemptTimeout(ADDRESS_ATTEMPT_MS);
 
 const interruption = new AbortController();
 // The first Ctrl-C lets the operation save its progress; the second kills the process.

@@ -1,10 +1,17 @@
 #!/usr/bin/env node
 import 'reflect-metadata';
 import { existsSync } from 'node:fs';
+import { setDefaultAutoSelectFamilyAttemptTimeout } from 'node:net';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { setFlagsFromString } from 'node:v8';
-import { escapeControls, findText, parseNewPassphrase, parseNewSecretFile } from '@wardkeep/protocol/internal';
+import {
+  ADDRESS_ATTEMPT_MS,
+  escapeControls,
+  findText,
+  parseNewPassphrase,
+  parseNewSecretFile,
+} from '@wardkeep/protocol/internal';
 import { newNodeFile, type Presets, readPresets } from './node/first-run/presets.js';
 import { defaultAdminPort, defaultPublicPort } from './platform/config/default-ports.js';
 import { CONFIG_FILE, loadConfig, type NodeConfig, type StartOptions } from './platform/config/node-config.js';
@@ -288,6 +295,8 @@ process.stdout.on('error', (error) => {
 });
 // An error on standard error cannot be reported anywhere.
 process.stderr.on('error', () => undefined);
+
+setDefaultAutoSelectFamilyAttemptTimeout(ADDRESS_ATTEMPT_MS);
 
 try {
   await main();

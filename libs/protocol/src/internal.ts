@@ -239,3 +239,4 @@ export * from './api/routes/peer.js';
 export * from './api/routes/public.js';
 export * from './api/routes/request.js';
 export * from './api/routes/sealed.js';
+export * from './api/connections.js';
