@@ -8,6 +8,9 @@ RUN npm run pack -- --no-deb /archive
 
 FROM node:24-bookworm-slim
 ENV NODE_ENV=production WARDKEEP_DIR=/data
+RUN apt-get update \
+ && apt-get install --yes --no-install-recommends ca-certificates rclone \
+ && rm -r /var/lib/apt/lists/*
 COPY --from=build /archive /archive
 RUN npm install --global --ignore-scripts --no-audit --no-fund /archive/wardkeep.tgz \
  && rm -r /archive /root/.npm \

@@ -272,7 +272,7 @@ describeWithDebian('the Debian package', () => {
     beforeAll(async () => {
       const steps = [...RUNBOOK.matchAll(/<!-- walked as (\w+) -->\s*```sh\n(.*?)```/gs)].map(([, , step]) => step!);
       await run(`
-        apt-get install nginx procps libatomic1
+        apt-get install nginx procps rclone libatomic1
         npm() {
           dpkg-deb --extract wardkeep.deb files
           mkdir -p /opt/wardkeep/{bin,lib/node_modules}
