@@ -123,6 +123,7 @@ services:
       interval: 5s
       start_period: 60s
 
+# Never rename these or give the project a name: Compose would start an existing guardian on new, empty volumes.
 volumes:
   guardian:
   caddy:

@@ -50,9 +50,11 @@ services:
       - ${APP_DATA_DIR}/data/node:/data
       - ${APP_DATA_DIR}/data/share-files:/share-files
 
+  # Tailscale can exit with status 0 by itself, which "on-failure" would take for a wanted stop.
   tailscale-public:
     <<: *service
     image: '@TAILSCALE_IMAGE@'
+    restart: unless-stopped
     networks: [private]
     environment:
       <<: *tailscale-environment
@@ -65,6 +67,7 @@ services:
   tailscale-admin:
     <<: *service
     image: '@TAILSCALE_IMAGE@'
+    restart: unless-stopped
     networks: [private]
     environment:
       <<: *tailscale-environment

@@ -24,7 +24,8 @@ description: >-
   Together you can return a key to its owner, or release it to their heirs.
 
 
-  Umbrel's backups contain only your encrypted share files. Keep their passphrase somewhere else.
+  Umbrel's backups do not contain your guardian, and uninstalling deletes it with its share files.
+  Let Wardkeep send copies to storage of your own, and keep its rescue sheet in another building.
 releaseNotes: ''
 
 developer: Wardkeep
@@ -33,7 +34,8 @@ dependencies: []
 repo: '@REPOSITORY@'
 support: '@REPOSITORY@'
 
-port: 8423
+# On the host, where it must differ from the port of every other app.
+port: 28423
 gallery: []
 path: ''
 

@@ -74,6 +74,12 @@ describeWith(['docker-compose'], 'when Docker Compose reads compose.yaml', () =>
     );
   });
 
+  it('keeps the names of the volumes of every profile', () => {
+    const { volumes } = resolveCompose(folder, [join(DEPLOY, 'compose.yaml')], 'COMPOSE_PROFILES=tailscale,postgres');
+    for (const volume of ['guardian', 'caddy', 'tailscale-public', 'tailscale-admin', 'postgres'])
+      expect(volumes[volume].name).toBe(`deploy_${volume}`);
+  });
+
   it('restarts the node even after a signal from `docker compose kill`', () => {
     expect(services().guardian.restart).toBe('always');
   });

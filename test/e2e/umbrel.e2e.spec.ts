@@ -123,6 +123,11 @@ describeWithNetwork(['docker-compose'], 'when the Umbrel app is packed', () => {
       expect([networks, ports]).toEqual([{ private: null }, undefined]);
   });
 
+  it('restarts Tailscale even after it exits with status 0', () => {
+    const { services } = install(app);
+    for (const name of ['public', 'admin']) expect(services[`tailscale-${name}`].restart).toBe('unless-stopped');
+  });
+
   it.each(['tail1234.ts.net', ' Tail1234.ts.net. ', ADMIN.href])(
     'links to the admin app for the setting "%s"',
     async (setting) => {
