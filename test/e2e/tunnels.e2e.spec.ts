@@ -18,7 +18,7 @@ import { agreeAll, reshareViewOn, untilStage } from './harness/reshares.js';
 import { describeWithNetwork, type Host, Network } from './home/network.js';
 import { TunnelledHome } from './home/tunnelled-home.js';
 
-const PROGRAMS = ['caddy', 'iptables', 'nginx', 'ssh', 'ssh-keygen', 'sshd'];
+const PROGRAMS = ['caddy', 'debian-caddy', 'debian-nginx', 'iptables', 'ssh', 'ssh-keygen', 'sshd'];
 const LIMIT_MS = 300_000;
 
 describeWithNetwork(PROGRAMS, 'when three guardians at home are reachable only through TLS-passthrough tunnels', () => {
@@ -34,9 +34,9 @@ describeWithNetwork(PROGRAMS, 'when three guardians at home are reachable only t
   beforeAll(async () => {
     network = await Network.create(['ada.example', 'ben.example', 'chen.example']);
     [phone, stranger] = [await network.add('phone'), await network.add('stranger')];
-    ada = await TunnelledHome.start(network, 'ada.example', false, ending.signal);
-    ben = await TunnelledHome.start(network, 'ben.example', false, ending.signal);
-    chen = await TunnelledHome.start(network, 'chen.example', true, ending.signal);
+    ada = await TunnelledHome.start(network, 'ada.example', 'debian-caddy', ending.signal);
+    ben = await TunnelledHome.start(network, 'ben.example', 'caddy', ending.signal);
+    chen = await TunnelledHome.start(network, 'chen.example', 'node', ending.signal);
     const nodes = [ada.node, ben.node, chen.node];
     federation = new RunningFederation(
       network.world,
@@ -122,8 +122,10 @@ describeWithNetwork(PROGRAMS, 'when three guardians at home are reachable only t
   });
 
   it('gives all clients one allowance of claims if the relay hides addresses, and still serves other routes', async () => {
-    expect(await countAdmitted(stranger, chen, 12)).toBeLessThanOrEqual(10);
-    expect(await countAdmitted(phone, chen, 1)).toBe(0);
-    expect((await phone.fetch(`${chen.node.url}/v1/federation`)).status).toBe(200);
+    for (const home of [ada, chen]) {
+      expect(await countAdmitted(stranger, home, 12)).toBeLessThanOrEqual(10);
+      expect(await countAdmitted(phone, home, 1)).toBe(0);
+      expect((await phone.fetch(`${home.node.url}/v1/federation`)).status).toBe(200);
+    }
   });
 });

@@ -84,14 +84,19 @@ export class Host {
   }
 
   /** Starts Caddy with the network's certificate, and without any contact to a certificate authority. */
-  async caddy(sites: string, variables: Readonly<Record<string, string>>, globals = '{\n}'): Promise<void> {
+  async caddy(
+    sites: string,
+    variables: Readonly<Record<string, string>>,
+    globals = '{\n}',
+    program = 'caddy',
+  ): Promise<void> {
     const { cert, key } = this.network.tls;
     const offline = globals.replace('{', '{\nadmin off\nauto_https disable_certs\nocsp_stapling off');
     const file = this.write(
       'Caddyfile',
       `${offline}\n${sites.replaceAll(/^\treverse_proxy/gm, `tls ${cert} ${key}\n$&`)}`,
     );
-    await this.serve(443, ['caddy', 'run', '--config', file], variables);
+    await this.serve(443, [program, 'run', '--config', file], variables);
   }
 
   /** A node on this host with the usual ports, neither initialised nor started. */

@@ -14,16 +14,16 @@ const TUNNEL_PORT = 8443;
 const ALIVE_SECONDS = 3;
 
 function loadStreamModule(): string {
-  const { stderr } = spawnSync('nginx', ['-V'], { encoding: 'utf8' });
+  const { stderr } = spawnSync('debian-nginx', ['-V'], { encoding: 'utf8' });
   if (!stderr.includes('--with-stream=dynamic')) return '';
-  return `load_module ${resolve(realpathSync(findProgram('nginx')!), '../../lib/nginx/modules/ngx_stream_module.so')};`;
+  return `load_module ${resolve(realpathSync(findProgram('debian-nginx')!), '../../lib/nginx/modules/ngx_stream_module.so')};`;
 }
 
 async function startRelay(relay: Host, key: string, hidesClients: boolean): Promise<void> {
   const block = documented('home.md', 'stream {');
-  const stream = hidesClients ? block.replace('proxy_protocol on;', '') : block;
+  const stream = hidesClients ? block : block.replace(/proxy_pass .*/, '$& proxy_protocol on;');
   const nginx = `${loadStreamModule()} user root; daemon off; master_process off; pid nginx.pid; events {} ${stream}`;
-  await relay.serve(443, ['nginx', '-e', 'stderr', '-p', relay.folder, '-c', relay.write('nginx.conf', nginx)]);
+  await relay.serve(443, ['debian-nginx', '-e', 'stderr', '-p', relay.folder, '-c', relay.write('nginx.conf', nginx)]);
 
   // The account exists only in the relay's namespaces. An sshd that is not root needs no other account or folder.
   relay.run(
@@ -54,13 +54,13 @@ export class TunnelledHome {
   ) {}
 
   /**
-   * @param hidesClients - The relay sends no PROXY header, and the node terminates TLS itself.
+   * @param tlsEnd - The program that terminates TLS. Only the current Caddy reads a PROXY header.
    * @param signal - Stops the restarts of the tunnel.
    */
   static async start(
     network: Network,
     domain: string,
-    hidesClients: boolean,
+    tlsEnd: 'debian-caddy' | 'caddy' | 'node',
     signal: AbortSignal,
   ): Promise<TunnelledHome> {
     const relay = await network.add(domain);
@@ -68,11 +68,11 @@ export class TunnelledHome {
     host.run(...'iptables -A INPUT -i eth0 -p tcp --syn -j REJECT --reject-with tcp-reset'.split(' '));
     const key = join(host.folder, 'key');
     host.run('ssh-keygen', '-q', '-t', 'ed25519', '-N', '', '-f', key);
-    await startRelay(relay, key, hidesClients);
+    await startRelay(relay, key, tlsEnd !== 'caddy');
 
     const node = host.node({
       url: `https://${domain}`,
-      ...(hidesClients ? { tls: network.tls, publicPort: 443 } : { behindProxy: true }),
+      ...(tlsEnd === 'node' ? { tls: network.tls, publicPort: 443 } : { behindProxy: true }),
     });
     await node.init();
     const config = join(node.folder, 'node.json');
@@ -80,11 +80,12 @@ export class TunnelledHome {
     const settings = { guardianNetworks: [SUBNET], rateLimits: { claim: { perMinute: 0.001, burst: 10 } } };
     writeFileSync(config, JSON.stringify({ ...JSON.parse(readFileSync(config, 'utf8')), ...settings }));
     await node.start();
-    if (!hidesClients)
+    if (tlsEnd !== 'node')
       await host.caddy(
         read('deploy/Caddyfile'),
         { WARDKEEP_DOMAIN: domain },
-        documented('home.md', 'listener_wrappers'),
+        tlsEnd === 'caddy' ? documented('home.md', 'listener_wrappers') : undefined,
+        tlsEnd,
       );
 
     const home = new TunnelledHome(network, host, relay, node);
