@@ -49,6 +49,6 @@ const ANTI_ENTROPY = [
     RepairProposalService,
     RepairWorker,
   ],
-  exports: [HealthService, HolderCensusService],
+  exports: [HealthService, HolderCensusService, InventoryService],
 })
 export class HealthModule {}

@@ -67,13 +67,17 @@ export class HolderCensusService {
     return { versions, summaries, unknown };
   }
 
-  /** @param unknown - Peers without a summary. A peer that fails during the listing is added. */
+  /**
+   * @param unknown - Peers without a summary. A peer that fails during the listing is added.
+   * @param visit - Sees every version, and sees it again if a peer fails.
+   */
   async count(
     membership: Membership,
     own: OwnVersions,
     summaries: Summaries,
     unknown: Map<GuardianIndex, Cause>,
     signal?: AbortSignal,
+    visit?: (reports: VersionReports) => void,
   ): Promise<{ replication: Replication; shortages: Shortages }> {
     const rows = Math.max(own.rows, majorityCountOf(summaries, membership));
     const self = parseGuardianIndex(this.federation.self(membership).index);
@@ -87,6 +91,7 @@ export class HolderCensusService {
       const shortages = new Map<string, 'lost' | 'uncertain'>();
       const failure = await this.#countGroups({ membership, differing, rows, signal }, self, (reports) => {
         tally.add(reports);
+        visit?.(reports);
         const shortage = reports.isLiveHere ? findShortage(membership.size, reports, silent) : null;
         if (shortage !== null) shortages.set(reports.manifestId, shortage);
       });

@@ -38,6 +38,16 @@ const selectInEpoch = precompile((manifestId: string, epoch: number) =>
     .where('b.manifest_id', '=', manifestId),
 );
 
+const selectFirstCommit = precompile((after: number) =>
+  kysely
+    .selectFrom('backups')
+    .select('committed_at')
+    .where('status', '=', 'committed')
+    .where('committed_at', '>', after)
+    .orderBy('committed_at')
+    .limit(1),
+);
+
 function isIntact(eb: ExpressionBuilder<Tables & { b: Tables['backups'] }, 'b'>, epoch: number) {
   const parts = eb
     .selectFrom('backup_parts as p')
@@ -84,6 +94,29 @@ export class StoredVersionRepository {
     const rows = await reader.all(query, HOLDING);
     const intact = rows.filter(({ holding }) => holding === 'intact');
     return { committed: rows.map((row) => row.manifest_id), intact: intact.map((row) => row.manifest_id) };
+  }
+
+  /** When the first version after a time was committed here, from one index lookup. */
+  async findFirstCommit(reader: Reads, after: number | null): Promise<number | null> {
+    return (await reader.first(selectFirstCommit(after ?? 0)))?.committed_at ?? null;
+  }
+
+  /** The latest commit of a renewal whose predecessor is not intact here: it was missed, erased or never committed. */
+  async findLastGap(reader: Reads, epoch: number): Promise<number | null> {
+    const predecessor = kysely
+      .selectFrom('backups as b')
+      .select('b.manifest_id')
+      .where('b.backup_id', '=', sql.ref<string>('renewal.backup_id'))
+      .where((eb) => eb('b.backup_version', '=', eb(sql.ref<number>('renewal.backup_version'), '-', eb.lit(1))))
+      .where((eb) => isIntact(eb, epoch));
+    const query = kysely
+      .selectFrom('backups as renewal')
+      .select('renewal.committed_at')
+      .where('renewal.status', '=', 'committed')
+      .where('renewal.backup_version', '>', 1)
+      .where((eb) => eb.not(eb.exists(predecessor)));
+    const row = await reader.first(query.orderBy('renewal.committed_at', 'desc').limit(1));
+    return row?.committed_at ?? null;
   }
 
   /** The state of each version in an epoch, according to the stored damage marks. */

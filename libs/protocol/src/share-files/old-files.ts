@@ -1,0 +1,76 @@
+/** When a guardian deletes its share files of earlier epochs, and when one that has left may shut down. */
+import { type CopiesByGuardian, type EpochOfCopies, findCommonDate } from './survival.js';
+
+const DAY_MS = 86_400_000;
+const OFFER_AFTER_MS = 7 * DAY_MS;
+/** Owners keep their keys under a guardian's address, and need its portal to move them. */
+const LEAVER_RUNS_MS = 365 * DAY_MS;
+
+export interface PastReshare {
+  /** When it was proposed, in milliseconds since 1970. */
+  readonly at: number;
+  readonly isAfterTheft: boolean;
+  /** The number of versions that it did not carry over. */
+  readonly leftBehind: number;
+}
+
+export interface OldFilesFacts {
+  readonly current: EpochOfCopies;
+  readonly reported: CopiesByGuardian;
+  /** The reshares since the oldest file. */
+  readonly reshares: readonly PastReshare[];
+  /** Whether some files have this guardian's name, but the node has no record of writing them. */
+  readonly hasUnrecorded: boolean;
+  readonly now: number;
+}
+
+export interface OldFilesPlan {
+  /** Whether the node deletes the files that it wrote without asking. */
+  readonly isAutomatic: boolean;
+  /** Whether the admin is asked to delete them all. */
+  readonly isOffered: boolean;
+  readonly isAfterTheft: boolean;
+  /** Current guardians that report no complete copy of the current epoch. */
+  readonly waitingFor: readonly number[];
+  /** What the current epoch's copies alone would allow after a fire. */
+  readonly afterwards: 'restorable' | 'emergency-only' | 'nothing';
+  /** Versions that only old files may still open. */
+  readonly leftBehind: number;
+}
+
+/** Promises 6 and 11: only an admin deletes what may be the last files that open a backup. */
+export function planOldFiles({ current, reported, reshares, hasUnrecorded, now }: OldFilesFacts): OldFilesPlan {
+  const { size, guardians, epoch } = current;
+  const combine = (needed: number): boolean => findCommonDate(current, reported, needed, now) !== null;
+  const hasCopy = (index: number): boolean =>
+    (reported.get(index) ?? []).some((copy) => copy.epoch === epoch && copy.upTo !== null);
+  const leftBehind = reshares.reduce((sum, each) => sum + each.leftBehind, 0);
+  const isAfterTheft = reshares.some((each) => each.isAfterTheft);
+  const isReplaced = combine(size.guardians);
+  const isOverdue = reshares.some(({ at }) => now - at >= OFFER_AFTER_MS);
+  const belowQuorum = combine(size.recoverThreshold) ? 'emergency-only' : 'nothing';
+  return {
+    isAutomatic: isReplaced && leftBehind === 0,
+    isOffered: isAfterTheft || isOverdue || (isReplaced && (hasUnrecorded || leftBehind > 0)),
+    isAfterTheft,
+    waitingFor: guardians.map(({ index }) => index).filter((index) => !hasCopy(index)),
+    afterwards: combine(size.approvalThreshold) ? 'restorable' : belowQuorum,
+    leftBehind,
+  };
+}
+
+export const isDeletionRisky = ({ afterwards, leftBehind }: Pick<OldFilesPlan, 'afterwards' | 'leftBehind'>): boolean =>
+  afterwards !== 'restorable' || leftBehind > 0;
+
+export const LEAVING_STEPS = ['keep-running', 'await-erasure', 'delete-files', 'shut-down'] as const;
+
+/** The one instruction for a guardian that left in a reshare. A machine that may be stolen serves no portal for a year. */
+export function planLeaving(
+  { at, isAfterTheft }: PastReshare,
+  node: { readonly hasKeys: boolean; readonly hasFiles: boolean; readonly now: number },
+): { step: (typeof LEAVING_STEPS)[number]; until: number } {
+  const until = isAfterTheft ? at : at + LEAVER_RUNS_MS;
+  if (node.now < until) return { step: 'keep-running', until };
+  if (node.hasKeys) return { step: 'await-erasure', until };
+  return { step: node.hasFiles ? 'delete-files' : 'shut-down', until };
+}
