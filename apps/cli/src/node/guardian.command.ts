@@ -23,11 +23,13 @@ import { addSealCommands } from '../seal/seal.command.js';
 import { addShareFileCommands } from '../share-files/share-file.command.js';
 import { qrLines } from '../terminal/qr.js';
 import { table } from '../terminal/table.js';
+import { addAddressCommands } from './address.command.js';
 import { addDoctorCommand } from './doctor.command.js';
 import { runNodeProgram, startNodeProgram } from './guardian-program.js';
 import { flagsOf, INIT_OPTIONS, initFields, PORT_OPTIONS, portField } from './init-options.js';
 import { DIR_OPTION, dirField, nodeFolder, consoleOf } from './node-console.js';
 import { outdatedKeysLines } from './outdated-keys.view.js';
+import { restoredLines } from './restored.view.js';
 
 /** An additional process of an existing guardian has no setup code. */
 const initAnswer = z.object({ database: z.string(), setupCode: z.string().optional() });
@@ -112,7 +114,7 @@ export function addGuardianCommands(program: Command, session: Session): void {
   defineCommand(group, session, {
     usage: 'announce',
     summary: "announce this node's new URLs or contact details to guardians and owners",
-    help: 'Omitted settings are unchanged.',
+    help: 'Omitted settings are unchanged. The URLs are not tested: wardkeep guardian move does that.',
     options: {
       ...DIR_OPTION,
       '--url <url...>': 'URLs for clients and other guardians, in order of preference',
@@ -195,6 +197,7 @@ export function addGuardianCommands(program: Command, session: Session): void {
     },
   });
 
+  addAddressCommands(group, session);
   addDoctorCommand(group, session);
   addHealthCommands(group, session);
   addSealCommands(group, session);
@@ -211,9 +214,13 @@ function statusLines(status: FederationStatus): string[] {
     ...(config.guardians.some((each) => each.self)
       ? [`Guardian ${String(self)} of ${config.name}, epoch ${String(config.epoch)}.`, readinessLine(status)]
       : [`This node was guardian ${String(self)} of ${config.name}, and has left: wardkeep reshare show`]),
+    ...restoredLines(status),
     ...outdatedKeysLines(status),
     version,
     ...attendedLines(instances),
+    ...(instances.some(({ isAttended }) => isAttended)
+      ? ['Once the restored nodes are ready, finish with: wardkeep reshare propose --reason routine']
+      : []),
     ...windingDownLines(windingDown),
     ...table(shown),
   ];

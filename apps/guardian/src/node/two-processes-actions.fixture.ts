@@ -9,6 +9,8 @@ export const COVERED = {
   ceremony: ['setNode', 'checkCard', 'propose', 'abandon', 'sign'],
   settings: [
     'setUrls',
+    'moveNode',
+    'findPeer',
     'signTerms',
     'createInvite',
     'revokeInvite',

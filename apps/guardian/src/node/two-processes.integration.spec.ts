@@ -174,6 +174,9 @@ describeOnPostgres('when requests alternate between two processes of one guardia
       const { urls } = await ada.read('/card');
       await ada.act('setUrls', { urls, contact: '+41 44' });
       expect(await ada.read('/card')).toMatchObject({ contact: '+41 44' });
+      await ada.act('moveNode', { urls, contact: '+41 55' });
+      expect(await ada.read('/card')).toMatchObject({ contact: '+41 55' });
+      expect(await ada.act('findPeer', { url: `http://127.0.0.1:${second.port}` })).toMatchObject({ outcome: 'found' });
       const { trial: _trial, ...policies } = (await ada.read('/federation')).config.policies;
       await second.admin('POST', '/federation/terms', { name: 'Renamed', policies });
       await eventually(async () => (await ada.read('/federation/terms')).proposals.length > 0);

@@ -1,72 +1,21 @@
-import { Alert, Badge, Button, Group, Stack, Text, TextInput } from '@mantine/core';
-import { type FederationStatus, urlsRequest } from '@wardkeep/protocol/internal';
-import { ErrorNotice, Form, Hint, Icon, Page, PublicWords, SectionCard, useFormat, useNow } from '@wardkeep/ui';
-import { useState } from 'react';
+import { Alert, Badge, Group, Text } from '@mantine/core';
+import { ErrorNotice, Hint, Icon, Page, PublicWords, SectionCard, useFormat, useNow } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useAdminQuery, useFederation, useMe } from '../../api/queries.js';
-import { useAction } from '../../api/use-action.js';
-import { tidyAddress, validateWith } from '../../api/validate.js';
 import { Fact } from '../../shell/facts.js';
 import { Loading } from '../../shell/loading.js';
 import { ReshareSection } from '../reshare/reshare-notices.js';
 import { SuiteSection } from '../reshare/suite-section.js';
+import { AttendedNotice } from './attended-notice.js';
 import { ConfigFacts } from './config-facts.js';
 import { findSelf } from './find-self.js';
 import { InactiveNotice } from './inactive-notice.js';
 import { PeerRow } from './peer-row.js';
 import { TermsSection } from './terms-section.js';
+import { UrlForm } from './url-form.js';
 import { WindingDown } from './winding-down.js';
 
 const EVERY_MS = 10_000;
-
-/** Edits this node's URLs and contact. Peers and owners learn of a change from a signed announcement. */
-function UrlForm(props: { readonly urls: readonly string[]; readonly contact: string }): React.JSX.Element {
-  const { t } = useTranslation();
-  const [urls, setUrls] = useState(props.urls.join(', '));
-  const [contact, setContact] = useState(props.contact);
-  const [faults, setFaults] = useState<Readonly<Record<string, string>>>({});
-  const save = useAction('setUrls', { refetch: ['federation', 'card'], done: t('node.saved') });
-  const submit = (): void => {
-    const list = urls.split(/[\s,]+/).filter((url) => url !== '');
-    const body = { urls: list.map(tidyAddress), contact: contact.trim() };
-    const found = validateWith(urlsRequest)(body);
-    setFaults(found);
-    if (Object.keys(found).length === 0) save.mutate({ body });
-  };
-  return (
-    <Form onSubmit={submit}>
-      <Stack>
-        <TextInput
-          label={t('federation.urls')}
-          description={t('federation.urlsHint')}
-          error={Object.entries(faults).find(([field]) => field !== 'contact')?.[1]}
-          value={urls}
-          onChange={(event) => setUrls(event.currentTarget.value)}
-        />
-        <TextInput
-          label={t('node.contact')}
-          description={t('federation.contactHint')}
-          maxLength={200}
-          error={faults.contact}
-          value={contact}
-          onChange={(event) => setContact(event.currentTarget.value)}
-        />
-        <ErrorNotice error={save.error} />
-        <div>
-          <Button
-            type="submit"
-            variant="light"
-            size="sm"
-            disabled={urls === props.urls.join(', ') && contact === props.contact}
-            loading={save.isPending}
-          >
-            {t('federation.urlsSave')}
-          </Button>
-        </div>
-      </Stack>
-    </Form>
-  );
-}
 
 function ConfigHistory(): React.JSX.Element {
   const { t } = useTranslation();
@@ -91,25 +40,6 @@ function ConfigHistory(): React.JSX.Element {
         ))}
       </ul>
     </SectionCard>
-  );
-}
-
-/** Names the guardians, including this one, that were restored on their operator's word alone. */
-function AttendedNotice({ instances, config }: FederationStatus): React.JSX.Element | null {
-  const { t } = useTranslation();
-  const format = useFormat();
-  const attended = instances.filter(({ isAttended }) => isAttended).map(({ guardian }) => guardian);
-  const names = config?.guardians.filter(({ index }) => attended.includes(index)).map(({ name }) => name) ?? [];
-  if (names.length === 0) return null;
-  return (
-    <Alert
-      color="yellow"
-      icon={<Icon name="warning" />}
-      title={t('federation.attended', { names: format.list(names), count: names.length })}
-      role="status"
-    >
-      {t('federation.attendedText')}
-    </Alert>
   );
 }
 

@@ -1,5 +1,5 @@
 import { Alert, Button, Checkbox, Stack, Text } from '@mantine/core';
-import type { ConfigView, FederationStatus, NewInstanceView } from '@wardkeep/protocol/internal';
+import type { FederationStatus, NewInstanceView } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Icon, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -7,6 +7,7 @@ import { Link, useLocation } from 'react-router';
 import { useFederation } from '../../api/queries.js';
 import { useAction } from '../../api/use-action.js';
 import { guardianName } from './find-self.js';
+import { PeerAddressForm } from './peer-address-form.js';
 
 const PAGES_WITH_NOTICE = new Set(['/federation', '/conditions', '/members', '/backup-health', '/first-run']);
 
@@ -18,7 +19,7 @@ interface Props {
 /** Explains why a restored, rolled-back or superseded node is not ready, and what an admin can do. */
 export function RollbackNotice({ status, isAdmin }: Props): React.JSX.Element | null {
   const { t } = useTranslation();
-  const { putBack, superseded, config, outdatedKeysEpoch } = status;
+  const { putBack, superseded, outdatedKeysEpoch } = status;
   if (outdatedKeysEpoch !== undefined) {
     return (
       <Alert color="red" icon={<Icon name="warning" />} title={titleOf(status, t)} role="alert">
@@ -34,9 +35,13 @@ export function RollbackNotice({ status, isAdmin }: Props): React.JSX.Element | 
         {putBack === null ? (
           <Text size="sm">{t('putBack.supersededText')}</Text>
         ) : (
-          <Progress putBack={putBack} config={config} />
+          <Progress putBack={putBack} status={status} isAdmin={isAdmin} />
         )}
-        {isAdmin ? <ClaimForm isSuperseded={superseded} /> : <Text size="sm">{t('putBack.onlyAdmin')}</Text>}
+        {isAdmin ? (
+          <ClaimForm isSuperseded={superseded} mustDeclare={putBack?.needsDeclaration === true} />
+        ) : (
+          <Text size="sm">{t('putBack.onlyAdmin')}</Text>
+        )}
       </Stack>
     </Alert>
   );
@@ -54,23 +59,38 @@ function titleOf({ putBack, outdatedKeysEpoch }: FederationStatus, t: Translate)
   return t(putBack.isRestored ? 'putBack.restoredTitle' : 'putBack.title');
 }
 
-function Progress({ putBack, config }: { putBack: NewInstanceView; config: ConfigView | null }): React.JSX.Element {
+function Progress({ putBack, status, isAdmin }: Props & { readonly putBack: NewInstanceView }): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
-  const names = putBack.missing.map((index) => guardianName(config?.guardians ?? [], index));
+  const { config, peers } = status;
+  const { alsoWaiting = [], needsDeclaration = false } = putBack;
+  const silent = putBack.missing.filter((index) =>
+    peers.some((peer) => peer.index === index && peer.reachable !== true),
+  );
+  const naming = (indexes: readonly number[]) => ({
+    names: format.list(indexes.map((index) => guardianName(config?.guardians ?? [], index))),
+    count: indexes.length,
+  });
   return (
     <>
       <Text size="sm">{t('putBack.text')}</Text>
       {putBack.isRestored ? null : <Text size="sm">{t('putBack.unexpected')}</Text>}
       <Text size="sm">{t('putBack.acknowledged', { count: putBack.acknowledged.length, needed: putBack.needed })}</Text>
-      {names.length === 0 ? null : <Text size="sm">{t('putBack.missing', { names: format.list(names) })}</Text>}
+      {alsoWaiting.length === 0 ? null : <Text size="sm">{t('putBack.alsoWaiting', naming(alsoWaiting))}</Text>}
+      {silent.length === 0 || needsDeclaration ? null : (
+        <>
+          <Text size="sm">{t('putBack.missing', naming(silent))}</Text>
+          {isAdmin && config !== null ? <PeerAddressForm quorum={config.approvalThreshold} /> : null}
+          {isAdmin && putBack.generation !== null ? <Text size="sm">{t('putBack.goneForGood')}</Text> : null}
+        </>
+      )}
       {putBack.isSplit ? <Text size="sm">{t('putBack.split')}</Text> : null}
     </>
   );
 }
 
-/** Manual fallback for a node that cannot resume automatically. */
-function ClaimForm({ isSuperseded }: { isSuperseded: boolean }): React.JSX.Element {
+/** For a node that cannot resume automatically. It opens by itself once only the declaration can help. */
+function ClaimForm({ isSuperseded, mustDeclare }: { isSuperseded: boolean; mustDeclare: boolean }): React.JSX.Element {
   const { t } = useTranslation();
   const [isOpen, setOpen] = useState(false);
   const [formerDestroyed, setFormerDestroyed] = useState(false);
@@ -78,7 +98,7 @@ function ClaimForm({ isSuperseded }: { isSuperseded: boolean }): React.JSX.Eleme
     refetch: ['federation'],
     done: t('putBack.claimed'),
   });
-  if (!isOpen) {
+  if (!isOpen && !mustDeclare) {
     return (
       <div>
         <Button size="sm" variant="default" onClick={() => setOpen(true)}>
@@ -89,7 +109,7 @@ function ClaimForm({ isSuperseded }: { isSuperseded: boolean }): React.JSX.Eleme
   }
   return (
     <>
-      <Text size="sm">{t('putBack.claimText')}</Text>
+      <Text size="sm">{t(mustDeclare ? 'putBack.declareText' : 'putBack.claimText')}</Text>
       <Checkbox
         label={t('putBack.formerDestroyed')}
         description={t('putBack.formerDestroyedText')}
@@ -97,7 +117,12 @@ function ClaimForm({ isSuperseded }: { isSuperseded: boolean }): React.JSX.Eleme
         onChange={(event) => setFormerDestroyed(event.currentTarget.checked)}
       />
       <div>
-        <Button size="sm" loading={claim.isPending} onClick={() => claim.mutate({ body: { formerDestroyed } })}>
+        <Button
+          size="sm"
+          disabled={mustDeclare && !formerDestroyed}
+          loading={claim.isPending}
+          onClick={() => claim.mutate({ body: { formerDestroyed } })}
+        >
           {t('putBack.claim')}
         </Button>
       </div>

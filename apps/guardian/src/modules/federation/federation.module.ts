@@ -1,5 +1,7 @@
 import { Module } from '@nestjs/common';
 import { PortalModule } from './portal/portal.module.js';
+import { AddressesController } from './addresses/addresses.controller.js';
+import { NewAddressService } from './addresses/new-address.service.js';
 import { CardCheckController } from './ceremony/card-check.controller.js';
 import { CeremonyController } from './ceremony/ceremony.controller.js';
 import { CeremonyExchangeWorker } from './ceremony/ceremony-exchange.worker.js';
@@ -25,6 +27,7 @@ import { ConfigViewService } from './config-view.service.js';
 @Module({
   imports: [PortalModule],
   controllers: [
+    AddressesController,
     CardCheckController,
     CeremonyController,
     FirstRunController,
@@ -38,6 +41,7 @@ import { ConfigViewService } from './config-view.service.js';
     ConfigViewService,
     FederationStatusService,
     FoundingService,
+    NewAddressService,
     PreflightService,
     AcknowledgementWorker,
     InstanceClaimService,

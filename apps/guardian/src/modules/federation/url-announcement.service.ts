@@ -8,6 +8,7 @@ import { fromInput } from '../../platform/problem/index.js';
 import { AnnouncementRepository } from '../membership/announcement.repository.js';
 import { StatementService } from '../statements/statement.service.js';
 import { FederationService } from '../membership/federation.service.js';
+import { MembershipRepository } from '../membership/membership.repository.js';
 import { OwnCardService } from '../membership/own-card.service.js';
 
 /** Publishes this node's URLs and its guardian's contact details. */
@@ -19,6 +20,7 @@ export class UrlAnnouncementService implements OnApplicationBootstrap {
     private readonly own: OwnCardService,
     private readonly announcements: AnnouncementRepository,
     private readonly statements: StatementService,
+    private readonly memberships: MembershipRepository,
     private readonly audit: AuditRepository,
     @Inject(LOG) private readonly log: Log,
   ) {}
@@ -37,11 +39,14 @@ export class UrlAnnouncementService implements OnApplicationBootstrap {
     const announcements = await fromInput(() => this.own.announce(request));
     const keep = async (tx: Tx): Promise<void> => {
       for (const announcement of announcements) await this.announcements.save(tx, announcement);
+      // The guardian's other processes then read the address again.
+      await this.memberships.mark(tx, `urls/${announcements[0]?.id ?? ''}`);
       await this.audit.record(tx, operator, 'federation.urls', [...urls, contact ?? []].flat().join(' '));
     };
     const [inForce] = await this.#ownKeys();
     const current = announcements.find(({ body }) => body.signer.key === inForce);
     await (current === undefined ? this.db.write(keep) : this.statements.publish(current, undefined, keep));
+    await this.own.followAnnouncement();
     await this.#publish();
     return { urls };
   }

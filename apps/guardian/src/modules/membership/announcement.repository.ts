@@ -23,8 +23,14 @@ export class AnnouncementRepository {
     (signerKey) => memoize((text) => verifyUrlAnnouncement(text, signerKey), 1),
     MAX_CACHED,
   );
+  readonly #listeners: ((signerKey: string) => void)[] = [];
 
   constructor(private readonly db: Database) {}
+
+  /** @param listener - Called after this process has stored other URLs for a key. */
+  onMoved(listener: (signerKey: string) => void): void {
+    this.#listeners.push(listener);
+  }
 
   /** Stores a verified announcement if it is newer than its signer's stored one. Returns whether it did. */
   async save(tx: Tx, announcement: UrlAnnouncement): Promise<boolean> {
@@ -33,6 +39,8 @@ export class AnnouncementRepository {
     const kept = known === null ? null : this.#verifierOf(signer.key)(known.text);
     if (kept !== null && newestAnnouncement(kept, announcement) === kept) return false;
     await tx.run(upsert('announcements', { signer_key: signer.key, text: announcement.text, issued_at: issuedAt }));
+    if (kept !== null && kept.body.urls.join() !== announcement.body.urls.join())
+      for (const listener of this.#listeners) tx.afterCommit(() => listener(signer.key));
     return true;
   }
 

@@ -54,7 +54,17 @@ export class OwnCardService implements OnModuleInit {
   /** @throws StartError CONFIG_INVALID if the name, contact or URL is not valid in a card. */
   async onModuleInit(): Promise<void> {
     this.#card = await this.#findOrMakeCard();
-    const { publicUrl } = this.config.file;
+    await this.#announceEdit();
+    await this.followAnnouncement();
+  }
+
+  /** Points links and checks at the address that this node has announced. */
+  async followAnnouncement(): Promise<void> {
+    this.config.followAnnouncement((await this.findAnnouncement())?.body.urls ?? []);
+  }
+
+  async #announceEdit(): Promise<void> {
+    const publicUrl = this.config.configuredUrl;
     if ((await this.settings.find('announced-url')) === publicUrl) return;
     const announcements = await this.#checked(() => this.announce({ urls: [publicUrl] }));
     await this.db.write(async (tx) => {
@@ -63,9 +73,10 @@ export class OwnCardService implements OnModuleInit {
     });
   }
 
-  /** Reloads the card, which another process of this guardian may have replaced. */
+  /** Reloads the card and address, which another process of this guardian may have replaced. */
   async reload(): Promise<void> {
     this.#card = await this.#findOrMakeCard();
+    await this.followAnnouncement();
   }
 
   /** The node's original card, used in the founding ceremony. Later epochs have their own cards. */
@@ -96,6 +107,7 @@ export class OwnCardService implements OnModuleInit {
       await this.audit.record(tx, operator, 'node.card', name);
     });
     this.#card = verifyCard(card.text);
+    await this.followAnnouncement();
   }
 
   /**

@@ -10,7 +10,7 @@ import { GuardianChangePushService } from './push/guardian-change-push.service.j
 import { MailTurnService } from './mail/mail-turn.service.js';
 import { GuardianChangeService } from './queue/guardian-change.service.js';
 
-/** Notifies owners and executors when a reshare changed guardians or their addresses. Resumes after a restart. */
+/** Notifies owners and executors when a reshare or a fire changed guardians or their addresses. Resumes after a restart. */
 @Injectable()
 export class GuardianChangeWorker implements OnApplicationBootstrap {
   readonly #task: RepeatingTask;

@@ -9,7 +9,7 @@ import { HttpPeerTransport } from './http-peer.transport.js';
 import { TaskRegistry } from '../../platform/tasks/task-registry.js';
 
 const at = (publicUrl: string, guardianNetworks: readonly string[] = []) =>
-  new HttpPeerTransport({ file: { publicUrl, guardianNetworks } } as never, new TaskRegistry());
+  new HttpPeerTransport({ configuredUrl: publicUrl, file: { guardianNetworks } } as never, new TaskRegistry());
 const transport = at('http://127.0.0.1:1');
 let server: Server;
 afterEach(() => {

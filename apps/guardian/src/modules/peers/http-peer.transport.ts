@@ -30,7 +30,12 @@ export class HttpPeerTransport extends PeerTransport {
   constructor(config: NodeConfig, taskRegistry: TaskRegistry) {
     super();
     taskRegistry.onShutdown('close', () => this.close());
-    this.#addresses = new AllowedAddresses(config.file);
+    this.#addresses = new AllowedAddresses({
+      guardianNetworks: config.file.guardianNetworks,
+      get publicUrl() {
+        return config.configuredUrl;
+      },
+    });
   }
 
   override async send(request: PeerRequest): Promise<PeerResponse> {

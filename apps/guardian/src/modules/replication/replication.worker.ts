@@ -7,6 +7,7 @@ import { OutboxService } from '../../platform/outbox/outbox.service.js';
 import { RepeatingTask, type TaskOptions } from '../../platform/tasks/repeating-task.js';
 import { TaskRegistry } from '../../platform/tasks/task-registry.js';
 import { RNG } from '../../platform/clock/rng.js';
+import { AnnouncementRepository } from '../membership/announcement.repository.js';
 import { FederationService } from '../membership/federation.service.js';
 import { LogService } from '../log/log.service.js';
 import type { Priority } from '../statements/statement-store.service.js';
@@ -39,6 +40,7 @@ export class ReplicationWorker implements OnApplicationBootstrap {
   readonly #tasks = new Map<number, PeerTasks>();
   readonly #watch: RepeatingTask;
   #seenSize = 0;
+  #membership: Membership | undefined;
 
   constructor(
     private readonly db: Database,
@@ -56,6 +58,7 @@ export class ReplicationWorker implements OnApplicationBootstrap {
     private readonly rhythm: IdleRhythmService,
     @Inject(LOG) private readonly log: Log,
     private readonly taskRegistry: TaskRegistry,
+    private readonly announcements: AnnouncementRepository,
   ) {
     this.#watch = this.taskRegistry.create({
       work: () => this.#poll(),
@@ -71,6 +74,10 @@ export class ReplicationWorker implements OnApplicationBootstrap {
       this.#pushAll(priority);
     });
     this.status.onReturned((index) => this.#returned(index));
+    this.announcements.onMoved((key) => {
+      for (const index of this.#tasks.keys())
+        if (this.#membership?.keysOfMember(index).includes(key) === true) this.#returned(index);
+    });
     this.readiness.onPullRequested((index) => this.#tasks.get(index)?.pull.poke());
     this.federation.onChanged((membership) => this.#follow(membership));
     await this.federation.find();
@@ -79,6 +86,7 @@ export class ReplicationWorker implements OnApplicationBootstrap {
 
   /** Starts tasks for new members, and stops those of former ones. */
   #follow(membership: Membership): void {
+    this.#membership = membership;
     const self = this.federation.ownPosition(membership);
     const others = membership.members.map(({ guardian }) => guardian).filter(({ index }) => index !== self.index);
     for (const [index, tasks] of this.#tasks) {

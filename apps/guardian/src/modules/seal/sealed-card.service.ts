@@ -1,4 +1,4 @@
-import { Injectable } from '@nestjs/common';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { encodeBase64url } from '@wardkeep/crypto/internal';
 import {
   type CardResponse,
@@ -21,7 +21,7 @@ import { MembershipRepository } from '../membership/membership.repository.js';
 
 /** Serves the node's card while it is sealed. No key is needed: the data is already signed, and stored unencrypted. */
 @Injectable()
-export class SealedCardService {
+export class SealedCardService implements OnModuleInit {
   constructor(
     private readonly config: NodeConfig,
     private readonly database: Database,
@@ -31,6 +31,12 @@ export class SealedCardService {
     private readonly announcements: AnnouncementRepository,
     private readonly clock: Clock,
   ) {}
+
+  /** A sealed node's alerts name its address too. An edit of `node.json` is newer, and is announced on unsealing. */
+  async onModuleInit(): Promise<void> {
+    if ((await this.settings.find('announced-url')) !== this.config.configuredUrl) return;
+    this.config.followAnnouncement((await this.show()).urls);
+  }
 
   /** @returns The name on the node's original card, or the one in `node.json` if it has no card yet. */
   async name(): Promise<string> {

@@ -33,10 +33,20 @@ interface Target {
   readonly stepMs: number;
 }
 
-/** Checks that `publicUrl`, and every URL that the node has announced, leads to this very node. */
-export async function checkPublicUrl({ file }: Setup, node: NodeState, stepMs: number): Promise<Finding[]> {
+/**
+ * Checks that every URL that the node has announced, or will announce at its next start, leads to this very node.
+ *
+ * @param announcedUrl - The `publicUrl` that the node has read already. A move since then has replaced it.
+ */
+export async function checkPublicUrl(
+  { file }: Setup,
+  node: NodeState,
+  stepMs: number,
+  announcedUrl?: string | null,
+): Promise<Finding[]> {
   const card = typeof node === 'string' ? undefined : await findCard(node);
-  const given = [file?.publicUrl ?? '', ...(card?.urls ?? [])].filter(isNodeUrl);
+  const configured = card !== undefined && file?.publicUrl === announcedUrl ? undefined : file?.publicUrl;
+  const given = [configured ?? '', ...(card?.urls ?? [])].filter(isNodeUrl);
   const urls = [...new Set(given.map((url) => url.replace(/\/+$/, '')))];
   if (urls.length === 0) return [NEEDS_CONFIGURATION];
   const target = { node, signingKey: card?.signingKey, mayHaveOthers: file?.database === 'postgresql', stepMs };

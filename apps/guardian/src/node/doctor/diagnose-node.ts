@@ -3,6 +3,7 @@ import { cryptoReady, systemRng } from '@wardkeep/crypto/internal';
 import { AlertKeystore } from '../../modules/monitoring/conditions/alert-secrets.js';
 import type { StartOptions } from '../../platform/config/node-config.js';
 import { withDeadline } from '../../platform/tasks/deadline.js';
+import { SettingsRepository } from '../../platform/settings/settings.repository.js';
 import { checkAlerts, readAlertRecipients } from './check-alerts.js';
 import { checkConditions } from './check-conditions.js';
 import { checkConfiguration } from './check-configuration.js';
@@ -44,7 +45,13 @@ export async function diagnoseNode(options: StartOptions, stepMs = STEP_MS): Pro
     // Without the root key, secrets come from the copies that a sealed node keeps for its alerts.
     const keys =
       key.keystore ?? new AlertKeystore({ resolve: (name) => resolve(setup.folder, name) }, reader, systemRng);
-    return { key, mail: await readStoredMail(reader, keys), recipients: await readAlertRecipients(reader, keys) };
+    const announcedUrl = await new SettingsRepository(reader).find('announced-url');
+    return {
+      key,
+      announcedUrl,
+      mail: await readStoredMail(reader, keys),
+      recipients: await readAlertRecipients(reader, keys),
+    };
   });
   const key = database.value?.key ?? (await checkRootKey(setup, null));
   const checkMail = async (): Promise<Finding[]> =>
@@ -52,7 +59,10 @@ export async function diagnoseNode(options: StartOptions, stepMs = STEP_MS): Pro
     checkStoredMail(setup, database.value?.mail);
   const [tls, publicUrl, mail, conditions] = await Promise.all([
     guarded(() => checkTlsFiles(setup), 'Correct tls in node.json, or replace the files that it names.'),
-    guarded(() => checkPublicUrl(setup, node, stepMs), 'Check the DNS record, firewall and proxy.'),
+    guarded(
+      () => checkPublicUrl(setup, node, stepMs, database.value?.announcedUrl),
+      'Check the DNS record, firewall and proxy.',
+    ),
     guarded(checkMail, MAIL_REMEDY),
     guarded(() => checkConditions(setup, node), "Check the database and the node's log."),
   ]);

@@ -65,6 +65,7 @@ export class NodeConfig {
   readonly openerFolder = join(builtApp('guardian'), '../../../docs/protocol');
   readonly database: DatabaseLocation;
   readonly #file: NodeFile;
+  #configuredUrl: string;
 
   /**
    * @throws StartError `TLS_REQUIRED` if a password or a claim could cross a network unencrypted, `DATABASE_DIFFERS`,
@@ -75,6 +76,7 @@ export class NodeConfig {
     private readonly options: StartOptions,
   ) {
     this.#file = file;
+    this.#configuredUrl = file.publicUrl;
     this.folder = resolve(options.folder);
     this.portalApp = resolve(options.portalApp ?? builtApp('portal'));
     this.adminApp = resolve(options.adminApp ?? builtApp('admin'));
@@ -92,6 +94,16 @@ export class NodeConfig {
     return this.#file;
   }
 
+  /** `publicUrl` as `node.json` has it. Only this may relax a protection, because any admin can announce a URL. */
+  get configuredUrl(): string {
+    return this.#configuredUrl;
+  }
+
+  /** Makes `file.publicUrl` the first URL of the node's newest announcement, which is where its address is stored. */
+  followAnnouncement([publicUrl = this.#configuredUrl]: readonly string[]): void {
+    Object.assign(this.#file, { publicUrl });
+  }
+
   /**
    * Reads `node.json` again and applies the {@link RELOADABLE} settings.
    *
@@ -100,7 +112,7 @@ export class NodeConfig {
    */
   async reload(): Promise<string[]> {
     const { file: next } = await loadConfig(this.options);
-    const before: Readonly<Record<string, unknown>> = this.#file;
+    const before: Readonly<Record<string, unknown>> = { ...this.#file, publicUrl: this.#configuredUrl };
     const differing = Object.entries(next).filter(([name, value]) => !isDeepStrictEqual(before[name], value));
     const isReloadable = (name: string): boolean => (RELOADABLE as readonly string[]).includes(name);
     Object.assign(this.#file, pick(next));
@@ -117,6 +129,7 @@ export class NodeConfig {
     const { file } = new NodeConfig(parseSettings({ ...stored.file, ...changes }), this.place);
     await writeFileAtomically(join(this.folder, CONFIG_FILE), `${JSON.stringify(file, null, 2)}\n`);
     Object.assign(this.#file, changes);
+    this.#configuredUrl = changes.publicUrl ?? this.#configuredUrl;
   }
 
   /** The node's folder and database, without the overrides of this start. */

@@ -28,7 +28,7 @@ function isPasskeyOrigin(text: string): boolean {
 export const NodeFile = z.strictObject({
   /** The guardian's display name. */
   name: typedLine(80),
-  /** The URL of the public listener. It must be https unless the host is loopback. */
+  /** The URL that the node announces at its first start, and after each edit. It must be https unless the host is loopback. */
   publicUrl: z.string().refine(isUrl, 'must be an http or https URL without user, query or fragment'),
   /** How claimants can reach the guardian for an identity check. */
   contact: typedLine(200).or(z.literal('')).default(''),

@@ -80,7 +80,7 @@ export class RateLimitService {
 
   /** On a public node, loopback may be a tunnel that hides all its clients (docs/adr/access.md). */
   #loopbackFactorOf(bucket: string): number {
-    const { publicUrl, loopbackRateFactor } = this.config.file;
-    return LOAD_BUCKETS.has(bucket) || isLoopback(new URL(publicUrl).hostname) ? loopbackRateFactor : 1;
+    const { loopbackRateFactor } = this.config.file;
+    return LOAD_BUCKETS.has(bucket) || isLoopback(new URL(this.config.configuredUrl).hostname) ? loopbackRateFactor : 1;
   }
 }

@@ -1,6 +1,6 @@
 /** Admin API schemas for restored guardians and their instances (docs/protocol/membership.md). */
 import * as z from 'zod';
-import { generationField, indexField } from '../../statements/fields.js';
+import { generationField, indexField, urlField } from '../../statements/fields.js';
 import type { ReadonlyView } from './view.js';
 
 /** Progress of a node that must continue as a new instance of its guardian. */
@@ -17,8 +17,23 @@ export const newInstanceView = z.object({
   isSplit: z.boolean(),
   /** Guardians that have not responded, so that their acknowledgement or this node's earlier statements are missing. */
   missing: z.array(indexField),
+  /** Those of `missing` that were restored too, and cannot acknowledge this node while they wait themselves. Since 0.11. */
+  alsoWaiting: z.array(indexField).optional(),
+  /** Whether so many wait that only a declaration that the former machine is destroyed can end it. Since 0.11. */
+  needsDeclaration: z.boolean().optional(),
 });
 export type NewInstanceView = ReadonlyView<z.infer<typeof newInstanceView>>;
+
+/** POST /admin/v1/federation/peer-address: another guardian's new address. */
+export const findPeerRequest = z.strictObject({ url: urlField });
+export const foundPeer = z.object({
+  index: indexField,
+  name: z.string(),
+  /** Unless it is `found`, the two nodes have keys of different epochs, and nothing was saved. */
+  outcome: z.enum(['found', 'peer-is-newer', 'peer-is-older']),
+});
+export type FindPeerRequest = ReadonlyView<z.infer<typeof findPeerRequest>>;
+export type FoundPeer = ReadonlyView<z.infer<typeof foundPeer>>;
 
 /** A guardian that was restored. */
 export const instanceView = z.object({

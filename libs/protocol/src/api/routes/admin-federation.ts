@@ -15,6 +15,7 @@ import {
   windDownRequest,
   windingDownView,
 } from '../admin/federation.js';
+import { findPeerRequest, foundPeer } from '../admin/instances.js';
 import { createdInvite, invitesQuery, invitesResponse, inviteView, newInvite } from '../admin/invites.js';
 import { ADMIN, VIEWER } from './access.js';
 import type { RouteTable } from './declaration.js';
@@ -74,6 +75,22 @@ export const ADMIN_FEDERATION_API = {
     access: ADMIN,
     body: urlsRequest,
     response: z.object({ urls: urlsRequest.shape.urls }),
+  },
+  moveNode: {
+    method: 'POST',
+    path: '/admin/v1/federation/move',
+    summary: 'Test new URLs for this node, then announce them',
+    access: ADMIN,
+    body: urlsRequest,
+    response: z.object({ urls: urlsRequest.shape.urls }),
+  },
+  findPeer: {
+    method: 'POST',
+    path: '/admin/v1/federation/peer-address',
+    summary: 'Find another guardian at its new address',
+    access: ADMIN,
+    body: findPeerRequest,
+    response: foundPeer,
   },
   terms: {
     method: 'GET',

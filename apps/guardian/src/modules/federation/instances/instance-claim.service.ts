@@ -18,6 +18,8 @@ export interface OwnInstanceClaim {
   /** Indexes of the guardians that have acknowledged it. */
   readonly acknowledged: readonly number[];
   readonly needed: number;
+  /** Whether the operator has declared the former machine destroyed. */
+  readonly isDeclared: boolean;
   /** Whether so many guardians acknowledged another machine for the same generation that this claim cannot succeed. */
   readonly isSplit: boolean;
   /** Whether enough guardians have acknowledged it. */
@@ -82,10 +84,21 @@ export class InstanceClaimService {
       generation: next,
       acknowledged: byKey(true),
       needed,
+      isDeclared: formerDestroyed === true,
       isSplit: current.guardians.length - 1 - byKey(false).length < needed,
       isInForce: self !== null && membership.findKey(current, self, next) === nextKey,
       isOvertaken: membership.generationOf(current.epoch, index) > next,
     };
+  }
+
+  /** Guardians with a claim that is not in force yet. Their nodes acknowledge only claims that carry a declaration. */
+  async listWaiting(membership: Membership): Promise<ReadonlySet<number>> {
+    const claims = (await this.claimsOfAll(this.db, membership)).map(({ body }) => body);
+    const pending = claims.filter(
+      ({ epoch, signer, next }) =>
+        next > membership.generationOf(epoch, signer.index) && isGenerationNear(next, claims.length),
+    );
+    return new Set(pending.map(({ signer }) => signer.index));
   }
 
   /** The highest generation claimed or acknowledged in this epoch, ignoring claims too far ahead to be acknowledged. */
@@ -99,9 +112,13 @@ export class InstanceClaimService {
 
   private async claims(reader: Reads, membership: Membership) {
     const { index } = this.federation.ownPosition(membership);
+    return (await this.claimsOfAll(reader, membership)).filter(({ body }) => body.signer.index === index);
+  }
+
+  private async claimsOfAll(reader: Reads, membership: Membership) {
     const rows = await this.statements.listOnFederation(reader, 'instance-claim');
     return rows
       .map(({ id, text }) => ({ id, text, body: parseEnvelopeOf(text, 'instance-claim').body }))
-      .filter(({ body }) => body.epoch === membership.current.epoch && body.signer.index === index);
+      .filter(({ body }) => body.epoch === membership.current.epoch);
   }
 }

@@ -111,7 +111,20 @@ export class OwnInstanceWorker implements OnApplicationBootstrap {
       needed: claim?.needed ?? membership.size.acknowledgementsFor(false),
       isSplit: claim?.isSplit ?? false,
       missing: [...missing],
+      ...(await this.describeDeadlock(claim, membership)),
     };
+  }
+
+  /** Restored nodes do not acknowledge each other, so too many of them would wait for ever. */
+  private async describeDeadlock(
+    claim: OwnInstanceClaim | null,
+    membership: Membership,
+  ): Promise<Pick<NewInstanceView, 'alsoWaiting' | 'needsDeclaration'>> {
+    if (claim === null || claim.isDeclared) return { alsoWaiting: [], needsDeclaration: false };
+    const waiting = await this.claims.listWaiting(membership);
+    const alsoWaiting = this.pendingGuardians(claim, membership).filter((index) => waiting.has(index));
+    const able = membership.current.guardians.length - 1 - alsoWaiting.length;
+    return { alsoWaiting, needsDeclaration: able < claim.needed };
   }
 
   /**
@@ -130,7 +143,7 @@ export class OwnInstanceWorker implements OnApplicationBootstrap {
       throw reject('NOT_PUT_BACK', 'this node is already the active instance of its guardian');
     if (!this.readiness.hasCaughtUp(membership)) {
       const missing = this.readiness.missing(membership);
-      const detail = `node must first catch up with other guardians, missing ${missing.join(', ')}`;
+      const detail = `node must first catch up with other guardians, missing ${missing.join(', ')}: if they have moved, enter a new address with guardian find-peer`;
       throw reject('NOT_CAUGHT_UP', detail, { missing: [...missing] });
     }
     const generation = await this.db.write(async (tx) => {

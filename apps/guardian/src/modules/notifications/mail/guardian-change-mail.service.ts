@@ -59,7 +59,8 @@ export class GuardianChangeMailService {
         // A notary named by fifty owners gets one message.
         const purpose = `guardian-change/${String(epoch)}/${String(since)}`;
         if (!(await this.nonces.useWithin(tx, purpose, decodeBase64url(recipient), expiresAt))) continue;
-        const payload = utf8(JSON.stringify({ epoch, recipient, place }));
+        // With `since`, a second change in one epoch gets its own message id.
+        const payload = utf8(JSON.stringify({ epoch, since, recipient, place }));
         await this.outbox.enqueue(tx, { kind: 'change-mail', destination: recipient, payload, expiresAt });
       }
     });

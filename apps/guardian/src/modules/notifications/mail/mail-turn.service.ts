@@ -1,5 +1,10 @@
 import { Injectable } from '@nestjs/common';
-import { type ChangeNotificationsStatus, hasGuardian, type Membership } from '@wardkeep/protocol/internal';
+import {
+  type ChangeNotificationsStatus,
+  FOUNDING_EPOCH,
+  hasGuardian,
+  type Membership,
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
 import { OutboxService } from '../../../platform/outbox/outbox.service.js';
@@ -83,6 +88,6 @@ export class MailTurnService {
 
 /** A guardian that has just joined waits one extra turn for the owners' plans to arrive. */
 function startOf({ epoch, since }: GuardianChange, { current, chain }: Membership, own: number): number {
-  const isNew = !chain.some(({ config }) => config.epoch < epoch && hasGuardian(config, own));
+  const isNew = epoch > FOUNDING_EPOCH && !chain.some(({ config }) => config.epoch < epoch && hasGuardian(config, own));
   return since + (current.guardians.filter(({ index }) => index < own).length + Number(isNew)) * TURN_MS;
 }

@@ -6,7 +6,7 @@ import { SettingsRepository } from '../../../platform/settings/settings.reposito
 const GuardianChange = z.object({
   /** The epoch in which guardians or their addresses changed. */
   epoch: z.int(),
-  /** When that epoch began on this node, in Unix milliseconds. */
+  /** When that epoch began on this node, or the restore was acknowledged, in Unix milliseconds. */
   since: z.number(),
   /** The last owner key whose pushes are queued, the number of queued pushes, and whether all are queued. */
   push: z.object({ after: z.string(), count: z.int(), isQueued: z.boolean() }),
@@ -23,6 +23,8 @@ const ChangeRecord = z.object({
   configId: z.string(),
   urls: z.record(z.string(), z.string()),
   change: GuardianChange.nullable(),
+  /** The last epoch in which a restore by declaration was a change. Later declarations in it send nothing more. */
+  restoredEpoch: z.int().optional(),
 });
 export type ChangeRecord = z.infer<typeof ChangeRecord>;
 

@@ -1,10 +1,11 @@
 import { Injectable } from '@nestjs/common';
-import type { Membership, SealedConfig } from '@wardkeep/protocol/internal';
+import { acknowledgedAt, type Membership, parseEnvelopeOf, type SealedConfig } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
 import { AnnouncementRepository } from '../../membership/announcement.repository.js';
 import { ConfigRepository } from '../../membership/config.repository.js';
 import { FederationService } from '../../membership/federation.service.js';
+import { StatementRepository } from '../../statements/statement.repository.js';
 import { type ChangeRecord, type GuardianChange, GuardianChangeRepository } from './guardian-change.repository.js';
 
 /** Notifications about a change expire after this time. */
@@ -17,7 +18,7 @@ export interface GuardianAddress {
   readonly urls: readonly string[];
 }
 
-/** Detects that a reshare has changed the guardians or their addresses. */
+/** Detects that a reshare, or a restore by declaration, has changed the guardians or their addresses. */
 @Injectable()
 export class GuardianChangeService {
   constructor(
@@ -27,6 +28,7 @@ export class GuardianChangeService {
     private readonly configs: ConfigRepository,
     private readonly announcements: AnnouncementRepository,
     private readonly records: GuardianChangeRepository,
+    private readonly statements: StatementRepository,
   ) {}
 
   /** @returns The latest change, recorded when its epoch is first seen; null if there is none or it has expired. */
@@ -34,7 +36,8 @@ export class GuardianChangeService {
     const membership = await this.federation.find();
     if (membership === null) return null;
     const known = await this.records.find();
-    const { change } = known?.configId === membership.current.id ? known : await this.#record(membership, known);
+    const record = known?.configId === membership.current.id ? known : await this.#record(membership, known);
+    const { change } = await this.#recordRestore(membership, record);
     return change !== null && this.clock.now() - change.since < CHANGE_LIFETIME_MS ? change : null;
   }
 
@@ -51,10 +54,44 @@ export class GuardianChangeService {
     );
   }
 
+  /** After a fire, a device may know no address that responds, and so cannot learn the new ones by itself. */
+  async #recordRestore(membership: Membership, known: ChangeRecord): Promise<ChangeRecord> {
+    const declared = membership.instances.findLast(({ isAttended }) => isAttended);
+    if (declared === undefined || declared.epoch === known.restoredEpoch) return known;
+    const { epoch } = declared;
+    const since = acknowledgedAt(declared);
+    if (this.clock.now() - since >= CHANGE_LIFETIME_MS || (known.change?.epoch ?? epoch) > epoch) return known;
+    const urls = await this.#listUrls(membership);
+    if (!(await this.#hadOtherUrls(membership, epoch, urls))) return known;
+    return this.database.write(async (tx) => {
+      const stored = (await this.records.find(tx)) ?? known;
+      if (stored.restoredEpoch === epoch) return stored;
+      const record = { ...stored, urls, restoredEpoch: epoch, change: newChange(epoch, since) };
+      await this.records.save(tx, record);
+      return record;
+    });
+  }
+
+  /** Reads the log, because a restored node has no record of the addresses before the fire. */
+  async #hadOtherUrls(membership: Membership, epoch: number, urls: ChangeRecord['urls']): Promise<boolean> {
+    const guardians = membership.findEpoch(epoch)?.guardians ?? [];
+    const now = new Map(guardians.map(({ signingKey, index }) => [signingKey, urls[String(index)]]));
+    const rows = await this.statements.listOnFederation(this.database, 'url-announcement');
+    return rows.some(({ text }) => {
+      const { body } = parseEnvelopeOf(text, 'url-announcement');
+      const current = now.get(body.signer.key);
+      return current !== undefined && current !== body.urls.join(' ');
+    });
+  }
+
+  /** Leaves out a guardian without an announcement, which does not count as a changed address. */
+  async #listUrls(membership: Membership): Promise<ChangeRecord['urls']> {
+    const announced = (await this.listAddresses(membership)).filter(({ urls }) => urls.length > 0);
+    return Object.fromEntries(announced.map(({ index, urls }) => [String(index), urls.join(' ')]));
+  }
+
   async #record(membership: Membership, known: ChangeRecord | null): Promise<ChangeRecord> {
-    // A missing announcement does not count as a changed address.
-    const announced = (await this.listAddresses(membership)).filter((each) => each.urls.length > 0);
-    const urls = Object.fromEntries(announced.map((each) => [String(each.index), each.urls.join(' ')]));
+    const urls = await this.#listUrls(membership);
     const hasMoved = Object.entries(urls).some(([index, now]) => now !== (known?.urls[index] ?? now));
     const configs = membership.chain.map(({ config }) => config);
     // -1 on a node's first check, and after a rollback from a disputed epoch.
@@ -70,7 +107,7 @@ export class GuardianChangeService {
       if (stored !== null && stored.configId !== known?.configId) return stored;
       const unfinished = seenAt >= 0 ? (stored?.change ?? null) : null;
       const change = changed === undefined ? unfinished : newChange(changed.epoch, since ?? this.clock.now());
-      const record = { configId: membership.current.id, urls, change };
+      const record = { ...stored, configId: membership.current.id, urls, change };
       await this.records.save(tx, record);
       return record;
     });
