@@ -10,10 +10,12 @@ import { QrReader } from './qr-reader.js';
 interface RescueSheetInputProps {
   /** Receives the trimmed text. If it throws or rejects, the error is shown and typed text stays for correction. */
   readonly onText: (text: string) => unknown;
+  /** As for `ErrorNotice`. */
+  readonly ownMessages?: string;
 }
 
 /** Unlike `QrScanner`, it never shows a scanned text, which is a secret here. */
-export function RescueSheetInput({ onText }: RescueSheetInputProps): React.JSX.Element {
+export function RescueSheetInput({ onText, ...notice }: RescueSheetInputProps): React.JSX.Element {
   const { t } = useTranslation('ui');
   const [typed, setTyped] = useState('');
   const [error, setError] = useState<unknown>(null);
@@ -47,7 +49,7 @@ export function RescueSheetInput({ onText }: RescueSheetInputProps): React.JSX.E
         value={typed}
         onChange={(event) => setTyped(event.currentTarget.value)}
       />
-      <ErrorNotice error={error} />
+      <ErrorNotice error={error} {...notice} />
       <Group>
         <Button variant="light" disabled={typed.trim() === ''} loading={isBusy} onClick={() => void take(typed)}>
           {t('sheet.use')}

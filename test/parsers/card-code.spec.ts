@@ -8,9 +8,15 @@ import {
   utf8,
 } from '@wardkeep/crypto/internal';
 import { mutatedBytes, outcomesOf } from '@wardkeep/testing';
-import { signStatement } from '../statements/envelope.js';
-import { encodeCardCode } from './card-code.js';
-import { type CardBundle, encodeCardBundle, parseCardBundle, verifyCard, verifyUrlAnnouncement } from './card.js';
+import {
+  type CardBundle,
+  encodeCardBundle,
+  encodeCardCode,
+  parseCardBundle,
+  signStatement,
+  verifyCard,
+  verifyUrlAnnouncement,
+} from '@wardkeep/protocol/internal';
 
 const filled = (fill: number): string => encodeBase64url(new Uint8Array(32).fill(fill));
 
