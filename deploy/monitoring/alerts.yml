@@ -158,6 +158,13 @@ groups:
           summary: A reshare has stalled
           description: See what the reshare is waiting for. Answer its question, contact the guardians that it names, or abort it.
 
+      - alert: WardkeepCopiesFailing
+        expr: wardkeep_condition{condition="copies-failing"} == 1
+        labels: { severity: warning }
+        annotations:
+          summary: Copies are not reaching your storage
+          description: Open the share files page, which says why. Fix the storage, enter it again after a restore, or replace the rescue sheet after a theft.
+
       - alert: WardkeepStaleShareFile
         expr: wardkeep_condition{condition="stale-share-file"} == 1
         labels: { severity: warning }

@@ -27,6 +27,7 @@ import { RelayModule } from './modules/relay/relay.module.js';
 import { ReplicationModule } from './modules/replication/replication.module.js';
 import { ReshareModule } from './modules/reshare/reshare.module.js';
 import { SealModule, type SealParts } from './modules/seal/seal.module.js';
+import { CopiesModule } from './modules/share-files/copies/copies.module.js';
 import { ShareFilesModule } from './modules/share-files/share-files.module.js';
 import { RestoreUploadModule } from './modules/share-files/upload/restore-upload.module.js';
 import type { RestoreUploadService } from './modules/share-files/upload/restore-upload.service.js';
@@ -68,6 +69,7 @@ export class AppModule {
         RecordsModule,
         ReshareModule,
         ShareFilesModule,
+        CopiesModule,
         RestoreUploadModule.with(uploads),
         HealthModule,
         ConditionsModule,

@@ -16,6 +16,7 @@ export { agreeConfig, commitTo, nextEpoch, quorumOf, type AgreedConfig, type Epo
 export { originOf } from './origins.js';
 export { openParcels, reshare, type HeldBackup, type Reshared } from './reshare.js';
 export { inMemoryNodes, type InMemoryNodes } from './in-memory-nodes.js';
+export { MEMORY_STORAGE_FORM, MemoryStorage } from './memory-storage.js';
 export { seededRng } from './rng.js';
 export { sampleStatements } from './samples.js';
 export { signAsClaimant, signAsGuardian, signAsOwner, type GuardianType, type OwnerType } from './statements.js';

@@ -16,6 +16,7 @@ export const CONDITION_IDS = [
   'under-replicated-backups',
   'incomplete-records',
   'stalled-reshare',
+  'copies-failing',
   'stale-share-file',
   'undelivered-notifications',
   'clock-skew',
@@ -31,7 +32,7 @@ export const VERSION_2_CONDITION_IDS: readonly ConditionId[] = [
 ];
 
 /** Programs before 0.11.0 reject a response that has one of these ids. */
-export const VERSION_3_CONDITION_IDS: readonly ConditionId[] = ['backups-lost'];
+export const VERSION_3_CONDITION_IDS: readonly ConditionId[] = ['copies-failing', 'backups-lost'];
 
 /** One outage can cause all of these. Alerts and the admin app report them as one problem. */
 export const OUTAGE_CONDITION_IDS: readonly ConditionId[] = [
@@ -207,7 +208,18 @@ export const CONDITIONS: Readonly<Record<ConditionId, ConditionDefinition>> = {
     raiseAfterMinutes: 30,
     clearAfterMinutes: 0,
   },
-  /** The node holds backups and has no share file; the last one predates a reshare, or is over 30 days old and lacks backups; the last one that an operator made or restored from predates a reshare; or the scheduled one failed. A longer schedule extends the 30 days. */
+  /** The node has a rescue sheet, and the last attempt to send or list copies failed, no storage is set, or the sheet predates a reshare for theft. */
+  'copies-failing': {
+    severity: 'warning',
+    scope: 'node',
+    summary: 'Copies are not reaching your storage',
+    remedy:
+      'Open the share files page, which says why. Fix the storage, enter it again after a restore, or replace the rescue sheet after a theft.',
+    screen: '/share-files',
+    raiseAfterMinutes: 30,
+    clearAfterMinutes: 0,
+  },
+  /** A scheduled share file failed. Or the node has no rescue sheet, and its last download is missing although it holds backups, predates a reshare, or is over 30 days old and lacks backups. A restored node first waits for its repair. */
   'stale-share-file': {
     severity: 'warning',
     scope: 'node',

@@ -41,6 +41,6 @@ export const PASSKEY_PROOF_PROVIDERS = [
     SetupService,
     UnknownOperatorRepository,
   ],
-  exports: [LoginsService, OperatorsRepository, PasskeyProofService, SetupService],
+  exports: [LoginsService, OperatorsRepository, PasskeyProofService, PasskeysRepository, SetupService],
 })
 export class AuthModule {}

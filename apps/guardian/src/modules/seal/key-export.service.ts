@@ -14,6 +14,8 @@ const reject = defineProblems({
   KEY_PROOF_REQUIRED: 403,
 });
 
+type Proof = Pick<ShareFileRequest, 'present' | 'passkey'>;
+
 /** Decides who may take the root key off the node in a share file. */
 @Injectable()
 export class KeyExportService {
@@ -33,22 +35,23 @@ export class KeyExportService {
    * @throws ProblemError `KEY_PROOF_REQUIRED`, or as `KeySource.open` and `PasskeyProofService.verify`.
    */
   async authorize(operator: OperatorCaller, body: ShareFileRequest, request: Request): Promise<void> {
-    const record = (action: string, subject: string): Promise<void> =>
-      this.database.write((tx) => this.audit.record(tx, operator, action, subject));
-    try {
-      await this.#verify(operator, body, request);
-    } catch (error) {
-      if (error instanceof ProblemError) await record('node.share-file-refused', error.code);
-      throw error;
-    }
-    await record('node.share-file', body.passphrase === null ? 'not encrypted' : '');
+    await this.requireProof(operator, body, request, 'node.share-file-refused');
+    const subject = body.passphrase === null ? 'not encrypted' : '';
+    await this.database.write((tx) => this.audit.record(tx, operator, 'node.share-file', subject));
   }
 
-  async #verify(
-    { name, via }: OperatorCaller,
-    { present = [], passkey }: ShareFileRequest,
-    request: Request,
-  ): Promise<void> {
+  /** As {@link authorize}, but audits only a refusal, as the action `refused`. */
+  async requireProof(operator: OperatorCaller, proof: Proof, request: Request, refused: string): Promise<void> {
+    try {
+      await this.#verify(operator, proof, request);
+    } catch (error) {
+      if (error instanceof ProblemError)
+        await this.database.write((tx) => this.audit.record(tx, operator, refused, error.code));
+      throw error;
+    }
+  }
+
+  async #verify({ name, via }: OperatorCaller, { present = [], passkey }: Proof, request: Request): Promise<void> {
     // A key file has no secret, and any admin could replace it with a passphrase of their own.
     if (via === 'console' || (await this.source.current()).kind === 'file') return;
     if (passkey !== undefined) {

@@ -22,6 +22,7 @@ const WRITTEN = [
   'freeBytesFloor',
   'evidenceBytes',
   'alertsWhileSealed',
+  'copies',
 ] as const;
 
 /** @returns The options and settings that reproduce this node's configuration in a restore. */

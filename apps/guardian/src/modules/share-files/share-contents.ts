@@ -68,6 +68,7 @@ export const SHARED_SETTINGS: Readonly<Record<SettingKind, Place>> = Object.free
   'backups-of': 'not needed: peers report it again',
   bounced: 'in the file',
   'called-off': 'in the file',
+  copies: 'not needed: credentials stay on the machine, and a restore takes the recipient from the sheet',
   'damaged-evidence': 'not needed: a restored node scrubs at once',
   'damaged-version': 'not needed: a restored node scrubs at once',
   'database-put-back': 'not needed: a restore writes its own',

@@ -10,6 +10,6 @@ import { ShareScheduleWorker } from './share-schedule.worker.js';
   imports: [BackupsModule, ReplicationModule],
   controllers: [ShareFilesController],
   providers: [ShareFileWriterService, ShareScheduleWorker],
-  exports: [ShareScheduleWorker],
+  exports: [ShareFileWriterService, ShareScheduleWorker],
 })
 export class ShareFilesModule {}

@@ -31,7 +31,7 @@ export function readPresets(): Presets {
     bind: process.env.WARDKEEP_BIND,
     // WARDKEEP_TRUSTED_PROXIES: First run: `trustedProxies`, separated by commas.
     trustedProxies: process.env.WARDKEEP_TRUSTED_PROXIES,
-    // WARDKEEP_SHARE_FILES_DIR: First run: the folder in which the wizard schedules encrypted share files, and a restore looks for them.
+    // WARDKEEP_SHARE_FILES_DIR: First run: the folder in which a restore looks for share files.
     shareFilesFolder: process.env.WARDKEEP_SHARE_FILES_DIR,
     // WARDKEEP_SETUP_CODE_FILE: First run: a file with the setup code for the first operator, of 16 to 128 letters and digits.
     setupCodeFile: process.env.WARDKEEP_SETUP_CODE_FILE,

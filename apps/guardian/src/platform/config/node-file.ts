@@ -79,6 +79,25 @@ export const NodeFile = z.strictObject({
    * another.
    */
   database: z.enum(['sqlite', 'postgresql']).optional(),
+  /** Storage for copies that the admin app has no form for. It takes the place of a form, and still needs a rescue sheet. */
+  copies: z
+    .strictObject({
+      /** Absolute path of a folder on a mounted disk, which is neither the system's nor the data folder's. */
+      folder: z.string().max(300).startsWith('/').optional(),
+      /** An rclone remote and path, such as `drive:wardkeep`. */
+      remote: z
+        .string()
+        .max(300)
+        .regex(/^\w[\w.-]*:\P{C}*$/u, 'must be the name of a remote, a colon and a path')
+        .optional(),
+      /** The rclone configuration that defines `remote`; by default `rclone.conf` in the data folder. */
+      configFile: z.string().min(1).optional(),
+    })
+    .refine(
+      ({ folder, remote }) => (folder === undefined) !== (remote === undefined),
+      'must have either folder or remote',
+    )
+    .optional(),
   /** The lowest severity that is logged. */
   logLevel: z.enum(['silent', 'fatal', 'error', 'warn', 'info', 'debug', 'trace']).default('info'),
   /** Overrides the requests per minute and the burst that one address gets in a bucket. */

@@ -57,7 +57,7 @@ export function describeStorage(storage: StorageView): string {
   return [...parts.map((part) => part.replace(/\/$/, '')), storage.folder].filter((part) => part !== '').join('/');
 }
 
-/** POST /admin/v1/copies/check: writes the opener to the storage and reads it back. Nothing is saved. */
+/** POST /admin/v1/copies/check: writes, reads, lists and deletes a test file. Nothing is saved. */
 export const storageCheckRequest = z.strictObject({
   /** Defaults to the storage in use. */
   storage: storageForm.optional(),

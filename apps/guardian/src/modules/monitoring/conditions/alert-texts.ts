@@ -102,6 +102,11 @@ const es: AlertTexts = {
       remedy:
         'Vea a qué espera la redistribución. Responda a su pregunta, contacte con los guardianes que indica o cancélela.',
     },
+    'copies-failing': {
+      summary: 'Los archivos de fragmentos no llegan a su almacenamiento',
+      remedy:
+        'Abra la página de archivos de fragmentos, que indica el motivo. Corrija el almacenamiento, vuelva a introducirlo tras una restauración o sustituya la hoja de rescate tras un robo.',
+    },
     'stale-share-file': {
       summary: 'No se ha descargado un archivo de fragmentos actual de este nodo',
       remedy:

@@ -18,6 +18,7 @@ import { WebhookSettingsRepository } from '../../notifications/webhooks/webhook-
 import { WebhookClient } from '../../notifications/webhooks/webhook.client.js';
 import { WebhooksModule } from '../../notifications/webhooks/webhooks.module.js';
 import { ReshareStateModule } from '../../reshare/state/reshare-state.module.js';
+import { CopiesModule } from '../../share-files/copies/copies.module.js';
 import { ShareFilesModule } from '../../share-files/share-files.module.js';
 import { AlertChannelsService } from './alert-channels.service.js';
 import { AlertKeystore } from './alert-secrets.js';
@@ -51,7 +52,16 @@ const providersFor = (checks: Type<ConditionCheck>[]): Provider[] => [
 
 /** Health conditions and their alerts (docs/reference/conditions.md). */
 @Module({
-  imports: [AuthModule, BackupsModule, HealthModule, MailModule, ReshareStateModule, ShareFilesModule, WebhooksModule],
+  imports: [
+    AuthModule,
+    BackupsModule,
+    CopiesModule,
+    HealthModule,
+    MailModule,
+    ReshareStateModule,
+    ShareFilesModule,
+    WebhooksModule,
+  ],
   controllers: [ConditionsController],
   providers: [
     ...providersFor([...LOCAL_CHECKS, FederationCheckService, StorageCheckService, DeliveryCheckService]),

@@ -1,12 +1,14 @@
 import { Injectable } from '@nestjs/common';
-import type { ConditionFinding, Membership } from '@wardkeep/protocol/internal';
+import type { ConditionFinding, Membership, ReplicationView } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
+import { RollbackService } from '../../../platform/rollback/rollback.service.js';
 import { SettingsRepository } from '../../../platform/settings/settings.repository.js';
 import { HealthService } from '../../repair/health.service.js';
 import { BackupRepository } from '../../backups/storage/backup.repository.js';
 import { LostVersionRepository } from '../../backups/storage/lost-version.repository.js';
 import { FederationService } from '../../membership/federation.service.js';
+import { CopyInventoryService } from '../../share-files/copies/copy-inventory.service.js';
 import { findKeptEpoch, findShareFileNote } from '../../share-files/share-file-note.js';
 import { ShareScheduleWorker } from '../../share-files/share-schedule.worker.js';
 import { type ConditionCheck, finding, type Observations } from './condition-state.js';
@@ -30,6 +32,8 @@ export class StorageCheckService implements ConditionCheck {
     private readonly lost: LostVersionRepository,
     private readonly backups: BackupRepository,
     private readonly schedule: ShareScheduleWorker,
+    private readonly copies: CopyInventoryService,
+    private readonly rollback: RollbackService,
   ) {}
 
   async observe(): Promise<Observations> {
@@ -40,15 +44,18 @@ export class StorageCheckService implements ConditionCheck {
         'damaged-backups': null,
         'incomplete-records': null,
         'under-replicated-backups': null,
+        'copies-failing': null,
         'stale-share-file': null,
       };
     }
     const { damaged, incompleteRecords, replication } = await this.health.showFindings(membership);
+    const fault = await this.copies.findFault();
     const observations: Observations = {
       'backups-lost': counted('Backups that too few guardians hold', await this.lost.count('confirmed')),
       'damaged-backups': counted('Damaged backup versions and evidence files', damaged.backups + damaged.evidence),
       'incomplete-records': counted('Backups and claims with an incomplete record', incompleteRecords),
-      'stale-share-file': await this.#findStaleShareFile(membership),
+      'copies-failing': fault === null ? null : finding(fault),
+      'stale-share-file': await this.#findStaleShareFile(membership, replication),
     };
     // A reshare replaces every share, so a finding from before it no longer holds.
     if (replication === null) return { ...observations, 'under-replicated-backups': null };
@@ -57,15 +64,26 @@ export class StorageCheckService implements ConditionCheck {
     return { ...observations, 'under-replicated-backups': found };
   }
 
-  /** Judges by the last download, because the node has no evidence that any other file has left its machine. */
-  async #findStaleShareFile({ current }: Membership): Promise<ConditionFinding | null> {
+  /** Whether a restored node may still need a repair, which would outdate a file that is made now. */
+  #awaitsRepair(membership: Membership, replication: ReplicationView | null): boolean {
+    if (this.rollback.isRolledBack) return true;
+    const isRestored = membership.generationOf(membership.current.epoch, this.federation.self(membership).index) > 1;
+    return isRestored && (replication === null || replication.repairable > 0);
+  }
+
+  /** Without a rescue sheet, only a download is evidence that a file has left the machine. */
+  async #findStaleShareFile(
+    membership: Membership,
+    replication: ReplicationView | null,
+  ): Promise<ConditionFinding | null> {
     const copy = await findShareFileNote(this.settings, 'share-file/download');
     const at = copy?.at ?? null;
     const { problem } = await this.schedule.describe();
     if (problem !== null) return finding('The last scheduled share file could not be written.', { at });
+    if ((await this.copies.hasSheet()) || this.#awaitsRepair(membership, replication)) return null;
     // After a restore or an upgrade, only the epoch of the operator's copy is known.
     const epoch = copy?.epoch ?? (await findKeptEpoch(this.settings));
-    if (epoch !== null && epoch < current.epoch)
+    if (epoch !== null && epoch < membership.current.epoch)
       return finding('Your copy of the share file predates a reshare.', { at });
     if (!(await this.backups.hasCommitted(this.database, copy?.at))) return null;
     if (at === null) return finding('This node holds backups, and knows of no share file that was downloaded.');

@@ -12,10 +12,20 @@ it('links to the case of the most pressing task, or to the list if several cases
   expect([findTopic('cases', votes)?.page, findTopic('cases', [])]).toEqual(['/waiting', null]);
 });
 
-it.each([...CASE_TASKS, 'veto', 'repair'] as const)('translates %s, and has names only in mail', (headline) => {
-  const notice = { headline, tasks: [], page: '/', federation: 'Ortiz', guardian: 'Chen', link: 'https://a.example/' };
-  const [en, es] = [renderOperatorNtfy(notice, 'en'), renderOperatorNtfy(notice, 'es')];
-  expect(new Set([en.title, es.title, en.text, es.text]).size).toBe(4);
-  expect(JSON.stringify([en, es])).not.toMatch(/Ortiz|Chen/);
-  expect(JSON.stringify(renderOperatorMail(notice, 'es'))).toMatch(/Ortiz.*Chen/);
-});
+it.each([...CASE_TASKS, 'veto', 'repair', 'copies'] as const)(
+  'translates %s, and has names only in mail',
+  (headline) => {
+    const notice = {
+      headline,
+      tasks: [],
+      page: '/',
+      federation: 'Ortiz',
+      guardian: 'Chen',
+      link: 'https://a.example/',
+    };
+    const [en, es] = [renderOperatorNtfy(notice, 'en'), renderOperatorNtfy(notice, 'es')];
+    expect(new Set([en.title, es.title, en.text, es.text]).size).toBe(4);
+    expect(JSON.stringify([en, es])).not.toMatch(/Ortiz|Chen/);
+    expect(JSON.stringify(renderOperatorMail(notice, 'es'))).toMatch(/Ortiz.*Chen/);
+  },
+);

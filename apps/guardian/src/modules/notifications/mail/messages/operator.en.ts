@@ -4,6 +4,10 @@ export const operatorEn = {
     subject: 'An owner has vetoed a claim',
     text: "An owner has vetoed a claim. The claimant may be an impostor, or the owner's device may be in the wrong hands.",
   },
+  copies: {
+    subject: 'The rescue sheet or the storage has changed',
+    text: 'Someone changed where this node sends its copies, or which rescue sheet opens them. Copies hold the keys of this node. If none of its operators did this, tell the other guardians at once.',
+  },
   repair: {
     subject: 'Backups need repair',
     text: 'Some backups need a repair. This node proposes a refresh to restore the missing shares. If automatic repair is on, it agrees after at least 24 hours.',

@@ -5,6 +5,10 @@ export const operatorEs: OperatorMessages = {
     subject: 'Un titular ha vetado una solicitud',
     text: 'Un titular ha vetado una solicitud. Puede que el solicitante sea un impostor o que el dispositivo del titular esté en malas manos.',
   },
+  copies: {
+    subject: 'Ha cambiado la hoja de rescate o el almacenamiento',
+    text: 'Alguien cambió adónde envía este nodo sus archivos de fragmentos, o qué hoja de rescate los abre. Contienen las claves de este nodo. Si no fue ninguno de sus operadores, avise de inmediato a los demás guardianes.',
+  },
   repair: {
     subject: 'Hay copias que necesitan reparación',
     text: 'Algunas copias no están en suficientes guardianes. Este nodo propone una renovación para reponer los fragmentos que faltan. Si la reparación automática está activada, la acepta pasadas al menos 24 horas.',

@@ -1,0 +1,128 @@
+import { Injectable } from '@nestjs/common';
+import { decodeBase64url, encodeBase64url, utf8 } from '@wardkeep/crypto/internal';
+import { COPY_PROBLEMS, storageForm, type StorageForm } from '@wardkeep/protocol/internal';
+import { z } from 'zod';
+import { Database, type Reads, type Tx } from '../../../platform/database/index.js';
+import { Keystore } from '../../../platform/keystore/keystore.js';
+import { SettingsRepository } from '../../../platform/settings/settings.repository.js';
+
+const CONTEXT = 'settings/copies/storage';
+
+const Sheet = z.object({
+  recipient: z.string(),
+  setAt: z.int(),
+  /** The epoch in which the sheet was set, or that of the file that it restored. */
+  epoch: z.int(),
+  drilledAt: z.int().optional(),
+});
+export type Sheet = z.infer<typeof Sheet>;
+
+const Stage = z.object({
+  /** Null before the node is in a federation. */
+  epoch: z.int().nullable(),
+  generation: z.int(),
+  /** The earliest epoch whose shares the node can still decrypt. */
+  oldestEpoch: z.int(),
+});
+/** Which keys a node has. */
+export type Stage = z.infer<typeof Stage>;
+
+const Copy = Stage.extend({
+  name: z.string(),
+  /** Time of the snapshot. */
+  at: z.int(),
+  bytes: z.int(),
+  /** Whether the node knew of no share that it lacked or that was damaged. */
+  isComplete: z.boolean(),
+  /** The last statement, and a checksum of shares and accounts, read before the snapshot. */
+  seq: z.int(),
+  contents: z.string(),
+  /** What `CoverageService` recorded before the snapshot. */
+  mark: z.string().nullable(),
+});
+export type Copy = z.infer<typeof Copy>;
+
+const CopiesState = z.object({
+  /** Rises with each change of sheet or storage. Work that began before a change records nothing. */
+  revision: z.int().default(0),
+  changedAt: z.int().nullable().default(null),
+  /** Identifies the storage that `copies` and `files` are in. */
+  storageId: z.string().nullable().default(null),
+  /** The copies that count, the newest first. */
+  copies: z.array(Copy).default([]),
+  /** All of this guardian's share files in the last listing, counted or not. */
+  files: z.array(z.string()).default([]),
+  checkedAt: z.int().nullable().default(null),
+  /** An upload that was begun and not read back. */
+  unfinished: z.string().nullable().default(null),
+  /** How many requests for a copy are waiting. One attempt serves all that preceded it. */
+  requests: z.int().default(0),
+  problem: z
+    .object({ code: z.enum(COPY_PROBLEMS), at: z.int(), failures: z.int() })
+    .nullable()
+    .default(null),
+});
+export type CopiesState = z.infer<typeof CopiesState>;
+
+export const saveSheet = (tx: Tx, sheet: Sheet): Promise<void> =>
+  SettingsRepository.saveIn(tx, 'copies/sheet', JSON.stringify(sheet));
+
+/** The settings `copies/…`. None of them enters a share file. */
+@Injectable()
+export class CopiesRepository {
+  readonly #listeners: (() => void)[] = [];
+
+  constructor(
+    private readonly db: Database,
+    private readonly settings: SettingsRepository,
+    private readonly keystore: Keystore,
+  ) {}
+
+  async findSheet(reader: Reads = this.db): Promise<Sheet | null> {
+    const text = await this.settings.find('copies/sheet', reader);
+    return text === null ? null : Sheet.parse(JSON.parse(text));
+  }
+
+  async findForm(): Promise<StorageForm | null> {
+    const text = await this.settings.find('copies/storage');
+    if (text === null) return null;
+    return storageForm.parse(JSON.parse(this.keystore.decryptTextAtRest('none', CONTEXT, decodeBase64url(text))));
+  }
+
+  saveForm(tx: Tx, form: StorageForm): Promise<void> {
+    const sealed = this.keystore.encryptAtRest('none', CONTEXT, utf8(JSON.stringify(form)));
+    return this.settings.save(tx, 'copies/storage', encodeBase64url(sealed));
+  }
+
+  /** @returns Whether there was a sheet. */
+  async removeSheetAndForm(tx: Tx): Promise<boolean> {
+    await this.settings.remove(tx, 'copies/storage');
+    return this.settings.remove(tx, 'copies/sheet');
+  }
+
+  async getState(reader: Reads = this.db): Promise<CopiesState> {
+    return CopiesState.parse(JSON.parse((await this.settings.find('copies/state', reader)) ?? '{}'));
+  }
+
+  async update(tx: Tx, change: (state: CopiesState) => Partial<CopiesState>): Promise<CopiesState> {
+    const before = await this.getState(tx);
+    const after = { ...before, ...change(before) };
+    await this.settings.save(tx, 'copies/state', JSON.stringify(after));
+    this.#announce(tx);
+    return after;
+  }
+
+  saveDrill(tx: Tx, sheet: Sheet, drilledAt: number): Promise<void> {
+    this.#announce(tx);
+    return saveSheet(tx, { ...sheet, drilledAt });
+  }
+
+  /** Calls a listener after this process has changed the state or recorded a drill. */
+  onChanged(listener: () => void): void {
+    this.#listeners.push(listener);
+  }
+
+  #announce(tx: Tx): void {
+    for (const listener of this.#listeners) tx.afterCommit(listener);
+  }
+}

@@ -1,0 +1,182 @@
+import { Injectable } from '@nestjs/common';
+import { encodeBase64url, isAgeRecipient } from '@wardkeep/crypto/internal';
+import {
+  type CopiesRequest,
+  type CopiesResponse,
+  type CopyHeadResponse,
+  rootKeyFingerprint,
+  SHARE_FILE_START_BYTES,
+  type StorageForm,
+} from '@wardkeep/protocol/internal';
+import { AuditRepository } from '../../../platform/audit/audit.repository.js';
+import { Clock } from '../../../platform/clock/clock.js';
+import { Database, type Reads } from '../../../platform/database/index.js';
+import type { OperatorCaller } from '../../../platform/http/index.js';
+import { Keystore } from '../../../platform/keystore/keystore.js';
+import { SerialQueue } from '../../../platform/tasks/serial-queue.js';
+import { FederationService } from '../../membership/federation.service.js';
+import { ShareFileWriterService } from '../share-file-writer.service.js';
+import { copiesProblem } from './copies-problems.js';
+import { CopiesRepository, saveSheet, type Sheet } from './copies.repository.js';
+import { CopiesWorker } from './copies.worker.js';
+import { CopyFilesService } from './copy-files.service.js';
+import { CopyInventoryService } from './copy-inventory.service.js';
+import { DestinationService, viewOf } from './destination.service.js';
+import { findRclone } from './rclone.js';
+import { type Destination, StorageClient } from './storage.client.js';
+import { gather, type Storage, within } from './storage.js';
+
+/** Below the time limit of a request. */
+const REQUEST_MS = 45_000;
+
+/** What operators see of copies, and do with them. */
+@Injectable()
+export class CopiesService {
+  /** Requests run one rclone at a time. */
+  readonly #queue = new SerialQueue();
+
+  constructor(
+    private readonly db: Database,
+    private readonly keystore: Keystore,
+    private readonly federation: FederationService,
+    private readonly copies: CopiesRepository,
+    private readonly destinations: DestinationService,
+    private readonly inventory: CopyInventoryService,
+    private readonly files: CopyFilesService,
+    private readonly worker: CopiesWorker,
+    private readonly writer: ShareFileWriterService,
+    private readonly client: StorageClient,
+    private readonly audit: AuditRepository,
+    private readonly clock: Clock,
+  ) {}
+
+  async show(): Promise<CopiesResponse> {
+    const { copies, checkedAt, requests, problem } = await this.copies.getState();
+    const sheet = await this.copies.findSheet();
+    const destination = await this.destinations.find();
+    const membership = await this.federation.find();
+    const rootKey = this.keystore.copyRootKey();
+    const fingerprint = rootKeyFingerprint(rootKey);
+    rootKey.wipe();
+    return {
+      fingerprint,
+      hasRclone: findRclone() !== null,
+      sheet: sheet && {
+        setAt: sheet.setAt,
+        mustBeReplaced: await this.inventory.mustReplace(sheet),
+        drilledAt: sheet.drilledAt ?? sheet.setAt,
+      },
+      storage: destination && viewOf(destination),
+      copies: copies.map(({ name, at, bytes, epoch }) => ({
+        name,
+        at,
+        bytes,
+        isOutdated: membership !== null && epoch !== membership.current.epoch,
+        seenAt: Math.max(at, checkedAt ?? at),
+      })),
+      isCopying: requests > 0 && sheet !== null && destination !== null && (await this.inventory.maySend(sheet)),
+      problem: problem && { code: problem.code, at: problem.at },
+    };
+  }
+
+  /** @throws ProblemError COPIES_NOT_SET_UP, STORAGE_IN_NODE_FILE, or one of `COPY_PROBLEMS`. */
+  async check(form: StorageForm | undefined): Promise<void> {
+    await this.#use(await this.#getDestination(form), (storage, signal) => this.files.probe(storage, signal));
+  }
+
+  /**
+   * The caller has checked the proof for exporting the root key. New storage is tested first. A sheet alone is
+   * replaced without a test, so that an outage cannot keep a stolen sheet in use.
+   *
+   * @throws ProblemError RECIPIENT_INVALID, SHEET_MUST_BE_REPLACED, INSTANCE_SUPERSEDED, and as {@link check}.
+   */
+  async set(operator: OperatorCaller, { recipient, storage }: CopiesRequest): Promise<void> {
+    this.federation.requireInstance();
+    if (recipient !== undefined && !isAgeRecipient(recipient))
+      throw copiesProblem('RECIPIENT_INVALID', 'recipient must be an age mlkem768x25519 recipient, age1pq1…');
+    const former = await this.copies.findSheet();
+    const isNewSheet = recipient !== undefined && recipient !== former?.recipient;
+    if (!isNewSheet) await this.#requireUsableSheet();
+    const destination = await this.#getDestination(storage);
+    if (!isNewSheet && storage === undefined) return;
+    if (storage !== undefined || former === null) await this.check(storage);
+    const storageId = await this.destinations.idOf(destination);
+    const epoch = await this.writer.epoch();
+    await this.db.write(async (tx) => {
+      if (isNewSheet) await saveSheet(tx, { recipient, setAt: this.clock.now(), epoch });
+      else await this.#getSheet(tx);
+      if (storage !== undefined) await this.copies.saveForm(tx, storage);
+      await this.destinations.recordChange(tx, operator, { destination, storageId, isNewSheet });
+    });
+    this.worker.restart();
+  }
+
+  /** Forgets the sheet and the credentials. The files stay in the storage. */
+  async stop(operator: OperatorCaller): Promise<void> {
+    await this.db.write(async (tx) => {
+      if (!(await this.copies.removeSheetAndForm(tx))) return;
+      await this.destinations.recordChange(tx, operator, { destination: null, storageId: null, isNewSheet: false });
+    });
+    this.worker.restart();
+  }
+
+  /** @throws ProblemError COPIES_NOT_SET_UP, SHEET_MUST_BE_REPLACED, INSTANCE_SUPERSEDED, FEDERATION_MOVED. */
+  async request(): Promise<void> {
+    this.federation.requireInstance();
+    await this.federation.requireNotDeparted();
+    await this.#requireUsableSheet();
+    await this.#getDestination();
+    await this.worker.requestCopy();
+  }
+
+  /** @throws ProblemError COPIES_NOT_SET_UP, or one of `COPY_PROBLEMS`. */
+  async fetchHead(): Promise<CopyHeadResponse> {
+    const [newest] = (await this.copies.getState()).copies;
+    if (newest === undefined) throw copiesProblem('COPIES_NOT_SET_UP', 'this node has no copy in storage');
+    const { name } = newest;
+    const size = Math.min(newest.bytes, SHARE_FILE_START_BYTES);
+    const destination = await this.#getDestination();
+    const head = await this.#use(destination, (storage, signal) => gather(storage.read(name, signal, size), size));
+    if (head.length < size) throw copiesProblem('STORAGE_ALTERED', `the storage no longer has all of ${name}`);
+    return { name, head: encodeBase64url(head) };
+  }
+
+  /** @throws ProblemError COPIES_NOT_SET_UP, SHEET_NOT_CURRENT. */
+  async recordDrill(operator: OperatorCaller, recipient: string): Promise<void> {
+    await this.db.write(async (tx) => {
+      const sheet = await this.#getSheet(tx);
+      if (sheet.recipient !== recipient)
+        throw copiesProblem('SHEET_NOT_CURRENT', 'this node encrypts its copies for another rescue sheet');
+      await this.copies.saveDrill(tx, sheet, this.clock.now());
+      await this.audit.record(tx, operator, 'node.drill', '');
+    });
+  }
+
+  #use<T>(destination: Destination, work: (storage: Storage, signal: AbortSignal) => Promise<T>): Promise<T> {
+    return within(REQUEST_MS, this.worker.shutdown, (signal) =>
+      this.#queue.run(() => {
+        signal.throwIfAborted();
+        return work(this.client.open(destination), signal);
+      }),
+    );
+  }
+
+  async #getSheet(reader?: Reads): Promise<Sheet> {
+    const sheet = await this.copies.findSheet(reader);
+    if (sheet === null) throw copiesProblem('COPIES_NOT_SET_UP', 'this node has no rescue sheet yet');
+    return sheet;
+  }
+
+  async #requireUsableSheet(): Promise<void> {
+    if (await this.inventory.mustReplace(await this.#getSheet()))
+      throw copiesProblem('SHEET_MUST_BE_REPLACED', 'the rescue sheet predates a reshare for theft: make a new one');
+  }
+
+  async #getDestination(form?: StorageForm): Promise<Destination> {
+    if (form !== undefined && this.destinations.isInNodeFile)
+      throw copiesProblem('STORAGE_IN_NODE_FILE', 'node.json names the storage: change or remove "copies" there');
+    const destination = form ?? (await this.destinations.find());
+    if (destination === null) throw copiesProblem('COPIES_NOT_SET_UP', 'this node has no storage yet');
+    return destination;
+  }
+}

@@ -1,0 +1,163 @@
+import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
+import { COPY_PROBLEMS } from '@wardkeep/protocol/internal';
+import { Clock } from '../../../platform/clock/clock.js';
+import { Database } from '../../../platform/database/index.js';
+import { LOG, type Log } from '../../../platform/logging/logger.js';
+import { codeOf } from '../../../platform/system-fault.js';
+import type { RepeatingTask } from '../../../platform/tasks/repeating-task.js';
+import { SerialQueue } from '../../../platform/tasks/serial-queue.js';
+import { TaskRegistry } from '../../../platform/tasks/task-registry.js';
+import { FederationService } from '../../membership/federation.service.js';
+import { ReplicationLeaseService } from '../../replication/replication-lease.service.js';
+import { copiesProblem } from './copies-problems.js';
+import { CopiesRepository, type CopiesState, type Sheet } from './copies.repository.js';
+import { CopyChangesService } from './copy-changes.service.js';
+import { CopyFilesService, OvertakenError, type Visit } from './copy-files.service.js';
+import { CopyInventoryService } from './copy-inventory.service.js';
+import { filterBefore } from './copy-name.js';
+import { DestinationService } from './destination.service.js';
+import { listSurplus } from './rotation.js';
+import { StorageClient } from './storage.client.js';
+
+const MINUTE_MS = 60_000;
+/** On PostgreSQL, a request may have reached a process without the lease. */
+const EVERY_MS = { sqlite: 5 * MINUTE_MS, postgresql: MINUTE_MS };
+const LIST_EVERY_MS = 23 * 60 * MINUTE_MS;
+/** 5, 10, 20, and from then on 40 minutes. */
+const retryMs = (failures: number): number => 5 * MINUTE_MS * 2 ** Math.min(failures - 1, 3);
+
+/** Sends copies when they are due, checks them daily, and deletes surplus ones. A sealed node has no such worker. */
+@Injectable()
+export class CopiesWorker implements OnApplicationBootstrap {
+  readonly #task: RepeatingTask;
+  readonly #queue = new SerialQueue();
+  readonly #shutdown = new AbortController();
+  #round = new AbortController();
+
+  constructor(
+    private readonly db: Database,
+    private readonly federation: FederationService,
+    private readonly lease: ReplicationLeaseService,
+    private readonly copies: CopiesRepository,
+    private readonly destinations: DestinationService,
+    private readonly inventory: CopyInventoryService,
+    private readonly changes: CopyChangesService,
+    private readonly files: CopyFilesService,
+    private readonly client: StorageClient,
+    private readonly clock: Clock,
+    @Inject(LOG) private readonly log: Log,
+    taskRegistry: TaskRegistry,
+  ) {
+    this.#task = taskRegistry.create({
+      work: () => this.work(),
+      everyMs: EVERY_MS[db.provider],
+      retryMs: retryMs(1),
+      onFailure: (error) => this.log.error({ err: error }, 'cannot keep the record of copies'),
+    });
+    taskRegistry.onShutdown('interrupt', () => {
+      this.#shutdown.abort();
+      this.#round.abort();
+    });
+  }
+
+  onApplicationBootstrap(): void {
+    this.federation.onChanged(() => this.#task.poke());
+    this.#task.poke();
+  }
+
+  /** Aborts when the node stops or is sealed. */
+  get shutdown(): AbortSignal {
+    return this.#shutdown.signal;
+  }
+
+  /** Ends an upload for the former sheet or storage, and begins again. */
+  restart(): void {
+    this.#round.abort();
+    this.#task.poke();
+  }
+
+  /** Requests a copy whether or not anything has changed. */
+  async requestCopy(): Promise<void> {
+    await this.db.write((tx) => this.copies.update(tx, ({ requests }) => ({ requests: requests + 1 })));
+    this.#task.poke();
+  }
+
+  /** Does whatever is due. A failure of the storage is recorded, not thrown. */
+  work(): Promise<void> {
+    return this.#queue.run(async () => {
+      while (!this.shutdown.aborted) {
+        this.#round = new AbortController();
+        try {
+          return await this.#workOnce(this.#round.signal);
+        } catch (error) {
+          if (!(error instanceof OvertakenError) && !this.#round.signal.aborted) throw error;
+        }
+      }
+    });
+  }
+
+  /**
+   * Deletes this guardian's files of earlier epochs, including those of former sheets and machines.
+   *
+   * @returns Their number.
+   * @throws ProblemError INSTANCE_SUPERSEDED; one of `COPY_PROBLEMS` if any file may remain.
+   */
+  async deleteBefore(epoch: number): Promise<number> {
+    this.federation.requireInstance();
+    const { revision, storageId } = await this.copies.getState();
+    const destination = await this.destinations.find();
+    if (destination === null || storageId === null) return 0;
+    const visit = { storage: this.client.open(destination), revision, signal: this.shutdown };
+    const listOld = async (): Promise<string[]> => filterBefore((await this.files.list(visit)).files, epoch);
+    const names = await listOld();
+    await this.files.remove(visit, names);
+    if (names.length > 0 && (await listOld()).length > 0)
+      throw copiesProblem('STORAGE_REFUSED', 'the storage still lists files that it was asked to delete');
+    return names.length;
+  }
+
+  async #workOnce(signal: AbortSignal): Promise<void> {
+    // The state is read first, so that its revision is never newer than the sheet and the destination.
+    const state = await this.copies.getState();
+    const sheet = await this.copies.findSheet();
+    if (sheet === null || this.federation.isSuperseded || !(await this.lease.isHeld())) return;
+    const destination = await this.destinations.find();
+    if (await this.destinations.noticeEdit(state, destination)) throw new OvertakenError('the storage has changed');
+    if (destination === null || !(await this.#isVisitDue(state, sheet))) return;
+    const visit = { storage: this.client.open(destination), revision: state.revision, signal };
+    let problem: CopiesState['problem'] = null;
+    try {
+      await this.#visit(visit, sheet, state.requests);
+    } catch (error) {
+      if (error instanceof OvertakenError || signal.aborted) throw error;
+      this.log.error({ err: error }, 'cannot send or check copies');
+      const code = COPY_PROBLEMS.find((each) => each === codeOf(error)) ?? 'COPY_NOT_WRITTEN';
+      problem = { code, at: this.clock.now(), failures: (state.problem?.failures ?? 0) + 1 };
+    }
+    await this.files.record(visit, ({ requests }) => ({ problem, requests: Math.max(0, requests - state.requests) }));
+  }
+
+  async #isVisitDue(state: CopiesState, sheet: Sheet): Promise<boolean> {
+    const { requests, problem, checkedAt } = state;
+    const hasPassed = (ms: number, since: number): boolean => Math.abs(this.clock.now() - since) >= ms;
+    if (requests > 0) return true;
+    if (problem !== null) return hasPassed(retryMs(problem.failures), problem.at);
+    return checkedAt === null || hasPassed(LIST_EVERY_MS, checkedAt) || this.#isCopyDue(state, sheet);
+  }
+
+  async #isCopyDue({ requests, unfinished, copies }: CopiesState, sheet: Sheet): Promise<boolean> {
+    if (!(await this.inventory.maySend(sheet))) return false;
+    return requests > 0 || unfinished !== null || this.changes.isDueAfter(copies[0]);
+  }
+
+  async #visit(visit: Visit, sheet: Sheet, requests: number): Promise<void> {
+    const state = await this.files.list(visit);
+    if (!(await this.inventory.maySend(sheet))) return;
+    // A broken upload takes space, and looks like the newest copy.
+    const broken = state.files.filter((name) => name === state.unfinished);
+    await this.files.remove(visit, broken);
+    if (await this.#isCopyDue({ ...state, requests }, sheet)) await this.files.add(visit, sheet);
+    await this.files.remove(visit, listSurplus(await this.copies.getState(), this.clock.now()));
+    await this.files.addOpener(visit);
+  }
+}

@@ -1,0 +1,128 @@
+import { join } from 'node:path';
+import { Inject, Injectable } from '@nestjs/common';
+import { encodeHex, encryptAgeTo, type Rng, utf8 } from '@wardkeep/crypto/internal';
+import { OPENER_FILES } from '@wardkeep/protocol/internal';
+import { Clock } from '../../../platform/clock/clock.js';
+import { RNG } from '../../../platform/clock/rng.js';
+import { NodeConfig } from '../../../platform/config/node-config.js';
+import { Database } from '../../../platform/database/index.js';
+import { Keystore } from '../../../platform/keystore/keystore.js';
+import { ShareFileWriterService } from '../share-file-writer.service.js';
+import { CoverageService } from '../survival/coverage.service.js';
+import { CopiesRepository, type CopiesState, type Sheet } from './copies.repository.js';
+import { CopyChangesService } from './copy-changes.service.js';
+import { CopyInventoryService } from './copy-inventory.service.js';
+import { encodeCopyName, parseCopyName } from './copy-name.js';
+import { withSpooled } from './spool.js';
+import { CALL_MS, holds, send, type Storage, within } from './storage.js';
+
+/** One round of work on the storage of one revision of the settings. */
+export interface Visit {
+  readonly storage: Storage;
+  readonly revision: number;
+  readonly signal: AbortSignal;
+}
+
+/** The sheet, the storage or the node's keys changed during a visit, which must begin again. */
+export class OvertakenError extends Error {
+  override readonly name = 'OvertakenError';
+}
+
+/** Lists, adds and removes this guardian's files in storage, and keeps the record of them true. */
+@Injectable()
+export class CopyFilesService {
+  constructor(
+    private readonly config: NodeConfig,
+    private readonly db: Database,
+    private readonly keystore: Keystore,
+    private readonly copies: CopiesRepository,
+    private readonly changes: CopyChangesService,
+    private readonly inventory: CopyInventoryService,
+    private readonly coverage: CoverageService,
+    private readonly writer: ShareFileWriterService,
+    private readonly clock: Clock,
+    @Inject(RNG) private readonly rng: Rng,
+  ) {}
+
+  /** @throws OvertakenError */
+  record({ revision }: Visit, change: (state: CopiesState) => Partial<CopiesState>): Promise<CopiesState> {
+    return this.db.write((tx) =>
+      this.copies.update(tx, (state) => {
+        if (state.revision !== revision) throw new OvertakenError('the rescue sheet or the storage has changed');
+        return change(state);
+      }),
+    );
+  }
+
+  /** A copy that the storage does not list with its size stops counting. */
+  async list(visit: Visit): Promise<CopiesState> {
+    const before = await this.copies.getState();
+    const listed = await within(CALL_MS, visit.signal, (signal) => visit.storage.list(signal));
+    const sizes = new Map(listed.map(({ name, bytes }) => [name, bytes]));
+    // A copy that is recorded during the listing may be missing from it.
+    const lost = before.copies.filter(({ name, bytes }) => sizes.get(name) !== bytes).map(({ name }) => name);
+    const guardianTag = this.#tag('guardian');
+    const own = [...sizes.keys()].filter((name) => parseCopyName(name)?.guardianTag === guardianTag);
+    return this.record(visit, (state) => {
+      const copies = state.copies.filter(({ name }) => !lost.includes(name));
+      return { copies, files: [...new Set([...own, ...copies.map(({ name }) => name)])], checkedAt: this.clock.now() };
+    });
+  }
+
+  async add(visit: Visit, sheet: Sheet): Promise<void> {
+    const { storage, signal } = visit;
+    const stage = await this.changes.stage();
+    const measured = await this.changes.measure();
+    const mark = await this.coverage.mark(signal);
+    const { header, bytes: plain } = await this.writer.make(null);
+    const at = header.createdAt;
+    const tags = { guardianTag: this.#tag('guardian'), sheetTag: this.#tag(sheet.recipient) };
+    const name = encodeCopyName({ ...stage, ...tags, at }, encodeHex(this.rng.bytes(4)));
+    await withSpooled(this.config, encryptAgeTo(plain, sheet.recipient), signal, async (path) => {
+      // After a reshare in the meantime, the file's contents may not match its header, or its sheet may be stolen.
+      if (!(await this.changes.isAt(stage)) || !(await this.inventory.maySend(sheet)))
+        throw new OvertakenError('the keys of the node have changed');
+      await this.record(visit, () => ({ unfinished: name }));
+      const copy = { ...stage, ...measured, name, at, mark, bytes: await send(storage, path, name, signal) };
+      await this.record(visit, ({ copies, files, unfinished }) => {
+        if (unfinished !== name) throw new OvertakenError('another process has taken over');
+        return { copies: [copy, ...copies], files: [...new Set([...files, name])], unfinished: null };
+      });
+    });
+  }
+
+  /** Replaces the opener and its specification only if they differ, because a failed upload can truncate them. */
+  async addOpener({ storage, signal }: Visit): Promise<void> {
+    const listed = await within(CALL_MS, signal, (limited) => storage.list(limited));
+    for (const name of Object.values(OPENER_FILES)) {
+      const path = join(this.config.openerFolder, name);
+      const isThere = listed.some((file) => file.name === name) && (await holds(storage, path, name, signal));
+      if (!isThere) await send(storage, path, name, signal);
+    }
+  }
+
+  async remove(visit: Visit, names: readonly string[]): Promise<void> {
+    for (const name of names) {
+      await within(CALL_MS, visit.signal, (signal) => visit.storage.remove(name, signal));
+      await this.record(visit, ({ copies, files, unfinished }) => ({
+        copies: copies.filter((copy) => copy.name !== name),
+        files: files.filter((file) => file !== name),
+        unfinished: unfinished === name ? null : unfinished,
+      }));
+    }
+  }
+
+  /** Tries everything that copies need on a small file without secrets. */
+  async probe(storage: Storage, signal: AbortSignal): Promise<void> {
+    const name = `wardkeep-test-${this.#tag('guardian')}.txt`;
+    const text = `Wardkeep tested this storage. You can delete this file. ${encodeHex(this.rng.bytes(8))}\n`;
+    await withSpooled(this.config, [utf8(text)], signal, async (path) => {
+      await send(storage, path, name, signal);
+      await storage.remove(name, signal);
+    });
+  }
+
+  #tag(subject: string): string {
+    return encodeHex(this.keystore.lookupHmac(utf8(`copies/name/${subject}`)).subarray(0, 4));
+  }
+}

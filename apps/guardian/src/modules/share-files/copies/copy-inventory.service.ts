@@ -1,0 +1,85 @@
+import { Injectable } from '@nestjs/common';
+import { hasGuardian } from '@wardkeep/protocol/internal';
+import { RollbackService } from '../../../platform/rollback/rollback.service.js';
+import { FederationService } from '../../membership/federation.service.js';
+import { CopiesRepository, type Copy, type Sheet } from './copies.repository.js';
+import { filterBefore } from './copy-name.js';
+
+const DRILL_EVERY_MS = 365 * 86_400_000;
+
+export type VerifiedCopy = Pick<Copy, 'name' | 'at' | 'mark' | 'isComplete'> & { readonly epoch: number };
+
+export interface CopyInventory {
+  readonly isSetUp: boolean;
+  /** Read back, still listed, and made for the present sheet and storage; the newest first. */
+  readonly copies: readonly VerifiedCopy[];
+  /** The last successful listing. */
+  readonly checkedAt: number | null;
+  readonly drillDueAt: number | null;
+  /** The last change of sheet or storage, including the first set-up. */
+  readonly changedAt: number | null;
+}
+
+/** What the node knows of its copies, without asking the storage. */
+@Injectable()
+export class CopyInventoryService {
+  constructor(
+    private readonly copies: CopiesRepository,
+    private readonly federation: FederationService,
+    private readonly rollback: RollbackService,
+  ) {}
+
+  async describe(): Promise<CopyInventory> {
+    const sheet = await this.copies.findSheet();
+    const { storageId, copies, checkedAt, changedAt } = await this.copies.getState();
+    return {
+      isSetUp: sheet !== null && storageId !== null,
+      copies: copies.flatMap(({ name, epoch, at, mark, isComplete }) =>
+        epoch === null ? [] : { name, epoch, at, mark, isComplete },
+      ),
+      checkedAt,
+      drillDueAt: sheet && (sheet.drilledAt ?? sheet.setAt) + DRILL_EVERY_MS,
+      changedAt,
+    };
+  }
+
+  /** This guardian's files of earlier epochs in the last listing, including those of former sheets and machines. */
+  async listBefore(epoch: number): Promise<string[]> {
+    return filterBefore((await this.copies.getState()).files, epoch);
+  }
+
+  onChanged(listener: () => void): void {
+    this.copies.onChanged(listener);
+  }
+
+  async hasSheet(): Promise<boolean> {
+    return (await this.copies.findSheet()) !== null;
+  }
+
+  /** Why a guardian with a rescue sheet gets no copies, as a sentence; null if she does, or has no sheet. */
+  async findFault(): Promise<string | null> {
+    const sheet = await this.copies.findSheet();
+    if (sheet === null) return null;
+    if (await this.mustReplace(sheet)) return 'The rescue sheet predates a reshare for theft, and must be replaced.';
+    const { storageId, problem } = await this.copies.getState();
+    if (storageId === null) return 'This node has a rescue sheet, but no storage.';
+    return problem && `The last attempt failed with ${problem.code}.`;
+  }
+
+  /** Whether the guardian has stayed through a reshare for theft with this sheet. No node knows what was stolen. */
+  async mustReplace(sheet: Sheet): Promise<boolean> {
+    const membership = await this.federation.find();
+    const self = membership && this.federation.findSelf(membership.current);
+    if (membership === null || self === null) return false;
+    const served = membership.chain.map(({ config }) => config).filter((config) => hasGuardian(config, self.index));
+    return served.slice(1).some(({ epoch, statement }) => epoch > sheet.epoch && statement.body.afterTheft === true);
+  }
+
+  /** A node that has left, was replaced or has not caught up would put a newer date on older contents. */
+  async maySend(sheet: Sheet): Promise<boolean> {
+    const membership = await this.federation.find();
+    if (membership === null) return true;
+    if (this.federation.isSuperseded || this.rollback.isRolledBack || this.federation.lacksParts) return false;
+    return this.federation.findSelf(membership.current) !== null && !(await this.mustReplace(sheet));
+  }
+}

@@ -1,0 +1,132 @@
+import { open, stat } from 'node:fs/promises';
+import { join } from 'node:path';
+import { Injectable } from '@nestjs/common';
+import type { StorageForm } from '@wardkeep/protocol/internal';
+import { z } from 'zod';
+import { NodeConfig } from '../../../platform/config/node-config.js';
+import { codeOf } from '../../../platform/system-fault.js';
+import { copiesProblem } from './copies-problems.js';
+import { type RcloneCall, runRclone } from './rclone.js';
+import { gather, type Storage, type StoredFile } from './storage.js';
+
+/** Where copies go: a form of the admin app, or `copies` in `node.json`. */
+export type Destination =
+  | StorageForm
+  | { readonly kind: 'disk'; readonly path: string }
+  | { readonly kind: 'remote'; readonly path: string; readonly configFile: string };
+
+/** Enough for a listing of some ten thousand files. */
+const MAX_OUTPUT_BYTES = 8 * 1024 * 1024;
+const Listing = z.array(z.object({ Name: z.string(), Size: z.number() }));
+
+/** Defines the remote `storage:`. Each value is a variable of its own, so none can add an option. */
+const remoteOf = (options: Readonly<Record<string, string>>): Record<string, string> =>
+  Object.fromEntries(Object.entries(options).map(([name, value]) => [`RCLONE_CONFIG_STORAGE_${name}`, value]));
+
+function rootOf(destination: Destination): string {
+  if ('path' in destination) return destination.path;
+  return `storage:${destination.kind === 's3' ? `${destination.bucket}/` : ''}${destination.folder}`;
+}
+
+/** The mount point of a disk that is not mounted is an ordinary folder, which would burn with the node. */
+async function requireMounted(path: string, dataFolder: string): Promise<void> {
+  const found = await stat(path).catch((error: unknown) => {
+    throw copiesProblem('STORAGE_NOT_MOUNTED', `cannot open ${path} (${codeOf(error)}): mount its disk`);
+  });
+  const own = await Promise.all([stat('/'), stat(dataFolder)]);
+  if (!found.isDirectory() || own.some(({ dev }) => dev === found.dev))
+    throw copiesProblem('STORAGE_NOT_MOUNTED', `${path} is not a folder on a separate disk: mount its disk`);
+}
+
+/** rclone does not flush a local file, and reading it back would only test the cache. */
+async function flush(path: string): Promise<void> {
+  const file = await open(path, 'r');
+  try {
+    await file.sync();
+  } catch (error) {
+    // Some network file systems cannot flush a folder.
+    if (codeOf(error) !== 'EINVAL') throw copiesProblem('STORAGE_FAILED', `cannot flush ${path} (${codeOf(error)})`);
+  } finally {
+    await file.close();
+  }
+}
+
+class RcloneStorage implements Storage {
+  #obscuredPassword: string | undefined;
+
+  constructor(
+    private readonly destination: Destination,
+    private readonly dataFolder: string,
+  ) {}
+
+  async list(signal: AbortSignal): Promise<StoredFile[]> {
+    const flags = ['--files-only', '--no-modtime', '--no-mimetype'];
+    try {
+      const output = await this.#call({ command: 'lsjson', flags, paths: [rootOf(this.destination)] }, signal);
+      return Listing.parse(JSON.parse(output)).map(({ Name, Size }) => ({ name: Name, bytes: Size }));
+    } catch (error) {
+      if (codeOf(error) === 'STORAGE_NOT_FOUND') return [];
+      throw error;
+    }
+  }
+
+  async upload(path: string, name: string, signal: AbortSignal): Promise<void> {
+    await this.#call({ command: 'copyto', flags: ['--ignore-times'], paths: [path, this.#pathOf(name)] }, signal);
+    if (this.destination.kind !== 'disk') return;
+    await flush(join(this.destination.path, name));
+    await flush(this.destination.path);
+  }
+
+  read(name: string, signal: AbortSignal, bytes?: number): AsyncIterable<Uint8Array> {
+    const flags = bytes === undefined ? [] : [`--count=${bytes}`];
+    return this.#stream({ command: 'cat', flags, paths: [this.#pathOf(name)] }, signal);
+  }
+
+  async remove(name: string, signal: AbortSignal): Promise<void> {
+    await this.#call({ command: 'deletefile', paths: [this.#pathOf(name)] }, signal);
+  }
+
+  #pathOf(name: string): string {
+    const root = rootOf(this.destination);
+    return /[:/]$/.test(root) ? root + name : `${root}/${name}`;
+  }
+
+  async #call(call: RcloneCall, signal: AbortSignal): Promise<string> {
+    return (await gather(this.#stream(call, signal), MAX_OUTPUT_BYTES)).toString();
+  }
+
+  async *#stream(call: RcloneCall, signal: AbortSignal): AsyncGenerator<Uint8Array> {
+    yield* runRclone({ ...call, ...(await this.#prepare(signal)) }, signal);
+  }
+
+  async #prepare(signal: AbortSignal): Promise<Pick<RcloneCall, 'env' | 'configFile'>> {
+    const to = this.destination;
+    switch (to.kind) {
+      case 'disk':
+        await requireMounted(to.path, this.dataFolder);
+        return {};
+      case 'remote':
+        return { configFile: to.configFile };
+      case 's3': {
+        const keys = { ACCESS_KEY_ID: to.accessKeyId, SECRET_ACCESS_KEY: to.secretAccessKey };
+        return { env: remoteOf({ TYPE: 's3', PROVIDER: 'Other', ENDPOINT: to.endpoint, REGION: to.region, ...keys }) };
+      }
+      case 'webdav': {
+        const obscure = { command: 'obscure', paths: ['-'], input: to.password };
+        this.#obscuredPassword ??= (await gather(runRclone(obscure, signal), MAX_OUTPUT_BYTES)).toString().trim();
+        const login = { USER: to.user, PASS: this.#obscuredPassword };
+        return { env: remoteOf({ TYPE: 'webdav', VENDOR: 'other', URL: to.url, ...login }) };
+      }
+    }
+  }
+}
+
+/** The node's only way to storage. */
+@Injectable()
+export class StorageClient {
+  constructor(private readonly config: NodeConfig) {}
+
+  open(destination: Destination): Storage {
+    return new RcloneStorage(destination, this.config.folder);
+  }
+}

@@ -1,0 +1,94 @@
+// What the node needs from storage, and the checks that it builds on that.
+import { createHash } from 'node:crypto';
+import { createReadStream } from 'node:fs';
+import { stat } from 'node:fs/promises';
+import { copiesProblem } from './copies-problems.js';
+
+export interface StoredFile {
+  readonly name: string;
+  readonly bytes: number;
+}
+
+/** One folder. Every method throws a ProblemError with one of `COPY_PROBLEMS`, or the signal's reason. */
+export interface Storage {
+  /** Empty if the folder does not exist yet. */
+  list(signal: AbortSignal): Promise<StoredFile[]>;
+  upload(path: string, name: string, signal: AbortSignal): Promise<void>;
+  /** @param bytes - Reads only this many from the start. */
+  read(name: string, signal: AbortSignal, bytes?: number): AsyncIterable<Uint8Array>;
+  remove(name: string, signal: AbortSignal): Promise<void>;
+}
+
+/** The time for a listing, a deletion or a small file. */
+export const CALL_MS = 5 * 60_000;
+/** A transfer also gets the time that it takes at one megabit a second. */
+const BYTES_PER_MS = 125;
+
+/** Aborts work with STORAGE_SLOW after a time, or when `outer` aborts. */
+export async function within<T>(
+  limitMs: number,
+  outer: AbortSignal,
+  work: (signal: AbortSignal) => Promise<T>,
+): Promise<T> {
+  outer.throwIfAborted();
+  const inner = new AbortController();
+  const forward = (): void => inner.abort(outer.reason);
+  const detail = `the storage did not finish within ${Math.ceil(limitMs / 1000)} s`;
+  const timer = setTimeout(() => inner.abort(copiesProblem('STORAGE_SLOW', detail)), limitMs);
+  outer.addEventListener('abort', forward);
+  try {
+    return await work(inner.signal);
+  } finally {
+    clearTimeout(timer);
+    outer.removeEventListener('abort', forward);
+  }
+}
+
+/** @throws ProblemError STORAGE_FAILED for more than `limit` bytes. */
+export async function gather(pieces: AsyncIterable<Uint8Array>, limit: number): Promise<Buffer> {
+  const gathered: Uint8Array[] = [];
+  let size = 0;
+  for await (const piece of pieces) {
+    size += piece.length;
+    if (size > limit) throw copiesProblem('STORAGE_FAILED', `the storage's response exceeds ${limit} bytes`);
+    gathered.push(piece);
+  }
+  return Buffer.concat(gathered);
+}
+
+/** Stops early on a stream that is longer than `size`. */
+async function digestOf(pieces: AsyncIterable<Uint8Array>, size: number): Promise<string> {
+  const hash = createHash('sha256');
+  let read = 0;
+  for await (const piece of pieces) {
+    hash.update(piece);
+    read += piece.length;
+    if (read > size) break;
+  }
+  return hash.digest('hex');
+}
+
+const transferMs = (size: number): number => CALL_MS + Math.ceil(size / BYTES_PER_MS);
+
+/** Whether the storage returns exactly the bytes of a local file. */
+export async function holds(storage: Storage, path: string, name: string, signal: AbortSignal): Promise<boolean> {
+  const { size } = await stat(path);
+  const stored = await within(transferMs(size), signal, (limited) => digestOf(storage.read(name, limited), size));
+  return stored === (await digestOf(createReadStream(path, { signal }), size));
+}
+
+/**
+ * Uploads a file, reads it back, and finds it in a listing.
+ *
+ * @returns Its size.
+ */
+export async function send(storage: Storage, path: string, name: string, signal: AbortSignal): Promise<number> {
+  const { size } = await stat(path);
+  await within(transferMs(size), signal, (limited) => storage.upload(path, name, limited));
+  if (!(await holds(storage, path, name, signal)))
+    throw copiesProblem('STORAGE_ALTERED', `the storage did not return ${name} as it was sent`);
+  const listed = await within(CALL_MS, signal, (limited) => storage.list(limited));
+  if (!listed.some((file) => file.name === name && file.bytes === size))
+    throw copiesProblem('STORAGE_ALTERED', `the storage does not list ${name} as it was sent`);
+  return size;
+}
