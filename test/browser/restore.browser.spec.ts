@@ -44,7 +44,7 @@ describe('when a fresh node is restored on its setup page', () => {
     await page.getByRole('button', { name: 'Continue' }).click();
     await expect(page.getByRole('button', { name: 'Choose file' })).toBeVisible();
     const submit = async (chosen: string | { name: string; mimeType: string; buffer: Buffer }) => {
-      await page.locator('input[type=file]').setInputFiles(chosen);
+      await page.locator('input[type=file]').last().setInputFiles(chosen);
       await page.getByRole('button', { name: 'Restore this guardian' }).click();
     };
     await submit({ name: 'cut.wkshare', mimeType: 'text/plain', buffer: Buffer.from(share.slice(0, -50)) });

@@ -10,6 +10,7 @@ import { launchChromium } from '../browser/harness/chromium.js';
 import { GuardianNode } from '../e2e/harness/guardian-node.js';
 import { World } from '../e2e/harness/world.js';
 import { makeHistory } from './freeze-history.js';
+import { makeRescueFiles } from './freeze-sheet.js';
 import { Cli, guardianOf, postgresProgram } from './programs.js';
 import {
   digestOf,
@@ -19,6 +20,7 @@ import {
   RELEASES_FILE,
   RELEASES_FOLDER,
   type ReleaseSet,
+  RESCUED_GUARDIAN,
 } from './release-set.js';
 import { readFormats } from './stored-formats.js';
 
@@ -86,6 +88,10 @@ async function saveGuardian(world: World, checkout: string, at: number, out: str
     plan.sharePassphrase === null ? ['--unencrypted'] : ['--passphrase-file', cli.file(plan.sharePassphrase)];
   await cli.run('guardian', 'backup', '--dir', node.folder, '--out', share, ...encryption);
   saveFile(out, `shares/${String(index)}.wkshare`, readFileSync(share));
+  if (index === RESCUED_GUARDIAN) {
+    for (const [name, content] of Object.entries(await makeRescueFiles(checkout, share)))
+      saveFile(out, `rescue/${name}`, content);
+  }
   await node.stop();
   saveFolder(out, `nodes/${String(index)}`, node.folder);
   if (databaseUrl !== undefined) {

@@ -12,6 +12,9 @@ export const RELEASES_FOLDER = join(ROOT, 'test/compatibility/releases');
 /** Lists the releases, oldest first. */
 export const RELEASES_FILE = join(ROOT, 'test/compatibility/releases.json');
 
+/** The `rescue` folder holds this guardian's sheet and a copy, if the release has the format `rescueSheet`. */
+export const RESCUED_GUARDIAN = 2;
+
 /** An entry of {@link RELEASES_FILE}. */
 export interface Release {
   /** Name of its folder. */

@@ -12,7 +12,7 @@ import {
 import { caseOn } from '../e2e/claims/people.js';
 import { FrozenFederation } from './frozen-federation.js';
 import { readSecrets } from './programs.js';
-import { listReleases } from './release-set.js';
+import { listReleases, RESCUED_GUARDIAN } from './release-set.js';
 
 /** The lines to type of each sheet of a split kit. */
 const sheetsIn = (html: string): string[] =>
@@ -66,6 +66,16 @@ describe.each(listReleases())('the data of release $name', (release) => {
     await frozen.start([index]);
     expect(await frozen.at(index).get('/admin/v1/federation')).toMatchObject({ acting: true });
   });
+
+  if (release.formats?.rescueSheet !== undefined)
+    it.each(['scanned', 'typed'])('verifies a copy with its %s rescue sheet', async (form) => {
+      const options = ['--check', '--sheet', frozen.path(`rescue/${form}.txt`)];
+      const report = await frozen.cli.run('guardian', 'restore', frozen.path('rescue/copy.wkshare'), ...options);
+      expect(report).toMatchObject({
+        header: { place: { index: RESCUED_GUARDIAN, epoch: frozen.set.epoch } },
+        damaged: 0,
+      });
+    });
 
   it('enrols a new owner with the invite', async () => {
     const { cli, set } = frozen;

@@ -26,6 +26,7 @@ const FORMAT_FILES: Readonly<Record<string, string>> = {
   manifest: 'libs/protocol/src/statements/backups.ts',
   paperCode: 'libs/protocol/src/invite/paper-code.ts',
   protocol: 'libs/protocol/src/membership/preflight.ts',
+  rescueSheet: 'libs/protocol/src/share-files/rescue-sheet.ts',
   shareFile: 'libs/protocol/src/share-files/header.ts',
   statement: 'libs/protocol/src/statements/define.ts',
 };

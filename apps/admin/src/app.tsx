@@ -16,6 +16,7 @@ import { OutsideFrame } from './shell/outside-frame.js';
 const SetupPage = lazy(() => import('./modules/auth/setup-page.js'));
 const FirstRunPage = lazy(() => import('./modules/first-run/first-run-page.js'));
 const RestorePage = lazy(() => import('./modules/share-files/restore-page.js'));
+const RestoreReviewPage = lazy(() => import('./modules/share-files/restore-review-page.js'));
 const InboxPage = lazy(() => import('./modules/cases/inbox-page.js'));
 const CasePage = lazy(() => import('./modules/cases/case-page.js'));
 const WaitingCase = lazy(() => import('./modules/cases/waiting-case.js'));
@@ -43,12 +44,15 @@ function Waiting(): React.JSX.Element {
   );
 }
 
-/** Redirects to an unfinished first run or a raised condition; otherwise to the inbox, or to the founding page if there is no federation yet. */
+/** Redirects to an unfinished restore or first run, or to a raised condition; otherwise to the inbox, or to the founding page if there is no federation yet. */
 function Start(): React.JSX.Element {
   const federation = useFederation();
   const conditions = useConditions();
   const isFirstRun = useIsFirstRun();
-  if (isFirstRun === undefined) return <Waiting />;
+  const isAdmin = useMe().data?.role === 'admin';
+  const restore = useAdminQuery('restoreReview', { isWanted: isAdmin });
+  if (isFirstRun === undefined || restore.isLoading) return <Waiting />;
+  if (restore.data?.review) return <Navigate replace to="/restored" />;
   if (isFirstRun) return <Navigate replace to="/first-run" />;
   if ((conditions.data?.raised.length ?? 0) > 0) return <Navigate replace to="/conditions" />;
   if (federation.isPending || conditions.isPending) return <Waiting />;
@@ -75,6 +79,7 @@ function Screens({ onRestore }: { readonly onRestore: (code: string) => void }):
         <Route path="/renewal" element={<ResharePage />} />
         <Route path="/founding" element={<FoundingPage />} />
         <Route path="/first-run" element={<FirstRunPage onRestore={onRestore} />} />
+        <Route path="/restored" element={<RestoreReviewPage />} />
         <Route path="/log" element={<LogPage />} />
         <Route path="/operators" element={<OperatorsPage />} />
         <Route path="/account" element={<AccountPage />} />
@@ -112,9 +117,11 @@ export function App(): React.JSX.Element {
   const setup = useAdminQuery('setup', { isWanted: isOut && me.data === undefined });
   const queries = useQueryClient();
   const [restoreCode, setRestoreCode] = useState<string | null>(null);
+  const [keptCode, setKeptCode] = useState('');
   // The node's responses change during a restore, and must not replace the page that runs it.
   if (restoreCode !== null) {
-    const leave = (): void => {
+    const leave = (code = ''): void => {
+      setKeptCode(code);
       void queries.resetQueries();
       setRestoreCode(null);
     };
@@ -143,7 +150,7 @@ export function App(): React.JSX.Element {
         {isSealed ? <UnsealPage /> : null}
         {isOut || isSealed ? null : <ErrorNotice error={me.error} />}
         {isOut && setup.data?.needsOperator === true ? (
-          <SetupPage setup={setup.data} onRestore={() => setRestoreCode('')} />
+          <SetupPage setup={setup.data} code={keptCode} onRestore={() => setRestoreCode('')} />
         ) : null}
         {isOut && setup.data?.needsOperator !== true ? <SignInPage nodeName={setup.data?.nodeName ?? ''} /> : null}
       </Suspense>

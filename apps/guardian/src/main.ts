@@ -5,13 +5,7 @@ import { setDefaultAutoSelectFamilyAttemptTimeout } from 'node:net';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { setFlagsFromString } from 'node:v8';
-import {
-  ADDRESS_ATTEMPT_MS,
-  escapeControls,
-  findText,
-  parseNewPassphrase,
-  parseNewSecretFile,
-} from '@wardkeep/protocol/internal';
+import { ADDRESS_ATTEMPT_MS, escapeControls, parseRescueSheet } from '@wardkeep/protocol/internal';
 import { newNodeFile, type Presets, readPresets } from './node/first-run/presets.js';
 import { defaultAdminPort, defaultPublicPort } from './platform/config/default-ports.js';
 import { CONFIG_FILE, loadConfig, type NodeConfig, type StartOptions } from './platform/config/node-config.js';
@@ -20,6 +14,7 @@ import type { Log } from './platform/logging/logger.js';
 import { StartError } from './platform/start-error.js';
 import { codeOf, toStartError } from './platform/system-fault.js';
 import { describeDatabase } from './platform/database/database-url.js';
+import { readNewPassphrase, readPassphrase } from './standard-input.js';
 import { USAGE } from './usage.js';
 
 const text = { type: 'string' } as const;
@@ -42,6 +37,8 @@ const OPTIONS = {
   file: text,
   replace: text,
   check: { type: 'boolean' },
+  sheet: { type: 'boolean' },
+  'keep-accounts': { type: 'boolean' },
   help: { type: 'boolean', short: 'h' },
   version: { type: 'boolean', short: 'V' },
 } as const;
@@ -133,15 +130,19 @@ async function restore(values: Values): Promise<void> {
   removeTemporaryOnSignal();
   const { restoreNode } = await import('./node/restore-node.js');
   const options = optionsOf(values);
+  const input = await readPassphrase();
+  const sheet = values.sheet === true ? parseRescueSheet(input?.[0] ?? '') : null;
   const restored = await restoreNode({
     options,
     file: values.file,
-    passphrase: await readPassphrase(),
+    passphrase: sheet === null ? input : null,
+    sheet,
+    keepsAccounts: values['keep-accounts'] === true,
     node: findPresetFile(values, options) ?? fileOf(values, options),
     replace: values.replace ?? null,
     isCheck: values.check === true,
     onProgress: progressReporter(),
-  });
+  }).finally(() => sheet?.identity.wipe());
   writeLine(process.stdout, JSON.stringify(restored));
 }
 
@@ -161,25 +162,6 @@ function progressReporter(): (step: string, done: number) => void {
     if (line !== last) process.stderr.write(`${line}\n`);
     last = line;
   };
-}
-
-/** Reads all of standard input, because secrets must not appear in arguments or the environment. */
-async function readStandardInput(): Promise<Buffer | null> {
-  const chunks: Buffer[] = [];
-  for await (const chunk of process.stdin as AsyncIterable<Buffer>) chunks.push(chunk);
-  const bytes = Buffer.concat(chunks);
-  return bytes.length === 0 ? null : bytes;
-}
-
-async function readNewPassphrase(): Promise<string | null> {
-  const bytes = await readStandardInput();
-  return bytes && parseNewPassphrase(parseNewSecretFile(bytes, 'passphrase'));
-}
-
-/** Earlier releases read the input as UTF-8 whatever its encoding, and their share files still open with it. */
-async function readPassphrase(): Promise<string[] | null> {
-  const bytes = await readStandardInput();
-  return bytes && [findText(bytes), bytes.toString('utf8')].filter((reading) => reading !== null);
 }
 
 /** Writes one line of JSON, which is safe on a terminal. */

@@ -42,6 +42,8 @@ Options of backup:
 Options of restore:
   --file FILE           the share file
   --check               verify the file without restoring it
+  --sheet               standard input holds a rescue sheet instead of a passphrase
+  --keep-accounts       with --sheet, leave the file's operator accounts enabled
   --replace NAME        confirm overwriting the guardian NAME in DIR, even if data would be lost
 
 backup and restore read the passphrase from standard input, as one line of text. Empty input means no encryption.

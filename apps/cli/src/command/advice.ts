@@ -133,9 +133,16 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   MEMORABLE_CONTROL_CHARACTER: 'If it comes from a file, save that as plain UTF-8 text.',
   CHECKLIST_INVALID: "Correct that file in the node's folder. The node needs no restart.",
   MAIL_REFUSED: "Check the mail server's address, port, user and password.",
-  PASSPHRASE_MISSING: 'Omit --unencrypted to be prompted for the passphrase.',
+  PASSPHRASE_MISSING: 'Omit --unencrypted and --sheet to be prompted for the passphrase.',
   PASSPHRASE_WRONG:
     'Each file has the passphrase that was chosen when it was written. Case and the spaces between words matter.',
+  RESCUE_SHEET_INVALID: 'Type each code whole, with its beginning. Case and spaces do not matter.',
+  RESCUE_SHEET_MISSING: 'Pass --sheet, or omit the passphrase options to be prompted for the sheet.',
+  RESCUE_SHEET_NEWER: 'Use the version of wardkeep that printed the sheet, or a newer one.',
+  RESCUE_SHEET_WRONG:
+    'Nothing was changed. A sheet opens the copies made from its date until it was replaced. Use the newest of both.',
+  SHARE_FILE_FORGED:
+    'Nothing was changed. Someone else may be able to write to the storage: change its password, and tell the other guardians.',
   SHARE_FILE_UNKNOWN: 'Use a file written by wardkeep guardian backup, or downloaded from the admin app.',
   SHARE_FILE_NEWER: 'Use the version of wardkeep that wrote the file, or a newer one.',
   SHARE_FILE_TRUNCATED: 'Nothing was changed. Compare its size with that of the original.',

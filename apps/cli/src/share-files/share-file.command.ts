@@ -1,13 +1,15 @@
-import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { createReadStream } from 'node:fs';
+import { mkdir, readFile, stat, writeFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { resolve, join } from 'node:path';
-import { parseNodeAddress, type ShareFileHeader } from '@wardkeep/protocol/internal';
+import { encodeRescueSheet, parseNodeAddress, type ShareFileHeader, shareFileLock } from '@wardkeep/protocol/internal';
 import { EARLY_FORMAT_GUIDE, isEarlyExport } from '@wardkeep/protocol/early-format';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';
 import { defineCommand, type Session } from '../command/define-command.js';
 import { readNewPassphrase, readPassphrase } from '../input/ask-secret.js';
+import { readRescueSheet } from '../input/ask-sheet.js';
 import { codeOf } from '../input/file-error.js';
 import { runNodeProgram } from '../node/guardian-program.js';
 import { flagsOf, INIT_OPTIONS, initFields } from '../node/init-options.js';
@@ -63,6 +65,45 @@ async function passphraseOf(
   if (text === '') throw new CliError('USAGE', 'passphrase is empty: pass --unencrypted for a file without one');
   return text;
 }
+
+async function needsSheet(path: string): Promise<boolean> {
+  try {
+    // A pipe can be read only once.
+    if (!(await stat(path)).isFile()) return false;
+    const stream = createReadStream(path);
+    return (await shareFileLock(stream).finally(() => stream.destroy())) === 'sheet';
+  } catch (error) {
+    // The restore itself reports an unreadable or damaged file.
+    if (codeOf(error) === '') throw error;
+    return false;
+  }
+}
+
+/** Reads what opens the file, as the standard input of the node's program. Without an option, the file decides what to ask for. */
+async function readRestoreSecret(
+  file: string,
+  options: PassphraseOptions & { readonly sheet: string | undefined },
+  terminal: Terminal,
+): Promise<{ input: string; isSheet: boolean }> {
+  const namesPassphrase = options.passphraseFile !== undefined || options.unencrypted;
+  if (namesPassphrase && options.sheet !== undefined)
+    throw new CliError('USAGE', 'pass only one of --sheet, --passphrase-file and --unencrypted');
+  const isSheet = options.sheet !== undefined || (!namesPassphrase && (await needsSheet(file)));
+  if (!isSheet) return { input: await passphraseOf(options, terminal, false), isSheet };
+  const sheet = await readRescueSheet(options.sheet, terminal);
+  const input = encodeRescueSheet(sheet);
+  sheet.identity.wipe();
+  return { input, isSheet };
+}
+
+const afterSheetLines = (folder: string, keepsAccounts: boolean): string[] => [
+  ...(keepsAccounts
+    ? []
+    : [
+        `The file's accounts are disabled. To sign in to the admin app and confirm them: wardkeep operator setup-code --dir ${folder}`,
+      ]),
+  'Your rescue sheet stays valid. Its storage and any schedule were not restored: enter them again in the admin app.',
+];
 
 const OPEN_WARNING = 'This file is not encrypted: anyone who obtains it can impersonate this guardian.';
 const RULES = [
@@ -141,6 +182,9 @@ export function addShareFileCommands(group: Command, session: Session): void {
       '--check': "only describe the file and verify every part against its owner's signature; change nothing",
       '--replace <guardian>':
         'name of the guardian on this machine, to replace it even if shares would be lost; a damaged or newer SQLite database is moved aside',
+      '--sheet <file>':
+        "the rescue sheet's text, or its key and fingerprint (- for stdin; prompts if the file needs one)",
+      '--keep-accounts': "with a rescue sheet, leave the file's operator accounts enabled; never after a theft",
       ...PASSPHRASE_OPTIONS,
       ...INIT_OPTIONS,
     },
@@ -148,21 +192,23 @@ export function addShareFileCommands(group: Command, session: Session): void {
       dir: dirField,
       check: z.boolean().default(false),
       replace: z.string().optional(),
+      sheet: z.string().optional(),
+      keepAccounts: z.boolean().default(false),
       ...passphraseFields,
       ...initFields,
       name: z.string().optional(),
       url: z.string().optional(),
     }),
-    async run({ options: { dir, check, replace, passphraseFile, unencrypted, url, ...node }, args, terminal }) {
+    async run({ options: { dir, check, replace, sheet, passphraseFile, unencrypted, url, ...node }, args, terminal }) {
       const [file] = args;
       if (file === undefined) throw new CliError('USAGE', 'the share file argument is required');
-      const passphrase = await passphraseOf({ passphraseFile, unencrypted }, terminal, false);
+      const { input, isSheet } = await readRestoreSecret(file, { sheet, passphraseFile, unencrypted }, terminal);
       const folder = resolve(check ? (dir ?? '.') : nodeFolder(dir));
       const options = { ...node, check, replace, ...(url === undefined ? {} : { url: parseNodeAddress(url) }) };
       const progress = restoreProgressOn(terminal);
       const answer = await runNodeProgram(
-        ['restore', '--dir', folder, '--file', resolve(file), ...flagsOf(options)],
-        passphrase,
+        ['restore', '--dir', folder, '--file', resolve(file), ...flagsOf({ ...options, sheet: isSheet })],
+        input,
         progress.listener,
       ).finally(() => progress.end());
       const report = JSON.parse(answer) as Report;
@@ -172,7 +218,8 @@ export function addShareFileCommands(group: Command, session: Session): void {
         damaged === 0
           ? `All parts of ${String(versions)} backup versions are intact.`
           : `Parts of ${String(damaged)} of ${String(versions)} backup versions are damaged. The running node repairs what it can: wardkeep guardian scrub`;
-      const next = check ? ['Nothing was changed.'] : restoredLines(folder, report);
+      const afterSheet = isSheet ? afterSheetLines(folder, node.keepAccounts) : [];
+      const next = check ? ['Nothing was changed.'] : [...restoredLines(folder, report), ...afterSheet];
       return { json: { ...report, warnings }, text: [describe(report.header), parts, ...next, ...warnings] };
     },
   });

@@ -146,6 +146,21 @@ describeOnBothEngines('when a share file is uploaded', (databases) => {
     expect((await node.admin('GET', '/key-source')).kind).toBe('passphrase');
   });
 
+  it('ends an upload when the console replaces its setup code, before and during the import', async () => {
+    await startFresh();
+    for (const begin of [() => startUpload(node, code, plain, null), interrupt]) {
+      const started = await begin();
+      await node.call('admin', 'POST', '/admin/v1/setup/code');
+      expect((await node.call('admin', 'GET', RESTORE, { token: started.token })).body.result).toBeNull();
+      ({ code } = await node.admin('POST', '/setup/code'));
+      expect((await started.put(0)).body).toMatchObject({
+        code: 'RESTORE_CANCELLED',
+        detail: expect.stringContaining('replaced'),
+      });
+      expect(await setup()).toMatchObject({ canRestore: true });
+    }
+  });
+
   if (databases.provider === 'postgresql')
     it('throws ALREADY_RUNNING while another process uses the database', async () => {
       await startFresh();

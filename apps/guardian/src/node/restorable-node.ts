@@ -1,15 +1,20 @@
-import type { RequestListener } from 'node:http';
+import type { IncomingMessage, RequestListener } from 'node:http';
 import type { INestApplication } from '@nestjs/common';
-import { openShareFile, type OpenShareFile, type RestoreResult } from '@wardkeep/protocol/internal';
+import { decodeBase64url, SecretBytes } from '@wardkeep/crypto/internal';
+import { ADMIN_API, openShareFile, type RestoreResult } from '@wardkeep/protocol/internal';
+import type { FileToRestore } from '../modules/share-files/adopt-copy.js';
 import { isRestorable } from '../modules/share-files/upload/restore-choices.js';
 import { RestoreUploadService, type UploadedFile } from '../modules/share-files/upload/restore-upload.service.js';
-import { notFresh } from '../modules/share-files/upload/upload-problems.js';
+import { codeReplaced, notFresh } from '../modules/share-files/upload/upload-problems.js';
 import type { FolderLock } from '../platform/config/folder-lock.js';
 import type { Database } from '../platform/database/index.js';
 import { readDatabase } from '../platform/database/read-older.js';
+import { contextOf } from '../platform/http/request-context.js';
 import { KeySource, Keystore, RootKey } from '../platform/keystore/index.js';
+import { findSetupCode } from '../platform/keystore/setup-code.js';
 import type { NodeResources } from '../platform/platform.module.js';
 import { problem } from '../platform/problem/index.js';
+import { SettingsRepository } from '../platform/settings/settings.repository.js';
 import { StartError } from '../platform/start-error.js';
 import { toStartError } from '../platform/system-fault.js';
 import { createRestoringApp } from './create-app.js';
@@ -55,6 +60,13 @@ export class RestorableNode {
 
   /** The request handler for all listeners. */
   readonly handler: RequestListener = (request, response) => {
+    // A new code needs the database. The holder of the old one could keep that closed for ever, by uploading slowly.
+    if (this.#restoring !== null && replacesSetupCode(request))
+      void this.#uploads.stop(codeReplaced()).then(() => this.#serve(request, response));
+    else this.#serve(request, response);
+  };
+
+  readonly #serve: RequestListener = (request, response) => {
     if (this.#restoring === null) this.#current.node.handler(request, response);
     else (this.#restoring.getHttpAdapter().getInstance() as RequestListener)(request, response);
   };
@@ -104,8 +116,8 @@ export class RestorableNode {
   async #restore(upload: UploadedFile): Promise<RestoreResult> {
     const { lock } = this;
     if (lock === null) throw new StartError('ALREADY_RUNNING', 'another process runs in this folder: stop it first');
-    // A wrong passphrase or the wrong kind of file fails here, while the node still runs.
-    const file = await openShareFile(upload.bytes, upload.passphrase);
+    // A wrong passphrase or fingerprint, or the wrong kind of file, fails here, while the node still runs.
+    const file = await openUpload(upload);
     try {
       return await this.#whileClosed(() => this.#replace(lock, file, upload));
     } catch (cause) {
@@ -115,10 +127,17 @@ export class RestorableNode {
     }
   }
 
-  async #replace(lock: FolderLock, file: OpenShareFile, { signal, onChecked }: UploadedFile): Promise<RestoreResult> {
+  async #replace(
+    lock: FolderLock,
+    file: FileToRestore,
+    { codeHash, signal, onChecked }: UploadedFile,
+  ): Promise<RestoreResult> {
     const { config } = this.resources;
-    // Checked again now that nothing writes: an operator may have been created since the upload started.
-    if (!(await readDatabase(config.database, (database) => isRestorable(config.folder, database)))) throw notFresh();
+    // Checked again now that nothing writes: an operator may have been created, or the code replaced, since the upload started.
+    await readDatabase(config.database, async (database) => {
+      if (!(await isRestorable(config.folder, database))) throw notFresh();
+      if ((await findSetupCode(new SettingsRepository(database)))?.hash !== codeHash) throw codeReplaced();
+    });
     return restoreFreshNode(lock, config.place, file, (_, done) => {
       signal.throwIfAborted();
       onChecked(done);
@@ -151,6 +170,20 @@ export class RestorableNode {
     this.#restoring = null;
     await restoring?.close();
   }
+}
+
+function replacesSetupCode(request: IncomingMessage): boolean {
+  const { method, path } = ADMIN_API.createSetupCode;
+  return (
+    contextOf(request).listener === 'console' && request.method === method && request.url?.replace(/\?$/, '') === path
+  );
+}
+
+async function openUpload({ bytes, passphrase, sheet }: UploadedFile): Promise<FileToRestore> {
+  if (sheet === undefined) return { ...(await openShareFile(bytes, passphrase)), sheet: null };
+  const fileKey = SecretBytes.from(decodeBase64url(sheet.fileKey));
+  const file = await openShareFile(bytes, { fileKey, fingerprint: sheet.fingerprint }).finally(() => fileKey.wipe());
+  return { ...file, sheet: { recipient: sheet.recipient, keepsAccounts: false } };
 }
 
 /** A node that cannot open its database again ends like one that cannot start, so that its supervisor restarts it. */

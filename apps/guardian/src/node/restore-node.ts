@@ -2,9 +2,10 @@ import { createReadStream, existsSync } from 'node:fs';
 import { mkdtemp, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { cryptoReady, systemRng } from '@wardkeep/crypto/internal';
-import { type OpenShareFile, openShareFile, type ShareFileHeader, UNSET_NODE } from '@wardkeep/protocol/internal';
+import { ageRecipientOf, cryptoReady, systemRng } from '@wardkeep/crypto/internal';
+import { openShareFile, type RescueSheet, type ShareFileHeader, UNSET_NODE } from '@wardkeep/protocol/internal';
 import { protectEarlyFolder } from '../early-format/protect-early-folder.js';
+import { adoptCopy, type FileToRestore } from '../modules/share-files/adopt-copy.js';
 import { importShareFile } from '../modules/share-files/import-share-file.js';
 import { noteKeptEpoch, noteOf } from '../modules/share-files/share-file-note.js';
 import { SystemClock } from '../platform/clock/clock.js';
@@ -51,6 +52,10 @@ interface RestoreOptions {
   readonly file: string;
   /** As for `openShareFile`. */
   readonly passphrase: string | readonly string[] | null;
+  /** Opens the file instead of a passphrase. */
+  readonly sheet?: RescueSheet | null;
+  /** With a sheet, leaves the file's accounts enabled. */
+  readonly keepsAccounts?: boolean;
   /** Content of `node.json` if the folder has none. The name defaults to the one in the share file. */
   readonly node: object;
   /** Name of the guardian on this machine, to confirm that its database may be replaced regardless of its content. */
@@ -91,7 +96,9 @@ interface Target {
 export async function restoreNode(request: RestoreOptions): Promise<RestoreReport> {
   await cryptoReady();
   const onRead = (done: number): void => request.onProgress?.('write', done);
-  const file = await openShareFile(readFile(resolve(request.file), onRead), request.passphrase);
+  const { sheet = null, keepsAccounts = false } = request;
+  const opened = await openShareFile(readFile(resolve(request.file), onRead), sheet ?? request.passphrase);
+  const file = { ...opened, sheet: sheet && { recipient: await ageRecipientOf(sheet.identity), keepsAccounts } };
   try {
     return await (request.isCheck ? checkOnly(request, file) : withPrivateFiles(() => restore(request, file)));
   } catch (cause) {
@@ -112,7 +119,7 @@ async function* readFile(path: string, onRead: (done: number) => void): AsyncGen
 }
 
 /** Runs a full restore into a temporary database. */
-async function checkOnly(request: RestoreOptions, file: OpenShareFile): Promise<RestoreReport> {
+async function checkOnly(request: RestoreOptions, file: FileToRestore): Promise<RestoreReport> {
   const { options, node } = request;
   const folder = await mkdtemp(join(tmpdir(), 'wardkeep-check-'));
   return withTemporary(folder, async () => {
@@ -126,7 +133,7 @@ async function checkOnly(request: RestoreOptions, file: OpenShareFile): Promise<
   });
 }
 
-async function restore(request: RestoreOptions, file: OpenShareFile): Promise<RestoreReport> {
+async function restore(request: RestoreOptions, file: FileToRestore): Promise<RestoreReport> {
   const { options, node, replace } = request;
   const folder = resolve(options.folder);
   const isThere = existsSync(join(folder, CONFIG_FILE));
@@ -162,7 +169,7 @@ async function restore(request: RestoreOptions, file: OpenShareFile): Promise<Re
 export function restoreFreshNode(
   lock: FolderLock,
   place: StartOptions,
-  file: OpenShareFile,
+  file: FileToRestore,
   onProgress: OnProgress,
 ): Promise<RestoreReport> {
   return withPrivateFiles(async () => {
@@ -175,7 +182,7 @@ export function restoreFreshNode(
 }
 
 /** Makes the folder match the restored database. */
-async function finish(lock: FolderLock, config: NodeConfig, file: OpenShareFile) {
+async function finish(lock: FolderLock, config: NodeConfig, file: FileToRestore) {
   const { folder } = config;
   await activateRootKey(lock, config, file);
   const content = { ...config.file, name: file.header.guardian };
@@ -193,7 +200,7 @@ async function replaceInPlace(
   lock: FolderLock,
   config: NodeConfig,
   isNode: boolean,
-  file: OpenShareFile,
+  file: FileToRestore,
   request: RestoreOptions,
 ): Promise<CheckedParts & { readonly oldDatabase: null }> {
   const held = await requirePlace({ config, replace: request.replace, isNode }, file);
@@ -205,7 +212,7 @@ async function replaceDatabase(
   lock: FolderLock,
   config: NodeConfig,
   target: Target,
-  file: OpenShareFile,
+  file: FileToRestore,
   request: Pick<RestoreOptions, 'onProgress'>,
 ): Promise<CheckedParts & { readonly oldDatabase: null }> {
   await prepareRootKey(config, file.rootKey);
@@ -218,7 +225,7 @@ async function replaceDatabase(
   return { ...checked, oldDatabase: null };
 }
 
-async function activateRootKey(lock: FolderLock, config: NodeConfig, file: OpenShareFile): Promise<void> {
+async function activateRootKey(lock: FolderLock, config: NodeConfig, file: FileToRestore): Promise<void> {
   await settleDatabase(lock, config);
   if (await new KeySource(config, systemRng).keeps(new RootKey(file.rootKey))) return;
   throw new StartError('KEY_FILE_INVALID', 'the new root key disappeared from this folder: repeat the restore');
@@ -228,16 +235,17 @@ async function activateRootKey(lock: FolderLock, config: NodeConfig, file: OpenS
 async function fillDatabase(
   config: NodeConfig,
   { location, isNew, held, code = null }: Target,
-  file: OpenShareFile,
+  file: FileToRestore,
   { onProgress }: Pick<RestoreOptions, 'onProgress'>,
 ): Promise<CheckedParts> {
   return importShareFile(location, file, async (tx) => {
+    const database = new UncommittedDatabase(location.provider, tx);
+    await adoptCopy(database, tx, file, new SystemClock().now());
     if (held !== null) for (const check of [requireSharesKept, requireKeysKept]) await check(tx, held);
     await SettingsRepository.saveIn(tx, 'database-put-back', noteOfRestore(new SystemClock().now()));
     await noteKeptEpoch(tx, noteOf(file.header, null));
     if (code !== null) await keepSetupCode(tx, code);
     onProgress?.('check', 0);
-    const database = new UncommittedDatabase(location.provider, tx);
     const node = await openOffline(config, database, new RootKey(file.rootKey));
     const checked = await checkParts(node, (done) => onProgress?.('check', done));
     if (isNew || checked.damaged === 0) return checked;

@@ -48,4 +48,5 @@ export const SINGLE_PROCESS: readonly AdminRoute[] = [
   'startRestore',
   'sendRestorePiece',
   'cancelRestore',
+  'finishRestoreReview',
 ];

@@ -1,12 +1,21 @@
-import { encodeBodyWhole } from '@wardkeep/protocol/internal';
+import { encodeBodyWhole, type SheetRestore } from '@wardkeep/protocol/internal';
 import { eventually } from './test-federation.js';
 import type { TestNode, TestResponse } from './test-node.js';
 
 export const RESTORE = '/admin/v1/setup/restore';
 
 /** Starts an upload of a share file as the setup page does, and returns its further steps. */
-export async function startUpload(node: Pick<TestNode, 'call'>, code: string, file: Buffer, passphrase: string | null) {
-  const started = await node.call('admin', 'POST', RESTORE, { token: code, body: { size: file.length, passphrase } });
+export async function startUpload(
+  node: Pick<TestNode, 'call'>,
+  code: string,
+  file: Buffer,
+  passphrase: string | null,
+  sheet?: SheetRestore,
+) {
+  const started = await node.call('admin', 'POST', RESTORE, {
+    token: code,
+    body: { size: file.length, passphrase, sheet },
+  });
   if (started.status !== 201) throw new Error(`upload did not start: ${JSON.stringify(started.body)}`);
   const { token } = started.body as { token: string };
   const put = (offset: number, end = file.length): Promise<TestResponse> => {

@@ -53,7 +53,12 @@ export async function shareFileLock(file: Chunks | Uint8Array): Promise<ShareFil
  * @throws ProtocolError RESCUE_SHEET_WRONG, SHARE_FILE_UNKNOWN, SHARE_FILE_TRUNCATED, SHARE_FILE_ALTERED
  */
 export async function unwrapShareFileKey(file: Chunks | Uint8Array, identity: SecretBytes): Promise<SecretBytes> {
-  const { content } = await openContainer(file);
+  const { kind, content } = await openContainer(file);
+  if (kind === 'plain')
+    throw new ProtocolError(
+      'RESCUE_SHEET_WRONG',
+      'share file is not encrypted, so it was not made for this rescue sheet',
+    );
   return peekAt(content, AGE_HEADER_BYTES)
     .then(({ start }) => unwrapAgeFileKey(start, identity))
     .catch(throwShareFileError);

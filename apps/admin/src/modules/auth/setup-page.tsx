@@ -5,6 +5,7 @@ import { passkeySetupOptions, setupRequest, type SetupResponse } from '@wardkeep
 import { ErrorNotice, Hint, Page, SectionCard } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { Navigate } from 'react-router';
 import { call } from '../../api/request.js';
 import { validateWith } from '../../api/validate.js';
 import { hasPasskeys, logInByPassword, proveByPassword, registerByCode } from './prove.js';
@@ -13,16 +14,19 @@ import { SetupCodeHint, SetupCodeInput } from './setup-code-input.js';
 /** First run: the holder of the setup code from the node's console becomes the first admin. */
 export default function SetupPage(props: {
   readonly setup: SetupResponse;
+  /** The code of the restore that has just finished, or empty. */
+  readonly code: string;
   readonly onRestore: () => void;
 }): React.JSX.Element {
   const { setup, onRestore } = props;
   const { t } = useTranslation();
   const queries = useQueryClient();
+  const isRestored = setup.isRestored === true;
   const isPasskeyOnly = setup.passkeyOnly === true;
   const [byPasskey, setByPasskey] = useState(isPasskeyOnly || hasPasskeys());
   const form = useForm({
     mode: 'uncontrolled',
-    initialValues: { code: '', name: '', password: '' },
+    initialValues: { code: props.code, name: '', password: '' },
     validate: ({ password, ...account }) =>
       byPasskey
         ? validateWith(passkeySetupOptions, { name: 'operator' })(account)
@@ -39,7 +43,12 @@ export default function SetupPage(props: {
     onSuccess: () => queries.invalidateQueries(),
   });
   return (
-    <Page title={t('setup.title')} text={t('setup.text', { node: setup.nodeName })}>
+    <Page
+      title={t(isRestored ? 'restore.signIn.title' : 'setup.title')}
+      text={t(isRestored ? 'restore.signIn.text' : 'setup.text', { node: setup.nodeName })}
+    >
+      {/* The start page leads to the rest of the restore, wherever this tab was before. */}
+      {isRestored ? <Navigate replace to="/" /> : null}
       <div className="ward-card">
         <form onSubmit={form.onSubmit((values) => create.mutate(values))}>
           <Stack>

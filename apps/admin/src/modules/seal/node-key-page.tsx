@@ -1,7 +1,7 @@
 import { Alert, Button, Group, Stack, Text, Title } from '@mantine/core';
 import type { KeySourceKind, KeySourceResponse, KeySourceView } from '@wardkeep/protocol/internal';
 import { ConfirmByHold, CopyText, ErrorNotice, Form, Hint, Icon, Page, QrCode, SectionCard } from '@wardkeep/ui';
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useAdminQuery, useCard } from '../../api/queries.js';
 import { useAction } from '../../api/use-action.js';
@@ -102,18 +102,32 @@ function KeyChange({ change }: { readonly change: NonNullable<KeySourceView['cha
 /** Shows how the root key is protected, and seals the node by removing that key from memory. */
 export default function NodeKeyPage(): React.JSX.Element {
   const { t } = useTranslation();
+  const isOnFile = useAdminQuery('keySource').data?.kind === 'file';
+  return (
+    <KeyPage title={t('nodeKey.title')} text={t('nodeKey.text')}>
+      <SealNow isOnFile={isOnFile} />
+    </KeyPage>
+  );
+}
+
+/** A page that begins with the root key's protection. New unseal keys replace it until they are printed. */
+export function KeyPage(props: {
+  readonly title: string;
+  readonly text: string;
+  readonly children: ReactNode;
+}): React.JSX.Element {
   const source = useAdminQuery('keySource');
   const [made, setMade] = useState<KeySourceResponse | null>(null);
   if (made !== null && made.change !== null) {
     return <KeySheets keys={made.unsealKeys} needed={made.change.needed} onClose={() => setMade(null)} />;
   }
   return (
-    <Page title={t('nodeKey.title')} text={t('nodeKey.text')}>
+    <Page title={props.title} text={props.text}>
       <ErrorNotice error={source.error} />
       {source.data === undefined ? null : (
         <Kept source={source.data} onMade={(answer) => setMade(answer.unsealKeys.length === 0 ? null : answer)} />
       )}
-      <SealNow isOnFile={source.data?.kind === 'file'} />
+      {props.children}
     </Page>
   );
 }

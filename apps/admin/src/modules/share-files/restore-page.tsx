@@ -1,4 +1,5 @@
 import {
+  Alert,
   Button,
   Fieldset,
   FileButton,
@@ -12,12 +13,20 @@ import {
   TextInput,
 } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
-import { isNodeUrl, type RestoreChoices, type RestoreResult, UNSET_NODE } from '@wardkeep/protocol/internal';
+import {
+  isNodeUrl,
+  type RescueSheet,
+  type RestoreChoices,
+  type RestoreResult,
+  UNSET_NODE,
+} from '@wardkeep/protocol/internal';
 import { AS_TYPED, ErrorNotice, Form, Hint, Icon, Page, useFormat } from '@wardkeep/ui';
 import { type ReactNode, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { tidyAddress } from '../../api/validate.js';
 import { SetupCodeInput } from '../auth/setup-code-input.js';
+import { readLock, unlockForNode } from './restore-secret.js';
+import { RestoreSheet } from './restore-sheet.js';
 import { RestoredNotice } from './restored-notice.js';
 import {
   cancelUpload,
@@ -120,11 +129,16 @@ function StoredFiles(props: {
   );
 }
 
+interface Restored {
+  readonly result: RestoreResult;
+  readonly isBySheet: boolean;
+}
+
 function RestoreForm(props: {
   readonly code: string;
   readonly choices: RestoreChoices;
   readonly back: ReactNode;
-  readonly onDone: (result: RestoreResult) => void;
+  readonly onDone: (restored: Restored) => void;
 }): React.JSX.Element {
   const { t } = useTranslation();
   const { code, choices } = props;
@@ -134,15 +148,23 @@ function RestoreForm(props: {
   const [isSubmitted, setSubmitted] = useState(false);
   const [upload, setUpload] = useState<Upload | null>(null);
   const [progress, setProgress] = useState<UploadProgress>({ step: 'upload', done: 0 });
+  const [sheet, setSheet] = useState<RescueSheet | null>(null);
+  useEffect(() => () => sheet?.identity.wipe(), [sheet]);
+  const { mutate: inspect, data: lock, error: unreadable } = useMutation({ mutationFn: readLock });
+  useEffect(() => {
+    if (file !== null) inspect(file);
+  }, [file, inspect]);
   const url = address === null ? undefined : tidyAddress(address);
   const isUrlWrong = url !== undefined && !isNodeUrl(url);
   const restore = useMutation({
     mutationFn: async (chosen: File | StoredFile) => {
       setUpload(null);
       setProgress({ step: chosen instanceof File ? 'upload' : 'read', done: 0 });
-      const started = await startUpload(code, chosen, passphrase, url);
+      // With a sheet, an unencrypted file is refused: anyone could have put it into the storage.
+      const isBySheet = sheet !== null && (await readLock(chosen)) !== 'passphrase';
+      const started = await startUpload(code, chosen, isBySheet ? await unlockForNode(chosen, sheet) : passphrase, url);
       setUpload(started);
-      return finishUpload(started, setProgress);
+      return { result: await finishUpload(started, setProgress), isBySheet };
     },
     onSuccess: props.onDone,
   });
@@ -154,6 +176,7 @@ function RestoreForm(props: {
   return (
     <Form onSubmit={submit}>
       <Stack>
+        {lock === 'passphrase' ? null : <RestoreSheet sheet={sheet} onChange={setSheet} />}
         <StoredFiles files={choices.files} chosen={file} onChange={setFile} />
         <FileChoice
           file={file instanceof File ? file : null}
@@ -161,13 +184,20 @@ function RestoreForm(props: {
           isMissing={isSubmitted && file === null}
           onChange={setFile}
         />
-        <PasswordInput
-          label={t('shareFiles.passphrase')}
-          description={t('restore.passphraseHint')}
-          autoComplete="off"
-          value={passphrase}
-          onChange={(event) => setPassphrase(event.currentTarget.value)}
-        />
+        {lock === 'none' ? (
+          <Alert color="yellow" icon={<Icon name="warning" />}>
+            {t('restore.unencrypted')}
+          </Alert>
+        ) : null}
+        {lock === 'passphrase' ? (
+          <PasswordInput
+            label={t('shareFiles.passphrase')}
+            description={t('restore.passphraseHint')}
+            autoComplete="off"
+            value={passphrase}
+            onChange={(event) => setPassphrase(event.currentTarget.value)}
+          />
+        ) : null}
         {address === null ? null : (
           <TextInput
             label={t('node.url')}
@@ -181,7 +211,7 @@ function RestoreForm(props: {
           />
         )}
         <Hint>{t('restore.ownFile')}</Hint>
-        <ErrorNotice error={restore.error} />
+        <ErrorNotice error={restore.error ?? unreadable} />
         <Button type="submit">{t('restore.submit')}</Button>
         {props.back}
       </Stack>
@@ -193,19 +223,23 @@ function RestoreForm(props: {
 export default function RestorePage(props: {
   /** The code that the wizard has obtained; empty if the operator types one. */
   readonly code: string;
-  readonly onLeave: () => void;
+  /** Receives the setup code if the restored node needs it for its first sign-in. */
+  readonly onLeave: (code?: string) => void;
 }): React.JSX.Element {
   const { t } = useTranslation();
   const { code: given, onLeave } = props;
   const [code, setCode] = useState(given);
-  const [result, setResult] = useState<RestoreResult | null>(null);
+  const [restored, setRestored] = useState<Restored | null>(null);
   const { mutate: load, ...choices } = useMutation({ mutationFn: loadChoices });
   useEffect(() => {
     if (given !== '') load(given);
   }, [given, load]);
-  if (result !== null) return <RestoredNotice result={result} code={code} onContinue={onLeave} />;
+  if (restored !== null)
+    return (
+      <RestoredNotice {...restored} code={code} onContinue={() => onLeave(restored.isBySheet ? code : undefined)} />
+    );
   const back = (
-    <Button variant="subtle" onClick={onLeave}>
+    <Button variant="subtle" onClick={() => onLeave()}>
       {t('restore.back')}
     </Button>
   );
@@ -228,7 +262,7 @@ export default function RestorePage(props: {
             </Stack>
           </Form>
         ) : (
-          <RestoreForm code={code} choices={choices.data} back={back} onDone={setResult} />
+          <RestoreForm code={code} choices={choices.data} back={back} onDone={setRestored} />
         )}
       </div>
     </Page>

@@ -6,6 +6,8 @@ import { useTranslation } from 'react-i18next';
 /** The outcome of a restore, and what the operator does next. */
 export function RestoredNotice(props: {
   readonly result: RestoreResult;
+  /** A restore with a rescue sheet disables the accounts, and its next screens protect the key. */
+  readonly isBySheet: boolean;
   /** The setup code that authorized the restore. It can still register one passkey. */
   readonly code: string;
   readonly onContinue: () => void;
@@ -32,12 +34,12 @@ export function RestoredNotice(props: {
           <List size="sm" spacing="sm">
             <List.Item>
               <Text size="sm" mb="xs">
-                {t('restore.done.signIn')}
+                {t(props.isBySheet ? 'restore.done.newSignIn' : 'restore.done.signIn')}
               </Text>
               <CopyText text={props.code} label={t('restore.done.copyCode')} />
             </List.Item>
             {place === null ? null : <List.Item>{t('shareFiles.afterRestore')}</List.Item>}
-            <List.Item>{t('restore.done.key')}</List.Item>
+            {props.isBySheet ? null : <List.Item>{t('restore.done.key')}</List.Item>}
           </List>
           <Button onClick={props.onContinue}>{t('restore.done.continue')}</Button>
         </Stack>

@@ -5,6 +5,7 @@ import {
   type RestoreChoices,
   type RestoreResult,
   type RestoreStatus,
+  type SheetRestore,
 } from '@wardkeep/protocol/internal';
 import { ApiError, call, send } from '../../api/request.js';
 
@@ -51,13 +52,14 @@ export const loadChoices = (code: string): Promise<RestoreChoices> => call('rest
 export async function startUpload(
   code: string,
   chosen: Blob | StoredFile,
-  passphrase: string,
+  secret: string | SheetRestore,
   url?: string,
 ): Promise<Upload> {
   const [file, stored] = 'madeAt' in chosen ? [new Blob(), { stored: chosen.name }] : [chosen, {}];
+  const opener = typeof secret === 'string' ? { passphrase: secret || null } : { passphrase: null, sheet: secret };
   const { token } = await call('startRestore', {
     token: tokenOf(code),
-    body: { size: chosen.size, passphrase: passphrase === '' ? null : passphrase, ...stored, ...(url && { url }) },
+    body: { size: chosen.size, ...opener, ...stored, ...(url && { url }) },
   }).catch((error: unknown) => {
     throw error instanceof ApiError && error.code === 'UNREACHABLE' ? unreachable(error.status) : error;
   });

@@ -49,6 +49,7 @@ export class LoginsController {
     return {
       needsOperator,
       canRestore,
+      ...((await this.setup.awaitsAdminAfterRestore()) ? { isRestored: true } : {}),
       nodeName: await this.setup.nodeName(),
       softwareVersion: SOFTWARE_VERSION,
       ...(isFromInternet(http) ? { passkeyOnly: true } : {}),

@@ -8,6 +8,8 @@ import {
   type OperatorRoleRequest,
   type OperatorView,
   type PasskeyView,
+  type RestoreReviewRequest,
+  type RestoreReviewResponse,
 } from '@wardkeep/protocol/internal';
 import { type AuditLine, AuditRepository } from '../../platform/audit/audit.repository.js';
 import { Operator, type OperatorCaller, Route } from '../../platform/http/index.js';
@@ -49,6 +51,16 @@ export class OperatorsController {
   @Route(ADMIN_API.disableOperator)
   disable(@Operator() operator: OperatorCaller, @Param('name') name: string): Promise<void> {
     return this.operators.disable(operator, name);
+  }
+
+  @Route(ADMIN_API.restoreReview)
+  showReview(): Promise<RestoreReviewResponse> {
+    return this.operators.describeReview();
+  }
+
+  @Route(ADMIN_API.finishRestoreReview)
+  finishReview(@Operator() operator: OperatorCaller, @Body() { enable }: RestoreReviewRequest): Promise<void> {
+    return this.operators.finishReview(operator, enable);
   }
 
   @Route(ADMIN_API.setOperatorRole)

@@ -71,6 +71,11 @@ export class OperatorsRepository {
     return (await tx.run(updateOperator(name).set({ disabled_at: now }))) === 1;
   }
 
+  /** @returns Whether the account had been disabled at that time. */
+  async enable(tx: Tx, name: string, disabledAt: number): Promise<boolean> {
+    return (await tx.run(updateOperator(name).set({ disabled_at: null }).where('disabled_at', '=', disabledAt))) === 1;
+  }
+
   /** Counts a password attempt, unless another was counted since `failures` was read. */
   async countAttempt(tx: Tx, name: string, failures: number, lockedUntil: number): Promise<boolean> {
     const changes = { failures: failures + 1, locked_until: lockedUntil };

@@ -6,6 +6,7 @@ import type {
   OperatorRole,
   OperatorView,
   OwnPasswordRequest,
+  RestoreReviewResponse,
 } from '@wardkeep/protocol/internal';
 import { AuditRepository } from '../../platform/audit/audit.repository.js';
 import { Clock } from '../../platform/clock/clock.js';
@@ -19,6 +20,7 @@ import { NO_PASSWORD, OperatorsRepository } from './operators.repository.js';
 import { PasskeysRepository } from './passkeys.repository.js';
 import { PasswordProofService } from './password-proof.service.js';
 import { PasswordService } from './password.service.js';
+import { findReview } from './restore-review.js';
 
 /** Only the console can create or reset an account, so control of the machine implies control of the accounts. */
 @Injectable()
@@ -137,6 +139,30 @@ export class OperatorsService {
       const isThere = await this.lastAdmin.protect(tx, by, () => this.operators.setRole(tx, name, role));
       if (!isThere) throw authProblem('OPERATOR_NOT_FOUND', 'no such operator');
       await this.audit.record(tx, by, 'operator.role', `${name} ${role}`);
+    });
+  }
+
+  async describeReview(): Promise<RestoreReviewResponse> {
+    const review = await findReview(this.settings);
+    if (review === null) return { review };
+    const waiting = (await this.operators.list()).filter((row) => row.disabled_at === review.at);
+    return { review: { accounts: waiting.map(({ name, role }) => ({ name, role })), hadSchedule: review.hadSchedule } };
+  }
+
+  /**
+   * Enables some of the accounts that a restore disabled. Afterwards only a reset enables the others.
+   *
+   * @throws ProblemError `OPERATOR_NOT_FOUND`.
+   */
+  async finishReview(by: OperatorCaller, names: readonly string[]): Promise<void> {
+    await this.database.write(async (tx) => {
+      const review = await findReview(this.settings, tx);
+      for (const name of new Set(names)) {
+        if (review === null || !(await this.operators.enable(tx, name, review.at)))
+          throw authProblem('OPERATOR_NOT_FOUND', `${name} is not an account that waits for confirmation`);
+      }
+      if (await this.settings.remove(tx, 'restore-review'))
+        await this.audit.record(tx, by, 'operator.confirm', names.join(' '));
     });
   }
 

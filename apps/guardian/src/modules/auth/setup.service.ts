@@ -28,17 +28,22 @@ import { SettingsRepository } from '../../platform/settings/settings.repository.
 import { authProblem } from './auth-problems.js';
 import { isFreshNode } from './fresh-node.js';
 import { NO_PASSWORD, type OperatorRow, OperatorsRepository } from './operators.repository.js';
+import { PasskeysRepository } from './passkeys.repository.js';
 import { PasswordService } from './password.service.js';
+import { findReview } from './restore-review.js';
 
 export type NewSetupCode = { readonly code: string; readonly expiresAt: number; readonly url?: string };
 
 /** One-time setup codes. They carry the console's authority to a browser, to create the first admin or add a passkey. */
 @Injectable()
 export class SetupService implements OnModuleInit {
+  readonly #replacedListeners: (() => void)[] = [];
+
   constructor(
     private readonly database: Database,
     private readonly settings: SettingsRepository,
     private readonly operators: OperatorsRepository,
+    private readonly passkeys: PasskeysRepository,
     private readonly passwords: PasswordService,
     private readonly audit: AuditRepository,
     private readonly config: NodeConfig,
@@ -55,8 +60,19 @@ export class SetupService implements OnModuleInit {
     });
   }
 
-  async needsOperator(): Promise<boolean> {
-    return !(await this.operators.hasAny());
+  async needsOperator(reader: Reads = this.database): Promise<boolean> {
+    return !(await this.operators.hasAny(reader)) || this.awaitsAdminAfterRestore(reader);
+  }
+
+  /** Whether a restore has disabled the admins. A setup code then creates one, as on a new node. */
+  async awaitsAdminAfterRestore(reader: Reads = this.database): Promise<boolean> {
+    if ((await findReview(this.settings, reader)) === null) return false;
+    return !(await this.operators.listEnabled(reader)).some(({ role }) => role === 'admin');
+  }
+
+  /** Calls `listener` after the code that names no operator has been replaced. */
+  onReplaced(listener: () => void): void {
+    this.#replacedListeners.push(listener);
   }
 
   isFresh(): Promise<boolean> {
@@ -80,14 +96,15 @@ export class SetupService implements OnModuleInit {
    * @throws ProblemError `SETUP_DONE` if an account exists, `SETUP_REFUSED` if the code is wrong.
    */
   async setUp({ code, name, password }: SetupRequest): Promise<void> {
-    if (await this.operators.hasAny()) throw done();
+    if (!(await this.needsOperator())) throw done();
     await this.requireCode(code);
     const passwordHash = await this.passwords.hash(password);
     await this.database.write(async (tx) => {
-      if (await this.operators.hasAny(tx)) throw done();
-      await this.settings.remove(tx, setupCodeSetting(await this.#scopeOf(code, tx)));
-      await this.operators.insert(tx, name, 'admin', passwordHash, this.clock.now());
-      await this.audit.record(tx, { name, via: 'admin' }, 'operator.create', name);
+      if (!(await this.needsOperator(tx))) throw done();
+      const scope = await this.#scopeOf(code, tx);
+      if (typeof scope !== 'string') throw authProblem('SETUP_REFUSED', "this code only adds one operator's passkey");
+      await this.settings.remove(tx, setupCodeSetting(scope));
+      await this.#createAdmin(tx, name, passwordHash);
     });
   }
 
@@ -105,6 +122,7 @@ export class SetupService implements OnModuleInit {
       await saveSetupCode(tx, code, now, operator === undefined ? unnamed : { operator });
       await this.audit.record(tx, by, 'setup-code.create', operator ?? '');
     });
+    if (operator === undefined) for (const listener of this.#replacedListeners) listener();
     const url = this.config.file.internetAdmin?.url ?? this.config.file.adminUrl;
     return { code, expiresAt: now + SETUP_CODE_TTL_MS, ...(url === undefined ? {} : { url }) };
   }
@@ -125,6 +143,7 @@ export class SetupService implements OnModuleInit {
     if (wanted !== undefined) {
       const account = await this.operators.find(wanted, reader);
       if (account === null ? admins.length === 0 : account.disabled_at === null) return wanted;
+      if (await this.awaitsAdminAfterRestore(reader)) return wanted;
     }
     const names = enabled.map((each) => each.name).join(', ');
     throw authProblem('SETUP_NAME_REFUSED', admins.length === 0 ? 'choose a new name' : `name one of: ${names}`);
@@ -136,7 +155,20 @@ export class SetupService implements OnModuleInit {
     await this.settings.remove(tx, setupCodeSetting(await this.#scopeOf(code, tx)));
     const by = { name, via: 'admin' } as const;
     await this.audit.record(tx, by, 'setup-code.use', name);
-    return (await this.operators.find(name, tx)) ?? this.#ensureAccount(tx, by, name, 'admin');
+    if ((await this.operators.find(name, tx))?.disabled_at !== null) await this.#createAdmin(tx, name, NO_PASSWORD);
+    return this.#ensureAccount(tx, by, name, undefined);
+  }
+
+  /** A restored account of this name loses its password and passkeys, since nobody can see whether they are genuine. */
+  async #createAdmin(tx: Tx, name: string, passwordHash: string): Promise<void> {
+    const isNew = await this.operators.insert(tx, name, 'admin', passwordHash, this.clock.now());
+    if (!isNew) {
+      if ((await this.operators.find(name, tx))?.disabled_at === null)
+        throw authProblem('OPERATOR_EXISTS', 'an operator with this name already exists: choose another name');
+      await this.operators.reset(tx, name, 'admin', passwordHash);
+      await this.passkeys.removeAll(tx, name);
+    }
+    await this.audit.record(tx, { name, via: 'admin' }, isNew ? 'operator.create' : 'operator.reset', name);
   }
 
   async #ensureAccount(

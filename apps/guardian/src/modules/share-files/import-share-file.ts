@@ -9,6 +9,8 @@ import { codeOf } from '../../platform/system-fault.js';
 
 const BYTES_AT_ONCE = 1024 * 1024;
 const NAME = /^[a-z][a-z0-9_]*$/;
+/** The engines' own tables, such as PostgreSQL's list of users. */
+const CATALOGUE = /^(pg|sqlite)_/;
 
 /**
  * Replaces a database with the rows of a share file in one transaction. Rows from an earlier release are migrated.
@@ -57,6 +59,6 @@ async function insertAll(statements: SqlExecutor, { rows }: OpenShareFile): Prom
 
 /** Table and column names come from an untrusted file and are interpolated into SQL. */
 function requireNames({ name, columns }: SharedTable): void {
-  if ([name, ...columns].every((each) => NAME.test(each))) return;
+  if (!CATALOGUE.test(name) && [name, ...columns].every((each) => NAME.test(each))) return;
   throw new ProtocolError('SHARE_FILE_ALTERED', 'share file contains an invalid table or column name');
 }

@@ -103,6 +103,7 @@ export const SHARED_SETTINGS: Readonly<Record<SettingKind, Place>> = Object.free
   'plan-keys-cursor': 'in the file',
   seal: 'not needed: a restored node starts unsealed',
   'record-cursor': 'in the file',
+  'restore-review': 'in the file',
   'setup-code': 'not needed: a restore must not revive a used code',
   'share-file': 'not needed: it describes files on the old machine',
   'share-file-kept': 'not needed: a restore sets it',

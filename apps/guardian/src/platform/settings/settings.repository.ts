@@ -81,6 +81,8 @@ export type SettingName =
   | 'seal'
   /** How far the log of another guardian, by its index, was scanned for records that differ. */
   | `record-cursor/${string}`
+  /** A restore with a rescue sheet whose accounts no admin has reviewed yet. */
+  | 'restore-review'
   /** Hash and expiry of the node's setup code, and of the code for one operator, by name. */
   | 'setup-code'
   | `setup-code/${string}`
@@ -150,6 +152,12 @@ export class SettingsRepository {
   /** @returns Whether the setting is new. An existing value is kept. */
   async insert(tx: Tx, name: SettingName, value: string): Promise<boolean> {
     return (await tx.run(insertIfAbsent('settings', { key: name, value }))) === 1;
+  }
+
+  /** Removes the setting of this name, and all whose names continue it with a slash. */
+  async removeKind(tx: Tx, kind: string): Promise<void> {
+    await tx.run(kysely.deleteFrom('settings').where('key', '=', kind));
+    await tx.run(kysely.deleteFrom('settings').where('key', 'like', `${kind}/%`));
   }
 
   /** @returns Whether the setting existed, with this value if one is given. */

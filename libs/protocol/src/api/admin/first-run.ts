@@ -1,7 +1,7 @@
 /** Admin API schemas for the wizard of a node that was started on an empty folder. */
 import * as z from 'zod';
 import { urlField } from '../../statements/fields.js';
-import { restoreRequest } from './restore.js';
+import { restoreRequest, sheetRestore } from './restore.js';
 
 /** The name and public URL of such a node, until its operator or its installation sets them. */
 export const UNSET_NODE = Object.freeze({ name: 'New guardian', url: 'http://127.0.0.1:0' });
@@ -28,7 +28,15 @@ export const restoreChoices = z.object({
   /** The address that the restored guardian would announce; null if only `node.json` can change it. */
   url: z.string().nullable(),
   /** The share files in the installation's folder, the newest first. */
-  files: z.array(z.object({ name: z.string(), size: z.int(), madeAt: z.int() })),
+  files: z.array(
+    z.object({
+      name: z.string(),
+      size: z.int(),
+      madeAt: z.int(),
+      /** The file's first bytes in base64url, if a rescue sheet opens it. The browser unwraps the file key from them. */
+      ageHeader: z.string().optional(),
+    }),
+  ),
 });
 export type RestoreChoices = z.infer<typeof restoreChoices>;
 
@@ -38,6 +46,8 @@ export const chosenRestoreRequest = restoreRequest.extend({
   stored: z.string().max(255).optional(),
   /** The node's public URL. Required if it has none yet. */
   url: urlField.optional(),
+  /** For a file that a rescue sheet opens. `passphrase` is then ignored. */
+  sheet: sheetRestore.optional(),
 });
 export type ChosenRestoreRequest = z.infer<typeof chosenRestoreRequest>;
 

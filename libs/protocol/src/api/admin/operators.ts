@@ -136,8 +136,10 @@ export const auditResponse = z.object({
 
 /** GET /admin/v1/setup; needs no login. */
 export const setupResponse = z.object({
-  /** Whether the node has no operator yet. */
+  /** Whether the node has no operator yet, or a restore has disabled its admins. */
   needsOperator: z.boolean(),
+  /** Present if a restore with a rescue sheet is the reason for `needsOperator`. */
+  isRestored: z.boolean().optional(),
   /** Whether the node accepts an uploaded share file: it has no operator and no federation. */
   canRestore: z.boolean().optional(),
   /** Present on the internet listener, which accepts no passwords. */
@@ -225,3 +227,19 @@ export const stepUpRequest = z.union([z.strictObject({ password: typedPassword }
 export type StepUpRequest = z.infer<typeof stepUpRequest>;
 export const stepUpResponse = z.object({ until: timestampField });
 export type StepUpResponse = ReadonlyView<z.infer<typeof stepUpResponse>>;
+
+/** GET /admin/v1/restore-review. `review` is null unless a restore with a rescue sheet waits for an admin. */
+export const restoreReviewResponse = z.object({
+  review: z
+    .object({
+      /** The accounts that the restore disabled. */
+      accounts: z.array(z.object({ name: z.string(), role: z.enum(OPERATOR_ROLES) })),
+      /** Whether the restore dropped a schedule for share files. */
+      hadSchedule: z.boolean(),
+    })
+    .nullable(),
+});
+export type RestoreReviewResponse = z.infer<typeof restoreReviewResponse>;
+/** POST /admin/v1/restore-review: enables these accounts with their former passwords and passkeys. The others stay disabled. */
+export const restoreReviewRequest = z.strictObject({ enable: z.array(operatorName).max(1000) });
+export type RestoreReviewRequest = z.infer<typeof restoreReviewRequest>;

@@ -1,11 +1,23 @@
 /** Admin API schemas for restoring a fresh node from an uploaded share file. */
 import * as z from 'zod';
 import { shareFileHeader } from '../../share-files/header.js';
+import { ageRecipientField, rootFingerprintField } from '../../share-files/rescue-sheet.js';
 
 /** Maximum bytes of the file in one request. With its JSON, a request stays below nginx's default limit of 1 MiB. */
 export const RESTORE_PIECE_BYTES = 1_000_000;
 /** The node abandons an upload after it has waited this long for the next piece. */
 export const RESTORE_IDLE_MS = 120_000;
+
+/** What the browser derives from a rescue sheet for one restore. None of it opens another file. */
+export const sheetRestore = z.strictObject({
+  /** The age file key of this share file: 16 bytes in base64url. */
+  fileKey: z.string().regex(/^[\w-]{21}[AQgw]$/),
+  /** The restore fails unless the file's root key has this fingerprint. */
+  fingerprint: rootFingerprintField,
+  /** The restored node encrypts its copies to this recipient. */
+  recipient: ageRecipientField,
+});
+export type SheetRestore = z.infer<typeof sheetRestore>;
 
 /** POST /admin/v1/setup/restore, with the setup code as the bearer token: starts an upload. */
 export const restoreRequest = z.strictObject({

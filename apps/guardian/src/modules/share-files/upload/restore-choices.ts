@@ -1,7 +1,10 @@
 /** Which nodes a browser may restore onto, and the share files that it is offered. */
+import { createReadStream } from 'node:fs';
 import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type RestoreChoices, SHARE_FILE_SUFFIX } from '@wardkeep/protocol/internal';
+import { buffer } from 'node:stream/consumers';
+import { encodeBase64url, isAgeFile } from '@wardkeep/crypto/internal';
+import { type RestoreChoices, SHARE_FILE_SUFFIX, shareFileLock } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { findFirstRun } from '../../../platform/config/first-run-file.js';
 import type { Database } from '../../../platform/database/index.js';
@@ -32,10 +35,23 @@ export async function listShareFiles(folder: string | null): Promise<RestoreChoi
   const files = await Promise.all(
     found.map(async ({ name }) => {
       const { size, mtimeMs } = await stat(join(folder, name));
-      return { name, size, madeAt: findScheduledTime(name) ?? Math.floor(mtimeMs) };
+      const madeAt = findScheduledTime(name) ?? Math.floor(mtimeMs);
+      const ageHeader = await findAgeHeader(join(folder, name));
+      return { name, size, madeAt, ...(ageHeader === null ? {} : { ageHeader }) };
     }),
   );
   return files.sort((a, b) => b.madeAt - a.madeAt);
+}
+
+/** Covers the header of a file with one recipient. */
+const AGE_HEADER_BYTES = 2048;
+
+/** Null unless a rescue sheet opens the file: the start of another file could give away its root key. */
+async function findAgeHeader(path: string): Promise<string | null> {
+  // An unreadable file is still listed, and restoring it reports the cause.
+  const start = await buffer(createReadStream(path, { end: AGE_HEADER_BYTES - 1 })).catch(() => null);
+  if (start === null || !isAgeFile(start)) return null;
+  return (await shareFileLock(start)) === 'sheet' ? encodeBase64url(start) : null;
 }
 
 /** A file that came back from a platform's backup may have lost its modification time. */

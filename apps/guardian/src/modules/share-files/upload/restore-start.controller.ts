@@ -4,7 +4,7 @@ import { ADMIN_API, type ChosenRestoreRequest, type RestoreChoices, UNSET_NODE }
 import { findFirstRun } from '../../../platform/config/first-run-file.js';
 import { NodeConfig } from '../../../platform/config/node-config.js';
 import { Database } from '../../../platform/database/index.js';
-import { AuthenticationService, Operator, type OperatorCaller, Route } from '../../../platform/http/index.js';
+import { AuthenticationService, Operator, type OperatorCaller, Route, Token } from '../../../platform/http/index.js';
 import { findSetupCode, hashSetupCode } from '../../../platform/keystore/setup-code.js';
 import { problem } from '../../../platform/problem/index.js';
 import { SettingsRepository } from '../../../platform/settings/settings.repository.js';
@@ -13,7 +13,7 @@ import { type NewSetupCode, SetupService } from '../../auth/setup.service.js';
 import { OwnCardService } from '../../membership/own-card.service.js';
 import { isRestorable, listShareFiles } from './restore-choices.js';
 import { RestoreUploadService } from './restore-upload.service.js';
-import { notFresh } from './upload-problems.js';
+import { codeReplaced, notFresh } from './upload-problems.js';
 
 /** Lets the holder of a new node's setup code start a restore. */
 @Controller()
@@ -27,6 +27,7 @@ export class RestoreStartController {
     settings: SettingsRepository,
     authentication: AuthenticationService,
   ) {
+    setup.onReplaced(() => uploads.cancel(codeReplaced()));
     authentication.registerToken('setupCode', async (code) => {
       await this.#requireRestorable();
       await setup.requireCode(code);
@@ -50,14 +51,17 @@ export class RestoreStartController {
   }
 
   @Route(ADMIN_API.startRestore)
-  async start(@Body() { stored, url, ...request }: ChosenRestoreRequest): Promise<{ token: string }> {
+  async start(
+    @Token() code: string,
+    @Body() { stored, url, ...request }: ChosenRestoreRequest,
+  ): Promise<{ token: string }> {
     const path = stored === undefined ? undefined : await this.#getStored(stored);
     if ((url ?? this.config.file.publicUrl) === UNSET_NODE.url)
       throw problem('BODY_INVALID', 'url: this node has no address yet');
     // Saved first, because the restored guardian announces it at once, also after a crash.
     if (url !== undefined && !(await this.own.configure({ publicUrl: url })))
       throw problem('BODY_INVALID', 'url: change publicUrl in node.json instead');
-    return { token: this.uploads.start(request, path) };
+    return { token: this.uploads.start(request, hashSetupCode(code), path) };
   }
 
   async #getStored(name: string): Promise<string> {

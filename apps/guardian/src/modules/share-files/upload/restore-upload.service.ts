@@ -1,10 +1,11 @@
 import { createReadStream } from 'node:fs';
 import { encodeBase64url, equalBytes, type Rng, sha256, utf8 } from '@wardkeep/crypto/internal';
 import {
+  type ChosenRestoreRequest,
   isProtocolError,
-  type RestoreRequest,
   type RestoreResult,
   type RestoreStatus,
+  type SheetRestore,
 } from '@wardkeep/protocol/internal';
 import type { Log } from '../../../platform/logging/logger.js';
 import { problem, ProblemError } from '../../../platform/problem/index.js';
@@ -17,6 +18,9 @@ import { restoreRunning, uploadProblem } from './upload-problems.js';
 export interface UploadedFile {
   readonly bytes: AsyncIterable<Uint8Array>;
   readonly passphrase: string | null;
+  readonly sheet: SheetRestore | undefined;
+  /** Hash of the setup code that began the upload. */
+  readonly codeHash: string;
   /** Aborted when the restore must be rolled back. */
   readonly signal: AbortSignal;
   /** Receives the share of the backups that are verified, from 0 to 1. */
@@ -48,7 +52,7 @@ export class RestoreUploadService {
    * @returns The token of the new upload.
    * @throws ProblemError RESTORE_RUNNING.
    */
-  start({ size, passphrase }: RestoreRequest, path?: string): string {
+  start({ size, passphrase, sheet }: ChosenRestoreRequest, codeHash: string, path?: string): string {
     if (this.#upload?.outcome === null) throw restoreRunning();
     const token = encodeBase64url(this.rng.bytes(32));
     const pieces = new PieceStream(path === undefined ? size : 0);
@@ -56,10 +60,12 @@ export class RestoreUploadService {
     const onChecked = (done: number): void => {
       upload.checked = Math.min(done, 1);
     };
-    const ended = this.#run({ bytes, passphrase, signal: pieces.signal, onChecked }).then((outcome) => {
-      upload.outcome = outcome;
-      pieces.end();
-    });
+    const ended = this.#run({ bytes, passphrase, sheet, codeHash, signal: pieces.signal, onChecked }).then(
+      (outcome) => {
+        upload.outcome = outcome;
+        pieces.end();
+      },
+    );
     const upload: Upload = { tokenHash: sha256(utf8(token)), pieces, ended, checked: null, outcome: null };
     this.#upload = upload;
     this.log.info({ size }, 'share file upload started');
@@ -88,13 +94,13 @@ export class RestoreUploadService {
   }
 
   /** Rolls the current restore back, unless it is committed already. {@link status} reports which. */
-  cancel(): void {
-    this.#upload?.pieces.end(uploadProblem('RESTORE_CANCELLED', 'restore was cancelled'));
+  cancel(reason: Error = uploadProblem('RESTORE_CANCELLED', 'restore was cancelled')): void {
+    this.#upload?.pieces.end(reason);
   }
 
   /** Cancels the current restore, and waits until it has ended. */
-  async stop(): Promise<void> {
-    this.cancel();
+  async stop(reason?: Error): Promise<void> {
+    this.cancel(reason);
     await this.#upload?.ended;
   }
 

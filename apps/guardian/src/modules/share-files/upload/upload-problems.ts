@@ -1,7 +1,7 @@
 import { defineProblems } from '../../../platform/problem/index.js';
 
 export const uploadProblem = defineProblems({
-  /** The restore was cancelled, or the node was stopped. Nothing was changed. */
+  /** The restore was cancelled, its setup code was replaced, or the node was stopped. Nothing was changed. */
   RESTORE_CANCELLED: 409,
   /** The token belongs to no upload, for example because the node has restarted. */
   RESTORE_NOT_FOUND: 404,
@@ -15,6 +15,9 @@ export const uploadProblem = defineProblems({
 
 export const notFresh = (): Error =>
   uploadProblem('RESTORE_NOT_FRESH', 'node has an operator or a federation: stop it and run wardkeep guardian restore');
+
+export const codeReplaced = (): Error =>
+  uploadProblem('RESTORE_CANCELLED', 'the setup code of this restore was replaced: start again with the new one');
 
 export const restoreRunning = (): Error =>
   uploadProblem('RESTORE_RUNNING', 'node is being restored from a share file', { retryAfter: 5 });
