@@ -223,6 +223,26 @@ tests:
         exp_samples:
           - { labels: '{alertname="WardkeepDatabaseFailure", instance="a", severity="critical"}', value: 1 }
 
+  - name: releases-paused is raised
+    interval: 1m
+    input_series:
+      - { series: 'wardkeep_condition{job="wardkeep", instance="a", condition="releases-paused"}', values: '0 1' }
+    promql_expr_test:
+      - eval_time: 1m
+        expr: count by (alertname, instance, severity) (ALERTS{alertstate="firing"})
+        exp_samples:
+          - { labels: '{alertname="WardkeepReleasesPaused", instance="a", severity="critical"}', value: 1 }
+
+  - name: renewals-lost is raised
+    interval: 1m
+    input_series:
+      - { series: 'wardkeep_condition{job="wardkeep", instance="a", condition="renewals-lost"}', values: '0 1' }
+    promql_expr_test:
+      - eval_time: 1m
+        expr: count by (alertname, instance, severity) (ALERTS{alertstate="firing"})
+        exp_samples:
+          - { labels: '{alertname="WardkeepRenewalsLost", instance="a", severity="critical"}', value: 1 }
+
   - name: backups-lost is raised
     interval: 1m
     input_series:

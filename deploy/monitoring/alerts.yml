@@ -88,6 +88,20 @@ groups:
           summary: Some backups are lost
           description: Before any reshare, restore the guardians that lack them from share files that have them. Otherwise the owners must save their secrets again.
 
+      - alert: WardkeepReleasesPaused
+        expr: wardkeep_condition{condition="releases-paused"} == 1
+        labels: { severity: critical }
+        annotations:
+          summary: This node releases nothing after a restore
+          description: Bring back the guardians that kept their data. If there are too few, start afresh in the admin app, or with "wardkeep guardian start-afresh".
+
+      - alert: WardkeepRenewalsLost
+        expr: wardkeep_condition{condition="renewals-lost"} == 1
+        labels: { severity: critical }
+        annotations:
+          summary: Older versions of lost backups can be brought back
+          description: Restore newer share files if there are any. Otherwise agree in the admin app, or with "wardkeep guardian drop-renewals".
+
       - alert: WardkeepQuorumAtRisk
         expr: wardkeep_condition{condition="quorum-at-risk"} == 1
         labels: { severity: critical }

@@ -13,7 +13,7 @@ const USAGE = `usage: npm run test:simulation -- [OPTIONS]
   --seed N            the seed of the first life; each further life takes the next number (default 1); may be repeated
   --lives M           how many random lives to run (default 1, or 0 with --script)
   --short             random lives of one owner and few claims
-  --script NAME       run a scripted life, or "faults", "owners" or "all"; may be repeated
+  --script NAME       run a scripted life, or "faults", "fires", "owners" or "all"; may be repeated
   --shrink-seconds S  how long to look for a shorter failing life (default 120)
   --no-shrink         the same as --shrink-seconds 0
   --ignore INVARIANT  do not report its violations; may be repeated

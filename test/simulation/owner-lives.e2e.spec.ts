@@ -4,6 +4,7 @@ import { simulate, TIMEOUT_MS } from './simulate.js';
 
 describe.each([
   ['owners recover wills, rehearse, and change names and beneficiaries', 'owners'],
+  ['restores forget vetoes, check-ins and renewals', 'fires'],
   ['the second half of the regression scenarios runs', 'faults-2'],
 ])('when %s', (_, group) => {
   it(

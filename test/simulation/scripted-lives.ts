@@ -1,5 +1,6 @@
 // Short lives that each reproduce one fault of an earlier release. They use the same commands and the same oracle as random lives.
 import * as the from './commands/index.js';
+import { FIRE_LIVES } from './fire-lives.js';
 import { checkClaimantMail, checkExtendedWait } from './invariants/cases.js';
 import { checkConditions } from './invariants/conditions.js';
 import { LIFE_EVENT_SCRIPTS } from './life-event-scripts.js';
@@ -458,7 +459,7 @@ const OWNERS = {
   ...RENEWAL_LIVES,
 };
 
-export const SCRIPTS: typeof FAULTS = { ...FAULTS, ...OWNERS };
+export const SCRIPTS: typeof FAULTS = { ...FAULTS, ...OWNERS, ...FIRE_LIVES };
 
 /** CI has time for one half. */
 const halfOfFaults = (parity: number) =>
@@ -471,6 +472,7 @@ export const GROUPS = new Map(
     faults: FAULTS,
     'faults-1': halfOfFaults(0),
     'faults-2': halfOfFaults(1),
+    fires: FIRE_LIVES,
     owners: OWNERS,
   }).map(([name, lives]) => [name, Object.keys(lives)]),
 );

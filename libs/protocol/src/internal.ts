@@ -5,6 +5,7 @@
  * @packageDocumentation
  */
 export * from './current.js';
+export * from './api/admin/afresh.js';
 export * from './api/admin/case-actions.js';
 export * from './api/admin/case-backup.js';
 export * from './api/admin/case-lookup.js';
@@ -86,6 +87,7 @@ export * from './decision/owner/claimable-versions.js';
 export * from './decision/owner/deletions.js';
 export * from './decision/owner/federation-history.js';
 export * from './decision/owner/fresh-start.js';
+export * from './decision/owner/lost-renewals.js';
 export * from './decision/owner/owner-history.js';
 export * from './decision/owner/owner-rights.js';
 export * from './decision/owner/owner-state.js';
@@ -160,6 +162,7 @@ export * from './membership/guardian-statement.js';
 export * from './membership/instances.js';
 export * from './membership/kem-keys.js';
 export * from './membership/membership.js';
+export * from './membership/memory.js';
 export * from './membership/portal/page-policy.js';
 export * from './membership/portal/portal-digest.js';
 export * from './membership/preflight.js';
@@ -184,6 +187,7 @@ export * from './release/guess-limit.js';
 export * from './release/release-request.js';
 export * from './release/released-parts.js';
 export * from './release/ticket.js';
+export * from './repair/hidden-versions.js';
 export * from './repair/range-digests.js';
 export * from './repair/repair-plan.js';
 export * from './repair/replication-tally.js';

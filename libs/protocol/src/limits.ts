@@ -84,6 +84,8 @@ export const LIMITS = Object.freeze({
   continuedSeconds: 7 * DAY,
   /** Time before a release at which the final warning is sent, in seconds. */
   lastNoticeSeconds: 7 * DAY,
+  /** Time after guardians start afresh in which nothing is released or erased, in seconds. */
+  afreshSeconds: 7 * DAY,
   /** Interval between reminders about a waiting or releasable claim, in seconds. */
   reminderSeconds: 7 * DAY,
   /** Time from a backup becoming releasable to the first reminder, in seconds. */

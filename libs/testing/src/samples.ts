@@ -203,6 +203,7 @@ export function sampleStatements(
       receipts: receipts.map(({ text }) => text),
       absentParcels: [],
     }),
+    'renewal-lost': signAsGuardian(federation, one, 'renewal-lost', { backupId, manifestId: version.manifestId }),
     'version-dropped': signAsGuardian(federation, one, 'version-dropped', { backupId, manifestId: version.manifestId }),
     'check-up-request': signAsOwner(federation, owner, 'check-up-request', { guardianIndex: one, nonce: bytes(32) }),
     health: signAsGuardian(federation, one, 'health', {

@@ -29,6 +29,8 @@ export interface FederationHistory {
   readonly configs: Config[];
   /** Times in which news did not reach one guardian or, if none is named, any of them. */
   readonly outages: (Interval & { readonly guardian?: string })[];
+  /** From each loss of q or more nodes until the guardians started afresh. */
+  fires?: Interval[];
   /** The default waiting periods, in days. */
   readonly terms: ({ readonly at: number } & Readonly<Record<Kind, number>>)[];
 }
@@ -66,6 +68,8 @@ export interface Version extends Act {
   readonly policy: Policy;
   /** Whether it was damaged on more guardians than the federation tolerates. */
   isLost: boolean;
+  /** When guardians dropped the lost renewals after it, which then leave the item's versions. */
+  broughtBackAt?: number;
 }
 
 /**
@@ -176,6 +180,10 @@ export function dateOf({ federation, guardian }: Situation, at: number, bound: B
 
 /** The time of the last event; -Infinity if there is none. */
 export const lastOf = (events: readonly { readonly at: number }[]): number => Math.max(...events.map(({ at }) => at));
+
+/** When the guardians last started afresh: Infinity while they have yet to, and -Infinity without a fire (promise 11). */
+export const afreshAt = ({ federation }: Situation): number =>
+  Math.max(...(federation.fires ?? []).map(({ to }) => to));
 
 /** A claim, and those that it continues. */
 export const lineageOf = (claim: Claim): Claim[] => [

@@ -38,6 +38,7 @@ function findVersionObstacle(reading: Reading, version: Version): string | null 
   const releases = lineageOf(claim).flatMap((each) => each.releases);
   if (releases.some(({ at }) => at < version.at) && (stands(version) || bound === 'latest'))
     return 'it was committed after a release to this claim (promise 4)';
+  if (claim.openedAt < (version.broughtBackAt ?? 0)) return 'it was brought back after the claim opened';
   if (item.versions.some((each) => each.at > version.at && stands(each))) return 'a newer version has replaced it';
   if (item.deletions.some((each) => stands(each) && isDeleted(reading, item, version, each, bound)))
     return 'it is deleted';

@@ -9,6 +9,7 @@ import {
   PERIODS,
   type Situation,
   type Version,
+  afreshAt,
 } from './history.js';
 import { isVoid, overridesOf } from './keys.js';
 
@@ -38,7 +39,8 @@ export function isDeleted(situation: Situation, item: Item, version: Version, de
   if (bound === 'latest')
     return situation.now > dateOf(situation, deletion.at, 'earliest') + deletionDelayOf(item, version);
   const due =
-    dateOf(situation, deletion.at, 'latest') + Math.max(...item.versions.map((each) => deletionDelayOf(item, each)));
+    dateOf(situation, Math.max(deletion.at, afreshAt(situation)), 'latest') +
+    Math.max(...item.versions.map((each) => deletionDelayOf(item, each)));
   return !mayBeUndone(item, deletion) && situation.now > afterClaims(situation, due);
 }
 
@@ -46,7 +48,8 @@ export const isCurrent = (item: Item, version: Version): boolean => endsOf(item,
 
 export function mustBeKept(situation: Situation, item: Item, version: Version): boolean {
   const ends = endsOf(item, version);
-  const until = dateOf(situation, ends[0]?.at ?? Infinity, 'earliest') + retentionOf(item, version);
+  const until =
+    dateOf(situation, Math.max(ends[0]?.at ?? Infinity, afreshAt(situation)), 'earliest') + retentionOf(item, version);
   if (situation.now < until) return true;
   // An override that was signed in time restores it for the claim (promises 4 and 7).
   const kinds = hasPathForHeirs(item, version) ? (['recovery', 'inheritance'] as const) : (['recovery'] as const);
@@ -69,7 +72,10 @@ export function mustBeErased(situation: Situation, item: Item, version: Version)
   });
   if (end === undefined) return false;
   // Room: retention may run from a deletion or from its effect, and on a new machine from its start.
-  const from = Math.max(dateOf(situation, end.at, 'latest'), situation.guardian?.heldSince ?? 0);
+  const from = Math.max(
+    dateOf(situation, Math.max(end.at, afreshAt(situation)), 'latest'),
+    situation.guardian?.heldSince ?? 0,
+  );
   const delay = item.deletions.includes(end) ? deletionDelayOf(item, version) : 0;
   return (
     situation.now >

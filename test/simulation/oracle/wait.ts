@@ -1,6 +1,6 @@
 // The end of a claim's wait (promises 2, 4 and 5).
 import { approvedAt, bindingPolicies, bindingWills, rightOf, sinceOpened } from './conditions.js';
-import { dateOf, DAY, lastOf, MARGIN, type Policy, type Version, lineageOf } from './history.js';
+import { dateOf, DAY, lastOf, MARGIN, type Policy, type Version, lineageOf, afreshAt } from './history.js';
 import { actsOf, counts, isVoid, type Reading, overridesOf } from './keys.js';
 import { isDeleted } from './retention.js';
 
@@ -10,6 +10,7 @@ const LONGEST_WAIT = 365 * DAY;
 const NEWCOMERS_WARNING = 7 * DAY;
 const SHORTEST_WITHOUT_PHRASE = 30 * DAY;
 const CONTINUED = 7 * DAY;
+const AFTER_FIRE = 7 * DAY;
 const MAIL_RETRIES = 60 * DAY;
 
 function periodOf(reading: Reading, version: Version): number {
@@ -144,6 +145,12 @@ export function endOfWait(reading: Reading, version: Version, decidedAt: number)
 
 /** As `endOfWait`, for a period that starts at a given time. */
 export function endFrom(reading: Reading, version: Version, start: number): number {
+  // Promise 11: after a fire every wait starts again, and lasts at least a week.
+  const again = dateOf(reading, afreshAt(reading), reading.bound);
+  return Math.max(again + AFTER_FIRE, endOfPeriod(reading, version, Math.max(start, again)));
+}
+
+function endOfPeriod(reading: Reading, version: Version, start: number): number {
   const period = periodOf(reading, version);
   if (reading.claim.kind === 'recovery') return start + period;
   const doubled = start + Math.min(2 * period, LONGEST_WAIT);
@@ -153,7 +160,7 @@ export function endFrom(reading: Reading, version: Version, start: number): numb
     isDoubled(reading) ? doubled : Math.min(doubled, warnedEnd(reading, start, period)),
     ...bindingWills(reading).flatMap(({ notBefore, silenceDays }) => [
       notBefore + margin,
-      silenceDays === 0 ? 0 : lastSign(reading, Infinity) + silenceDays * DAY + margin,
+      silenceDays === 0 ? 0 : Math.max(lastSign(reading, Infinity), afreshAt(reading)) + silenceDays * DAY + margin,
     ]),
   );
 }

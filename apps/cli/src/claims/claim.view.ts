@@ -97,8 +97,10 @@ function rejectionLine(guardian: number, { decisions }: ClaimStatusReport): stri
   return `Guardian ${String(guardian)} rejected the claim${why}.`;
 }
 
-function backupLine({ backupId, committedAt, status, guessesLeft }: ClaimedBackupStatus): string {
-  return `Backup ${backupId} of ${formatTime(committedAt)}: ${status}, ${String(guessesLeft)} ${guessesLeft === 1 ? 'guess' : 'guesses'} left.`;
+function backupLine({ backupId, committedAt, status, guessesLeft, isOlder }: ClaimedBackupStatus): string {
+  const older =
+    isOlder === true ? ' OLDER VERSION: the guardians lost the latest one, so use your words of that date.' : '';
+  return `Backup ${backupId} of ${formatTime(committedAt)}: ${status}, ${String(guessesLeft)} ${guessesLeft === 1 ? 'guess' : 'guesses'} left.${older}`;
 }
 
 /** Several versions of a backup are claimable only after an override. */

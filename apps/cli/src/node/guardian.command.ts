@@ -24,6 +24,7 @@ import { addShareFileCommands } from '../share-files/share-file.command.js';
 import { qrLines } from '../terminal/qr.js';
 import { table } from '../terminal/table.js';
 import { addAddressCommands } from './address.command.js';
+import { addAfreshCommands } from './afresh.command.js';
 import { addDoctorCommand } from './doctor.command.js';
 import { runNodeProgram, startNodeProgram } from './guardian-program.js';
 import { flagsOf, INIT_OPTIONS, initFields, PORT_OPTIONS, portField } from './init-options.js';
@@ -198,6 +199,7 @@ export function addGuardianCommands(program: Command, session: Session): void {
   });
 
   addAddressCommands(group, session);
+  addAfreshCommands(group, session);
   addDoctorCommand(group, session);
   addHealthCommands(group, session);
   addSealCommands(group, session);
@@ -234,9 +236,24 @@ const attendedLines = (instances: FederationStatus['instances']): string[] =>
         `Guardian ${String(guardian)} was restored on its operator's attestation alone: it counts as potentially Byzantine until the next reshare.`,
     );
 
-function readinessLine({ acting, putBack, superseded, outdatedKeysEpoch, storageFault }: FederationStatus): string {
+const PAUSES = {
+  restore:
+    'Paused: restored guardians may have forgotten a veto, so this node releases nothing. If the others have lost their data too: wardkeep guardian start-afresh',
+  reshare:
+    'Paused: this node saves and releases no backup until a reshare ends. See what it waits for: wardkeep reshare show',
+} as const;
+
+function readinessLine({
+  acting,
+  pausedBy,
+  putBack,
+  superseded,
+  outdatedKeysEpoch,
+  storageFault,
+}: FederationStatus): string {
   if (storageFault === 'DISK_FULL') return 'Not ready: the disk is full, so this node refuses new backups and claims.';
   if (storageFault !== undefined) return `Not ready: this node cannot write to its database (${storageFault}).`;
+  if (pausedBy !== undefined) return PAUSES[pausedBy];
   if (acting) return 'Ready: this node votes, counts guesses and releases shares.';
   if (outdatedKeysEpoch !== undefined) return 'Not ready, and waiting will not help.';
   if (superseded) return 'Not ready: another machine has replaced this guardian. Shut this one down.';

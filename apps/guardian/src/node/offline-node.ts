@@ -3,6 +3,7 @@ import { cryptoReady, systemRng } from '@wardkeep/crypto/internal';
 import { ConfigRepository } from '../modules/membership/config.repository.js';
 import { FederationService } from '../modules/membership/federation.service.js';
 import { MembershipRepository } from '../modules/membership/membership.repository.js';
+import { MemoryRepository } from '../modules/membership/memory.repository.js';
 import { StatementRepository } from '../modules/statements/statement.repository.js';
 import { type Clock, SystemClock } from '../platform/clock/clock.js';
 import type { NodeConfig } from '../platform/config/node-config.js';
@@ -55,7 +56,13 @@ export async function openOffline(config: NodeConfig, database: Database, root: 
   const settings = new SettingsRepository(database);
   const rollback = new RollbackService(config, database, settings, systemRng, log, new TaskRegistry());
   const configs = new ConfigRepository(database);
-  const memberships = new MembershipRepository(database, configs, new StatementRepository(), settings);
+  const memberships = new MembershipRepository(
+    database,
+    configs,
+    new StatementRepository(),
+    settings,
+    new MemoryRepository(settings),
+  );
   const federation = new FederationService(memberships, configs, clock, keystore, rollback, log);
   await federation.refresh();
   return { database, keystore, settings, federation, clock };

@@ -242,6 +242,7 @@ async function fillDatabase(
     const database = new UncommittedDatabase(location.provider, tx);
     await adoptCopy(database, tx, file, new SystemClock().now());
     if (held !== null) for (const check of [requireSharesKept, requireKeysKept]) await check(tx, held);
+    await SettingsRepository.saveIn(tx, 'restored-from', String(file.header.createdAt));
     await SettingsRepository.saveIn(tx, 'database-put-back', noteOfRestore(new SystemClock().now()));
     await noteKeptEpoch(tx, noteOf(file.header, null));
     if (code !== null) await keepSetupCode(tx, code);

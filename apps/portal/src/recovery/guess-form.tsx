@@ -144,6 +144,11 @@ export function GuessForm(props: GuessFormProps): React.JSX.Element {
             onChoose={choose}
           />
         )}
+        {backup?.isOlder === true ? (
+          <Alert color="yellow" variant="light" icon={<Icon name="warning" />}>
+            {t('guess.older')}
+          </Alert>
+        ) : null}
         {backup?.deletedAt === undefined ? null : (
           <Alert color="yellow" variant="light" icon={<Icon name="warning" />}>
             {t('guess.deleted')}

@@ -50,6 +50,8 @@ export interface ClaimedBackupStatus extends ClaimableVersion {
   readonly guessesLeft: number;
   /** When the owner key deleted it. A take-over cancels the deletion, so ask the user before opening it. */
   readonly deletedAt?: number;
+  /** Set if the guardians lost a newer version. This one opens with the words of its own time, and may lack later secrets. */
+  readonly isOlder?: true;
   /** The unlock method of the claimed path; `quorum` needs no input. Null if the backup lacks that path. */
   readonly unlock: PathHeader['unlock'] | null;
 }
@@ -169,7 +171,7 @@ function unlockOf(kind: ClaimKind, { manifest }: AgreedBackup): ClaimedBackupSta
 function statusOf(
   { manifest, views }: AgreedBackup,
   needed: number,
-): Pick<ClaimedBackupStatus, 'backupId' | 'status' | 'releasableAt' | 'guessesLeft'> {
+): Pick<ClaimedBackupStatus, 'backupId' | 'status' | 'releasableAt' | 'guessesLeft' | 'isOlder'> {
   const all = [...views.values()];
   const count = (...statuses: ClaimedBackupStatus['status'][]): number =>
     all.filter((view) => statuses.includes(view.status)).length;
@@ -190,5 +192,6 @@ function statusOf(
       needed,
     ),
     guessesLeft: median(left),
+    ...(2 * all.filter((view) => view.isOlder).length > all.length && { isOlder: true }),
   };
 }

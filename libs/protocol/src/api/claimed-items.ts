@@ -15,6 +15,8 @@ export const claimedBackup = z.object({
   committedAt: timestampField,
   /** For a recovery: when the owner key deleted it. A take-over cancels the deletion. Older nodes leave it out. */
   deletedAt: timestampField.optional(),
+  /** Set if guardians lost a newer version, and brought this one back. */
+  isOlder: z.boolean().optional(),
   /** Highest attempt number counted here and the limit in force (successful attempts already added). */
   lastAttempt: z.int().min(0),
   limit: z.int().min(0),

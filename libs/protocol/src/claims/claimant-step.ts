@@ -27,6 +27,8 @@ export const CLAIMANT_EVENTS = [
   'waiting',
   /** The wait ends later than first reported. */
   'extended',
+  /** The guardians have started afresh, and so has the wait. */
+  'restarted',
   'ready',
   /** A backup is ready but unopened, and expires within a week. */
   'expiring',
@@ -67,6 +69,8 @@ export interface ClaimantFacts {
   readonly delayEndsAt: number | null;
   readonly expiresAt: number;
   readonly holds: number;
+  /** `paused`: this node does not know yet when anything opens. `restarted`: it has started afresh since the approval. */
+  readonly afterRestore?: 'paused' | 'restarted' | undefined;
   /** Whether guardians have moved to override the owner key, which can restart a stopped wait. */
   readonly hasOverride: boolean;
   readonly items: readonly ClaimantItem[];
@@ -120,6 +124,15 @@ function step(event: ClaimantEvent, { repeat, ...details }: StepDetails = {}): C
  * @returns null before admission, because anyone can open a claim with any address, and once everything is opened
  */
 export function findClaimantStep(facts: ClaimantFacts, now: number): ClaimantStep | null {
+  const found = findUsualStep(facts, now);
+  if (found === null || found.date === null || !facts.isApproved || facts.afterRestore === undefined) return found;
+  if (facts.afterRestore === 'paused') return null;
+  // The dates of earlier mail no longer hold, so each step that has one is sent again.
+  const isWait = found.event === 'waiting' || (found.event === 'extended' && facts.kind === 'recovery');
+  return { ...found, event: isWait ? 'restarted' : found.event, key: `${found.key}/afresh` };
+}
+
+function findUsualStep(facts: ClaimantFacts, now: number): ClaimantStep | null {
   const { status, items } = facts;
   if (!facts.isAdmitted) return null;
   const hasOpened = status === 'released' || items.some(({ isOpened }) => isOpened);

@@ -114,6 +114,7 @@ function eventsOf(
   const { releasableAt } = state;
   if (state.certificate === null || since === null || releasableAt === null) return [];
   if (state.heirs?.refusal?.code === 'CLAIM_EXPIRED') return [once('ended')];
+  if (state.heldSince !== undefined) return [once('certified')];
   const lastWeek = releasableAt - LIMITS.lastNoticeSeconds * 1000;
   if (now < releasableAt && now >= lastWeek && lastWeek > since) return [once('certified'), once('soon')];
   const reminder = now < releasableAt ? whileWaiting(now, since) : toFinish(now, releasableAt);

@@ -36,14 +36,18 @@ export function unavailableBackups(
 ): UnavailableBackup[] {
   const { isForHeirs } = claimRules(kind);
   const own = versions.filter(({ state }) => state.heirs?.refusal?.code !== 'EXECUTOR_NOT_NAMED');
-  const refused = own.flatMap(({ backupId, unclaimable: reason }) =>
-    reason === null || reason === 'replaced' ? [] : [{ backupId, reason }],
-  );
+  const refused = own.flatMap(({ backupId, unclaimable, isOlder }): UnavailableBackup[] => {
+    if (unclaimable === null) return [];
+    if (unclaimable !== 'replaced') return [{ backupId, reason: unclaimable }];
+    // Released clients know this reason, and advise the new claim that an older version needs.
+    return isOlder ? [{ backupId, reason: 'expired' }] : [];
+  });
+  const hidden = own.filter((each) => each.isHidden).map(({ backupId }) => ({ backupId, reason: 'damaged' }) as const);
   // The owner may have closed the recovery path to heirs.
   const path = isForHeirs ? 'inheritance' : 'recovery';
   // Heirs who get something need not know what the owner took back.
   const hidesDeleted = isForHeirs && own.some(({ isClaimable }) => isClaimable);
-  const reasons = [...refused, ...lost.filter(({ paths }) => paths === null || paths[path] !== undefined)]
+  const reasons = [...hidden, ...refused, ...lost.filter(({ paths }) => paths === null || paths[path] !== undefined)]
     .filter(({ backupId }) => !versions.some((each) => each.backupId === backupId && each.isClaimable))
     .filter(({ reason }) => !hidesDeleted || reason !== 'deleted')
     .map(({ backupId, reason }) => [backupId, { backupId, reason }] as const);

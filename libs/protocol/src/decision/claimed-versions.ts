@@ -10,7 +10,7 @@ import { isCommittedAfter, versionNumberOf, type Opening } from './owner/fresh-s
 import { summaryOf, type ItemState, type OwnerState, type VersionSummary } from './owner/owner-state.js';
 import type { ClaimRecord } from './owner/records.js';
 import { isDeletionEffective } from './owner/version-rules.js';
-import type { VersionState } from './owner/versions.js';
+import { type VersionState, isOpenedBeforeFallback } from './owner/versions.js';
 import { recoveryVersionState } from './recovery-version.js';
 import { enoughApprovalsAt, type BackupState } from './status/backup-state.js';
 import { keysInstalledBy, overrideFor, type Target, type Viewpoint } from './target.js';
@@ -28,6 +28,10 @@ export interface ClaimedVersion extends VersionSummary, Pick<Target, 'on' | 'pat
   readonly isClaimable: boolean;
   /** `after-release`: the owner committed it after a release to this claim, or to one that it continues. */
   readonly unclaimable: null | 'replaced' | 'deleted' | 'after-release';
+  /** Whether it is current only because guardians dropped a renewal. To earlier claims it stays `replaced`. */
+  readonly isOlder: boolean;
+  /** Whether this node has the commit of the renewal that replaced it, but no current version. */
+  readonly isHidden: boolean;
   /** Manifest ids of the item's other current versions, which share its guess limit. */
   readonly alongside: readonly string[];
   /** A guess limit for this claim that applies if it is below the manifest's, or null. Unlocks can raise it. */
@@ -44,10 +48,10 @@ export function lineageOf(claim: ClaimRecord): ClaimRecord[] {
 export const isAtStake = ({ unclaimable, state }: ClaimedVersion): boolean =>
   unclaimable !== 'after-release' || state.status === 'released';
 
-function findPath(kind: ClaimKind, { paths }: VersionState): Pick<Target, 'on' | 'path'> | null {
+function findPath(kind: ClaimKind, { paths, fallback }: VersionState): Pick<Target, 'on' | 'path'> | null {
   const on = claimedPath(kind, paths);
   const path = on === null ? undefined : paths[on];
-  return on === null || path === undefined ? null : { on, path };
+  return on === null || path === undefined || fallback?.closedPaths.includes(on) === true ? null : { on, path };
 }
 
 /** Whether a version has a path for a claim. Heirs use the recovery path if there is no other, unless the owner opted out. */
@@ -122,6 +126,8 @@ function deriveClaimedVersion(
     state: derived.state,
     terms: derived.terms,
     overriddenAt: overrideFor(item, claim),
+    isHidden: version.deletedAt === null && item.versions.every(({ isCurrent }) => !isCurrent),
+    isOlder: version.isCurrent && version.fallback !== null,
     isClaimable: unclaimable === null,
     alongside: item.versions.filter((each) => each.isCurrent && each !== version).map((each) => each.manifestId),
     guessCap: guessCapOf(claim.kind, on),
@@ -139,6 +145,7 @@ const isAnyVersionReleasedTo = ({ releases }: ClaimHistory, item: ItemState): bo
 /** A claim opens neither a version that the owner has replaced, nor one that she made to shut the claim out (promise 4). */
 function findSupersession(subject: ItemVersion, history: ClaimHistory): 'replaced' | 'after-release' | null {
   if (!subject.version.isCurrent && !mayFetchAgain(subject, history)) return 'replaced';
+  if (isOpenedBeforeFallback(history.claim, subject.version)) return 'replaced';
   return isBarredByFreshStart(subject, history) ? 'after-release' : null;
 }
 
@@ -172,6 +179,8 @@ function earliestWaitStart(subject: ItemVersion, history: ClaimHistory): number 
   const { item, version } = subject;
   // The claim never opens this version, so the version must not prolong the claim.
   if (isBarredByFreshStart(subject, history)) return null;
+  // Promise 2: a continuation inherits no waiting from the time in which the version was hidden.
+  if (version.fallback !== null && !isOpenedBeforeFallback(history.claim, version)) return version.fallback.since;
   // Promise 4: after a release to one claim, other claims wait a whole period for each version committed since.
   if (history.openings.some((opening) => isCommittedAfter(version, item, opening))) return version.committedAt;
   // Promise 2: a wait starts once the item exists, or exists again after a deletion.

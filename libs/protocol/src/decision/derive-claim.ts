@@ -10,12 +10,14 @@
  * docs/protocol/owner.md names the function for each question. Times are milliseconds since 1970.
  */
 import type { Membership } from '../membership/membership.js';
+import { isPaused, memoryOf } from '../membership/memory.js';
 import { isAtStake, lineageOf, versionsUnder, type ClaimedVersion } from './claimed-versions.js';
 import { approvalsVoidedAt, deadlineOf, defaultsSince } from './owner/federation-history.js';
 import { isOfOwner, openingsOf, type Opening } from './owner/fresh-start.js';
 import { takeOversOf } from './owner/key-chain.js';
 import { deriveOwners, type OwnerState } from './owner/owner-state.js';
 import type { ClaimRecord, ItemRecord, ReleaseRecord } from './owner/records.js';
+import { whilePaused } from './paused.js';
 import { claimState, isFinalClaimStatus, type ClaimState } from './status/claim-state.js';
 import type { Viewpoint } from './target.js';
 import { claimRules } from './votes/claim-rules.js';
@@ -53,6 +55,7 @@ export function deriveClaim(claim: ClaimRecord, identity: IdentityRecord, viewpo
   });
   const wills = owners.flatMap((owner) => willsUnder(claim, owner, viewpoint));
   const { claimId, kind, openedAt, admittedAt, ballots } = claim;
+  const memory = memoryOf(membership);
   const state = claimState({
     claimId,
     kind,
@@ -64,10 +67,16 @@ export function deriveClaim(claim: ClaimRecord, identity: IdentityRecord, viewpo
     isWithdrawn: claim.isWithdrawn || claim.stored.status === 'withdrawn',
     backups: [...versions.filter(isAtStake), ...wills.filter(isWillAtStake)].map((each) => each.state),
     defaultDelaySeconds: defaultsSince(membership, openedAt).policies[claimRules(kind).delay],
+    restarts: memory.restarts,
     now,
   });
   const status = wasReleasedBeforeTheft(claim, openings, membership) ? 'released' : state.status;
-  return { state: withStoredEnd({ ...state, status }, claim, now), ...decisiveBallot(claim), versions, wills };
+  return {
+    state: withStoredEnd({ ...state, status }, claim, now),
+    ...decisiveBallot(claim),
+    versions: isPaused(memory) ? versions.map((each) => whilePaused(each, state, now)) : versions,
+    wills: isPaused(memory) ? wills.map((each) => whilePaused(each, state, now)) : wills,
+  };
 }
 
 /** A backup's take-over shows that the claimant opened it, as a release does (promise 4). A will's take-over does not. */

@@ -1,11 +1,14 @@
 /** When a version may be erased (docs/protocol/owner.md). Times are milliseconds since 1970. */
 import { LIMITS } from '../limits.js';
-import { earliest, isReached } from '../times.js';
+import { isPaused, type Memory } from '../membership/memory.js';
+import { earliest, isReached, latest } from '../times.js';
 import type { DerivedClaim } from './derive-claim.js';
 import { deletionsOf } from './owner/deletions.js';
+import { replacingCommits } from './owner/lost-renewals.js';
 import type { ItemState } from './owner/owner-state.js';
 import type { ClaimRecord, ItemRecord, VersionRecord } from './owner/records.js';
 import { retirementDueAt } from './owner/version-rules.js';
+import { afreshNoticeEnd } from './status/restarts.js';
 
 /**
  * When the retention of a replaced or deleted version ends; null for any other. Only the owner key in force counts,
@@ -14,7 +17,23 @@ import { retirementDueAt } from './owner/version-rules.js';
 export function erasureDueAt(item: ItemRecord, version: VersionRecord): number | null {
   const replacing = laterCommits(item, version).filter(({ by }) => by === item.ownerKey);
   const endedAt = earliest(...[...replacing, ...deletionsOf(item, version)].map(({ receivedAt }) => receivedAt));
-  if (endedAt === null) return null;
+  return endedAt === null ? null : retentionEnd(endedAt, version);
+}
+
+/**
+ * A paused node erases nothing, and starting afresh restarts every retention (promise 11). The node may have forgotten the
+ * claim that kept a version, or the renewal that undid its deletion.
+ *
+ * @param version - absent for other data, which is kept for a week
+ */
+export function isKeptAfterRestore(memory: Memory, now: number, version?: VersionRecord): boolean {
+  const afreshAt = latest(...memory.restarts);
+  if (isPaused(memory)) return true;
+  if (afreshAt === null) return false;
+  return !isReached(latest(afreshNoticeEnd(afreshAt), version && retentionEnd(afreshAt, version)), now);
+}
+
+function retentionEnd(endedAt: number, version: VersionRecord): number {
   // A damaged manifest may have a path for heirs.
   const isDamaged = Object.keys(version.paths).length === 0;
   return isDamaged ? endedAt + LIMITS.withdrawnSeconds * 1000 : retirementDueAt(endedAt, version);
@@ -33,8 +52,8 @@ export function neededSuccessors(item: ItemRecord, version: VersionRecord, now: 
   return isOver ? [] : laterCommits(item, version).map(({ manifestId }) => manifestId);
 }
 
-const laterCommits = ({ commits }: ItemRecord, version: VersionRecord) =>
-  commits.filter(({ backupVersion }) => backupVersion > version.backupVersion);
+const laterCommits = (item: ItemRecord, version: VersionRecord) =>
+  replacingCommits(item).filter(({ backupVersion }) => backupVersion > version.backupVersion);
 
 /** An override of its owner key keeps an item's versions, and the heirs' override does so during its delay too (promise 6). */
 export function isKeptByOverride({ overrides, ownerKey }: ItemRecord, kind: ClaimRecord['kind'], now: number): boolean {

@@ -1,5 +1,6 @@
 /** Applies the rules of inheritance to one version of an owner's item. Times are milliseconds since 1970. */
 import type { Membership } from '../membership/membership.js';
+import { memoryOf } from '../membership/memory.js';
 import { heirsTermsOn, strictest, type HeirsTerms } from './conditions/heirs-terms.js';
 import { earlierClaim } from './heirs/earlier-claim.js';
 import { heirsBackupState } from './heirs/heirs-state.js';
@@ -57,6 +58,7 @@ export function heirsVersionState(
     holds: effectiveHolds(heirs.holds),
     earlier: heirs.continues === null ? null : inheritedFrom(heirs.continues, target, viewpoint),
     decidedBy: deadlineOf(claim, membership),
+    restarts: memoryOf(membership).restarts,
     vetoed: item.filterEffective(claim.vetoes).length > 0,
     overriddenAt: overrideFor(item, claim),
     ...warningOf(heirs, backupId),

@@ -1,10 +1,13 @@
 /** Applies the rules of recovery to one version of an owner's item. Times are milliseconds since 1970. */
-import { addSeconds } from '../times.js';
+import type { Membership } from '../membership/membership.js';
+import { memoryOf } from '../membership/memory.js';
+import { addSeconds, latest } from '../times.js';
 import { policyInForce } from './conditions/policy-in-force.js';
 import { defaultsSince } from './owner/federation-history.js';
 import type { ClaimRecord } from './owner/records.js';
-import { backupState, type BackupState } from './status/backup-state.js';
+import { backupState, type BackupState, type BackupFacts } from './status/backup-state.js';
 import { recoveryDeadline } from './status/claim-state.js';
+import { findWaitStart, type WaitStart } from './status/restarts.js';
 import type { Target, Viewpoint } from './target.js';
 
 /** A recovery waits for the strictest approvals and delay since it opened, and stops at a veto (promises 1 to 3). */
@@ -16,16 +19,28 @@ export function recoveryVersionState(
   const defaults = defaultsSince(membership, openedAt);
   const terms = policyInForce(version.policies, defaults, openedAt);
   const facts = { claimId, ballots, terms, vetoed: item.filterEffective(vetoes).length > 0, released, now };
-  const original = backupState(facts);
-  const isRestarted = waitsFrom !== null && canRestartWait(original, waitsFrom, defaults.policies.recoveryDelaySeconds);
-  return { state: isRestarted ? backupState({ ...facts, waitsFrom }) : original, terms: null };
+  return { state: restartedState(facts, waitsFrom, openedAt, membership), terms: null };
 }
 
-/**
- * A new item or a fresh start restarts a wait only if the original wait had not expired by then. Otherwise each new backup
- * would keep old approvals valid (promise 1), so the claimant needs a new claim.
- */
-function canRestartWait({ waitingSince, releasableAt }: BackupState, at: number, defaultDelaySeconds: number): boolean {
-  if (releasableAt === null) return false;
-  return at <= recoveryDeadline({ delayEndsAt: addSeconds(waitingSince, defaultDelaySeconds) }, releasableAt);
+/** A recovery's wait, after a new item, a fresh start or the guardians' starting afresh (promises 2, 4 and 11). */
+export function restartedState(
+  facts: BackupFacts,
+  committedAt: number | null,
+  openedAt: number,
+  membership: Membership,
+): BackupState {
+  const { recoveryDelaySeconds } = defaultsSince(membership, openedAt).policies;
+  const stateFrom = ({ waitsFrom, ...start }: WaitStart): BackupState =>
+    backupState({
+      ...facts,
+      ...start,
+      ...(waitsFrom !== undefined && { waitsFrom: latest(waitsFrom, facts.waitsFrom) }),
+    });
+  return stateFrom(
+    findWaitStart(committedAt, memoryOf(membership).restarts, (start) => {
+      const { waitingSince, releasableAt } = stateFrom(start);
+      const delayEndsAt = addSeconds(waitingSince, recoveryDelaySeconds);
+      return releasableAt === null ? null : recoveryDeadline({ delayEndsAt }, releasableAt);
+    }),
+  );
 }

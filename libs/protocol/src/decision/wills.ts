@@ -9,8 +9,9 @@ import { approvalsForHeirs } from './heirs/heirs-certificate.js';
 import { takeOversOf } from './owner/key-chain.js';
 import { summaryOf, type ItemState, type OwnerState, type VersionSummary } from './owner/owner-state.js';
 import type { ClaimRecord, OwnerAct, TakeOverAct } from './owner/records.js';
-import type { VersionState } from './owner/versions.js';
-import { backupState, type BackupFacts, type BackupState } from './status/backup-state.js';
+import { type VersionState, isOpenedBeforeFallback } from './owner/versions.js';
+import { restartedState } from './recovery-version.js';
+import type { BackupFacts, BackupState } from './status/backup-state.js';
 import { keysInstalledBy, overrideFor, type Viewpoint } from './target.js';
 import type { Ballot, KnownVote } from './votes/vote.js';
 import { willLinkOf, type WillLink } from './will-link.js';
@@ -44,11 +45,11 @@ interface Will {
 }
 
 /** Derives an owner's wills under a recovery, through which she regains control of them (promise 8). */
-export function willsUnder(claim: ClaimRecord, owner: OwnerState, { membership, now }: Viewpoint): ClaimedWill[] {
+export function willsUnder(claim: ClaimRecord, owner: OwnerState, viewpoint: Viewpoint): ClaimedWill[] {
   if (claim.kind !== 'recovery') return [];
   return owner.items.flatMap((item) => {
-    const will = findWill(item, owner, claim, membership);
-    return will === null ? [] : [deriveClaimedWill(will, willLinkOf(item, owner, claim), claim, now)];
+    const will = findWill(item, owner, claim, viewpoint.membership);
+    return will === null ? [] : [deriveClaimedWill(will, willLinkOf(item, owner, claim), claim, viewpoint)];
   });
 }
 
@@ -60,6 +61,7 @@ function findWill(item: ItemState, owner: OwnerState, claim: ClaimRecord, member
   if (version === undefined || !claim.covers.has(version.manifestId)) return null;
   const path = willPathOf(version);
   if (path === undefined) return null;
+  if (taken === undefined && isOpenedBeforeFallback(claim, version)) return null;
   // The claimant enrolled this will herself, with her new key.
   if (taken?.isUnopened !== true && keysInstalledBy(claim, owner).has(item.record.ownerKey)) return null;
   // An override has restored a version that she can recover, and only she can say which is hers.
@@ -70,10 +72,15 @@ function findWill(item: ItemState, owner: OwnerState, claim: ClaimRecord, member
   return terms === null ? null : { item, version, terms, taken };
 }
 
-function deriveClaimedWill(will: Will, link: WillLink, claim: ClaimRecord, now: number): ClaimedWill {
+function deriveClaimedWill(
+  will: Will,
+  link: WillLink,
+  claim: ClaimRecord,
+  { membership, now }: Viewpoint,
+): ClaimedWill {
   const { item, version, taken } = will;
   const objections = objectionsToTakeOver(will, link, claim);
-  const wait = takeOverWait(will, link, claim, { vetoed: objections.length > 0, now });
+  const wait = takeOverWait(will, link, claim, { vetoed: objections.length > 0, now }, membership);
   return {
     // The claim outlasts a take-over, so that a device that missed the responses can still fetch the plan.
     state: taken === undefined ? wait : { ...wait, releasableAt: taken.receivedAt },
@@ -108,8 +115,9 @@ function objectionsToTakeOver(
 function takeOverWait(
   { item, terms, taken }: Will,
   { provenAt, matchedBallots }: WillLink,
-  { claimId, ballots }: ClaimRecord,
+  { claimId, ballots, openedAt }: ClaimRecord,
   facts: Pick<BackupFacts, 'vetoed' | 'now'>,
+  membership: Membership,
 ): BackupState {
   const released = taken !== undefined;
   const heldSince = latest(item.enrolledAt, ...takeOversOf(item.record).map(({ receivedAt }) => receivedAt));
@@ -119,14 +127,15 @@ function takeOverWait(
     delaySeconds: number,
   ): BackupState => {
     const { needed, barred } = approvalsForHeirs(terms, config);
-    return backupState({
+    const wait: BackupFacts = {
       claimId,
       released,
       ballots: [{ config, votes: released ? [] : votes.filter(({ vote }) => !barred.has(vote.by.index)) }],
       terms: { approvals: needed, delaySeconds },
       ...facts,
       ...(waitsFrom !== null && { waitsFrom }),
-    });
+    };
+    return restartedState(wait, null, openedAt, membership);
   };
   const matchedSeconds = Math.max(LIMITS.matchedWillSeconds, terms.waitingSeconds);
   const afterMatches = matchedBallots.map((ballot) => waitOn(ballot, heldSince, matchedSeconds));

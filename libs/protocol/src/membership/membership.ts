@@ -4,6 +4,7 @@ import type { FederationId, StatementId } from '../statements/fields.js';
 import type { FederationPolicies } from '../statements/membership.js';
 import type { Guardian, SealedConfig } from './config.js';
 import type { FederationSize, GuardianIndex } from './federation-size.js';
+import type { Memory } from './memory.js';
 import type { CommitCertificate, Instance, Terms } from './verified-facts.js';
 
 /** A config of the chain with its commit certificate, which is null for the founding config. */
@@ -56,6 +57,8 @@ export interface LocalInstanceState {
   readonly recalls: number | null;
   /** The policies of earlier configs and terms, as far as this node knows them. */
   readonly formerPolicies?: readonly FormerPolicies[];
+  /** What restores have made this node forget. Read it with `memoryOf`. */
+  readonly memory?: Memory;
 }
 
 /** A federation's policies, and the time at which they were replaced, in milliseconds since 1970. */

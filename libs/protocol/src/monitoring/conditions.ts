@@ -6,6 +6,8 @@ export const CONDITION_IDS = [
   'database-failure',
   'quorum-lost',
   'backups-lost',
+  'releases-paused',
+  'renewals-lost',
   'quorum-at-risk',
   'damaged-backups',
   'disk-space',
@@ -32,7 +34,12 @@ export const VERSION_2_CONDITION_IDS: readonly ConditionId[] = [
 ];
 
 /** Programs before 0.11.0 reject a response that has one of these ids. */
-export const VERSION_3_CONDITION_IDS: readonly ConditionId[] = ['copies-failing', 'backups-lost'];
+export const VERSION_3_CONDITION_IDS: readonly ConditionId[] = [
+  'copies-failing',
+  'releases-paused',
+  'renewals-lost',
+  'backups-lost',
+];
 
 /** One outage can cause all of these. Alerts and the admin app report them as one problem. */
 export const OUTAGE_CONDITION_IDS: readonly ConditionId[] = [
@@ -92,6 +99,28 @@ export const CONDITIONS: Readonly<Record<ConditionId, ConditionDefinition>> = {
     screen: '/federation',
     raiseAfterMinutes: 10,
     clearAfterMinutes: 5,
+  },
+  /** Guardians were restored by declaration, and fewer than n − q + 1 are known to have forgotten nothing. The node releases and erases nothing. */
+  'releases-paused': {
+    severity: 'critical',
+    scope: 'node',
+    summary: 'This node releases nothing after a restore',
+    remedy:
+      'Bring back the guardians that kept their data. If there are too few, start afresh in the admin app, or with "wardkeep guardian start-afresh".',
+    screen: '/federation',
+    raiseAfterMinutes: 10,
+    clearAfterMinutes: 0,
+  },
+  /** After a restore, more than n − t guardians lack the newest version of a backup, and t hold an earlier one. */
+  'renewals-lost': {
+    severity: 'critical',
+    scope: 'federation',
+    summary: 'Older versions of lost backups can be brought back',
+    remedy:
+      'Restore newer share files if there are any. Otherwise agree in the admin app, or with "wardkeep guardian drop-renewals".',
+    screen: '/federation',
+    raiseAfterMinutes: 10,
+    clearAfterMinutes: 0,
   },
   /** A guardian is unavailable, and no more than the approval threshold remain. It stays raised while the quorum is lost. */
   'quorum-at-risk': {

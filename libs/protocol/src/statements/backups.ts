@@ -230,6 +230,12 @@ export const versionDropped = defineStatement('version-dropped', 'guardian', {
   manifestId: statementIdField,
 });
 
+/** A guardian gives up a completed renewal that too few hold. With q of these, the version before it opens to new claims. */
+export const renewalLost = defineStatement('renewal-lost', 'guardian', {
+  backupId: backupIdField,
+  manifestId: statementIdField,
+});
+
 /** An owner challenges one guardian to prove that it holds its shares. The response is a `health` statement. */
 export const checkUpRequest = defineStatement('check-up-request', 'owner', {
   /** The addressed guardian. Without it, another guardian could replay the request there first and use up its nonce. */

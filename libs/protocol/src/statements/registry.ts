@@ -46,6 +46,7 @@ export const STATEMENT_SCHEMAS = Object.freeze({
   receipt: backups.receipt,
   commit: backups.commit,
   'version-dropped': backups.versionDropped,
+  'renewal-lost': backups.renewalLost,
   'check-up-request': backups.checkUpRequest,
   health: backups.health,
   'check-in': backups.checkIn,

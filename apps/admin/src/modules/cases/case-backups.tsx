@@ -82,6 +82,7 @@ function BackupRow({ one, backup }: Props): React.JSX.Element {
           </Text>
           <Group gap={6}>
             {backup.isSuperseded ? <Badge color="gray">{t(`backup.unclaimable.${why}`)}</Badge> : null}
+            {backup.isOlder === true ? <Badge color="yellow">{t('backup.older')}</Badge> : null}
             <Badge color={backup.held ? 'green' : 'yellow'}>{t(backup.held ? 'backup.held' : 'backup.notHeld')}</Badge>
             {backup.status === 'released' ? <Badge color="green">{t('status.released')}</Badge> : null}
             {backup.isVetoed ? <Badge color="red">{t('status.vetoed')}</Badge> : null}

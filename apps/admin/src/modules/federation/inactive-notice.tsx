@@ -4,17 +4,19 @@ import { Icon } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useAdminQuery, useMe } from '../../api/queries.js';
 import { isJoining } from '../reshare/reshare-progress.js';
+import { AfreshNotices } from './afresh-notices.js';
 import { hasLeft } from './find-self.js';
 import { isExplained, RollbackNotice } from './rollback-notice.js';
 
-/** Says why this node does not act as a guardian, and what to do. Empty while it acts. */
+/** Says why this node does not act as a guardian, and what to do. Empty while it acts fully. */
 export function InactiveNotice({ status }: { readonly status: FederationStatus }): React.JSX.Element | null {
   const { t } = useTranslation();
   const isAdmin = useMe().data?.role === 'admin';
   const isOutside = hasLeft(status.config);
   const reshares = useAdminQuery('reshares', { isWanted: isOutside });
   if (isExplained(status)) return <RollbackNotice status={status} isAdmin={isAdmin} />;
-  if (status.acting || reshares.isLoading) return null;
+  if (status.acting) return <AfreshNotices status={status} />;
+  if (reshares.isLoading) return null;
   const isNew = !status.sealed || reshares.data?.reshares.some((each) => isJoining(each, status)) === true;
   const reason = isNew ? 'notYet' : isOutside ? 'over' : 'notActing';
   return (

@@ -56,6 +56,7 @@ export class CaseBackupService {
       firstEnrolledAt: backup.firstEnrolledAt,
       deletedAt: backup.deletedAt,
       unclaimable: backup.unclaimable,
+      ...(backup.isOlder && { isOlder: true }),
       contact: await this.contactOf(backup, snapshot),
       held: held !== null,
       isSuperseded: !backup.isClaimable,

@@ -1,7 +1,8 @@
 import { Injectable } from '@nestjs/common';
-import type { FederationStatus, Membership, PeerView } from '@wardkeep/protocol/internal';
+import { type FederationStatus, type Membership, type PeerView, isPaused, memoryOf } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { DatabaseReadiness } from '../../platform/health/database-readiness.js';
+import { FreezeService } from '../membership/freeze.service.js';
 import { HelloClient, HelloError } from '../peers/hello.client.js';
 import { PeerStatusService } from '../peers/peer-status.service.js';
 import { ReadinessGuardService } from '../peers/readiness-guard.service.js';
@@ -31,6 +32,7 @@ export class FederationStatusService {
     private readonly winding: WindingDownService,
     private readonly configs: ConfigViewService,
     private readonly storage: DatabaseReadiness,
+    private readonly freeze: FreezeService,
   ) {}
 
   /** Probes every peer first. */
@@ -94,13 +96,16 @@ export class FederationStatusService {
   /** Whether this node is ready and, if not, why. */
   async #readiness(
     membership: Membership,
-  ): Promise<Pick<FederationStatus, 'acting' | 'putBack' | 'superseded' | 'outdatedKeysEpoch'>> {
+  ): Promise<Pick<FederationStatus, 'acting' | 'pausedBy' | 'putBack' | 'superseded' | 'outdatedKeysEpoch'>> {
     const outdatedKeysEpoch = this.federation.findOutdatedEpoch(membership);
     if (outdatedKeysEpoch !== null) return { acting: false, putBack: null, superseded: false, outdatedKeysEpoch };
     // A departed guardian is up to date, but never ready.
     const acting = this.readiness.isReady && this.federation.findSelf(membership.current) !== null;
     const putBack = await this.instance.describe(membership);
-    return { acting, putBack, superseded: putBack === null && this.federation.isSuperseded };
+    const status = { acting, putBack, superseded: putBack === null && this.federation.isSuperseded };
+    if (!acting) return status;
+    if (isPaused(memoryOf(membership))) return { ...status, pausedBy: 'restore' };
+    return (await this.freeze.find()) === null ? status : { ...status, pausedBy: 'reshare' };
   }
 
   async #storageFault(): Promise<Pick<FederationStatus, 'storageFault'>> {

@@ -21,6 +21,11 @@ export class OwnerNotificationRepository {
     await tx.run(insertIfAbsent('owner_notices', { claim_id: claimId, backup_id: backupId, told_at: notifiedAt }));
   }
 
+  /** Makes every running wait depend on a new warning. */
+  async forgetBefore(tx: Tx, time: number): Promise<void> {
+    await tx.run(kysely.deleteFrom('owner_notices').where('told_at', '<', time));
+  }
+
   /** When the last bounce was recorded, by backup id. */
   async listBounces(reader: Reads, backupIds: readonly string[]): Promise<ReadonlyMap<string, number>> {
     if (backupIds.length === 0) return new Map();

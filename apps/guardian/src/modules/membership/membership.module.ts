@@ -7,6 +7,7 @@ import { FederationService } from './federation.service.js';
 import { FreezeService } from './freeze.service.js';
 import { KemKeyRepository } from './kem-key.repository.js';
 import { MembershipRepository } from './membership.repository.js';
+import { MemoryRepository } from './memory.repository.js';
 import { OwnCardService } from './own-card.service.js';
 
 const PROVIDERS = [
@@ -17,6 +18,7 @@ const PROVIDERS = [
   FreezeService,
   KemKeyRepository,
   MembershipRepository,
+  MemoryRepository,
   OwnCardService,
 ];
 

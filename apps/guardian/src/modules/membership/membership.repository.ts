@@ -17,6 +17,7 @@ import { SettingsRepository } from '../../platform/settings/settings.repository.
 import { acceptedOf, notBeforeOf } from '../statements/accepted-statements.js';
 import { StatementRepository } from '../statements/statement.repository.js';
 import { ConfigRepository } from './config.repository.js';
+import { MemoryRepository } from './memory.repository.js';
 
 const Proof = z.array(z.string());
 const MARK = 'membership-mark';
@@ -29,6 +30,7 @@ export class MembershipRepository {
     private readonly configs: ConfigRepository,
     private readonly statements: StatementRepository,
     private readonly settings: SettingsRepository,
+    private readonly memories: MemoryRepository,
   ) {}
 
   /** @returns Null before the founding ceremony ends. */
@@ -49,7 +51,7 @@ export class MembershipRepository {
     const verified = verifyMembership(record, undefined, { partial: true });
     const votes = terms.map((row) => ({ vote: acceptedOf(row, 'federation-terms'), knownAt: notBeforeOf(row) }));
     const own = { acknowledged: await this.acknowledged(this.db), formerPolicies: formerPoliciesOf(verified, votes) };
-    const membership = verified.with({ own: { ...own, recalls: null } });
+    const membership = verified.with({ own: { ...own, memory: await this.memories.get(), recalls: null } });
     const agreed = await this.configs.findAgreed();
     if (agreed === null) return membership;
     // It was verified when it was stored. A guardian's restore since then must not invalidate it.

@@ -130,7 +130,16 @@ export class FanOutService {
   }
 }
 
-const TO_OWNERS: readonly NotificationEvent[] = ['opened', 'overruled', 'asked', 'closing', 'left-behind', 'lost'];
+const TO_OWNERS: readonly NotificationEvent[] = [
+  'opened',
+  'overruled',
+  'asked',
+  'closing',
+  'afresh',
+  'older',
+  'left-behind',
+  'lost',
+];
 const TO_OTHERS: readonly NotificationEvent[] = ['silent', 'answered', 'unheard'];
 const FOLLOW_UPS: readonly NotificationEvent[] = ['ended', 'answered'];
 

@@ -29,6 +29,8 @@ interface Pass extends Witnesses {
   readonly among?: readonly number[];
   /** Asks for incomplete claims again even if they were tried recently, because some witnesses are about to leave. */
   readonly isLastChance?: boolean;
+  /** Guardians that are asked even if they were unreachable a moment ago. */
+  readonly awaited?: readonly number[];
 }
 
 /** The one mechanism by which joining, restored and returning guardians get the records of the others. */
@@ -57,7 +59,12 @@ export class RecordTransferService {
    *
    * @returns Whether this node now has everything that q of the witnesses had when the pass began. It counts itself if it is one.
    */
-  catchUp(pass: Pass): Promise<boolean> {
+  async catchUp(pass: Pass): Promise<boolean> {
+    return pass.config.size.hasApprovalQuorum(await this.fetchFrom(pass));
+  }
+
+  /** As {@link catchUp}, but returns the witnesses of which this node now has everything. */
+  fetchFrom(pass: Pass): Promise<ReadonlySet<GuardianIndex>> {
     return this.#queue.run(() => this.#catchUp(pass));
   }
 
@@ -71,8 +78,8 @@ export class RecordTransferService {
     return false;
   }
 
-  async #catchUp(pass: Pass): Promise<boolean> {
-    const { config, among } = pass;
+  async #catchUp(pass: Pass): Promise<ReadonlySet<GuardianIndex>> {
+    const { config, among, awaited = [] } = pass;
     const { index: own } = this.federation.ownPosition(await this.federation.current());
     const witnesses = config.guardians
       .map(({ index }) => parseGuardianIndex(index))
@@ -81,7 +88,7 @@ export class RecordTransferService {
     const reporting = new Set<GuardianIndex>();
     const others = witnesses.filter((index) => index !== own);
     // A guardian that was unreachable a moment ago could cost a timeout, so it is asked only if it is needed.
-    const unreachable = others.filter((index) => this.status.isUnreachable(index));
+    const unreachable = others.filter((index) => this.status.isUnreachable(index) && !awaited.includes(index));
     const present = others.filter((index) => !unreachable.includes(index));
     await this.#scanAll(present, { responded, reporting }, pass);
     if (!config.size.hasApprovalQuorum(responded)) await this.#scanAll(unreachable, { responded, reporting }, pass);
@@ -90,7 +97,7 @@ export class RecordTransferService {
     // Claims go first, because their overrides decide which owner keys have rights over backups.
     for (const kind of ['claim', 'backup'] as const)
       for (const silent of await this.#completeAll(kind, reporting, counted, pass)) responded.delete(silent);
-    return config.size.hasApprovalQuorum(responded);
+    return responded;
   }
 
   /** Scans peers concurrently, and abandons the slowest soon after a quorum responds. Cursors keep the progress. */

@@ -19,7 +19,7 @@ async function countPassesInAnHour(guardians: number, { hasWork = true, hasDue =
     current: async () => membership,
     findSelf: () => ({}),
   };
-  const readiness = { isInformed: true, beforeNewInstanceReady: () => undefined };
+  const readiness = { isInformed: true, isReady: true, beforeNewInstanceReady: () => undefined };
   const [lease, transfer] = [{ isHeld: async () => true }, { catchUp: async () => true, hasWork: async () => hasWork }];
   const sweeper = { allow: jest.fn(), hasDue: async () => hasDue };
   const given = [
@@ -32,6 +32,7 @@ async function countPassesInAnHour(guardians: number, { hasWork = true, hasDue =
     console,
     { find: async () => Date.now() },
     new TaskRegistry(),
+    { settle: async () => null },
   ];
   const worker = new RecordWorker(...(given as unknown as ConstructorParameters<typeof RecordWorker>));
   worker.onApplicationBootstrap();

@@ -9,6 +9,7 @@ import { AgreedClockService } from '../peers/agreed-clock.service.js';
 import { slowdownOf } from '../peers/pace.js';
 import { ReadinessGuardService } from '../peers/readiness-guard.service.js';
 import { ReplicationLeaseService } from '../replication/replication-lease.service.js';
+import { MemoryService } from './memory.service.js';
 import { RecordTransferService } from './record-transfer.service.js';
 
 const EVERY_MS = 60_000;
@@ -36,6 +37,7 @@ export class RecordWorker implements OnApplicationBootstrap {
     @Inject(LOG) private readonly log: Log,
     private readonly agreedClock: AgreedClockService,
     taskRegistry: TaskRegistry,
+    private readonly memory: MemoryService,
   ) {
     this.#task = taskRegistry.create({
       work: (signal) => this.#work(signal),
@@ -45,7 +47,12 @@ export class RecordWorker implements OnApplicationBootstrap {
   }
 
   onApplicationBootstrap(): void {
-    this.readiness.beforeNewInstanceReady((signal) => this.catchUp(signal));
+    this.readiness.beforeNewInstanceReady(async (signal) => {
+      await this.memory.pauseAfterRestore();
+      if (!(await this.catchUp(signal))) return false;
+      await this.memory.settle({ config: (await this.federation.current()).current, signal });
+      return true;
+    });
     this.federation.onChanged(({ current }) => {
       this.#everyMs = EVERY_MS * slowdownOf(current.guardians.length - 1);
       this.#pauseMs = FIRST_PAUSE_MS;
@@ -73,6 +80,7 @@ export class RecordWorker implements OnApplicationBootstrap {
     const membership = await this.federation.find();
     if (membership === null || this.federation.findSelf(membership.current) === null) return;
     if (!(await this.lease.isHeld())) return;
+    if (this.readiness.isReady) await this.memory.settle({ config: membership.current, signal });
     const startedAt = this.clock.now();
     if (!(await this.#isDue(startedAt))) return;
     this.#completeAt = null;

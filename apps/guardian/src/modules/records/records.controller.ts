@@ -6,12 +6,14 @@ import {
   type recordChangesBody,
   type recordReportsBody,
   type relatedItemsBody,
+  type PeerResult,
 } from '@wardkeep/protocol/internal';
 import type { z } from 'zod';
 import { Caller, Route } from '../../platform/http/index.js';
 import { KemKeyService } from '../peers/kem-key.service.js';
 import type { PeerCaller } from '../peers/peer-auth.service.js';
 import { EvidenceTransferService } from './evidence-transfer.service.js';
+import { MemoryService } from './memory.service.js';
 import { RecordReportService, type SignedReport } from './record-report.service.js';
 
 /** Serves records to other guardians. */
@@ -21,6 +23,7 @@ export class RecordsController {
     private readonly reports: RecordReportService,
     private readonly files: EvidenceTransferService,
     private readonly kemKeys: KemKeyService,
+    private readonly memories: MemoryService,
   ) {}
 
   @Route(PEER_API.recordChanges)
@@ -34,6 +37,12 @@ export class RecordsController {
     @Body() body: z.infer<typeof recordReportsBody>,
   ): Promise<SignedReport> {
     return this.reports.sign(body, await this.reports.page(body, await this.kemKeys.recipientKeyOf(guardian)));
+  }
+
+  @Route(PEER_API.memory)
+  async memory(): Promise<PeerResult<'memory'>> {
+    const { knownUntil, restarts } = await this.memories.report();
+    return { knownUntil, restarts: [...restarts] };
   }
 
   @Route(PEER_API.relatedItems)

@@ -1,12 +1,14 @@
 import { Module } from '@nestjs/common';
 import { BackupsModule } from '../backups/backups.module.js';
 import { ClaimsModule } from '../claims/claims.module.js';
+import { InheritanceModule } from '../inheritance/inheritance.module.js';
 import { ReleaseModule } from '../release/release.module.js';
 import { ReplicationModule } from '../replication/replication.module.js';
 import { BackupRecordService } from './backup-record.service.js';
 import { ChangeScanService } from './change-scan.service.js';
 import { ClaimRecordService } from './claim-record.service.js';
 import { EvidenceTransferService } from './evidence-transfer.service.js';
+import { MemoryService } from './memory.service.js';
 import { RecordEntryService } from './record-entry.service.js';
 import { RecordLogRepository } from './record-log.repository.js';
 import { RecordReportService } from './record-report.service.js';
@@ -22,6 +24,7 @@ const EXPORTED = [
   BackupRecordService,
   ChangeScanService,
   EvidenceTransferService,
+  MemoryService,
   RecordEntryService,
   RecordReportService,
   RecordTransferService,
@@ -31,7 +34,7 @@ const EXPORTED = [
 
 /** Record transfer to a guardian that joined, was restored or was offline (docs/protocol/replication.md). */
 @Module({
-  imports: [BackupsModule, ClaimsModule, ReleaseModule, ReplicationModule],
+  imports: [BackupsModule, ClaimsModule, InheritanceModule, ReleaseModule, ReplicationModule],
   controllers: [RecordsController],
   providers: [
     ...EXPORTED,

@@ -50,6 +50,7 @@ export class ClaimedItemsService {
         releasableAt: state.releasableAt,
         committedAt: row.committed_at ?? 0,
         ...(claim.kind === 'recovery' && deletedAt !== null && { deletedAt }),
+        ...(backup.isOlder && { isOlder: true }),
         lastAttempt: counter.last,
         limit: highestAttempt(counter),
       },

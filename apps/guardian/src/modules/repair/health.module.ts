@@ -5,6 +5,8 @@ import { MailModule } from '../notifications/mail/mail.module.js';
 import { RecordsModule } from '../records/records.module.js';
 import { ReplicationModule } from '../replication/replication.module.js';
 import { ReshareModule } from '../reshare/reshare.module.js';
+import { AfreshController } from './afresh/afresh.controller.js';
+import { LostRenewalService } from './afresh/lost-renewal.service.js';
 import { AntiEntropyWorker } from './anti-entropy.worker.js';
 import { ColumnCheckService } from './column-check.service.js';
 import { DamageCheckService } from './damage-check.service.js';
@@ -39,16 +41,17 @@ const ANTI_ENTROPY = [
 /** Scrub, anti-entropy, and the refresh that restores missing shares (docs/protocol/replication.md). */
 @Module({
   imports: [BackupsModule, MailModule, RecordsModule, ClaimsModule, ReshareModule, ReplicationModule],
-  controllers: [HealthAdminController, HealthPeerController],
+  controllers: [AfreshController, HealthAdminController, HealthPeerController],
   providers: [
     ...SCRUB,
     ...ANTI_ENTROPY,
     HealthClient,
     HealthService,
     HealthStateRepository,
+    LostRenewalService,
     RepairProposalService,
     RepairWorker,
   ],
-  exports: [HealthService, HolderCensusService, InventoryService],
+  exports: [HealthService, LostRenewalService, HolderCensusService, InventoryService],
 })
 export class HealthModule {}

@@ -12,6 +12,7 @@ import { ReadinessGuardService } from '../peers/readiness-guard.service.js';
 import { ProposalService } from '../reshare/proposal/proposal.service.js';
 import { StatementStoreService } from '../statements/statement-store.service.js';
 import { ReplicationLeaseService } from '../replication/replication-lease.service.js';
+import { LostRenewalService } from './afresh/lost-renewal.service.js';
 import { HealthClient } from './health.client.js';
 import { HealthStateRepository } from './health-state.repository.js';
 import { RepairProposalService } from './repair-proposal.service.js';
@@ -42,6 +43,7 @@ export class RepairWorker implements OnApplicationBootstrap {
     private readonly reshares: ProposalService,
     @Inject(LOG) private readonly log: Log,
     taskRegistry: TaskRegistry,
+    private readonly renewals: LostRenewalService,
   ) {
     this.#task = taskRegistry.create({
       work: (signal) => this.step(signal),
@@ -90,6 +92,7 @@ export class RepairWorker implements OnApplicationBootstrap {
     const { recoverThreshold, approvalThreshold } = size;
     const request = reshareRequest.parse({ reason: 'routine', recoverThreshold, approvalThreshold });
     try {
+      await this.renewals.requireNone();
       if (action.type === 'agree') await this.reshares.agree(SIGNER, action.reshareId);
       else await this.reshares.propose(SIGNER, request);
       return null;

@@ -3,6 +3,7 @@ import { AuthModule, PASSKEY_PROOF_PROVIDERS } from '../auth/auth.module.js';
 import { AnnouncementRepository } from '../membership/announcement.repository.js';
 import { ConfigRepository } from '../membership/config.repository.js';
 import { MembershipRepository } from '../membership/membership.repository.js';
+import { MemoryRepository } from '../membership/memory.repository.js';
 import { StatementRepository } from '../statements/statement.repository.js';
 import { HealthController } from '../../platform/health/health.controller.js';
 import { HttpModule } from '../../platform/http/http.module.js';
@@ -46,7 +47,13 @@ export class SealModule {
 @Module({})
 export class SealedModule {
   static with(resources: NodeResources, parts: SealParts): DynamicModule {
-    const readers = [AnnouncementRepository, ConfigRepository, MembershipRepository, StatementRepository];
+    const readers = [
+      AnnouncementRepository,
+      ConfigRepository,
+      MembershipRepository,
+      MemoryRepository,
+      StatementRepository,
+    ];
     return {
       module: SealedModule,
       imports: [PlatformModule.sealed(resources), HttpModule],

@@ -62,6 +62,7 @@ export const SHARED_TABLES: Readonly<Record<TableName, Place>> = Object.freeze({
 });
 
 export const SHARED_SETTINGS: Readonly<Record<SettingKind, Place>> = Object.freeze({
+  'afresh-notified': 'in the file',
   allowed: 'in the file',
   'announced-url': 'not needed: the machine announces its own',
   'automatic-repair': 'in the file',
@@ -94,6 +95,7 @@ export const SHARED_SETTINGS: Readonly<Record<SettingKind, Place>> = Object.free
   'mail-rejections': 'not needed: they are statistics for operators',
   'mail-sent-at': 'in the file',
   'membership-mark': 'in the file',
+  memory: 'in the file',
   'newest-evidence': 'in the file',
   ntfy: 'in the file',
   'operator-languages': 'in the file',
@@ -104,6 +106,7 @@ export const SHARED_SETTINGS: Readonly<Record<SettingKind, Place>> = Object.free
   seal: 'not needed: a restored node starts unsealed',
   'record-cursor': 'in the file',
   'restore-review': 'in the file',
+  'restored-from': 'not needed: a restore sets it',
   'setup-code': 'not needed: a restore must not revive a used code',
   'share-file': 'not needed: it describes files on the old machine',
   'share-file-kept': 'not needed: a restore sets it',

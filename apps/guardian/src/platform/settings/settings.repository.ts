@@ -6,6 +6,8 @@ import type { Reads, Tx } from '../database/index.js';
 export type SettingName =
   /** The exceptions that an operator has allowed for a reshare, by its id. */
   | `allowed/${string}`
+  /** The last owner who was told that the guardians started afresh, by the time at which they did. */
+  | `afresh-notified/${string}`
   /** The `publicUrl` that was announced last because `node.json` named it. */
   | 'announced-url'
   /** Set while this guardian agrees to repair refreshes by itself. */
@@ -62,6 +64,8 @@ export type SettingName =
   | 'lacks-parts'
   /** Changes with the stored membership, and when a key of this node is created or erased. */
   | 'membership-mark'
+  /** Whether the records have a gap after a restore, and when every wait started again. */
+  | 'memory'
   /** Written by the readiness check. */
   | 'last-write-check'
   /** Changes with every piece of evidence. */
@@ -83,6 +87,8 @@ export type SettingName =
   | `record-cursor/${string}`
   /** A restore with a rescue sheet whose accounts no admin has reviewed yet. */
   | 'restore-review'
+  /** When the share file that this machine was restored from was written. */
+  | 'restored-from'
   /** Hash and expiry of the node's setup code, and of the code for one operator, by name. */
   | 'setup-code'
   | `setup-code/${string}`

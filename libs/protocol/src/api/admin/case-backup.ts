@@ -20,6 +20,8 @@ export const caseBackup = z.object({
   deletedAt: timestampField.nullable().optional(),
   /** Why `isSuperseded` is set. `after-release`: the version was committed after a release to this claim. */
   unclaimable: z.enum(['replaced', 'deleted', 'after-release']).nullable().optional(),
+  /** Set if guardians lost a newer version, and brought this one back for new claims. */
+  isOlder: z.boolean().optional(),
   /** The owner's contact details. Untrusted: written by the backup's creator. */
   contact: z.string().nullable(),
   held: z.boolean(),

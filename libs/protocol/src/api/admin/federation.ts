@@ -204,6 +204,8 @@ export const federationStatus = z.object({
   sealed: z.boolean(),
   /** Whether this node is ready to vote, ticket and release: it has caught up with its peers since it started. */
   acting: z.boolean(),
+  /** Why a node that is ready releases nothing for now. */
+  pausedBy: z.enum(['restore', 'reshare']).optional(),
   /** Progress of this node's new instance, while it is not ready after a restore or a database rollback. */
   putBack: newInstanceView.nullable(),
   /** Whether another machine has replaced this one as the guardian. This node is then permanently inactive. */

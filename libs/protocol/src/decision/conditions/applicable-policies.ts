@@ -6,7 +6,7 @@ import { addSeconds, compareTimes, isReached } from '../../times.js';
 export interface KnownPolicy {
   readonly body: Body<'policy'>;
   readonly receivedAt: number;
-  /** False if a thief may have signed it. Such a policy adds its conditions, but ends nothing that came before it. */
+  /** False if a thief may have signed it, or its renewal was dropped. It adds its conditions, but ends nothing that came before it. */
   readonly replacesEarlier?: boolean | undefined;
 }
 

@@ -4,6 +4,7 @@ import { addSeconds, earliest, latest } from '../../times.js';
 import { rejection, type RuleRejection } from '../../verdict.js';
 import { backupStatusOf, type BackupState } from '../status/backup-state.js';
 import type { EarlierClaim, HeirsProgress, HeirsRejectionCode, Waiting } from '../status/heirs-progress.js';
+import { findWaitStart } from '../status/restarts.js';
 import { findCertifiedAt, type CertificateHistory } from './certificate-time.js';
 import { isContinued } from './earlier-claim.js';
 import { approvalsForHeirs, effectiveMatches, heirsCertificate } from './heirs-certificate.js';
@@ -13,6 +14,8 @@ import { waitingOf, type WaitingFacts } from './waiting.js';
 export interface HeirsFacts extends Omit<WaitingFacts, 'since' | 'hasStandIn'>, CertificateHistory {
   /** The deadline for the claim's certificates. */
   readonly decidedBy: number;
+  /** When the guardians started afresh. */
+  readonly restarts?: readonly number[];
   /** When q guardians had confirmed the name that this version is under. */
   readonly namedAt?: number | undefined;
   /** Whether a veto holds. */
@@ -76,14 +79,13 @@ function findContinuedClaim(facts: HeirsFacts, heir: string | null, certifiedAt:
   return isContinued(earlier, heir, certifiedAt) ? earlier : null;
 }
 
-/** A fresh start restarts the wait (promise 4), but does not revive a claim that had expired for this backup by then. */
-function waitingAfterRestart({ waitsFrom, ...facts }: HeirsFacts & WaitingFacts): {
+/** The owner's fresh start restarts the wait (promise 4), and so do guardians who start afresh (promise 11). */
+function waitingAfterRestart({ waitsFrom, restarts = [], ...facts }: HeirsFacts & WaitingFacts): {
   readonly waiting: Waiting;
   readonly restartedAt: number | null;
 } {
-  const original = waitingForHeirs(facts);
-  if (waitsFrom === undefined || waitsFrom > original.expiresAt) return { waiting: original, restartedAt: null };
-  return { waiting: waitingForHeirs({ ...facts, waitsFrom }), restartedAt: waitsFrom };
+  const start = findWaitStart(waitsFrom ?? null, restarts, (each) => waitingForHeirs({ ...facts, ...each }).expiresAt);
+  return { waiting: waitingForHeirs({ ...facts, ...start }), restartedAt: start.waitsFrom ?? null };
 }
 
 /** Heirs who had to wait for an override get the full release window after it (promise 7). */

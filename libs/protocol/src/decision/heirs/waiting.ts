@@ -6,6 +6,7 @@ import { addSeconds, earliest, isReached, latest } from '../../times.js';
 import { replacesFrom, type KnownPolicy } from '../conditions/applicable-policies.js';
 import type { HeirsTerms } from '../conditions/heirs-terms.js';
 import { DOUBLING_REASONS, type DoublingReason, type EarlierClaim, type Waiting } from '../status/heirs-progress.js';
+import { afreshNoticeEnd, type WaitStart } from '../status/restarts.js';
 
 /** A guardian's verified statement of when its node first saw a backup's certificate. */
 export type Certified = GuardianStatement<'certified'>;
@@ -71,7 +72,7 @@ export function bounceInForce(
 }
 
 /** Input to {@link waitingOf}. Times are milliseconds since 1970. */
-export interface WaitingFacts {
+export interface WaitingFacts extends WaitStart {
   /** From {@link waitingSince}. */
   readonly since: number;
   readonly terms: HeirsTerms;
@@ -82,8 +83,6 @@ export interface WaitingFacts {
   readonly toldAt?: number;
   /** When this guardian took office; absent for a founder. */
   readonly joinedAt?: number;
-  /** The earliest start of the period, also for a continuing claim. */
-  readonly waitsFrom?: number;
   /** The present time, for `untilIfTold`. */
   readonly now?: number;
   /** From {@link bounceInForce}. A bounce outweighs every accepted notification, earlier or later. */
@@ -129,7 +128,7 @@ export function firstWarning(...claims: readonly (Warning | null)[]): Warning {
 /** Heirs wait for the last of five things: the period, the owner's date, a continuation's notice, silence and holds. */
 function waitingWith(facts: WaitingFacts, warning: Warning): Waiting {
   const { terms, earlier = null, now } = facts;
-  const fixedUntil = latest(terms.notBefore, continuationNoticeEnd(facts));
+  const fixedUntil = latest(terms.notBefore, continuationNoticeEnd(facts), afreshNoticeEnd(facts.afreshAt));
   const silentAt = silenceEnd(facts);
   const others = latest(fixedUntil, silentAt, holdsEnd(facts));
   const delayUntil = latest(periodEnd(facts, warning), fixedUntil);
@@ -199,7 +198,7 @@ function periodEnd(facts: WaitingFacts, warning: Warning): number {
  */
 function noticeSeconds(facts: WaitingFacts): number {
   const { joinedAt, terms } = facts;
-  const isNewcomer = joinedAt !== undefined && joinedAt > firstCertifiedAt(facts);
+  const isNewcomer = joinedAt !== undefined && joinedAt > latest(firstCertifiedAt(facts), facts.afreshAt);
   return isNewcomer ? Math.min(LIMITS.lastNoticeSeconds, terms.waitingSeconds) : terms.waitingSeconds;
 }
 
@@ -208,9 +207,12 @@ function continuationNoticeEnd({ earlier = null, since, terms }: WaitingFacts): 
   return earlier === null ? null : addSeconds(since, Math.min(LIMITS.continuedSeconds, terms.waitingSeconds));
 }
 
-/** If the owner requires a silence, it runs from her last sign of life on any of her items (promise 5). */
-function silenceEnd({ terms, signedLast }: WaitingFacts): number | null {
-  return terms.silenceSeconds === 0 ? null : addSeconds(signedLast, terms.silenceSeconds);
+/**
+ * If the owner requires a silence, it runs from her last sign of life on any of her items (promise 5). Guardians who started
+ * afresh may have forgotten one (promise 11).
+ */
+function silenceEnd({ terms, signedLast, afreshAt }: WaitingFacts): number | null {
+  return terms.silenceSeconds === 0 ? null : addSeconds(latest(signedLast, afreshAt), terms.silenceSeconds);
 }
 
 /** Nothing opens for 14 days after a guardian's hold, also one on the claim that this one continues (promise 2). */

@@ -68,6 +68,8 @@ export interface ItemRecord {
   /** The number of its last version under another identity, if it has been renamed to this one. */
   readonly renamedAfter?: number;
   readonly commits: readonly CommitAct[];
+  /** From `droppedRenewals`; absent if no guardian has asked to drop one. */
+  readonly dropped?: ReadonlyMap<string, number> | undefined;
   readonly policies: readonly PolicyAct[];
   readonly deletions: readonly OwnerAct[];
   readonly takeOvers: readonly TakeOverAct[];

@@ -1,8 +1,9 @@
 /** Which of an item's policies bind each of its versions. Times are milliseconds since 1970. */
-import { PATHS } from '../../statements/fields.js';
+import { PATHS, type Path } from '../../statements/fields.js';
 import { latest } from '../../times.js';
 import type { KnownPolicy } from '../conditions/applicable-policies.js';
 import { takeOversOf } from './key-chain.js';
+import { findFallback } from './lost-renewals.js';
 import { commitOf, isVoid, type ItemRecord, type PolicyAct, type VersionRecord } from './records.js';
 import type { NumberedPolicy } from './version-rules.js';
 
@@ -32,16 +33,20 @@ export function standingPoliciesOf(
 ): StandingPolicy[] {
   const ownId = enrolledPolicyId(item, version);
   const own = item.policies.find(({ id }) => id === ownId);
+  const fallback = findFallback(item, version);
+  const paths = PATHS.filter(
+    (path) => version.paths[path] !== undefined && fallback?.closedPaths.includes(path) !== true,
+  );
   return item.policies.flatMap((act): StandingPolicy[] => {
     const receivedAt = policyCountsFrom(act, enrolledAt.get(act.id));
     if (receivedAt === null) return [];
     const policy = { id: act.id, body: act.body, receivedAt };
     if (act.id === ownId) return [policy];
-    if (dropsPathOf(version, act, own)) return [];
+    if (dropsPathOf(paths, act, own)) return [];
     if (isVoid(item, act.by, act.notBefore, now)) return [];
     // The override's date falls between the earliest and the latest time at which guardians can have accepted the policy.
     const mayBeVoid = isVoid(item, act.by, act.receivedAt, now);
-    return [mayBeVoid ? { ...policy, replacesEarlier: false } : policy];
+    return [mayBeVoid || fallback?.isForDropped(act) === true ? { ...policy, replacesEarlier: false } : policy];
   });
 }
 
@@ -55,9 +60,9 @@ function policyCountsFrom({ isChange, receivedAt }: PolicyAct, committedAt: numb
 }
 
 /** A later policy without conditions for one of a version's paths is ignored, or anyone could open that path (promise 1). */
-function dropsPathOf({ paths }: VersionRecord, { body }: PolicyAct, own: PolicyAct | undefined): boolean {
+function dropsPathOf(paths: readonly Path[], { body }: PolicyAct, own: PolicyAct | undefined): boolean {
   const isLater = own === undefined || body.number >= own.body.number;
-  return isLater && PATHS.some((path) => paths[path] !== undefined && body.paths[path] === undefined);
+  return isLater && paths.some((path) => body.paths[path] === undefined);
 }
 
 /**

@@ -3,6 +3,7 @@ import { earliest } from '../../times.js';
 import { claimableVersions, type HeldVersion } from './claimable-versions.js';
 import { findDeletedAt } from './deletions.js';
 import { takeOversOf } from './key-chain.js';
+import { findFallback, replacingCommits, type Fallback } from './lost-renewals.js';
 import { commitOf, isVoid, type ItemRecord, type OwnerAct, type TakeOverAct, type VersionRecord } from './records.js';
 import {
   enrolledPolicyId,
@@ -25,7 +26,18 @@ export interface VersionState extends VersionRecord {
   readonly lacksPolicy: boolean;
   /** When the owner key in force deleted the version, or null. */
   readonly deletedAt: number | null;
+  /** Set if guardians have dropped a later version. */
+  readonly fallback: Fallback | null;
 }
+
+/**
+ * An older version opens only to claims made after it came back (promise 4). The owner may have renewed it to shut out an
+ * earlier claimant, who knows its words.
+ */
+export const isOpenedBeforeFallback = (
+  { openedAt }: { readonly openedAt: number },
+  { fallback }: VersionState,
+): boolean => fallback !== null && openedAt <= fallback.since;
 
 export function versionsOf(item: ItemRecord, now: number): VersionState[] {
   const current = currentVersions(item, now);
@@ -33,6 +45,7 @@ export function versionsOf(item: ItemRecord, now: number): VersionState[] {
   return item.versions.map((version) => {
     const own = enrolledPolicyId(item, version);
     const { manifestId, backupVersion, madeBy, paths, source } = version;
+    const fallback = findFallback(item, version);
     const policies = standingPoliciesOf(item, version, enrolledAt, now);
     return {
       manifestId,
@@ -45,7 +58,8 @@ export function versionsOf(item: ItemRecord, now: number): VersionState[] {
       isVoid: isVoid(item, version.madeBy, madeAt(item, version), now),
       policies,
       keptPolicies: keptPoliciesOf(item, version, policies),
-      lacksPolicy: item.policies.every(({ id }) => id !== own),
+      lacksPolicy: item.policies.every(({ id }) => id !== own) || fallback?.lacksPolicy === true,
+      fallback,
       deletedAt: findDeletedAt(item, version, now),
     };
   });
@@ -57,9 +71,11 @@ const madeAt = (item: ItemRecord, version: VersionRecord): number =>
 
 /** The newest committed version is current, and so are those that an override has restored (promises 4 and 6). */
 function currentVersions(item: ItemRecord, now: number): ReadonlySet<string> {
-  const held = item.versions.map((version) => ({ ...version, committedAt: madeAt(item, version) }));
+  const held = item.versions
+    .filter(({ manifestId }) => item.dropped?.has(manifestId) !== true)
+    .map((version) => ({ ...version, committedAt: madeAt(item, version) }));
   // A version that was lost, not transferred or erased still supersedes earlier ones.
-  const absent = item.commits
+  const absent = replacingCommits(item)
     .filter(({ manifestId }) => held.every((each) => each.manifestId !== manifestId))
     .filter(({ backupVersion }) => held.some((each) => each.backupVersion < backupVersion))
     .map((commit) => ({ ...commit, madeBy: commit.by }));

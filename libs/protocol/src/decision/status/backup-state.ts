@@ -3,6 +3,7 @@ import { addSeconds, isReached, latest } from '../../times.js';
 import { findQuorumCertificate, type QuorumCertificate } from '../votes/certificate.js';
 import { tallyBallot, type Ballot, type KnownVote } from '../votes/vote.js';
 import type { HeirsProgress } from './heirs-progress.js';
+import { afreshNoticeEnd, type WaitStart } from './restarts.js';
 
 /** The owner's release conditions, with the federation's defaults filled in. */
 interface ReleaseTerms {
@@ -10,7 +11,7 @@ interface ReleaseTerms {
   readonly delaySeconds: number;
 }
 
-export interface BackupFacts {
+export interface BackupFacts extends WaitStart {
   readonly claimId: string;
   /** From `ballotsOf`. */
   readonly ballots: readonly [Ballot<KnownVote>, ...Ballot<KnownVote>[]];
@@ -20,8 +21,6 @@ export interface BackupFacts {
   readonly vetoed: boolean;
   /** Whether this node has released this backup to this claim. */
   readonly released: boolean;
-  /** The earliest start of the delay, in milliseconds since 1970. */
-  readonly waitsFrom?: number;
   /** The present time, milliseconds since 1970. */
   readonly now: number;
 }
@@ -36,6 +35,8 @@ export interface BackupState {
   readonly releasableAt: number | null;
   /** Start of the delay, in milliseconds since 1970; absent before it starts. It moves when a wait starts again. */
   readonly waitingSince?: number;
+  /** When its wait ended, if a paused node holds it back. The owner is shown this date, since the pause can end at any time. */
+  readonly heldSince?: number;
   /** Present for an inheritance claim. */
   readonly heirs?: HeirsProgress;
 }
@@ -64,7 +65,10 @@ export function backupState(facts: BackupFacts): BackupState {
   const approvalsNeeded = ballot.config.size.effectiveApprovals(terms.approvals);
   const enoughAt = enoughApprovalsAt({ claimId, votes: ballot.votes }, approvalsNeeded);
   const waitingSince = enoughAt === null ? null : latest(enoughAt, facts.waitsFrom);
-  const releasableAt = addSeconds(waitingSince, terms.delaySeconds);
+  const releasableAt =
+    waitingSince === null
+      ? null
+      : latest(addSeconds(waitingSince, terms.delaySeconds), afreshNoticeEnd(facts.afreshAt));
   const status = backupStatusOf(facts, isReached(releasableAt, now));
   return { status, approvalsNeeded, certificate, releasableAt, ...(waitingSince !== null && { waitingSince }) };
 }

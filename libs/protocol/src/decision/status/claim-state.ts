@@ -4,6 +4,7 @@ import { addSeconds, earliest, latest } from '../../times.js';
 import { claimRules, type ClaimKind } from '../votes/claim-rules.js';
 import { tallyBallot, type Ballot, type KnownVote } from '../votes/vote.js';
 import { enoughApprovalsAt, type BackupState } from './backup-state.js';
+import { defaultDelayEnd } from './restarts.js';
 
 export const CLAIM_STATUSES = ['open', 'approved', 'released', 'rejected', 'vetoed', 'withdrawn', 'expired'] as const;
 export type ClaimStatus = (typeof CLAIM_STATUSES)[number];
@@ -49,6 +50,8 @@ interface ClaimFacts {
   readonly backups: readonly BackupState[];
   /** The federation's default delay, which applies even if this node has no backup for the claim. */
   readonly defaultDelaySeconds: number;
+  /** When the guardians started afresh, oldest first. */
+  readonly restarts?: readonly number[];
   readonly now: number;
 }
 
@@ -71,7 +74,10 @@ export interface ClaimState {
 export function claimState(facts: ClaimFacts): ClaimState {
   const deadline = facts.decidedBy ?? decisionDeadline(facts);
   const approvedAt = findApprovedAt(facts, deadline);
-  const delayEndsAt = claimRules(facts.kind).isForHeirs ? null : addSeconds(approvedAt, facts.defaultDelaySeconds);
+  const delayEndsAt =
+    claimRules(facts.kind).isForHeirs || approvedAt === null
+      ? null
+      : defaultDelayEnd(approvedAt, facts.defaultDelaySeconds, facts.restarts ?? []);
   const expiresAt = approvedAt === null ? deadline : approvedClaimExpiry(facts, deadline, delayEndsAt);
   const status = claimStatusOf(facts, approvedAt !== null, expiresAt);
   return { status, approvedAt, delayEndsAt, expiresAt, isWithdrawn: facts.isWithdrawn };

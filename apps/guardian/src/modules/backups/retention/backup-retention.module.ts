@@ -7,17 +7,18 @@ import { DueVersionsRepository } from './due-versions.repository.js';
 import { DueVersionsService } from './due-versions.service.js';
 import { HoldingsController } from './holdings.controller.js';
 import { HoldingsService } from './holdings.service.js';
+import { RenewalLostHandler } from './renewal-lost.handler.js';
 import { RetirementService } from './retirement.service.js';
 import { RetirementWorker } from './retirement.worker.js';
 import { VersionDroppedHandler } from './version-dropped.handler.js';
 
-const EXPORTED = [DroppedVersionService, DueVersionsService, RetirementService, RetirementWorker];
+const EXPORTED = [DroppedVersionService, DueVersionsService, HoldingsService, RetirementService, RetirementWorker];
 
 /** Schedules and performs the erasure of abandoned, superseded and deleted versions. */
 @Module({
   imports: [BackupStorageModule, PoliciesModule],
   controllers: [HoldingsController],
-  providers: [...EXPORTED, DeletionHandler, DueVersionsRepository, HoldingsService, VersionDroppedHandler],
+  providers: [...EXPORTED, DeletionHandler, DueVersionsRepository, RenewalLostHandler, VersionDroppedHandler],
   exports: EXPORTED,
 })
 export class BackupRetentionModule {}

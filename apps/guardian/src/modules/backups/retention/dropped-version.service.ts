@@ -9,17 +9,23 @@ import {
 import { Database, type Tx } from '../../../platform/database/index.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { ReadinessGuardService } from '../../peers/readiness-guard.service.js';
+import { acceptedOf } from '../../statements/accepted-statements.js';
 import { StatementRepository, type StatementRow } from '../../statements/statement.repository.js';
 import { StatementService } from '../../statements/statement.service.js';
 import { isLive } from '../storage/backup-rows.js';
 import { BackupRepository, type VersionRow } from '../storage/backup.repository.js';
 import { EpochPartRepository } from '../storage/epoch-part.repository.js';
+import { findDropped } from '../storage/item-records.js';
 import { VersionColumnsService } from '../storage/version-columns.service.js';
 import { RetirementService } from './retirement.service.js';
 
-/** Restores a version whose successor's commit surfaced only after its shares were gone (docs/protocol/backups.md). */
+type FallbackListener = (tx: Tx, backupId: string, droppedId: string) => Promise<void>;
+
+/** Restores a version whose successor was lost, or committed only after its shares were gone (docs/protocol/backups.md). */
 @Injectable()
 export class DroppedVersionService {
+  readonly #listeners: FallbackListener[] = [];
+
   constructor(
     private readonly db: Database,
     private readonly federation: FederationService,
@@ -32,10 +38,21 @@ export class DroppedVersionService {
     private readonly retirement: RetirementService,
   ) {}
 
+  /** Lets a higher layer tell the owner that a lost renewal was dropped. It may be called again for the same one. */
+  onFallback(listener: FallbackListener): void {
+    this.#listeners.push(listener);
+  }
+
   /** Takes the commits that q guardians have dropped out of a backup's record, and undoes their effects. */
   async disregardCommits(tx: Tx, backupId: string, now: number): Promise<void> {
-    const drops = await this.statements.accepted(tx, 'version-dropped', { backup_id: backupId });
-    for (const manifestId of droppedVersions(drops, await this.federation.current())) {
+    const rows = await this.statements.list(tx, { backup_id: backupId }, ['version-dropped', 'renewal-lost']);
+    const membership = await this.federation.current();
+    for (const manifestId of findDropped(rows, membership)?.keys() ?? [])
+      await this.#fallBack(tx, backupId, manifestId, now);
+    const drops = rows
+      .filter(({ type }) => type === 'version-dropped')
+      .map((row) => acceptedOf(row, 'version-dropped'));
+    for (const manifestId of droppedVersions(drops, membership)) {
       const versions = await this.backups.listVersions(tx, backupId);
       const own = versions.find((row) => row.manifest_id === manifestId);
       const detached = await this.statements.detachCommits(tx, backupId, manifestId);
@@ -49,13 +66,26 @@ export class DroppedVersionService {
     }
   }
 
+  /** The commit of a lost renewal stays, with its conditions. Its few shares go, or every reshare would ask about them. */
+  async #fallBack(tx: Tx, backupId: string, manifestId: string, now: number): Promise<void> {
+    const own = (await this.backups.listVersions(tx, backupId)).find((row) => row.manifest_id === manifestId);
+    if (own !== undefined && isLive(own)) await this.retirement.retire(tx, manifestId, own.status, 'superseded', now);
+    if (own !== undefined) await this.backups.amend(tx, manifestId, { committed_at: null });
+    await this.columns.refresh(tx, backupId, now);
+    for (const listener of this.#listeners) await listener(tx, backupId, manifestId);
+  }
+
   /**
    * Signs `version-dropped`, once per epoch, for each commit that came too late and hides a version that this node holds.
    *
    * @returns False while there is such a commit, so that the caller comes back.
    */
   async report(backupId: string): Promise<boolean> {
-    const stored = await this.statements.list(this.db, { backup_id: backupId }, ['commit', 'version-dropped']);
+    const stored = await this.statements.list(this.db, { backup_id: backupId }, [
+      'commit',
+      'version-dropped',
+      'renewal-lost',
+    ]);
     if (stored.length < 2) return true;
     const membership = await this.federation.current();
     const self = this.federation.findSelf(membership.current);
@@ -68,11 +98,13 @@ export class DroppedVersionService {
     if (held === null) return true;
     const own = stored.filter((row) => row.signer_index === self.index && row.config_id === membership.current.id);
     const signed = new Set(own.map((row) => row.manifest_id));
+    const lost = findDropped(stored, membership);
     let isDone = true;
     for (const commit of stored.filter(({ type }) => type === 'commit')) {
       const { body } = parseEnvelopeOf(commit.text, 'commit');
       const { manifestId, backupVersion, epoch } = body;
-      if (backupVersion <= held) continue;
+      // Disregarding the commit of a lost renewal would lift its conditions.
+      if (backupVersion <= held || lost?.has(manifestId) === true) continue;
       const row = versions.find((each) => each.manifest_id === manifestId);
       const isDropped = wasDroppedUncommitted({
         erased: row === undefined || isLive(row) ? null : row.committed_at === null ? 'uncommitted' : 'committed',

@@ -8,6 +8,8 @@ import {
   type AnyBody,
   isProtocolError,
   isTakeOver,
+  droppedRenewals,
+  type Membership,
 } from '@wardkeep/protocol/internal';
 import type { Row } from '../../../platform/database/index.js';
 import type { BackupRow } from './backup-rows.js';
@@ -27,6 +29,8 @@ interface ItemRows {
   readonly statements: readonly StatementRow[];
   readonly overrides: readonly Row<'owner_key_overrides'>[];
   readonly history?: ItemRecord['history'];
+  /** From {@link findDropped}. */
+  readonly dropped?: ItemRecord['dropped'];
 }
 
 /** A damaged text leaves the columns, so that a veto or a deletion still counts. */
@@ -61,6 +65,7 @@ export function itemRecordOf({
   statements,
   overrides,
   history,
+  dropped,
 }: ItemRows): ItemRecord {
   const acts: ActLists = { commits: [], policies: [], deletions: [], takeOvers: [], otherActs: [] };
   for (const row of statements) if (!isUnreadable(row)) addAct(acts, row);
@@ -69,10 +74,22 @@ export function itemRecordOf({
     ownerKey,
     renamedAfter,
     history,
+    dropped,
     versions: versions.map((row) => versionRecordOf(row, statements)),
     overrides: new Map(overrides.map((row) => [row.owner_key, { effectiveAt: row.effective_at, since: row.since }])),
     ...acts,
   };
+}
+
+/** The renewals that guardians have dropped, according to a backup's statements. */
+export function findDropped(statements: readonly StatementRow[], membership: Membership): ItemRecord['dropped'] {
+  const votes = statements.flatMap((row) => {
+    const { type, manifest_id: manifestId, config_id: configId, signer_index: index } = row;
+    if (type !== 'renewal-lost' || manifestId === null || configId === null || index === null) return [];
+    const { issuedAt, receivedAt } = ownerActOf(row);
+    return [{ manifestId, by: { configId, index }, at: Math.min(issuedAt, receivedAt) }];
+  });
+  return votes.length === 0 ? undefined : droppedRenewals(votes, membership);
 }
 
 type ActLists = {

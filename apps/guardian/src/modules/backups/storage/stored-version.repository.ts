@@ -81,6 +81,30 @@ export class StoredVersionRepository {
     return rows.map((row) => row.manifest_id);
   }
 
+  /** Ids of the backups that have a version from before a time, and a commit that arrived after that version's. */
+  async pageRenewed(reader: Reads, before: number, after: string, limit: number): Promise<string[]> {
+    const query = kysely
+      .selectFrom('backups as b')
+      .select('b.backup_id')
+      .distinct()
+      .where('b.backup_id', '>', after)
+      .where(UNINDEXED_STATUS, '=', 'committed')
+      .where('b.committed_at', '<=', before)
+      .where((eb) =>
+        eb.exists(
+          eb
+            .selectFrom('statements as s')
+            .select('s.id')
+            .whereRef('s.backup_id', '=', 'b.backup_id')
+            .where('s.type', '=', 'commit')
+            .whereRef('s.manifest_id', '!=', 'b.manifest_id')
+            .whereRef('s.received_at', '>=', 'b.committed_at'),
+        ),
+      );
+    const rows = await reader.all(query.orderBy('b.backup_id').limit(limit), { backup_id: 'text' } as const);
+    return rows.map((row) => row.backup_id);
+  }
+
   /** Those of some versions that are committed, and those that also have an epoch's shares and no damage mark. */
   async listHeld(reader: Reads, manifestIds: readonly string[], epoch: number) {
     const query = kysely

@@ -1,10 +1,11 @@
 import { Injectable } from '@nestjs/common';
 import { erasureDueAt, type ItemRecord, newestPolicyOf } from '@wardkeep/protocol/internal';
 import { type Reads, together, type Tx } from '../../../platform/database/index.js';
+import { FederationService } from '../../membership/federation.service.js';
 import { StatementRepository, type StatementRow } from '../../statements/statement.repository.js';
 import type { DerivedColumns } from './backup-rows.js';
 import { BackupRepository, type BackupRow } from './backup.repository.js';
-import { itemRecordOf } from './item-records.js';
+import { itemRecordOf, findDropped } from './item-records.js';
 import { isIntact } from './stored-backup.js';
 
 /** The least time between a transfer or scrub and an erasure that it schedules, so that a claim can be matched first. */
@@ -24,12 +25,13 @@ export class VersionColumnsService {
   constructor(
     private readonly backups: BackupRepository,
     private readonly statements: StatementRepository,
+    private readonly federation: FederationService,
   ) {}
 
   async read(reader: Reads, backupId: string): Promise<HeldItem> {
     const [rows, statements] = await together([
       this.backups.listLive(reader, backupId),
-      this.statements.list(reader, { backup_id: backupId }, ['commit', 'policy', 'deletion']),
+      this.statements.list(reader, { backup_id: backupId }, ['commit', 'policy', 'deletion', 'renewal-lost']),
     ]);
     const item = itemRecordOf({
       backupId,
@@ -38,6 +40,7 @@ export class VersionColumnsService {
       renamedAfter: 0,
       statements: statements.filter(isIntact),
       overrides: [],
+      dropped: findDropped(statements, await this.federation.current()),
     });
     return { rows, statements, item };
   }

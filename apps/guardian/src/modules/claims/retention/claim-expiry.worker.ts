@@ -1,8 +1,11 @@
 import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
+import { isKeptAfterRestore, memoryOf } from '@wardkeep/protocol/internal';
 import { Database } from '../../../platform/database/index.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';
+import { RollbackService } from '../../../platform/rollback/rollback.service.js';
 import type { RepeatingTask } from '../../../platform/tasks/repeating-task.js';
 import { TaskRegistry } from '../../../platform/tasks/task-registry.js';
+import { FederationService } from '../../membership/federation.service.js';
 import { AgreedClockService } from '../../peers/agreed-clock.service.js';
 import { ClaimRepository } from '../claim.repository.js';
 import { ClaimSettlementService } from '../status/claim-settlement.service.js';
@@ -25,6 +28,8 @@ export class ClaimExpiryWorker implements OnApplicationBootstrap {
     private readonly erasure: ClaimErasureService,
     private readonly agreedClock: AgreedClockService,
     taskRegistry: TaskRegistry,
+    private readonly federation: FederationService,
+    private readonly rollback: RollbackService,
   ) {
     this.#task = taskRegistry.create({
       work: () => this.sweep(),
@@ -48,6 +53,8 @@ export class ClaimExpiryWorker implements OnApplicationBootstrap {
       await this.db.write((tx) => this.settlement.settle(tx, claimId));
     }
     for (const task of this.#sweepTasks) await task(now);
+    const membership = await this.federation.find();
+    if (this.rollback.isRolledBack || (membership !== null && isKeptAfterRestore(memoryOf(membership), now))) return;
     const claims = await this.erasure.sweep(now);
     if (claims > 0) this.log.info({ claims }, 'erased personal data of closed claims');
   }

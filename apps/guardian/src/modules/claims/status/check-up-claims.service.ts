@@ -48,7 +48,9 @@ function entriesOf(held: Item[], others: readonly Item[], vetoBackupId: string):
 /** Assumes that a pending warning is delivered now, which shortens the heirs' wait unless a bounce has doubled it. */
 function vetoDeadline({ state }: ItemSnapshot): number | null {
   const waiting = state.heirs?.waiting;
-  return waiting && waiting.untilBeforeBounce === undefined ? waiting.untilIfTold : state.releasableAt;
+  return waiting && waiting.untilBeforeBounce === undefined
+    ? waiting.untilIfTold
+    : (state.heldSince ?? state.releasableAt);
 }
 
 /** Lists the claims on an owner's backups in a check-up, for a veto. */

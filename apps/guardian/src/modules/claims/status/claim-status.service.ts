@@ -11,6 +11,8 @@ import {
   type ReleaseRecord,
   deriveOwners,
   isFinalClaimStatus,
+  isPaused,
+  memoryOf,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, type Reads, together, MemoizedReads } from '../../../platform/database/index.js';
@@ -266,7 +268,7 @@ function snapshotFrom(context: ClaimContext, { record, rows, self, identity }: R
     const byId = new Map(derived.map((version) => [version.manifestId, version]));
     return rows.flatMap((row) => {
       const version = byId.get(row.manifest_id);
-      const isLocked = locked.has(row.backup_id) || locked.has(record.claimId);
+      const isLocked = locked.has(row.backup_id) || locked.has(record.claimId) || isPaused(memoryOf(membership));
       return version === undefined ? [] : [{ row, isIncomplete: version.lacksPolicy || isLocked, ...version }];
     });
   };

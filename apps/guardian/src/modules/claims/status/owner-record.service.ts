@@ -19,12 +19,19 @@ import {
   type VersionRow,
 } from '../../backups/storage/backup.repository.js';
 import { OwnerHistoryRepository } from '../../backups/storage/owner-history.repository.js';
+import { FederationService } from '../../membership/federation.service.js';
 import { StatementRepository, type StatementRow } from '../../statements/statement.repository.js';
-import { isUnreadable, itemRecordOf, RELEASE_TYPES, ownerActOf } from '../../backups/storage/item-records.js';
+import {
+  isUnreadable,
+  itemRecordOf,
+  RELEASE_TYPES,
+  ownerActOf,
+  findDropped,
+} from '../../backups/storage/item-records.js';
 import { groupByBackup, isRowIntact } from '../../backups/storage/stored-backup.js';
 import { OwnerFocus } from './owner-focus.js';
 
-const ACTS = ['commit', 'policy', 'deletion', ...TAKE_OVER_TYPES] as const;
+const ACTS = ['commit', 'policy', 'deletion', 'renewal-lost', ...TAKE_OVER_TYPES] as const;
 /** Check-ins are many, and only heirs depend on signs of life. */
 const TYPES = { recovery: ACTS, inheritance: [...ACTS, 'check-in', 'veto'] } as const;
 
@@ -45,6 +52,7 @@ export class OwnerRecordService {
     private readonly statements: StatementRepository,
     private readonly overrides: OwnerKeyOverrideRepository,
     private readonly histories: OwnerHistoryRepository,
+    private readonly federation: FederationService,
   ) {}
 
   focusOn(reader: Reads, tags: readonly Uint8Array[], manifestId: string): OwnerFocus {
@@ -84,6 +92,7 @@ export class OwnerRecordService {
     const others = await this.#readOthers(reader, rows, stored);
     const versions = groupByBackup([...rows, ...others.committed]);
     const [statements, overrides] = [groupByBackup(stored), groupByBackup(overridden)];
+    const membership = await this.federation.current();
     const unreadable = new Set(stored.filter(isUnreadable).map((row) => row.backup_id));
     return {
       items: [...keys].map(([backupId, ownerKey]) =>
@@ -94,6 +103,7 @@ export class OwnerRecordService {
           renamedAfter: others.renamedAfter.get(backupId) ?? 0,
           statements: statements.get(backupId) ?? [],
           overrides: overrides.get(backupId) ?? [],
+          dropped: findDropped(statements.get(backupId) ?? [], membership),
           history: histories?.get(backupId),
         }),
       ),

@@ -62,6 +62,16 @@ const es: AlertTexts = {
       remedy:
         'Revise la red de este nodo y contacte con los operadores de los guardianes no disponibles. Si se ha perdido un nodo, restáurelo desde su archivo de fragmentos.',
     },
+    'releases-paused': {
+      summary: 'Este nodo no entrega nada tras una restauración',
+      remedy:
+        'Vuelva a conectar a los guardianes que conservan sus datos. Si son muy pocos, empiece de nuevo en la aplicación o con "wardkeep guardian start-afresh".',
+    },
+    'renewals-lost': {
+      summary: 'Se pueden restablecer versiones anteriores de copias perdidas',
+      remedy:
+        'Restaure archivos más recientes si los hay. Si no, dé su acuerdo en la aplicación o con "wardkeep guardian drop-renewals".',
+    },
     'quorum-at-risk': {
       summary: 'La federación no puede perder ningún guardián más',
       remedy: 'Recupere los guardianes no disponibles o sustitúyalos en una redistribución mientras haya cuórum.',

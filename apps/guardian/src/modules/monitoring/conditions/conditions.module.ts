@@ -20,6 +20,7 @@ import { WebhooksModule } from '../../notifications/webhooks/webhooks.module.js'
 import { ReshareStateModule } from '../../reshare/state/reshare-state.module.js';
 import { CopiesModule } from '../../share-files/copies/copies.module.js';
 import { ShareFilesModule } from '../../share-files/share-files.module.js';
+import { AfreshCheckService } from './afresh-check.service.js';
 import { AlertChannelsService } from './alert-channels.service.js';
 import { AlertKeystore } from './alert-secrets.js';
 import { AlertSecretsWorker } from './alert-secrets.worker.js';
@@ -64,7 +65,13 @@ const providersFor = (checks: Type<ConditionCheck>[]): Provider[] => [
   ],
   controllers: [ConditionsController],
   providers: [
-    ...providersFor([...LOCAL_CHECKS, FederationCheckService, StorageCheckService, DeliveryCheckService]),
+    ...providersFor([
+      ...LOCAL_CHECKS,
+      FederationCheckService,
+      AfreshCheckService,
+      StorageCheckService,
+      DeliveryCheckService,
+    ]),
     AlertSecretsWorker,
   ],
   exports: [ConditionsService],

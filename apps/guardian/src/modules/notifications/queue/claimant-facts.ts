@@ -9,6 +9,8 @@ import {
   recoveryDeadline,
   visibleWills,
   willStatusOf,
+  isPaused,
+  memoryOf,
 } from '@wardkeep/protocol/internal';
 import { type BackupSnapshot, type ClaimSnapshot, visibleBackups } from '../../claims/status/claim-snapshot.js';
 import { heirsProgressOf } from '../../inheritance/claim-progress.js';
@@ -41,9 +43,16 @@ export function claimantFactsOf(snapshot: ClaimSnapshot, now: number): ClaimantF
       isLinked: will.link !== null || will.takenBy !== null,
       expiresAt: deadlineOf(state, will),
     })),
+    afterRestore: findRestore(snapshot),
     hasOverride: facts.overrides.length > 0,
     items: [...items.values()].slice(0, LIMITS.backupsPerClaim),
   };
+}
+
+function findRestore({ membership, state: { approvedAt } }: ClaimSnapshot): ClaimantFacts['afterRestore'] {
+  const memory = memoryOf(membership);
+  if (isPaused(memory)) return 'paused';
+  return approvedAt !== null && memory.restarts.some((at) => at > approvedAt) ? 'restarted' : undefined;
 }
 
 function deadlineOf(claim: ClaimState, { state, vetoedBy }: ClaimedWill): number | undefined {

@@ -4,6 +4,7 @@ import { ClaimNotifier } from '../../claims/claim-notifier.js';
 import { ClaimsModule } from '../../claims/claims.module.js';
 import { DeathNotifier } from '../../inheritance/death-notices/death-question.service.js';
 import { InheritanceModule } from '../../inheritance/inheritance.module.js';
+import { AfreshNotificationService } from './afresh-notification.service.js';
 import { ClaimantQueueService } from './claimant-queue.service.js';
 import { DeliveryResultService } from './delivery-result.service.js';
 import { GuardianChangeRepository } from './guardian-change.repository.js';
@@ -36,6 +37,7 @@ const EXPORTED = [
   imports: [BackupsModule, ClaimsModule, InheritanceModule],
   providers: [
     ...EXPORTED,
+    AfreshNotificationService,
     WindingDownNotificationService,
     { provide: ClaimNotifier, useExisting: NotificationQueueService },
     { provide: DeathNotifier, useExisting: NotificationQueueService },

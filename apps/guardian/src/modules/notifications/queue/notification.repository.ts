@@ -9,6 +9,8 @@ import { LIVE } from '../../claims/claim-queries.js';
 export const NOTIFICATION_EVENTS = [
   ...CLAIM_NOTIFICATION_EVENTS,
   ...DEATH_NOTICE_STATUSES,
+  'afresh',
+  'older',
   'closing',
   'unheard',
   'left-behind',

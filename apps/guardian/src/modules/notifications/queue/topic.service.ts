@@ -10,13 +10,14 @@ import { OwnerRecordService } from '../../claims/status/owner-record.service.js'
 import { WindingDownService } from '../../federation/winding-down/winding-down.service.js';
 import { DeathQuestionService } from '../../inheritance/death-notices/death-question.service.js';
 import { FederationService } from '../../membership/federation.service.js';
+import { MemoryRepository } from '../../membership/memory.repository.js';
 import { AgreedClockService } from '../../peers/agreed-clock.service.js';
 import { dueNotificationsOf } from './notification-queue.service.js';
 import type { Notification } from './notification.repository.js';
 
 /** The current facts behind a notification. */
 export interface Topic {
-  readonly kind: ClaimKind | 'death' | 'winding-down' | 'reshare' | 'loss';
+  readonly kind: ClaimKind | 'death' | 'restore' | 'winding-down' | 'reshare' | 'loss';
   /** Milliseconds since 1970. */
   readonly since: number;
   /** The backups whose owners and named people are notified. */
@@ -46,11 +47,14 @@ export class TopicService {
     private readonly owners: OwnerRecordService,
     private readonly windingDown: WindingDownService,
     private readonly agreedClock: AgreedClockService,
+    private readonly memories: MemoryRepository,
   ) {}
 
   /** @returns Null if the notification is obsolete. */
   find(notification: Notification): Promise<Topic | null> {
     const { event } = notification;
+    if (event === 'afresh') return this.findAfresh(notification);
+    if (event === 'older') return this.findOlder(notification);
     if (event === 'closing' || event === 'unheard') return this.findWindingDown(notification);
     if (event === 'left-behind') return this.findLeftBehind(notification);
     if (event === 'lost') return this.findLoss(notification);
@@ -75,7 +79,9 @@ export class TopicService {
     const dates = itemsOf(standing)
       .filter(({ row }) => notification.backupIds.includes(row.backup_id))
       .map(({ state, overriddenAt }) =>
-        notification.event === 'overruled' ? overriddenAt : (state.heirs?.waiting?.untilIfTold ?? state.releasableAt),
+        notification.event === 'overruled'
+          ? overriddenAt
+          : (state.heirs?.waiting?.untilIfTold ?? state.heldSince ?? state.releasableAt),
       )
       .filter((at) => at !== null);
     const backups = (await this.listWarned(standing)).filter((row) => isAbout(notification, row.backup_id));
@@ -114,6 +120,29 @@ export class TopicService {
       since: first.since,
       backups: await this.listBackups(asked.map((row) => row.backup_id)),
       date: first.since + LIMITS.deathNoticeSeconds * 1000,
+      membership: await this.federation.current(),
+    };
+  }
+
+  private async findAfresh({ backupIds }: Notification): Promise<Topic | null> {
+    const { notice } = await this.memories.get();
+    if (notice === null) return null;
+    const [backups, membership] = [await this.listBackups(backupIds), await this.federation.current()];
+    return { kind: 'restore', since: notice.at, backups, date: notice.knownUntil, membership };
+  }
+
+  /** Obsolete once the owner has renewed or deleted the backup, and old news from a guardian that joined afterwards. */
+  private async findOlder({ backupIds }: Notification): Promise<Topic | null> {
+    const [row] = await this.listBackups(backupIds);
+    if (row?.delete_at !== null) return null;
+    const { versions } = await this.owners.getItem(this.database, row, 'recovery');
+    const since = versions.find(({ manifestId }) => manifestId === row.manifest_id)?.fallback?.since;
+    if (since === undefined || since < row.staged_at) return null;
+    return {
+      kind: 'restore',
+      since,
+      backups: [row],
+      date: row.committed_at,
       membership: await this.federation.current(),
     };
   }

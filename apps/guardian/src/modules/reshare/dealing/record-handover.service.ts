@@ -13,6 +13,7 @@ import { DetailsTransferService } from '../../claims/identity/details-transfer.s
 import { FederationService } from '../../membership/federation.service.js';
 import { PeerStatusService } from '../../peers/peer-status.service.js';
 import { ChangeScanService } from '../../records/change-scan.service.js';
+import { MemoryService } from '../../records/memory.service.js';
 import { RecordTransferService } from '../../records/record-transfer.service.js';
 import { RECORDS_AT_ONCE, ReportClient } from '../../records/report.client.js';
 import { SourceClient } from '../../records/source.client.js';
@@ -45,6 +46,7 @@ export class RecordHandoverService {
     private readonly sources: SourceClient,
     private readonly named: DetailsTransferService,
     private readonly pending: PendingRecordService,
+    private readonly memory: MemoryService,
   ) {}
 
   /**
@@ -97,10 +99,14 @@ export class RecordHandoverService {
   async fetchFinal(record: ReshareRecord): Promise<boolean> {
     const { id, membership, freezes, proposal } = record;
     const among = [...freezes.values()].map(({ index }) => index);
-    let isComplete = await this.transfer.catchUp({ config: membership.current, among, isLastChance: true });
+    let config = membership.current;
+    let isComplete = await this.transfer.catchUp({ config, among, isLastChance: true });
     const { current } = await this.federation.current();
-    if (!isComplete && current.id === proposal.successor.id)
-      isComplete = await this.transfer.catchUp({ config: current });
+    if (!isComplete && current.id === proposal.successor.id) {
+      config = current;
+      isComplete = await this.transfer.catchUp({ config });
+    }
+    if (isComplete) await this.memory.carryOver({ config });
     this.#waitingIn = isComplete ? null : id;
     if (isComplete && this.federation.findSelf(membership.current) === null) await this.#learnPeople(record);
     return isComplete;

@@ -11,6 +11,7 @@ export const claimantEn = {
   'subject.missing-backup': 'No backup was found for your claim',
   'subject.undecided': 'Your claim expires soon without a decision',
   'subject.waiting': 'The waiting period for your claim has started',
+  'subject.restarted': 'The waiting period has started again',
   'subject.extended': 'Your waiting period now ends on {date}',
   'subject.ready': 'Your inheritance is ready to open',
   'subject.ready.some': 'Items ready to open: {count} of {total}',
@@ -53,6 +54,8 @@ export const claimantEn = {
     'The guardians have finished their checks, and the waiting period has started. It is expected to end on {date}. If there are several items, this is the date for the first. You will get another email when you can open it.',
   'recovery.waiting':
     'The guardians have approved your recovery, and the waiting period has started. It ends on {date}, unless you chose a different waiting period for your backup. You will get another email when it is over.',
+  restarted:
+    'The guardians lost several of their machines, and have restored them. For safety, every waiting period has started again. Yours now ends on {date}. You do not need a new claim.',
   extended:
     'The waiting period for your claim has been extended. It is now expected to end on {date}, and this replaces any earlier date. You will get another email when it is over.',
   'recovery.extended':

@@ -13,6 +13,7 @@ export const claimantEs: ClaimantMessages = {
   'subject.missing-backup': 'No se ha encontrado ninguna copia para su solicitud',
   'subject.undecided': 'Su solicitud caducará pronto sin resolverse',
   'subject.waiting': 'Ha comenzado el plazo de espera de su solicitud',
+  'subject.restarted': 'El plazo de espera ha vuelto a empezar',
   'subject.extended': 'Su plazo de espera termina ahora el {date}',
   'subject.ready': 'Ya puede abrir su herencia',
   'subject.ready.some': 'Elementos listos para abrir: {count} de {total}',
@@ -55,6 +56,8 @@ export const claimantEs: ClaimantMessages = {
     'Los guardianes han terminado sus comprobaciones y ha comenzado el plazo de espera. Está previsto que termine el {date}. Si hay varios elementos, esa es la fecha del primero. Recibirá otro correo cuando pueda abrirlo.',
   'recovery.waiting':
     'Los guardianes han aprobado su recuperación y ha comenzado el plazo de espera. Termina el {date}, salvo que usted eligiera otro plazo para su copia. Recibirá otro correo cuando termine.',
+  restarted:
+    'Los guardianes perdieron varias de sus máquinas y las han restaurado. Por seguridad, todos los plazos de espera han vuelto a empezar. El suyo termina ahora el {date}. No necesita una solicitud nueva.',
   extended:
     'El plazo de espera de su solicitud se ha ampliado. Ahora está previsto que termine el {date}, y esta fecha sustituye a cualquier otra anterior. Recibirá otro correo cuando termine.',
   'recovery.extended':

@@ -20,6 +20,8 @@ export const en = {
   'subject.will.released': 'Your inheritance plan has moved to a new device',
   'subject.will.ended': 'Your inheritance plan is no longer moving',
   'subject.will.overruled': 'Your inheritance plan is moving although you stopped it',
+  'subject.restore.afresh': 'Your guardians lost recent changes: please repeat them',
+  'subject.restore.older': 'Your backup went back to an older version: save it again',
   'subject.death.asked': 'Your death was reported: please check in',
   'subject.winding-down.closing': 'Your guardians are closing: move your backup',
   'subject.loss.lost': 'A backup of yours is lost: save it again',
@@ -74,6 +76,10 @@ export const en = {
     'The claim to move your inheritance plan at {federation} was stopped, declined or withdrawn, or has expired. What you left only to your beneficiaries stays with your former device.',
   'will.overruled':
     'The move of your inheritance plan at {federation} was stopped from one of your devices. Your guardians believe that someone else has that device. From {date}, it can no longer stop the move.',
+  'restore.afresh':
+    'Your guardians at {federation} lost several of their machines, and restored them from files. They may have forgotten what you did since {date}. If another guardian names an earlier date, use that one.\n\nPlease repeat today whatever you did since then: stopping a claim, checking in, changing your conditions or beneficiaries, and saving, recovering or deleting a backup. Every waiting period has started again, and lasts at least seven days from that restart.',
+  'restore.older':
+    'Your guardians at {federation} lost the latest version of one of your backups, and have brought back the version of {date}. It holds what you saved then, and opens with the memorable information or secret phrase of that time. It needs a new claim, which must meet the conditions of both versions.\n\nSave this backup again today, above all if someone else may know your earlier words.',
   'death.asked':
     'One of your guardians at {federation} has been told that you have died. Please check in by {date}. Otherwise, the people named in your inheritance plan will be notified. This alone releases nothing.',
   'winding-down.closing':
@@ -112,6 +118,7 @@ export const en = {
     'If this was you, open Wardkeep on the new device now. If not, open this page on the device that holds your plan, and stop the claim:',
   'act.will.released':
     'If this was you, check its beneficiaries and conditions. If not, call your guardians today. For details, open this page:',
+  'act.restore.open': 'Open this page on a device that holds your backup. If you have no such device, call a guardian.',
   'act.death.open':
     'To check in, open this page on a device that holds your backup. If you have no such device, call a guardian.',
   'act.winding-down.open': 'To see the status of your backup, open this page on a device that holds it:',

@@ -22,6 +22,8 @@ export const es: Messages = {
   'subject.will.released': 'Su plan de herencia ha pasado a otro dispositivo',
   'subject.will.ended': 'Su plan de herencia ya no se traslada',
   'subject.will.overruled': 'Su plan de herencia se traslada aunque usted lo detuvo',
+  'subject.restore.afresh': 'Sus guardianes han perdido cambios recientes: repítalos',
+  'subject.restore.older': 'Su copia ha vuelto a una versión anterior: guárdela de nuevo',
   'subject.death.asked': 'Han comunicado su fallecimiento: confirme que sigue aquí',
   'subject.winding-down.closing': 'Sus guardianes cesan su actividad: traslade su copia',
   'subject.loss.lost': 'Se ha perdido una copia suya: guárdela de nuevo',
@@ -78,6 +80,10 @@ export const es: Messages = {
     'La solicitud para trasladar su plan de herencia en {federation} se detuvo, se rechazó, se retiró o ha caducado. Lo que usted dejó solo a sus beneficiarios sigue en su dispositivo anterior.',
   'will.overruled':
     'El traslado de su plan de herencia en {federation} se detuvo desde uno de sus dispositivos. Sus guardianes creen que lo tiene otra persona. A partir del {date}, ya no podrá detener el traslado.',
+  'restore.afresh':
+    'Sus guardianes de {federation} perdieron varias de sus máquinas y las han restaurado desde archivos. Pueden haber olvidado lo que usted hizo desde el {date}. Si otro guardián indica una fecha anterior, use esa.\n\nRepita hoy lo que haya hecho desde entonces: detener una solicitud, dar señales de vida, cambiar sus condiciones o beneficiarios, y guardar, recuperar o eliminar una copia. Todos los plazos de espera han vuelto a empezar y duran al menos siete días desde ese momento.',
+  'restore.older':
+    'Sus guardianes de {federation} perdieron la última versión de una de sus copias y han restablecido la versión del {date}. Contiene lo que guardó entonces y se abre con la información memorable o la frase secreta de aquel momento. Necesita una solicitud nueva, que debe cumplir las condiciones de ambas versiones.\n\nVuelva a guardar hoy esta copia, sobre todo si otra persona puede conocer sus palabras anteriores.',
   'death.asked':
     'Han comunicado a uno de sus guardianes de {federation} que usted ha fallecido. Confirme que sigue aquí antes del {date}. De lo contrario, se avisará a las personas de su plan de herencia. Esto, por sí solo, no entrega nada.',
   'winding-down.closing':
@@ -116,6 +122,8 @@ export const es: Messages = {
     'Si fue usted, abra ahora Wardkeep en el nuevo dispositivo. Si no, abra esta página en el dispositivo que tiene su plan y detenga la solicitud:',
   'act.will.released':
     'Si fue usted, revise los beneficiarios y condiciones. Si no, llame hoy a sus guardianes. Para ver los detalles, abra esta página:',
+  'act.restore.open':
+    'Abra esta página en un dispositivo que tenga su copia. Si no tiene ninguno, llame a un guardián.',
   'act.death.open':
     'Para confirmar que sigue aquí, abra esta página en un dispositivo que tenga su copia. Si no tiene ninguno, llame a un guardián.',
   'act.winding-down.open': 'Para ver el estado de su copia, abra esta página en un dispositivo que la tenga:',

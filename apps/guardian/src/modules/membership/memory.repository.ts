@@ -1,0 +1,34 @@
+import { Injectable } from '@nestjs/common';
+import { z } from 'zod';
+import type { Reads, Tx } from '../../platform/database/index.js';
+import { SettingsRepository } from '../../platform/settings/settings.repository.js';
+
+const StoredMemory = z.object({
+  knownUntil: z.number().nullable().default(null),
+  restarts: z.array(z.number()).readonly().default([]),
+  /** The keys of the declared instances that the restarts account for. */
+  declarations: z.array(z.string()).readonly().default([]),
+  /** The restart of which this node tells owners, and the start of the gap that it closed. */
+  notice: z.object({ at: z.number(), knownUntil: z.number() }).nullable().default(null),
+});
+export type StoredMemory = z.infer<typeof StoredMemory>;
+
+/** Whether this node's records have a gap, and when its waits started again. Decisions read it from the membership. */
+@Injectable()
+export class MemoryRepository {
+  constructor(private readonly settings: SettingsRepository) {}
+
+  async get(reader?: Reads): Promise<StoredMemory> {
+    return StoredMemory.parse(JSON.parse((await this.settings.find('memory', reader)) ?? '{}'));
+  }
+
+  save(tx: Tx, memory: StoredMemory): Promise<void> {
+    return this.settings.save(tx, 'memory', JSON.stringify(memory));
+  }
+
+  /** When the share file that this machine was restored from was written; null if that is unknown. */
+  async findFileDate(): Promise<number | null> {
+    const text = await this.settings.find('restored-from');
+    return text === null ? null : Number(text);
+  }
+}

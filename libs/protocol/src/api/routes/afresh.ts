@@ -1,0 +1,42 @@
+/** The routes with which a federation carries on after several nodes were restored. */
+import * as z from 'zod';
+import { MAX_RESTARTS } from '../../membership/memory.js';
+import { timestampField } from '../../statements/fields.js';
+import { afreshResponse } from '../admin/afresh.js';
+import { ADMIN, PEER, VIEWER } from './access.js';
+import type { RouteTable } from './declaration.js';
+
+export const ADMIN_AFRESH_API = {
+  afresh: {
+    method: 'GET',
+    path: '/admin/v1/afresh',
+    summary: 'Get the decisions due after a restore',
+    access: VIEWER,
+    response: afreshResponse,
+  },
+  startAfresh: {
+    method: 'POST',
+    path: '/admin/v1/afresh',
+    summary: 'Restart every wait on a paused node',
+    access: ADMIN,
+    response: afreshResponse,
+  },
+  dropRenewals: {
+    method: 'POST',
+    path: '/admin/v1/afresh/drop-renewals',
+    summary: 'Agree to drop lost renewals',
+    access: ADMIN,
+    response: afreshResponse,
+  },
+} as const satisfies RouteTable;
+
+export const PEER_AFRESH_API = {
+  memory: {
+    method: 'POST',
+    path: '/peer/v1/records/memory',
+    summary: 'Ask if the records have a gap',
+    access: PEER,
+    body: z.strictObject({}),
+    response: z.object({ knownUntil: timestampField.nullable(), restarts: z.array(timestampField).max(MAX_RESTARTS) }),
+  },
+} as const satisfies RouteTable;

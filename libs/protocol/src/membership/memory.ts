@@ -1,0 +1,46 @@
+/**
+ * What a node knows of the time that a restore by declaration may have lost (docs/protocol/membership.md).
+ *
+ * A veto is on q nodes, so any n − q + 1 guardians that forgot nothing include one that has it. A node that cannot find so
+ * many starts afresh, after which it needs nothing from before. Times are milliseconds since 1970.
+ */
+import { earliest, latest } from '../times.js';
+import type { FederationSize, GuardianIndex } from './federation-size.js';
+
+export interface Memory {
+  /** The start of a gap in the node's records, or null without one. With a gap, the node releases and erases nothing. */
+  readonly knownUntil: number | null;
+  /** When every wait and retention started again, oldest first. */
+  readonly restarts: readonly number[];
+}
+
+export const WHOLE_MEMORY: Memory = { knownUntil: null, restarts: [] };
+
+/** How many restarts a node keeps and reports. */
+export const MAX_RESTARTS = 16;
+
+/** The memory in a node's membership. */
+export const memoryOf = ({ own }: { readonly own: { readonly memory?: Memory } }): Memory => own.memory ?? WHOLE_MEMORY;
+
+export const isPaused = ({ knownUntil }: Memory): boolean => knownUntil !== null;
+
+/** Adds restarts. One in the future counts as now, so that a peer's wrong clock cannot lengthen a wait. */
+export function withRestarts({ restarts }: Memory, added: readonly number[], now: number): Memory {
+  const all = new Set([...restarts, ...added.map((at) => earliest(at, now))]);
+  return { knownUntil: null, restarts: [...all].sort((a, b) => a - b).slice(-MAX_RESTARTS) };
+}
+
+/**
+ * Finds the restarts that a node takes over with other guardians' records. Of the n − q + 1 guardians that remember furthest
+ * back, the one that restarted last counts (promise 11). So n − q others cannot restart a wait (promise 7).
+ *
+ * @param reports - of the guardians whose records the node has, its own included
+ * @returns null if too few are without a gap
+ */
+export function findInheritedRestarts(
+  reports: ReadonlyMap<GuardianIndex, Memory>,
+  size: FederationSize,
+): readonly number[] | null {
+  const whole = [...reports.values()].filter((each) => !isPaused(each)).map(({ restarts }) => restarts);
+  return whole.sort((a, b) => latest(0, ...a) - latest(0, ...b))[size.rejectionsToClose - 1] ?? null;
+}

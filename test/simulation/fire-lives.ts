@@ -1,0 +1,251 @@
+// Short lives in which more guardians are restored than the federation tolerates (promise 11).
+import { claimStatus } from '@wardkeep/client/internal';
+import { dropRenewals, fire, noteLosses, passMinutes, restoreByDeclaration, startAfresh } from './commands/fire.js';
+import * as the from './commands/index.js';
+import type { Life } from './life.js';
+import { concludeClaims } from './random-life.js';
+import type { Script } from './run-life.js';
+import { addWill, enrol, enrolWill, inherit, on, QUORUM, replace, script, terms, veto, wait } from './script-steps.js';
+import { until } from './world/federation.js';
+
+const burn = on('everybody', fire);
+const afresh = on('everybody', startAfresh);
+const drop = on('everybody', dropRenewals);
+const claim = (name: string) => on(name, the.claimAsOwner, QUORUM);
+
+const save = (count?: number) => async (life: Life) => {
+  for (const guardian of life.federation.guardians.slice(0, count)) await guardian.saveShareFile();
+  await life.settle();
+};
+const burnFirst = (count: number) => (life: Life) =>
+  restoreByDeclaration(life, life.federation.guardians.slice(0, count));
+
+const restoreInTurn = (count: number) => async (life: Life) => {
+  const restored = life.federation.guardians.slice(0, count);
+  for (const guardian of restored) {
+    await guardian.restore();
+    await life.federation.untilCaughtUp(guardian);
+  }
+  await passMinutes(2);
+  await noteLosses(life, restored);
+};
+
+/** Somebody has had a mail since the last restore. */
+const isMailed = (address: string, text: string) => async (life: Life) => {
+  const { guardians, site } = life.federation;
+  const since = Math.max(...guardians.filter(({ wasRestored }) => wasRestored).map(({ heldSince }) => heldSince));
+  await passMinutes(1);
+  if (!site.network.mail.some(({ to, subject, at }) => at > since && to.startsWith(address) && subject.includes(text)))
+    life.fail('notice', `${address} got no mail that says "${text}"`);
+};
+
+const shows = (condition: string, count: number) => async (life: Life) => {
+  let found = 0;
+  for (const guardian of life.federation.up) {
+    const { raised, pending } = await guardian.operate('GET', '/conditions?version=3');
+    found += [...raised, ...pending].filter(({ id }) => id === condition).length;
+  }
+  if (found !== count) life.fail('status', `${found} guardians show ${condition}, and not ${count}`);
+};
+
+/** What the first owner's newest claim shows for its backups. */
+const isTold = (expected: string) => async (life: Life) => {
+  const { device, name } = life.owners[0]!.claims.at(-1)!;
+  const { backups, unavailable = [] } = await life.onDevice(device, (context) => claimStatus(context));
+  const told = [
+    ...backups.map((each) => (each.isOlder ? 'older' : each.status)),
+    ...unavailable.map((each) => each.reason),
+  ].join();
+  if (told !== expected) life.fail('status', `${name} is told "${told}", and not "${expected}"`);
+};
+
+/** All operators agree to a repair, which begins only if no lost renewal would hold it up. */
+async function repairWaits(life: Life): Promise<void> {
+  const { up } = life.federation;
+  await passMinutes(2);
+  for (const guardian of up) await guardian.operate('POST', '/backup-health/repair');
+  await passMinutes(2);
+  const { reshares } = await up[0]!.operate('GET', '/reshares');
+  if (reshares.length > 0) life.fail('liveness', 'a repair began although it has to ask about a lost renewal');
+}
+
+export const FIRE_LIVES: Readonly<Record<string, Script>> = {
+  'fire-forgets-veto': script(
+    '3-of-4',
+    enrolWill('Ada'),
+    addWill('Ada', { waitingDays: 7 }),
+    inherit('Ada'),
+    wait(1),
+    save(),
+    veto('Ada'),
+    wait(35),
+    burn,
+    shows('releases-paused', 4),
+    isTold(''),
+    wait(10),
+    afresh,
+    shows('releases-paused', 0),
+    isMailed('ada.1.', 'please repeat'),
+    isMailed('ada.1.', 'believe that you have died'),
+    wait(6),
+    isMailed('', 'has started again'),
+    wait(2),
+    wait(20),
+    veto('Ada'),
+    wait(5),
+  ),
+  'fire-twice-then-newcomers': script(
+    '2-of-3',
+    enrol('Ada'),
+    enrol('Ben'),
+    claim('Ada'),
+    wait(2),
+    save(),
+    burn,
+    isTold('waiting'),
+    wait(25),
+    afresh,
+    wait(5),
+    save(),
+    burn,
+    save(),
+    restoreInTurn(1),
+    wait(3),
+    afresh,
+    restoreInTurn(1),
+    replace(2),
+    claim('Ben'),
+    wait(6),
+    wait(2),
+    isTold('releasable'),
+    concludeClaims,
+  ),
+  'fire-then-reshare-while-paused': script(
+    '2-of-3',
+    enrol('Ada'),
+    enrol('Ben'),
+    claim('Ada'),
+    on('Ben', the.remove),
+    wait(2),
+    save(),
+    burn,
+    replace(2),
+    wait(10),
+    wait(1),
+    shows('releases-paused', 3),
+    afresh,
+    wait(6),
+    wait(2),
+    concludeClaims,
+    wait(10),
+    wait(2),
+  ),
+  'fire-forgets-check-in': script(
+    '2-of-3',
+    enrolWill('Ada', { silenceDays: 180 }),
+    wait(170),
+    save(),
+    on('Ada', the.checkIn),
+    burn,
+    afresh,
+    wait(20),
+    replace(2),
+    inherit('Ada'),
+    wait(150),
+    wait(12),
+  ),
+  'fire-spares-enough': script(
+    '3-of-4',
+    enrol('Ada'),
+    claim('Ada'),
+    save(),
+    wait(2),
+    burnFirst(2),
+    shows('releases-paused', 0),
+    wait(1),
+    isTold('releasable'),
+  ),
+  'fire-spares-one': script(
+    '2-of-3',
+    enrol('Ada'),
+    claim('Ada'),
+    save(),
+    wait(2),
+    burnFirst(2),
+    shows('releases-paused', 2),
+    afresh,
+    wait(6),
+    wait(2),
+    concludeClaims,
+  ),
+  'fire-loses-renewal': script(
+    '3-of-4',
+    enrolWill('Ada'),
+    enrol('Ben'),
+    save(),
+    on('Ada', the.renew, terms({ delayDays: 20 })),
+    on('Ben', the.renew, terms()),
+    save(1),
+    burn,
+    afresh,
+    shows('renewals-lost', 4),
+    drop,
+    shows('renewals-lost', 0),
+    isMailed('ada.1.', 'older version'),
+    replace(2),
+    on('Ben', the.renew, terms()),
+    claim('Ada'),
+    claim('Ben'),
+    wait(19),
+    isTold('older'),
+    concludeClaims,
+  ),
+  'restores-lose-renewal': script(
+    '2-of-3',
+    enrol('Ada'),
+    save(),
+    on('Ada', the.renew, terms()),
+    restoreInTurn(2),
+    wait(10),
+    wait(1),
+    claim('Ada'),
+    wait(2),
+    isTold('damaged'),
+    replace(1),
+    () => passMinutes(2),
+    drop,
+    isTold('expired'),
+    claim('Ada'),
+    wait(2),
+    isTold('older'),
+    concludeClaims,
+  ),
+  'restores-lose-recovery': script(
+    '2-of-3',
+    enrol('Ada'),
+    save(),
+    claim('Ada'),
+    concludeClaims,
+    restoreInTurn(2),
+    drop,
+    on('Ada', the.renew, terms()),
+    claim('Ada'),
+    concludeClaims,
+  ),
+  'repair-awaits-lost-renewal': script(
+    '3-of-4',
+    enrol('Ada'),
+    save(),
+    enrol('Ben'),
+    save(1),
+    on('Ada', the.renew, terms()),
+    restoreInTurn(2),
+    repairWaits,
+    shows('renewals-lost', 4),
+    async (life) => {
+      const { up } = life.federation;
+      for (const guardian of up) await guardian.operate('POST', '/afresh/drop-renewals');
+      await until('the repair', async () => (await up[0]!.operate('GET', '/federation')).config.epoch === 2);
+    },
+  ),
+};
