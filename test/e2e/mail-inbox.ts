@@ -61,6 +61,12 @@ export class MailInbox {
       .map(({ text }) => text);
   }
 
+  /** The texts with this subject that a recipient got. */
+  textsTo(recipient: string, subject: string): string[] {
+    const found = this.#texts.filter(({ to, text }) => to === recipient && text.includes(`Wardkeep: ${subject}`));
+    return found.map(({ text }) => text);
+  }
+
   close(): Promise<void> {
     return new Promise((resolve) => this.#server.close(resolve));
   }

@@ -65,7 +65,10 @@ function Progress({ putBack, status, isAdmin }: Props & { readonly putBack: NewI
   const { config, peers } = status;
   const { alsoWaiting = [], needsDeclaration = false } = putBack;
   const silent = putBack.missing.filter((index) =>
-    peers.some((peer) => peer.index === index && peer.reachable !== true),
+    peers.some(
+      (peer) =>
+        peer.index === index && peer.problem !== null && (peer.reachable !== true || !alsoWaiting.includes(index)),
+    ),
   );
   const naming = (indexes: readonly number[]) => ({
     names: format.list(indexes.map((index) => guardianName(config?.guardians ?? [], index))),
