@@ -155,8 +155,12 @@ export class CopiesWorker implements OnApplicationBootstrap {
     if (!(await this.inventory.maySend(sheet))) return;
     // A broken upload takes space, and looks like the newest copy.
     const broken = state.files.filter((name) => name === state.unfinished);
-    await this.files.remove(visit, broken);
-    if (await this.#isCopyDue({ ...state, requests }, sheet)) await this.files.add(visit, sheet);
+    try {
+      await this.files.remove(visit, broken);
+    } finally {
+      // Storage that refuses to delete must still get new copies.
+      if (await this.#isCopyDue({ ...state, requests }, sheet)) await this.files.add(visit, sheet);
+    }
     await this.files.remove(visit, listSurplus(await this.copies.getState(), this.clock.now()));
     await this.files.addOpener(visit);
   }

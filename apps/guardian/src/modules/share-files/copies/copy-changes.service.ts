@@ -35,6 +35,7 @@ export class CopyChangesService {
     const age = this.clock.now() - last.at;
     // If the clock was set back, the copy's age is unknown.
     if (age >= PAUSE_MS.routine || age < 0) {
+      if (last.epoch !== null && last.mark === null) return true;
       const { seq, contents, isComplete } = await this.measure();
       return seq !== last.seq || contents !== last.contents || (isComplete && !last.isComplete);
     }
