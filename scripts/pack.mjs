@@ -61,6 +61,15 @@ async function packInto(target, withDeb) {
   }
 }
 
+/** The Debian package contains the Node.js that packs it. Imported late, because the table has to be built first. */
+async function warnOfRuntime() {
+  const { findRuntimeEnd } = await import('@wardkeep/protocol/internal');
+  const end = findRuntimeEnd(process.versions.node, Date.now());
+  if (end === null) return;
+  const since = `has had no security fixes since ${new Date(end).toISOString().slice(0, 10)}`;
+  process.stderr.write(`warning: Node.js ${process.versions.node} ${since}: pack a release with a newer one\n`);
+}
+
 /*
  * `npm run pack [-- [--no-build] [--no-deb] FOLDER]`: makes one archive of command line, node and web apps, and prints where it is.
  * Beside it go its SBOM, a Debian package where this machine can make one, and their digests.
@@ -75,6 +84,7 @@ try {
   process.stdout.write(`${await packInto(target, obstacle === null)}\n`);
   const made = `${join(target, 'wardkeep.deb')}, with Node.js ${process.versions.node}`;
   process.stderr.write(`Debian package: ${obstacle === null ? made : `not made (${obstacle})`}\n`);
+  await warnOfRuntime();
   // For the notes of a release: a node that serves a false page would say a false digest too.
   process.stderr.write(`emergency page: SHA-256 ${digestOf(join(ROOT, 'apps/portal/emergency/dist/index.html'))}\n`);
   process.stderr.write(`Python opener: SHA-256 ${digestOf(join(ROOT, 'docs/protocol/wardkeep_open.py'))}\n`);

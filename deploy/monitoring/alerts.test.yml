@@ -263,6 +263,26 @@ tests:
         exp_samples:
           - { labels: '{alertname="WardkeepEnrolmentStopped", instance="a", severity="warning"}', value: 1 }
 
+  - name: old-share-files is raised
+    interval: 1m
+    input_series:
+      - { series: 'wardkeep_condition{job="wardkeep", instance="a", condition="old-share-files"}', values: '0 1' }
+    promql_expr_test:
+      - eval_time: 1m
+        expr: count by (alertname, instance, severity) (ALERTS{alertstate="firing"})
+        exp_samples:
+          - { labels: '{alertname="WardkeepOldShareFiles", instance="a", severity="warning"}', value: 1 }
+
+  - name: fire-risk is raised
+    interval: 1m
+    input_series:
+      - { series: 'wardkeep_condition{job="wardkeep", instance="a", condition="fire-risk"}', values: '0 1' }
+    promql_expr_test:
+      - eval_time: 1m
+        expr: count by (alertname, instance, severity) (ALERTS{alertstate="firing"})
+        exp_samples:
+          - { labels: '{alertname="WardkeepFireRisk", instance="a", severity="warning"}', value: 1 }
+
   - name: rejected-warning is raised
     interval: 1m
     input_series:

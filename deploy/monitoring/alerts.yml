@@ -193,6 +193,20 @@ groups:
           summary: Notifications are not being delivered
           description: Read the last error, correct the mail or webhook settings, and send a test email. Owners may be missing warnings.
 
+      - alert: WardkeepFireRisk
+        expr: wardkeep_condition{condition="fire-risk"} == 1
+        labels: { severity: warning }
+        annotations:
+          summary: Some backups might not survive a fire
+          description: Too few guardians report a current copy in their storage. Ask those named to open their Health page, and to set up or fix their copies.
+
+      - alert: WardkeepOldShareFiles
+        expr: wardkeep_condition{condition="old-share-files"} == 1
+        labels: { severity: warning }
+        annotations:
+          summary: Old share files should be deleted
+          description: See on the Health page what deleting them would put at risk, then delete them there. Empty the trash of your storage provider too.
+
       - alert: WardkeepClockSkew
         expr: wardkeep_condition{condition="clock-skew"} == 1
         labels: { severity: warning }

@@ -337,9 +337,9 @@ describe('when the other guardians agree to the reshare', () => {
 
   it("tells the departed guardian's operator to destroy its share files", async () => {
     const former = await pageOf(federation.at(4), '/renewal');
-    await expectText('This guardian has left the federation', former);
-    await expectText('The node has erased its old keys.', former);
-    await expectText('Destroy yours and all copies', former);
+    await expectText('This node is no longer a guardian', former);
+    await expectText('Keep this node running until', former);
+    await expectText('destroy any that you downloaded', former);
     await reviewInBothLanguages('reshare-left', former);
     await former.getByRole('navigation').getByRole('link', { name: 'Federation' }).click();
     await expect(former.getByText('This node is no longer a guardian')).toBeVisible();

@@ -1,5 +1,6 @@
 // @tier full
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
+import { findRuntimeEnd } from '@wardkeep/protocol/internal';
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import { existsSync } from 'node:fs';
 import { copyFile, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
@@ -83,6 +84,9 @@ describe('when the demo is the first command in a fresh clone', () => {
       'packing',
       ...(findDebObstacle() === null ? ['packing for Debian'] : []),
       expect.stringMatching(/^Debian package: /),
+      ...(findRuntimeEnd(process.versions.node, Date.now()) === null
+        ? []
+        : [expect.stringMatching(/^warning: Node\.js .* no security fixes/)]),
       expect.stringMatching(/^emergency page: SHA-256 /),
       expect.stringMatching(/^Python opener: SHA-256 /),
     ]);

@@ -8,6 +8,7 @@ import { App } from './app.js';
 import cases from './messages/cases.en.json';
 import general from './messages/en.json';
 import errors from './messages/errors.en.json';
+import survival from './messages/survival.en.json';
 import './admin.css';
 
 function isWorthRetrying(failures: number, error: unknown): boolean {
@@ -35,7 +36,7 @@ const root = document.getElementById('root');
 if (root !== null) {
   watchActivity(window);
   const messages = await startMessages({
-    en: { ...general, ...cases, ...errors },
+    en: { ...general, ...cases, ...errors, ...survival },
     es: mergeMessages(import.meta.glob<MessageFile>(['./messages/es.json', './messages/*.es.json'])),
   });
   createRoot(root).render(

@@ -21,6 +21,8 @@ import { defineWebhookCommand } from '../notifications/webhook.command.js';
 import { addKeySourceCommands } from '../seal/key-source.command.js';
 import { addSealCommands } from '../seal/seal.command.js';
 import { addShareFileCommands } from '../share-files/share-file.command.js';
+import { addOldFilesCommand, findSurvivalOf } from '../share-files/survival.command.js';
+import { survivalLines } from '../share-files/survival.view.js';
 import { qrLines } from '../terminal/qr.js';
 import { table } from '../terminal/table.js';
 import { addAddressCommands } from './address.command.js';
@@ -151,14 +153,16 @@ export function addGuardianCommands(program: Command, session: Session): void {
       const backupHealth = await findBackupHealth(node);
       const health = backupHealth === null || !federation.sealed ? [] : healthLines(backupHealth);
       const suites = federation.config?.suite === undefined ? null : backupsBySuite(await node.send('members'));
+      const survival = await findSurvivalOf(node);
       // Last, because the request for the federation's status has just probed every peer.
       const conditions = await findConditions(node);
       return {
-        json: { ...federation, backupHealth, backupsBySuite: suites, conditions },
+        json: { ...federation, backupHealth, backupsBySuite: suites, survival, conditions },
         text: [
           ...statusLines(federation),
           ...suiteStatusLines(federation, suites),
           ...health,
+          ...survivalLines(survival),
           ...mailProblemLines(mail),
           ...conditionLines(conditions),
         ],
@@ -205,6 +209,7 @@ export function addGuardianCommands(program: Command, session: Session): void {
   addSealCommands(group, session);
   addKeySourceCommands(group, session);
   addShareFileCommands(group, session);
+  addOldFilesCommand(group, session);
 }
 
 function statusLines(status: FederationStatus): string[] {
@@ -215,7 +220,7 @@ function statusLines(status: FederationStatus): string[] {
   return [
     ...(config.guardians.some((each) => each.self)
       ? [`Guardian ${String(self)} of ${config.name}, epoch ${String(config.epoch)}.`, readinessLine(status)]
-      : [`This node was guardian ${String(self)} of ${config.name}, and has left: wardkeep reshare show`]),
+      : [`This node was guardian ${String(self)} of ${config.name}, and has left.`]),
     ...restoredLines(status),
     ...outdatedKeysLines(status),
     version,

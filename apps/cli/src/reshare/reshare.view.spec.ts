@@ -159,9 +159,9 @@ describe('when a reshare is over', () => {
     expect(text).toContain('Active in epoch 2: 1 Ada, 2 Bruno, 3 Chen, 4 Dora, 6 Fay\n');
     expect(text).toContain('Old keys destroyed: 1 Ada; missing: 2 Bruno, 3 Chen, 4 Dora, 5 Emil');
     expect(text).toMatch(
-      /First write a new share file: wardkeep guardian backup.*\nOld share files can still open the backups/,
+      /write a new share file: wardkeep guardian backup.*\nOld share files can still open the backups/,
     );
-    expect(text).toContain('Destroy yours with all copies, including scheduled files');
+    expect(text).toContain('The node deletes those that it wrote');
   });
 
   it('says which backups this node is waiting for, and why', () => {
@@ -181,7 +181,7 @@ describe('when a reshare is over', () => {
     const { guardians, ...rest } = configWith([1, 2, 3, 4, 6], 2);
     const successor = { ...rest, guardians: guardians.map((each) => ({ ...each, self: false })) };
     expect(textOf({ ...done, successor })).toContain('This node is no longer a guardian.');
-    expect(textOf({ ...done, successor })).toMatch(/still open the backups.*\nDestroy yours with all copies/);
+    expect(textOf({ ...done, successor })).toMatch(/still open the backups.*\n.*destroy those.*\n.*guardian status/);
     expect(textOf({ ...done, successor })).not.toContain('guardian backup');
   });
 

@@ -219,10 +219,15 @@ function nextLines(view: ReshareView, nameOf: GuardianNamer): string[] {
   const isMember = successor.guardians.some(({ self }) => self);
   const risk = [
     "Old share files can still open the backups of their epoch, given that epoch's threshold of files.",
-    'Destroy yours with all copies, including scheduled files: the node does not delete them.',
+    "Once the guardians have new ones, destroy those that you downloaded, and empty your storage provider's trash.",
+    'The node deletes those that it wrote, or asks you to. For what to do next: wardkeep guardian status --dir DIR',
   ];
   if (!isMember) return ['', 'This node is no longer a guardian.', ...risk];
-  return ['', 'First write a new share file: wardkeep guardian backup --dir DIR --out FILE', ...risk];
+  return [
+    '',
+    'Unless this node sends copies, write a new share file: wardkeep guardian backup --dir DIR --out FILE',
+    ...risk,
+  ];
 }
 
 /** The question that `reshare consent` answers. */

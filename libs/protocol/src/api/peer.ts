@@ -50,6 +50,8 @@ export const pullResponse = z.object({
   end: z.boolean(),
   /** At the end of the log: the number of backups that the responder holds. */
   backups: z.int().min(0).optional(),
+  /** At the end of the log: a `copiesReport`. It is parsed separately, so that a malformed one fails no pull. */
+  copies: z.unknown().optional(),
 });
 
 /** Maximum number of known ids in a quorum read request. */

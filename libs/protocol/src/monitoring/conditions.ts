@@ -1,53 +1,7 @@
 /** The health conditions of a node (docs/reference/conditions.md). Alerts, metrics, the admin app and the CLI share this list. */
+import type { ConditionId } from './condition-ids.js';
 
-/** Most severe first. An id never changes, because alert rules and webhook receivers depend on it. */
-export const CONDITION_IDS = [
-  'node-sealed',
-  'database-failure',
-  'quorum-lost',
-  'backups-lost',
-  'releases-paused',
-  'renewals-lost',
-  'quorum-at-risk',
-  'damaged-backups',
-  'disk-space',
-  'certificate-expiry',
-  'enrolment-stopped',
-  'peer-down',
-  'rejected-warning',
-  'under-replicated-backups',
-  'incomplete-records',
-  'stalled-reshare',
-  'copies-failing',
-  'stale-share-file',
-  'undelivered-notifications',
-  'clock-skew',
-  'version-skew',
-] as const;
-export type ConditionId = (typeof CONDITION_IDS)[number];
-
-/** Programs before 0.7.0 reject a response that has one of these ids. */
-export const VERSION_2_CONDITION_IDS: readonly ConditionId[] = [
-  'database-failure',
-  'enrolment-stopped',
-  'rejected-warning',
-];
-
-/** Programs before 0.11.0 reject a response that has one of these ids. */
-export const VERSION_3_CONDITION_IDS: readonly ConditionId[] = [
-  'copies-failing',
-  'releases-paused',
-  'renewals-lost',
-  'backups-lost',
-];
-
-/** One outage can cause all of these. Alerts and the admin app report them as one problem. */
-export const OUTAGE_CONDITION_IDS: readonly ConditionId[] = [
-  'quorum-lost',
-  'quorum-at-risk',
-  'enrolment-stopped',
-  'peer-down',
-];
+export * from './condition-ids.js';
 
 /** `critical`: recoveries fail, or one more fault makes them fail. `warning`: act within days. */
 export const CONDITION_SEVERITIES = ['critical', 'warning'] as const;
@@ -269,6 +223,28 @@ export const CONDITIONS: Readonly<Record<ConditionId, ConditionDefinition>> = {
     screen: '/mail',
     raiseAfterMinutes: 10,
     clearAfterMinutes: 10,
+  },
+  /** This node holds a backup version that is over a day old, and fewer guardians than the recovery threshold report verified copies of one epoch that cover it. Downloaded and scheduled files do not count. */
+  'fire-risk': {
+    severity: 'warning',
+    scope: 'federation',
+    summary: 'Some backups might not survive a fire',
+    remedy:
+      'Too few guardians report a current copy in their storage. Ask those named to open their Health page, and to set up or fix their copies.',
+    screen: '/conditions',
+    raiseAfterMinutes: 60,
+    clearAfterMinutes: 5,
+  },
+  /** This guardian still has scheduled files or copies of an earlier epoch seven days after a reshare, or after one for theft; or newer copies replace them, but their deletion needs consent. */
+  'old-share-files': {
+    severity: 'warning',
+    scope: 'node',
+    summary: 'Old share files should be deleted',
+    remedy:
+      'See on the Health page what deleting them would put at risk, then delete them there. Empty the trash of your storage provider too.',
+    screen: '/conditions',
+    raiseAfterMinutes: 0,
+    clearAfterMinutes: 0,
   },
   /** Another guardian's clock differs from this node's by more than 30 seconds. Guardians reject each other's requests at 60. */
   'clock-skew': {

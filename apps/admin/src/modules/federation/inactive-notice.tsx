@@ -4,6 +4,7 @@ import { Icon } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useAdminQuery, useMe } from '../../api/queries.js';
 import { isJoining } from '../reshare/reshare-progress.js';
+import { LeavingNotice } from '../survival/leaving-notice.js';
 import { AfreshNotices } from './afresh-notices.js';
 import { hasLeft } from './find-self.js';
 import { isExplained, RollbackNotice } from './rollback-notice.js';
@@ -18,7 +19,8 @@ export function InactiveNotice({ status }: { readonly status: FederationStatus }
   if (status.acting) return <AfreshNotices status={status} />;
   if (reshares.isLoading) return null;
   const isNew = !status.sealed || reshares.data?.reshares.some((each) => isJoining(each, status)) === true;
-  const reason = isNew ? 'notYet' : isOutside ? 'over' : 'notActing';
+  if (isOutside && !isNew) return <LeavingNotice />;
+  const reason = isNew ? 'notYet' : 'notActing';
   return (
     <Alert color="yellow" icon={<Icon name="clock" />} title={t(`federation.${reason}`)} role="status">
       {t(`federation.${reason}Text`)}

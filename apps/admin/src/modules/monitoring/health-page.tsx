@@ -1,4 +1,5 @@
 import { Alert, Anchor, Stack, Text } from '@mantine/core';
+import type { SurvivalResponse } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Icon, Page, SectionCard } from '@wardkeep/ui';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -7,9 +8,13 @@ import { useAdminQuery, useConditions, useFederation, useMe } from '../../api/qu
 import { Loading } from '../../shell/loading.js';
 import { HoldersCard } from '../backups/holders-card.js';
 import { ScrubCard } from '../backups/repair.js';
+import { AttendedNotice } from '../federation/attended-notice.js';
 import { isOutOfService } from '../federation/find-self.js';
 import { InactiveNotice } from '../federation/inactive-notice.js';
 import { KeptCopy } from '../share-files/kept-copy.js';
+import { OldFilesCard } from '../survival/old-files-card.js';
+import { SoftwareCard } from '../survival/software-card.js';
+import { SurvivalCard } from '../survival/survival-card.js';
 import { ProblemCard, ProblemLine } from './problem-card.js';
 import { listProblems, type Problem } from './problems.js';
 import { UsageCards, UsageSummary } from './usage-cards.js';
@@ -61,6 +66,19 @@ function Problems({ problems: [first, ...others] }: { readonly problems: readonl
   );
 }
 
+/** A guardian that has left sees its old files with its instruction instead. */
+function Outlook({ survival }: { readonly survival: SurvivalResponse | undefined }): React.JSX.Element | null {
+  if (survival === undefined) return null;
+  const { answer, oldFiles, leaving, checkedAt } = survival;
+  return (
+    <>
+      {oldFiles === null || leaving !== null ? null : <OldFilesCard files={oldFiles} />}
+      {answer === null ? null : <SurvivalCard answer={answer} now={checkedAt} />}
+      <SoftwareCard {...survival} />
+    </>
+  );
+}
+
 /** Counting is slow on a large node, so it keeps pace with the other findings only while backups are missing. */
 function useMembers() {
   const missing = useAdminQuery('members', { isWanted: false }).data?.missing ?? 0;
@@ -76,7 +94,8 @@ export default function HealthPage(): React.JSX.Element {
   const conditions = useConditions(5000);
   const health = useAdminQuery('backupHealth', { everyMs: 5000 });
   const members = useMembers();
-  const queries = [federation, conditions, health, members];
+  const survival = useAdminQuery('survival', { everyMs: 5000 });
+  const queries = [federation, conditions, health, members, survival];
   const problems = listProblems(
     conditions.data ?? { raised: [], pending: [] },
     health.data?.repair,
@@ -89,7 +108,9 @@ export default function HealthPage(): React.JSX.Element {
       <ErrorNotice error={queries.find(({ isError }) => isError)?.error ?? null} />
       {isFine ? <Alert color="ward" role="status" icon={<Icon name="check" />} title={t('conditions.none')} /> : null}
       {status === undefined ? null : <InactiveNotice status={status} />}
-      <Problems problems={problems} />
+      {status === undefined ? null : <AttendedNotice {...status} />}
+      <Problems problems={problems.filter(({ kind }) => kind !== 'old-share-files')} />
+      <Outlook survival={survival.data} />
       {queries.some(({ isPending }) => isPending) ? <Loading /> : null}
       {isOut ? null : (
         <SectionCard title={t('members.kept')}>

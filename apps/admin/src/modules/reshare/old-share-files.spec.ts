@@ -3,7 +3,7 @@ import { describe, expect, it } from '@jest/globals';
 
 interface Messages {
   readonly shareFiles: { readonly outdated: string };
-  readonly reshare: { readonly oldFiles: Readonly<Record<'risk' | 'staying' | 'leaving', string>> };
+  readonly reshare: { readonly oldFiles: Readonly<Record<'risk' | 'staying', string>> };
 }
 
 describe('what operators are told about share files from before a reshare', () => {
@@ -18,9 +18,9 @@ describe('what operators are told about share files from before a reshare', () =
   ])('says in %s that they still open backups, and to destroy every copy', (language, risk, order, destroy) => {
     const text = readFileSync(new URL(`../../messages/${language}.json`, import.meta.url), 'utf8');
     const { shareFiles, reshare } = JSON.parse(text) as Messages;
-    const { staying, leaving } = reshare.oldFiles;
+    const { staying } = reshare.oldFiles;
     for (const message of [shareFiles.outdated, reshare.oldFiles.risk]) expect(message).toMatch(risk);
     for (const message of [shareFiles.outdated, staying]) expect(message).toMatch(order);
-    for (const message of [shareFiles.outdated, staying, leaving]) expect(message).toMatch(destroy);
+    expect(shareFiles.outdated).toMatch(destroy);
   });
 });

@@ -6,6 +6,7 @@ import { useTranslation } from 'react-i18next';
 import { useAdminQuery, useFederation, useMe } from '../../api/queries.js';
 import { Loading } from '../../shell/loading.js';
 import { findSelf } from '../federation/find-self.js';
+import { LeavingNotice } from '../survival/leaving-notice.js';
 import { ProposeReshare } from './propose-reshare.js';
 import { ReshareMisconduct } from './reshare-misconduct.js';
 import { ResharePanel } from './reshare-panel.js';
@@ -54,20 +55,15 @@ function ReshareOutcome({ reshare, self }: ReshareOutcomeProps): React.JSX.Eleme
   }
   const hasLeft = reshare.leaving.some((index) => index === self);
   const hasJoined = reshare.joining.some((index) => index === self);
-  const isErased = reshare.erased.some((index) => index === self);
   return (
     <>
       <Alert color="green" icon={<Icon name="check" />} title={t('reshare.over')} role="status">
         {t('reshare.overText')}
       </Alert>
-      {hasLeft ? (
-        <Alert color="yellow" icon={<Icon name="exit" />} title={t('reshare.left')} role="status">
-          <Text size="sm">{t(isErased ? 'reshare.leftDone' : 'reshare.leftText')}</Text>
-        </Alert>
-      ) : null}
-      {hasJoined ? null : (
+      {hasLeft ? <LeavingNotice /> : null}
+      {hasJoined || hasLeft ? null : (
         <Alert color="yellow" icon={<Icon name="shield" />} title={t('reshare.oldFiles.title')} role="status">
-          {t('reshare.oldFiles.risk')} {t(hasLeft ? 'reshare.oldFiles.leaving' : 'reshare.oldFiles.staying')}
+          {t('reshare.oldFiles.risk')} {t('reshare.oldFiles.staying')}
         </Alert>
       )}
       <ReshareMisconduct reshare={reshare} />

@@ -11,6 +11,7 @@ import { PeerClient } from '../peers/peer.client.js';
 import { PeerRepository } from '../peers/peer.repository.js';
 import { PeerUnverifiedError } from '../peers/transport.js';
 import { BackupCountService } from './backup-count.service.js';
+import { CopyReportService } from './copy-report.service.js';
 import { PeerNotReadyError } from './push.service.js';
 import { RejectionPolicy } from './rejections.js';
 import { StatementIntakeService } from './statement-intake.service.js';
@@ -36,6 +37,7 @@ export class PullService {
     private readonly intake: StatementIntakeService,
     private readonly readiness: ReadinessGuardService,
     private readonly backupCounts: BackupCountService,
+    private readonly copyReports: CopyReportService,
     private readonly horizon: ReplicationHorizonService,
     private readonly clock: Clock,
     @Inject(LOG) private readonly log: Log,
@@ -89,6 +91,7 @@ export class PullService {
         this.horizon.notePull(peer, startedAt);
         await this.readiness.caughtUpWith(peer, since);
         if (response.backups !== undefined) await this.backupCounts.notePeerCount(peer, response.backups);
+        await this.copyReports.note(peer, response.copies);
         return;
       }
       if (response.next <= after) throw new Error(`log of peer ${peer} does not advance after ${after}`);

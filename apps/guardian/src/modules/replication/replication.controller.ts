@@ -14,6 +14,7 @@ import { LogService } from '../log/log.service.js';
 import type { PeerCaller } from '../peers/peer-auth.service.js';
 import { StatementRepository } from '../statements/statement.repository.js';
 import { BackupCountService } from './backup-count.service.js';
+import { CopyReportService } from './copy-report.service.js';
 import { IdleRhythmService } from './idle-rhythm.service.js';
 import { SharedStatementService } from './shared-statement.service.js';
 import { type IntakeResult, StatementIntakeService } from './statement-intake.service.js';
@@ -28,6 +29,7 @@ export class ReplicationController {
     private readonly shared: SharedStatementService,
     private readonly logService: LogService,
     private readonly backupCounts: BackupCountService,
+    private readonly copyReports: CopyReportService,
     private readonly rhythm: IdleRhythmService,
   ) {}
 
@@ -73,6 +75,6 @@ export class ReplicationController {
     const statements = page.map(({ wire }) => wire);
     return isMore
       ? { statements, next, end: false }
-      : { statements, next, end: true, backups: await this.backupCounts.own() };
+      : { statements, next, end: true, backups: await this.backupCounts.own(), ...(await this.copyReports.own()) };
   }
 }

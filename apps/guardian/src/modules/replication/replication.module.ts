@@ -1,6 +1,7 @@
 import { Module } from '@nestjs/common';
 import { QuorumReadService } from './quorum-read.service.js';
 import { BackupCountService } from './backup-count.service.js';
+import { CopyReportService } from './copy-report.service.js';
 import { IdleRhythmService } from './idle-rhythm.service.js';
 import { ParkedStatementRepository } from './parked-statement.repository.js';
 import { ParkedStatementService } from './parked-statement.service.js';
@@ -15,6 +16,7 @@ import { ReplicationWorker } from './replication.worker.js';
 
 const EXPORTED = [
   BackupCountService,
+  CopyReportService,
   ParkedStatementService,
   PullService,
   QuorumReadService,

@@ -1,6 +1,7 @@
 import { Module } from '@nestjs/common';
 import { BackupsModule } from '../backups/backups.module.js';
 import { ReplicationModule } from '../replication/replication.module.js';
+import { ScheduledFilesService } from './scheduled-files.service.js';
 import { ShareFileWriterService } from './share-file-writer.service.js';
 import { ShareFilesController } from './share-files.controller.js';
 import { ShareScheduleWorker } from './share-schedule.worker.js';
@@ -9,7 +10,7 @@ import { ShareScheduleWorker } from './share-schedule.worker.js';
 @Module({
   imports: [BackupsModule, ReplicationModule],
   controllers: [ShareFilesController],
-  providers: [ShareFileWriterService, ShareScheduleWorker],
-  exports: [ShareFileWriterService, ShareScheduleWorker],
+  providers: [ScheduledFilesService, ShareFileWriterService, ShareScheduleWorker],
+  exports: [ScheduledFilesService, ShareFileWriterService, ShareScheduleWorker],
 })
 export class ShareFilesModule {}

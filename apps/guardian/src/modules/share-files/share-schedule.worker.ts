@@ -1,4 +1,4 @@
-import { readdir, readFile, rm, stat } from 'node:fs/promises';
+import { readdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import { decodeBase64url, encodeBase64url, utf8 } from '@wardkeep/crypto/internal';
@@ -25,6 +25,7 @@ import type { RepeatingTask } from '../../platform/tasks/repeating-task.js';
 import { TaskRegistry } from '../../platform/tasks/task-registry.js';
 import { FederationService } from '../membership/federation.service.js';
 import { ReplicationLeaseService } from '../replication/replication-lease.service.js';
+import { SCHEDULED, ScheduledFilesService } from './scheduled-files.service.js';
 import { ShareFileWriterService } from './share-file-writer.service.js';
 import { noteLatestFile, noteOf } from './share-file-note.js';
 
@@ -51,8 +52,6 @@ type Stored = z.infer<typeof Stored>;
 const parse = (text: string): Stored => Stored.parse(JSON.parse(text));
 
 const CONTEXT = 'settings/share-schedule';
-/** The suffix that scheduled files add to the default name: generation and time. */
-const SCHEDULED = /^\.generation(\d+)\.(\d{4}-\d\d-\d\dT\d\d-\d\d-\d\d)\.wkshare$/;
 const EVERY_MS = 10 * 60_000;
 const HOUR_MS = 3_600_000;
 /** Usually the service's sandbox is the cause, and the disk itself is writable. */
@@ -70,6 +69,7 @@ export class ShareScheduleWorker implements OnApplicationBootstrap {
     private readonly settings: SettingsRepository,
     private readonly keystore: Keystore,
     private readonly writer: ShareFileWriterService,
+    private readonly files: ScheduledFilesService,
     private readonly federation: FederationService,
     private readonly lease: ReplicationLeaseService,
     private readonly audit: AuditRepository,
@@ -106,6 +106,8 @@ export class ShareScheduleWorker implements OnApplicationBootstrap {
   async set(operator: OperatorCaller, { schedule }: ShareScheduleRequest): Promise<void> {
     const stored = schedule === null ? null : await this.#tryOut(schedule);
     await this.db.write(async (tx) => {
+      const former = await this.settings.find('share-schedule', tx);
+      if (former !== null) await this.files.noteFolder(tx, parse(former).folder);
       if (stored === null) await this.settings.remove(tx, 'share-schedule');
       else await this.settings.save(tx, 'share-schedule', JSON.stringify(stored));
       await this.audit.record(tx, operator, 'node.share-schedule', stored?.folder ?? 'off');
@@ -136,6 +138,8 @@ export class ShareScheduleWorker implements OnApplicationBootstrap {
   async work(): Promise<void> {
     const text = await this.settings.find('share-schedule');
     if (text === null || this.federation.isSuperseded) return;
+    // A guardian that has left would write again the files that it has just deleted.
+    if ((await this.writer.epoch()) < ((await this.federation.find())?.current.epoch ?? FOUNDING_EPOCH)) return;
     const stored = parse(text);
     const { everyHours, madeAt, epoch } = stored;
     const { lacksParts } = this.federation;
@@ -160,6 +164,7 @@ export class ShareScheduleWorker implements OnApplicationBootstrap {
     const { folder, keep, sealed } = stored;
     const passphrase = this.keystore.decryptTextAtRest('none', CONTEXT, decodeBase64url(sealed));
     try {
+      const held = this.keystore.epochs.filter((each) => this.keystore.opensEpoch(each));
       const { header, name, bytes } = await this.writer.make(passphrase);
       const stem = name.slice(0, -SHARE_FILE_SUFFIX.length);
       const generation = header.place?.generation ?? 1;
@@ -168,7 +173,11 @@ export class ShareScheduleWorker implements OnApplicationBootstrap {
       await removePartialFilesOf(folder, (partial) => partial.startsWith(`${stem}.`));
       const to = join(folder, `${stem}.generation${generation}.${time}${SHARE_FILE_SUFFIX}`);
       await writeNewFile(to, bytes);
-      await this.db.write((tx) => noteLatestFile(tx, noteOf(header, to)));
+      const note = noteOf(header, to);
+      await this.db.write(async (tx) => {
+        await noteLatestFile(tx, note);
+        await this.files.noteFile(tx, { path: to, epoch: note.epoch, oldestEpoch: Math.min(note.epoch, ...held) });
+      });
       await this.#rotate(folder, stem, generation, keep);
       const problem = await this.#addOpener(folder);
       return { ...stored, problem, madeAt: header.createdAt, epoch: header.place?.epoch ?? FOUNDING_EPOCH };
@@ -209,6 +218,6 @@ export class ShareScheduleWorker implements OnApplicationBootstrap {
       return of <= generation ? [{ name, of, time }] : [];
     });
     const sorted = own.sort((a, b) => a.of - b.of || (a.time < b.time ? -1 : 1));
-    for (const { name } of sorted.slice(0, Math.max(0, own.length - keep))) await rm(join(folder, name));
+    await this.files.delete(sorted.slice(0, Math.max(0, own.length - keep)).map(({ name }) => join(folder, name)));
   }
 }

@@ -100,6 +100,8 @@ export type SettingName =
   | 'share-file-kept'
   /** How often share files are made, where they go, and their passphrase. */
   | 'share-schedule'
+  /** The scheduled files that this machine wrote, and the folders of former schedules. */
+  | 'share-file/scheduled'
   /** How often a folder was started, by its id. */
   | `starts/${string}`
   /** The process that replicates with peers, and the end of its lease. */

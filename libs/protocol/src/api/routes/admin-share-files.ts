@@ -1,6 +1,7 @@
 /** Admin routes for share files and the tools that open them. */
 import { copiesRequest, copiesResponse, copyHeadResponse, drillRequest, storageCheckRequest } from '../admin/copies.js';
 import { shareFileNote, shareFileRequest, shareFilesResponse, shareScheduleRequest } from '../admin/share-files.js';
+import { deleteOldFilesRequest, survivalResponse } from '../admin/survival.js';
 import { ADMIN, CONSOLE, VIEWER } from './access.js';
 import type { RouteTable } from './declaration.js';
 
@@ -88,6 +89,21 @@ export const ADMIN_SHARE_FILES_API = {
     access: ADMIN,
     body: drillRequest,
     response: copiesResponse,
+  },
+  survival: {
+    method: 'GET',
+    path: '/admin/v1/survival',
+    summary: 'Get what would survive the loss of every node',
+    access: VIEWER,
+    response: survivalResponse,
+  },
+  deleteOldShareFiles: {
+    method: 'POST',
+    path: '/admin/v1/survival/delete-old-files',
+    summary: "Delete this guardian's share files of earlier epochs",
+    access: ADMIN,
+    body: deleteOldFilesRequest,
+    response: survivalResponse,
   },
   emergencyPage: {
     method: 'GET',

@@ -13,6 +13,7 @@ const WHOLE = { ...STORED, text: 'text?', recovery: 'blob?', inheritance: 'blob?
 export type StoredRow = RowOf<typeof WHOLE>;
 
 const ID = { manifest_id: 'text' } as const satisfies Shape;
+const COMMITTED = { committed_at: 'integer?' } as const satisfies Shape;
 const HOLDING = { ...ID, holding: ['intact', 'lacking', 'retired', 'staged'] } as const satisfies Shape;
 /** `lacking` is a version in force whose shares are missing or damaged here. */
 export type HoldingRow = RowOf<typeof HOLDING>;
@@ -44,8 +45,7 @@ const selectFirstCommit = precompile((after: number) =>
     .select('committed_at')
     .where('status', '=', 'committed')
     .where('committed_at', '>', after)
-    .orderBy('committed_at')
-    .limit(1),
+    .orderBy('committed_at'),
 );
 
 function isIntact(eb: ExpressionBuilder<Tables & { b: Tables['backups'] }, 'b'>, epoch: number) {
@@ -139,7 +139,7 @@ export class StoredVersionRepository {
       .where('renewal.status', '=', 'committed')
       .where('renewal.backup_version', '>', 1)
       .where((eb) => eb.not(eb.exists(predecessor)));
-    const row = await reader.first(query.orderBy('renewal.committed_at', 'desc').limit(1));
+    const row = await reader.first(query.orderBy('renewal.committed_at', 'desc'), COMMITTED);
     return row?.committed_at ?? null;
   }
 

@@ -127,6 +127,16 @@ const es: AlertTexts = {
       remedy:
         'Lea el último error, corrija la configuración del correo o del webhook y envíe un correo de prueba. Puede que los propietarios no estén recibiendo avisos.',
     },
+    'fire-risk': {
+      summary: 'Algunas copias de seguridad podrían no sobrevivir a un incendio',
+      remedy:
+        'Muy pocos guardianes informan de una copia automática actual en su almacenamiento. Pida a los indicados que revisen el estado de su nodo y configuren o arreglen sus copias automáticas.',
+    },
+    'old-share-files': {
+      summary: 'Conviene eliminar los archivos de fragmentos antiguos',
+      remedy:
+        'Vea en la aplicación de administración qué quedaría en riesgo y elimínelos allí. Vacíe también la papelera de su proveedor de almacenamiento.',
+    },
     'clock-skew': {
       summary: 'Los relojes de los guardianes no coinciden',
       remedy: 'Active la sincronización horaria (NTP) en la máquina cuyo reloj va mal.',

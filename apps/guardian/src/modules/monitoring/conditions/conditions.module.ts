@@ -20,6 +20,7 @@ import { WebhooksModule } from '../../notifications/webhooks/webhooks.module.js'
 import { ReshareStateModule } from '../../reshare/state/reshare-state.module.js';
 import { CopiesModule } from '../../share-files/copies/copies.module.js';
 import { ShareFilesModule } from '../../share-files/share-files.module.js';
+import { SurvivalModule } from '../../share-files/survival/survival.module.js';
 import { AfreshCheckService } from './afresh-check.service.js';
 import { AlertChannelsService } from './alert-channels.service.js';
 import { AlertKeystore } from './alert-secrets.js';
@@ -36,6 +37,7 @@ import { DirectAlertWorker } from './direct-alert.worker.js';
 import { FederationCheckService } from './federation-check.service.js';
 import { MachineCheckService } from './machine-check.service.js';
 import { StorageCheckService } from './storage-check.service.js';
+import { SurvivalCheckService } from './survival-check.service.js';
 
 /** The checks that need no key. */
 const LOCAL_CHECKS = [MachineCheckService, CertificateCheckWorker];
@@ -61,6 +63,7 @@ const providersFor = (checks: Type<ConditionCheck>[]): Provider[] => [
     MailModule,
     ReshareStateModule,
     ShareFilesModule,
+    SurvivalModule,
     WebhooksModule,
   ],
   controllers: [ConditionsController],
@@ -70,6 +73,7 @@ const providersFor = (checks: Type<ConditionCheck>[]): Provider[] => [
       FederationCheckService,
       AfreshCheckService,
       StorageCheckService,
+      SurvivalCheckService,
       DeliveryCheckService,
     ]),
     AlertSecretsWorker,

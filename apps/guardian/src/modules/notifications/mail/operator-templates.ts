@@ -19,6 +19,7 @@ const PAGES = Object.freeze({
   veto: '/cases?show=vetoed',
   repair: '/conditions',
   copies: '/share-files',
+  'peer-copies': '/conditions',
 });
 export type OperatorMailReason = keyof typeof PAGES;
 export const isOperatorMailReason = (text: string): text is OperatorMailReason => Object.hasOwn(PAGES, text);
@@ -30,7 +31,7 @@ export const reasonOf = (kinds: readonly CaseTaskKind[]): OperatorMailReason =>
   kinds.some(isAfterVotes) ? 'signatures' : 'cases';
 
 interface Topic {
-  readonly headline: CaseTaskKind | 'veto' | 'repair' | 'copies';
+  readonly headline: CaseTaskKind | Exclude<OperatorMailReason, 'cases' | 'signatures'>;
   /** One entry for each task that the message lists. */
   readonly tasks: readonly CaseTaskKind[];
   readonly page: string;
@@ -52,8 +53,7 @@ export function findTopic(
   reason: OperatorMailReason,
   waiting: readonly { readonly kind: CaseTaskKind; readonly claimId: string }[],
 ): Topic | null {
-  if (reason === 'veto' || reason === 'repair' || reason === 'copies')
-    return { headline: reason, tasks: [], page: PAGES[reason] };
+  if (reason !== 'cases' && reason !== 'signatures') return { headline: reason, tasks: [], page: PAGES[reason] };
   const tasks = waiting.map(({ kind }) => kind);
   const kinds = CASE_TASKS.filter((kind) => tasks.includes(kind));
   const headline = kinds.find(isAfterVotes) ?? kinds.at(-1);

@@ -4,6 +4,10 @@ export const operatorEn = {
     subject: 'An owner has vetoed a claim',
     text: "An owner has vetoed a claim. The claimant may be an impostor, or the owner's device may be in the wrong hands.",
   },
+  'peer-copies': {
+    subject: 'Another guardian has a new rescue sheet or storage',
+    text: 'The Health page says who. Copies hold that guardian’s keys, so call to check that they made this change themselves. If they did not, treat their node as stolen.',
+  },
   copies: {
     subject: 'The rescue sheet or the storage has changed',
     text: 'Someone changed where this node sends its copies, or which rescue sheet opens them. Copies hold the keys of this node. If none of its operators did this, tell the other guardians at once.',

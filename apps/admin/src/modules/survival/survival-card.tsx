@@ -1,0 +1,57 @@
+import { List, Text } from '@mantine/core';
+import type { SurvivalAnswer } from '@wardkeep/protocol/internal';
+import { SectionCard, useFormat } from '@wardkeep/ui';
+import { useTranslation } from 'react-i18next';
+
+const CHANGE_SHOWN_MS = 30 * 86_400_000;
+
+interface Props {
+  readonly answer: SurvivalAnswer;
+  readonly now: number;
+}
+
+function Verdict({ answer }: Pick<Props, 'answer'>): React.JSX.Element {
+  const { t } = useTranslation();
+  const format = useFormat();
+  const { hasBackups, before, restorableBefore, needsEmergencyTools, leftBehind, needed } = answer;
+  if (!hasBackups) return <Text>{t('survival.empty')}</Text>;
+  if (before === null) return <Text fw={650}>{t('survival.nothing', { needed })}</Text>;
+  const emergency =
+    restorableBefore === null
+      ? t('survival.emergency')
+      : t('survival.emergencySince', { time: format.time(restorableBefore) });
+  return (
+    <>
+      <Text fw={650}>{t('survival.before', { time: format.time(before) })}</Text>
+      {leftBehind === 0 ? null : <Text>{t('survival.leftBehind', { count: leftBehind })}</Text>}
+      {needsEmergencyTools ? <Text>{emergency}</Text> : null}
+    </>
+  );
+}
+
+/** What the guardians' copies would open, and a line for each guardian that needs a call. */
+export function SurvivalCard({ answer, now }: Props): React.JSX.Element {
+  const { t } = useTranslation();
+  const format = useFormat();
+  const lines = answer.guardians.flatMap(({ index, name, state, copiedAt, isDrillOverdue, changedAt }) => {
+    const when = format.relative(copiedAt ?? now, now);
+    const sentences = [
+      ...(state === 'current' ? [] : [t(`survival.states.${state}`, { name, when })]),
+      ...(isDrillOverdue ? [t('survival.drill', { name })] : []),
+      ...(changedAt !== null && now - changedAt < CHANGE_SHOWN_MS
+        ? [t('survival.changed', { name, time: format.time(changedAt) })]
+        : []),
+    ];
+    return sentences.length === 0 ? [] : <List.Item key={index}>{sentences.join(' ')}</List.Item>;
+  });
+  return (
+    <SectionCard title={t('survival.title')}>
+      <Verdict answer={answer} />
+      {lines.length === 0 ? null : (
+        <List size="sm" spacing="xs" style={{ overflowWrap: 'anywhere' }}>
+          {lines}
+        </List>
+      )}
+    </SectionCard>
+  );
+}

@@ -1,0 +1,74 @@
+import type { OldFilesView, SurvivalAnswer, SurvivalResponse } from '@wardkeep/protocol/internal';
+import { formatTime } from '../terminal/time.js';
+
+export const BY_HAND =
+  "Afterwards, empty your storage provider's trash and earlier versions, and destroy old files that you downloaded or copied.";
+
+const STATES = {
+  unknown: 'no recent report',
+  none: 'no verified copy',
+  earlier: 'the copy is from before the last reshare',
+  incomplete: 'the copy may lack backups',
+  behind: 'the copy lacks newer backups',
+};
+
+const AFTERWARDS = {
+  restorable: 'Guardians report enough newer copies to restore the federation.',
+  'emergency-only': 'At risk: without the old files, only the emergency tools would open backups after a fire.',
+  nothing: 'At risk: without the old files, no backup is known to survive the loss of all nodes.',
+};
+
+function verdictLines(answer: SurvivalAnswer): string[] {
+  const { hasBackups, before, restorableBefore, needsEmergencyTools, leftBehind, needed } = answer;
+  if (!hasBackups) return ['Copies: this node holds no backups.'];
+  if (before === null)
+    return [`No backup is known to survive the loss of all nodes: that takes ${String(needed)} copies that combine.`];
+  const part = restorableBefore === null ? 'them' : `those saved after ${formatTime(restorableBefore)}`;
+  return [
+    `Guardians report that everything saved before ${formatTime(before)} would survive the loss of all nodes.`,
+    ...(leftBehind === 0 ? [] : [`  Except backup versions that reshares left behind: ${String(leftBehind)}.`]),
+    ...(needsEmergencyTools ? [`  Only the emergency tools would open ${part}.`] : []),
+  ];
+}
+
+function guardianLines({ name, state, copiedAt, isDrillOverdue }: SurvivalAnswer['guardians'][number]): string[] {
+  const made = copiedAt === null ? '' : ` (made ${formatTime(copiedAt)})`;
+  return [
+    ...(state === 'current' ? [] : [`  ${name}: ${STATES[state]}${made}.`]),
+    ...(isDrillOverdue ? [`  ${name}: the yearly drill is overdue.`] : []),
+  ];
+}
+
+export const riskLines = ({ afterwards, leftBehind, waitingFor }: OldFilesView): string[] => [
+  AFTERWARDS[afterwards],
+  ...(leftBehind === 0 ? [] : [`At risk: backup versions that only old files may open: ${String(leftBehind)}.`]),
+  ...(waitingFor.length === 0 ? [] : [`No new copy is reported by: ${waitingFor.join(', ')}.`]),
+];
+
+function oldFileLines({ local, remote, isOffered }: OldFilesView): string[] {
+  const next = isOffered
+    ? 'Review them: wardkeep guardian delete-old-files --dir DIR'
+    : 'They are kept until every guardian reports a new copy.';
+  return [`Share files from before a reshare: ${String(local.length + remote.length)}. ${next}`];
+}
+
+function leavingLine({ step, until }: NonNullable<SurvivalResponse['leaving']>): string {
+  return {
+    'keep-running': `Keep this node running until ${formatTime(until)}: owners need it to move their keys.`,
+    'await-erasure': 'Keep this node running until it has erased its old keys.',
+    'delete-files': 'Delete the old share files before you shut this node down.',
+    'shut-down': `You can shut this node down. ${BY_HAND}`,
+  }[step];
+}
+
+export function survivalLines(survival: SurvivalResponse | null): string[] {
+  if (survival === null) return [];
+  const { answer, oldFiles, leaving, endedRuntime: ended, newerRelease } = survival;
+  return [
+    ...(leaving === null ? [] : [leavingLine(leaving)]),
+    ...(answer === null ? [] : [...verdictLines(answer), ...answer.guardians.flatMap(guardianLines)]),
+    ...(oldFiles === null ? [] : oldFileLines(oldFiles)),
+    ...(newerRelease === null ? [] : [`Another guardian reports the newer release ${newerRelease}.`]),
+    ...(ended === null ? [] : [`Node.js ${ended.version} is past its end of life, and gets no security fixes.`]),
+  ];
+}

@@ -1,0 +1,39 @@
+import { Injectable } from '@nestjs/common';
+import type { ConditionFinding, SurvivalAnswer } from '@wardkeep/protocol/internal';
+import { FederationService } from '../../membership/federation.service.js';
+import { OldFilesService } from '../../share-files/survival/old-files.service.js';
+import { SurvivalService } from '../../share-files/survival/survival.service.js';
+import { type ConditionCheck, finding, type Observations } from './condition-state.js';
+import { findServedMembership } from './federation-check.service.js';
+
+function findingOf({ before, guardians }: SurvivalAnswer): ConditionFinding {
+  const lacking = guardians.filter(({ state }) => state !== 'current');
+  const lead =
+    before === null
+      ? 'Too few guardians report copies that combine.'
+      : `The reported copies cover only what was saved before ${new Date(before).toISOString()}.`;
+  const names = lacking.length === 0 ? '' : ` No current copy: ${lacking.map(({ name }) => name).join(', ')}.`;
+  return finding(lead + names, { guardians: lacking.map(({ index }) => index) });
+}
+
+/** The guardians' copies taken together, and this guardian's files of earlier epochs. */
+@Injectable()
+export class SurvivalCheckService implements ConditionCheck {
+  constructor(
+    private readonly federation: FederationService,
+    private readonly survival: SurvivalService,
+    private readonly oldFiles: OldFilesService,
+  ) {}
+
+  async observe(): Promise<Observations> {
+    const membership = await findServedMembership(this.federation);
+    const risk = membership && (await this.survival.findRisk(membership));
+    const old = await this.oldFiles.show();
+    const count = old?.isOffered === true ? old.local.length + old.remote.length : 0;
+    return {
+      'fire-risk': risk && findingOf(risk),
+      'old-share-files':
+        count === 0 ? null : finding(`Share files from before a reshare: ${String(count)}.`, { count }),
+    };
+  }
+}

@@ -1,0 +1,116 @@
+import { readdir, rm } from 'node:fs/promises';
+import { basename, dirname, join } from 'node:path';
+import { Injectable } from '@nestjs/common';
+import { type Membership, SHARE_FILE_SUFFIX, shareFileName, verifyCard } from '@wardkeep/protocol/internal';
+import { z } from 'zod';
+import { Database, type Reads, type Tx } from '../../platform/database/index.js';
+import { SettingsRepository } from '../../platform/settings/settings.repository.js';
+import { codeOf } from '../../platform/system-fault.js';
+import { FederationService } from '../membership/federation.service.js';
+
+/** The suffix that scheduled files add to the default name: generation and time. */
+export const SCHEDULED = /^\.generation(\d+)\.(\d{4}-\d\d-\d\dT\d\d-\d\d-\d\d)\.wkshare$/;
+
+/** A file that was written between a reshare and its erasure has the shares of an `oldestEpoch` before its own. */
+const Written = z.object({ path: z.string(), epoch: z.int(), oldestEpoch: z.int() });
+/** The folders of former schedules, and the files that this machine wrote, oldest first. */
+const Ledger = z.object({ folders: z.array(z.string()).default([]), files: z.array(Written).default([]) });
+type Ledger = z.infer<typeof Ledger>;
+
+export interface OldFile {
+  readonly path: string;
+  readonly epoch: number;
+  /** False if only its name says that it is this guardian's: an earlier release or a former machine wrote it. */
+  readonly isRecorded: boolean;
+}
+
+/** Finds and deletes this guardian's scheduled files, also after their schedule has ended or moved. */
+@Injectable()
+export class ScheduledFilesService {
+  constructor(
+    private readonly db: Database,
+    private readonly settings: SettingsRepository,
+    private readonly federation: FederationService,
+  ) {}
+
+  noteFile(tx: Tx, file: z.infer<typeof Written>): Promise<void> {
+    return this.#update(tx, ({ files }) => ({ files: [...files, file] }));
+  }
+
+  noteFolder(tx: Tx, folder: string): Promise<void> {
+    return this.#update(tx, ({ folders }) => ({ folders: [...new Set([...folders, folder])] }));
+  }
+
+  async delete(paths: readonly string[]): Promise<void> {
+    if (paths.length === 0) return;
+    for (const path of paths) await rm(path, { force: true });
+    await this.db.write((tx) =>
+      this.#update(tx, ({ files }) => ({ files: files.filter(({ path }) => !paths.includes(path)) })),
+    );
+  }
+
+  /**
+   * The files with shares of an earlier epoch, except the newest file of the current one.
+   *
+   * @param scheduled - The folder of the schedule, if there is one.
+   * @returns Also the folders that exist but cannot be read.
+   */
+  async listOld(membership: Membership, scheduled?: string): Promise<{ files: OldFile[]; unreadable: string[] }> {
+    const { epoch } = membership.current;
+    const { folders, files: written } = await this.#read();
+    const all = [...folders, ...written.map(({ path }) => dirname(path)), scheduled ?? []].flat();
+    const { paths, unreadable } = await listFolders(new Set(all));
+    const stems = await this.#listOldStems(membership);
+    const newest = written.findLast((file) => file.epoch === epoch);
+    const files = paths.flatMap((path): OldFile[] => {
+      const known = written.find((file) => file.path === path);
+      if (known !== undefined)
+        return known.oldestEpoch < epoch && known !== newest
+          ? [{ path, epoch: known.oldestEpoch, isRecorded: true }]
+          : [];
+      const name = basename(path);
+      const named = stems.find(({ stem }) => name.startsWith(stem) && SCHEDULED.test(name.slice(stem.length)));
+      return named === undefined ? [] : [{ path, epoch: named.epoch, isRecorded: false }];
+    });
+    return { files, unreadable };
+  }
+
+  /** How this guardian's files were named in earlier epochs. The federation may have been renamed within one. */
+  async #listOldStems(membership: Membership): Promise<{ stem: string; epoch: number }[]> {
+    const { index } = this.federation.ownPosition(membership);
+    const card = await this.settings.find('guardian-card');
+    const configs = membership.chain.map(({ config }) => config);
+    const names = [...new Set([membership.name, ...configs.map(({ name }) => name)])];
+    return configs.slice(0, -1).flatMap(({ federationId, epoch, size, guardians }) => {
+      const self = guardians.find((each) => each.index === index);
+      if (self === undefined) return [];
+      const guardian = card === null ? self.name : verifyCard(card).body.name;
+      return names.map((federation) => {
+        const place = { ...size.toJSON(), federationId, federation, index, epoch, generation: 1 };
+        return { stem: shareFileName({ guardian, place }).slice(0, -SHARE_FILE_SUFFIX.length), epoch };
+      });
+    });
+  }
+
+  async #read(reader: Reads = this.db): Promise<Ledger> {
+    return Ledger.parse(JSON.parse((await this.settings.find('share-file/scheduled', reader)) ?? '{}'));
+  }
+
+  async #update(tx: Tx, change: (ledger: Ledger) => Partial<Ledger>): Promise<void> {
+    const ledger = await this.#read(tx);
+    await this.settings.save(tx, 'share-file/scheduled', JSON.stringify({ ...ledger, ...change(ledger) }));
+  }
+}
+
+async function listFolders(folders: Iterable<string>): Promise<{ paths: string[]; unreadable: string[] }> {
+  const paths = new Set<string>();
+  const unreadable: string[] = [];
+  for (const folder of folders) {
+    try {
+      for (const name of await readdir(folder)) paths.add(join(folder, name));
+    } catch (error) {
+      if (codeOf(error) !== 'ENOENT') unreadable.push(`${folder} (${codeOf(error)})`);
+    }
+  }
+  return { paths: [...paths].sort(), unreadable };
+}

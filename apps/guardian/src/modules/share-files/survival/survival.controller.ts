@@ -1,0 +1,52 @@
+import { Body, Controller } from '@nestjs/common';
+import {
+  ADMIN_API,
+  type DeleteOldFilesRequest,
+  findNewerRelease,
+  findRuntimeEnd,
+  type SurvivalResponse,
+} from '@wardkeep/protocol/internal';
+import { Clock } from '../../../platform/clock/clock.js';
+import { Operator, type OperatorCaller, Route } from '../../../platform/http/index.js';
+import { FederationService } from '../../membership/federation.service.js';
+import { SOFTWARE_VERSION } from '../../membership/software-version.js';
+import { PeerStatusService } from '../../peers/peer-status.service.js';
+import { OldFilesService } from './old-files.service.js';
+import { SurvivalService } from './survival.service.js';
+
+@Controller()
+export class SurvivalController {
+  constructor(
+    private readonly clock: Clock,
+    private readonly federation: FederationService,
+    private readonly peers: PeerStatusService,
+    private readonly survival: SurvivalService,
+    private readonly oldFiles: OldFilesService,
+  ) {}
+
+  @Route(ADMIN_API.survival)
+  async show(): Promise<SurvivalResponse> {
+    const membership = await this.federation.find();
+    const isServed =
+      membership !== null && this.federation.findSelf(membership.current) !== null && !this.federation.isSuperseded;
+    const oldFiles = await this.oldFiles.show();
+    const peers = await this.peers.list(membership?.current.guardians.map(({ index }) => index) ?? []);
+    const releases = peers.map(({ softwareVersion }) => softwareVersion);
+    const [version, checkedAt] = [process.versions.node, this.clock.now()];
+    const endedAt = findRuntimeEnd(version, checkedAt);
+    return {
+      checkedAt,
+      answer: isServed ? await this.survival.answer(membership) : null,
+      oldFiles,
+      leaving: await this.oldFiles.showLeaving(oldFiles !== null),
+      endedRuntime: endedAt === null ? null : { version, endedAt },
+      newerRelease: findNewerRelease(SOFTWARE_VERSION, releases),
+    };
+  }
+
+  @Route(ADMIN_API.deleteOldShareFiles)
+  async delete(@Operator() operator: OperatorCaller, @Body() body: DeleteOldFilesRequest): Promise<SurvivalResponse> {
+    await this.oldFiles.delete(operator, body);
+    return this.show();
+  }
+}

@@ -1,0 +1,21 @@
+import { Module } from '@nestjs/common';
+import { BackupsModule } from '../../backups/backups.module.js';
+import { MailModule } from '../../notifications/mail/mail.module.js';
+import { ReplicationModule } from '../../replication/replication.module.js';
+import { CopiesModule } from '../copies/copies.module.js';
+import { ShareFilesModule } from '../share-files.module.js';
+import { CoverageModule } from './coverage.module.js';
+import { OldFilesService } from './old-files.service.js';
+import { PeerChangeService } from './peer-change.service.js';
+import { SurvivalController } from './survival.controller.js';
+import { SurvivalService } from './survival.service.js';
+import { SurvivalWorker } from './survival.worker.js';
+
+/** What the guardians' copies would open together, and the deletion of old ones (docs/protocol/share-files.md). */
+@Module({
+  imports: [BackupsModule, CopiesModule, CoverageModule, MailModule, ReplicationModule, ShareFilesModule],
+  controllers: [SurvivalController],
+  providers: [OldFilesService, PeerChangeService, SurvivalService, SurvivalWorker],
+  exports: [OldFilesService, SurvivalService],
+})
+export class SurvivalModule {}

@@ -1,0 +1,137 @@
+import { Injectable, type OnModuleInit } from '@nestjs/common';
+import {
+  type CopiesByGuardian,
+  type CopiesReport,
+  findSurvival,
+  hasGuardian,
+  MAX_REPORTED_COPIES,
+  type Membership,
+  parseEnvelopeOf,
+  type PastReshare,
+  type SurvivalAnswer,
+  SURVIVES_AFTER_MS,
+  withoutRedundantCopies,
+} from '@wardkeep/protocol/internal';
+import { Clock } from '../../../platform/clock/clock.js';
+import { Database } from '../../../platform/database/index.js';
+import { StoredVersionRepository } from '../../backups/storage/stored-version.repository.js';
+import { FederationService } from '../../membership/federation.service.js';
+import { CopyReportService } from '../../replication/copy-report.service.js';
+import { StatementRepository } from '../../statements/statement.repository.js';
+import { CopyInventoryService } from '../copies/copy-inventory.service.js';
+import { CoverageService } from './coverage.service.js';
+
+const DAY_MS = 86_400_000;
+/** Covers several pulls, even in a large federation. */
+export const FRESH_REPORT_MS = 10 * 60_000;
+/** The storage is listed daily. Copies that could not be seen for this long no longer count. */
+const UNSEEN_MS = 3 * DAY_MS;
+
+type Reports = ReadonlyMap<number, CopiesReport>;
+
+export const copiesOf = (reports: Reports): CopiesByGuardian =>
+  new Map([...reports].map(([index, { copies }]) => [index, copies]));
+
+/** Answers, from all guardians' reports, what would survive the loss of every node. It waits for no peer. */
+@Injectable()
+export class SurvivalService implements OnModuleInit {
+  constructor(
+    private readonly db: Database,
+    private readonly clock: Clock,
+    private readonly federation: FederationService,
+    private readonly statements: StatementRepository,
+    private readonly versions: StoredVersionRepository,
+    private readonly inventory: CopyInventoryService,
+    private readonly coverage: CoverageService,
+    private readonly reports: CopyReportService,
+  ) {}
+
+  onModuleInit(): void {
+    this.reports.reportWith(() => this.#report());
+  }
+
+  /** This node's report and its peers'. A former guardian's must be fresh, since nobody would hear of a deletion. */
+  async listReports(membership: Membership, maxAgeMs = DAY_MS): Promise<Reports> {
+    const own = this.federation.ownPosition(membership).index;
+    const peers = membership.members.map(({ guardian }) => guardian.index).filter((index) => index !== own);
+    const current = peers.filter((index) => hasGuardian(membership.current, index));
+    const former = peers.filter((index) => !current.includes(index));
+    return new Map([
+      [own, await this.#report()],
+      ...(await this.reports.list(current, maxAgeMs)),
+      ...(await this.reports.list(former, FRESH_REPORT_MS)),
+    ]);
+  }
+
+  /** The answer while promise 11 is not known to hold; otherwise null, at little cost. */
+  async findRisk(membership: Membership): Promise<SurvivalAnswer | null> {
+    if (!(await this.#isOverdue(null))) return null;
+    const survival = this.#findSurvival(membership, await this.listReports(membership));
+    return (await this.#isOverdue(survival?.before ?? null)) ? this.answer(membership) : null;
+  }
+
+  async answer(membership: Membership): Promise<SurvivalAnswer> {
+    const reports = await this.listReports(membership);
+    const { before = null, epoch = null, restorableBefore = null } = this.#findSurvival(membership, reports) ?? {};
+    const guardians = [];
+    for (const { index, name } of membership.current.guardians) {
+      const report = reports.get(index);
+      const { copies = [], drillDueAt = null, changedAt = null } = report ?? {};
+      const state = report === undefined ? ('unknown' as const) : await this.#judge(report, membership.current.epoch);
+      const isDrillOverdue = drillDueAt !== null && drillDueAt < this.clock.now();
+      guardians.push({ index, name, state, copiedAt: copies[0]?.at ?? null, isDrillOverdue, changedAt });
+    }
+    const unrestorable = await this.versions.findFirstCommit(this.db, restorableBefore);
+    const reshares = await this.listReshares(membership, 0);
+    return {
+      hasBackups: (await this.versions.findFirstCommit(this.db, null)) !== null,
+      before,
+      epoch,
+      restorableBefore,
+      needsEmergencyTools: before !== null && unrestorable !== null && unrestorable < before,
+      isAtRisk: await this.#isOverdue(before),
+      leftBehind: reshares.reduce((sum, { leftBehind }) => sum + leftBehind, 0),
+      needed: membership.size.recoverThreshold,
+      guardians,
+    };
+  }
+
+  /** The reshares after an epoch, oldest first. */
+  async listReshares({ chain }: Membership, epoch: number): Promise<PastReshare[]> {
+    const later = chain.filter(({ config, certificate }) => certificate !== null && config.epoch > epoch);
+    const courses = later.length === 0 ? [] : await this.statements.listOnFederation(this.db, 'reshare-course');
+    return later.map(({ config, certificate }) => {
+      const course = courses.find(({ id }) => id === certificate?.courseId);
+      const { issuedAt, afterTheft } = config.statement.body;
+      const leftBehind = course === undefined ? [] : parseEnvelopeOf(course.text, 'reshare-course').body.leftBehind;
+      return { at: issuedAt, isAfterTheft: afterTheft === true, leftBehind: leftBehind.length };
+    });
+  }
+
+  #findSurvival({ chain }: Membership, reports: Reports): ReturnType<typeof findSurvival> {
+    const epochs = chain.map(({ config }) => config);
+    return findSurvival(epochs, copiesOf(reports), this.clock.now());
+  }
+
+  async #judge({ copies }: CopiesReport, epoch: number): Promise<SurvivalAnswer['guardians'][number]['state']> {
+    if (copies.length === 0) return 'none';
+    const current = copies.filter((copy) => copy.epoch >= epoch);
+    if (current.length === 0) return 'earlier';
+    const dates = current.flatMap(({ upTo }) => upTo ?? []);
+    if (dates.length === 0) return 'incomplete';
+    return (await this.#isOverdue(Math.max(...dates))) ? 'behind' : 'current';
+  }
+
+  /** Whether a version that was saved after a date is old enough for promise 11. */
+  async #isOverdue(coveredUpTo: number | null): Promise<boolean> {
+    const first = await this.versions.findFirstCommit(this.db, coveredUpTo);
+    return first !== null && this.clock.now() - first > SURVIVES_AFTER_MS;
+  }
+
+  async #report(): Promise<CopiesReport> {
+    const { copies, checkedAt, drillDueAt, changedAt } = await this.inventory.describe();
+    const isSeen = checkedAt !== null && this.clock.now() - checkedAt < UNSEEN_MS;
+    const dated = await this.coverage.date(isSeen ? copies : []);
+    return { copies: withoutRedundantCopies(dated).slice(0, MAX_REPORTED_COPIES), drillDueAt, changedAt };
+  }
+}

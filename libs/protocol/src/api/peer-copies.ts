@@ -1,0 +1,17 @@
+/** What a guardian tells its peers about its copies (docs/protocol/share-files.md). */
+import * as z from 'zod';
+
+export const MAX_REPORTED_COPIES = 16;
+
+/** At most the last time that a `Date` can show. */
+const time = z.int().min(0).max(8.64e15);
+
+export const copiesReport = z.object({
+  copies: z
+    .array(z.object({ epoch: z.int().min(1), at: time, from: time.nullable(), upTo: time.nullable() }))
+    .max(MAX_REPORTED_COPIES),
+  drillDueAt: time.nullable(),
+  /** When the rescue sheet or the storage was last set. */
+  changedAt: time.nullable(),
+});
+export type CopiesReport = z.infer<typeof copiesReport>;

@@ -1,0 +1,54 @@
+/** The ids of the health conditions, and their groups. */
+
+/** Most severe first. An id never changes, because alert rules and webhook receivers depend on it. */
+export const CONDITION_IDS = [
+  'node-sealed',
+  'database-failure',
+  'quorum-lost',
+  'backups-lost',
+  'releases-paused',
+  'renewals-lost',
+  'quorum-at-risk',
+  'damaged-backups',
+  'disk-space',
+  'certificate-expiry',
+  'enrolment-stopped',
+  'peer-down',
+  'rejected-warning',
+  'under-replicated-backups',
+  'incomplete-records',
+  'stalled-reshare',
+  'copies-failing',
+  'stale-share-file',
+  'undelivered-notifications',
+  'fire-risk',
+  'old-share-files',
+  'clock-skew',
+  'version-skew',
+] as const;
+export type ConditionId = (typeof CONDITION_IDS)[number];
+
+/** Programs before 0.7.0 reject a response that has one of these ids. */
+export const VERSION_2_CONDITION_IDS: readonly ConditionId[] = [
+  'database-failure',
+  'enrolment-stopped',
+  'rejected-warning',
+];
+
+/** Programs before 0.11.0 reject a response that has one of these ids. */
+export const VERSION_3_CONDITION_IDS: readonly ConditionId[] = [
+  'copies-failing',
+  'releases-paused',
+  'renewals-lost',
+  'backups-lost',
+  'fire-risk',
+  'old-share-files',
+];
+
+/** One outage can cause all of these. Alerts and the admin app report them as one problem. */
+export const OUTAGE_CONDITION_IDS: readonly ConditionId[] = [
+  'quorum-lost',
+  'quorum-at-risk',
+  'enrolment-stopped',
+  'peer-down',
+];
