@@ -1,4 +1,4 @@
-import { Injectable } from '@nestjs/common';
+import { Inject, Injectable } from '@nestjs/common';
 import {
   isMissingAt,
   type Membership,
@@ -9,6 +9,7 @@ import {
 import { z } from 'zod';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, type Reads } from '../../../platform/database/index.js';
+import { LOG, type Log } from '../../../platform/logging/logger.js';
 import { SettingsRepository } from '../../../platform/settings/settings.repository.js';
 import { SerialQueue } from '../../../platform/tasks/serial-queue.js';
 import { DamageMarkService } from '../../backups/storage/damage-mark.service.js';
@@ -60,36 +61,22 @@ export class CoverageService {
     private readonly marks: DamageMarkService,
     private readonly inventory: InventoryService,
     private readonly census: HolderCensusService,
+    @Inject(LOG) private readonly log: Log,
   ) {}
 
   /**
    * Compares holdings with the peers. Call it just before a snapshot, and store the result with the copy.
    *
-   * @returns Null if this node has no shares of the current epoch.
+   * @returns Null if this node has no shares of the current epoch, or after an error: an undated copy is better than none.
    */
-  mark(signal?: AbortSignal): Promise<string | null> {
-    return this.#queue.run(async () => {
-      const membership = await this.federation.find();
-      if (membership === null || this.federation.findSelf(membership.current) === null) return null;
-      if (this.federation.lacksParts) return null;
-      const { epoch } = membership.current;
-      const comparedAt = this.clock.now();
-      const { backups: damaged } = await this.marks.countAll();
-      const outcome = await this.#compare(membership, signal);
-      // Read after the comparison, which has counted any version that arrived while it ran.
-      const holdings = { epoch, root: (await this.inventory.digestVersions(epoch)).digests.root() };
-      const gap = await this.versions.findLastGap(this.db, epoch);
-      if ((await this.federation.current()).current.epoch !== epoch) return null;
-      await this.#update((ledger) => {
-        // Nobody knows since when the damage exists, so any copy of this epoch may have it.
-        const known = ledger.map((each) =>
-          outcome === 'damaged' && each.epoch === epoch ? { ...each, upTo: null } : each,
-        );
-        const upTo = outcome === 'complete' ? comparedAt : (known.find((each) => each.epoch === epoch)?.upTo ?? null);
-        return [{ ...holdings, upTo, comparedAt, damaged }, ...known.filter((each) => !isSame(each, holdings))];
-      });
-      return JSON.stringify({ ...holdings, from: gap === null ? null : Math.min(gap, comparedAt) });
-    });
+  async mark(signal?: AbortSignal): Promise<string | null> {
+    try {
+      return await this.#queue.run(() => this.#mark(signal));
+    } catch (error) {
+      signal?.throwIfAborted();
+      this.log.error({ err: error }, 'cannot compare holdings to date a copy');
+      return null;
+    }
   }
 
   /** The dates that some copies cover, as of the last comparison. */
@@ -115,6 +102,29 @@ export class CoverageService {
     const isKept = (each: Holdings, at: number): boolean =>
       at < SPARE_ENTRIES || marks.some((mark) => isSame(each, mark));
     if (!(await this.#read()).every(isKept)) await this.#update((ledger) => ledger.filter(isKept));
+  }
+
+  async #mark(signal?: AbortSignal): Promise<string | null> {
+    const membership = await this.federation.find();
+    if (membership === null || this.federation.findSelf(membership.current) === null) return null;
+    if (this.federation.lacksParts) return null;
+    const { epoch } = membership.current;
+    const comparedAt = this.clock.now();
+    const { backups: damaged } = await this.marks.countAll();
+    const outcome = await this.#compare(membership, signal);
+    // Read after the comparison, which has counted any version that arrived while it ran.
+    const holdings = { epoch, root: (await this.inventory.digestVersions(epoch)).digests.root() };
+    const gap = await this.versions.findLastGap(this.db, epoch);
+    if ((await this.federation.current()).current.epoch !== epoch) return null;
+    await this.#update((ledger) => {
+      // Nobody knows since when the damage exists, so any copy of this epoch may have it.
+      const known = ledger.map((each) =>
+        outcome === 'damaged' && each.epoch === epoch ? { ...each, upTo: null } : each,
+      );
+      const upTo = outcome === 'complete' ? comparedAt : (known.find((each) => each.epoch === epoch)?.upTo ?? null);
+      return [{ ...holdings, upTo, comparedAt, damaged }, ...known.filter((each) => !isSame(each, holdings))];
+    });
+    return JSON.stringify({ ...holdings, from: gap === null ? null : Math.min(gap, comparedAt) });
   }
 
   async #compare(membership: Membership, signal?: AbortSignal): Promise<'complete' | 'incomplete' | 'damaged'> {

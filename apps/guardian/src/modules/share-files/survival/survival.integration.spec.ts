@@ -7,6 +7,7 @@ import type { FederationNode } from '../../../testing/test-federation.js';
 import { OperatorMailService } from '../../notifications/mail/operator-mail.service.js';
 import { PeerUnreachableError } from '../../peers/transport.js';
 import { flipBit, intercepting, scrub } from '../../repair/health.fixture.js';
+import { HolderCensusService } from '../../repair/holder-census.service.js';
 import { CopyReportService } from '../../replication/copy-report.service.js';
 import { DAY, Lifetime } from '../../reshare/lifetime.fixture.js';
 import { Owner } from '../../reshare/owners.fixture.js';
@@ -113,6 +114,18 @@ it.each([
   expect(await states()).toEqual(['current', 'unknown', 'current']);
   own.mockRestore();
   await pass(0);
+});
+
+it('sends an undated copy if the comparison fails, and replaces it later', async () => {
+  const collect = jest.spyOn(third.get(HolderCensusService), 'collect');
+  collect.mockImplementation(() => Promise.reject(new Error('unreadable row')));
+  const newest = async () => (await third.get(CopyReportService).own()).copies!.copies[0]!;
+  await new Owner(life, 'Dora').enrol();
+  await pass(0.6);
+  expect((await newest()).upTo).toBeNull();
+  collect.mockRestore();
+  await pass(0.1);
+  expect((await newest()).upTo).toBeGreaterThan(life.clock.now() - 0.1 * DAY);
 });
 
 it('does not move the date of a node that reaches no quorum', async () => {

@@ -75,10 +75,10 @@ export class SurvivalWorker implements OnApplicationBootstrap {
     const { copies } = await this.inventory.describe();
     await this.coverage.keepOnly(copies);
     if (copies[0]?.epoch !== epoch || !(await this.#isDue(epoch))) return;
-    await this.coverage.mark(signal);
+    if ((await this.coverage.mark(signal)) === null) return;
     const isComplete = (await this.coverage.findLastComparison(epoch))?.isComplete === true;
     this.#retryMs = isComplete ? FIRST_RETRY_MS : Math.min(2 * this.#retryMs, LAST_RETRY_MS);
-    // Repairing a payload changes no statement, so nothing else would replace a copy that has the damage.
+    // A copy that was made with damage, or without a mark, can never get a date.
     const [newest] = await this.coverage.date(copies);
     if (isComplete && newest?.upTo === null) await this.copies.requestCopy();
   }
