@@ -3,8 +3,9 @@
 
     python3 wardkeep_open.py --heirs --out recovered ada.wkshare ben.wkshare chen.wkshare
 
-It asks for the owner's name and date of birth, the files' passphrases, and the phrase left to the heirs (without
---heirs, the owner's memorable information). It takes seconds if libargon2 is installed, and minutes otherwise.
+Give it every share file that you have, or folders of them: it uses those that combine. It asks for the owner's name
+and date of birth, the guardians' rescue sheets or passphrases, and the phrase left to the heirs (without --heirs, the
+owner's memorable information). It takes seconds if libargon2 is installed, and minutes otherwise.
 
 Use an offline computer that you trust: the secrets are written unencrypted, and Python neither wipes its memory nor
 computes in constant time. The format is specified in "Opening share files" (opening.md).
@@ -30,6 +31,7 @@ import json
 import math
 import os
 import re
+import select
 import struct
 import sys
 import unicodedata
@@ -59,24 +61,36 @@ ADVICE = {
     "MEMORABLE_MISSING": "The backup needs words. Type them in a terminal, or give --memorable-file.",
     "MEMORABLE_TOO_LONG": "The words are too long. Enter only the memorable information or the heirs' phrase.",
     "MRZ_MALFORMED": "The name looks like a miscopied machine-readable line. Enter the names as printed instead.",
-    "OUTPUT_EXISTS": "Nothing is ever overwritten. Give --out a new or empty folder.",
     "OUT_OF_MEMORY": "Close other programs, or use a computer with 2 GB of free memory.",
     "PASSPHRASE_MISSING": "The file is encrypted. Type its passphrase in a terminal, or give --passphrase-file.",
     "PASSPHRASE_WRONG": "The passphrase does not open this file. Check it with the guardian; capitals matter.",
+    "RESCUE_SHEET_INVALID": "Enter the key and the fingerprint of one rescue sheet, and check every character.",
+    "RESCUE_SHEET_MISSING": "The file needs its guardian's rescue sheet. Type it in a terminal, or give --sheet.",
+    "RESCUE_SHEET_NEWER": "The rescue sheet's format is unknown to this program. Look for a newer release.",
+    "RESCUE_SHEET_WRONG": "None of the rescue sheets opens this file. Add the one that its guardian had at the time.",
     "SCRIPT_NOT_SUPPORTED": "Write the name in one alphabet: Latin as in the passport, Cyrillic or Arabic.",
     "SCRYPT_UNAVAILABLE": "This Python lacks scrypt or the memory for it. Use another, or decrypt with `age -d` first.",
-    "SHARES_ALIKE": "Two files are from the same guardian. Keep the newer one.",
-    "SHARES_OF_EPOCHS": "The shares were renewed between the making of these files. Use files of one epoch.",
-    "SHARES_OF_FEDERATIONS": "The files are of different federations or formats. Use files that belong together.",
+    "SHARES_ALIKE": "Several files of one guardian count once. Add another guardian's.",
+    "SHARES_OF_EPOCHS": "No epoch has enough files. Ask the guardians for every file that they have, old and new.",
+    "SHARES_OF_FEDERATIONS": "No federation has enough files of one format. Ask more guardians for theirs.",
     "SHARES_TOO_FEW": "There are too few share files. Ask more guardians for theirs.",
     "SHARE_FILE_ALTERED": "The file is damaged or was edited. Get another copy, or another guardian's file.",
+    "SHARE_FILE_FORGED": "The file lacks its rescue sheet's fingerprint, so a stranger may have made it. Use another.",
     "SHARE_FILE_NEWER": "The file's format is unknown to this program. Look for a newer release.",
     "SHARE_FILE_TRUNCATED": "The end of the file is missing or damaged. Copy it again.",
     "SHARE_FILE_UNKNOWN": "This is not a share file. Use the guardian's .wkshare file, unpacked from any archive.",
     "SHARE_UNFIT": "A share is missing or fails verification. Add another guardian's file.",
-    "TEXT_MALFORMED": "Save this text file as UTF-8.",
+    "TEXT_MALFORMED": "Save this file as plain text, in UTF-8.",
     "WRONG_MEMORABLE": "The words do not open the backup. Check spelling and punctuation. Use --heirs for the "
                        "heirs' phrase, and omit it for the owner's own words.",
+}
+CAUTIONS = {
+    "replaced": "A later version replaced this one. If it is not listed, ask for newer files or try a later name.",
+    "deleted": "The owner, or someone with the owner's device, asked for this backup to be deleted.",
+    "discarded": "The guardians later stopped keeping this version.",
+    "disputed": "The guardians found that the device that saved this version may have been in the wrong hands.",
+    "absent": "Newer files do not have this version. It may have been replaced or deleted.",
+    "later-epoch": "The guardians renewed their keys after making the files that opened it. Ask for newer files.",
 }
 # What Python raises when outside data has the wrong shape.
 MALFORMED = (ArithmeticError, AttributeError, LookupError, RecursionError, TypeError, ValueError, struct.error)
@@ -440,6 +454,118 @@ def is_signed(public: bytes, message: bytes, signature: bytes) -> bool:
     return len(signature) == 64 and s < ORDER and same_edwards(multiply(8 * s, BASE), multiply(8, expected))
 
 
+# ---- ML-KEM-768 (FIPS 203): decapsulation from a seed ----
+
+Q = 3329
+Polynomial = list[int]
+# 4.3: the NTT of a polynomial is its remainders modulo X^2 - root, for each of these roots.
+ROOTS = [pow(17, 2 * int(f"{i:07b}"[::-1], 2) + 1, Q) for i in range(128)]
+
+
+@functools.cache
+def ntt_matrix(inverse: bool) -> list[list[int]]:
+    if inverse:
+        return [[pow(128 * pow(root, power, Q), -1, Q) for root in ROOTS] for power in range(128)]
+    return [[pow(root, power, Q) for power in range(128)] for root in ROOTS]
+
+
+def ntt(f: Polynomial, inverse: bool = False) -> Polynomial:
+    """By its definition: the even and the odd coefficients are each evaluated at every root."""
+    return [sum(map(int.__mul__, row, half)) % Q for row in ntt_matrix(inverse) for half in (f[::2], f[1::2])]
+
+
+def plus(*terms: Polynomial) -> Polynomial:
+    return [sum(column) % Q for column in zip(*terms)]
+
+
+def dot(left: Iterable[Polynomial], right: Iterable[Polynomial]) -> Polynomial:
+    """The inner product of two vectors of NTTs (4.3.1)."""
+    return plus(*([value for a, b, c, d, root in zip(f[::2], f[1::2], g[::2], g[1::2], ROOTS)
+                   for value in (a * c + b * d * root, a * d + b * c)] for f, g in zip(left, right)))
+
+
+def unpack(data: bytes, bits: int) -> list[int]:
+    number = little(data)
+    return [(number >> at) % 2**bits for at in range(0, 8 * len(data), bits)]
+
+
+def pack(f: Polynomial, bits: int) -> bytes:
+    return sum(value << bits * i for i, value in enumerate(f)).to_bytes(32 * bits, "little")
+
+
+def compress(f: Polynomial, bits: int) -> bytes:
+    return pack([((value << bits) + Q // 2) // Q % 2**bits for value in f], bits)
+
+
+def decompress(data: bytes, bits: int) -> Polynomial:
+    return [(value * Q + 2**(bits - 1)) >> bits for value in unpack(data, bits)]
+
+
+def noise(seed: bytes, number: int) -> Polynomial:
+    """Algorithm 8, with eta = 2."""
+    draws = unpack(hashlib.shake_256(seed + bytes([number])).digest(128), 4)
+    return [(x & 1) + (x >> 1 & 1) - (x >> 2 & 1) - (x >> 3) for x in draws]
+
+
+def ml_kem_decapsulate(seed: bytes, ciphertext: bytes) -> bytes:
+    """Algorithms 13 to 16 and 18, for the seed d || z. 840 bytes suffice for each entry of the matrix (appendix B)."""
+    rho, sigma = struct.unpack("32s32s", hashlib.sha3_512(seed[:32] + b"\x03").digest())
+    matrix = [[[x for x in unpack(hashlib.shake_128(rho + bytes([j, i])).digest(840), 12) if x < Q][:256]
+               for j in range(3)] for i in range(3)]
+    secret = [ntt(noise(sigma, i)) for i in range(3)]
+    public = [plus(dot(row, secret), ntt(noise(sigma, 3 + i))) for i, row in enumerate(matrix)]
+    mask = ntt(dot(secret, [ntt(decompress(ciphertext[at:at + 320], 10)) for at in (0, 320, 640)]), inverse=True)
+    message = compress(plus(decompress(ciphertext[960:], 4), [-value for value in mask]), 1)
+    key_hash = hashlib.sha3_256(b"".join(pack(f, 12) for f in public) + rho).digest()
+    shared, coins = struct.unpack("32s32s", hashlib.sha3_512(message + key_hash).digest())
+    y = [ntt(noise(coins, i)) for i in range(3)]
+    u = [plus(ntt(dot(column, y), inverse=True), noise(coins, 3 + i)) for i, column in enumerate(zip(*matrix))]
+    v = plus(ntt(dot(public, y), inverse=True), noise(coins, 6), decompress(message, 1))
+    again = b"".join(compress(f, 10) for f in u) + compress(v, 4)
+    return shared if again == ciphertext else hashlib.shake_256(seed[32:] + ciphertext).digest(32)
+
+
+# ---- X25519 (RFC 7748), and HPKE (RFC 9180) with the hybrid of both ----
+
+def x25519(private: bytes, public: bytes) -> bytes:
+    """A Montgomery ladder over the multiples n and n + 1, each as a fraction."""
+    u = little(public) % 2**255
+    ladder = [(1, 0), (u, 1)]
+    for bit in map(int, f"{little(private) & (2**254 - 8) | 2**254:b}"):
+        (x, z), (other_x, other_z) = ladder[bit], ladder[1 - bit]
+        ladder[bit] = (x * x - z * z)**2 % P, 4 * x * z * (x * x + 486662 * x * z + z * z) % P
+        ladder[1 - bit] = (x * other_x - z * other_z)**2 % P, u * (x * other_z - z * other_x)**2 % P
+    return (ladder[0][0] * pow(ladder[0][1], P - 2, P) % P).to_bytes(32, "little")
+
+
+def hpke_open(identity: bytes, encapsulated: bytes, sealed: bytes, info: bytes) -> bytes:
+    """Follows "Rescue sheets". Raises ValueError for another identity's message."""
+    seed, private = struct.unpack("64s32s", hashlib.shake_256(identity).digest(96))
+    ciphertext, point = struct.unpack("1088s32s", encapsulated)
+    shared = hashlib.sha3_256(ml_kem_decapsulate(seed, ciphertext) + x25519(private, point) + point
+                              + x25519(private, b"\x09") + bytes.fromhex("5c2e2f2f5e5c")).digest()
+    suite = b"HPKE-v1HPKE" + bytes.fromhex("647a00010003")
+    mac = functools.partial(hmac.digest, digest="sha256")
+    context = b"\0" + mac(b"", suite + b"psk_id_hash") + mac(b"", suite + b"info_hash" + info)
+    key, nonce = (mac(mac(shared, suite + b"secret"), bytes([0, size]) + suite + label + context + b"\x01")[:size]
+                  for label, size in ((b"key", 32), (b"base_nonce", 12)))
+    return decrypt(key, nonce, sealed)
+
+
+# ---- Bech32 (BIP-173) and Bech32m (BIP-350) ----
+
+def unbech32(prefix: str, text: str, constant: int) -> bytes:
+    """Decodes what follows the separator, in upper case."""
+    values, checksum = ["QPZRY9X8GF2TVDW0S3JN54KHCE6MUA7L".index(char) for char in text], 1
+    for value in [*(ord(char) >> 5 for char in prefix), 0, *(ord(char) & 31 for char in prefix), *values]:
+        top, checksum = divmod(checksum << 5 | value, 2**30)
+        for bit, generator in enumerate((0x3B6A57B2, 0x26508E6D, 0x1EA119FA, 0x3D4233DD, 0x2A1462B3)):
+            checksum ^= generator * (top >> bit & 1)
+    check(checksum == constant)
+    bits = "".join(f"{value:05b}" for value in values[:-6])
+    return bytes(int(byte, 2) for byte in re.findall(".{8}", bits))
+
+
 # ---- "Normalisation" ----
 
 SPACES = "\t\n\v\f\r \xa0\u1680\u2028\u2029\u202f\u205f\u3000" + "".join(map(chr, range(0x2000, 0x200B)))
@@ -709,7 +835,8 @@ def passphrase_forms(entered: Sequence[str]) -> list[str]:
     """The forms that "Encryption" lists, without repeats."""
     normal = [normalize_passphrase(text) for text in entered]
     ended = [text + end for end in ("\n", "\r\n") for text in normal]
-    return list(dict.fromkeys([*normal, *entered, *ended, *(re.split("[\r\n]", text)[0] for text in entered)]))
+    cut = [re.sub(end, "", text) for end in (r"\r?\n\Z", r"(?s)[\r\n].*") for text in entered]
+    return list(dict.fromkeys([*normal, *entered, *ended, *cut]))
 
 
 def unwrap_file_key(salt: bytes, work: int, wrapped: bytes, passphrases: Iterable[str]) -> bytes:
@@ -724,16 +851,59 @@ def unwrap_file_key(salt: bytes, work: int, wrapped: bytes, passphrases: Iterabl
     raise OpenError(code)
 
 
-def decrypt_age(chunks: Iterable[bytes], passphrases: Iterable[str]) -> Iterator[bytes]:
-    """age v1 (c2sp.org/age) with one scrypt (RFC 7914) recipient."""
+Sheet = tuple[bytes, bytes]  # The age identity, and the root key's fingerprint.
+
+
+def parse_sheet(text: str, name: str) -> Sheet:
+    """Follows "Rescue sheets"."""
+    text = re.sub(r"(?im)^[#> \t]*(guardian|storage|made)[ \t]*:.*", "", re.sub("[\r\u2028\u2029]", "\n", text))
+    title = re.search(r"(?i)rescue\s+sheet\W+format\s+([0-9]{1,6})", text)
+    require(not title or int(title[1]) <= 1, "RESCUE_SHEET_NEWER", name)
+    text = re.sub("[^A-Z0-9]", "", normalize("NFKD", text).upper())
+
+    def read(what: str, pattern: str, prefix: str, constant: int) -> bytes:
+        with failing_as("RESCUE_SHEET_INVALID", f"the {what} of {name}"):
+            (code,) = {found.translate(str.maketrans("OI1B", "0LL8")) for found in re.findall(pattern, text)}
+            return unbech32(prefix, code, constant)
+
+    return (read("key", "AGESECRETKEYPQ[1IL](.{58})", "age-secret-key-pq-", 1),
+            read("fingerprint", "WKR[O0]{2}T[1IL](.{32})", "wkroot", 0x2BC830A3))
+
+
+@dataclass(repr=False)
+class Keys:
+    """What may open one file. `fingerprint` is that of the sheet that did."""
+
+    passphrases: Iterable[str]
+    sheets: Callable[[], list[Sheet]]
+    fingerprint: bytes | None = None
+
+    def unwrap(self, stanzas: str) -> bytes:
+        if match := re.fullmatch(r"-> scrypt (\S{22}) ([1-9]|1[0-9]|20)\n(\S{43})\n", stanzas):
+            return unwrap_file_key(unbase64(match[1]), int(match[2]), unbase64(match[3]), self.passphrases)
+        check(hybrids := re.findall(r"-> mlkem768x25519 (\S{1494})\n(\S{43})\n", stanzas))
+        for (identity, fingerprint), (share, wrapped) in itertools.product(self.sheets(), hybrids):
+            with contextlib.suppress(ValueError):
+                file_key = hpke_open(identity, unbase64(share), unbase64(wrapped), b"age-encryption.org/mlkem768x25519")
+                self.fingerprint = fingerprint
+                return file_key
+        raise OpenError("RESCUE_SHEET_WRONG" if self.sheets() else "RESCUE_SHEET_MISSING")
+
+
+def decrypt_age(chunks: Iterable[bytes], keys: Keys) -> Iterator[bytes]:
+    """age v1 (c2sp.org/age) for a passphrase or a rescue sheet."""
     stream = io.BufferedReader(ChunkStream(chunks))
-    header, nonce = b"".join(stream.readline(200) for _ in range(4)), stream.read(16)
+    header = b""
+    while b"\n---" not in header and (line := stream.readline(2048)):
+        header += line
+        check(len(header) <= 16384)
+    nonce = stream.read(16)
     require(len(nonce) == 16, "SHARE_FILE_TRUNCATED")
-    match = re.fullmatch(r"(.+\n-> scrypt (\S{22}) ([1-9]|1[0-9]|20)\n(\S{43})\n---) (\S{43})\n", header.decode())
+    match = re.fullmatch(r"(.+\n((?s:.+))---) (\S{43})\n", header.decode())
     if not match:
         raise OpenError("SHARE_FILE_ALTERED")
-    signed, salt, work, wrapped, mac = match.groups()
-    file_key = unwrap_file_key(unbase64(salt), int(work), unbase64(wrapped), passphrases)
+    signed, stanzas, mac = match.groups()
+    file_key = keys.unwrap(stanzas)
     check(hmac.digest(hkdf(file_key, b"", "header", "sha256"), signed.encode(), "sha256") == unbase64(mac))
     key, number, last = hkdf(file_key, nonce, "payload", "sha256"), 0, False
     while not last:
@@ -751,7 +921,7 @@ def read_chunks(path: str) -> Iterator[bytes]:
                 say(f"Reading: {file.tell() >> 20} MiB", end="\r")
 
 
-def read_content(path: str, passphrases: Iterable[str]) -> Iterator[bytes]:
+def read_content(path: str, keys: Keys) -> Iterator[bytes]:
     chunks = read_chunks(path)
     start = next(chunks, b"")
     if start.startswith(UTF16_MARKS):
@@ -764,7 +934,7 @@ def read_content(path: str, passphrases: Iterable[str]) -> Iterator[bytes]:
     chunks = itertools.chain([start.removeprefix(ARMOR)], chunks)
     if start.startswith(ARMOR):
         chunks = remove_armor(chunks)
-    return chunks if start.startswith(PLAIN) else decrypt_age(chunks, passphrases)
+    return chunks if start.startswith(PLAIN) else decrypt_age(chunks, keys)
 
 
 def read_lines(chunks: Iterable[bytes]) -> Iterator[Any]:
@@ -799,7 +969,7 @@ def read_rows(lines: Iterable[Any]) -> Iterator[tuple[str, Json]]:
 
 @dataclass(repr=False)
 class ShareFile:
-    """What one guardian's file holds about one owner. The dictionaries' keys are manifest ids."""
+    """What one guardian's file holds about one owner. Dictionaries are by manifest id, `renewals` by backup id."""
 
     name: str
     early: bool
@@ -807,26 +977,31 @@ class ShareFile:
     epoch: int
     index: int
     threshold: int
+    created_at: int
     storage_key: bytes = b""
-    manifests: dict[str, str] = field(default_factory=dict)
-    staged: dict[str, bool] = field(default_factory=dict)
+    rows: dict[str, Json] = field(default_factory=dict)
+    renewals: dict[str, int] = field(default_factory=dict)
+    overrides: list[Json] = field(default_factory=list)
     epoch_parts: dict[str, str] = field(default_factory=dict)
     sealed_parts: dict[str, dict[str, str]] = field(default_factory=dict)
     payloads: dict[str, str] = field(default_factory=dict)
 
 
-def read_share_file(path: str, passphrases: Iterable[str], identity: Json) -> ShareFile:
+def read_share_file(path: str, keys: Keys, identity: Json) -> ShareFile:
     """Follows "Rows" and "The early format"."""
-    lines = read_lines(read_content(path, passphrases))
+    lines = read_lines(read_content(path, keys))
     header = next(lines)
     require(header["format"] in (1, 1001), "SHARE_FILE_NEWER")
     require(place := header["place"], "SHARE_UNFIT")
-    numbers = [place[name] for name in ("epoch", "index", "recoverThreshold")]
+    numbers = [place[name] for name in ("epoch", "index", "recoverThreshold")] + [header["createdAt"]]
     check(all(isinstance(number, int) and number > 0 for number in numbers))
     file = ShareFile(path, header["format"] == 1001, place["federationId"], *numbers)
-    say(f"{path}: guardian {file.index} of {place['federation']}, epoch {file.epoch}; {file.threshold} files needed")
     root_key, federation_id = unbase64(next(lines, {"rootKey": ""})["rootKey"]), unbase64(file.federation)
     check(len(root_key) == len(federation_id) == 32)
+    fingerprint = hashlib.sha256(b"wardkeep/v1/root-key-fingerprint" + root_key).digest()[:16]
+    require(keys.fingerprint in (None, fingerprint), "SHARE_FILE_FORGED")
+    say(f"{path}: made {format_time(file.created_at)} by {header['guardian']} of {place['federation']}; epoch "
+        f"{file.epoch}, which needs {file.threshold} guardians{'; matches its rescue sheet' * bool(keys.fingerprint)}")
     lookup_id = argon2id(normalize_identity(identity, file.early).encode(), federation_id, 65536, 3, 4, 32)
     tag = hmac.digest(hkdf(root_key, b"", "wardkeep/1/root/lookup"), lookup_id, "sha256")
     key_row: Json = {}
@@ -834,12 +1009,17 @@ def read_share_file(path: str, passphrases: Iterable[str], identity: Json) -> Sh
         version, current = row.get("manifest_id", ""), file.early or row.get("epoch") == file.epoch
         if name == "node_keys" and (file.early or (current and row["kind"] == "storage")):
             key_row = row
+        elif name == "statements" and row["type"] == "commit":
+            number = re.search('"backupVersion":([0-9]+)', row["text"])
+            if number and int(number[1]) > file.renewals.get(row["backup_id"], 1):
+                file.renewals[row["backup_id"]] = int(number[1])
+        elif name == "owner_key_overrides":
+            file.overrides.append(row)
         elif name == "backups" and unbase64(row["lookup_tag"] or "") == tag:
-            file.manifests[version] = row["manifest"]
-            file.staged[version] = not file.early and row["status"] == "staged"
+            file.rows[version] = row
             if file.early:
                 file.epoch_parts[version] = row["epoch_part"]
-        elif version not in file.manifests:
+        elif version not in file.rows:
             continue
         elif name == "epoch_parts" and current:
             file.epoch_parts[version] = row["text"]
@@ -847,6 +1027,8 @@ def read_share_file(path: str, passphrases: Iterable[str], identity: Json) -> Sh
             file.sealed_parts.setdefault(version, {})[row["path"]] = row["sealed"]
         elif name == "payloads":
             file.payloads[version] = sys.intern(row["content"] or "")  # Equal copies share their memory.
+    own = {row.get("backup_id") for row in file.rows.values()}
+    file.renewals = {backup: number for backup, number in file.renewals.items() if backup in own}
     with failing_as("SHARE_UNFIT"):
         context = "wardkeep/1/node-key/storage/" + ("1" if file.early else f"{file.epoch}/{key_row['generation']}")
         wrapping_key = hkdf(root_key, b"", "wardkeep/1/root/node-keys")
@@ -854,25 +1036,38 @@ def read_share_file(path: str, passphrases: Iterable[str], identity: Json) -> Sh
     return file
 
 
-def read_share_files(paths: list[str], passphrases: Callable[[str], Iterable[str]], identity: Json) -> list[ShareFile]:
-    """Leaves out unusable files, as long as enough remain."""
-    files, errors = [], []
+def lacking(files: list[ShareFile]) -> int:
+    """How many more guardians' files the best set needs. Several files of one guardian count once."""
+    sets: dict[tuple[bool, str, int, int], set[int]] = {}
+    for file in files:
+        sets.setdefault((file.early, file.federation, file.epoch, file.threshold), set()).add(file.index)
+    return min((max(0, threshold - len(indexes)) for (*_, threshold), indexes in sets.items()), default=1)
+
+
+def read_share_files(paths: list[str], keys_for: Callable[[str], Keys], identity: Json) -> list[ShareFile]:
+    """Follows "Sets of files": leaves out unusable files, as long as some set is complete."""
+    files, errors, strays = [], [], []
     for path in paths:
         try:
             with failing_as("SHARE_FILE_ALTERED"):
-                files.append(read_share_file(path, passphrases(path), identity))
+                files.append(read_share_file(path, keys_for(path), identity))
+            continue
         except OpenError as error:
-            if not error.code.startswith(("SHARE_", "PASSPHRASE_", "SCRYPT_")):
-                raise
-            errors.append(OpenError(error.code, path))
-            say(f"Left out: {errors[-1]}")
-    require(len({(file.federation, file.early) for file in files}) <= 1, "SHARES_OF_FEDERATIONS")
-    require(len({file.epoch for file in files}) <= 1, "SHARES_OF_EPOCHS")
-    require(len({file.index for file in files}) == len(files), "SHARES_ALIKE")
-    needed = min((file.threshold for file in files), default=1)
-    if len(files) < needed:
-        raise errors[0] if errors else OpenError("SHARES_TOO_FEW", f"{len(files)} of {needed}")
-    return files
+            failure = OpenError(error.code, path)
+        except OSError as error:
+            failure = OpenError("FILE_ERROR", f"{path}: {error.strerror}")
+        stray = failure.code == "SHARE_FILE_UNKNOWN" and not path.endswith(".wkshare")
+        (strays if stray else errors).append(failure)
+        say(f"Left out: {path} is not a share file." if stray else f"Left out: {failure}")
+    if not lacking(files):
+        return files
+    if errors or (strays and not files):
+        raise (errors + strays)[0]
+    detail = f"guardians lacking: {lacking(files)}" if files else "no files"
+    require(len({(file.federation, file.early) for file in files}) <= 1, "SHARES_OF_FEDERATIONS", detail)
+    require(len({file.epoch for file in files}) <= 1, "SHARES_OF_EPOCHS", detail)
+    require(len({file.index for file in files}) == len(files), "SHARES_ALIKE", detail)
+    raise OpenError("SHARES_TOO_FEW", detail)
 
 
 # ---- "Versions", "Shares", "Keys" and "The bundle" ----
@@ -885,7 +1080,7 @@ def find_manifest(files: list[ShareFile], version: str) -> Json | None:
     """Returns the body of the first copy that verifies."""
     for file in files:
         with contextlib.suppress(*MALFORMED):
-            manifest = json.loads(file.manifests[version])
+            manifest = json.loads(file.rows[version]["manifest"])
             body, header = manifest["body"], manifest["body"]["header"]
             signed = b"wardkeep/1/manifest\n" + canonical(body)
             check(has_digest(signed, version) and body["federationId"] == file.federation)
@@ -927,24 +1122,20 @@ def verify_share(file: ShareFile, version: str, header: Json, path: str) -> tupl
     return canonical(public), (k, s, b, shard)
 
 
-def combine_shares(files: list[ShareFile], version: str, body: Json, path: str) -> tuple[int, int, bytes]:
-    """Returns the OPRF key k, the release secret s and the encrypted key E."""
-    holders = [file for file in files if version in file.sealed_parts]
-    require(any(len(holders) >= file.threshold for file in holders), "BACKUP_INCOMPLETE")
-    groups: dict[bytes, dict[int, Share]] = {}
-    chosen: dict[int, Share] = {}
+def combine_shares(holders: list[ShareFile], version: str, body: Json, path: str) -> tuple[int, int, int, bytes]:
+    """Returns the latest epoch that has enough shares, the OPRF key k, the release secret s and the encrypted key E."""
+    require(not lacking(holders), "BACKUP_INCOMPLETE")
+    groups: dict[tuple[int, int, bytes], dict[int, Share]] = {}
     for file in holders:
-        with contextlib.suppress(*MALFORMED):
+        try:
             commitments, share = verify_share(file, version, body["header"], path)
-            group = groups.setdefault(commitments, {})
-            group[file.index] = share
-            if len(group) >= max(file.threshold, len(chosen)):
-                chosen = group  # More than t verified shares interpolate to the same values.
-    fit = chosen or {index for group in groups.values() for index in group}
-    for file in holders:
-        if file.index not in fit:
+            groups.setdefault((file.epoch, file.threshold, commitments), {})[file.index] = share
+        except MALFORMED:
             say(f"Left out: {OpenError('SHARE_UNFIT', file.name)}")
-    require(chosen, "SHARE_UNFIT")
+    complete = [(epoch, group) for (epoch, threshold, _), group in groups.items() if len(group) >= threshold]
+    require(complete, "SHARE_UNFIT")
+    # More than t verified shares interpolate to the same values.
+    epoch, chosen = max(complete, key=lambda entry: (entry[0], len(entry[1])))
     k = combine_scalars({index: share[0] for index, share in chosen.items()})
     s = combine_scalars({index: share[1] for index, share in chosen.items()})
     b = combine_scalars({index: share[2] for index, share in chosen.items()})
@@ -952,7 +1143,7 @@ def combine_shares(files: list[ShareFile], version: str, body: Json, path: str) 
     lock = body["header"]["paths"][path]
     check(commit(k) == unbase64(lock["oprfKey"]) and commit(s, b) == unbase64(lock["releaseKey"]))
     check(has_digest(encrypted_key, body["encryptedKeyDigests"][path]))
-    return k, s, encrypted_key
+    return epoch, k, s, encrypted_key
 
 
 def parse_kdf(kdf: Json) -> tuple[int, int, int]:
@@ -1002,12 +1193,30 @@ def parse_bundle(padded: bytes) -> Json:
     return {"name": secrets.pop()["bytes"].decode(errors="replace") if named else None, "secrets": secrets}
 
 
+def find_cautions(file: ShareFile, version: str, body: Json, epoch: int, held_at: int) -> dict[str, bool]:
+    """Follows "Cautions", for one file."""
+    backup, number, key = (body["header"][name] for name in ("backupId", "backupVersion", "ownerKey"))
+    own, latest = file.rows.get(version, {}), max(number, file.renewals.get(backup, 1))
+    last = [row for row in file.rows.values() if row["backup_id"] == backup and row["backup_version"] >= latest]
+    overrides = [row for row in file.overrides if (row["backup_id"], row["owner_key"]) == (backup, key)]
+    return {
+        "replaced": latest > number,
+        "deleted": any(row["status"] == "deleted" or (row["delete_at"] and row["status"] != "superseded")
+                       for row in last),
+        "discarded": latest == number and own.get("status") in ("superseded", "quarantined"),
+        "disputed": any((row.get("since") or 0) < (own.get("committed_at") or body["issuedAt"]) for row in overrides),
+        "absent": not own and file.created_at > held_at,
+        "later-epoch": file.epoch > epoch,
+    }
+
+
 def open_version(files: list[ShareFile], version: str, body: Json, heirs: bool, ask_words: Callable[[], str]) -> Json:
     header, federation = body["header"], {"federationId": body["federationId"]}
     require(header["suite"] in ("wardkeep-1", "wardkeep-2"), "BACKUP_UNSUPPORTED")
     preferred, other = ("inheritance", "recovery") if heirs else ("recovery", "inheritance")
     path = preferred if header["paths"].get(preferred) else other
-    k, s, encrypted_key = combine_shares(files, version, body, path)
+    holders = [file for file in files if version in file.sealed_parts]
+    epoch, k, s, encrypted_key = combine_shares(holders, version, body, path)
     lock = header["paths"][path]
     material, salt = unlock(lock, path, k, files[0].early, ask_words), unbase64(lock["salt"])
     core = {name: body[name] for name in ("header", "encryptedKeyDigests", "payload")}
@@ -1018,22 +1227,28 @@ def open_version(files: list[ShareFile], version: str, body: Json, heirs: bool, 
     kek = hkdf(material + s.to_bytes(32, "little"), salt, f"wardkeep/1/kek/{path}")
     dek = open_box(kek, encrypted_key, f"wardkeep/1/E/{path}".encode() + header_hash)
     padded = open_box(dek, get_payload(files, version, body["payload"]), b"wardkeep/1/C" + header_hash)
-    return {"path": path, "unlock": lock["unlock"], **parse_bundle(padded)}
+    held_at = max(file.created_at for file in holders)
+    shown = [(file.name, find_cautions(file, version, body, epoch, held_at)) for file in files if not file.early]
+    cautions = [{"reason": reason, "files": names} for reason in CAUTIONS
+                if (names := [name for name, reasons in shown if reasons[reason]])]
+    return {"path": path, "unlock": lock["unlock"], "heldAt": held_at, "cautions": cautions, **parse_bundle(padded)}
 
 
-def recover(files: list[ShareFile], heirs: bool, ask_words: Callable[[], str]) -> tuple[list[Json], list[Json]]:
-    """Follows "Versions". Returns the versions that opened, and those that did not. Raises if none opened."""
+def open_versions(files: list[ShareFile], heirs: bool, ask_words: Callable[[], str]) -> tuple[list[Json], list[Json]]:
+    """Follows "Versions", for the files of one federation and format."""
     bodies = {version: find_manifest(files, version) for version in {v for file in files for v in file.sealed_parts}}
-    require(bodies, "BACKUP_NOT_FOUND")
     failed: list[Json] = [{"manifestId": v, "code": "BACKUP_DAMAGED"} for v, body in bodies.items() if not body]
     ordered = sorted((body["header"]["backupVersion"], body["issuedAt"], v, body) for v, body in bodies.items() if body)
     opened: list[Json] = []
     for number, issued_at, version, body in reversed(ordered):
         backup = body["header"]["backupId"]
         about = {"manifestId": version, "backupId": backup, "backupVersion": number, "issuedAt": issued_at}
-        about["unfinished"] = all(file.staged[version] for file in files if version in file.sealed_parts)
+        holders = [file for file in files if version in file.sealed_parts]
+        about["files"] = [file.name for file in holders]
+        about["unfinished"] = all(not file.early and file.rows[version]["status"] == "staged" for file in holders)
         newer = [[secret["bytes"] for secret in other["secrets"]] for other in opened
-                 if other["backupId"] == backup and not (about["unfinished"] or other["unfinished"])]
+                 if other["backupId"] == backup and not (about["unfinished"] or other["unfinished"])
+                 and all(caution["reason"] != "disputed" for caution in other["cautions"])]
         if newer and not files[0].early:
             continue
         try:
@@ -1043,8 +1258,19 @@ def recover(files: list[ShareFile], heirs: bool, ask_words: Callable[[], str]) -
                 opened.append(about | result)
         except OpenError as error:
             failed.append(about | {"code": error.code})
+    return opened, failed
+
+
+def recover(files: list[ShareFile], heirs: bool, ask_words: Callable[[], str]) -> tuple[list[Json], list[Json]]:
+    """Returns the versions that opened, and those that did not. Raises if none opened."""
+    results = [open_versions([file for file in files if (file.federation, file.early) == kind], heirs, ask_words)
+               for kind in sorted({(file.federation, file.early) for file in files})]
+    opened, failed = ([version for result in results for version in result[side]] for side in (0, 1))
+    erased = "this person's were erased, so ask for older files" if any(file.rows for file in files) else ""
+    require(opened or failed, "BACKUP_NOT_FOUND", erased)
     for failure in failed:
-        say(f"Not opened: {OpenError(failure['code'], describe(failure))}")
+        where = f", only in {', '.join(failure['files'])}" if failure["code"] == "BACKUP_INCOMPLETE" else ""
+        say(f"Not opened: {OpenError(failure['code'], describe(failure) + where)}")
     if not opened:  # Of several reasons, give the one that is easiest to put right.
         codes = [failure["code"] for failure in failed]
         if {"WRONG_MEMORABLE", "BACKUP_INCOMPLETE"} <= set(codes):
@@ -1053,23 +1279,51 @@ def recover(files: list[ShareFile], heirs: bool, ask_words: Callable[[], str]) -
     return sorted(opened, key=lambda result: (result["unfinished"], -result["issuedAt"])), failed
 
 
+def format_time(time: int) -> str:
+    return f"{datetime.datetime(1970, 1, 1) + datetime.timedelta(milliseconds=time):%Y-%m-%d %H:%M} UTC"
+
+
 def describe(version: Json) -> str:
     with contextlib.suppress(*MALFORMED):
-        day = datetime.date(1970, 1, 1) + datetime.timedelta(milliseconds=version["issuedAt"])
+        day = format_time(version["issuedAt"])
         return f"backup {version['backupId'][:8]}, version {version['backupVersion']} of {day}"
     return f"manifest {version['manifestId']}"
 
 
 # ---- The command line ----
 
-def read_text(path: str, option: str) -> str:
-    """Errors name the option and not the path, in case a secret was typed in its place."""
+# How the files of word processors and browsers begin.
+DOCUMENTS = ("{\\rtf", "<!doctype html", "<html", "<?xml", "%pdf-", "pk\x03\x04")
+# What systems and editors leave in folders.
+STRAY = re.compile(r"\..*|(eh)?thumbs\.db|desktop\.ini|lost\+found|__macosx|@eadir|\$recycle\.bin"
+                   r"|system volume information|.*(~|\.bak|\.orig|\.swp|\.tmp)", re.IGNORECASE)
+
+
+def list_files(path: Path) -> list[str]:
+    """The path itself, or every file below a folder. Links to folders inside it are not followed."""
+    if not path.is_dir():
+        return [str(path)]
+    return [file for entry in sorted(path.iterdir()) if not STRAY.fullmatch(entry.name)
+            and (entry.is_file() or (entry.is_dir() and not entry.is_symlink())) for file in list_files(entry)]
+
+
+def read_text(path: str, option: str, verbatim: bool = False) -> str:
+    """Errors name the option and not the path, in case a secret was typed in its place.
+
+    A `verbatim` text only draws warnings, because an earlier release may have accepted the same file as a secret.
+    """
     try:
-        data = Path(path).read_bytes()
+        data = sys.stdin.buffer.read() if path == "-" else Path(path).read_bytes()
     except OSError as error:
         raise OpenError("FILE_ERROR", f"{option}: {error.strerror}") from None
     with failing_as("TEXT_MALFORMED", option):
-        return data.decode("utf-16" if data.startswith(UTF16_MARKS) else "utf-8-sig")
+        text = data.decode("utf-16" if data.startswith(UTF16_MARKS) else "utf-8-sig")
+    if "\0" in text or text.lstrip().lower().startswith(DOCUMENTS):
+        require(verbatim, "TEXT_MALFORMED", option)
+        say(f"Warning: {option} is not plain text. If it opens nothing, save it as plain text, in UTF-8.")
+    if verbatim and text.isascii() and re.search(r"(?<!\S)\?{2,}(?!\S)|\?{5}", text):
+        say(f"Warning: {option} has question marks in place of letters. Pipes in Windows PowerShell 5 cause that.")
+    return text
 
 
 def ask(question: str) -> str:
@@ -1078,13 +1332,59 @@ def ask(question: str) -> str:
 
 
 def ask_secret(question: str) -> str:
-    return getpass.getpass(f"{question} (hidden; Enter to skip): ") if sys.stdin.isatty() else ""
+    """Reads every line of a paste, so that none is lost or left for the shell to run. Ignores cursor keys."""
+    if not sys.stdin.isatty():
+        return ""
+    prompt = f"{question} (hidden; Enter to skip): "
+    text = read_hidden_on_windows(prompt) if sys.platform == "win32" else read_hidden(prompt)
+    return re.sub(r"\x1b(\[[0-?]*[ -/]*[@-~]|O.)", "", text).rstrip("\n")
+
+
+def read_hidden(prompt: str) -> str:
+    import termios
+
+    saved, mode, typed = termios.tcgetattr(0), termios.tcgetattr(0), b""
+    mode[0] &= ~termios.ICRNL
+    mode[3] &= ~(termios.ECHO | termios.ICANON)
+    mode[6][termios.VMIN], mode[6][termios.VTIME] = 1, 0
+    try:
+        termios.tcsetattr(0, termios.TCSANOW, mode)
+        say(prompt, end="")
+        # A line break ends the entry unless more follows at once.
+        while not typed.endswith((b"\r", b"\n")) or select.select([0], [], [], 0.06)[0]:
+            if (byte := os.read(0, 1)) in (b"", b"\x04"):
+                break
+            typed += byte
+    finally:
+        termios.tcsetattr(0, termios.TCSANOW, saved)
+        say("")
+    text = ""
+    for char in typed.decode(sys.stdin.encoding, "replace").rpartition("\x15")[2]:  # Ctrl-U starts again.
+        text = text[:-1] if char in "\b\x7f" else text + char
+    return re.sub("\r\n?", "\n", text)
+
+
+def read_hidden_on_windows(prompt: str) -> str:
+    import msvcrt
+
+    lines = [getpass.getpass(prompt)]
+    while msvcrt.kbhit():
+        lines.append(getpass.getpass(""))
+    return "\n".join(lines)
+
+
+def without_repeats(members: list[tuple[str, Any]]) -> Json:
+    require(len(dict(members)) == len(members), "IDENTITY_MISSING", "the file repeats a key")
+    return dict(members)
 
 
 def get_identity(path: str | None) -> Json:
     if path:
         with failing_as("IDENTITY_MISSING", "the file is not a JSON object"):
-            return {**json.loads(read_text(path, "--identity-file"))}
+            try:
+                return {**json.loads(read_text(path, "--identity-file"), object_pairs_hook=without_repeats)}
+            except json.JSONDecodeError as error:
+                raise OpenError("IDENTITY_MISSING", f"line {error.lineno} of the file is not JSON") from None
     require(sys.stdin.isatty(), "IDENTITY_MISSING")
     identity = {"surname": ask("Owner's surname"), "givenNames": ask("All given names"),
                 "dateOfBirth": ask("Date of birth (YYYY-MM-DD)")}
@@ -1093,10 +1393,35 @@ def get_identity(path: str | None) -> Json:
     return identity
 
 
+def describe_identity(identity: Json) -> str:
+    """Fails, before any file is read, for an identity that neither format accepts."""
+    try:
+        return normalize_identity(identity)
+    except OpenError:
+        with contextlib.suppress(OpenError):
+            return normalize_identity(identity, early=True)
+        raise
+
+
+def ask_sheets() -> list[Sheet]:
+    sheets: list[Sheet] = []
+    while text := ask_secret(f"Key on {'another' if sheets else 'any'} guardian's rescue sheet").strip():
+        if "WKROOT" not in text.upper():  # A pasted sheet has both codes.
+            text += "\n" + ask("Fingerprint on that sheet")
+        try:
+            sheets.append(parse_sheet(text, "this sheet"))
+        except OpenError as error:
+            say(str(error))
+    return sheets
+
+
 def offer_passphrases(known: list[str], path: str) -> Iterator[str]:
+    """The caller stops at the right passphrase, which then stays in `known` for the guardian's other files."""
     yield from passphrase_forms(known)
     while entered := ask_secret(f"Passphrase of {path!r}"):
+        known.insert(0, entered)
         yield from passphrase_forms([entered])
+        del known[0]
         say(ADVICE["PASSPHRASE_WRONG"])
 
 
@@ -1113,12 +1438,16 @@ def recover_with_prompts(files: list[ShareFile], heirs: bool) -> tuple[list[Json
 
 def write_secrets(backups: list[Json], folder: Path) -> None:
     """Moves each secret's bytes to a file. The numbers keep names distinct, and clear of devices such as NUL."""
-    for number, backup in enumerate(backups, 1):
+    taken = [int(match[1]) for name in os.listdir(folder) if (match := re.match("([0-9]+)-[0-9]+-", name))]
+    for number, backup in zip((n for n in itertools.count(1) if n not in taken), backups):
         say(f"Opened {describe(backup)}" + (f": {backup['name']}" if backup["name"] else ""))
         if backup["unfinished"]:
             say("  The owner had not finished saving this version when the files were made, and may have abandoned it.")
         if backup["unlock"] == "quorum":
             say("  It needed no words, so anyone could have made it in the owner's name. Treat instructions with care.")
+        for caution in backup["cautions"]:
+            say(f"  CAUTION: {CAUTIONS[caution['reason']]} Shown by: {', '.join(caution['files'])}")
+        say(f"  The newest file with it was made {format_time(backup['heldAt'])}. The owner may have changed it since.")
         for position, secret in enumerate(backup["secrets"], 1):
             label = os.fsdecode(secret["label"].encode(sys.getfilesystemencoding(), "replace"))
             name = re.sub(r"[^\w.-]+", "_", label).encode()[-120:].decode(errors="ignore").strip(".")
@@ -1136,30 +1465,36 @@ def parse_arguments(arguments: Sequence[str] | None) -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter,
                                      allow_abbrev=False)
     option = parser.add_argument
-    option("files", nargs="+", metavar="SHARE_FILE", help="one .wkshare file from each guardian")
+    option("files", nargs="+", metavar="SHARE_FILE", help="guardians' .wkshare files of any dates, or folders of them")
     option("--heirs", action="store_true", help="open with the heirs' phrase instead of the owner's words")
-    option("--out", type=Path, default="recovered", metavar="FOLDER", help="a new or empty folder (default: recovered)")
+    option("--out", type=Path, default="recovered", metavar="FOLDER", help="for the secrets (default: recovered)")
     option("--identity-file", metavar="FILE", help="JSON: surname, givenNames, dateOfBirth, optional cyrillicLanguage")
     option("--memorable-file", metavar="FILE", help="holds the memorable information or the heirs' phrase")
     option("--passphrase-file", action="append", default=[], metavar="FILE", help="holds one passphrase; repeatable")
+    option("--sheet", action="append", default=[], metavar="FILE", help="holds one rescue sheet as text; repeatable")
     option("--json", action="store_true", help="list the results, without the secrets, on standard output")
-    parser.epilog = "WARDKEEP_LIBARGON2 in the environment gives the path of libargon2, or `none` to do without it."
+    parser.epilog = ("One FILE may be -, for standard input. WARDKEEP_LIBARGON2 in the environment gives the path of "
+                     "libargon2, or `none` to do without it.")
     options, unknown = parser.parse_known_intermixed_args(arguments)
     if unknown:  # argparse would repeat them, and they might be secrets.
         parser.error("unknown option. Passphrases and words are never arguments: see --help.")
+    if [options.identity_file, options.memorable_file, *options.passphrase_file, *options.sheet].count("-") > 1:
+        parser.error("only one FILE can be standard input.")
     return options
 
 
 def run(options: argparse.Namespace) -> None:
     for number, path in enumerate(options.files, 1):
-        require(os.access(path, os.R_OK), "FILE_ERROR", f"share file {number} is missing or unreadable")
-    known = [read_text(path, "--passphrase-file") for path in options.passphrase_file]
-    words = options.memorable_file and read_text(options.memorable_file, "--memorable-file")
+        require(os.path.exists(path), "FILE_ERROR", f"share file {number} is missing")
+    paths = [file for path in options.files for file in list_files(Path(path))]
+    known = [read_text(path, "--passphrase-file", verbatim=True) for path in options.passphrase_file]
+    given = [parse_sheet(read_text(path, "--sheet"), f"sheet {number}") for number, path in enumerate(options.sheet, 1)]
+    sheets = functools.cache(lambda: given or ask_sheets())
+    words = options.memorable_file and read_text(options.memorable_file, "--memorable-file", verbatim=True)
     options.out.mkdir(mode=0o700, parents=True, exist_ok=True)  # Fail before the slow work.
-    require(not any(options.out.iterdir()), "OUTPUT_EXISTS", str(options.out))
     identity = get_identity(options.identity_file)
-    files = read_share_files(options.files, functools.partial(offer_passphrases, known), identity)
-    say(f"Searched for {normalize_identity(identity, files[0].early)} (names are simplified and sorted)")
+    say(f"Searching for {describe_identity(identity)} (names are simplified and sorted)")
+    files = read_share_files(paths, lambda path: Keys(offer_passphrases(known, path), sheets), identity)
     if options.memorable_file:
         opened, failed = recover(files, options.heirs, lambda: words)
     else:
@@ -1168,7 +1503,8 @@ def run(options: argparse.Namespace) -> None:
     if failed:
         say("Some versions did not open (see above), so these secrets may be incomplete or out of date.")
     if options.json:
-        print(json.dumps({"backups": opened, "unopened": failed}, indent=2))
+        read = [{"name": file.name, "createdAt": file.created_at, "epoch": file.epoch} for file in files]
+        print(json.dumps({"backups": opened, "unopened": failed, "files": read}, indent=2))
 
 
 def main(arguments: Sequence[str] | None = None) -> int:

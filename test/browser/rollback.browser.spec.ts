@@ -259,8 +259,9 @@ describe('when the offline emergency page is used', () => {
     await typed.fill('something else entirely');
     const photo = { name: 'photo.wkshare', mimeType: 'image/png', buffer: Buffer.alloc(100) };
     await page.locator('input[type=file]').setInputFiles([photo]);
+    await expect(page.getByText(photo.name)).toBeVisible();
     await page.getByRole('button', { name: 'Open backup' }).click();
-    await expect(page.getByText('File: photo.wkshare')).toBeVisible();
+    await expect(page.getByText('Left out. The file is not a share file.')).toBeVisible();
     await page.getByRole('button', { name: 'Remove' }).last().click();
     await page.getByRole('button', { name: 'Open backup' }).click();
     await expect(page.getByText('These words open none of')).toBeVisible();

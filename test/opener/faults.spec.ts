@@ -68,7 +68,7 @@ describeWith(['python3'], 'the Python opener', () => {
   it('names and leaves out a wrong share if t others remain', async () => {
     const passphrases = [guardians[0]!.sharePassphrase!];
     const opened = await open([replaced('"index":2', '"index":9'), share(1)], { passphrases });
-    expect(opened).toEqual({ backups: [owner.secrets], stderr: expect.stringMatching(/SHARE_UNFIT.*file-1/) });
+    expect(opened).toMatchObject({ backups: [owner.secrets], stderr: expect.stringMatching(/SHARE_UNFIT.*file-1/) });
   });
 
   it('takes the manifest and the payload from another file', async () => {

@@ -3,6 +3,7 @@ import { execFile } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { EmergencySecrets } from '@wardkeep/client/emergency';
 import type { IdentityInput } from '@wardkeep/protocol/internal';
 import { ROOT } from '#scripts/processes.mjs';
 
@@ -41,11 +42,15 @@ export interface OpenerInput {
   readonly memorable: string | null;
   readonly isOfHeirs?: boolean;
   readonly passphrases?: readonly string[];
+  readonly sheets?: readonly string[];
   /** Python's arguments before the opener's path. */
   readonly wrapper?: readonly string[];
 }
 
+type Version = Pick<EmergencySecrets, 'backupVersion' | 'cautions'>;
+
 interface Opened {
+  readonly versions: Version[];
   /** Each backup's secrets by label, in base64. */
   readonly backups: Record<string, string>[];
   readonly stderr: string;
@@ -56,7 +61,7 @@ interface Opened {
  * @throws Error with the opener's last line, which begins with a code
  */
 export async function runOpener(shares: readonly (string | Uint8Array)[], input: OpenerInput): Promise<Opened> {
-  const { identity, memorable, isOfHeirs = false, passphrases = [], wrapper = [] } = input;
+  const { identity, memorable, isOfHeirs = false, passphrases = [], sheets = [], wrapper = [] } = input;
   const folder = mkdtempSync(join(tmpdir(), 'wardkeep-opener-'));
   const file = (name: string, content: string | Uint8Array): string => {
     writeFileSync(join(folder, name), content);
@@ -64,18 +69,19 @@ export async function runOpener(shares: readonly (string | Uint8Array)[], input:
   };
   try {
     const args = [...wrapper, OPENER, '--json', '--out', join(folder, 'out')];
-    args.push(...shares.map((share, at) => (typeof share === 'string' ? share : file(`file-${at + 1}`, share))));
+    args.push(...shares.map((share, at) => (typeof share === 'string' ? share : file(`file-${at + 1}.wkshare`, share))));
     args.push('--identity-file', file('identity', JSON.stringify(identity)));
     args.push(...passphrases.flatMap((text, at) => ['--passphrase-file', file(`passphrase-${at}`, text)]));
+    args.push(...sheets.flatMap((text, at) => ['--sheet', file(`sheet-${at}`, text)]));
     if (memorable !== null) args.push('--memorable-file', file('words', memorable));
     if (isOfHeirs) args.push('--heirs');
     const { isOk, stdout, stderr } = await python(args);
     if (!isOk) throw new Error(stderr.trim().split('\n').at(-1));
-    const listed = JSON.parse(stdout) as { backups: { secrets: { label: string; file: string }[] }[] };
+    const listed = JSON.parse(stdout) as { backups: (Version & { secrets: { label: string; file: string }[] })[] };
     const backups = listed.backups.map(({ secrets }) =>
       Object.fromEntries(secrets.map((secret) => [secret.label, readFileSync(secret.file, 'base64')])),
     );
-    return { backups, stderr };
+    return { backups, versions: listed.backups, stderr };
   } finally {
     rmSync(folder, { recursive: true });
   }

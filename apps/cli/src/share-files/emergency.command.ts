@@ -1,30 +1,24 @@
-import {
-  recoverFromShares,
-  type EmergencyFindings,
-  type EmergencySecrets,
-  type ShareToRead,
-} from '@wardkeep/client/emergency';
+import { recoverFromShares, type EmergencyFindings, type EmergencyInput, type ShareFileReport } from '@wardkeep/client/emergency';
 import { EARLY_FORMAT_GUIDE } from '@wardkeep/protocol/early-format';
 import type { Command } from 'commander';
 import { createHash } from 'node:crypto';
-import { createReadStream } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { z } from 'zod';
-import { isEncryptedShareFile, OPENER_FILES } from '@wardkeep/protocol/internal';
+import { OPENER_FILES } from '@wardkeep/protocol/internal';
 import { incompleteLine } from '../command/advice.js';
-import { CliError } from '../command/cli-error.js';
 import { defineCommand, type Session, type CommandOutcome } from '../command/define-command.js';
 import { failureOf } from '../command/failure.js';
-import { readMemorable, readPassphrase } from '../input/ask-secret.js';
-import { formatTime } from '../terminal/time.js';
+import { readMemorable } from '../input/ask-secret.js';
 import { toFileError } from '../input/file-error.js';
 import { IDENTITY_HELP, readStoredIdentity } from '../input/identity.js';
 import { NewFiles, writeNewFile } from '../input/out-file.js';
 import { requireOneStandardInput } from '../input/read-input.js';
 import { SecretFiles, MAX_SECRETS, writeSecrets, writtenLines } from '../release/secret-files.js';
 import type { Terminal } from '../terminal/terminal.js';
+import { collectPile } from './emergency-input.js';
+import { cautionLines, fileLine, versionText } from './emergency.view.js';
 
 /** The relative path is the same in a checkout and in an installation. */
 const PAGE = fileURLToPath(new URL('../../../portal/emergency/dist/index.html', import.meta.url));
@@ -32,64 +26,39 @@ const OPENER_FOLDER = fileURLToPath(new URL('../../../../docs/protocol', import.
 
 const EARLY_HELP = `It also reads exports of early-format nodes, where titles, birth names and punctuation must match: see ${EARLY_FORMAT_GUIDE}.`;
 
-const UNFINISHED =
-  'The owner had not finished saving this version when the files were made, and may have abandoned it.';
-const UNAUTHENTICATED =
-  "It needed no words, so anyone could have made it in the owner's name. Treat instructions with care.";
-
 const OPTIONS = {
-  '--share <file...>': "guardians' share files, at least as many as the recovery threshold",
-  '--passphrase-file <file...>':
-    'one passphrase file for each share file, in the same order, or one for all (- for stdin; prompts if omitted)',
+  '--share <file...>': "guardians' share files or folders of them, of any dates; those that combine are used",
+  '--sheet <file...>':
+    "text files with one guardian's rescue sheet each, in any order (- for stdin; prompts if omitted)",
+  '--passphrase-file <file...>': 'files with one passphrase each, in any order (- for stdin; prompts if omitted)',
   '--identity-file <file>': "the owner's identity (- for stdin; prompts if omitted)",
   '--memorable-file <file>': "the owner's memorable information, or the heirs' phrase (prompts if omitted)",
   '--heirs': 'open the backups as an heir',
   '--out <file>': 'new file for the secret (further secrets get a numeric suffix), or an existing folder',
 } as const;
 
-async function* readShareFile(path: string): AsyncGenerator<Uint8Array> {
+/** If nothing opens, it lists the files before the error: they show what to ask the guardians for. */
+async function recover(input: EmergencyInput, terminal: Terminal): Promise<EmergencyFindings> {
+  const reports: ShareFileReport[] = [];
+  const onStep = (step: string): void => {
+    if (terminal.showsProgress) terminal.err(step === '' ? 'trying …\n' : `reading ${step} …\n`);
+  };
   try {
-    yield* createReadStream(path, { highWaterMark: 256 * 1024 }) as AsyncIterable<Buffer>;
-  } catch (cause) {
-    throw toFileError(cause, `cannot read share file ${path}`) ?? cause;
+    return await recoverFromShares({ ...input, onStep, onFile: (report) => void reports.push(report) }, Date.now());
+  } catch (error) {
+    for (const report of reports) terminal.err(`${fileLine(report)}\n`);
+    throw error;
   }
 }
 
-/** Prompts only for encrypted files, and before the slow work starts. */
-export async function passphrasesOf(
-  shares: readonly string[],
-  files: readonly string[],
-  terminal: Terminal,
-): Promise<(string | null)[]> {
-  if (files.length > 1 && files.length !== shares.length)
-    throw new CliError('USAGE', 'pass one --passphrase-file for all share files, or one for each');
-  const passphrases: (string | null)[] = [];
-  let forAll: string | undefined;
-  for (const [at, share] of shares.entries()) {
-    if (!(await isEncrypted(share))) {
-      passphrases.push(null);
-      continue;
-    }
-    if (files.length === 0) terminal.err(`Share file ${basename(share)}:\n`);
-    // Standard input and pipes can be read only once.
-    const passphrase = forAll ?? (await readPassphrase(files[at] ?? files[0], terminal, 'passphrase'));
-    if (files.length === 1) forAll = passphrase;
-    passphrases.push(passphrase);
-  }
-  return passphrases;
+function describeFault(fault: Error): { code: string; message: string } {
+  const { code, message } = failureOf(fault);
+  return { code, message };
 }
-
-async function isEncrypted(path: string): Promise<boolean> {
-  const chunks = readShareFile(path);
-  return isEncryptedShareFile(chunks).finally(() => chunks.return(undefined));
-}
-
-const versionText = ({ backupVersion, createdAt }: Pick<EmergencySecrets, 'backupVersion' | 'createdAt'>): string =>
-  `${String(backupVersion)} of ${formatTime(createdAt)}`;
 
 /** Writes each secret to its own file, and reports the files by backup. */
 async function writeBackups(
-  { backups, unopened, incomplete, faults }: EmergencyFindings,
+  { backups, unopened, incomplete, faults, files = [] }: EmergencyFindings,
   outputs: SecretFiles,
 ): Promise<CommandOutcome> {
   const secrets = backups.flatMap((backup) => backup.secrets);
@@ -97,18 +66,16 @@ async function writeBackups(
     for (const { bytes } of secrets) bytes.wipe();
   });
   const shown = backups.map(({ secrets: own, ...about }) => ({ ...about, secrets: written.splice(0, own.length) }));
-  const failures = faults.map((fault) => failureOf(fault)).map(({ code, message }) => ({ code, message }));
+  const failures = faults.map(describeFault);
+  const reports = files.map((file) => ({ ...file, error: file.error && describeFault(file.error) }));
   return {
-    json: { backups: shown, unopened, incomplete, faults: failures },
+    json: { backups: shown, unopened, incomplete, faults: failures, files: reports },
     text: [
-      ...shown.flatMap(({ federation, backupVersion, createdAt, newer, secrets: own, ...about }) => [
-        `Backup with ${federation}, version ${versionText({ backupVersion, createdAt })}:`,
-        ...writtenLines(own),
-        ...(about.isUnfinished ? [UNFINISHED] : []),
-        ...(about.isUnauthenticated ? [UNAUTHENTICATED] : []),
-        ...(newer === null
-          ? []
-          : [`This version is outdated: version ${versionText(newer)} needs different memorable information.`]),
+      ...files.map(fileLine),
+      ...shown.flatMap((backup) => [
+        `Backup with ${backup.federation}, version ${versionText(backup)}:`,
+        ...writtenLines(backup.secrets),
+        ...cautionLines(backup),
       ]),
       ...incomplete.map(incompleteLine),
       ...(unopened === 0
@@ -161,6 +128,7 @@ export function addEmergencyCommands(program: Command, session: Session): void {
     options: OPTIONS,
     schema: z.strictObject({
       share: z.array(z.string()).min(1),
+      sheet: z.array(z.string()).default([]),
       passphraseFile: z.array(z.string()).default([]),
       identityFile: z.string().optional(),
       memorableFile: z.string().optional(),
@@ -168,23 +136,16 @@ export function addEmergencyCommands(program: Command, session: Session): void {
       out: z.string(),
     }),
     async run({ options, terminal }) {
-      const { share, identityFile, memorableFile, passphraseFile, heirs, out } = options;
-      requireOneStandardInput(identityFile, memorableFile, ...passphraseFile);
+      const { sheet, identityFile, memorableFile, passphraseFile, heirs, out } = options;
+      requireOneStandardInput(identityFile, memorableFile, ...passphraseFile, ...sheet);
       const outputs = await SecretFiles.reserve(out, MAX_SECRETS);
       try {
-        const passphrases = await passphrasesOf(share, passphraseFile, terminal);
+        const pile = await collectPile(options, terminal);
         const identity = await readStoredIdentity(identityFile, terminal, heirs ? 'the owner' : undefined);
         const what = heirs ? 'phrase' : 'memorable';
         const isAsked = memorableFile !== undefined || terminal.isInteractive || !heirs;
         const memorable = isAsked ? await readMemorable(memorableFile, terminal, { isNew: false, what }) : null;
-        const shares = share.map((path, at): ShareToRead => {
-          return { name: basename(path), file: readShareFile(path), passphrase: passphrases[at] ?? null };
-        });
-        const onStep = (step: string): void => {
-          if (terminal.showsProgress) terminal.err(step === '' ? 'trying …\n' : `reading ${step} …\n`);
-        };
-        const found = await recoverFromShares({ shares, identity, memorable, isOfHeirs: heirs, onStep }, Date.now());
-        return await writeBackups(found, outputs);
+        return await writeBackups(await recover({ ...pile, identity, memorable, isOfHeirs: heirs }, terminal), outputs);
       } finally {
         await outputs.release();
       }

@@ -5,6 +5,7 @@ import {
   NothingOpenedError,
   recoverFromShares,
   ShareFileError,
+  type ShareFileReport,
 } from '@wardkeep/client/emergency';
 import { isEarlyIdentity } from '@wardkeep/protocol/early-format';
 import { ErrorNotice, Icon, Page, useFormat } from '@wardkeep/ui';
@@ -13,6 +14,8 @@ import { useTranslation } from 'react-i18next';
 import { NOBODY, type Person } from '../backups/enrolment/draft.js';
 import { IdentityForm } from '../backups/enrolment/identity-form.js';
 import { SecretCard } from '../recovery/secret-card.js';
+import { FileReports } from './file-reports.js';
+import { type ChosenSheet, RescueSheets } from './rescue-sheets.js';
 import { type ChosenShare, ShareFiles } from './share-files.js';
 
 /** Backup versions with too few shares, and whose files would complete them. */
@@ -50,7 +53,7 @@ const CAUTIONS = ['isUnfinished', 'isUnauthenticated'] as const;
 function FoundBackups(props: { readonly found: EmergencyFindings; readonly onAgain: () => void }): React.JSX.Element {
   const { t } = useTranslation('emergency');
   const format = useFormat();
-  const { backups, unopened, incomplete, faults } = props.found;
+  const { backups, unopened, incomplete, faults, files = [] } = props.found;
   useEffect(
     () => () => {
       for (const { bytes } of backups.flatMap(({ secrets }) => secrets)) bytes.wipe();
@@ -72,6 +75,19 @@ function FoundBackups(props: { readonly found: EmergencyFindings; readonly onAga
               {t(caution)}
             </Alert>
           ))}
+          {about.cautions?.map(({ reason, files: names }) => (
+            <Alert key={reason} color="yellow" icon={<Icon name="warning" />} style={{ overflowWrap: 'anywhere' }}>
+              {t(`cautions.${reason}`)} {t('shownBy', { files: names.join(', ') })}
+            </Alert>
+          ))}
+          {about.heldAt === undefined ? null : (
+            <Text size="sm">{t('heldAt', { date: format.date(about.heldAt) })}</Text>
+          )}
+          {about.damagedIn === undefined ? null : (
+            <Text size="sm" style={{ overflowWrap: 'anywhere' }}>
+              {t('damagedIn', { files: about.damagedIn.join(', ') })}
+            </Text>
+          )}
           {secrets.map((secret, place) => (
             <SecretCard key={place} secret={secret} onTaken={() => undefined} onKept={() => undefined} />
           ))}
@@ -97,6 +113,7 @@ function FoundBackups(props: { readonly found: EmergencyFindings; readonly onAga
           {t('again')}
         </Button>
       </div>
+      <FileReports files={files} />
     </Page>
   );
 }
@@ -111,6 +128,8 @@ async function* fileChunks(file: Blob): AsyncGenerator<Uint8Array> {
 export function EmergencyPage(): React.JSX.Element {
   const { t } = useTranslation('emergency');
   const [shares, setShares] = useState<readonly ChosenShare[]>([]);
+  const [sheets, setSheets] = useState<readonly ChosenSheet[]>([]);
+  const [reports, setReports] = useState<readonly ShareFileReport[]>([]);
   const [person, setPerson] = useState(NOBODY);
   const [memorable, setMemorable] = useState('');
   const [isOfHeirs, setOfHeirs] = useState(false);
@@ -120,6 +139,7 @@ export function EmergencyPage(): React.JSX.Element {
 
   const recover = async (identity: Person['identity']): Promise<void> => {
     setError(null);
+    setReports([]);
     setWorking(true);
     await painted();
     try {
@@ -127,7 +147,9 @@ export function EmergencyPage(): React.JSX.Element {
         return { name: file.name, file: fileChunks(file), passphrase: passphrase === '' ? null : passphrase };
       });
       const typed = memorable === '' ? null : memorable;
-      setFound(await recoverFromShares({ shares: read, identity, memorable: typed, isOfHeirs }, Date.now()));
+      const onFile = (report: ShareFileReport): void => setReports((known) => [...known, report]);
+      const pile = { shares: read, sheets: sheets.map(({ text }) => text), onFile };
+      setFound(await recoverFromShares({ ...pile, identity, memorable: typed, isOfHeirs }, Date.now()));
     } catch (thrown) {
       setError(thrown);
     } finally {
@@ -142,6 +164,7 @@ export function EmergencyPage(): React.JSX.Element {
         {t('offlineText')}
       </Alert>
       <ShareFiles shares={shares} onChange={setShares} />
+      {shares.some(({ lock }) => lock === 'sheet') ? <RescueSheets sheets={sheets} onChange={setSheets} /> : null}
       <IdentityForm
         initial={person}
         next={t('open')}
@@ -173,6 +196,7 @@ export function EmergencyPage(): React.JSX.Element {
           </Stack>
         ) : null}
       </IdentityForm>
+      <FileReports files={reports} />
     </Page>
   );
 }

@@ -4,19 +4,19 @@ import {
   isProtocolError,
   pathEntries,
   verifyManifest,
-  type ProtocolError,
+  ProtocolError,
   type VerifiedManifest,
 } from '@wardkeep/protocol/internal';
-import { InputError } from '../internal/index.js';
 import { type Candidate, isUnfinished } from './open-version.js';
-import { withFileName, type HeldVersion, type ReadShare } from './read-share.js';
+import { lackingIn, setsOf } from './read-pile.js';
+import { withFileName, type ReadShare } from './read-share.js';
 
 /** A version whose parts are in too few share files. */
 export interface IncompleteVersion {
   readonly backupVersion: number;
   /** Time at which the owner signed it, in milliseconds since 1970. */
   readonly createdAt: number;
-  /** Names of the files that contain its parts. */
+  /** Names of the files that contain its parts, in the epoch that lacks the fewest. */
   readonly files: readonly string[];
   /** Number of additional share files needed. */
   readonly lacking: number;
@@ -32,7 +32,7 @@ export interface FoundVersions {
   readonly faults: readonly Error[];
 }
 
-/** @throws InputError BACKUP_NOT_FOUND if no file has a backup of this person */
+/** @param shares - the files of one federation, of any epochs */
 export function findVersions(shares: readonly ReadShare[], isOfHeirs: boolean): FoundVersions {
   const candidates: Candidate[] = [];
   const faults: Error[] = [];
@@ -45,11 +45,6 @@ export function findVersions(shares: readonly ReadShare[], isOfHeirs: boolean): 
       faults.push(error);
     }
   }
-  if (candidates.length + faults.length === 0)
-    throw new InputError(
-      'BACKUP_NOT_FOUND',
-      'these files have no backup of this person: check the name and date of birth',
-    );
   // An unfinished version replaces nothing, but may have been committed after the files were made.
   const unfinished = byBackup(candidates.filter(isUnfinished)).flat();
   const finished = byBackup(candidates.filter((each) => !isUnfinished(each)));
@@ -62,22 +57,30 @@ function findVersion(shares: readonly ReadShare[], id: string, isOfHeirs: boolea
     const version = share.versions.get(id);
     return version === undefined || version.parts.size === 0 ? [] : [{ share, version }];
   });
-  const [some] = held;
-  if (some === undefined) return null;
-  const manifest = manifestOf(some.share, some.version);
+  const [best] = setsOf(held.map(({ share }) => share));
+  if (best === undefined) return null;
+  const manifest = manifestOf(id, held);
   const paths = pathEntries(manifest.body.header.paths);
   const claimed = claimedPath(isOfHeirs ? 'inheritance' : 'recovery', manifest.body.header.paths);
   // Falls back to any path: no guardian checks the identity of someone who holds the files.
   const [path, header] = paths.find(([each]) => each === claimed) ?? paths[0] ?? [];
-  return path === undefined || header === undefined ? null : { place: some.share.place, manifest, path, header, held };
+  return path === undefined || header === undefined ? null : { shares, best, manifest, path, header, held };
 }
 
-function manifestOf({ name, place }: ReadShare, { manifest }: HeldVersion): VerifiedManifest {
-  try {
-    return verifyManifest(manifest, { federationId: place.federationId });
-  } catch (error) {
-    throw withFileName(name, error) as ProtocolError;
+/** The first copy that verifies. */
+function manifestOf(id: string, held: Candidate['held']): VerifiedManifest {
+  let fault: unknown;
+  for (const { share, version } of held) {
+    try {
+      const manifest = verifyManifest(version.manifest, { federationId: share.place.federationId });
+      if (manifest.id !== id) throw new ProtocolError('SHARE_FILE_ALTERED', "a version has another version's manifest");
+      return manifest;
+    } catch (error) {
+      if (!isProtocolError(error)) throw error;
+      fault ??= withFileName(share.name, error);
+    }
   }
+  throw fault;
 }
 
 const versionOf = ({ manifest }: Candidate): number => manifest.body.header.backupVersion;
@@ -92,8 +95,7 @@ function byBackup(candidates: readonly Candidate[]): readonly (readonly Candidat
 }
 
 /** Number of additional share files needed; 0 if the version can be opened. */
-export const missingFileCount = ({ place, held }: Candidate): number =>
-  Math.max(0, place.recoverThreshold - held.length);
+export const missingFileCount = ({ best }: Candidate): number => lackingIn(best);
 
 /** Lists the incomplete versions of one backup that are newer than the opened one, or all if `opened` is null. */
 export function incompleteAmong(versions: readonly Candidate[], opened: number | null): readonly IncompleteVersion[] {
@@ -102,7 +104,7 @@ export function incompleteAmong(versions: readonly Candidate[], opened: number |
     .map((version) => ({
       backupVersion: versionOf(version),
       createdAt: version.manifest.body.issuedAt,
-      files: version.held.map(({ share }) => share.name),
+      files: version.best.map(({ name }) => name),
       lacking: missingFileCount(version),
       opened,
     }));

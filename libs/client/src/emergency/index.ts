@@ -5,6 +5,8 @@ export {
   type EmergencyFindings,
   type EmergencyInput,
 } from './recover-from-shares.js';
+export type { VersionCaution } from './cautions.js';
+export type { ShareFileReport } from './read-pile.js';
 export type { IncompleteVersion } from './find-versions.js';
 export type { EmergencySecrets } from './open-version.js';
 export { ShareFileError, type ShareToRead } from './read-share.js';

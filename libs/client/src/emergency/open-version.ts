@@ -33,7 +33,9 @@ import {
   wipeParts,
 } from '@wardkeep/protocol/internal';
 import { InputError, requireManifestMac } from '../internal/index.js';
-import { partKey, type HeldVersion, type ReadShare } from './read-share.js';
+import { findCautions, type VersionCaution } from './cautions.js';
+import { groupBy, lackingIn } from './read-pile.js';
+import type { HeldVersion, ReadShare } from './read-share.js';
 
 /** The contents of an opened backup. */
 export interface EmergencySecrets {
@@ -49,19 +51,27 @@ export interface EmergencySecrets {
   readonly isUnfinished?: true;
   /** Present if it opened without words, so that anyone could have enrolled it in the owner's name. */
   readonly isUnauthenticated?: true;
+  /** What any of the files shows against this version being current; absent if nothing. */
+  readonly cautions?: readonly VersionCaution[];
+  /** When the newest file with its parts was made, in milliseconds since 1970. Absent in the early format. */
+  readonly heldAt?: number;
+  /** Names of files whose parts of it failed verification and were not needed; absent if none. */
+  readonly damagedIn?: readonly string[];
 }
 
 /** One version and the share files that contain its parts. */
 export interface Candidate {
-  /** Federation, epoch and thresholds, which all the files share. */
-  readonly place: ReadShare['place'];
+  /** Every file of its federation. */
+  readonly shares: readonly ReadShare[];
+  /** The files with its parts in the epoch that lacks the fewest. */
+  readonly best: readonly ReadShare[];
   readonly manifest: VerifiedManifest;
   readonly path: Path;
   readonly header: PathHeader;
   readonly held: readonly { readonly share: ReadShare; readonly version: HeldVersion }[];
 }
 
-export const isUnfinished = ({ held }: Candidate): boolean => held.every(({ version }) => version.isStaged);
+export const isUnfinished = ({ held }: Candidate): boolean => held.every(({ version }) => version.status === 'staged');
 
 /**
  * Verifies every part against the owner's signed commitments and decrypts the version.
@@ -75,11 +85,11 @@ export async function openVersion(
   candidate: Candidate,
   typed: string | null,
 ): Promise<Omit<EmergencySecrets, 'newer'> | null> {
-  const { place, manifest, path, header, held } = candidate;
+  const { manifest, path, header } = candidate;
   const stretched = await stretchMemorable(memorableFor(header, typed), decodeBase64url(header.salt), header.kdf);
-  const parts = held.map(({ share, version }) => ({ index: share.place.index, ...partsOf(candidate, share, version) }));
+  const verified = candidate.held.map(({ share, version }) => verifyParts(candidate, share, version));
   try {
-    const used = parts.slice(0, place.recoverThreshold);
+    const { place, used } = chooseParts(verified);
     const k = combineParts(used.map(({ index, oprfPart }) => ({ index, part: oprfPart })));
     requireCommitted(header.oprfKey, k);
     const rwd = evaluateWhole(k, stretched.input.reveal());
@@ -99,12 +109,13 @@ export async function openVersion(
       createdAt,
       federation,
       backupVersion: manifest.body.header.backupVersion,
+      ...describeSources(candidate, place.epoch, verified),
       ...(isUnfinished(candidate) && { isUnfinished: true }),
       ...(header.unlock === 'quorum' && { isUnauthenticated: true }),
     };
   } finally {
     wipeStretched(stretched);
-    for (const held of parts) wipeParts(held);
+    for (const each of verified) if (each.fault === null) wipeParts(each.parts);
   }
 }
 
@@ -124,22 +135,46 @@ function verifyGuess({ manifest, path, header }: Candidate, stretched: Stretched
   return true;
 }
 
+type VerifiedParts = Pick<ReadShare, 'name' | 'place'> &
+  ({ readonly fault: InputError } | { readonly fault: null; readonly parts: HeldParts; readonly epochPartId: string });
+
+/** The parts of t guardians under the same commitments, from the latest epoch that has them. */
+function chooseParts(verified: readonly VerifiedParts[]) {
+  const fit = verified.filter((each) => each.fault === null).sort((a, b) => b.place.epoch - a.place.epoch);
+  const set = groupBy(fit, ({ epochPartId }) => epochPartId).find((each) => lackingIn(each) === 0);
+  if (set === undefined) {
+    const [fault] = verified.flatMap((each) => each.fault ?? []);
+    throw fault ?? new InputError('SHARE_UNFIT', "the files' parts of this backup do not belong together");
+  }
+  const [{ place }] = set;
+  const guardians = groupBy(set, (each) => each.place.index).slice(0, place.recoverThreshold);
+  return { place, used: guardians.map(([first]) => ({ index: first.place.index, ...first.parts })) };
+}
+
+function describeSources({ shares, manifest, held }: Candidate, epoch: number, verified: readonly VerifiedParts[]) {
+  const heldAt = Math.max(...held.map(({ share }) => share.createdAt));
+  const cautions = findCautions(shares, { manifest, epoch, heldAt });
+  const damagedIn = verified.filter(({ fault }) => fault !== null).map(({ name }) => name);
+  return { heldAt, ...(cautions.length > 0 && { cautions }), ...(damagedIn.length > 0 && { damagedIn }) };
+}
+
 /** Decrypts one guardian's parts and verifies them against the signed or certified epoch part. */
-function partsOf({ manifest, path }: Candidate, share: ReadShare, version: HeldVersion): HeldParts {
-  const { epoch, index } = share.place;
+function verifyParts({ manifest, path }: Candidate, share: ReadShare, version: HeldVersion): VerifiedParts {
+  const { name, place } = share;
+  const { epoch, index } = place;
   try {
-    const sealed = version.parts.get(partKey(epoch, path));
-    const part = verifyEpochPart(version.epochParts.get(epoch) ?? '', manifest, share.membership);
+    const sealed = version.parts.get(path);
+    const part = verifyEpochPart(version.epochPart, manifest, share.membership);
     const commitments = part.paths.get(path);
-    if (sealed === undefined || commitments === undefined)
+    if (sealed === undefined || commitments?.oprf.length !== place.recoverThreshold)
       throw new ProtocolError('PARTS_INVALID', 'parts are missing');
     const held = openHeldParts(share.storageKey, { epoch, manifestId: manifest.id, path }, sealed);
     requireParts(path, held, commitments, index);
-    return held;
+    return { name, place, fault: null, parts: held, epochPartId: part.id };
   } catch (cause) {
     if (!isProtocolError(cause) && !(cause instanceof CryptoError)) throw cause;
-    const todo = "leave it out and use another guardian's";
-    throw new InputError('SHARE_UNFIT', `${share.name} has damaged parts of this backup: ${todo}`, { cause });
+    const message = `${name} has damaged parts of this backup: add another guardian's file`;
+    return { name, place, fault: new InputError('SHARE_UNFIT', message, { cause }) };
   }
 }
 

@@ -15,26 +15,27 @@ import {
   lookupId,
   nodeKeyAad,
   normalizeIdentity,
-  openShareFile,
   ProtocolError,
   verifyMembership,
   type IdentityInput,
   type LookupId,
   type Membership,
   type MembershipRecord,
-  type Path,
+  type OpenShareFile,
   type ShareCell,
   type ShareFileHeader,
   type ShareRow,
 } from '@wardkeep/protocol/internal';
 import { earlyLookupIds, isEarlyExport, readEarlyExport, type EarlyExport } from '@wardkeep/protocol/early-format';
 import { InputError } from '../internal/index.js';
+import { type ShareKeys, unlockShare } from './unlock-share.js';
 
 /** One share file given to `recoverFromShares`. */
 export interface ShareToRead {
   /** File name, used in error messages. */
   readonly name: string;
   readonly file: Chunks;
+  /** Tried first. The other files' passphrases are tried after it. */
   readonly passphrase: string | null;
 }
 
@@ -56,34 +57,43 @@ export const withFileName = (file: string, error: unknown): unknown =>
 /** A backup version as one guardian stores it. */
 export interface HeldVersion {
   readonly manifest: string;
-  /** True if the guardian had not received the owner's commit. */
-  readonly isStaged: boolean;
-  /** Keyed by epoch. */
-  readonly epochParts: ReadonlyMap<number, string>;
-  /** Encrypted parts, by epoch and path. */
-  readonly parts: ReadonlyMap<string, Uint8Array>;
-  readonly payload: Uint8Array | null;
+  readonly backupId: string;
+  readonly backupVersion: number;
+  /** `staged` if the guardian had not received the owner's commit. */
+  readonly status: string;
+  readonly committedAt: number | null;
+  /** True if its erasure was scheduled. */
+  readonly isExpiring: boolean;
+  /** Of the file's epoch; empty if it is missing. */
+  epochPart: string;
+  /** Encrypted parts of the file's epoch, by path. */
+  readonly parts: Map<string, Uint8Array>;
+  payload: Uint8Array | null;
+}
+
+interface Origin extends Pick<ShareFileHeader, 'createdAt' | 'guardian'> {
+  readonly matchesSheet: boolean;
 }
 
 /** The relevant contents of a fully read share file. */
-export interface ReadShare {
+export interface ReadShare extends Origin {
   readonly name: string;
   readonly place: NonNullable<ShareFileHeader['place']>;
   readonly membership: Membership;
   readonly storageKey: Uint8Array;
   /** Keyed by manifest id. */
   readonly versions: ReadonlyMap<string, HeldVersion>;
+  /** The highest committed version of each renewed backup, by backup id. The file need not hold that version. */
+  readonly renewals: ReadonlyMap<string, number>;
+  /** Owner keys that the guardians overrode. What a key did until `since` stands. */
+  readonly overrides: readonly { backupId: string; ownerKey: string; since: number | null }[];
 }
 
-export const partKey = (epoch: number, path: Path): string => `${String(epoch)}/${path}`;
-
-type Draft = { -readonly [K in keyof HeldVersion]: HeldVersion[K] } & {
-  epochParts: Map<number, string>;
-  parts: Map<string, Uint8Array>;
-};
+export type EarlyShare = EarlyExport & Origin;
+export type AnyShare = ReadShare | EarlyShare;
 
 /** Caches lookup ids per federation, because each costs an Argon2id call. */
-interface LookupIds {
+export interface LookupIds {
   readonly current: (federationId: string) => Promise<LookupId>;
   readonly early: ReturnType<typeof earlyLookupIds>;
 }
@@ -109,19 +119,26 @@ const IDENTITY_FAULT = /^(IDENTITY_|MRZ_|SCRIPT_)/;
  * @throws ShareFileError as `openShareFile` and `verifyMembership`; InputError SHARE_UNFIT if the node had no
  *   federation
  */
-export async function readShare(share: ShareToRead, lookups: LookupIds): Promise<ReadShare | EarlyExport> {
+export async function readShare(share: ShareToRead, keys: ShareKeys, lookups: LookupIds): Promise<AnyShare> {
+  const chunks = share.file[Symbol.asyncIterator]();
+  const passphrases = [share.passphrase ?? [], keys.passphrases].flat();
   try {
-    return await readNamed(share, lookups);
+    const opened = await unlockShare({ [Symbol.asyncIterator]: () => chunks }, { ...keys, passphrases });
+    const { createdAt, guardian } = opened.header;
+    return {
+      ...(await readOpened(share.name, opened, lookups)),
+      createdAt,
+      guardian,
+      matchesSheet: opened.matchesSheet,
+    };
   } catch (error) {
+    // Closes a file that was not read to its end.
+    await chunks.return?.();
     throw isProtocolError(error) && IDENTITY_FAULT.test(error.code) ? error : withFileName(share.name, error);
   }
 }
 
-async function readNamed(
-  { name, file, passphrase }: ShareToRead,
-  lookups: LookupIds,
-): Promise<ReadShare | EarlyExport> {
-  const opened = await openShareFile(file, passphrase, { acceptsEarlyExport: true });
+async function readOpened(name: string, opened: OpenShareFile, lookups: LookupIds) {
   const { header, rootKey, rows } = opened;
   try {
     const { place } = header;
@@ -153,12 +170,14 @@ interface RowFilter extends Pick<ReadShare, 'name' | 'place'> {
 async function readOwnerRows(
   rows: AsyncIterable<ShareRow>,
   { name, place, rootKey, tag }: RowFilter,
-): Promise<Pick<ReadShare, 'membership' | 'storageKey' | 'versions'>> {
+): Promise<Pick<ReadShare, 'membership' | 'storageKey' | 'versions' | 'renewals' | 'overrides'>> {
   const configs: ConfigRow[] = [];
   // Only these two statement types are kept, because the whole table may not fit in memory.
   const claims: string[] = [];
   const acknowledgements: string[] = [];
-  const versions = new Map<string, Draft>();
+  const versions = new Map<string, HeldVersion>();
+  const renewals = new Map<string, number>();
+  const overrides = [];
   let storageKey: Uint8Array | null = null;
   for await (const row of rows) {
     const cell = cellsOf(row);
@@ -169,6 +188,14 @@ async function readOwnerRows(
       case 'statements':
         if (cell('type') === 'instance-claim') claims.push(String(cell('text')));
         if (cell('type') === 'instance-acknowledgement') acknowledgements.push(String(cell('text')));
+        if (cell('type') === 'commit') noteRenewal(renewals, cell);
+        break;
+      case 'owner_key_overrides':
+        overrides.push({
+          backupId: String(cell('backup_id')),
+          ownerKey: String(cell('owner_key')),
+          since: time(cell('since')),
+        });
         break;
       case 'federation_configs':
         if (cell('status') === 'sealed')
@@ -181,24 +208,20 @@ async function readOwnerRows(
       case 'backups':
         if (equalBytes(bytes(cell('lookup_tag')), tag)) versions.set(String(cell('manifest_id')), draftOf(cell));
         break;
-      case 'epoch_parts':
-        versions.get(String(cell('manifest_id')))?.epochParts.set(Number(cell('epoch')), String(cell('text')));
-        break;
-      case 'backup_parts':
-        versions
-          .get(String(cell('manifest_id')))
-          ?.parts.set(partKey(Number(cell('epoch')), cell('path') as Path), bytes(cell('sealed')));
-        break;
-      case 'payloads': {
-        const held = versions.get(String(cell('manifest_id')));
-        if (held !== undefined) held.payload = bytes(cell('content'));
-        break;
-      }
       default:
+        addContent(versions.get(String(cell('manifest_id'))), row.table.name, cell, place.epoch);
     }
   }
   if (storageKey === null) throw new InputError('SHARE_UNFIT', `${name} has no storage key for its epoch`);
-  return { membership: membershipOf(configs, groupInstances(claims, acknowledgements)), storageKey, versions };
+  const membership = membershipOf(configs, groupInstances(claims, acknowledgements));
+  const own = new Set([...versions.values()].map(({ backupId }) => backupId));
+  return {
+    membership,
+    storageKey,
+    versions,
+    overrides,
+    renewals: new Map([...renewals].filter(([id]) => own.has(id))),
+  };
 }
 
 type Cells = (column: string) => ShareCell;
@@ -210,10 +233,31 @@ const cellsOf =
 
 const bytes = (cell: ShareCell): Uint8Array => (cell instanceof Uint8Array ? cell : new Uint8Array());
 
-const draftOf = (cell: Cells): Draft => ({
+const time = (cell: ShareCell): number | null => (typeof cell === 'number' ? cell : null);
+
+/** Statements precede the rows that say whose they are, so every backup's number is noted. An erased one has no text. */
+function noteRenewal(renewals: Map<string, number>, cell: Cells): void {
+  const backupId = String(cell('backup_id'));
+  const version = Number(/"backupVersion":(\d+)/.exec(String(cell('text')))?.[1] ?? 1);
+  if (version > (renewals.get(backupId) ?? 1)) renewals.set(backupId, version);
+}
+
+function addContent(version: HeldVersion | undefined, table: string, cell: Cells, epoch: number): void {
+  if (version === undefined) return;
+  if (table === 'payloads') version.payload = bytes(cell('content'));
+  if (cell('epoch') !== epoch) return;
+  if (table === 'epoch_parts') version.epochPart = String(cell('text'));
+  if (table === 'backup_parts') version.parts.set(String(cell('path')), bytes(cell('sealed')));
+}
+
+const draftOf = (cell: Cells): HeldVersion => ({
   manifest: String(cell('manifest')),
-  isStaged: cell('status') === 'staged',
-  epochParts: new Map(),
+  backupId: String(cell('backup_id')),
+  backupVersion: Number(cell('backup_version')),
+  status: String(cell('status')),
+  committedAt: time(cell('committed_at')),
+  isExpiring: cell('delete_at') !== null,
+  epochPart: '',
   parts: new Map(),
   payload: null,
 });

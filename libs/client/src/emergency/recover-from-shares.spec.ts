@@ -40,7 +40,8 @@ describe('share files that cannot be combined', () => {
   });
 
   it('are rejected with the name of the odd file, also if it comes first', async () => {
-    await expect(recoverAt({ epoch: 2 }, { index: 2 }, { index: 3 })).rejects.toThrow(/^1\.wkshare: /);
+    const places = [{ epoch: 2 }, { index: 2 }, { index: 3 }].map((place) => ({ ...place, recoverThreshold: 3 }));
+    await expect(recoverAt(...places)).rejects.toThrow(/^1\.wkshare: /);
   });
 });
 
@@ -92,6 +93,15 @@ describe('when a person has several backups', () => {
     expect([unopened, incomplete, faults]).toEqual([1, [], []]);
   });
 
+  it('reports each file, and is stopped neither by a failing disk nor by a spare damaged file', async () => {
+    const error = new Error('input/output error');
+    const failing = share({ [Symbol.asyncIterator]: () => ({ next: () => Promise.reject(error) }) }, 3);
+    const found = await recover([failing, fileOf(3, versions, versions[2]!.manifest.id), ...files()]);
+    expect(found.backups.map(({ damagedIn }) => damagedIn)).toEqual([undefined, ['3.wkshare']]);
+    const read = { error: null, createdAt: federation.now, epoch: 1, needed: 2, matchesSheet: false };
+    expect(found.files).toMatchObject([{ name: '4.wkshare', error }, read, read, read]);
+  });
+
   it('returns the others if one is damaged, and names the file', async () => {
     const { backups, unopened, faults } = await recover(files(versions, versions[2]!.manifest.id));
     expect(backups.map(({ backupVersion }) => backupVersion)).toEqual([2]);
@@ -110,7 +120,8 @@ describe('when a person has several backups', () => {
     await expect(recover(files([damaged]))).rejects.toMatchObject({ code: 'SHARE_UNFIT', ...named });
     // One intact payload is enough, and the parts of the other file still count.
     expect((await recoverWith(damaged)).backups).toHaveLength(1);
-    await expect(recoverWith({ manifest: other })).rejects.toMatchObject({ code: 'SIGNATURE_INVALID', ...named });
+    expect((await recoverWith({ manifest: other })).backups).toHaveLength(1);
+    await expect(recover(files([{ ...only!, manifest: other }]))).rejects.toMatchObject({ code: 'SIGNATURE_INVALID', ...named });
   });
 
   it('names the file whose shares do not match what the owner signed', async () => {

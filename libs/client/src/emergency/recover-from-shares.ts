@@ -1,12 +1,17 @@
-/** Offline recovery from the share files of t guardians (docs/protocol/release.md). */
+/** Offline recovery from the share files of t guardians (docs/protocol/opening.md). */
 import { cryptoReady } from '@wardkeep/crypto/internal';
-import { isProtocolError, normalizeIdentity, type IdentityInput } from '@wardkeep/protocol/internal';
+import {
+  isProtocolError,
+  normalizeIdentity,
+  parseRescueSheet,
+  type IdentityInput,
+  type RescueSheet,
+} from '@wardkeep/protocol/internal';
 import {
   EARLY_FORMAT_GUIDE,
   EarlyBackupError,
   isEarlyIdentity,
   openEarlyBackups,
-  type EarlyExport,
 } from '@wardkeep/protocol/early-format';
 import { ClientError, InputError } from '../internal/index.js';
 import { textsToTry } from '../secret-phrase.js';
@@ -18,11 +23,17 @@ import {
   type IncompleteVersion,
 } from './find-versions.js';
 import { openVersion, type Candidate, type EmergencySecrets } from './open-version.js';
-import { lookupIdsOf, readShare, wipeShare, type ReadShare, type ShareToRead } from './read-share.js';
+import { groupBy, Pile, setsOf, type ShareFileReport } from './read-pile.js';
+import { lookupIdsOf, wipeShare, type AnyShare, type EarlyShare, type ShareToRead } from './read-share.js';
 
 /** Input to {@link recoverFromShares}. */
 export interface EmergencyInput {
+  /** Any files. Those that combine are used; the others are reported. */
   readonly shares: readonly ShareToRead[];
+  /** Further passphrases, in any order. */
+  readonly passphrases?: readonly string[];
+  /** The text of each guardian's rescue sheet, scanned or typed, in any order. */
+  readonly sheets?: readonly string[];
   /** The owner's identity. */
   readonly identity: IdentityInput;
   /** The memorable information or the phrase for heirs; null for a path that needs neither. */
@@ -31,6 +42,8 @@ export interface EmergencyInput {
   readonly isOfHeirs: boolean;
   /** Called with each file name before it is read, then with an empty string before each decryption attempt. */
   readonly onStep?: (step: string) => void;
+  /** Called after each file is read, so that its report is known even if nothing opens. */
+  readonly onFile?: (report: ShareFileReport) => void;
 }
 
 /** Result of {@link recoverFromShares}. */
@@ -43,6 +56,8 @@ export interface EmergencyFindings {
   readonly incomplete: readonly IncompleteVersion[];
   /** Errors of versions that could not be tried. */
   readonly faults: readonly Error[];
+  /** One report for each given file, in their order. */
+  readonly files?: readonly ShareFileReport[];
 }
 
 /** The files contain backups of this person, but none could be opened. */
@@ -69,72 +84,56 @@ export class NothingOpenedError extends ClientError<'WRONG_MEMORABLE' | 'BACKUP_
  * ```
  * @param now - milliseconds since 1970, for checking the date of birth
  * @returns every backup that the input opens; the caller wipes the secrets
- * @throws ShareFileError as `openShareFile`, `verifyMembership` and `verifyManifest`, with the name of the file
+ * @throws ShareFileError as `openShareFile`, `verifyMembership` and `verifyManifest`, with the name of the file, if too
+ *   few others remain
  * @throws NothingOpenedError WRONG_MEMORABLE; BACKUP_INCOMPLETE if too few files have parts of the same version
- * @throws ProtocolError for an invalid identity or invalid memorable information
+ * @throws ProtocolError for an invalid identity, memorable information or rescue sheet
  * @throws InputError SHARES_TOO_FEW, SHARES_OF_FEDERATIONS, SHARES_OF_EPOCHS, SHARES_ALIKE, SHARE_UNFIT, naming the
- *   files; BACKUP_NOT_FOUND, MEMORABLE_MISSING
+ *   files, if no t of them combine; BACKUP_NOT_FOUND, MEMORABLE_MISSING
  */
 export async function recoverFromShares(input: EmergencyInput, now: number): Promise<EmergencyFindings> {
   await cryptoReady();
   // An identity that no format accepts fails before any file is read.
   if (!isEarlyIdentity(input.identity, now)) normalizeIdentity(input.identity, now);
-  const lookups = lookupIdsOf(input.identity, now);
-  const shares: (ReadShare | EarlyExport)[] = [];
+  const passphrases = [...(input.passphrases ?? []), ...input.shares.flatMap(({ passphrase }) => passphrase ?? [])];
+  const sheets: RescueSheet[] = [];
+  const pile = new Pile({ passphrases, sheets }, lookupIdsOf(input.identity, now));
   try {
+    for (const text of input.sheets ?? []) sheets.push(parseRescueSheet(text));
     for (const share of input.shares) {
       input.onStep?.(share.name);
-      shares.push(await readShare(share, lookups));
+      const report = await pile.add(share);
+      input.onFile?.(report);
     }
-    const current = shares.filter((share) => 'membership' in share);
-    const early = shares.filter((share): share is EarlyExport => !('membership' in share));
-    if (current.length > 0 && early.length > 0) {
-      const why = `exports of the early format do not combine with ${namesOf(current)}`;
-      throw new InputError('SHARES_OF_FEDERATIONS', `${namesOf(early)}: ${why}`);
-    }
-    requireCompatible(shares);
-    const found = await (early.length > 0
-      ? openEarlyExports(early, input)
-      : openAll(findVersions(current, input.isOfHeirs), input));
-    if (found.backups.length === 0) throw found.faults[0] ?? nothingOpened(found, early.length > 0);
-    return found;
+    pile.requireCompleteSet();
+    const found = await openFederations(pile.shares, input);
+    if (found.backups.length === 0) throw found.faults[0] ?? nothingOpened(found, pile.shares);
+    return { ...found, files: pile.reports };
   } finally {
-    for (const share of shares) wipeShare(share);
+    for (const share of pile.shares) wipeShare(share);
+    for (const { identity } of sheets) identity.wipe();
   }
 }
 
-type PlacedFile = Pick<ReadShare, 'name' | 'place'>;
+const isEarlyShare = (share: AnyShare): share is EarlyShare => !('membership' in share);
 
-const namesOf = (shares: readonly PlacedFile[]): string => shares.map(({ name }) => name).join(', ');
-
-/** Requires files from at least t distinct guardians of one federation and epoch. */
-function requireCompatible(shares: readonly PlacedFile[]): void {
-  // The largest matching set is the reference, so that errors name the odd files.
-  const matches = ({ place: own }: PlacedFile): number =>
-    shares.filter(({ place }) => place.federationId === own.federationId && place.epoch === own.epoch).length;
-  const [first, ...others] = shares.toSorted((a, b) => matches(b) - matches(a));
-  if (first === undefined) throw new InputError('SHARES_TOO_FEW', 'no share file was given');
-  const { federationId, epoch, recoverThreshold } = first.place;
-  const foreign = others.filter(({ place }) => place.federationId !== federationId);
-  if (foreign.length > 0)
-    throw new InputError('SHARES_OF_FEDERATIONS', `${namesOf(foreign)}: not from the same federation as ${first.name}`);
-  const moved = others.filter(({ place }) => place.epoch !== epoch);
-  if (moved.length > 0)
-    throw new InputError(
-      'SHARES_OF_EPOCHS',
-      `${namesOf(moved)}: not from the same epoch as ${first.name}, so they cannot be combined`,
-    );
-  const twice = shares.filter((share, at) => shares.findIndex((each) => each.place.index === share.place.index) !== at);
-  if (twice.length > 0)
-    throw new InputError('SHARES_ALIKE', `${namesOf(twice)}: from the same guardian as another file`);
-  if (shares.length < recoverThreshold) {
-    const counts = `${String(recoverThreshold)} guardians' share files are needed, got ${String(shares.length)}`;
-    throw new InputError('SHARES_TOO_FEW', counts);
-  }
+async function openFederations(shares: readonly AnyShare[], input: EmergencyInput): Promise<EmergencyFindings> {
+  const found: EmergencyFindings[] = [];
+  const current = shares.filter((share) => 'membership' in share);
+  for (const own of groupBy(current, ({ place }) => place.federationId))
+    found.push(await openAll(findVersions(own, input.isOfHeirs), input));
+  for (const own of setsOf(shares.filter(isEarlyShare))) found.push(await openEarlyExports(own, input));
+  return {
+    backups: found.flatMap(({ backups }) => backups),
+    unopened: found.reduce((sum, { unopened }) => sum + unopened, 0),
+    incomplete: found.flatMap(({ incomplete }) => incomplete),
+    faults: found.flatMap(({ faults }) => faults),
+  };
 }
 
 interface TriedBackup {
-  readonly opened: EmergencySecrets | null;
+  /** The newest that opens, and older ones until one is undisputed. */
+  readonly opened: readonly EmergencySecrets[];
   /** The first error that prevented trying a version. */
   readonly fault: Error | null;
 }
@@ -145,36 +144,46 @@ async function openAll({ backups, faults }: FoundVersions, input: EmergencyInput
   for (const versions of backups) {
     const complete = versions.filter((version) => missingFileCount(version) === 0);
     const { opened, fault } = await openNewest(complete, input);
-    if (opened !== null) found.backups.push(opened);
+    found.backups.push(...opened);
     if (fault !== null) found.faults.push(fault);
-    if (opened === null && fault === null && complete.length > 0) found.unopened += 1;
-    incomplete.push(...incompleteAmong(versions, opened?.backupVersion ?? null));
+    if (opened.length === 0 && fault === null && complete.length > 0) found.unopened += 1;
+    incomplete.push(...incompleteAmong(versions, opened.at(-1)?.backupVersion ?? null));
   }
   return { ...found, incomplete };
 }
 
-/** Tries the versions of a backup, newest first. A damaged version does not block the older ones. */
+/** Tries the versions of a backup, newest first. Neither a damaged version nor a thief's hides the older ones. */
 async function openNewest(versions: readonly Candidate[], input: EmergencyInput): Promise<TriedBackup> {
   let fault: Error | null = null;
+  const opened: EmergencySecrets[] = [];
   let newer: EmergencySecrets['newer'] = null;
   for (const version of versions) {
     input.onStep?.('');
     try {
-      for (const text of input.memorable === null ? [null] : textsToTry(version.header.unlock, input.memorable)) {
-        const opened = await openVersion(version, text);
-        if (opened !== null) return { opened: { ...opened, newer }, fault };
-      }
+      const found = await tryWords(version, input.memorable);
       const { header, issuedAt } = version.manifest.body;
-      newer ??= { backupVersion: header.backupVersion, createdAt: issuedAt };
+      if (found === null) newer ??= { backupVersion: header.backupVersion, createdAt: issuedAt };
+      else opened.push({ ...found, newer });
+      if (found !== null && found.cautions?.some(({ reason }) => reason === 'disputed') !== true) break;
     } catch (error) {
       if (!isProtocolError(error) && !(error instanceof InputError)) throw error;
       fault ??= error;
     }
   }
-  return { opened: null, fault };
+  return { opened, fault };
 }
 
-function nothingOpened({ unopened, incomplete }: EmergencyFindings, isEarly: boolean): NothingOpenedError {
+async function tryWords(version: Candidate, typed: string | null): ReturnType<typeof openVersion> {
+  for (const text of typed === null ? [null] : textsToTry(version.header.unlock, typed)) {
+    const opened = await openVersion(version, text);
+    if (opened !== null) return opened;
+  }
+  return null;
+}
+
+function nothingOpened({ unopened, incomplete }: EmergencyFindings, shares: readonly AnyShare[]): Error {
+  const isEarly = shares.some(isEarlyShare);
+  if (unopened + incomplete.length === 0) return new InputError('BACKUP_NOT_FOUND', whyNotFound(shares));
   if (unopened > 0) {
     const todo = 'this opens no backup of this person: try another spelling';
     const hint = isEarly ? '; in the early format the exact quotes, dashes and full stops count' : '';
@@ -184,19 +193,29 @@ function nothingOpened({ unopened, incomplete }: EmergencyFindings, isEarly: boo
   return new NothingOpenedError('BACKUP_INCOMPLETE', why, incomplete);
 }
 
-/** @throws InputError BACKUP_NOT_FOUND */
+function whyNotFound(shares: readonly AnyShare[]): string {
+  const isKnown = shares.some(({ versions }) => versions.size > 0);
+  if (shares.every(isEarlyShare)) {
+    const todo = 'type the name exactly as it was enrolled, including titles, birth names and umlauts';
+    return `these early-format exports have no backup of this person: ${todo} (${EARLY_FORMAT_GUIDE})`;
+  }
+  return isKnown
+    ? "this person's backups were erased before these files were made: ask for older files, or try a later name"
+    : 'these files have no backup of this person: check the name and date of birth';
+}
+
+/** Joins one guardian's exports, which all have the same storage key. */
+function joinExports(own: readonly [EarlyShare, ...EarlyShare[]]): EarlyShare {
+  const held = own.flatMap(({ versions }) => [...versions]).filter(([, { parts }]) => parts.size > 0);
+  return { ...own[0], name: own.map(({ name }) => name).join(', '), versions: new Map(held) };
+}
+
 async function openEarlyExports(
-  exports: readonly EarlyExport[],
+  exports: readonly EarlyShare[],
   { memorable, isOfHeirs, onStep }: EmergencyInput,
 ): Promise<EmergencyFindings> {
-  const found = await openEarlyBackups(exports, { memorable, isOfHeirs, onTry: () => onStep?.('') });
-  if (found.backups.length + found.unopened + found.incomplete.length + found.faults.length === 0) {
-    const todo = 'type the name exactly as it was enrolled, including titles, birth names and umlauts';
-    throw new InputError(
-      'BACKUP_NOT_FOUND',
-      `these early-format exports have no backup of this person: ${todo} (${EARLY_FORMAT_GUIDE})`,
-    );
-  }
+  const joined = groupBy(exports, ({ place }) => place.index).map(joinExports);
+  const found = await openEarlyBackups(joined, { memorable, isOfHeirs, onTry: () => onStep?.('') });
   const faults = found.faults.map((fault) =>
     fault instanceof EarlyBackupError ? new InputError(fault.code, fault.message, { cause: fault }) : fault,
   );

@@ -22,6 +22,9 @@ interface HeldVersion extends HeldBackup {
   readonly payload: Uint8Array;
   /** Milliseconds since 1970. */
   readonly committedAt: number;
+  /** A `deleted` or `superseded` version has no content. */
+  readonly status?: string;
+  readonly deleteAt?: number;
 }
 
 /** @param day - after the federation was sealed, when it was committed */
@@ -39,14 +42,17 @@ interface ShareFileChoices {
   readonly damaged?: string;
   /** Whose parts are in it, where they are another guardian's. */
   readonly partsOf?: number;
+  /** Days after the federation was sealed. */
+  readonly day?: number;
+  readonly tables?: readonly ShareTable[];
 }
 
-const root = new Uint8Array(32).fill(7);
+export const root = new Uint8Array(32).fill(7);
 const storageKey = new Uint8Array(32).fill(9);
 
 /** The share file of one guardian, unencrypted. */
 export function shareFileOf(federation: TestFederation, index: number, choices: ShareFileChoices = {}): Chunks {
-  const { versions = [], place = {}, damaged, partsOf = index } = choices;
+  const { versions = [], place = {}, damaged, partsOf = index, day = 0, tables = [] } = choices;
   const { membership, config } = federation;
   const { guardians, recoverThreshold, approvalThreshold } = config.size;
   const { generation } = guardianAt(federation, index);
@@ -57,7 +63,7 @@ export function shareFileOf(federation: TestFederation, index: number, choices: 
     format: 1,
     software: '0.1.0',
     schema: '20260101000000_initial',
-    createdAt: federation.now,
+    createdAt: federation.now + day * 86_400_000,
     guardian: `Guardian ${String(index)}`,
     place: place === null ? null : { ...seat, guardians, recoverThreshold, approvalThreshold, ...place },
     backups: versions.length,
@@ -65,6 +71,7 @@ export function shareFileOf(federation: TestFederation, index: number, choices: 
   return writeShareFile(header, SecretBytes.from(root), [
     keyTable(header.place?.epoch ?? epoch, generation),
     ...membershipTables(membership),
+    ...tables,
     ...versions.flatMap((version) => versionTables(version, partsOf, epoch, version.manifest.id === damaged)),
   ]);
 }
@@ -72,7 +79,7 @@ export function shareFileOf(federation: TestFederation, index: number, choices: 
 type Rows = readonly (readonly ShareCell[])[];
 
 /** @param columns - names, each with its kind after a colon */
-function table(name: string, columns: string, rows: Rows): ShareTable {
+export function table(name: string, columns: string, rows: Rows): ShareTable {
   const kinds = columns.split(' ').map((column) => column.split(':'));
   async function* pages(): AsyncGenerator<Rows> {
     yield Promise.resolve(rows);
@@ -108,7 +115,8 @@ function membershipTables(membership: Membership): ShareTable[] {
 }
 
 function versionTables(version: HeldVersion, index: number, epoch: number, isDamaged: boolean): ShareTable[] {
-  const { manifest, epochPart, parcels, payload, committedAt } = version;
+  const { manifest, epochPart, parcels, payload, committedAt, status = 'committed', deleteAt = null } = version;
+  const { backupId, backupVersion } = manifest.body.header;
   const { id } = manifest;
   const parcel = parcels.get(index);
   if (parcel === undefined) throw new RangeError(`guardian ${String(index)} holds nothing of it`);
@@ -118,9 +126,11 @@ function versionTables(version: HeldVersion, index: number, epoch: number, isDam
     if (isDamaged) sealed[0]! ^= 1;
     return [id, path, epoch, sealed];
   });
-  const columns = 'manifest_id:text lookup_tag:blob manifest:text committed_at:integer';
+  const columns = 'manifest_id:text lookup_tag:blob manifest:text committed_at:integer status:text delete_at:integer? backup_id:text backup_version:integer';
+ const row = table('backups', columns, [[id, tag, manifest.text, committedAt, status, deleteAt, backupId, backupVersion]]);
+ if (status === 'deleted' || status === 'superseded') return [row];
   return [
-    table('backups', columns, [[id, tag, manifest.text, committedAt]]),
+    row,
     table('epoch_parts', 'manifest_id:text epoch:integer text:text', [[id, epoch, epochPart]]),
     table('backup_parts', 'manifest_id:text path:text epoch:integer sealed:blob', parts),
     table('payloads', 'manifest_id:text content:blob', [[id, payload]]),
