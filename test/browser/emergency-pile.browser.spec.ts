@@ -46,7 +46,7 @@ beforeAll(async () => {
   const secrets = [{ label: 'note', kind: 'note', bytes: SecretBytes.from(utf8('renewed')) }];
   await rotate(device, { backupId, identity, memorable, secrets });
   await saveCopy(1, 'renewed');
-  await deleteBackup(device, { backupId });
+  await deleteBackup(device, backupId);
   await saveCopy(1, 'deleted');
 });
 afterAll(() => federation?.close());
@@ -73,7 +73,8 @@ describeWith(['python3'], 'the Python opener', () => {
     const opened = await runOpener([pile], { ...owner, sheets });
     expect(textsOf(opened)).toEqual([owner.seed]);
     expect(opened.stderr.match(/wkshare: made \d{4}-.*matches its rescue sheet/g)).toHaveLength(4);
-    for (const text of [REPLACED, DELETED, 'letter.txt is not', 'BACKUP_INCOMPLETE']) expect(opened.stderr).toMatch(text);
+    for (const text of [REPLACED, DELETED, 'letter.txt is not', 'BACKUP_INCOMPLETE'])
+      expect(opened.stderr).toMatch(text);
   });
 });
 

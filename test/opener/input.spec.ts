@@ -42,7 +42,8 @@ describeWith(['python3'], 'the Python opener', () => {
 
   it('opens the frozen copy with its rescue sheet', async () => {
     const vector = JSON.parse(readFileSync(new URL('../vectors/wardkeep/rescue-sheet.json', import.meta.url), 'utf8'));
-    const read = 'lambda v: next(read_lines(decrypt_age([unbase64(v["file"])], Keys([], lambda: [parse_sheet(v["sheet"], "")]))))';
+    const read =
+      'lambda v: next(read_lines(decrypt_age([unbase64(v["file"])], Keys([], lambda: [parse_sheet(v["sheet"], "")]))))';
     expect(await callOpener(read, [vector])).toMatchObject([{ wardkeep: 'share-file' }]);
   });
 
@@ -55,7 +56,10 @@ describeWith(['python3'], 'the Python opener', () => {
       cipherText[at * 90]! ^= at % 2;
       return { input: [[...seed], [...cipherText]], shared: [...ml_kem768.decapsulate(cipherText, secretKey)] };
     });
-    const found = await callOpener('lambda v: list(ml_kem_decapsulate(*map(bytes, v)))', cases.map(({ input }) => input));
+    const found = await callOpener(
+      'lambda v: list(ml_kem_decapsulate(*map(bytes, v)))',
+      cases.map(({ input }) => input),
+    );
     expect(found).toEqual(cases.map(({ shared }) => shared));
   });
 });

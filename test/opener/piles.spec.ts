@@ -5,7 +5,13 @@ import { buffer } from 'node:stream/consumers';
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { recoverFromShares } from '@wardkeep/client/emergency';
 import { ageRecipientOf, encryptAge, encryptAgeTo, SecretBytes, systemRng } from '@wardkeep/crypto/internal';
-import { createRescueSheet, encodeRescueSheet, printedRescueSheet, type RescueSheet, rootKeyFingerprint } from '@wardkeep/protocol/internal';
+import {
+  createRescueSheet,
+  encodeRescueSheet,
+  printedRescueSheet,
+  type RescueSheet,
+  rootKeyFingerprint,
+} from '@wardkeep/protocol/internal';
 import { buildFederation, reshare, type TestFederation } from '@wardkeep/testing';
 import { IDENTITY, MEMORABLE, sealFor } from '../../libs/client/src/claimant/recovery/releasing-nodes.fixture.js';
 import { heldBy, root, shareFileOf, table } from '../../libs/client/src/emergency/share-files.fixture.js';
@@ -49,7 +55,11 @@ const locked = (passphrase: string, index: number) =>
 /** Each returns one line for each opened version: its number, then each caution with the numbers of its files. */
 const TOOLS = {
   async client(files: Buffer[], keys: Keys): Promise<string[]> {
-    const shares = files.map((bytes, at) => ({ name: `file-${at + 1}.wkshare`, file: Readable.from([bytes]), passphrase: null }));
+    const shares = files.map((bytes, at) => ({
+      name: `file-${at + 1}.wkshare`,
+      file: Readable.from([bytes]),
+      passphrase: null,
+    }));
     const { backups } = await recoverFromShares({ shares, ...person, ...keys }, federation.now).catch((cause) => {
       throw new Error(cause.code, { cause });
     });
@@ -60,7 +70,10 @@ const TOOLS = {
   },
 };
 const lineOf = ({ backupVersion, cautions = [] }: Awaited<ReturnType<typeof runOpener>>['versions'][number]): string =>
-  [backupVersion, ...cautions.flatMap(({ reason, files }) => [reason, ...files.map((name) => /(\d+)\.wkshare$/.exec(name)![1])])].join(' ');
+  [
+    backupVersion,
+    ...cautions.flatMap(({ reason, files }) => [reason, ...files.map((name) => /(\d+)\.wkshare$/.exec(name)![1])]),
+  ].join(' ');
 
 useRealArgon2();
 beforeAll(async () => {
@@ -78,23 +91,78 @@ describeWith(['python3'], 'a pile of files', () => {
 
     it.each<[string, () => Files, string[]]>([
       ['duplicates', () => [file(1, [first]), ...pair(), ...pair()], ['1']],
-      ['strays, and cut or locked files', () => [Buffer.from('a letter'), Buffer.alloc(0), file(3, [first]).then((bytes) => bytes.subarray(0, -99)), locked('unknown', 3), copyFor(newSheet(), 3), ...pair()], ['1']],
-      ["another federation's file and an early export", () => [file(1, [], {}, foreign), frozenExport(1), ...pair()], ['1']],
-      ['two complete federations', () => [...pair(), file(1, [abroad], {}, foreign), file(2, [abroad], {}, foreign)], ['1', '1']],
-      ['damaged parts that the same guardian has intact', () => [file(1, [first], { damaged: first.manifest.id }), ...pair()], ['1']],
+      [
+        'strays, and cut or locked files',
+        () => [
+          Buffer.from('a letter'),
+          Buffer.alloc(0),
+          file(3, [first]).then((bytes) => bytes.subarray(0, -99)),
+          locked('unknown', 3),
+          copyFor(newSheet(), 3),
+          ...pair(),
+        ],
+        ['1'],
+      ],
+      [
+        "another federation's file and an early export",
+        () => [file(1, [], {}, foreign), frozenExport(1), ...pair()],
+        ['1'],
+      ],
+      [
+        'two complete federations',
+        () => [...pair(), file(1, [abroad], {}, foreign), file(2, [abroad], {}, foreign)],
+        ['1', '1'],
+      ],
+      [
+        'damaged parts that the same guardian has intact',
+        () => [file(1, [first], { damaged: first.manifest.id }), ...pair()],
+        ['1'],
+      ],
       ['a false threshold', () => [file(3, [first], { place: { recoverThreshold: 1 } }), ...pair()], ['1']],
       ['a renewal that enough hold', () => [...pair(), file(1, [second]), file(3, [second])], ['2']],
-      ['a renewal in two files of one guardian', () => [...pair(), file(1, [{ ...first, deleteAt: 9 }, second], { tables: renewal() }), file(1, [{ ...first, status: 'superseded' }, second], { tables: renewal() })], ['1 replaced 3 4']],
+      [
+        'a renewal in two files of one guardian',
+        () => [
+          ...pair(),
+          file(1, [{ ...first, deleteAt: 9 }, second], { tables: renewal() }),
+          file(1, [{ ...first, status: 'superseded' }, second], { tables: renewal() }),
+        ],
+        ['1 replaced 3 4'],
+      ],
       ['a renewal that no file holds', () => [...pair(), file(3, [first], { tables: renewal() })], ['1 replaced 3']],
-      ['a deletion, pending and done', () => [...pair(), file(3, [{ ...first, deleteAt: 9 }]), file(1, [{ ...first, status: 'deleted' }])], ['1 deleted 3 4']],
-      ['a deleted renewal', () => [...pair(), file(3, [{ ...second, status: 'deleted' }], { tables: renewal() })], ['1 replaced 3 deleted 3']],
-      ['a deletion that a renewal undid', () => [file(1, [{ ...first, deleteAt: 9 }]), file(1, [second]), file(2, [second])], ['2']],
+      [
+        'a deletion, pending and done',
+        () => [...pair(), file(3, [{ ...first, deleteAt: 9 }]), file(1, [{ ...first, status: 'deleted' }])],
+        ['1 deleted 3 4'],
+      ],
+      [
+        'a deleted renewal',
+        () => [...pair(), file(3, [{ ...second, status: 'deleted' }], { tables: renewal() })],
+        ['1 replaced 3 deleted 3'],
+      ],
+      [
+        'a deletion that a renewal undid',
+        () => [file(1, [{ ...first, deleteAt: 9 }]), file(1, [second]), file(2, [second])],
+        ['2'],
+      ],
       ['a dropped version', () => [...pair(), file(3, [{ ...first, status: 'superseded' }])], ['1 discarded 3']],
-      ['an older and a newer file without it', () => [...pair(), file(3, [], { day: -1 }), file(3, [], { day: 1 })], ['1 absent 4']],
+      [
+        'an older and a newer file without it',
+        () => [...pair(), file(3, [], { day: -1 }), file(3, [], { day: 1 })],
+        ['1 absent 4'],
+      ],
       ['too few files of a later epoch', () => [...pair(), file(3, [moved], {}, later)], ['1 later-epoch 3']],
       ['two complete epochs', () => [...pair(), file(3, [moved], {}, later), file(1, [moved], {}, later)], ['1']],
-      ["a thief's renewal", () => [file(1, [first, second]), file(2, [first, second], { tables: override(federation.now) })], ['2 disputed 2', '1']],
-      ['a theft after the renewal', () => [file(1, [first, second]), file(2, [first, second], { tables: override(second.committedAt) })], ['2']],
+      [
+        "a thief's renewal",
+        () => [file(1, [first, second]), file(2, [first, second], { tables: override(federation.now) })],
+        ['2 disputed 2', '1'],
+      ],
+      [
+        'a theft after the renewal',
+        () => [file(1, [first, second]), file(2, [first, second], { tables: override(second.committedAt) })],
+        ['2'],
+      ],
     ])('with %s gives the right versions and cautions', async (_, files, expected) => {
       expect(await open(files())).toEqual(expected);
     });
@@ -111,16 +179,21 @@ describeWith(['python3'], 'a pile of files', () => {
     it('finds the sheet of each copy, scanned or typed with lookalikes', async () => {
       const [ada, ben] = [newSheet(), newSheet()];
       const { key, fingerprint } = printedRescueSheet(ben);
-      const typed = `${fingerprint.join('-')}\r\n${key.join(' ')}`.toLowerCase().replaceAll('0', 'o').replaceAll('l', '1');
+      const typed = `${fingerprint.join('-')}\r\n${key.join(' ')}`
+        .toLowerCase()
+        .replaceAll('0', 'o')
+        .replaceAll('l', '1');
       const sheets = [encodeRescueSheet(newSheet()), typed, encodeRescueSheet(ada)];
       expect(await open([copyFor(ada, 1), copyFor(ben, 2)], { sheets })).toEqual(['1']);
     });
 
     it('finds the passphrase of each file', async () => {
-      expect(await open([locked('ada', 1), locked('ben\n', 2)], { passphrases: ['chen', 'ben', 'ada'] })).toEqual(['1']);
+      expect(await open([locked('ada', 1), locked('ben\n', 2)], { passphrases: ['chen', 'ben', 'ada'] })).toEqual([
+        '1',
+      ]);
     });
 
-    it("rejects a copy that has the fingerprint of another sheet than its own", async () => {
+    it('rejects a copy that has the fingerprint of another sheet than its own', async () => {
       const [ada, ben] = [newSheet(), newSheet(new Uint8Array(32))];
       const sheets = [ada, ben].map(encodeRescueSheet);
       await expect(open([copyFor(ada, 1), copyFor(ben, 2)], { sheets })).rejects.toThrow('SHARE_FILE_FORGED');

@@ -69,7 +69,9 @@ export async function runOpener(shares: readonly (string | Uint8Array)[], input:
   };
   try {
     const args = [...wrapper, OPENER, '--json', '--out', join(folder, 'out')];
-    args.push(...shares.map((share, at) => (typeof share === 'string' ? share : file(`file-${at + 1}.wkshare`, share))));
+    args.push(
+      ...shares.map((share, at) => (typeof share === 'string' ? share : file(`file-${at + 1}.wkshare`, share))),
+    );
     args.push('--identity-file', file('identity', JSON.stringify(identity)));
     args.push(...passphrases.flatMap((text, at) => ['--passphrase-file', file(`passphrase-${at}`, text)]));
     args.push(...sheets.flatMap((text, at) => ['--sheet', file(`sheet-${at}`, text)]));

@@ -197,6 +197,14 @@ it.each([
   expect(checkUpLines({ ...NO_FINDINGS, backups }, willIds)[0]).toContain(name);
 });
 
+it('tells the owner of a lost backup to save it again, and offers no repair', () => {
+  const health = { healthy: 1, underHeld: true, recoverable: false, guardians: [], takenOver: null };
+  const backups = [{ backupId: 'b', backupVersion: 1, label: '', isLost: true as const, ...health }];
+  const text = checkUpLines({ ...NO_FINDINGS, backups }).join();
+  expect(text).toMatch(/LOST: .*wardkeep renew --backup=b/);
+  expect(text).not.toContain('repair');
+});
+
 it('reports the release of an item that this device lacks', () => {
   const text = checkUpLines({ ...NO_FINDINGS, claims: [], otherReleases: [{ claimId: 'c', backupId: 'will' }] }).join();
   expect(text).toMatch(/RELEASED: claim c .* item will.*move your funds/);

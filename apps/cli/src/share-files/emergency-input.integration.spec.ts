@@ -3,7 +3,12 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { SecretBytes, systemRng } from '@wardkeep/crypto/internal';
-import { createRescueSheet, encodeRescueSheet, printedRescueSheet, rootKeyFingerprint } from '@wardkeep/protocol/internal';
+import {
+  createRescueSheet,
+  encodeRescueSheet,
+  printedRescueSheet,
+  rootKeyFingerprint,
+} from '@wardkeep/protocol/internal';
 import { fakeTerminal } from '../terminal/fake-terminal.fixture.js';
 import { collectPile } from './emergency-input.js';
 
@@ -40,7 +45,14 @@ test('a terminal asks only for what the files need, and again for a mistyped she
   const about = { fingerprint: rootKeyFingerprint(SecretBytes.random(systemRng, 32)), guardian: null, storage: null };
   const sheet = createRescueSheet({ ...about, now: 0 }, systemRng);
   const [key, pasted] = [printedRescueSheet(sheet).key.join(' '), encodeRescueSheet(sheet)];
-  const terminal = fakeTerminal('', ['nine herons', key.slice(0, -8), about.fingerprint, key, about.fingerprint, pasted]);
+  const terminal = fakeTerminal('', [
+    'nine herons',
+    key.slice(0, -8),
+    about.fingerprint,
+    key,
+    about.fingerprint,
+    pasted,
+  ]);
   const { shares, sheets } = await collect(terminal);
   expect(shares.map(({ passphrase }) => passphrase)).toEqual([null, 'nine herons', null]);
   expect(sheets).toEqual([`${key}\n${about.fingerprint}`, `${pasted}\n`]);

@@ -1,4 +1,9 @@
-import { recoverFromShares, type EmergencyFindings, type EmergencyInput, type ShareFileReport } from '@wardkeep/client/emergency';
+import {
+  recoverFromShares,
+  type EmergencyFindings,
+  type EmergencyInput,
+  type ShareFileReport,
+} from '@wardkeep/client/emergency';
 import { EARLY_FORMAT_GUIDE } from '@wardkeep/protocol/early-format';
 import type { Command } from 'commander';
 import { createHash } from 'node:crypto';

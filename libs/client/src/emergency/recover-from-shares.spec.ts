@@ -121,7 +121,10 @@ describe('when a person has several backups', () => {
     // One intact payload is enough, and the parts of the other file still count.
     expect((await recoverWith(damaged)).backups).toHaveLength(1);
     expect((await recoverWith({ manifest: other })).backups).toHaveLength(1);
-    await expect(recover(files([{ ...only!, manifest: other }]))).rejects.toMatchObject({ code: 'SIGNATURE_INVALID', ...named });
+    await expect(recover(files([{ ...only!, manifest: other }]))).rejects.toMatchObject({
+      code: 'SIGNATURE_INVALID',
+      ...named,
+    });
   });
 
   it('names the file whose shares do not match what the owner signed', async () => {

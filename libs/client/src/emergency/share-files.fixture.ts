@@ -126,9 +126,12 @@ function versionTables(version: HeldVersion, index: number, epoch: number, isDam
     if (isDamaged) sealed[0]! ^= 1;
     return [id, path, epoch, sealed];
   });
-  const columns = 'manifest_id:text lookup_tag:blob manifest:text committed_at:integer status:text delete_at:integer? backup_id:text backup_version:integer';
- const row = table('backups', columns, [[id, tag, manifest.text, committedAt, status, deleteAt, backupId, backupVersion]]);
- if (status === 'deleted' || status === 'superseded') return [row];
+  const columns =
+    'manifest_id:text lookup_tag:blob manifest:text committed_at:integer status:text delete_at:integer? backup_id:text backup_version:integer';
+  const row = table('backups', columns, [
+    [id, tag, manifest.text, committedAt, status, deleteAt, backupId, backupVersion],
+  ]);
+  if (status === 'deleted' || status === 'superseded') return [row];
   return [
     row,
     table('epoch_parts', 'manifest_id:text epoch:integer text:text', [[id, epoch, epochPart]]),

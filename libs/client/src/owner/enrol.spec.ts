@@ -341,6 +341,12 @@ describe.each(EPOCHS)('when a device enrols in %s', (_name, build) => {
       });
       expect(result.backups[0]).toMatchObject({ healthy: 1, isUnderHeld: true, isRecoverable: false });
     });
+    it('reports a backup as lost only if more than n − t guardians sign that they lack it', async () => {
+      for (const place of [1, 2, 3]) nodes.guardians.get(at(place))!.staged.clear();
+      expect((await checkUp(device())).backups[0]!.isLost).toBe(true);
+      for (const fault of [drop(urlOf(3)), lie(`${urlOf(3)}/v1/owner/check-up`, () => ({}))])
+        expect((await checkUp(device(fault))).backups[0]!.isLost).toBeUndefined();
+    });
     it('sends each guardian a different nonce in a check-up', async () => {
       const result = await checkUp(device());
       expect(result.backups[0]).toMatchObject({ healthy: 5, isUnderHeld: false, isRecoverable: true });

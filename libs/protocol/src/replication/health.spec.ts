@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { FederationSize, parseGuardianIndex } from '../membership/federation-size.js';
 import { RangeDigests, rangeOf } from '../repair/range-digests.js';
-import { ReplicationTally } from '../repair/replication-tally.js';
+import { findShortage, ReplicationTally } from '../repair/replication-tally.js';
 
 function digestsOf(ids: readonly string[]): RangeDigests {
   const digests = new RangeDigests();
@@ -36,6 +36,22 @@ describe('the replication tally of a 3-of-5 federation', () => {
     counts.add({ manifestId: 'm', isLiveHere, holders: indexes(holders), retiredBy: indexes(retiredBy) });
     return counts.result();
   }
+
+  it.each<[number[], number[], number[], string | null]>([
+    [[1, 2, 3], [], [], null],
+    [[1, 2], [], [], 'lost'],
+    [[1, 2, 2], [2], [], 'lost'],
+    [[1], [], [2], 'lost'],
+    [[1], [], [2, 3], 'uncertain'],
+    [[1], [2, 3], [], 'uncertain'],
+    [[1], [2, 3, 4], [], null],
+  ])(
+    'judges a version held by %j and retired by %j, with %j unknown, as %s',
+    (holders, retiredBy, unknown, expected) => {
+      const reports = { holders: indexes(holders), retiredBy: indexes(retiredBy) };
+      expect(findShortage(FederationSize.defaults(5), reports, indexes(unknown))).toBe(expected);
+    },
+  );
 
   it.each([
     [[1, 2, 3, 4, 5], [], [0, 0, 0]],

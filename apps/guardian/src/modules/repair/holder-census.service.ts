@@ -100,26 +100,6 @@ export class HolderCensusService {
     }
   }
 
-  /** Asks every peer now whether one version is lost. This node need not know the version. */
-  async isLost(membership: Membership, manifestId: string): Promise<boolean> {
-    const { digests } = await this.inventory.digestStatements();
-    const { versions, summaries, unknown } = await this.collect(membership.current, digests.root());
-    const seen = new Map<string, Pick<VersionReports, 'holders' | 'retiredBy'>>();
-    const self = parseGuardianIndex(this.federation.self(membership).index);
-    const rows = Math.max(versions.rows, majorityCountOf(summaries, membership));
-    for (;;) {
-      const known = [...summaries.keys()].filter((peer) => !unknown.has(peer));
-      const differing = new Map(known.map((peer) => [peer, new Set([rangeOf(manifestId)])]));
-      const failure = await this.#countGroups({ membership, differing, rows, signal: undefined }, self, (reports) => {
-        if (reports.manifestId === manifestId) seen.set(manifestId, reports);
-      });
-      if (failure === null) break;
-      unknown.set(...failure);
-    }
-    const reports = seen.get(manifestId) ?? { holders: [], retiredBy: [] };
-    return findShortage(membership.size, reports, [...unknown.keys()]) === 'lost';
-  }
-
   /** @returns The first peer that failed; the tally is incomplete then. */
   async #countGroups(
     census: Census,
