@@ -32,6 +32,8 @@ const LogPage = lazy(() => import('./modules/log/log-page.js'));
 const OperatorsPage = lazy(() => import('./modules/auth/operators-page.js'));
 const AccountPage = lazy(() => import('./modules/auth/account-page.js'));
 const ShareFilesPage = lazy(() => import('./modules/share-files/share-files-page.js'));
+const CopySetupPage = lazy(() => import('./modules/share-files/copies/copy-setup-page.js'));
+const DrillPage = lazy(() => import('./modules/share-files/copies/drill-page.js'));
 const MailPage = lazy(() => import('./modules/notifications/mail-page.js'));
 const NodeKeyPage = lazy(() => import('./modules/seal/node-key-page.js'));
 const UnsealPage = lazy(() => import('./modules/seal/unseal-page.js'));
@@ -84,6 +86,9 @@ function Screens({ onRestore }: { readonly onRestore: (code: string) => void }):
         <Route path="/operators" element={<OperatorsPage />} />
         <Route path="/account" element={<AccountPage />} />
         <Route path="/share-files" element={<ShareFilesPage />} />
+        <Route path="/storage" element={<CopySetupPage goal="storage" />} />
+        <Route path="/rescue-sheet" element={<CopySetupPage goal="sheet" />} />
+        <Route path="/drill" element={<DrillPage />} />
         <Route path="/mail" element={<MailPage />} />
         <Route path="/node-key" element={<NodeKeyPage />} />
         <Route path="*" element={<Navigate replace to="/" />} />

@@ -6,6 +6,7 @@ import { watchActivity } from './api/activity.js';
 import { ApiError } from './api/request.js';
 import { App } from './app.js';
 import cases from './messages/cases.en.json';
+import copies from './messages/copies.en.json';
 import general from './messages/en.json';
 import errors from './messages/errors.en.json';
 import survival from './messages/survival.en.json';
@@ -36,7 +37,7 @@ const root = document.getElementById('root');
 if (root !== null) {
   watchActivity(window);
   const messages = await startMessages({
-    en: { ...general, ...cases, ...errors, ...survival },
+    en: { ...general, ...cases, ...copies, ...errors, ...survival },
     es: mergeMessages(import.meta.glob<MessageFile>(['./messages/es.json', './messages/*.es.json'])),
   });
   createRoot(root).render(

@@ -16,6 +16,7 @@ const REFETCH: Readonly<Record<AdminEvent['kind'], readonly string[]>> = {
     'reshares',
     'invitation',
     'shareFiles',
+    'copies',
     'members',
     'backupHealth',
     'conditions',

@@ -24,6 +24,8 @@ export const PAGE_ERROR_CODES = [
   'PASSKEY_CANCELLED',
   /** The node stopped responding during a restore, or a proxy rejected the upload. */
   'RESTORE_UNREACHABLE',
+  /** The scanned rescue sheet is not the one that was just made. */
+  'SHEET_NOT_PRINTED',
   /** The operator cancelled re-authentication. */
   'STEP_UP_CANCELLED',
   /** The node did not respond. */

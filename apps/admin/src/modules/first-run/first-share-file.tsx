@@ -1,124 +1,120 @@
-import { Alert, Button, Checkbox, Stack, Text } from '@mantine/core';
-import { useMutation, useQueryClient } from '@tanstack/react-query';
-import { shareFileRequest } from '@wardkeep/protocol/internal';
-import { ErrorNotice, Form, Icon } from '@wardkeep/ui';
+import { Alert, Button, Text } from '@mantine/core';
+import type { CopiesResponse } from '@wardkeep/protocol/internal';
+import { ErrorNotice, Icon } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { useAdminQuery, useFederation } from '../../api/queries.js';
-import { send } from '../../api/request.js';
 import { ConfirmButton } from '../../shell/confirm-button.js';
 import { Loading } from '../../shell/loading.js';
-import { useStepUp } from '../auth/step-up.js';
 import { findSelf } from '../federation/find-self.js';
 import { EVERY_MS } from '../federation/founding-page.js';
 import { isExplained, RollbackNotice } from '../federation/rollback-notice.js';
-import { downloadShareFile } from '../share-files/download-share-file.js';
-import { PassphraseField } from '../share-files/passphrase-field.js';
+import { CopiesCard } from '../share-files/copies/copies-card.js';
+import { CopySetup } from '../share-files/copies/copy-setup.js';
+import { copyStateOf, isSetUp } from '../share-files/copies/copy-state.js';
+import { UnfinishedNotice } from '../share-files/copies/unfinished-notice.js';
+import { useUnfinishedSheet } from '../share-files/copies/unfinished-sheet.js';
+import { useCopies } from '../share-files/copies/use-copies.js';
+import { MakeShareFile } from '../share-files/make-share-file.js';
 
-/** One passphrase serves the download and, if the installation has a folder for them, the daily files. */
-function ShareFileForm({ folder }: { readonly folder: string | null }): React.JSX.Element {
+interface LastStepProps {
+  readonly onDone: () => void;
+}
+
+/** Ends the wizard, with a warning unless a share file has left this machine. */
+function Finish({ isDone, onDone }: LastStepProps & { readonly isDone: boolean }): React.JSX.Element {
   const { t } = useTranslation();
-  const queries = useQueryClient();
-  const withStepUp = useStepUp();
-  const [passphrase, setPassphrase] = useState('');
-  const [isKept, setKept] = useState(false);
-  const make = useMutation({
-    mutationFn: async () => {
-      // The download comes first, so that an unusable folder does not leave the guardian without any file.
-      await withStepUp(() => downloadShareFile({ passphrase }));
-      if (folder === null) return;
-      const schedule = { folder, everyHours: 24, keep: 7, passphrase };
-      await withStepUp(() => send('scheduleShareFiles', { body: { schedule } }));
-    },
-    onSettled: () => queries.invalidateQueries({ queryKey: ['shareFiles'] }),
-  });
-  const isValid = shareFileRequest.safeParse({ passphrase }).success;
-  const change = (value: string): void => {
-    setPassphrase(value);
-    setKept(false);
-    make.reset();
-  };
+  if (isDone) return <Button onClick={onDone}>{t('firstRun.finish')}</Button>;
   return (
-    <Form noValidate onSubmit={() => make.mutate()}>
-      <Stack className="ward-card">
-        <PassphraseField
-          value={passphrase}
-          onChange={change}
-          error={isKept && !isValid ? t('shareFiles.tooShort') : null}
-        />
-        <Checkbox
-          label={t('firstRun.share-file.kept')}
-          checked={isKept}
-          onChange={(event) => setKept(event.currentTarget.checked)}
-        />
-        <Text size="sm">{t('firstRun.share-file.apart')}</Text>
-        <Text size="sm" style={{ overflowWrap: 'anywhere' }}>
-          {folder === null ? t('firstRun.share-file.byHand') : t('firstRun.share-file.daily', { folder })}
-        </Text>
-        <ErrorNotice error={make.error} />
-        {make.isSuccess ? (
-          <Alert color="green" icon={<Icon name="check" />} role="status">
-            {t('shareFiles.made')}
-          </Alert>
-        ) : null}
-        <Button
-          type="submit"
-          variant={make.isSuccess ? 'default' : 'filled'}
-          disabled={!isKept || !isValid}
-          loading={make.isPending}
-        >
-          {t('shareFiles.save')}
+    <ConfirmButton
+      label={t('firstRun.skip')}
+      question={t('firstRun.skipAsk')}
+      yes={t('firstRun.skipYes')}
+      loading={false}
+      onYes={onDone}
+    />
+  );
+}
+
+function Copies({ status, onDone }: LastStepProps & { readonly status: CopiesResponse }): React.JSX.Element {
+  const { t } = useTranslation();
+  const [unfinished] = useUnfinishedSheet(status.fingerprint);
+  const [wasSetUp] = useState(isSetUp(status) && unfinished === null);
+  const [isDeclined, setDeclined] = useState(false);
+  const isDownloaded = useAdminQuery('shareFiles').data?.kept?.isOutdated === false;
+  const isWorking = copyStateOf(status) === 'working' && unfinished === null;
+  if (wasSetUp) {
+    return (
+      <>
+        <CopiesCard status={status} />
+        <Finish isDone={isWorking} onDone={onDone} />
+      </>
+    );
+  }
+  if (isDeclined) {
+    return (
+      <>
+        <UnfinishedNotice sheet={unfinished} />
+        <Alert color="yellow" icon={<Icon name="warning" />}>
+          {t('firstRun.share-file.byHand')}
+        </Alert>
+        <Button variant="default" autoFocus onClick={() => setDeclined(false)}>
+          {t('copies.goals.start')}
         </Button>
-      </Stack>
-    </Form>
+        <MakeShareFile />
+        <Finish isDone={isDownloaded} onDone={onDone} />
+      </>
+    );
+  }
+  return (
+    <>
+      <CopySetup status={status} goal="storage" />
+      {isSetUp(status) ? (
+        <Finish isDone={isWorking} onDone={onDone} />
+      ) : (
+        <Button variant="subtle" onClick={() => setDeclined(true)}>
+          {t('firstRun.share-file.decline')}
+        </Button>
+      )}
+    </>
   );
 }
 
 /** The wizard's last step. It waits until a newcomer has its shares, or a restore is acknowledged: an earlier file would lack them. */
-export function FirstShareFile({ onDone }: { readonly onDone: () => void }): React.JSX.Element {
+export function FirstShareFile({ onDone }: LastStepProps): React.JSX.Element {
   const { t } = useTranslation();
-  const folder = useAdminQuery('firstRun').data?.shareFilesFolder ?? null;
-  const files = useAdminQuery('shareFiles');
+  const copies = useCopies();
   const reshares = useAdminQuery('reshares', { everyMs: EVERY_MS });
   const status = useFederation(EVERY_MS).data;
-  if (status === undefined || files.isPending || reshares.isPending) return <Loading />;
-  if (files.data === undefined) return <ErrorNotice error={files.error} />;
+  if (status === undefined || copies.isPending || reshares.isPending) return <Loading />;
+  if (copies.data === undefined) return <ErrorNotice error={copies.error} />;
   const { config } = status;
   const newest = reshares.data?.reshares[0];
   const self = findSelf(config)?.index;
   const isMoving = newest?.stage === 'moving' && newest.active.every((index) => index !== self);
   const isJoining = self === undefined || isMoving || newest?.transfer !== undefined;
-  const { kept, schedule } = files.data;
-  const isDone = kept?.isOutdated === false && (folder === null || schedule?.folder === folder);
+  if (isExplained(status) || isJoining || !status.acting) {
+    return (
+      <>
+        {isExplained(status) ? (
+          <RollbackNotice status={status} isAdmin />
+        ) : (
+          <Alert color="gray" icon={<Icon name="clock" />} role="status">
+            <Text size="sm">{t('firstRun.share-file.waiting')}</Text>
+            <Link to={isJoining ? '/renewal' : '/federation'}>{t('firstRun.share-file.progress')}</Link>
+          </Alert>
+        )}
+        <Finish isDone={false} onDone={onDone} />
+      </>
+    );
+  }
   return (
     <>
-      {isExplained(status) ? (
-        <RollbackNotice status={status} isAdmin />
-      ) : isJoining || !status.acting ? (
-        <Alert color="gray" icon={<Icon name="clock" />} role="status">
-          <Text size="sm">{t('firstRun.share-file.waiting')}</Text>
-          <Link to={isJoining ? '/renewal' : '/federation'}>{t('firstRun.share-file.progress')}</Link>
-        </Alert>
-      ) : (
-        <>
-          <Alert color="green" icon={<Icon name="check" />} role="status">
-            {t('firstRun.share-file.member', { name: config?.name })}
-          </Alert>
-          <ShareFileForm folder={folder} />
-        </>
-      )}
-      {isDone ? (
-        <Button onClick={onDone}>{t('firstRun.finish')}</Button>
-      ) : (
-        <ConfirmButton
-          label={t('firstRun.skip')}
-          question={t('firstRun.skipAsk')}
-          yes={t('firstRun.skipYes')}
-          loading={false}
-          onYes={onDone}
-        />
-      )}
+      <Text fw={600} role="status">
+        {t('firstRun.share-file.member', { name: config?.name })}
+      </Text>
+      <Copies status={copies.data} onDone={onDone} />
     </>
   );
 }

@@ -7,6 +7,8 @@ import { useTranslation } from 'react-i18next';
 import { useAdminQuery, useFederation } from '../../api/queries.js';
 import { send } from '../../api/request.js';
 import { Loading } from '../../shell/loading.js';
+import { CopiesCard } from './copies/copies-card.js';
+import { useCopies } from './copies/use-copies.js';
 import { MakeShareFile } from './make-share-file.js';
 import { ARCHIVE, restoreSteps } from './restore-steps.js';
 import { ShareScheduleForm } from './share-schedule.js';
@@ -118,11 +120,12 @@ export default function ShareFilesPage(): React.JSX.Element {
   const { t } = useTranslation();
   const files = useAdminQuery('shareFiles', { everyMs: 30_000 });
   const found = files.data;
+  const copies = useCopies();
   // A file made with outdated keys would restore nothing.
   const isOutdated = useFederation().data?.outdatedKeysEpoch !== undefined;
   return (
     <Page title={t('shareFiles.title')} text={t('shareFiles.text')}>
-      <ErrorNotice error={files.error} />
+      <ErrorNotice error={files.error ?? copies.error} />
       {files.isPending ? <Loading /> : null}
       {found === undefined || isOutdated ? null : (
         <>
@@ -131,9 +134,10 @@ export default function ShareFilesPage(): React.JSX.Element {
               {found.problem}
             </Alert>
           )}
-          <Text role="status">
+          {copies.data === undefined ? null : <CopiesCard status={copies.data} />}
+          {copies.data?.copies.length === 0 ? (<Text role="status">
             <KeptCopy files={found} />
-          </Text>
+          </Text>) : null}
           <MakeShareFile />
           <ShareScheduleForm key={JSON.stringify(found.schedule)} schedule={found.schedule} />
         </>

@@ -1,0 +1,64 @@
+import { encodeRescueSheet, OPENER_FILES, printedRescueSheet, type RescueSheet } from '@wardkeep/protocol/internal';
+import { QrCode, useFormat } from '@wardkeep/ui';
+import { useTranslation } from 'react-i18next';
+import { useFederation } from '../../../api/queries.js';
+import './printed-sheet.css';
+
+const RESTORE_STEPS = ['tell', 'download', 'install'] as const;
+/** More names might not fit on the page. */
+const MOST_NAMES = 4;
+
+/** The paper. Its reader may be a stranger, years later, who has never heard of Wardkeep. */
+export function PrintedSheet(props: { readonly sheet: RescueSheet; readonly storage: string }): React.JSX.Element {
+  const { t } = useTranslation();
+  const { sheet } = props;
+  const format = useFormat();
+  const config = useFederation().data?.config;
+  const names = (config?.guardians ?? []).filter(({ self }) => !self).map(({ name }) => name);
+  const more = names.length > MOST_NAMES ? [t('copies.paper.more', { count: names.length - MOST_NAMES })] : [];
+  const group = config && { federation: config.name, others: format.list([...names.slice(0, MOST_NAMES), ...more]) };
+  const facts = { guardian: sheet.guardian, ...group, made: sheet.madeOn, storage: props.storage };
+  return (
+    // A browser's translation service must not receive the key.
+    <article className="admin-rescue-sheet" aria-label={t('copies.paper.title')} translate="no">
+      <h2>{t('copies.paper.title')}</h2>
+      <p>{t('copies.paper.what')}</p>
+      <p>
+        <strong>{t('copies.paper.secret')}</strong>
+      </p>
+      <div className="admin-rescue-columns">
+        <QrCode text={encodeRescueSheet(sheet)} label={t('copies.paper.qr')} />
+        <dl>
+          {Object.entries(facts).map(([name, value]) => (
+            <div key={name}>
+              <dt>{t(`copies.paper.${name}`)}</dt>
+              <dd>{value}</dd>
+            </div>
+          ))}
+        </dl>
+      </div>
+      <dl>
+        {Object.entries(printedRescueSheet(sheet)).map(([name, [prefix, ...groups]]) => (
+          <div key={name}>
+            <dt>{t(`copies.paper.${name}`)}</dt>
+            <dd className="ward-mono">
+              {prefix}
+              <br />
+              {groups.join(' ')}
+            </dd>
+          </div>
+        ))}
+      </dl>
+      <p className="admin-rescue-blank">{t('copies.paper.account')}</p>
+      <p className="admin-rescue-blank">{t('copies.paper.since')}</p>
+      <h3>{t('copies.paper.restore')}</h3>
+      <ol>
+        {RESTORE_STEPS.map((step) => (
+          <li key={step}>{t(`copies.paper.${step}`)}</li>
+        ))}
+      </ol>
+      <h3>{t('copies.paper.gone')}</h3>
+      <p>{t('copies.paper.goneText', { ...OPENER_FILES })}</p>
+    </article>
+  );
+}

@@ -1,0 +1,74 @@
+import { Button, Text } from '@mantine/core';
+import { parseRescueSheet, type RescueSheet } from '@wardkeep/protocol/internal';
+import { Hint, Icon, RescueSheetInput } from '@wardkeep/ui';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { ApiError } from '../../../api/request.js';
+import { PrintedSheet } from './printed-sheet.js';
+import { StepCard } from './step-card.js';
+import { sheetIdOf } from './unfinished-sheet.js';
+
+/** A restored node knows its sheet's key, but not which storage the paper names. */
+export function NamedStep(props: {
+  readonly storage: string;
+  readonly onYes: () => void;
+  readonly onNo: () => void;
+}): React.JSX.Element {
+  const { t } = useTranslation();
+  return (
+    <StepCard step="named">
+      <Text className="ward-mono">{props.storage}</Text>
+      <Button onClick={props.onYes}>{t('copies.named.yes')}</Button>
+      <Button variant="default" onClick={props.onNo}>
+        {t('copies.named.no')}
+      </Button>
+    </StepCard>
+  );
+}
+
+export function PrintStep(props: {
+  readonly sheet: RescueSheet;
+  readonly storage: string;
+  readonly onPrinted: () => void;
+}): React.JSX.Element {
+  const { t } = useTranslation();
+  return (
+    <>
+      <StepCard step="print">
+        <Text>{t('copies.print.text')}</Text>
+        <Button leftSection={<Icon name="print" />} onClick={() => window.print()}>
+          {t('common.print')}
+        </Button>
+        <Hint>{t('copies.print.byHand')}</Hint>
+        <Button variant="default" onClick={props.onPrinted}>
+          {t('copies.print.done')}
+        </Button>
+      </StepCard>
+      <PrintedSheet sheet={props.sheet} storage={props.storage} />
+    </>
+  );
+}
+
+/** The sheet is off the screen here, so that the key can only come from the paper. */
+export function ScanStep(props: {
+  readonly expectedId: string | undefined;
+  readonly onScanned: (sheet: RescueSheet) => void;
+  readonly children: ReactNode;
+}): React.JSX.Element {
+  const { t } = useTranslation();
+  const take = async (text: string): Promise<void> => {
+    const sheet = parseRescueSheet(text);
+    if ((await sheetIdOf(sheet)) !== props.expectedId) {
+      sheet.identity.wipe();
+      throw new ApiError('SHEET_NOT_PRINTED', 0, '');
+    }
+    props.onScanned(sheet);
+  };
+  return (
+    <StepCard step="scan">
+      <Text>{t('copies.scan.text')}</Text>
+      <RescueSheetInput onText={take} />
+      {props.children}
+    </StepCard>
+  );
+}
