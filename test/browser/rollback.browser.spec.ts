@@ -169,7 +169,7 @@ describe('when a node does not act', () => {
       await tab.route('**/admin/v1/first-run', (route) => route.fulfill({ json: firstRun }));
       await tab.reload();
       await tab.goto(new URL('#/first-run', page.url()).href);
-      await expect(tab.getByRole('heading', { name: 'Save your share file' })).toBeVisible();
+      await expect(tab.getByRole('heading', { name: 'Prepare for a fire' })).toBeVisible();
       await tab.getByRole('link', { name: 'See how to restore' }).click();
       await expect(tab.getByRole('button', { name: 'Download these steps' })).toBeVisible();
       expect(await tab.getByRole('button', { name: 'Download share file' }).count()).toBe(0);

@@ -60,6 +60,6 @@ Environment of start, from an empty DIR until the setup in the browser is finish
   WARDKEEP_INTERNET_ADMIN_URL  the admin app's URL, instead of the domain's
   WARDKEEP_BIND                address of the listeners on ports 8420 to 8422 (default: 127.0.0.1)
   WARDKEEP_TRUSTED_PROXIES     addresses or networks of the proxies, separated by commas
-  WARDKEEP_SHARE_FILES_DIR     folder for scheduled, encrypted share files
+  WARDKEEP_SHARE_FILES_DIR     folder in which a restore looks for share files
   WARDKEEP_SETUP_CODE_FILE     file with the first operator's setup code
 `;

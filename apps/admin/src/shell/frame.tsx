@@ -10,6 +10,8 @@ import { useAdminQuery, useCard, useMe } from '../api/queries.js';
 import { send } from '../api/request.js';
 import { RollbackBanner } from '../modules/federation/rollback-notice.js';
 import { ReshareBanner } from '../modules/reshare/reshare-notices.js';
+import { isSetUp } from '../modules/share-files/copies/copy-state.js';
+import { useCopies } from '../modules/share-files/copies/use-copies.js';
 import { isCopyOutdated } from '../modules/share-files/kept-copy.js';
 import { Navigation } from './navigation.js';
 
@@ -19,6 +21,9 @@ function OutdatedShareFile(): React.JSX.Element | null {
   const isAdmin = useMe().data?.role === 'admin';
   const isHere = useLocation().pathname === '/share-files';
   const files = useAdminQuery('shareFiles').data;
+  const copies = useCopies();
+  // A node with copies sends the new file itself, and raises a condition if it cannot.
+  if (copies.isPending || (copies.data !== undefined && isSetUp(copies.data))) return null;
   if (!isAdmin || files === undefined || !isCopyOutdated(files)) return null;
   return (
     <Alert color="red" mb="md" icon={<Icon name="shield" />} title={t('shareFiles.outdatedTitle')} role="alert">

@@ -8,6 +8,8 @@ import { useCaseNotices } from '../modules/cases/case-notices.js';
 import { CASES_EVERY_MS } from '../modules/cases/use-cases.js';
 import { hasLeft } from '../modules/federation/find-self.js';
 import { listProblems } from '../modules/monitoring/problems.js';
+import { copyStateOf } from '../modules/share-files/copies/copy-state.js';
+import { useCopies } from '../modules/share-files/copies/use-copies.js';
 import { isCopyOutdated } from '../modules/share-files/kept-copy.js';
 import { useAttention } from './use-attention.js';
 
@@ -30,7 +32,17 @@ function ShareFileAge(): React.JSX.Element | null {
   const { raised = [], pending = [] } = useConditions().data ?? {};
   const files = useAdminQuery('shareFiles', { everyMs: 10 * 60_000 }).data;
   const config = useFederation().data?.config;
+  const copies = useCopies().data;
   if (files === undefined || hasLeft(config)) return null;
+  if (copies !== undefined && copies.sheet !== null) {
+    const [newest] = copies.copies;
+    const isGood = newest !== undefined && ['working', 'sending'].includes(copyStateOf(copies));
+    return (
+      <Link to="/share-files" className="admin-share-age" data-old={!isGood}>
+        {isGood ? t('copies.age', { date: format.date(newest.at) }) : t('copies.attention')}
+      </Link>
+    );
+  }
   const { last, kept = null } = files;
   const missing = last === null ? t('shareFiles.ageNone') : t('shareFiles.ageNotKept');
   const age = kept === null ? missing : t('shareFiles.age', { date: format.date(kept.at) });

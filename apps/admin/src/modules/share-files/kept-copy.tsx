@@ -1,6 +1,7 @@
 import type { ShareFilesResponse } from '@wardkeep/protocol/internal';
 import { useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
+import { useCopies } from './copies/use-copies.js';
 
 /** Whether the guardians' keys have changed since the operator's copy, or without one, since the last file. */
 export const isCopyOutdated = ({ kept, last }: ShareFilesResponse): boolean => (kept ?? last)?.isOutdated === true;
@@ -9,6 +10,8 @@ export const isCopyOutdated = ({ kept, last }: ShareFilesResponse): boolean => (
 export function KeptCopy({ files: { kept = null, last } }: { readonly files: ShareFilesResponse }): string {
   const { t } = useTranslation();
   const format = useFormat();
+  const newest = useCopies().data?.copies[0];
+  if (newest !== undefined) return t('copies.newest', { time: format.time(newest.at) });
   if (last === null) return t('shareFiles.never');
   const copy =
     kept === null ? t('shareFiles.notKept') : t('shareFiles.last', { time: format.time(kept.at), count: kept.since });

@@ -7,6 +7,7 @@ import { useTranslation } from 'react-i18next';
 import { useAdminQuery, useFederation } from '../../api/queries.js';
 import { send } from '../../api/request.js';
 import { Loading } from '../../shell/loading.js';
+import { hasLeft } from '../federation/find-self.js';
 import { CopiesCard } from './copies/copies-card.js';
 import { useCopies } from './copies/use-copies.js';
 import { MakeShareFile } from './make-share-file.js';
@@ -121,8 +122,9 @@ export default function ShareFilesPage(): React.JSX.Element {
   const files = useAdminQuery('shareFiles', { everyMs: 30_000 });
   const found = files.data;
   const copies = useCopies();
+  const federation = useFederation().data;
   // A file made with outdated keys would restore nothing.
-  const isOutdated = useFederation().data?.outdatedKeysEpoch !== undefined;
+  const isOutdated = federation?.outdatedKeysEpoch !== undefined;
   return (
     <Page title={t('shareFiles.title')} text={t('shareFiles.text')}>
       <ErrorNotice error={files.error ?? copies.error} />
@@ -134,12 +136,16 @@ export default function ShareFilesPage(): React.JSX.Element {
               {found.problem}
             </Alert>
           )}
-          {copies.data === undefined ? null : <CopiesCard status={copies.data} />}
-          {copies.data?.copies.length === 0 ? (<Text role="status">
-            <KeptCopy files={found} />
-          </Text>) : null}
+          {copies.data === undefined || hasLeft(federation?.config) ? null : <CopiesCard status={copies.data} />}
+          {copies.data?.copies.length === 0 ? (
+            <Text role="status">
+              <KeptCopy files={found} />
+            </Text>
+          ) : null}
           <MakeShareFile />
-          <ShareScheduleForm key={JSON.stringify(found.schedule)} schedule={found.schedule} />
+          {found.schedule === null && copies.data?.sheet ? null : (
+            <ShareScheduleForm key={JSON.stringify(found.schedule)} schedule={found.schedule} />
+          )}
         </>
       )}
       <EmergencyCard />

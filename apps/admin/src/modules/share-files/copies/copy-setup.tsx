@@ -36,19 +36,29 @@ export function CopySetup(props: {
   switch (step) {
     case 'storage': {
       const wanted = unfinished?.storage ?? null;
-      const isSame = wanted === null ? goal === 'sheet' : wanted === (status.storage && describeStorage(status.storage));
+      const isSame =
+        wanted === null ? goal === 'sheet' : wanted === (status.storage && describeStorage(status.storage));
       return (
         <>
           <UnfinishedNotice sheet={unfinished} />
           {status.sheet === null || isSetUp(status) ? null : <CopyStatus status={status} />}
-          <StorageStep status={status} earlier={storage?.form} keepsStorage={isSame && isSetUp(status)} onTested={choose} />
+          <StorageStep
+            status={status}
+            earlier={storage?.form}
+            keepsStorage={isSame && isSetUp(status)}
+            onTested={choose}
+          />
         </>
       );
     }
     case 'named':
       return (
         <>
-          <NamedStep storage={storage.name} onYes={() => go({ ...state, step: 'confirm' })} onNo={() => printNew(storage)} />
+          <NamedStep
+            storage={storage.name}
+            onYes={() => go({ ...state, step: 'confirm' })}
+            onNo={() => printNew(storage)}
+          />
           <ErrorNotice error={printError} />
         </>
       );
@@ -57,14 +67,19 @@ export function CopySetup(props: {
     case 'scan':
       return (
         <ScanStep expectedId={unfinished?.id} onScanned={(scanned) => go({ step: 'confirm', storage, sheet: scanned })}>
-          <Button variant="subtle" onClick={() => (sheet === null ? printNew(storage) : go({ step: 'print', storage, sheet }))}>
+          <Button
+            variant="subtle"
+            onClick={() => (sheet === null ? printNew(storage) : go({ step: 'print', storage, sheet }))}
+          >
             {t(sheet === null ? 'copies.scan.another' : 'copies.scan.back')}
           </Button>
           <ErrorNotice error={printError} />
         </ScanStep>
       );
     case 'confirm':
-      return <ConfirmStep storage={storage} sheet={sheet} onSaved={() => go({ ...state, step: 'result' })} onBack={back} />;
+      return (
+        <ConfirmStep storage={storage} sheet={sheet} onSaved={() => go({ ...state, step: 'result' })} onBack={back} />
+      );
     case 'result':
       return (
         <ResultStep status={status} sheet={sheet} chores={chores} onOpened={finishSheet} onBack={back}>

@@ -4,14 +4,25 @@ import { copyStateOf, isSetUp } from './copy-state.js';
 
 const sheet = { setAt: 1, drilledAt: 1, mustBeReplaced: false };
 const copy = { name: 'a.wkshare', at: 2, seenAt: 2, bytes: 9, isOutdated: false };
-const working = { sheet, storage: { kind: 'node-file', path: '/mnt' }, copies: [copy], isCopying: false, problem: null };
+const working = {
+  sheet,
+  storage: { kind: 'node-file', path: '/mnt' },
+  copies: [copy],
+  isCopying: false,
+  problem: null,
+};
 
 describe('the state of copies', () => {
   it.each([
     ['working', 'a copy was read back', {}, true],
     ['off', 'only node.json names a storage', { sheet: null, copies: [] }, false],
     ['noStorage', 'the node was restored', { storage: null, copies: [] }, false],
-    ['stolen', 'a restored node needs a new sheet', { sheet: { ...sheet, mustBeReplaced: true }, storage: null }, false],
+    [
+      'stolen',
+      'a restored node needs a new sheet',
+      { sheet: { ...sheet, mustBeReplaced: true }, storage: null },
+      false,
+    ],
     ['sending', 'the first copy is under way', { isCopying: true, copies: [] }, true],
     ['none', 'the storage has lost every copy', { copies: [] }, true],
     ['failing', 'an earlier copy exists', { problem: { code: 'STORAGE_FULL', at: 3 } }, true],

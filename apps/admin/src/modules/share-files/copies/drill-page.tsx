@@ -78,7 +78,11 @@ function Drill({ status }: { readonly status: CopiesResponse }): React.JSX.Eleme
           <br />
           <strong>{newest.name}</strong>
         </Text>
-        <Checkbox label={t('copies.drill.seen')} checked={isSeen} onChange={(event) => setSeen(event.currentTarget.checked)} />
+        <Checkbox
+          label={t('copies.drill.seen')}
+          checked={isSeen}
+          onChange={(event) => setSeen(event.currentTarget.checked)}
+        />
         {isFixed ? null : <Link to="/storage">{t('copies.drill.lockedOut')}</Link>}
       </SectionCard>
       <SectionCard title={t('copies.drill.scan')} text={t(isSeen ? 'copies.drill.scanText' : 'copies.drill.first')}>

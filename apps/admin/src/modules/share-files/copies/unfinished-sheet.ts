@@ -4,9 +4,12 @@ import type { RescueSheet } from '@wardkeep/protocol/internal';
 import * as z from 'zod';
 
 const unfinishedSheet = z.object({
- id: z.string(), storage: z.string(), madeAt: z.number(),
-/** Identifies the sheet that the node had then. */
-formerSetAt: z.number().nullable() });
+  id: z.string(),
+  storage: z.string(),
+  madeAt: z.number(),
+  /** Identifies the sheet that the node had then. */
+  formerSetAt: z.number().nullable(),
+});
 /** A sheet that was shown for printing, and has not opened a copy yet. */
 export type UnfinishedSheet = z.infer<typeof unfinishedSheet>;
 

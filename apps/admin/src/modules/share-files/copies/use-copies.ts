@@ -7,6 +7,6 @@ export function useCopies(): UseQueryResult<CopiesResponse> {
   return useQuery({
     queryKey: ['copies'],
     queryFn: ({ signal }) => call('copies', { signal }),
-    refetchInterval: ({ state }) => (state.data?.isCopying === true ? 1000 : 10_000),
+    refetchInterval: ({ state }) => (state.data?.isCopying === true ? 1000 : 30_000),
   });
 }

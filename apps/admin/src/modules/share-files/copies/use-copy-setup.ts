@@ -40,7 +40,12 @@ export function useCopySetup(status: CopiesResponse, goal: SetupGoal): CopySetup
     const madeAt = Date.now();
     const about = { fingerprint: status.fingerprint, guardian, storage: storage.name, now: madeAt };
     const sheet = createRescueSheet(about, systemRng);
-    setUnfinished({ id: await sheetIdOf(sheet), storage: storage.name, madeAt, formerSetAt: status.sheet?.setAt ?? null });
+    setUnfinished({
+      id: await sheetIdOf(sheet),
+      storage: storage.name,
+      madeAt,
+      formerSetAt: status.sheet?.setAt ?? null,
+    });
     go({ step: 'print', storage, sheet });
   };
   const print = useMutation({ gcTime: 0, mutationFn: makeSheet });
