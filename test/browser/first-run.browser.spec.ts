@@ -1,13 +1,27 @@
 // @tier full
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { afterAll, beforeAll, expect, it } from '@jest/globals';
+import { parseRescueSheet, readShareFileHeader } from '@wardkeep/protocol/internal';
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import type { ChildProcess } from 'node:child_process';
-import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, readdir, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser, Locator, Page } from 'playwright-core';
+import { startWebdav, type StorageServer } from '../e2e/harness/storage-servers.js';
 import { kill, spawnGuardian } from '../e2e/interrupted/guardian-command.js';
-import { dismissNotifications, hold, launchChromium, Person, Reviewer, SIZES } from './harness/index.js';
+import { describeWith } from '../support/prerequisites.js';
+import {
+  dismissNotifications,
+  hold,
+  launchChromium,
+  type Paper,
+  Person,
+  reconnectStorage,
+  Reviewer,
+  scanSheet,
+  setUpCopies,
+  SIZES,
+} from './harness/index.js';
 
 const CODE = 'f00d'.repeat(16);
 const PASSPHRASE = 'nine herons over the old mill';
@@ -15,6 +29,7 @@ const LONG_MS = 400_000;
 
 let browser: Browser;
 let root: string;
+let storage: StorageServer;
 const friends: Friend[] = [];
 const reviewer = new Reviewer();
 
@@ -77,6 +92,7 @@ class Friend {
       WARDKEEP_INTERNET_ADMIN_URL: this.adminUrl,
       WARDKEEP_SETUP_CODE_FILE: join(root, 'code'),
       WARDKEEP_SHARE_FILES_DIR: this.shareFiles,
+      SSL_CERT_DIR: process.env.SSL_CERT_DIR!,
     }));
     await new Promise<void>((resolve, reject) => {
       let errors = '';
@@ -146,22 +162,36 @@ class Friend {
     await expect(this.field('I have compared')).toBeDetached();
   }
 
-  /** @returns The path of the downloaded share file. */
-  async finish(): Promise<string> {
+  async setUpCopies(): Promise<Paper> {
     await this.sees('You are a guardian of Valley.');
+    return setUpCopies(this.page, storage.form(this.name));
+  }
+
+  /** Declines copies, and keeps the download on the node's machine. */
+  async download(): Promise<void> {
+    await this.tap('Download files by hand instead');
+    await this.sees('download a share file every month');
+    expect(await this.page.getByRole('button', { name: 'Finish setup' }).count()).toBe(0);
+    await this.review('declined');
     await this.field('Share file passphrase').fill(PASSPHRASE);
-    await this.field('I have written down').check();
     const [download] = await Promise.all([
       this.page.waitForEvent('download'),
       this.tap('Download share file').then(() => this.sees('The share file is ready')),
     ]);
+    await download.saveAs(join(this.shareFiles, download.suggestedFilename()));
+  }
+
+  async finish(): Promise<void> {
     await this.tap('Finish setup');
     await this.page.waitForURL(/#\/(cases|conditions)/);
-    return download.path();
+  }
+
+  async newestCopy(): Promise<{ name: string; mimeType: string; buffer: Buffer }> {
+    const name = (await storage.list(this.name)).findLast((each) => each.endsWith('.wkshare'))!;
+    return { name, mimeType: 'application/octet-stream', buffer: await storage.download(this.name, name) };
   }
 
   async restore(): Promise<void> {
-    await this.field('Share file passphrase').fill(PASSPHRASE);
     await this.tap('Restore this guardian');
     await this.sees(`${this.name} is restored`);
   }
@@ -178,11 +208,16 @@ afterAll(async () => {
   await rm(root, { recursive: true, force: true });
 });
 
-describe('when friends start nodes on empty folders and use only their phones', () => {
+describeWith(['rclone'], 'when friends start nodes on empty folders and use only their phones', () => {
   let ada: Friend;
   let ben: Friend;
   let chen: Friend;
-  let downloaded: string;
+  let paper: Paper;
+
+  beforeAll(async () => {
+    storage = await startWebdav();
+  });
+  afterAll(() => storage?.stop());
 
   it(
     'resumes at each step after a closed page and a killed node',
@@ -231,7 +266,7 @@ describe('when friends start nodes on empty folders and use only their phones', 
   );
 
   it(
-    'founds a federation, and schedules encrypted share files',
+    'founds a federation, and ends with copies or a download, but no schedule',
     async () => {
       chen = await Friend.install('Chen');
       await chen.createOperator();
@@ -249,14 +284,15 @@ describe('when friends start nodes on empty folders and use only their phones', 
       await ada.sees('You are a guardian');
       await ada.review('share-file');
       await ada.restart();
-      for (const friend of [ada, ben, chen]) {
-        downloaded = await friend.finish();
-        const names = (await readdir(friend.shareFiles)).filter((name) => name.includes('.wkshare'));
-        expect(names).toEqual([expect.stringMatching(/\.wkshare$/)]);
-        const content = await readFile(join(friend.shareFiles, names[0]!), 'latin1');
-        expect(content).toContain('age-encryption.org');
-        expect(content).not.toContain(PASSPHRASE);
-      }
+      await ada.setUpCopies();
+      await ada.restart();
+      await ada.sees('Copies are working');
+      await ben.download();
+      paper = await chen.setUpCopies();
+      await chen.review('copied');
+      for (const friend of [ada, ben, chen]) await friend.finish();
+      expect(await readdir(ada.shareFiles)).toEqual([]);
+      expect(await readdir(ben.shareFiles)).toHaveLength(1);
     },
     LONG_MS,
   );
@@ -273,16 +309,18 @@ describe('when friends start nodes on empty folders and use only their phones', 
       await ben.sees('Found on this machine');
       await ben.field('Node address').fill(ben.url);
       await ben.review('restore');
+      await ben.field('Share file passphrase').fill(PASSPHRASE);
       await ben.restore();
       await ben.tap('Continue');
       await ben.tap('Sign in with a passkey');
+      await ben.setUpCopies();
       await ben.finish();
     },
     LONG_MS,
   );
 
   it(
-    'restores a downloaded file from within the wizard, on a new phone and at a new address',
+    'restores a copy from within the wizard, on a new phone and at a new address, and keeps its sheet',
     async () => {
       await chen.loseDisk();
       await rm(chen.shareFiles, { recursive: true });
@@ -290,17 +328,21 @@ describe('when friends start nodes on empty folders and use only their phones', 
       await chen.createOperator();
       await chen.introduce();
       await chen.choose('Restore from a share file');
-      await chen.page.locator('input[type=file]').setInputFiles(downloaded);
+      await scanSheet(chen.page, paper);
+      await chen.sees('This is the sheet of Chen');
+      await chen.page
+        .locator('input[type=file]')
+        .last()
+        .setInputFiles(await chen.newestCopy());
       await chen.restore();
-      await chen.tap('Copy setup code');
       await chen.tap('Continue');
-      await chen.tap('Use a setup code');
-      await chen.field('Setup code').fill(await chen.page.evaluate(() => navigator.clipboard.readText()));
+      await chen.field('Choose a username').fill(chen.name);
       await chen.tap('Create a passkey');
+      await chen.tap('Confirm and continue');
+      await reconnectStorage(chen.page, storage.form(chen.name));
       await chen.finish();
-      expect(new Set(await readdir(chen.shareFiles))).toEqual(
-        new Set([expect.stringContaining('generation2'), 'opening.md', 'wardkeep_open.py']),
-      );
+      const { place } = await readShareFileHeader((await chen.newestCopy()).buffer, parseRescueSheet(paper.typed));
+      expect(place).toMatchObject({ generation: 2 });
     },
     LONG_MS,
   );
@@ -321,7 +363,10 @@ describe('when friends start nodes on empty folders and use only their phones', 
       await ada.sees('Reshare proposed by Ada');
       await dora.sign('Hold to join');
       for (const friend of [ben, chen]) await friend.sign('Hold to agree');
+      const { typed } = await dora.setUpCopies();
       await dora.finish();
+      const { place } = await readShareFileHeader((await dora.newestCopy()).buffer, parseRescueSheet(typed));
+      expect(place).toMatchObject({ epoch: 2 });
     },
     LONG_MS,
   );

@@ -31,7 +31,7 @@ export async function typeLogin(page: Page, name = 'maria'): Promise<void> {
 export async function signIn(person: Person, node: GuardianNode, path = '/', name = 'maria'): Promise<Page> {
   const page = await person.open(`${node.adminUrl}/#${path}`);
   await typeLogin(page, name);
-  await page.getByRole('navigation').waitFor({ state: 'attached' });
+  await page.getByRole('navigation', { includeHidden: true }).waitFor({ state: 'attached' });
   return page;
 }
 

@@ -1,6 +1,7 @@
 export * from './admin-steps.js';
 export { BrowserTime, skipPollingWaits } from './browser-time.js';
 export { launchChromium, launchFullChromium } from './chromium.js';
+export * from './copy-steps.js';
 export * from './heirs-steps.js';
 export { Journey } from './journey.js';
 export * from './keyboard.js';

@@ -10,13 +10,16 @@ import { ResultStep } from './result-step.js';
 import { NamedStep, PrintStep, ScanStep } from './sheet-steps.js';
 import { StorageStep } from './storage-step.js';
 import { UnfinishedNotice } from './unfinished-notice.js';
+import type { UnfinishedSheet } from './unfinished-sheet.js';
 import { type SetupGoal, useCopySetup } from './use-copy-setup.js';
 
 /** What a new sheet leaves to do about the sheet and the storage that the node had at first. */
-function useChores(status: CopiesResponse, chosen: string | undefined): string[] {
+function useChores(status: CopiesResponse, unfinished: UnfinishedSheet | null, chosen: string | undefined): string[] {
   const { t } = useTranslation();
-  const [{ sheet, storage }] = useState(status);
-  if (sheet === null) return [];
+  const [storage] = useState(status.storage);
+  // After a reload, the node's sheet may already be the unfinished one.
+  const [isFirst] = useState(status.sheet === null || unfinished?.formerSetAt === null);
+  if (isFirst) return [];
   const isMoved = storage === null || describeStorage(storage) !== chosen;
   return [t(isMoved ? 'copies.result.oldStorage' : 'copies.result.oldFiles'), t('copies.result.oldSheet')];
 }
@@ -31,7 +34,7 @@ export function CopySetup(props: {
   const { status, goal } = props;
   const { state, go, unfinished, finishSheet, choose, printNew, printError } = useCopySetup(status, goal);
   const { step, storage, sheet } = state;
-  const chores = useChores(status, storage?.name);
+  const chores = useChores(status, unfinished, storage?.name);
   const back = (): void => go({ step: 'storage', storage, sheet: null });
   switch (step) {
     case 'storage': {

@@ -17,9 +17,12 @@ import { useCopies } from './use-copies.js';
 
 interface Opened {
   readonly createdAt: number;
-  /** The storage in the sheet's QR code, which cuts a long name short. Null if the sheet was typed. */
+  /** The storage in the sheet's QR code. Null if the sheet was typed. */
   readonly named: string | null;
 }
+
+/** A QR code holds only the start of a very long name. */
+const isSameStorage = (named: string, storage: string): boolean => named.slice(0, 250) === storage.slice(0, 250);
 
 function Passed({ opened, storage }: { readonly opened: Opened; readonly storage: string }): React.JSX.Element {
   const { t } = useTranslation();
@@ -29,7 +32,7 @@ function Passed({ opened, storage }: { readonly opened: Opened; readonly storage
       <Alert color="green" icon={<Icon name="check" />} role="status">
         {t('copies.drill.passed', { time: format.time(opened.createdAt) })}
       </Alert>
-      {opened.named === null || storage.startsWith(opened.named) ? null : (
+      {opened.named === null || isSameStorage(opened.named, storage) ? null : (
         <Alert color="orange" icon={<Icon name="warning" />}>
           <Text size="sm">{t('copies.drill.otherStorage')}</Text>
           <Link to="/rescue-sheet">{t('copies.goals.sheet')}</Link>

@@ -1,0 +1,77 @@
+import type { StorageForm } from '@wardkeep/protocol/internal';
+import type { Page } from 'playwright-core';
+import { stepUpIfAsked } from './admin-steps.js';
+
+/** A rescue sheet, as its holder has it. */
+export interface Paper {
+  /** Of the whole printed page. */
+  readonly photo: Buffer;
+  /** Its key and fingerprint, as printed. */
+  readonly typed: string;
+}
+
+const LABELS: Readonly<Record<string, string>> = {
+  endpoint: 'Endpoint',
+  region: 'Region',
+  bucket: 'Bucket',
+  accessKeyId: 'Access key ID',
+  secretAccessKey: 'Secret access key',
+  url: 'WebDAV address',
+  user: 'Storage username',
+  password: 'Storage password',
+  folder: 'Folder',
+};
+
+/** Presses a button, and waits for the text that it leads to. */
+export async function pressFor(page: Page, button: string, outcome: string): Promise<void> {
+  await page.getByRole('button', { name: button, exact: true }).click();
+  await stepUpIfAsked(page, page.getByText(outcome).first());
+}
+
+export async function fillStorage(page: Page, { kind, ...fields }: StorageForm): Promise<void> {
+  await page.getByRole('radio', { name: kind === 's3' ? 'S3-compatible' : 'WebDAV' }).check();
+  for (const [name, value] of Object.entries(fields)) await page.getByLabel(LABELS[name]!, { exact: true }).fill(value);
+}
+
+/** Takes what a printer would put on A4, and goes on to the scan. */
+export async function printSheet(page: Page): Promise<Paper> {
+  const sheet = page.getByRole('article', { name: 'Wardkeep rescue sheet' });
+  const codes = sheet.getByRole('definition').filter({ hasText: /^(AGE-|WKROOT)/ });
+  await sheet.waitFor();
+  const screen = page.viewportSize()!;
+  await page.setViewportSize({ width: 720, height: 1040 });
+  await page.emulateMedia({ media: 'print' });
+  const paper = { photo: await page.screenshot(), typed: (await codes.allInnerTexts()).join('\n') };
+  await page.emulateMedia({ media: null });
+  await page.setViewportSize(screen);
+  await pressFor(page, 'I have it on paper', 'Scan the paper');
+  return paper;
+}
+
+export async function scanSheet(page: Page, { photo }: Paper): Promise<void> {
+  const [chooser] = await Promise.all([
+    page.waitForEvent('filechooser'),
+    page.getByRole('button', { name: 'Upload photo' }).click(),
+  ]);
+  await chooser.setFiles({ name: 'sheet.png', mimeType: 'image/png', buffer: photo });
+}
+
+/** Goes from the storage form to a sheet that has opened a copy, on a node with a key file. */
+export async function setUpCopies(page: Page, storage: StorageForm): Promise<Paper> {
+  await fillStorage(page, storage);
+  await pressFor(page, 'Test storage', 'Print your rescue sheet');
+  const paper = await printSheet(page);
+  await scanSheet(page, paper);
+  await page.getByLabel('in another building').check();
+  await pressFor(page, 'Start sending copies', 'your sheet opens it');
+  return paper;
+}
+
+/** Gives a restored node the storage that its sheet names. */
+export async function reconnectStorage(page: Page, storage: StorageForm): Promise<void> {
+  await page.getByText('Your rescue sheet stays').waitFor();
+  await fillStorage(page, storage);
+  await pressFor(page, 'Test storage', 'Does your sheet name this storage?');
+  await pressFor(page, 'Yes, keep my sheet', 'the sheet that you already have');
+  await pressFor(page, 'Start sending copies', 'Copies are working');
+}
