@@ -6,6 +6,7 @@
  */
 export * from './current.js';
 export * from '#steps';
+export * from './age-keys.js';
 export * from './age-recipient.js';
 export * from './entry.js';
 export * from './feldman.js';

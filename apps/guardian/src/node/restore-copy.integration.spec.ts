@@ -60,7 +60,9 @@ describeOnBothEngines('when a copy is restored with its rescue sheet', (database
     const lines = plain.trimEnd().split('\n');
     const rows = JSON.parse(lines.pop()!).rows + added.length;
     for (const [table, row] of added) {
-      const columns = Object.fromEntries(Object.keys(row).map((name) => [name, 'text']));
+      const columns = Object.fromEntries(
+        Object.keys(row).map((name) => [name, name === 'public_key' ? 'blob' : 'text']),
+      );
       lines.push(JSON.stringify({ table, columns }), JSON.stringify(Object.values(row)));
     }
     const text = `${lines.join('\n')}\n`;
@@ -74,7 +76,8 @@ describeOnBothEngines('when a copy is restored with its rescue sheet', (database
     (await node.call('console', 'POST', '/admin/v1/restore-review', { body: { enable } })).status;
 
   it('lets in only the holder of the setup code, and then the accounts that she confirms', async () => {
-    expect(await restore(plain)).toMatchObject({ result: { damaged: 0 } });
+    const passkey = { id: 'a', operator_name: 'ann', label: 'phone', public_key: 'AAAA', counter: 0, created_at: 0 };
+    expect(await restore(withRows(['passkeys', passkey]))).toMatchObject({ result: { damaged: 0 } });
     expect(await setup()).toMatchObject({ needsOperator: true, isRestored: true, canRestore: false });
     expect(await logsIn('ann')).toBe(false);
     const account = { name: 'ann', password: 'a password for the new machine' };
@@ -82,6 +85,7 @@ describeOnBothEngines('when a copy is restored with its rescue sheet', (database
     expect((await post('/setup', { ...account, code })).body).toEqual({ name: 'ann', role: 'admin' });
     expect((await post('/setup', { ...account, code })).body.code).toBe('SETUP_DONE');
     expect([await logsIn('ann', account.password), await logsIn('ann')]).toEqual([true, false]);
+    expect(await node.admin('GET', '/operators/ann/passkeys')).toEqual({ passkeys: [] });
 
     expect(await confirm('bob', 'gone')).toBe(404);
     expect((await node.admin('GET', '/restore-review')).review.accounts).toMatchObject([

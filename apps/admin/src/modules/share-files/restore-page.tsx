@@ -172,6 +172,9 @@ function RestoreForm(props: {
     setSubmitted(true);
     if (file !== null && !isUrlWrong) restore.mutate(file);
   };
+  // An error about the previous sheet or file would seem to be about the new one.
+  const { reset } = restore;
+  useEffect(() => reset(), [sheet, file, reset]);
   if (restore.isPending) return <Running progress={progress} upload={upload} />;
   return (
     <Form onSubmit={submit}>
