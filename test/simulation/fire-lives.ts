@@ -1,8 +1,11 @@
 // Short lives in which more guardians are restored than the federation tolerates (promise 11).
-import { claimStatus } from '@wardkeep/client/internal';
+import { claimStatus, checkUp, previewRenewal, renew } from '@wardkeep/client/internal';
+import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { dropRenewals, fire, noteLosses, passMinutes, restoreByDeclaration, startAfresh } from './commands/fire.js';
 import * as the from './commands/index.js';
+import { addVersion, draftPolicy } from './commands/owner-key.js';
 import type { Life } from './life.js';
+import { identityOf, newestOf } from './people.js';
 import { concludeClaims } from './random-life.js';
 import type { Script } from './run-life.js';
 import { addWill, enrol, enrolWill, inherit, on, QUORUM, replace, script, terms, veto, wait } from './script-steps.js';
@@ -58,6 +61,27 @@ const isTold = (expected: string) => async (life: Life) => {
   ].join();
   if (told !== expected) life.fail('status', `${name} is told "${told}", and not "${expected}"`);
 };
+
+/** The first owner's check-up shows that her backup needs saving, and she renews it as the apps do. */
+async function renewWithConsent(life: Life): Promise<void> {
+  const item = life.owners[0]!.items[0]!;
+  const { backups } = await life.onDevice(item.device, (device) => checkUp(device));
+  if (backups[0]?.healthy !== 0) life.fail('check-up', 'it counts holders of a version that was dropped');
+  const { policy, paths, plan } = await draftPolicy(life, item, terms(), false);
+  const { phrases, secret } = newestOf(item);
+  const request = {
+    backupId: item.backupId!,
+    identity: identityOf(item.owner.name),
+    memorable: phrases.recovery,
+    secrets: [{ label: 'wallet', kind: 'text', bytes: SecretBytes.from(utf8(secret)) }],
+    policy: paths.recovery,
+    plan,
+  };
+  const { consent } = await life.onDevice(item.device, (device) => previewRenewal(device, request));
+  const result = await life.onDevice(item.device, (device) => renew(device, { ...request, consent }));
+  addVersion(life, item, { policy, secret, phrases }, result);
+  await life.settle();
+}
 
 /** All operators agree to a repair, which begins only if no lost renewal would hold it up. */
 async function repairWaits(life: Life): Promise<void> {
@@ -200,6 +224,65 @@ export const FIRE_LIVES: Readonly<Record<string, Script>> = {
     isTold('older'),
     concludeClaims,
   ),
+  'fire-leaves-veto-in-one-file': script(
+    '3-of-4',
+    enrolWill('Ada'),
+    inherit('Ada'),
+    save(),
+    veto('Ada'),
+    save(1),
+    burn,
+    afresh,
+    wait(65),
+  ),
+  'fire-leaves-recovery-in-one-file': script(
+    '3-of-4',
+    enrol('Ada'),
+    save(),
+    claim('Ada'),
+    concludeClaims,
+    wait(45),
+    wait(1),
+    save(1),
+    burn,
+    afresh,
+    drop,
+    on('everybody', the.refresh, { until: 'done' }),
+    renewWithConsent,
+    wait(8),
+    claim('Ada'),
+    concludeClaims,
+  ),
+  'fire-loses-two-renewals': script(
+    '2-of-3',
+    enrolWill('Ada'),
+    save(),
+    on('Ada', the.renew, terms()),
+    on('Ada', the.renew, terms()),
+    save(1),
+    burn,
+    afresh,
+    drop,
+    replace(1),
+    claim('Ada'),
+    concludeClaims,
+    claim('Ada'),
+    wait(2),
+    isTold('releasable'),
+  ),
+  'fire-loses-removal-of-heirs': script(
+    '2-of-3',
+    enrolWill('Ada'),
+    save(),
+    on('Ada', the.removeHeirs, terms()),
+    save(1),
+    burn,
+    afresh,
+    drop,
+    replace(1),
+    claim('Ada'),
+    concludeClaims,
+  ),
   'restores-lose-renewal': script(
     '2-of-3',
     enrol('Ada'),
@@ -228,7 +311,7 @@ export const FIRE_LIVES: Readonly<Record<string, Script>> = {
     concludeClaims,
     restoreInTurn(2),
     drop,
-    on('Ada', the.renew, terms()),
+    renewWithConsent,
     claim('Ada'),
     concludeClaims,
   ),

@@ -60,6 +60,19 @@ describe('the deadline of wills', () => {
   });
 });
 
+describe('the mail to a claimant after a restore', () => {
+  const waiting = { ...APPROVED, items: [item()] };
+
+  it('names no date while the node is paused', () => {
+    expect([0, 31].map((day) => keyOf({ ...waiting, afterRestore: 'paused' }, day))).toEqual([null, null]);
+  });
+
+  it('is sent again once the wait has restarted', () => {
+    const keys = [0, 31].map((day) => keyOf({ ...waiting, afterRestore: 'restarted' }, day));
+    expect(keys).toEqual(['waiting/1/afresh', 'ready/1/afresh']);
+  });
+});
+
 describe('the step that is mailed to a claimant', () => {
   const recovery = { ...APPROVED, kind: 'recovery', delayEndsAt: DAY } as const;
   const two = [item(), item({ backupId: 'b', opensAt: 60 * DAY })];

@@ -180,7 +180,7 @@ export const CONDITIONS: Readonly<Record<ConditionId, ConditionDefinition>> = {
     raiseAfterMinutes: 60,
     clearAfterMinutes: 5,
   },
-  /** A reshare is unfinished halfway to its deadline, which is after 12 hours, or an hour after the guardians paused for it; or this node still lacks its new shares. */
+  /** A reshare is unfinished halfway to its deadline, which is after 12 hours, or an hour after the guardians paused for it; they have paused and it needs this operator's consent; or this node still lacks its new shares. */
   'stalled-reshare': {
     severity: 'warning',
     scope: 'federation',

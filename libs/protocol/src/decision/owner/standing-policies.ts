@@ -97,12 +97,17 @@ function keysFirstInstalledSince({ takeOvers }: ItemRecord, since: number): Set<
 }
 
 /**
- * The policy with the highest number among a version's own and the owner's changes, void or not.
+ * The policy with the highest number among a version's own, the owner's changes, void or not, and dropped renewals'.
  *
  * @param assumed - stands in for the version's own policy if that is unknown, or if the version is only staged
  */
 export function newestPolicyOf(item: ItemRecord, version: VersionRecord | undefined, assumed: NumberedPolicy) {
-  const policies = item.policies.map(({ id, body, isChange }) => ({ id, number: body.number, isChange }));
+  const dropped = item.commits.filter(({ manifestId }) => item.dropped?.has(manifestId) === true);
+  const policies = item.policies.map(({ id, body, isChange }) => ({
+    id,
+    number: body.number,
+    isChange: isChange || dropped.some(({ policyId }) => policyId === id),
+  }));
   const own = version && policies.find(({ id }) => id === enrolledPolicyId(item, version));
   return policies
     .filter(({ isChange }) => isChange)

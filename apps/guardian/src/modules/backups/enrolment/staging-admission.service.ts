@@ -13,6 +13,7 @@ import {
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, together, type Tx } from '../../../platform/database/index.js';
 import { requireAllowed } from '../../../platform/problem/index.js';
+import { StatementRepository } from '../../statements/statement.repository.js';
 import { OwnerRightsService } from '../policies/owner-rights.service.js';
 import { requireNewer, requireNewerPolicy, requireSmallStep } from '../policies/sequence-numbers.js';
 import type { NewBackup } from '../storage/backup-content.service.js';
@@ -22,6 +23,7 @@ import { QuotaService } from '../storage/quota.service.js';
 import { WindingDownService } from '../../federation/winding-down/winding-down.service.js';
 import { FederationService } from '../../membership/federation.service.js';
 import type { StatementOrigin } from '../../statements/statement-handler.js';
+import { findBody, isIntact } from '../storage/stored-backup.js';
 
 /** A version is either submitted by its owner or delivered by a peer with a commit. */
 export type StagingRights =
@@ -46,6 +48,7 @@ export class StagingAdmissionService {
     private readonly federation: FederationService,
     private readonly windingDown: WindingDownService,
     private readonly quotas: QuotaService,
+    private readonly statements: StatementRepository,
   ) {}
 
   /** Cheap checks before an unauthenticated caller's payload is read. The transaction repeats them on verified data. */
@@ -113,11 +116,21 @@ export class StagingAdmissionService {
     const live = await this.backups.listLive(tx, header.backupId);
     // A delivered version is committed already, and may only be late.
     if (rights.kind === 'owner' && header.suite === 'wardkeep-1') this.requireSuite1(live);
-    requireNewer(versions, header.backupVersion);
+    const committed = rights.kind === 'owner' ? await this.listOtherCommits(tx, header.backupId, manifest.id) : [];
+    requireNewer([...versions, ...committed], header.backupVersion);
     requireSmallStep(versions, policy.body.number);
     // A delivered version comes with its enrolment policy, which may be older than the stored one.
     if (rights.kind === 'owner') requireNewerPolicy(versions, policy);
     this.requireFewVersions(live, backup, now);
+  }
+
+  /** A restored or new guardian can have a commit without its version. A lower number would hide behind that commit. */
+  private async listOtherCommits(tx: Tx, backupId: string, manifestId: string) {
+    const rows = await this.statements.list(tx, { backup_id: backupId }, 'commit');
+    return rows.filter(isIntact).flatMap(({ text }) => {
+      const body = findBody(text);
+      return body?.type === 'commit' && body.manifestId !== manifestId ? [{ backup_version: body.backupVersion }] : [];
+    });
   }
 
   /** A suite 1 version would expose the secrets of a suite 2 backup. */

@@ -8,7 +8,7 @@ const policiesOf = (versions: readonly VersionRow[]) =>
   versions.map(({ policy_id: id, policy_number: number }) => ({ id, number }));
 
 /** @throws ProblemError VERSION_TAKEN, VERSION_STALE, VERSION_TOO_HIGH. */
-export function requireNewer(versions: readonly VersionRow[], backupVersion: number): void {
+export function requireNewer(versions: readonly Pick<VersionRow, 'backup_version'>[], backupVersion: number): void {
   const known = versions.map((version) => version.backup_version);
   requireAllowed(versionDecision(known, backupVersion), backupProblem);
 }

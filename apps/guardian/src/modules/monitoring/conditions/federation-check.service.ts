@@ -7,6 +7,7 @@ import { FederationService } from '../../membership/federation.service.js';
 import { SOFTWARE_VERSION } from '../../membership/software-version.js';
 import { PeerStatusService } from '../../peers/peer-status.service.js';
 import { ReadinessGuardService } from '../../peers/readiness-guard.service.js';
+import { ConsentService } from '../../reshare/state/consent.service.js';
 import { ReshareRecordService } from '../../reshare/state/reshare-record.service.js';
 import { type ConditionCheck, finding, type Observations } from './condition-state.js';
 import { isDown, observePeers, type ProbedPeer } from './peer-findings.js';
@@ -41,6 +42,7 @@ export class FederationCheckService implements ConditionCheck {
     private readonly reshares: ReshareRecordService,
     private readonly announcements: AnnouncementRepository,
     private readonly storage: DatabaseReadiness,
+    private readonly consent: ConsentService,
   ) {}
 
   async observe(): Promise<Observations> {
@@ -74,6 +76,8 @@ export class FederationCheckService implements ConditionCheck {
       const { issuedAt, deadline } = proposal.body;
       // Nobody can agree to an expired proposal, and it holds nothing up.
       if (agreed === null && now >= deadline) continue;
+      if (call !== null && (await this.consent.findQuestion(record, false)) !== null)
+        return finding('The guardians have paused for a reshare, which waits for your decision.');
       // Halfway leaves time to act before the deadline. Once the guardians pause, owners are waiting too.
       const dueAt = call === null ? (issuedAt + deadline) / 2 : call.seenAt + HOUR_MS;
       const waits = now < dueAt ? [] : reshareWaits(record, now);
