@@ -32,7 +32,7 @@ import {
   type RestoreItem,
   type RestoreProgress,
 } from './claim/restore-progress.js';
-import { deletionOf, describeVersion, selectBackup, withoutExpired } from './claim/select-backup.js';
+import { deletionOf, describeVersion, selectBackup, withoutExpired, isOlder } from './claim/select-backup.js';
 import { sentDetailsOf, type SentDetails } from './claim/sent-details.js';
 import { confirmTakeOvers } from './recovery/confirm-take-overs.js';
 import { rememberListed } from './recovery/early-stretch.js';
@@ -192,6 +192,6 @@ function statusOf(
       needed,
     ),
     guessesLeft: median(left),
-    ...(2 * all.filter((view) => view.isOlder).length > all.length && { isOlder: true }),
+    ...(isOlder({ views }) && { isOlder: true }),
   };
 }

@@ -30,6 +30,8 @@ export interface ClaimedVersion extends VersionSummary, Pick<Target, 'on' | 'pat
   readonly unclaimable: null | 'replaced' | 'deleted' | 'after-release';
   /** Whether it is current only because guardians dropped a renewal. To earlier claims it stays `replaced`. */
   readonly isOlder: boolean;
+  /** The paths that a dropped renewal had removed. */
+  readonly closedPaths: readonly Path[];
   /** Whether this node has the commit of the renewal that replaced it, but no current version. */
   readonly isHidden: boolean;
   /** Manifest ids of the item's other current versions, which share its guess limit. */
@@ -127,6 +129,7 @@ function deriveClaimedVersion(
     terms: derived.terms,
     overriddenAt: overrideFor(item, claim),
     isHidden: version.deletedAt === null && item.versions.every(({ isCurrent }) => !isCurrent),
+    closedPaths: version.fallback?.closedPaths ?? [],
     isOlder: version.isCurrent && version.fallback !== null,
     isClaimable: unclaimable === null,
     alongside: item.versions.filter((each) => each.isCurrent && each !== version).map((each) => each.manifestId),

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { findCarriedPolicy, type StandingPolicy } from '@wardkeep/protocol/internal';
+import { findCarriedPolicy, type StandingPolicy, type Path } from '@wardkeep/protocol/internal';
 import { Database } from '../../platform/database/index.js';
 import { OwnerClaimsRegistry } from '../backups/enrolment/owner-claims.registry.js';
 import type { BackupRow } from '../backups/storage/backup-rows.js';
@@ -20,8 +20,12 @@ export class CarriedPolicyService {
   }
 
   /** Falls back to the row's policy only while this node lacks the version's record, and so releases nothing. */
-  async get(row: BackupRow, standing: readonly StandingPolicy[]): Promise<string> {
-    const id = findCarriedPolicy(standing, findHeader(row)?.paths ?? {})?.id ?? row.policy_id;
+  async get(row: BackupRow, standing: readonly StandingPolicy[], closedPaths: readonly Path[] = []): Promise<string> {
+    // A device must not sign the conditions of heirs whom a dropped renewal had removed.
+    const paths = Object.entries(findHeader(row)?.paths ?? {}).filter(([name]) =>
+      closedPaths.every((path) => path !== name),
+    );
+    const id = findCarriedPolicy(standing, Object.fromEntries(paths))?.id ?? row.policy_id;
     const [other] = id === row.policy_id ? [] : await this.statements.list(this.db, { id: [id] });
     return other?.text ?? row.policy;
   }
@@ -43,7 +47,7 @@ export class CarriedPolicyService {
       const version = (isWill(row) ? wills : backups)
         .get(row.backup_id)
         ?.versions.find(({ manifestId }) => manifestId === row.manifest_id);
-      const policy = await this.get(row, version?.policies ?? []);
+      const policy = await this.get(row, version?.policies ?? [], version?.fallback?.closedPaths);
       if (policy !== row.policy) found.set(row.manifest_id, policy);
     }
     return found;

@@ -44,7 +44,7 @@ export class ClaimedItemsService {
       {
         manifest: row.manifest,
         epochPart: contents.epochPart,
-        policy: await this.policies.get(row, backup.policies),
+        policy: await this.policies.get(row, backup.policies, backup.closedPaths),
         status: state.status,
         approvalsNeeded: state.approvalsNeeded,
         releasableAt: state.releasableAt,

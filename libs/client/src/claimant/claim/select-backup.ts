@@ -22,6 +22,10 @@ export function describeVersion(backup: AgreedBackup, backups: readonly AgreedBa
   return { manifestId: backup.manifest.id, backupVersion, committedAt: backup.committedAt, device };
 }
 
+/** Whether most of its holders say that they lost a newer version. */
+export const isOlder = ({ views }: Pick<AgreedBackup, 'views'>): boolean =>
+  2 * [...views.values()].filter((view) => view.isOlder).length > views.size;
+
 /** When the owner key deleted a version, if t guardians say so. */
 export function deletionOf({ views }: AgreedBackup, size: FederationSize): { readonly deletedAt?: number } {
   const times = [...views.values()].flatMap(({ deletedAt }) => deletedAt ?? []);

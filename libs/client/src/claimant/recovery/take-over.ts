@@ -33,6 +33,7 @@ import { resumeEnrolment } from '../../owner/resume-enrolment.js';
 import { changeClaim } from '../claim/claim-session.js';
 import { eraseBlinds, newOwnerSeedOf, planKeyEntry, takeOversOf } from '../claim/erased-secrets.js';
 import type { AgreedBackup } from '../claim/query-claim.js';
+import { isOlder } from '../claim/select-backup.js';
 import type { CorrectGuess } from './evaluate-guess.js';
 import { findOtherGuesses } from './guess.js';
 import { storeTakeOver } from './store-take-over.js';
@@ -150,7 +151,7 @@ export const isRenewed = ({ manifest, ownerKey }: StoredBackup): boolean =>
 /** Rotates with the same secrets, words, conditions and plan. */
 async function renew(
   context: ClientContext,
-  { guess: { claim } }: CorrectGuess,
+  { guess: { claim, backup } }: CorrectGuess,
   { federationId, backupId, policy, manifest }: StoredBackup,
   { memorable, secrets, label, executorPhrase: phrase }: TakeOverInput,
 ): Promise<EnrolmentResult> {
@@ -161,8 +162,8 @@ async function renew(
     return resumeEnrolment(context, backupId, { minReceipts });
   const hasHeirs = parseEnvelopeOf(manifest, 'manifest').body.header.paths.inheritance !== undefined;
   const { inheritance } = parseEnvelopeOf(policy, 'policy').body.paths;
-  // The default would leave the backup to anyone with the phrase.
-  if (hasHeirs && inheritance === undefined)
+  // The default would leave the backup to anyone with the phrase. An older version's heirs were removed by the lost one.
+  if (hasHeirs && inheritance === undefined && !isOlder(backup))
     throw new InputError('INPUT_INVALID', 'guardians reported no conditions for heirs: renew the backup and set them');
   const request: RotateRequest = {
     federationId,
@@ -170,7 +171,7 @@ async function renew(
     identity: parseLookupId(claim.stored.lookupId.reveal()),
     memorable,
     secrets,
-    inheritance: hasHeirs ? { phrase, policy: inheritance } : null,
+    inheritance: hasHeirs && inheritance !== undefined ? { phrase, policy: inheritance } : null,
     // The backup already holds these shares, so its owner has accepted any conflict.
     despite: ['VAULT_SHARES_TOGETHER', 'VAULT_SHARE_REPLACED'],
     label: await freeLabel(context, backupId, label),
