@@ -4,6 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Locator, Page } from 'playwright-core';
 import { caseOn, findCase, type TestClaim } from '../e2e/claims/index.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
+import { MailInbox } from '../e2e/mail-inbox.js';
 import {
   addOperator,
   fillApproval,
@@ -27,6 +28,7 @@ const reviewer = new Reviewer();
 /** Of a case officer of guardian 1. */
 let page: Page;
 let claim: TestClaim;
+let inbox: MailInbox;
 
 const expectText = (text: string | RegExp): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
 const section = (name: string | RegExp): Locator =>
@@ -66,6 +68,8 @@ beforeAll(async () => {
     RunningFederation.found({ inProcess: true, guardians: 3, policies: { trial: true } }),
   ]);
   await addOperator(federation.at(1), 'paul', 'case-officer');
+  inbox = await MailInbox.start();
+  await inbox.serve(federation.at(1));
   await enrolEstate(federation);
   claim = await claimEstate(federation, HEIR);
   person = await Person.with(browser);
@@ -74,6 +78,7 @@ beforeAll(async () => {
 afterAll(async () => {
   await browser?.close();
   await federation?.close();
+  await inbox?.close();
 }, 30_000);
 
 describe('when heirs open a claim', () => {

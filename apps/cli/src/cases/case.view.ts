@@ -79,8 +79,10 @@ function overrideLine({ name, guardian, since, issuedAt }: CaseView['overrides']
   return `  ${name} (guardian ${String(guardian)}): the owner key is compromised${when}; signed ${formatTime(issuedAt)}`;
 }
 
-function waitOf({ releasableAt, approvalsNeeded }: CaseBackup): string {
-  return releasableAt === null ? ` for ${String(approvalsNeeded)} approvals` : ` until ${formatTime(releasableAt)}`;
+function waitOf({ releasableAt, collectableAt, approvalsNeeded }: CaseBackup): string {
+  return releasableAt === null
+    ? ` for ${String(approvalsNeeded)} approvals`
+    : ` until ${formatTime(collectableAt ?? releasableAt)}`;
 }
 
 const UNCLAIMABLE = Object.freeze({

@@ -108,7 +108,7 @@ function BackupRow({ one, backup }: Props): React.JSX.Element {
             value={backup.committedAt === null ? t('backup.notCommitted') : format.date(backup.committedAt)}
           />
           {backup.releasableAt === null || !hasReleaseDate(one, backup, now) ? null : (
-            <Fact label={t('backup.releasable')} value={format.time(backup.releasableAt)} />
+            <Fact label={t('backup.releasable')} value={format.time(backup.collectableAt ?? backup.releasableAt)} />
           )}
         </dl>
         {backup.contact === null ? null : (

@@ -56,10 +56,20 @@ export function noBackupMessage(one: CaseView): string {
 /** The message that explains a case's stage. */
 export function meaningOf(one: CaseView): string {
   const { stage } = progressOfCase(one);
+  if (stage === 'ready' && one.isDateEstimated === true) return 'case.overHere';
   if (stage === 'approved' && one.practice) return 'case.practiceOver';
   if (one.wills !== undefined && (stage === 'approved' || stage === 'matching')) return 'wills.meaning';
   return stage === 'approved' && findLookupGap(one) !== null ? noBackupMessage(one) : `case.meaning.${stage}`;
 }
+
+/**
+ * Whether the case has a bounce to record or show. A node without mail may still count the owner as warned, for example
+ * by push, and must then be able to record another guardian's bounce.
+ */
+export const hasBounces = ({ sendsMail, backups }: CaseView): boolean =>
+  backups.some(
+    ({ heirs }) => heirs !== null && (sendsMail === true || (heirs.notifiedAt ?? heirs.bouncedAt ?? null) !== null),
+  );
 
 /** Local noon of a calendar day (YYYY-MM-DD). `Date.parse` gives UTC midnight, which is the day before in America. */
 export const noonOf = (day: string): number => new Date(`${day}T12:00`).getTime();

@@ -34,6 +34,7 @@ export function CaseStatus({ one }: { readonly one: CaseView }): React.JSX.Eleme
           <Countdown to={waitEndsAt} over={t('case.delayOver')} />
         </div>
       )}
+      {one.isDateEstimated === true ? <Hint>{t('case.estimated')}</Hint> : null}
       <CaseWarnings one={one} />
       {one.earlierClaims.length === 0 && one.identityStatus === 'matches' && !one.practice ? (
         <Hint>{t(one.heirs === null ? 'case.earlierNone' : 'heirs.earlierNone')}</Hint>

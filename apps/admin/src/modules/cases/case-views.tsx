@@ -1,6 +1,6 @@
 import { Button, Group, Stack, Text } from '@mantine/core';
 import { type CaseView, progressOfCase } from '@wardkeep/protocol/internal';
-import { Icon, Page, SectionCard, useFormat, useNow } from '@wardkeep/ui';
+import { Hint, Icon, Page, SectionCard, useFormat, useNow } from '@wardkeep/ui';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
@@ -10,7 +10,7 @@ import { CaseBackups } from './case-backups.js';
 import { CaseDesk } from './case-desk.js';
 import { CaseEvidence } from './case-evidence.js';
 import { CasePersons } from './case-persons.js';
-import { isDecidable, isUnderWay, meaningOf } from './case-state.js';
+import { hasBounces, isDecidable, isUnderWay, meaningOf } from './case-state.js';
 import { CaseStatus } from './case-status.js';
 import { CaseActions, OwnVote, TaskNotice } from './case-tasks.js';
 import { CaseTimeline } from './case-timeline.js';
@@ -57,11 +57,14 @@ export function CaseOverview({ one, mayAct }: Props): React.JSX.Element {
             ? t('case.until', { time: format.time(waitEndsAt) })
             : t(meaningOf(one))}
         </Text>
-        {one.heirs !== null && waitEndsAt !== null ? <Text>{t('bounce.reminder')}</Text> : null}
+        {one.sendsMail === true && one.heirs !== null && waitEndsAt !== null ? (
+          <Text>{t('bounce.reminder')}</Text>
+        ) : null}
+        {one.isDateEstimated === true ? <Hint>{t('case.estimated')}</Hint> : null}
         <CaseWarnings one={one} />
         <Fold label={t('screens.more')} isOpen={one.ownDecision === null}>
           <ScreenLink to="backups" label={t('backup.title')} />
-          <ScreenLink to="hold" label={t('screens.hold')} />
+          <ScreenLink to="hold" label={t(hasBounces(one) ? 'screens.hold' : 'screens.pause')} />
           <CaseActions one={one} />
         </Fold>
         <Group justify="space-between">
@@ -105,7 +108,7 @@ export function CaseDetails({
     evidence: <CaseEvidence one={one} mayAsk={mayDecide && !one.isUnadmitted} />,
     match: <MatchPanel one={one} />,
     hold: <HoldPanel one={one} mayDecide={mayContinue} />,
-    bounce: <BouncePanel one={one} mayDecide={mayContinue} />,
+    bounce: hasBounces(one) && <BouncePanel one={one} mayDecide={mayContinue} />,
     desk: <CaseDesk one={one} mayChange={mayContinue} />,
     appointment: mayContinue && <CaseAppointment one={one} />,
     votes: <CaseVotes one={one} />,

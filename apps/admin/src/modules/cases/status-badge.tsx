@@ -32,7 +32,11 @@ export function StatusBadges({ one }: { readonly one: CaseSummary }): React.JSX.
           {t(`task.badge.${kind}`)}
         </Badge>
       ))}
-      <Badge color={COLORS[stage]}>{t(`status.${stage}`)}</Badge>
+      {stage === 'ready' && one.isDateEstimated === true ? (
+        <Badge color="yellow">{t('status.overHere')}</Badge>
+      ) : (
+        <Badge color={COLORS[stage]}>{t(`status.${stage}`)}</Badge>
+      )}
       {hasVeto && stage !== 'vetoed' ? <Badge color="red">{t('case.partlyVetoed')}</Badge> : null}
       {one.kind === 'inheritance' ? <Badge color="gray">{t('case.inheritance')}</Badge> : null}
       {one.identityStatus === 'differs' ? <Badge color="red">{t('case.identityDiffers')}</Badge> : null}

@@ -11,6 +11,7 @@ import { GuessCounterService } from '../release/attempts/guess-counter.service.j
 import { contactOf } from './identity-view.js';
 import { InheritanceCaseService, type People } from './inheritance-case.service.js';
 import { CaseWillService } from './case-will.service.js';
+import { ReleaseDatesService } from './release-dates.service.js';
 
 /** Builds the operators' view of the items under a claim. */
 @Injectable()
@@ -23,6 +24,7 @@ export class CaseBackupService {
     private readonly plans: PlanService,
     private readonly heirs: InheritanceCaseService,
     private readonly wills: CaseWillService,
+    private readonly dates: ReleaseDatesService,
   ) {}
 
   async describeAll(
@@ -63,6 +65,7 @@ export class CaseBackupService {
       status: state.status,
       approvalsNeeded: state.approvalsNeeded,
       releasableAt: state.releasableAt,
+      collectableAt: this.dates.find(snapshot, backup)?.at,
       isVetoed: state.status === 'vetoed',
       overriddenAt: backup.overriddenAt,
       toOverride: this.findOverride(backup, snapshot),

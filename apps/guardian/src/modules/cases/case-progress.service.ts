@@ -19,6 +19,7 @@ import { GuessCounterService } from '../release/attempts/guess-counter.service.j
 import { acceptedOf } from '../statements/accepted-statements.js';
 import { CaseRecordsService } from './case-records.service.js';
 import { decisionOf, shownStatusOf } from './decision-views.js';
+import { ReleaseDatesService } from './release-dates.service.js';
 
 type BackupFacts = CaseFacts['backups'][number];
 
@@ -32,6 +33,7 @@ export class CaseProgressService {
     private readonly counters: GuessCounterService,
     private readonly records: CaseRecordsService,
     private readonly people: InheritanceIdentityService,
+    private readonly dates: ReleaseDatesService,
   ) {}
 
   /** @param self - This guardian's index, unless it has left the federation. */
@@ -69,13 +71,25 @@ export class CaseProgressService {
     const versions = snapshot.backups.filter((other) => other.row.backup_id === row.backup_id);
     return {
       backupId: row.backup_id,
-      state,
+      state: this.federationStateOf(backup, snapshot),
       heldSince: Math.min(...versions.map((version) => version.row.committed_at ?? 0)),
       terms,
       overriders: overridersOf(backup, snapshot),
       isOverridden: backup.overriddenAt !== null,
       guesses: ['waiting', 'releasable'].includes(state.status) ? await this.guessesOf(backup, snapshot) : null,
     };
+  }
+
+  /** Replaces this node's wait by the federation's. Any other obstacle here, such as a hold, still counts. */
+  private federationStateOf(backup: BackupSnapshot, snapshot: ClaimSnapshot): BackupFacts['state'] {
+    const { state } = backup;
+    const date = this.dates.find(snapshot, backup);
+    if (date === null) return state;
+    const now = this.clock.now();
+    const isOnlyWaiting =
+      (state.heirs?.refusal?.code ?? 'DELAY_NOT_OVER') === 'DELAY_NOT_OVER' && now < (state.releasableAt ?? now);
+    const isReady = now >= date.at && (state.status === 'releasable' || isOnlyWaiting);
+    return { ...state, releasableAt: date.at, status: isReady ? 'releasable' : 'waiting' };
   }
 
   private async guessesOf(backup: BackupSnapshot, snapshot: ClaimSnapshot): Promise<BackupFacts['guesses']> {

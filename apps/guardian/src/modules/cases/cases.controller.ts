@@ -25,6 +25,7 @@ import { BounceService } from '../inheritance/bounce.service.js';
 import { MatchService } from '../inheritance/match.service.js';
 import { UnlockService } from '../release/attempts/unlock.service.js';
 import { CasesService } from './cases.service.js';
+import { ReleaseDatesService } from './release-dates.service.js';
 
 /** The operators' endpoints for reviewing and deciding claims. */
 @Controller()
@@ -39,15 +40,18 @@ export class CasesController {
     private readonly practice: PracticeService,
     private readonly overrides: OverrideService,
     private readonly bounces: BounceService,
+    private readonly dates: ReleaseDatesService,
   ) {}
 
   @Route(ADMIN_API.cases)
-  list(@Query() query: CasesQuery): Promise<CasesResponse> {
+  async list(@Query() query: CasesQuery): Promise<CasesResponse> {
+    await this.dates.refreshInbox();
     return this.cases.list(query);
   }
 
   @Route(ADMIN_API.case)
-  get(@Param('claimId') claimId: string): Promise<CaseView> {
+  async get(@Param('claimId') claimId: string): Promise<CaseView> {
+    await this.dates.refreshCase(claimId);
     return this.cases.get(claimId);
   }
 

@@ -27,6 +27,7 @@ import { InheritanceCaseService } from './inheritance-case.service.js';
 import { VotesController } from './votes.controller.js';
 import { CaseWillService } from './case-will.service.js';
 import { WillsController } from './wills.controller.js';
+import { ReleaseDatesService } from './release-dates.service.js';
 
 /** The operators' view of claims. */
 @Module({
@@ -55,6 +56,7 @@ import { WillsController } from './wills.controller.js';
     DeathNoticeViewService,
     ExecutorNameService,
     InheritanceCaseService,
+    ReleaseDatesService,
   ],
   exports: [CaseTasksService],
 })

@@ -13,6 +13,7 @@ import {
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';
+import { SettingsRepository } from '../../platform/settings/settings.repository.js';
 import { LIVE } from '../claims/claim-queries.js';
 import { ClaimRepository } from '../claims/claim.repository.js';
 import { ClaimIdentityService } from '../claims/identity/claim-identity.service.js';
@@ -34,6 +35,7 @@ import {
 } from './decision-views.js';
 import { identityView } from './identity-view.js';
 import { InheritanceCaseService } from './inheritance-case.service.js';
+import { ReleaseDatesService } from './release-dates.service.js';
 
 type IdentityView = NonNullable<CaseView['identity']>;
 
@@ -51,6 +53,8 @@ export class CasesService {
     private readonly heirs: InheritanceCaseService,
     private readonly notes: CaseNotesService,
     private readonly backups: CaseBackupService,
+    private readonly dates: ReleaseDatesService,
+    private readonly settings: SettingsRepository,
   ) {}
 
   /** Newest first. */
@@ -84,6 +88,7 @@ export class CasesService {
       ...(await this.summarize(snapshot, identity)),
       lastNote: notes.at(-1)?.text ?? null,
       notes,
+      sendsMail: (await this.settings.find('mail')) !== null,
       identity,
       path: claim.path,
       approvedAt: state.approvedAt,
@@ -117,6 +122,9 @@ export class CasesService {
     const ownDecision = decisionOf(snapshot, this.tasks.findOwnIndex(membership));
     const status = shownStatusOf(snapshot);
     const { tasks, ...progress } = await this.tasks.progressOf(snapshot);
+    const hasDate = progress.stage === 'ready' || progress.waitEndsAt !== null;
+    const isDateEstimated =
+      hasDate && snapshot.backups.some((each) => this.dates.find(snapshot, each)?.isEstimate === true);
     return {
       claimId: claim.claim_id,
       kind: claim.kind,
@@ -134,6 +142,7 @@ export class CasesService {
       needsVote: ownDecision === null && tasks.some(({ kind }) => kind === 'vote' || kind === 'check-death'),
       isUnadmitted: progress.stage === 'unadmitted',
       progress: { ...progress, tasks: tasks.map(({ kind, backupIds }) => ({ kind, backupIds })) },
+      ...(isDateEstimated && { isDateEstimated }),
       delayEndsAt: state.delayEndsAt,
       assignedTo: claim.assigned_to,
     };

@@ -29,7 +29,10 @@ export const caseBackup = z.object({
   isSuperseded: z.boolean(),
   status: z.string(),
   approvalsNeeded: z.int(),
+  /** End of this node's own wait. */
   releasableAt: timestampField.nullable(),
+  /** When enough guardians' waits have ended for the claimant to collect it. Absent without a wait, and before 0.11.0. */
+  collectableAt: timestampField.optional(),
   isVetoed: z.boolean(),
   overriddenAt: timestampField.nullable(),
   /** The key and backups that an override of this backup would cover; null once this guardian has signed it. */

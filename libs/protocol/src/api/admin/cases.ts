@@ -58,6 +58,8 @@ const caseSummary = z.object({
   needsVote: z.boolean(),
   /** Whether it is an inheritance claim that cannot be decided until a guardian talks to the heirs and admits it. */
   isUnadmitted: z.boolean(),
+  /** Present if too few guardians have reported the end of their wait to confirm the date and stage in `progress`. */
+  isDateEstimated: z.boolean().optional(),
   /** End of the federation's default waiting period. The owner's may differ: see `progress`. */
   delayEndsAt: timestampField.nullable(),
   /** Absent if the node runs an earlier release. */
@@ -228,6 +230,8 @@ export const caseView = caseSummary.extend({
     .nullable(),
   /** Time at which this node erased the names, contact details and documents; absent while it has them. */
   erasedAt: timestampField.optional(),
+  /** Whether this node has a mail server, so that its warnings can bounce. Absent before 0.11.0. */
+  sendsMail: z.boolean().optional(),
   /** Notes by this guardian's operators, oldest first. They are not shared with other guardians. */
   notes: z.array(z.object({ noteId: idText, author: z.string(), writtenAt: timestampField, text: z.string() })),
 });

@@ -74,7 +74,7 @@ export function BouncePanel({ one, mayDecide }: Props): React.JSX.Element | null
   const backups = [...new Map(claimable.map((backup) => [backup.backupId, backup])).values()];
   if (backups.length === 0) return null;
   return (
-    <SectionCard title={t('bounce.title')} text={t('bounce.text')}>
+    <SectionCard title={t('bounce.title')} text={t(one.sendsMail === true ? 'bounce.text' : 'bounce.noMail')}>
       <ul className="admin-list">
         {backups.map((backup) => (
           <Warning key={backup.backupId} one={one} backup={backup} mayDecide={mayDecide} />
