@@ -1,4 +1,10 @@
-import type { FederationStatus, ReshareView, TermsProposalView } from '@wardkeep/protocol/internal';
+import {
+  type FederationStatus,
+  isWindingDownAsked,
+  listUnsignedTerms,
+  type ReshareView,
+  type TermsProposalView,
+} from '@wardkeep/protocol/internal';
 import { findSelf } from '../modules/federation/find-self.js';
 import { hasSay, isWaitingFor } from '../modules/reshare/reshare-progress.js';
 
@@ -11,10 +17,5 @@ export function countFederationTasks(
   const asked = reshares.filter((each) => hasSay(each, status) && isWaitingFor(each, status.self)).length;
   const self = findSelf(status.config)?.index;
   if (self === undefined) return asked;
-  // A guardian signs at most one proposal of each number.
-  const signed = new Set(terms.filter(({ signedBy }) => signedBy.includes(self)).map(({ number }) => number));
-  const unsigned = terms.filter(({ isPossible, number }) => isPossible && !signed.has(number)).length;
-  const { windingDown: ending } = status;
-  const isEnding = ending?.inForceSince === null && ending.declaredBy.length > 0 && !ending.declaredHere;
-  return asked + unsigned + Number(isEnding);
+  return asked + listUnsignedTerms(terms, self).length + Number(isWindingDownAsked(status.windingDown));
 }

@@ -35,12 +35,7 @@ export const hasSay = ({ leaving }: Pick<ReshareView, 'leaving'>, { self, config
 export const isJoining = (view: ReshareView, membership: Membership): boolean =>
   isUnderWay(view) && view.joining.some((index) => index === membership.self) && !hasSay(view, membership);
 
-/** Whether a reshare is waiting for a decision by this guardian's operator. */
-export function isWaitingFor(view: ReshareView, self: number | null): boolean {
-  const { dispute, settlements, question, stage, isAgreed, isCalledOff } = view;
-  if (dispute !== null) return settlements.every(({ index }) => index !== self);
-  return question !== null || (stage === 'proposed' && !isAgreed && !isCalledOff);
-}
+export { isReshareWaitingFor as isWaitingFor } from '@wardkeep/protocol/internal';
 
 /** Whether the reshare is complete and every outgoing guardian has destroyed its old keys. */
 export const isErased = (view: ReshareView): boolean =>

@@ -94,8 +94,12 @@ export class CaseTasksService {
   /**
    * Calls `notify` once if any task is new, in the transaction that marks the tasks as announced. Neither a restart nor
    * another process announces a task again.
+   *
+   * @returns Every task that waits.
    */
-  async announce(notify: (tx: Tx, newKinds: readonly CaseTaskKind[]) => Promise<void>): Promise<void> {
+  async announce(
+    notify: (tx: Tx, newKinds: readonly CaseTaskKind[]) => Promise<void>,
+  ): Promise<readonly WaitingTask[]> {
     const tasks = await this.listWaiting();
     const unknown = tasks.filter(({ key }) => !this.#announced.has(key));
     const until = this.clock.now() + ANNOUNCED_MS;
@@ -108,6 +112,7 @@ export class CaseTasksService {
       });
     }
     this.#announced = new Set(tasks.map(({ key }) => key));
+    return tasks;
   }
 
   /** Anyone can open claims, so only those on which a guardian has acted cost more than their share of one query. */

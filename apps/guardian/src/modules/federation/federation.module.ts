@@ -53,5 +53,6 @@ import { ConfigViewService } from './config-view.service.js';
     UrlAnnouncementHandler,
     UrlAnnouncementService,
   ],
+  exports: [TermsService],
 })
 export class FederationModule {}

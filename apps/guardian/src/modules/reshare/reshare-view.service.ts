@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import {
+  type ReshareDecision,
   type ReshareRecord,
   type ReshareStage,
   type ReshareView,
@@ -46,6 +47,11 @@ export class ReshareViewService {
     return [transfer === null ? newest : { ...newest, transfer }, ...older];
   }
 
+  /** The part of each view that says whether an operator must decide. It does not count the progress. */
+  async listDecisions(): Promise<readonly (ReshareDecision & Pick<ReshareView, 'reshareId'>)[]> {
+    return Promise.all((await this.reshares.list()).map((record) => this.#decisionOf(record)));
+  }
+
   /** @throws Error if the reshare is unknown. Callers have just looked it up. */
   async get(reshareId: string): Promise<ReshareView> {
     const record = await this.reshares.find(reshareId);
@@ -54,27 +60,18 @@ export class ReshareViewService {
   }
 
   async #view(record: ReshareRecord): Promise<ReshareView> {
-    const { id, proposal, membership, standing, freezes, prepared, active, erased, conductor } = record;
+    const { proposal, membership, standing, freezes, prepared, active, erased, conductor } = record;
     const { successor, body } = proposal;
-    const { current } = await this.federation.current();
     const [before, after] = [membership.current, successor].map(({ guardians }) =>
       guardians.map(({ index }) => index),
     ) as [number[], number[]];
     const keys = successor.guardians.map(({ signingKey }) => signingKey);
     const announced = await this.announcements.findAll(keys);
     const byKey = new Map(announced.map((each) => [each.body.signer.key as string, each]));
-    const question = await this.#questionOf(record, current.id === successor.id);
-    const own = this.federation.findSelf(membership.current)?.index;
     const next = this.federation.findSelf(successor);
-    // A newcomer signs only with its next-epoch key.
-    const isAgreed =
-      own === undefined
-        ? standing.joining.some((index) => index === next?.index)
-        : standing.agreeing.includes(parseGuardianIndex(own));
     const sorted = (indexes: Iterable<number>): number[] => [...indexes].sort((a, b) => a - b);
     return {
-      reshareId: id,
-      stage: stageOf(record, current.id === successor.id),
+      ...(await this.#decisionOf(record)),
       reason: body.reason,
       proposedBy: conductor,
       proposedAt: body.issuedAt,
@@ -87,17 +84,35 @@ export class ReshareViewService {
       needed: membership.size.approvalThreshold,
       joined: [...standing.joining],
       troubles: this.inviter.troublesOf(record),
-      isAgreed,
-      isCalledOff: (await this.operatorConsent.findAbortRequest(id)) !== null,
       ...(await this.progress.countDealt(record)),
       stopped: sorted([...freezes.values()].map(({ index }) => index)),
       prepared: sorted(prepared.keys()),
       active: sorted(active),
       erased: sorted(erased),
-      ...(await this.disputes.describe(record, own)),
       agreedAt: record.agreedAt,
-      question,
       waits: await this.waits.of(record),
+    };
+  }
+
+  async #decisionOf(record: ReshareRecord) {
+    const { id, membership, standing } = record;
+    const { successor } = record.proposal;
+    const { current } = await this.federation.current();
+    const question = await this.#questionOf(record, current.id === successor.id);
+    const own = this.federation.findSelf(membership.current)?.index;
+    const next = this.federation.findSelf(successor);
+    // A newcomer signs only with its next-epoch key.
+    const isAgreed =
+      own === undefined
+        ? standing.joining.some((index) => index === next?.index)
+        : standing.agreeing.includes(parseGuardianIndex(own));
+    return {
+      reshareId: id,
+      stage: stageOf(record, current.id === successor.id),
+      isAgreed,
+      isCalledOff: (await this.operatorConsent.findAbortRequest(id)) !== null,
+      ...(await this.disputes.describe(record, own)),
+      question,
     };
   }
 

@@ -36,6 +36,6 @@ import { ReshareWorker } from './reshare.worker.js';
   ],
   controllers: [ReshareContentController, ReshareAdminController, ResharePeerController],
   providers: [ReshareActionsService, ReshareViewService, ReshareWaitService, ReshareWorker],
-  exports: [DealingModule, ProposalModule, ReshareStateModule],
+  exports: [DealingModule, ProposalModule, ReshareStateModule, ReshareViewService, TransitionModule],
 })
 export class ReshareModule {}

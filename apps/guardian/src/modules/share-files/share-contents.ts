@@ -94,6 +94,7 @@ export const SHARED_SETTINGS: Readonly<Record<SettingKind, Place>> = Object.free
   'mail-error': 'not needed: the next attempt records it again',
   'mail-rejections': 'not needed: they are statistics for operators',
   'mail-sent-at': 'in the file',
+  'task-notices': 'not needed: a restored node announces what waits',
   'membership-mark': 'in the file',
   memory: 'in the file',
   'newest-evidence': 'in the file',

@@ -60,6 +60,8 @@ export type SettingName =
   | `mail-rejections/${string}`
   /** When mail was sent last, by reason and address. */
   | `mail-sent-at/${string}`
+  /** When operators were last told of the tasks that wait. */
+  | 'task-notices'
   /** The reshare of which this guardian has not made its parts yet. */
   | 'lacks-parts'
   /** Changes with the stored membership, and when a key of this node is created or erased. */

@@ -11,6 +11,7 @@ import { OperatorChannelsService } from '../operator-channels.service.js';
 import { OperatorLanguageController } from '../operator-language.controller.js';
 import { OperatorLanguageRepository } from '../operator-language.repository.js';
 import { NotificationQueueModule } from '../queue/notification-queue.module.js';
+import { NodeTaskRegistry } from '../tasks/node-task-registry.js';
 import { ClaimMailController } from './claimant/claim-mail.controller.js';
 import { ClaimantMailService } from './claimant/claimant-mail.service.js';
 import { ClaimantTurnService } from './claimant/claimant-turn.service.js';
@@ -51,6 +52,7 @@ import { SmtpClient } from './smtp.client.js';
     MailSettingsRepository,
     MailTurnService,
     NotificationMailService,
+    NodeTaskRegistry,
     NtfyClient,
     NtfyService,
     NtfySettingsRepository,
@@ -66,6 +68,7 @@ import { SmtpClient } from './smtp.client.js';
     MailQueueService,
     MailSettingsRepository,
     MailTurnService,
+    NodeTaskRegistry,
     NtfyClient,
     NtfySettingsRepository,
     OperatorLanguageRepository,

@@ -9,6 +9,8 @@ import { CaseTasksService } from '../../cases/case-tasks.service.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { adminLink } from '../admin-link.js';
 import { type OperatorChannel, OperatorChannelsService } from '../operator-channels.service.js';
+import { NodeTaskRegistry } from '../tasks/node-task-registry.js';
+import { NODE_TASKS } from '../tasks/task-notices.js';
 import { findTopic, isOperatorMailReason, type OperatorMailReason, reasonOf } from './operator-templates.js';
 
 /** Minimum interval between messages on a channel for one reason, because anyone can open claims without limit. */
@@ -27,6 +29,7 @@ export class OperatorMailDeliveryService {
     private readonly outbox: OutboxService,
     private readonly settings: SettingsRepository,
     private readonly tasks: CaseTasksService,
+    private readonly nodeTasks: NodeTaskRegistry,
     private readonly channels: OperatorChannelsService,
   ) {
     this.outbox.register('mail', (delivery) => this.#send('mail', delivery), { lane: 'mail' });
@@ -50,17 +53,22 @@ export class OperatorMailDeliveryService {
 
   async #send(kind: OperatorChannel['kind'], { destination, payload, signal }: Delivery): Promise<void> {
     const membership = await this.federation.find();
-    if (membership === null) return;
     const reason = fromUtf8(payload);
-    const self = this.federation.findSelf(membership.current);
+    const self = membership === null ? this.config.file : this.federation.findSelf(membership.current);
     if (!isOperatorMailReason(reason) || self === null) return;
+    const isNodeTask = NODE_TASKS.some((each) => each === reason);
+    if (isNodeTask && !(await this.nodeTasks.list()).some((task) => task.kind === reason)) return;
     const tasks = await this.tasks.listWaiting();
     const topic = findTopic(reason, tasks);
     if (topic === null) return;
     const link = adminLink(this.config.file, topic.page);
     const channel = { kind, destination };
     // A rejection starts the quiet time too, or every new claim would cause another attempt.
-    await this.channels.send(channel, { ...topic, federation: membership.name, guardian: self.name, link }, signal);
+    await this.channels.send(
+      channel,
+      { ...topic, federation: (membership ?? self).name, guardian: self.name, link },
+      signal,
+    );
     const sentAt = String(this.clock.now());
     await this.database.write((tx) => this.settings.save(tx, `mail-sent-at/${reason}/${destination}`, sentAt));
     // While a slow server held this message, the outbox dropped those about newer tasks as its duplicates.

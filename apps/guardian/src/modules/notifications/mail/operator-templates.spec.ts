@@ -1,5 +1,6 @@
 import { expect, it } from '@jest/globals';
 import { CASE_TASKS, caseReference } from '@wardkeep/protocol/internal';
+import { NODE_TASKS } from '../tasks/task-notices.js';
 import { findTopic, renderOperatorMail, renderOperatorNtfy } from './operator-templates.js';
 
 const votes = ['AAAA', 'BBBB'].map((claimId) => ({ kind: 'vote', claimId }) as const);
@@ -12,7 +13,7 @@ it('links to the case of the most pressing task, or to the list if several cases
   expect([findTopic('cases', votes)?.page, findTopic('cases', [])]).toEqual(['/waiting', null]);
 });
 
-it.each([...CASE_TASKS, 'veto', 'repair', 'copies'] as const)(
+it.each([...CASE_TASKS, ...NODE_TASKS, 'veto', 'repair', 'copies'] as const)(
   'translates %s, and has names only in mail',
   (headline) => {
     const notice = {
@@ -24,6 +25,7 @@ it.each([...CASE_TASKS, 'veto', 'repair', 'copies'] as const)(
       link: 'https://a.example/',
     };
     const [en, es] = [renderOperatorNtfy(notice, 'en'), renderOperatorNtfy(notice, 'es')];
+    expect(en.isUrgent).toBe(true);
     expect(new Set([en.title, es.title, en.text, es.text]).size).toBe(4);
     expect(JSON.stringify([en, es])).not.toMatch(/Ortiz|Chen/);
     expect(JSON.stringify(renderOperatorMail(notice, 'es'))).toMatch(/Ortiz.*Chen/);

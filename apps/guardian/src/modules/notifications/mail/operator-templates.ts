@@ -20,6 +20,12 @@ const PAGES = Object.freeze({
   repair: '/conditions',
   copies: '/share-files',
   'peer-copies': '/conditions',
+  reshare: '/renewal',
+  'reshare-question': '/renewal',
+  terms: '/federation',
+  'winding-down': '/federation',
+  joining: '/',
+  health: '/conditions',
 });
 export type OperatorMailReason = keyof typeof PAGES;
 export const isOperatorMailReason = (text: string): text is OperatorMailReason => Object.hasOwn(PAGES, text);
@@ -82,5 +88,5 @@ export function renderOperatorNtfy({ headline, tasks, link }: OperatorNotice, la
     return count === 0 ? [] : `- ${messages[kind].text} (${messages.cases(count)})`;
   });
   const text = lines.length === 0 ? messages[headline].text : [messages.waiting, ...lines].join('\n');
-  return { title: `Wardkeep: ${messages[headline].subject}`, text, link };
+  return { title: `Wardkeep: ${messages[headline].subject}`, text, link, isUrgent: true };
 }

@@ -15,6 +15,6 @@ import { TransitionService } from './transition.service.js';
   imports: [BackupsModule, DealingModule, NotificationQueueModule, ReshareStateModule],
   controllers: [InvitationController],
   providers: [EpochErasureService, InvitationService, NewcomerService, QuarantineService, TransitionService],
-  exports: [EpochErasureService, QuarantineService, TransitionService],
+  exports: [EpochErasureService, InvitationService, QuarantineService, TransitionService],
 })
 export class TransitionModule {}

@@ -16,6 +16,30 @@ export const operatorEn = {
     subject: 'Backups need repair',
     text: 'Some backups need a repair. This node proposes a refresh to restore the missing shares. If automatic repair is on, it agrees after at least 24 hours.',
   },
+  reshare: {
+    subject: 'A reshare needs your decision',
+    text: 'A guardian proposes new keys or a change of guardians. An admin must agree or call it off before it expires.',
+  },
+  'reshare-question': {
+    subject: 'A reshare cannot finish without you',
+    text: 'An admin must decide how it continues. New backups and recoveries may be paused until then.',
+  },
+  terms: {
+    subject: 'A change of rules needs your decision',
+    text: 'A guardian proposes a new name or new rules for the federation. An admin can sign the proposal.',
+  },
+  'winding-down': {
+    subject: 'A guardian wants to wind the federation down',
+    text: 'The federation would accept no new owners. Talk to the other guardians before an admin agrees.',
+  },
+  joining: {
+    subject: 'You are invited to a federation',
+    text: 'An admin can review the invitation and sign it. Ignore it if you do not know these people.',
+  },
+  health: {
+    subject: 'A task on the Health page still waits',
+    text: 'Backups are less safe until an admin has done it. The page says what to do.',
+  },
   admit: { subject: 'A new inheritance claim needs admission', text: 'Admit an inheritance claim' },
   vote: { subject: 'A case needs your vote', text: 'Vote on a claim' },
   'check-death': { subject: 'A death needs verifying', text: 'Verify a death from more than a copy' },

@@ -17,6 +17,30 @@ export const operatorEs: OperatorMessages = {
     subject: 'Hay copias que necesitan reparación',
     text: 'Algunas copias no están en suficientes guardianes. Este nodo propone una renovación para reponer los fragmentos que faltan. Si la reparación automática está activada, la acepta pasadas al menos 24 horas.',
   },
+  reshare: {
+    subject: 'Una redistribución necesita su decisión',
+    text: 'Un guardián propone claves nuevas o un cambio de guardianes. Un administrador debe aceptarlo o cancelarlo antes de que caduque.',
+  },
+  'reshare-question': {
+    subject: 'Una redistribución no puede terminar sin usted',
+    text: 'Un administrador debe decidir cómo continúa. Hasta entonces, las copias nuevas y las recuperaciones pueden quedar en pausa.',
+  },
+  terms: {
+    subject: 'Un cambio de reglas necesita su decisión',
+    text: 'Un guardián propone otro nombre u otras reglas para la federación. Un administrador puede firmar la propuesta.',
+  },
+  'winding-down': {
+    subject: 'Un guardián quiere cerrar la federación',
+    text: 'La federación dejaría de aceptar nuevos titulares. Hable con los demás guardianes antes de que un administrador lo acepte.',
+  },
+  joining: {
+    subject: 'Le invitan a una federación',
+    text: 'Un administrador puede revisar la invitación y firmarla. Ignórela si no conoce a estas personas.',
+  },
+  health: {
+    subject: 'Sigue pendiente una tarea en la página Estado',
+    text: 'Las copias corren más riesgo hasta que un administrador la haga. La página indica qué hacer.',
+  },
   admit: { subject: 'Una nueva solicitud de herencia espera su admisión', text: 'Admitir una solicitud de herencia' },
   vote: { subject: 'Un caso necesita su voto', text: 'Votar una solicitud' },
   'check-death': {
