@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { findAddresses } from './addresses.mjs';
 
 const { env } = process;
+env.WARDKEEP_INSTALLATION = 'umbrel';
 // Without addresses the node starts unreachable, and the app's page says what to enter.
 const addresses = findAddresses(env.WARDKEEP_TAILNET);
 if (addresses !== null) {

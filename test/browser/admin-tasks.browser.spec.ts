@@ -233,7 +233,7 @@ describe('when an admin manages operators', () => {
     await page.getByRole('button', { name: 'Disable' }).click();
     await page.getByRole('button', { name: 'Disable account' }).click();
     await expect(section('Accounts').getByText('disabled', { exact: true })).toBeVisible();
-    await expectText('wardkeep operator reset NAME');
+    await expectText('operator reset NAME --dir');
   });
 
   it('has an account menu that passes the accessibility check', async () => {

@@ -187,7 +187,7 @@ describe('when operators use the internet listener', () => {
     await openOnNewPhone();
     await page.locator('input[type=password]').fill(SECRET);
     await page.keyboard.press('Enter');
-    await expect(page.getByText('wardkeep guardian unseal --dir DIR')).toBeVisible();
+    await expect(page.getByText(/guardian unseal --dir .* &&\s.* operator setup-code --dir /)).toBeVisible();
     await reviewer.look(page, 'unseal-lost-passkey');
   });
 

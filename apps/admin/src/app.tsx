@@ -5,6 +5,7 @@ import { lazy, Suspense, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Navigate, Route, Routes } from 'react-router';
 import { useAdminQuery, useConditions, useFederation, useIsFirstRun, useMe } from './api/queries.js';
+import { OldPasskeys } from './modules/auth/old-passkeys.js';
 import { SignInForm } from './modules/auth/sign-in-form.js';
 import { SignInPage } from './modules/auth/sign-in-page.js';
 import { StepUpProvider } from './modules/auth/step-up.js';
@@ -142,6 +143,7 @@ export function App(): React.JSX.Element {
     return (
       <StepUpProvider>
         <Frame me={me.data}>
+          <OldPasskeys />
           <Screens onRestore={setRestoreCode} />
         </Frame>
         {isOut ? <SignInAgain /> : <LanguageSync />}

@@ -10,6 +10,7 @@ const CHOWN: [string, ...string[]] = ['chown', '-R', 'node:node', '/data', SHARE
 async function presetsOf(effects: T.Effects, addresses: Addresses | null): Promise<Record<string, string>> {
   if (addresses === null) throw new Error(i18n('Enter the addresses that you gave the two interfaces.'));
   return {
+    WARDKEEP_INSTALLATION: 'startos',
     WARDKEEP_BIND: '0.0.0.0',
     WARDKEEP_PUBLIC_URL: addresses.publicUrl,
     WARDKEEP_INTERNET_ADMIN_URL: addresses.adminUrl,

@@ -1,10 +1,11 @@
-import { Alert, Code, Table, Text } from '@mantine/core';
+import { Alert, Table, Text } from '@mantine/core';
 import { ErrorNotice, Icon, Page, SectionCard, useFormat, useNow } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useAdminQuery, useMe } from '../../api/queries.js';
 import { Loading } from '../../shell/loading.js';
 import { LoginList } from './login-list.js';
 import { OperatorRow } from './operator-row.js';
+import { ConsoleCommand } from '../../shell/console-command.js';
 
 function AuditTrail(): React.JSX.Element {
   const { t } = useTranslation();
@@ -60,17 +61,13 @@ export default function OperatorsPage(): React.JSX.Element {
         </ul>
         <Alert color="gray" icon={<Icon name="info" />} title={t('operators.add')}>
           <Text size="sm">{t('operators.addText')}</Text>
-          <Code block mt="xs" className="admin-command">
-            {me?.passkeyOnly === true
-              ? 'wardkeep operator setup-code --operator NAME --role case-officer --dir DIR'
-              : 'wardkeep operator add NAME --role case-officer --dir DIR'}
-          </Code>
+          <ConsoleCommand
+            args={`operator ${me?.passkeyOnly === true ? 'setup-code --operator' : 'add'} NAME --role case-officer`}
+          />
           <Text size="sm" mt="xs">
             {t('operators.again')}
           </Text>
-          <Code block mt="xs" className="admin-command">
-            {'wardkeep operator reset NAME --dir DIR'}
-          </Code>
+          <ConsoleCommand args="operator reset NAME" />
         </Alert>
       </SectionCard>
       <LoginList title={t('logins.all')} />

@@ -15,6 +15,12 @@ const usedKeyOf = (passkeyId: string): string => `wardkeep.passkey.${passkeyId}`
 /** Whether this browser has created or used the passkey. */
 export const isUsedHere = (passkeyId: string): boolean => localStorage.getItem(usedKeyOf(passkeyId)) !== null;
 
+/** Whether this browser has used any passkey at this address. */
+export const hasUsedPasskey = (): boolean => Object.keys(localStorage).some((key) => key.startsWith(usedKeyOf('')));
+
+/** Holds the id of the passkey that this browser made with a setup code, which may replace a lost one. */
+export const REPLACEMENT_KEY = 'wardkeep.replacement-passkey';
+
 async function byAuthenticator<T extends { readonly id: string }>(work: () => Promise<T>): Promise<T> {
   const credential = await work().catch((cause: unknown) => {
     if (cause instanceof ApiError) throw cause;
@@ -84,8 +90,12 @@ export async function proveByPassword(password: string): Promise<void> {
 }
 
 /** Creates and registers a passkey. @throws ApiError PASSKEY_REFUSED, PASSKEY_CANCELLED, STEP_UP_REQUIRED */
-export async function addPasskey(label: string): Promise<void> {
-  const created = await create(await call('passkeyOptions'));
+export async function addPasskey(label: string, { isElsewhere = false } = {}): Promise<void> {
+  const { challengeId, options } = await call('passkeyOptions');
+  const selection = (options as unknown as CreationOptions).authenticatorSelection;
+  // The browser then offers another phone or a security key, instead of this device.
+  const elsewhere = { authenticatorSelection: { ...selection, authenticatorAttachment: 'cross-platform' } };
+  const created = await create({ challengeId, options: { ...options, ...(isElsewhere && elsewhere) } });
   await call('addPasskey', { body: { ...created, label } });
 }
 
@@ -101,4 +111,5 @@ export async function registerByCode(code: string, name: string): Promise<void> 
   await call('setUpPasskey', {
     body: { ...body, ...created, label: window.location.hostname.slice(0, 60) },
   });
+  localStorage.setItem(REPLACEMENT_KEY, created.response.id);
 }

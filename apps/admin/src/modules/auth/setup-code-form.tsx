@@ -25,8 +25,8 @@ export function SetupCodeForm({ onCancel }: { readonly onCancel: () => void }): 
     <form onSubmit={form.onSubmit((values) => register.mutate(values))}>
       <Stack>
         <Text c="dimmed">{t('signIn.codeText')}</Text>
-        <SetupCodeInput {...form.getInputProps('code')} />
         <SetupCodeHint />
+        <SetupCodeInput {...form.getInputProps('code')} />
         <TextInput
           {...AS_TYPED}
           label={t('signIn.name')}

@@ -1,14 +1,13 @@
-import { Code, TextInput, type TextInputProps } from '@mantine/core';
+import { TextInput, type TextInputProps } from '@mantine/core';
 import { Hint } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
+import { useAdminQuery } from '../../api/queries.js';
+import { ConsoleCommand } from '../../shell/console-command.js';
 
 export function SetupCodeHint(): React.JSX.Element {
   const { t } = useTranslation();
-  return (
-    <Hint>
-      {t('setup.codeLost')} <Code>{'wardkeep-guardian setup-code --dir DIR'}</Code>
-    </Hint>
-  );
+  const isStartOs = useAdminQuery('installation').data?.kind === 'startos';
+  return isStartOs ? <Hint>{t('setup.codeAction')}</Hint> : <ConsoleCommand args="operator setup-code" />;
 }
 
 /** The field for the one-time code that the installation or the node's console gives. */

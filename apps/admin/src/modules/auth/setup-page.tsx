@@ -1,4 +1,4 @@
-import { Button, PasswordInput, Stack, TextInput } from '@mantine/core';
+import { Button, PasswordInput, Stack, Text, TextInput } from '@mantine/core';
 import { useForm } from '@mantine/form';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { passkeySetupOptions, setupRequest, type SetupResponse } from '@wardkeep/protocol/internal';
@@ -8,8 +8,16 @@ import { useTranslation } from 'react-i18next';
 import { Navigate } from 'react-router';
 import { call } from '../../api/request.js';
 import { validateWith } from '../../api/validate.js';
-import { hasPasskeys, logInByPassword, proveByPassword, registerByCode } from './prove.js';
+import { Fold } from '../cases/fold.js';
+import { MissingDisk } from './missing-disk.js';
+import { hasPasskeys, hasUsedPasskey, logInByPassword, proveByPassword, registerByCode } from './prove.js';
 import { SetupCodeHint, SetupCodeInput } from './setup-code-input.js';
+
+const HEADINGS = {
+  new: ['setup.title', 'setup.text'],
+  empty: ['setup.disk.title', 'setup.disk.text'],
+  restored: ['restore.signIn.title', 'restore.signIn.text'],
+} as const;
 
 /** First run: the holder of the setup code from the node's console becomes the first admin. */
 export default function SetupPage(props: {
@@ -42,18 +50,36 @@ export default function SetupPage(props: {
     },
     onSuccess: () => queries.invalidateQueries(),
   });
+  const [isKnownHere] = useState(hasUsedPasskey);
+  const hasRunBefore = setup.canRestore === true && (isKnownHere || setup.isCalledAsGuardian === true);
+  const [title, text] = HEADINGS[isRestored ? 'restored' : hasRunBefore ? 'empty' : 'new'];
+  const restore =
+    setup.canRestore === true ? (
+      <SectionCard title={t('setup.replacing')} text={t('setup.replacingText')}>
+        {hasRunBefore ? null : <Text size="sm">{t('setup.disk.hint')}</Text>}
+        <Button variant="default" fullWidth onClick={onRestore}>
+          {t('restore.title')}
+        </Button>
+      </SectionCard>
+    ) : null;
   return (
-    <Page
-      title={t(isRestored ? 'restore.signIn.title' : 'setup.title')}
-      text={t(isRestored ? 'restore.signIn.text' : 'setup.text', { node: setup.nodeName })}
-    >
+    <Page title={t(title)} text={t(text, { node: setup.nodeName })}>
       {/* The start page leads to the rest of the restore, wherever this tab was before. */}
       {isRestored ? <Navigate replace to="/" /> : null}
+      {hasRunBefore ? (
+        <>
+          <MissingDisk />
+          {restore}
+          <Text>{t('setup.disk.new')}</Text>
+        </>
+      ) : null}
       <div className="ward-card">
         <form onSubmit={form.onSubmit((values) => create.mutate(values))}>
           <Stack>
             <SetupCodeInput description={t('setup.codeHint')} key={form.key('code')} {...form.getInputProps('code')} />
-            <SetupCodeHint />
+            <Fold label={t('setup.codeLost')}>
+              <SetupCodeHint />
+            </Fold>
             <TextInput
               label={t('setup.name')}
               description={t('setup.nameHint')}
@@ -88,13 +114,7 @@ export default function SetupPage(props: {
           </Stack>
         </form>
       </div>
-      {setup.canRestore === true ? (
-        <SectionCard title={t('setup.replacing')} text={t('setup.replacingText')}>
-          <Button variant="default" fullWidth onClick={onRestore}>
-            {t('restore.title')}
-          </Button>
-        </SectionCard>
-      ) : null}
+      {hasRunBefore ? null : restore}
     </Page>
   );
 }

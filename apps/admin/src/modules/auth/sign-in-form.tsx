@@ -36,9 +36,14 @@ export function SignInForm({ intro }: { readonly intro: string }): React.JSX.Ele
     </Button>
   );
   const codeButton = hasPasskeys() ? (
-    <Button variant="subtle" onClick={() => setHasCode(true)}>
-      {t('signIn.code')}
-    </Button>
+    <Stack gap={0}>
+      <Text size="sm" c="dimmed" ta="center">
+        {t('signIn.lost')}
+      </Text>
+      <Button variant="subtle" onClick={() => setHasCode(true)}>
+        {t('signIn.code')}
+      </Button>
+    </Stack>
   ) : null;
   if (isPasskeyOnly) {
     return (

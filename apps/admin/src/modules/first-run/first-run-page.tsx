@@ -7,6 +7,7 @@ import { Navigate } from 'react-router';
 import { useAdminQuery, useCard, useFederation, useIsFirstRun } from '../../api/queries.js';
 import { useAction } from '../../api/use-action.js';
 import { Loading } from '../../shell/loading.js';
+import { SparePasskey } from '../auth/spare-passkey.js';
 import { AddressCheck } from '../federation/address-check.js';
 import { Ceremony, EVERY_MS, OwnCard, Preparing } from '../federation/founding-page.js';
 import { NodeForm } from '../federation/node-form.js';
@@ -128,6 +129,7 @@ function StepPage({
       text={t(`firstRun.${step}.text`)}
       step={[number, STEPS['share-file'].number]}
     >
+      {step === 'node' ? <SparePasskey /> : null}
       <Content card={card} go={go} onRestore={onRestore} />
       <ErrorNotice error={move.error} />
       {next === undefined ? null : (

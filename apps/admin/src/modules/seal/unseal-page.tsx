@@ -1,4 +1,4 @@
-import { Alert, Button, Code, Progress, Stack, Text } from '@mantine/core';
+import { Alert, Button, Progress, Stack, Text } from '@mantine/core';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import type { SealStatus } from '@wardkeep/protocol/internal';
 import { errorCode, ErrorNotice, Form, Hint, Icon, Page } from '@wardkeep/ui';
@@ -8,6 +8,7 @@ import { useAdminQuery } from '../../api/queries.js';
 import { call } from '../../api/request.js';
 import { passkeyProof } from '../auth/prove.js';
 import { SecretField } from './secret-field.js';
+import { ConsoleCommand } from '../../shell/console-command.js';
 
 /** Polled, because other operators enter their keys elsewhere. */
 const LOOK_EVERY_MS = 3000;
@@ -46,9 +47,7 @@ export default function UnsealPage(): React.JSX.Element | null {
         {opening.kind === 'file' ? (
           <Stack>
             <Text>{t('unseal.atConsole')}</Text>
-            <Code block className="admin-command">
-              {'wardkeep guardian unseal --dir DIR'}
-            </Code>
+            <ConsoleCommand args="guardian unseal" />
           </Stack>
         ) : (
           <UnsealForm kind={opening.kind} opening={opening} />
@@ -97,10 +96,7 @@ function UnsealForm(props: {
         {errorCode(give.error).startsWith('PASSKEY_') ? (
           <>
             <Text>{t('unseal.lostPasskey')}</Text>
-            <Code block className="admin-command">
-              {'wardkeep guardian unseal --dir DIR\nwardkeep operator setup-code --dir DIR'}
-            </Code>
-            <Hint>{t('unseal.lostPasskeyWhere')}</Hint>
+            <ConsoleCommand args={['guardian unseal', 'operator setup-code']} />
           </>
         ) : null}
         {kind === 'unseal-keys' ? <Hint>{t('unseal.forgotten')}</Hint> : null}

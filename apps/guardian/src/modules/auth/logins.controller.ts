@@ -24,6 +24,7 @@ import {
   Route,
 } from '../../platform/http/index.js';
 import { SOFTWARE_VERSION } from '../membership/software-version.js';
+import { PeerAuthService } from '../peers/peer-auth.service.js';
 import { LoginsService } from './logins.service.js';
 import { OperatorsService } from './operators.service.js';
 import { PasskeyProofService } from './passkey-proof.service.js';
@@ -40,6 +41,7 @@ export class LoginsController {
     private readonly passwords: PasswordProofService,
     private readonly setup: SetupService,
     private readonly cookie: LoginCookieService,
+    private readonly peers: PeerAuthService,
   ) {}
 
   @Route(ADMIN_API.setup)
@@ -50,6 +52,7 @@ export class LoginsController {
       needsOperator,
       canRestore,
       ...((await this.setup.awaitsAdminAfterRestore()) ? { isRestored: true } : {}),
+      ...(canRestore && this.peers.wasCalled ? { isCalledAsGuardian: true } : {}),
       nodeName: await this.setup.nodeName(),
       softwareVersion: SOFTWARE_VERSION,
       ...(isFromInternet(http) ? { passkeyOnly: true } : {}),

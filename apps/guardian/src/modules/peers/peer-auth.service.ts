@@ -62,6 +62,8 @@ const MAX_FORMER_CONFIGS = 8;
  */
 @Injectable()
 export class PeerAuthService implements OnModuleInit {
+  #wasCalled = false;
+
   constructor(
     private readonly authentication: AuthenticationService,
     private readonly federation: FederationService,
@@ -70,6 +72,11 @@ export class PeerAuthService implements OnModuleInit {
     private readonly status: PeerStatusService,
     private readonly clock: Clock,
   ) {}
+
+  /** Whether a peer request has arrived since the start. Only a hint: a node without a federation cannot verify one. */
+  get wasCalled(): boolean {
+    return this.#wasCalled;
+  }
 
   onModuleInit(): void {
     this.authentication.register('peer', (request) => this.authenticate(request));
@@ -84,8 +91,9 @@ export class PeerAuthService implements OnModuleInit {
   async authenticate(request: AuthenticationRequest): Promise<Admitted & { readonly caller: PeerCaller }> {
     const value = request.headers[PEER_HEADER];
     requireSameVersion(value);
-    const membership = await this.federation.current();
     const header = parsePeerHeader(value);
+    this.#wasCalled ||= header !== null;
+    const membership = await this.federation.current();
     const [path = ''] = request.url.split('?');
     const sender = header === null ? null : this.#findSender(membership, header, { method: request.method, path });
     if (header === null || sender === null) throw unauthenticated();

@@ -24,6 +24,7 @@ const EXPORTED = [
   KemKeyService,
   NodeClient,
   NonceRepository,
+  PeerAuthService,
   PeerClient,
   PeerRepository,
   PeerStatusService,
@@ -32,12 +33,7 @@ const EXPORTED = [
 /** Node-to-node transport, authentication and readiness. Global, because several flows call peers. */
 @Global()
 @Module({
-  providers: [
-    { provide: PeerTransport, useClass: HttpPeerTransport },
-    ...EXPORTED,
-    GuardianOriginsService,
-    PeerAuthService,
-  ],
+  providers: [{ provide: PeerTransport, useClass: HttpPeerTransport }, ...EXPORTED, GuardianOriginsService],
   exports: [PeerTransport, ...EXPORTED],
 })
 export class PeersModule {}

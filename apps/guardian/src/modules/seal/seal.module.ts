@@ -9,6 +9,7 @@ import { HealthController } from '../../platform/health/health.controller.js';
 import { HttpModule } from '../../platform/http/http.module.js';
 import { KeySource, NodeSeal } from '../../platform/keystore/index.js';
 import { type NodeResources, PlatformModule } from '../../platform/platform.module.js';
+import { InstallationController } from './installation.controller.js';
 import { KeyExportService } from './key-export.service.js';
 import { KeySourceController } from './key-source.controller.js';
 import { SealController } from './seal.controller.js';
@@ -36,7 +37,7 @@ export class SealModule {
       module: SealModule,
       global: true,
       imports: [AuthModule],
-      controllers: [SealController, KeySourceController],
+      controllers: [InstallationController, SealController, KeySourceController],
       providers: [...partsOf(parts), KeyExportService, SealService],
       exports: [KeyExportService],
     };
@@ -58,7 +59,7 @@ export class SealedModule {
       module: SealedModule,
       imports: [PlatformModule.sealed(resources), HttpModule],
       // Order matters: the last controller has the catch-all route.
-      controllers: [HealthController, SealedController],
+      controllers: [HealthController, InstallationController, SealedController],
       providers: [...partsOf(parts), ...readers, ...PASSKEY_PROOF_PROVIDERS, SealedCardService, UnsealService],
     };
   }

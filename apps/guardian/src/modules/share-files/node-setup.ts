@@ -2,12 +2,11 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { NodeSetup } from '@wardkeep/protocol/internal';
 import { defaultAdminPort, defaultPublicPort } from '../../platform/config/default-ports.js';
+import { CONTAINER_FOLDER } from '../../platform/config/installation.js';
 import { type NodeConfig, NodeFile } from '../../platform/config/node-config.js';
 import { quoted } from '../../platform/files/shell-word.js';
 import { SOFTWARE_VERSION } from '../membership/software-version.js';
 
-/** Folder of a node that runs from `deploy/Dockerfile`. */
-const CONTAINER_FOLDER = '/data';
 const HOST = '127.0.0.1';
 
 /** Settings in `node.json` that have no command-line option. */

@@ -142,6 +142,8 @@ export const setupResponse = z.object({
   isRestored: z.boolean().optional(),
   /** Whether the node accepts an uploaded share file: it has no operator and no federation. */
   canRestore: z.boolean().optional(),
+  /** Present if such a node is being called as a guardian, so that its disk may be missing. Anyone can cause this. */
+  isCalledAsGuardian: z.boolean().optional(),
   /** Present on the internet listener, which accepts no passwords. */
   passkeyOnly: z.boolean().optional(),
   nodeName: z.string(),

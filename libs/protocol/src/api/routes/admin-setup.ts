@@ -1,5 +1,6 @@
 /** Admin routes that set up a fresh node, or restore it from a share file. */
 import { chosenRestoreRequest, restoreChoices } from '../admin/first-run.js';
+import { installationResponse } from '../admin/installation.js';
 import {
   loginResponse,
   passkeySetup,
@@ -22,6 +23,13 @@ export const ADMIN_SETUP_API = {
     summary: 'Get the first-time setup status',
     access: NO_LOGIN,
     response: setupResponse,
+  },
+  installation: {
+    method: 'GET',
+    path: '/admin/v1/installation',
+    summary: 'Get the form of console commands',
+    access: NO_LOGIN,
+    response: installationResponse,
   },
   setUp: {
     method: 'POST',
