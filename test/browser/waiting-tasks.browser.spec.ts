@@ -53,10 +53,10 @@ describeWith(['ntfy'], 'when a task waits', () => {
   beforeAll(async () => {
     [browser, federation] = await Promise.all([
       launchChromium(),
-      RunningFederation.found({ inProcess: true, guardians: 3 }),
+      RunningFederation.found({ inProcess: true, guardians: 4 }),
     ]);
     ntfy = await NtfyServer.create(federation.world);
-    const { nodes, cards } = await startNewcomers(federation.world, ['Guardian 4']);
+    const { nodes, cards } = await startNewcomers(federation.world, ['Guardian 5']);
     [ana, newcomer, card] = [federation.at(2), nodes[0]!, cards[0]!];
     for (const node of [ana, newcomer]) {
       await addOperator(node);
@@ -84,6 +84,8 @@ describeWith(['ntfy'], 'when a task waits', () => {
     await federation.startAll([2]);
     await approveCase(await follow('your vote', 2), identity);
     await sign(await follow('change of rules', 2), 'Hold to sign the change');
+    const [{ number }] = (await ana.get('/admin/v1/federation/terms')).proposals;
+    await federation.at(3).post('/admin/v1/federation/terms', { number, name: 'Hill mint', policies });
     await waitFor(
       'the new name',
       async () => (await federation.at(1).get('/admin/v1/federation')).config.name === 'Hill mint',
@@ -91,7 +93,10 @@ describeWith(['ntfy'], 'when a task waits', () => {
   });
 
   it('announces a proposed reshare to her, and the invitation to the newcomer', async () => {
-    const reshareId = await agreeAll([federation.at(1), federation.at(3)], { reason: 'routine', joining: [card] });
+    const reshareId = await agreeAll([federation.at(1), federation.at(3), federation.at(4)], {
+      reason: 'routine',
+      joining: [card],
+    });
     for (const [node, words, button] of [
       [ana, 'A reshare needs your decision', 'Hold to agree'],
       [newcomer, 'You are invited', 'Hold to join'],
@@ -111,8 +116,10 @@ describeWith(['ntfy'], 'when a task waits', () => {
   });
 
   it('announces the question of a reshare from which a guardian has dropped out', async () => {
-    const reshareId = await agreeAll([federation.at(1), newcomer, federation.at(3)], { reason: 'routine' });
-    await waitFor('three signatures', async () => (await reshareViewOn(ana, reshareId))?.joined.length === 3);
+    const reshareId = await agreeAll([federation.at(1), newcomer, federation.at(3), federation.at(4)], {
+      reason: 'routine',
+    });
+    await waitFor('four signatures', async () => (await reshareViewOn(ana, reshareId))?.joined.length === 4);
     await newcomer.stop();
     await ana.post('/admin/v1/reshares/agree', { reshareId });
     await waitFor(

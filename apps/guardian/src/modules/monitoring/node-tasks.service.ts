@@ -16,10 +16,8 @@ import type { NodeTask } from '../notifications/tasks/task-notices.js';
 import { HealthService } from '../repair/health.service.js';
 import { ReshareViewService } from '../reshare/reshare-view.service.js';
 import { InvitationService } from '../reshare/transition/invitation.service.js';
+import { CHORES } from './conditions/chores.js';
 import { ConditionStateRepository } from './conditions/condition-state.repository.js';
-
-/** The conditions that an operator ends by doing something in her own admin app. */
-const CHORES: readonly ConditionId[] = ['stale-share-file'];
 
 /** Finds what waits for this guardian outside cases, for the messages to its operators. */
 @Injectable()

@@ -2,6 +2,7 @@
 import { CONDITIONS, type OperatorLanguage, OUTAGE_CONDITION_IDS, outageCauseOf } from '@wardkeep/protocol/internal';
 import type { NtfyMessage } from '../../notifications/ntfy/ntfy.client.js';
 import { ALERT_TEXTS, type AlertTexts, timeOf } from './alert-texts.js';
+import { CHORES } from './chores.js';
 import type { ConditionChange } from './condition-state.js';
 
 interface AlertContext {
@@ -94,6 +95,6 @@ export function renderAlertNtfy(
     title: titleOf(problems, texts),
     text: [...problems.flat().map((change) => headlineOf(change, texts)), ...remedies, timeOf(now)].join('\n'),
     link,
-    isUrgent: raised.some((id) => CONDITIONS[id].severity === 'critical'),
+    isUrgent: raised.some((id) => CHORES.includes(id) || CONDITIONS[id].severity === 'critical'),
   };
 }

@@ -38,7 +38,7 @@ export const operatorEn = {
   },
   health: {
     subject: 'A task on the Health page still waits',
-    text: 'Backups are less safe until an admin has done it. The page says what to do.',
+    text: 'It needs an admin of this node. The page says what to do.',
   },
   admit: { subject: 'A new inheritance claim needs admission', text: 'Admit an inheritance claim' },
   vote: { subject: 'A case needs your vote', text: 'Vote on a claim' },

@@ -39,7 +39,7 @@ export const operatorEs: OperatorMessages = {
   },
   health: {
     subject: 'Sigue pendiente una tarea en la página Estado',
-    text: 'Las copias corren más riesgo hasta que un administrador la haga. La página indica qué hacer.',
+    text: 'Debe hacerla un administrador de este nodo. La página indica qué hacer.',
   },
   admit: { subject: 'Una nueva solicitud de herencia espera su admisión', text: 'Admitir una solicitud de herencia' },
   vote: { subject: 'Un caso necesita su voto', text: 'Votar una solicitud' },

@@ -1,0 +1,9 @@
+import type { ConditionId } from '@wardkeep/protocol/internal';
+
+/** The conditions that an operator ends in her own admin app. Like other tasks, they are urgent and repeated daily. */
+export const CHORES: readonly ConditionId[] = [
+  'stale-share-file',
+  'copies-failing',
+  'releases-paused',
+  'renewals-lost',
+];
