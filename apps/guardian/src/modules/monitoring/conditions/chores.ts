@@ -6,4 +6,5 @@ export const CHORES: readonly ConditionId[] = [
   'copies-failing',
   'releases-paused',
   'renewals-lost',
+  'old-share-files',
 ];
