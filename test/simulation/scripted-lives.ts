@@ -4,6 +4,7 @@ import { FIRE_LIVES } from './fire-lives.js';
 import { checkClaimantMail, checkExtendedWait } from './invariants/cases.js';
 import { checkConditions } from './invariants/conditions.js';
 import { LIFE_EVENT_SCRIPTS } from './life-event-scripts.js';
+import { COPY_LIVES } from './copy-lives.js';
 import { DEATH_CHECK_LIVES } from './death-check-lives.js';
 import { NAME_LIVES } from './name-lives.js';
 import { concludeClaims } from './random-life.js';
@@ -459,7 +460,7 @@ const OWNERS = {
   ...RENEWAL_LIVES,
 };
 
-export const SCRIPTS: typeof FAULTS = { ...FAULTS, ...OWNERS, ...FIRE_LIVES };
+export const SCRIPTS: typeof FAULTS = { ...FAULTS, ...OWNERS, ...COPY_LIVES, ...FIRE_LIVES };
 
 /** CI has time for one half. */
 const halfOfFaults = (parity: number) =>
@@ -469,6 +470,7 @@ const halfOfFaults = (parity: number) =>
 export const GROUPS = new Map(
   Object.entries({
     all: SCRIPTS,
+    copies: COPY_LIVES,
     faults: FAULTS,
     'faults-1': halfOfFaults(0),
     'faults-2': halfOfFaults(1),

@@ -18,6 +18,7 @@ export const INVARIANTS = {
   tasks: 'each inbox asks for the match that a claim is waiting for',
   conditions: 'every guardian reports exactly the guardians that are offline, and a healed federation reports none',
   columns: 'the index columns of versions and claims equal their derivation',
+  survival: 'the copies open everything that Health says would survive a fire, and old ones are deleted',
   suite: 'the first reshare after an upgrade switches to suite 2 for good, and new versions have that suite',
   erasure: 'deleted and replaced versions are erased, and stay erased',
   departure: 'a guardian that has left erases its shares and payloads',

@@ -32,8 +32,12 @@ export const { ColumnCheckService } = await load('modules/repair/column-check.se
 export const { ERASURE_GRACE_MS, VersionColumnsService } = await load(
   'modules/backups/storage/version-columns.service',
 );
+export const { StorageClient } = await load('modules/share-files/copies/storage.client');
 // The package's index loads only under Jest.
 export const { buildGuardian } = await import(pathToFileURL(join(ROOT, 'libs/testing/dist/guardian.js')).href);
+export const { MEMORY_STORAGE_FORM, MemoryStorage } = await import(
+  pathToFileURL(join(ROOT, 'libs/testing/dist/memory-storage.js')).href
+);
 const { CertificateClient } = await load('modules/monitoring/conditions/certificate.client');
 const { Listeners } = await load('platform/http/listeners');
 const { HttpPeerTransport } = await load('modules/peers/http-peer.transport');

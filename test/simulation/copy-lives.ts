@@ -1,0 +1,105 @@
+// Lives in which nodes send copies. `--seed` draws the events, and the moment of the fire.
+import { systemRng } from '@wardkeep/crypto/internal';
+import type { ReshareStage } from '@wardkeep/protocol/internal';
+import { type Command, execute } from './commands/command.js';
+import { passMinutes, rebuild } from './commands/fire.js';
+import * as the from './commands/index.js';
+import { beginReshare } from './commands/reshare.js';
+import { SurvivalCheck } from './invariants/survival.js';
+import type { Life } from './life.js';
+import { HOUR } from './oracle/history.js';
+import { isThere } from './people.js';
+import { concludeClaims } from './random-life.js';
+import type { Script } from './run-life.js';
+import { enrol, on, QUORUM, terms } from './script-steps.js';
+import { Copies } from './world/copies.js';
+import type { Size } from './world/federation.js';
+import { sleep } from './world/virtual-time.js';
+
+const EVENTS = 14;
+const pick = <T>(choices: readonly T[]): T => choices[systemRng.bytes(1)[0]! % choices.length]!;
+
+async function attempt<Target extends { name: string }, Args>(life: Life, command: Command<Target, Args>, args: Args) {
+  const targets = command.targets(life, args);
+  if (targets.length > 0) await execute(life, command, pick(targets), args);
+}
+
+async function passHours(life: Life, hours: number): Promise<void> {
+  life.record('hours', String(hours));
+  await life.passUntil(Date.now() + hours * HOUR);
+  await passMinutes(2);
+}
+
+/** Checks the answer throughout a reshare. */
+async function reshare(life: Life, check: SurvivalCheck, leaving: number): Promise<void> {
+  life.record('reshare', `${leaving} leaving`);
+  await beginReshare(life, leaving, 'proposed');
+  for (let tries = 0; tries < 60 && !life.reshare!.isOver; tries++) {
+    await check.run();
+    await sleep(pick([200, 700, 1500]));
+  }
+  await life.finishReshare();
+}
+
+async function live(life: Life, copies: Copies, check: SurvivalCheck): Promise<void> {
+  const events: (() => unknown)[] = [
+    () => attempt(life, the.addItem, { terms: terms(), withWill: false }),
+    () => attempt(life, the.renew, terms()),
+    () => attempt(life, the.renew, terms()),
+    () => attempt(life, the.goOffline, {}),
+    () => attempt(life, the.comeBack, {}),
+    () => attempt(life, the.restore, {}),
+    () => copies.full.add(pick(life.federation.guardians).name),
+    () => reshare(life, check, pick([0, 1])),
+  ];
+  for (let count = 0; count < EVENTS; count++) {
+    await attempt(life, the.saveShareFile, {});
+    await pick(events)();
+    await copies.setUp();
+    await check.run();
+    await passHours(life, pick([1, 6, 13, 13, 50]));
+    await check.run();
+  }
+}
+
+/** Every machine burns, possibly during a reshare, and the guardians restore their newest copies. */
+async function burn(life: Life, copies: Copies, check: SurvivalCheck, stage: ReshareStage | null): Promise<void> {
+  const { guardians, current, site } = life.federation;
+  if (stage !== null) await beginReshare(life, 1, stage);
+  await check.run();
+  life.record('fire', 'everybody');
+  const { stored } = copies;
+  life.reshare?.abandon();
+  await life.federation.stop();
+  life.reshare = null;
+  site.network.isReshareSlow = false;
+  for (const guardian of guardians) await copies.fetch(guardian, current.epoch, stored);
+  await rebuild(life, guardians);
+}
+
+const lifeOf = (size: Size, stages: readonly (ReshareStage | null)[]): Script => ({
+  size,
+  async play(life) {
+    const copies = new Copies(life.federation);
+    const check = new SurvivalCheck(life, copies);
+    await copies.setUp();
+    for (const name of ['Ada', 'Ben']) await enrol(name)(life);
+    await live(life, copies, check);
+    copies.full.clear();
+    await reshare(life, check, 0);
+    await copies.setUp();
+    for (const hours of [12, 12]) await passHours(life, hours);
+    await check.requireSettled();
+    await burn(life, copies, check, pick(stages));
+    for (const { name } of life.owners) await on(name, the.claimAsOwner, QUORUM)(life);
+    await concludeClaims(life);
+    for (const item of life.items)
+      if (!isThere(item) || !item.owner.claims.some(({ releases }) => releases.some((each) => each.item === item)))
+        life.fail('survival', `${item.name} was not recovered after the fire`);
+  },
+});
+
+export const COPY_LIVES: Readonly<Record<string, Script>> = {
+  'copies-then-fire': lifeOf('3-of-5', [null, 'proposed']),
+  'copies-then-fire-in-reshare': lifeOf('2-of-3', ['dealing', 'stopping', 'moving']),
+};

@@ -1,0 +1,75 @@
+// Promise 11: what a Health page says would survive a fire opens from the sheets and the storage alone.
+import { recoverFromShares } from '@wardkeep/client/emergency';
+import { fromUtf8 } from '@wardkeep/crypto/internal';
+import { encodeRescueSheet, type SurvivalAnswer } from '@wardkeep/protocol/internal';
+import { dayOf, type Life } from '../life.js';
+import { enrolledNameOf, isThere, type RealVersion } from '../people.js';
+import { chunksOf, type Copies, isOfEpoch, type StoredCopy } from '../world/copies.js';
+
+/** A fire leaves the storage as it is, so a life can try one at any moment and then go on. */
+export class SurvivalCheck {
+  /** Each version that has opened, with the names of the files. */
+  readonly #opened = new Set<string>();
+  /** The oracle has the time of signing. A version is saved by the end of its command. */
+  readonly #savedAt = new Map<RealVersion, number>();
+
+  constructor(
+    private readonly life: Life,
+    private readonly copies: Copies,
+  ) {}
+
+  /** @returns The answers of the guardians that are up. */
+  async run(): Promise<SurvivalAnswer[]> {
+    const { life } = this;
+    for (const version of life.versions) if (!this.#savedAt.has(version)) this.#savedAt.set(version, Date.now());
+    const answers: SurvivalAnswer[] = [];
+    for (const guardian of life.federation.up) {
+      const { answer } = await guardian.operate('GET', '/survival');
+      if (answer === null) continue;
+      answers.push(answer);
+      if (answer.before === null) continue;
+      const pile = this.copies.stored;
+      for (const { versions } of life.items.filter(isThere)) {
+        const at = versions.findLastIndex((each) => this.#savedAt.get(each)! <= answer.before);
+        const fault = at < 0 ? null : await this.#findFault(versions[at]!, pile);
+        if (fault !== null) life.fail('survival', `${guardian.name} promises ${dayOf(answer.before)}, but ${fault}`);
+      }
+    }
+    return answers;
+  }
+
+  /** A day after the last fault and change, every version is covered and no file of an earlier epoch is left. */
+  async requireSettled(): Promise<void> {
+    const { life } = this;
+    const answers = await this.run();
+    const lastSaved = Math.max(...this.#savedAt.values());
+    for (const answer of answers)
+      if (answer.isAtRisk || (answer.restorableBefore ?? 0) < lastSaved)
+        life.fail('survival', `a healthy federation answers ${JSON.stringify(answer)}`);
+    const { guardians, current } = life.federation;
+    const own = this.copies.stored.filter(({ guardian }) => guardians.some(({ name }) => name === guardian));
+    const old = own.find((each) => !isOfEpoch(each, current.epoch));
+    if (old !== undefined) life.fail('survival', `${old.name} was not deleted`);
+  }
+
+  async #findFault(version: RealVersion, pile: readonly StoredCopy[]): Promise<string | null> {
+    const key = [version.name, ...pile.map(({ name }) => name)].join();
+    if (this.#opened.has(key)) return null;
+    const input = {
+      shares: pile.map((copy) => ({ name: copy.name, file: chunksOf(copy), passphrase: null })),
+      sheets: [...new Set(pile.map(({ sheet }) => encodeRescueSheet(sheet)))],
+      identity: enrolledNameOf(version.item.owner),
+      memorable: version.phrases.recovery,
+      isOfHeirs: false,
+    };
+    try {
+      const { backups } = await recoverFromShares(input, Date.now());
+      if (!backups.some(({ secrets }) => fromUtf8(secrets[0]!.bytes.reveal()) === version.secret))
+        return `${version.name} has another secret`;
+    } catch (error) {
+      return `${version.name} does not open: ${String(error)}`;
+    }
+    this.#opened.add(key);
+    return null;
+  }
+}
