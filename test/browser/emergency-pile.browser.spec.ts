@@ -64,7 +64,7 @@ it('the command line opens what combines, dates each file and says what came lat
   expect((await run()).stderr).toMatch(/^2-enrolled\.wkshare: left out: .*rescue sheet/m);
   const { stdout } = await run('--sheet', ...(await Promise.all(sheets.map(save))));
   expect(await readFile(out, 'utf8')).toBe(owner.seed);
-  expect(stdout.match(/wkshare: made \d{4}-.*matches its rescue sheet/g)).toHaveLength(4);
+  expect(stdout.match(/wkshare: made \d+ \w+ \d{4}.*matches its rescue sheet/g)).toHaveLength(4);
   for (const text of [REPLACED, DELETED, 'letter.txt: left out', 'newer version than 1']) expect(stdout).toMatch(text);
 });
 

@@ -1,6 +1,6 @@
 // @tier full
 import { afterAll, expect, it } from '@jest/globals';
-import { checkUp, rotate } from '@wardkeep/client/internal';
+import { checkUp, previewRenewal, renew } from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { enrolPerson } from './claims/index.js';
 import { RunningFederation, waitFor } from './harness/index.js';
@@ -30,6 +30,7 @@ it('an owner sees her backup lost after two of four nodes are restored without i
   expect(await health()).toMatchObject({ healthy: 2, isLost: true });
 
   const secrets = [{ label: 'seed', kind: 'note', bytes: SecretBytes.from(utf8(seed)) }];
-  await rotate(device, { backupId, identity, memorable, secrets });
+  const request = { backupId, identity, memorable, secrets };
+  await renew(device, { ...request, consent: (await previewRenewal(device, request)).consent });
   expect(await health()).toMatchObject({ healthy: 4, isRecoverable: true });
 });

@@ -2,7 +2,8 @@
 import { equalBytes } from '@wardkeep/crypto/internal';
 import { isProtocolError, SHARE_FILE_SUFFIX } from '@wardkeep/protocol/internal';
 import { InputError } from '../internal/index.js';
-import { type AnyShare, type LookupIds, readShare, type ShareToRead } from './read-share.js';
+import type { LookupIds } from './lookup-ids.js';
+import { type AnyShare, readShare, type ShareToRead } from './read-share.js';
 import type { ShareKeys } from './unlock-share.js';
 
 /** What one of the given files is, or why it was left out. */

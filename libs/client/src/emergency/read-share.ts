@@ -1,7 +1,6 @@
 /** Extracts one person's backups from a guardian's share file. */
 import {
   CryptoError,
-  decodeBase64url,
   equalBytes,
   hmacSha256,
   openAead,
@@ -12,12 +11,9 @@ import {
   deriveFromRoot,
   groupInstances,
   isProtocolError,
-  lookupId,
   nodeKeyAad,
-  normalizeIdentity,
   ProtocolError,
   verifyMembership,
-  type IdentityInput,
   type LookupId,
   type Membership,
   type MembershipRecord,
@@ -26,8 +22,9 @@ import {
   type ShareFileHeader,
   type ShareRow,
 } from '@wardkeep/protocol/internal';
-import { earlyLookupIds, isEarlyExport, readEarlyExport, type EarlyExport } from '@wardkeep/protocol/early-format';
+import { isEarlyExport, readEarlyExport, type EarlyExport } from '@wardkeep/protocol/early-format';
 import { InputError } from '../internal/index.js';
+import type { LookupIds } from './lookup-ids.js';
 import { type ShareKeys, unlockShare } from './unlock-share.js';
 
 /** One share file given to `recoverFromShares`. */
@@ -91,24 +88,6 @@ export interface ReadShare extends Origin {
 
 export type EarlyShare = EarlyExport & Origin;
 export type AnyShare = ReadShare | EarlyShare;
-
-/** Caches lookup ids per federation, because each costs an Argon2id call. */
-export interface LookupIds {
-  readonly current: (federationId: string) => Promise<LookupId>;
-  readonly early: ReturnType<typeof earlyLookupIds>;
-}
-
-/** Each format has its own normaliser, which runs only when a file of that format is read. */
-export function lookupIdsOf(identity: IdentityInput, now: number): LookupIds {
-  const known = new Map<string, Promise<LookupId>>();
-  const current = async (federationId: string): Promise<LookupId> => {
-    const found =
-      known.get(federationId) ?? lookupId(normalizeIdentity(identity, now).canonical, decodeBase64url(federationId));
-    known.set(federationId, found);
-    return found;
-  };
-  return { current, early: earlyLookupIds(identity, now) };
-}
 
 /** Codes for an invalid identity, which is not the fault of a file. */
 const IDENTITY_FAULT = /^(IDENTITY_|MRZ_|SCRIPT_)/;

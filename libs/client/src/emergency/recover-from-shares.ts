@@ -22,9 +22,10 @@ import {
   type FoundVersions,
   type IncompleteVersion,
 } from './find-versions.js';
+import { lookupIdsOf } from './lookup-ids.js';
 import { openVersion, type Candidate, type EmergencySecrets } from './open-version.js';
 import { groupBy, Pile, setsOf, type ShareFileReport } from './read-pile.js';
-import { lookupIdsOf, wipeShare, type AnyShare, type EarlyShare, type ShareToRead } from './read-share.js';
+import { wipeShare, type AnyShare, type EarlyShare, type ShareToRead } from './read-share.js';
 
 /** Input to {@link recoverFromShares}. */
 export interface EmergencyInput {

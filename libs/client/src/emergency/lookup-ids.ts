@@ -1,0 +1,22 @@
+/** Derives the id under which a federation stores a person's backups. */
+import { decodeBase64url } from '@wardkeep/crypto/internal';
+import { earlyLookupIds } from '@wardkeep/protocol/early-format';
+import { lookupId, normalizeIdentity, type IdentityInput, type LookupId } from '@wardkeep/protocol/internal';
+
+/** Caches lookup ids per federation, because each costs an Argon2id call. */
+export interface LookupIds {
+  readonly current: (federationId: string) => Promise<LookupId>;
+  readonly early: ReturnType<typeof earlyLookupIds>;
+}
+
+/** Each format has its own normaliser, which runs only when a file of that format is read. */
+export function lookupIdsOf(identity: IdentityInput, now: number): LookupIds {
+  const known = new Map<string, Promise<LookupId>>();
+  const current = async (federationId: string): Promise<LookupId> => {
+    const found =
+      known.get(federationId) ?? lookupId(normalizeIdentity(identity, now).canonical, decodeBase64url(federationId));
+    known.set(federationId, found);
+    return found;
+  };
+  return { current, early: earlyLookupIds(identity, now) };
+}
