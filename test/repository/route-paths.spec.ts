@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { ROOT } from '#scripts/processes.mjs';
 
 const DECLARATIONS = 'libs/protocol/src/api/routes/';
-/** The start of a path, with or without its first slash. The bare prefix `/v1/` names no route. */
-const PATH = /\b(?:admin|peer|ceremony)\/v1\b|\bv1\/[a-z$]|\bhealth\/(?:live|ready)\b|\bopenapi\.json/;
+/** The start of a path, with or without its first slash. The bare prefix `/v1/` names no route, and `wardkeep/v1/` begins a hash's label. */
+const PATH = /\b(?:admin|peer|ceremony)\/v1\b|(?<!'wardkeep\/)\bv1\/[a-z$]|\bhealth\/(?:live|ready)\b|\bopenapi\.json/;
 const COMMENT = /^\s*(?:\/\/|\/?\*)/;
 
 const listSources = (folder: string): string[] =>
