@@ -25,7 +25,10 @@ const JOINS = new Map([
   ['backups/storage/epoch-part.repository.ts', ['backups']],
   ['backups/storage/owner-history.repository.ts', ['backups', 'settings']],
   ['backups/policies/plan-key.repository.ts', ['backups', 'statements']],
-  ['backups/storage/stored-version.repository.ts', ['backup_parts', 'backups', 'epoch_parts', 'settings']],
+  [
+    'backups/storage/stored-version.repository.ts',
+    ['backup_parts', 'backups', 'epoch_parts', 'settings', 'statements'],
+  ],
   ['auth/logins.repository.ts', ['operators']],
   ['cases/case-note.repository.ts', ['claims']],
   ['cases/claim-counts.repository.ts', ['claims', 'statements']],

@@ -68,8 +68,8 @@ describe('the mail to a claimant after a restore', () => {
   });
 
   it('is sent again once the wait has restarted', () => {
-    const keys = [0, 31].map((day) => keyOf({ ...waiting, afterRestore: 'restarted' }, day));
-    expect(keys).toEqual(['waiting/1/afresh', 'ready/1/afresh']);
+    const keys = [0, 31].map((day) => keyOf({ ...waiting, afterRestore: 2.5 * DAY }, day));
+    expect(keys).toEqual(['waiting/1/afresh/2', 'ready/1/afresh/2']);
   });
 });
 

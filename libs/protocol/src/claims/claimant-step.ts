@@ -69,8 +69,8 @@ export interface ClaimantFacts {
   readonly delayEndsAt: number | null;
   readonly expiresAt: number;
   readonly holds: number;
-  /** `paused`: this node does not know yet when anything opens. `restarted`: it has started afresh since the approval. */
-  readonly afterRestore?: 'paused' | 'restarted' | undefined;
+  /** `paused`: this node does not know yet when anything opens. A time: it started afresh then, after the approval. */
+  readonly afterRestore?: 'paused' | number | undefined;
   /** Whether guardians have moved to override the owner key, which can restart a stopped wait. */
   readonly hasOverride: boolean;
   readonly items: readonly ClaimantItem[];
@@ -125,11 +125,14 @@ function step(event: ClaimantEvent, { repeat, ...details }: StepDetails = {}): C
  */
 export function findClaimantStep(facts: ClaimantFacts, now: number): ClaimantStep | null {
   const found = findUsualStep(facts, now);
-  if (found === null || found.date === null || !facts.isApproved || facts.afterRestore === undefined) return found;
+  if (found === null) return null;
+  if (found.date === null || !facts.isApproved || facts.afterRestore === undefined) return found;
   if (facts.afterRestore === 'paused') return null;
   // The dates of earlier mail no longer hold, so each step that has one is sent again.
   const isWait = found.event === 'waiting' || (found.event === 'extended' && facts.kind === 'recovery');
-  return { ...found, event: isWait ? 'restarted' : found.event, key: `${found.key}/afresh` };
+  // Operators start afresh one after another, so only the day is likely to be the same on every node.
+  const day = String(Math.floor(facts.afterRestore / 86_400_000));
+  return { ...found, event: isWait ? 'restarted' : found.event, key: `${found.key}/afresh/${day}` };
 }
 
 function findUsualStep(facts: ClaimantFacts, now: number): ClaimantStep | null {

@@ -52,7 +52,7 @@ export function claimantFactsOf(snapshot: ClaimSnapshot, now: number): ClaimantF
 function findRestore({ membership, state: { approvedAt } }: ClaimSnapshot): ClaimantFacts['afterRestore'] {
   const memory = memoryOf(membership);
   if (isPaused(memory)) return 'paused';
-  return approvedAt !== null && memory.restarts.some((at) => at > approvedAt) ? 'restarted' : undefined;
+  return memory.restarts.findLast((at) => approvedAt !== null && at > approvedAt);
 }
 
 function deadlineOf(claim: ClaimState, { state, vetoedBy }: ClaimedWill): number | undefined {
