@@ -34,6 +34,8 @@ export class SealedCardService implements OnModuleInit {
 
   /** A sealed node's alerts name its address too. An edit of `node.json` is newer, and is announced on unsealing. */
   async onModuleInit(): Promise<void> {
+    // Only a node that starts sealed reads it: sealing must work without the database.
+    if (this.config.followsAnnouncement) return;
     if ((await this.settings.find('announced-url')) !== this.config.configuredUrl) return;
     this.config.followAnnouncement((await this.show()).urls);
   }

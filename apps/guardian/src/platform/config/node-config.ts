@@ -66,6 +66,7 @@ export class NodeConfig {
   readonly database: DatabaseLocation;
   readonly #file: NodeFile;
   #configuredUrl: string;
+  #followsAnnouncement = false;
 
   /**
    * @throws StartError `TLS_REQUIRED` if a password or a claim could cross a network unencrypted, `DATABASE_DIFFERS`,
@@ -102,6 +103,11 @@ export class NodeConfig {
   /** Makes `file.publicUrl` the first URL of the node's newest announcement, which is where its address is stored. */
   followAnnouncement([publicUrl = this.#configuredUrl]: readonly string[]): void {
     Object.assign(this.#file, { publicUrl });
+    this.#followsAnnouncement = true;
+  }
+
+  get followsAnnouncement(): boolean {
+    return this.#followsAnnouncement;
   }
 
   /**
