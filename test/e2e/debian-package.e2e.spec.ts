@@ -19,7 +19,7 @@ const LIVE = '{"status":"live"}';
 
 /** Nothing answers for closed.example, as if a firewall were in the way: Caddy's sites listen on 127.0.0.1 only. */
 const PREPARE = `
-echo 127.0.0.1 localhost {,admin.}{guardian,mistyped,blog}.example half.example > /etc/hosts
+echo 127.0.0.1 localhost {,admin.}{guardian,mistyped,moved,blog}.example half.example > /etc/hosts
 echo 127.0.0.2 {,admin.}closed.example >> /etc/hosts
 echo 'APT::Get::Assume-Yes "true";' > /etc/apt/apt.conf.d/yes
 echo force-unsafe-io > /etc/dpkg/dpkg.cfg.d/fast`;
@@ -260,6 +260,19 @@ describeWithDebian('the Debian package', () => {
       expect(has('/var/backups/wardkeep/first.wkshare')).toBe(true);
       await run(`dpkg --install next.deb; ${SET_UP}`);
       expect(await identity()).toBe(card);
+    });
+
+    it('keeps its address if the new name of a move gets no certificate', async () => {
+      await expectRefusal('wardkeep-setup --move closed.example', 'The node keeps its old address');
+      expect(await identity()).toBe(card);
+    });
+
+    it('moves by the command that its refusal names, and keeps serving the old name', async () => {
+      const [, command] = /run: sudo (.*)/.exec(await run('! wardkeep-setup moved.example 2>&1'))!;
+      expect(await run(command!)).toMatch(/Open: +https:\/\/admin\.moved\.example\n/);
+      expect(JSON.parse(await get(`${CONSOLE}/card`)).urls).toEqual(['https://moved.example']);
+      await run('wardkeep-setup moved.example');
+      for (const name of ['moved', 'guardian']) expect(await get(`https://${name}.example/health/live`)).toBe(LIVE);
     });
   });
 

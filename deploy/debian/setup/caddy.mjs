@@ -3,7 +3,7 @@ import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { run, SetupError, succeeds } from './system.mjs';
 
 const CADDYFILE = '/etc/caddy/Caddyfile';
-const SITES = '/etc/caddy/wardkeep/guardian.caddy';
+export const SITES = '/etc/caddy/wardkeep/guardian.caddy';
 /** A pattern, so that Caddy still starts if the file is deleted. */
 const IMPORT = 'import /etc/caddy/wardkeep/*.caddy';
 const OWN_PROXY = 'To keep another web server, see "With nginx" in /usr/lib/wardkeep/deploy/runbook.md.';
@@ -31,11 +31,13 @@ function readRoutes(advice) {
     .flatMap(({ routes = [] }) => routes);
 }
 
-/** Leaves out a site that the operator already forwards to the node. */
-function sitesToWrite(domain) {
+/** Leaves out a site that the operator already forwards to the node. Owners' keys and kits still need a former name. */
+function sitesToWrite(domain, keepsFormer) {
   const routes = readRoutes(`Caddy cannot read ${CADDYFILE}. Correct it first.`);
   const written = isImported() && existsSync(SITES) ? parseSites(readFileSync(SITES, 'utf8')) : [];
-  return shippedSites(domain).filter(({ host, port }) => {
+  const shipped = shippedSites(domain);
+  const former = written.filter(({ host }) => keepsFormer && shipped.every((site) => site.host !== host));
+  return [...shipped, ...former].filter(({ host, port }) => {
     const route = routes.find(({ match = [] }) =>
       match.some((each) => each.host?.some((name) => name.toLowerCase() === host)),
     );
@@ -52,7 +54,7 @@ const isImported = () =>
     .some((line) => line.trim() === IMPORT);
 
 /** Makes Caddy serve the portal and the admin app. Caddy keeps its running configuration if it refuses the new one. */
-export function configureCaddy(domain, changes) {
+export function configureCaddy(domain, { isKnown = false }, changes) {
   if (!succeeds('caddy', 'version') || !existsSync(CADDYFILE))
     throw new SetupError('CADDY_MISSING', `Install Caddy first: apt install caddy. ${OWN_PROXY}`);
   if (succeeds('systemctl', 'is-active', 'caddy-api'))
@@ -60,7 +62,7 @@ export function configureCaddy(domain, changes) {
       'CADDY_FAILED',
       'Caddy is configured through its API. Add the sites of /usr/lib/wardkeep/deploy/Caddyfile there.',
     );
-  const blocks = sitesToWrite(domain).map(({ block }) => block);
+  const blocks = sitesToWrite(domain, isKnown).map(({ block }) => block);
   changes.write(SITES, ['# Written by wardkeep-setup, which replaces any edits.\n', ...blocks].join('\n'));
   if (!isImported()) {
     const before = readFileSync(CADDYFILE);

@@ -30,12 +30,12 @@ function findJson(path) {
   }
 }
 
-/** Other guardians and owners know a node by its address, and passkeys belong to theirs, so neither is ever replaced. */
-function requireFitting(settings, domain) {
+/** Other guardians and owners know a node by its address, and passkeys belong to theirs, so only --move replaces them. */
+function listFaults(settings, domain) {
   const wanted = internetAdminOf(domain);
   const { publicUrl, behindProxy, tls, internetAdmin = wanted } = settings;
   const show = (value) => JSON.stringify(value) ?? 'absent';
-  const faults = [
+  return [
     ['publicUrl', publicUrl?.replace(/\/$/, ''), `https://${domain}`],
     ['public.port', settings.public?.port, 8420],
     ['behindProxy', behindProxy, true],
@@ -45,19 +45,34 @@ function requireFitting(settings, domain) {
   ]
     .filter(([, found, needed]) => found !== needed)
     .map(([name, found, needed]) => `\n  ${name} is ${show(found)}, not ${show(needed)}`);
-  if (faults.length > 0)
-    throw new SetupError('NODE_DIFFERS', `This node is already set up differently. In ${SETTINGS}:${faults.join('')}`);
 }
 
-/** Returns the file to write, if any, and whether the node has to read it. Changes nothing. */
-export function planNode(domain) {
+const movedTo = (settings, domain) => ({
+  ...settings,
+  publicUrl: `https://${domain}`,
+  internetAdmin: { ...internetAdminOf(domain), ...settings.internetAdmin, url: `https://admin.${domain}` },
+});
+
+function differs(settings, domain) {
+  const faults = listFaults(settings, domain).join('');
+  const canMove = listFaults(movedTo(settings, domain), domain).length === 0;
+  const advice = canMove ? `\nTo move it to the new name, run: sudo wardkeep-setup --move ${domain}` : '';
+  return new SetupError('NODE_DIFFERS', `This node is already set up differently. In ${SETTINGS}:${faults}${advice}`);
+}
+
+/** Returns the file to write, if any, whether the node has to read it, and whether others may know its address. Changes nothing. */
+export function planNode(domain, mayMove) {
   const settings = findJson(SETTINGS);
   const internetAdmin = internetAdminOf(domain);
   if (settings === null || EARLY_STEPS.includes(findJson(`${FOLDER}/first-run.json`)?.step))
     return { file: [PRESETS, presetsOf(domain)], isChanged: settings?.internetAdmin?.url !== internetAdmin.url };
-  requireFitting(settings, domain);
-  if (settings.internetAdmin !== undefined) return { isChanged: false };
-  return { file: [SETTINGS, `${JSON.stringify({ ...settings, internetAdmin }, null, 2)}\n`], isChanged: true };
+  const isMove = mayMove && listFaults(settings, domain).length > 0;
+  const wanted = isMove
+    ? movedTo(settings, domain)
+    : { ...settings, internetAdmin: settings.internetAdmin ?? internetAdmin };
+  if (listFaults(wanted, domain).length > 0) throw differs(wanted, domain);
+  if (!isMove && settings.internetAdmin !== undefined) return { isChanged: false, isKnown: true };
+  return { file: [SETTINGS, `${JSON.stringify(wanted, null, 2)}\n`], isChanged: true, isKnown: true, isMove };
 }
 
 /** Restarts a node only if it has to, because one with a passphrase starts sealed. */

@@ -4,11 +4,11 @@ import https from 'node:https';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 /** Resolves to null if the page is served under that host name, on port 443 with a valid certificate; otherwise to the reason. */
-export function findProblem({ port, name, path }) {
+export function findProblem({ port, name, path, anyStatus = false }) {
   return new Promise((resolve) => {
     const options = { host: '127.0.0.1', port, path, headers: { host: name }, agent: false, timeout: 10_000 };
     const request = (port === 443 ? https : http).get(options, (response) => {
-      resolve(response.statusCode === 200 ? null : `status ${response.statusCode}`);
+      resolve(anyStatus || response.statusCode === 200 ? null : `status ${response.statusCode}`);
       response.destroy();
     });
     request.on('timeout', () => request.destroy(new Error('no answer')));
