@@ -1,5 +1,6 @@
 import { writeFile } from 'node:fs/promises';
 import { parseArgs } from 'node:util';
+import { copies } from './copies/section.js';
 import { device } from './device/section.js';
 import { enrolment, fifteenGuardians, fiftyGuardians, headlineLatency } from './enrolment/section.js';
 import { signedResponses } from './enrolment/signed-responses.js';
@@ -30,6 +31,7 @@ const QUICK_SECTIONS = [memory, enrolment, inheritance, throughput, queries, sto
 const STANDARD_SECTIONS = [...QUICK_SECTIONS, suites, fifteenGuardians, fiftyGuardians];
 const ALL_SECTIONS = [
   ...new Set([...HEADLINE, ...STANDARD_SECTIONS]),
+  copies,
   device,
   load,
   loadMaintenance,

@@ -20,7 +20,9 @@ import {
 } from './harness/storage-servers.js';
 
 const FOLDER = 'Ana María/copies';
-const world = new World({ inProcess: true });
+let world: World;
+// Tests usually keep their nodes in /dev/shm, which is the separate disk here.
+beforeAll(() => withEnvironment({ TMPDIR: '/tmp' }, async () => void (world = new World({ inProcess: true }))));
 afterAll(() => world.close());
 
 async function startNode(): Promise<GuardianNode> {

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { systemRng } from '@wardkeep/crypto/internal';
 import { buildClaim, PUBLIC_ROUTES, type ClaimQueryResponse, type IdentityInput } from '@wardkeep/protocol/internal';
-import { ignoreCodes, waitFor, type World } from '../../e2e/harness/index.js';
+import { type GuardianNode, ignoreCodes, waitFor, type World } from '../../e2e/harness/index.js';
 import { newOffer } from '../load/people.js';
 import { signerOf } from '../solo/synthetic-backup.js';
 import { prepareEnrolment } from '../solo/prepared-enrolment.js';
@@ -42,6 +42,10 @@ export class FilledNode {
       STARTS_MS,
     );
     return node;
+  }
+
+  get guardian(): GuardianNode {
+    return this.solo.node;
   }
 
   /** Enrols a backup: stages and commits. Gives the milliseconds of the two requests together. */

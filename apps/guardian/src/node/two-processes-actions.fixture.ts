@@ -24,6 +24,7 @@ export const COVERED = {
     'resumeWebhook',
   ],
   shareFiles: ['makeShareFile', 'recordShareFile', 'scheduleShareFiles'],
+  copies: ['checkStorage', 'setCopies', 'copyNow', 'copyHead', 'recordDrill', 'stopCopies'],
   cases: ['createAdmissionCode', 'practise', 'tellDeath', 'admit', 'assign', 'addNote', 'removeNote'],
   decisions: ['vote', 'unlock', 'override', 'confirmName', 'confirmDeath', 'hold', 'match', 'bounce', 'matchWill'],
   health: ['scrub', 'setAutomaticRepair', 'repair'],

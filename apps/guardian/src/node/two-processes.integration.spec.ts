@@ -4,8 +4,9 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { encodeBase64url, systemRng } from '@wardkeep/crypto/internal';
+import { ageRecipientOf, encodeBase64url, SecretBytes, systemRng } from '@wardkeep/crypto/internal';
 import { ADMIN_ROUTES, type AdminRoute, buildClaim, signStatement } from '@wardkeep/protocol/internal';
+import { MEMORY_STORAGE_FORM, MemoryStorage } from '@wardkeep/testing';
 import { describeOnPostgres } from '@wardkeep/testing/describe-postgres';
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import { type PostgresServer, sharePostgres } from '@wardkeep/testing/postgres';
@@ -15,6 +16,8 @@ import { IDENTITY } from '../testing/claimants.fixture.js';
 import { APPROVE, DEATH, HEIR } from '../testing/heirs.fixture.js';
 import { enrolOn } from '../modules/reshare/enrolled.fixture.js';
 import { newestReshareOn } from '../modules/reshare/refresh.fixture.js';
+import { CopiesWorker } from '../modules/share-files/copies/copies.worker.js';
+import { StorageClient } from '../modules/share-files/copies/storage.client.js';
 import { Database } from '../platform/database/index.js';
 import { Keystore } from '../platform/keystore/index.js';
 import { SettingsRepository } from '../platform/settings/settings.repository.js';
@@ -227,6 +230,27 @@ describeOnPostgres('when requests alternate between two processes of one guardia
       expect(await ada.read('/share-file')).toMatchObject({ schedule });
       await ada.act('scheduleShareFiles', { schedule: null });
       expect(await ada.read('/share-file')).toMatchObject({ schedule: null });
+    }),
+  );
+
+  it(
+    'sends each copy from one process only, whichever was asked',
+    covering('copies', async () => {
+      const storage = new MemoryStorage(readFile);
+      for (const each of ada.processes) each.get(StorageClient).open = () => storage;
+      const work = () => Promise.all(ada.processes.map((each) => each.get(CopiesWorker).work()));
+      const recipient = await ageRecipientOf(SecretBytes.random(systemRng, 32));
+      await ada.act('checkStorage', { storage: MEMORY_STORAGE_FORM });
+      await ada.act('setCopies', { recipient, storage: MEMORY_STORAGE_FORM });
+      await work();
+      expect(storage.copies).toHaveLength(1);
+      await ada.act('copyNow');
+      await work();
+      expect((await ada.act('copyHead')).name).toBe(storage.copies[1]);
+      const { sheet } = await ada.act('recordDrill', { recipient });
+      expect(await ada.read('/copies')).toMatchObject({ sheet });
+      await ada.act('stopCopies');
+      expect(await ada.read('/copies')).toMatchObject({ sheet: null, storage: null });
     }),
   );
 

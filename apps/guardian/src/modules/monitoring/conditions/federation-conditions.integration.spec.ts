@@ -121,6 +121,11 @@ describe('when peers fail', () => {
         'condition.cleared quorum-lost',
       ],
     });
+    // Until it has compared its backups with its peers', a repair may yet outdate a new file.
+    expect(await raisedOn(third)).toEqual([]);
+    await third.admin('POST', '/backup-health/scrub');
+    await eventually(async () => (await third.admin('GET', '/backup-health')).replication !== null);
+    await pass(clock, 60, third);
     // The file that it came from lacks its new instance key.
     expect(await raisedOn(third)).toEqual(['stale-share-file']);
   });
