@@ -259,12 +259,13 @@ describe('copies through reshares and a restore', () => {
     expect(namesOf(3)).toContain(await newest());
   });
 
-  it("goes on from a restored machine, which knows and keeps the former one's files", async () => {
+  it("goes on from a restored machine, which keeps the former one's files, while that one stops", async () => {
     const [folder, file, former] = [`${ada.folder}-new`, `${ada.folder}.wkshare`, storage.copies];
     await writeFile(file, storage.files.get(await newest())!);
     const [host, port] = ['127.0.0.1', await findFreePort()];
     const node = { publicUrl: `http://${host}:${port}`, public: { host, port }, admin: { host, port: 0 } };
     await restoreNode({ options: { folder }, file, passphrase: null, sheet, node, replace: null, isCheck: false });
+    const replaced = ada;
     await ada.stop();
     ada = new FederationNode(folder, port, { clock });
     await ada.start();
@@ -278,6 +279,15 @@ describe('copies through reshares and a restore', () => {
       expect(storage.copies).toEqual(expect.arrayContaining(former));
       expect(await ada.get(CopiesWorker).deleteBefore(3)).toBeGreaterThan(0);
       expect(storage.copies).toEqual(namesOf(3));
+
+      await replaced.start();
+      const open = jest.spyOn(replaced.get(StorageClient), 'open').mockImplementation(() => storage);
+      await eventually(() => replaced.get(FederationService).isSuperseded);
+      await replaced.get(CopiesWorker).work();
+      const visits = open.mock.calls.length;
+      await replaced.get(CopiesWorker).requestCopy();
+      await replaced.get(CopiesWorker).work();
+      expect(open.mock.calls).toHaveLength(visits);
     } finally {
       await ada.stop();
     }

@@ -88,7 +88,8 @@ export class CopiesWorker implements OnApplicationBootstrap {
       while (!this.shutdown.aborted) {
         this.#round = new AbortController();
         try {
-          return await this.#workOnce(this.#round.signal);
+          await this.#workOnce(this.#round.signal);
+          return;
         } catch (error) {
           if (!(error instanceof OvertakenError) && !this.#round.signal.aborted) throw error;
         }
