@@ -207,6 +207,13 @@ groups:
           summary: Old share files should be deleted
           description: See on the Health page what deleting them would put at risk, then delete them there. Empty the trash of your storage provider too.
 
+      - alert: WardkeepDrillDue
+        expr: wardkeep_condition{condition="drill-due"} == 1
+        labels: { severity: warning }
+        annotations:
+          summary: Your rescue sheet is due for its yearly test
+          description: Fetch your rescue sheet, sign in to your storage, and scan the sheet in the admin app. It takes five minutes.
+
       - alert: WardkeepClockSkew
         expr: wardkeep_condition{condition="clock-skew"} == 1
         labels: { severity: warning }

@@ -127,7 +127,7 @@ describe('when owners are invited', () => {
   it('shows the number of backups on the Health page, and the figures at the former Members address', async () => {
     await goTo('Health');
     await expectText('1 backup of 1 person.');
-    await expect(page.getByRole('main').getByRole('link', { name: 'Create a share file' })).toBeVisible();
+    await expect(page.getByRole('main').getByRole('link', { name: 'See your share files' })).toBeVisible();
     await page.goto(page.url().replace('#/conditions', '#/members'));
     await expect(section('Storage')).toBeVisible();
     const backups = page.locator('dl > div').filter({ hasText: /^Backups/ });

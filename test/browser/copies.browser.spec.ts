@@ -5,7 +5,7 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { SharedTime } from '../e2e/claims/index.js';
-import { RunningFederation } from '../e2e/harness/index.js';
+import { RunningFederation, waitFor } from '../e2e/harness/index.js';
 import { callConsole } from '../e2e/harness/node-console.js';
 import { copiesOf, startS3, startWebdav, STORAGE_SECRET, type StorageServer } from '../e2e/harness/storage-servers.js';
 import { describeWith } from '../support/prerequisites.js';
@@ -205,9 +205,16 @@ describeWith(['rclone', 'weed'], 'when a guardian looks after her copies on a ph
   it('asks for a drill after a year, which only the current sheet passes', async () => {
     const drilledAt = async (): Promise<number> => (await copiesOf(federation.at(1))).sheet!.drilledAt;
     const before = await drilledAt();
+    const isAsked = async (): Promise<boolean> =>
+      (await federation.at(1).get('/admin/v1/conditions?version=3')).raised.some(
+        ({ id }: { id: string }) => id === 'drill-due',
+      );
+    expect(await isAsked()).toBe(false);
     await page.close();
     await new SharedTime(federation).pass(366 * 86_400_000);
-    page = await signIn(person, federation.at(1), '/share-files');
+    await waitFor('the reminder', isAsked);
+    page = await signIn(person, federation.at(1));
+    await page.getByText('Your rescue sheet is due for its yearly test').click();
     await followLink(page, 'Test your rescue sheet');
     expect(await s3.list('ada')).toContain(await page.getByText(/^\S+\.wkshare$/).innerText());
     await page.getByLabel('I signed in, and I see this file').check();
@@ -218,6 +225,7 @@ describeWith(['rclone', 'weed'], 'when a guardian looks after her copies on a ph
     await scanSheet(page, papers[0]!);
     await sees('Your sheet opens the copy from');
     expect(await drilledAt()).toBeGreaterThan(before + 365 * 86_400_000);
+    await waitFor('the reminder to end', async () => !(await isAsked()));
     await followLink(page, 'Done');
   });
 

@@ -23,6 +23,7 @@ export const CONDITION_IDS = [
   'undelivered-notifications',
   'fire-risk',
   'old-share-files',
+  'drill-due',
   'clock-skew',
   'version-skew',
 ] as const;
@@ -43,6 +44,7 @@ export const VERSION_3_CONDITION_IDS: readonly ConditionId[] = [
   'backups-lost',
   'fire-risk',
   'old-share-files',
+  'drill-due',
 ];
 
 /** One outage can cause all of these. Alerts and the admin app report them as one problem. */

@@ -1,25 +1,9 @@
 /** The health conditions of a node (docs/reference/conditions.md). Alerts, metrics, the admin app and the CLI share this list. */
+import type { ConditionDefinition } from './condition-definition.js';
 import type { ConditionId } from './condition-ids.js';
 
+export * from './condition-definition.js';
 export * from './condition-ids.js';
-
-/** `critical`: recoveries fail, or one more fault makes them fail. `warning`: act within days. */
-export const CONDITION_SEVERITIES = ['critical', 'warning'] as const;
-export type ConditionSeverity = (typeof CONDITION_SEVERITIES)[number];
-
-export interface ConditionDefinition {
-  readonly severity: ConditionSeverity;
-  /** Whether the cause lies with this node alone, or can involve other guardians. */
-  readonly scope: 'node' | 'federation';
-  readonly summary: string;
-  readonly remedy: string;
-  /** The admin app's screen for the remedy; null if the remedy is on the machine. */
-  readonly screen: string | null;
-  /** How long the cause must last before the condition is raised. */
-  readonly raiseAfterMinutes: number;
-  /** How long the cause must be gone before the condition clears. */
-  readonly clearAfterMinutes: number;
-}
 
 export const CONDITIONS: Readonly<Record<ConditionId, ConditionDefinition>> = {
   /** The node started without its root key, or an operator sealed it. */
@@ -243,6 +227,17 @@ export const CONDITIONS: Readonly<Record<ConditionId, ConditionDefinition>> = {
     remedy:
       'See on the Health page what deleting them would put at risk, then delete them there. Empty the trash of your storage provider too.',
     screen: '/conditions',
+    raiseAfterMinutes: 0,
+    clearAfterMinutes: 0,
+  },
+  /** The rescue sheet was last scanned over a year ago, and there is a copy to test it with. */
+  'drill-due': {
+    severity: 'warning',
+    scope: 'node',
+    summary: 'Your rescue sheet is due for its yearly test',
+    remedy:
+      'Fetch your rescue sheet, sign in to your storage, and scan the sheet in the admin app. It takes five minutes.',
+    screen: '/drill',
     raiseAfterMinutes: 0,
     clearAfterMinutes: 0,
   },

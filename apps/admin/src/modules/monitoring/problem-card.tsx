@@ -14,7 +14,8 @@ const SCREENS: Readonly<Record<string, { readonly action: string; readonly isFor
   '/renewal': { action: 'reshare.look', isForAdmins: false },
   '/backup-health': { action: 'conditions.actions.backups', isForAdmins: false },
   '/cases?show=waiting': { action: 'conditions.actions.cases', isForAdmins: false },
-  '/share-files': { action: 'shareFiles.make', isForAdmins: true },
+  '/share-files': { action: 'conditions.actions.shareFiles', isForAdmins: true },
+  '/drill': { action: 'copies.drill.title', isForAdmins: true },
   '/mail': { action: 'conditions.actions.notifications', isForAdmins: true },
 };
 const COLORS = { critical: 'red', warning: 'orange', clearing: 'gray' } as const;

@@ -137,6 +137,11 @@ const es: AlertTexts = {
       remedy:
         'Vea en la aplicación de administración qué quedaría en riesgo y elimínelos allí. Vacíe también la papelera de su proveedor de almacenamiento.',
     },
+    'drill-due': {
+      summary: 'Toca la prueba anual de su hoja de rescate',
+      remedy:
+        'Busque su hoja de rescate, entre en su almacenamiento y escanee la hoja en la aplicación de administración. Lleva cinco minutos.',
+    },
     'clock-skew': {
       summary: 'Los relojes de los guardianes no coinciden',
       remedy: 'Active la sincronización horaria (NTP) en la máquina cuyo reloj va mal.',

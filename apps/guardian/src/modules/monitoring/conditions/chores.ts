@@ -7,4 +7,5 @@ export const CHORES: readonly ConditionId[] = [
   'releases-paused',
   'renewals-lost',
   'old-share-files',
+  'drill-due',
 ];

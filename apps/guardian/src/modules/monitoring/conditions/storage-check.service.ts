@@ -45,6 +45,7 @@ export class StorageCheckService implements ConditionCheck {
         'incomplete-records': null,
         'under-replicated-backups': null,
         'copies-failing': null,
+        'drill-due': null,
         'stale-share-file': null,
       };
     }
@@ -55,6 +56,7 @@ export class StorageCheckService implements ConditionCheck {
       'damaged-backups': counted('Damaged backup versions and evidence files', damaged.backups + damaged.evidence),
       'incomplete-records': counted('Backups and claims with an incomplete record', incompleteRecords),
       'copies-failing': fault === null ? null : finding(fault),
+      'drill-due': await this.#findDueDrill(),
       'stale-share-file': await this.#findStaleShareFile(membership, replication),
     };
     // A reshare replaces every share, so a finding from before it no longer holds.
@@ -62,6 +64,12 @@ export class StorageCheckService implements ConditionCheck {
     const lacking = replication.lacking.map(({ index }) => index);
     const found = counted('Backup versions that some guardian lacks', replication.underReplicated, lacking);
     return { ...observations, 'under-replicated-backups': found };
+  }
+
+  async #findDueDrill(): Promise<ConditionFinding | null> {
+    const { copies, drillDueAt } = await this.copies.describe();
+    const isDue = copies.length > 0 && drillDueAt !== null && drillDueAt < this.clock.now();
+    return isDue ? finding('The rescue sheet was last tested over a year ago.') : null;
   }
 
   /** Whether a restored node may still need a repair, which would outdate a file that is made now. */
