@@ -74,7 +74,7 @@ function Outlook({ survival }: { readonly survival: SurvivalResponse | undefined
     <>
       {oldFiles === null || leaving !== null ? null : <OldFilesCard files={oldFiles} />}
       {answer === null ? null : <SurvivalCard answer={answer} now={checkedAt} />}
-      <SoftwareCard {...survival} />
+      {leaving === null || leaving.step === 'keep-running' ? <SoftwareCard {...survival} /> : null}
     </>
   );
 }

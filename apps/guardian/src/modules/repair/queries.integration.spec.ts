@@ -57,6 +57,20 @@ describeOnBothEngines('the queries of scrub and anti-entropy', (databases) => {
     expect([await intact(), await marks.page('version', '', 10)]).toEqual([[], [id]]);
   });
 
+  it('find the first commit after a time, and a renewal without its predecessor', async () => {
+    const versions = node.get(StoredVersionRepository);
+    const sealed = await sealFor(node.federation, 'ada');
+    const own = await node.staging.stage(stageOf(sealed));
+    expect(await versions.findFirstCommit(node.db, null)).toBeNull();
+    const commit = commitOf(node.federation, 'ada', sealed, { own, others: node.others });
+    await node.commits.commit({ commit, absentParcels: [] });
+    const at = await versions.findFirstCommit(node.db, null);
+    expect(at).toBeGreaterThan(0);
+    expect([await versions.findFirstCommit(node.db, at), await versions.findLastGap(node.db, 1)]).toEqual([null, null]);
+    await node.db.write((tx) => updateRows(tx, 'backups', { backup_version: 2 }, { manifest_id: sealed.manifest.id }));
+    expect(await versions.findLastGap(node.db, 1)).toBe(at);
+  });
+
   it('page through stored evidence, and never replace a file that was erased', async () => {
     const evidence = new EvidenceRepository();
     const files = [
