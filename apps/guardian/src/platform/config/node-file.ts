@@ -83,7 +83,7 @@ export const NodeFile = z.strictObject({
   copies: z
     .strictObject({
       /** Absolute path of a folder on a mounted disk, which is neither the system's nor the data folder's. */
-      folder: z.string().max(300).startsWith('/').optional(),
+      folder: z.string().max(300).regex(/^\//, 'must be an absolute path').optional(),
       /** An rclone remote and path, such as `drive:wardkeep`. */
       remote: z
         .string()
