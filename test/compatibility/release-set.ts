@@ -89,6 +89,10 @@ export interface ReleaseSet {
 /** @returns The releases that have a set, oldest first. */
 export const listReleases = (): Release[] => JSON.parse(readFileSync(RELEASES_FILE, 'utf8')) as Release[];
 
+/** CI opens the oldest set, which passes through every migration, and the newest, so that its time does not grow with each release. */
+export const releasesOfTier = (tier: 'ci' | 'full'): Release[] =>
+  listReleases().filter((_, at, all) => (at === 0 || at === all.length - 1) === (tier === 'ci'));
+
 /** @returns Paths of all files below a folder, relative to it and sorted. */
 export const filesIn = (folder: string): string[] =>
   readdirSync(folder, { recursive: true, encoding: 'utf8' })
