@@ -59,7 +59,7 @@ export class ScheduledFilesService {
     const { epoch } = membership.current;
     const { folders, files: written } = await this.#read();
     const all = [...folders, ...written.map(({ path }) => dirname(path)), scheduled ?? []].flat();
-    const { paths, unreadable } = await listFolders(new Set(all));
+    const { paths, unreadable } = await listFolders(new Set(all), written);
     const stems = await this.#listOldStems(membership);
     const newest = written.findLast((file) => file.epoch === epoch);
     const files = paths.flatMap((path): OldFile[] => {
@@ -102,14 +102,20 @@ export class ScheduledFilesService {
   }
 }
 
-async function listFolders(folders: Iterable<string>): Promise<{ paths: string[]; unreadable: string[] }> {
+/** A file that was written to a folder that is now unreadable counts as still there. */
+async function listFolders(
+  folders: Iterable<string>,
+  written: Ledger['files'],
+): Promise<{ paths: string[]; unreadable: string[] }> {
   const paths = new Set<string>();
   const unreadable: string[] = [];
   for (const folder of folders) {
     try {
       for (const name of await readdir(folder)) paths.add(join(folder, name));
     } catch (error) {
-      if (codeOf(error) !== 'ENOENT') unreadable.push(`${folder} (${codeOf(error)})`);
+      if (codeOf(error) === 'ENOENT') continue;
+      unreadable.push(`${folder} (${codeOf(error)})`);
+      for (const { path } of written) if (dirname(path) === folder) paths.add(path);
     }
   }
   return { paths: [...paths].sort(), unreadable };

@@ -1,5 +1,5 @@
 // @tier full
-import { mkdir, readdir, rmdir, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, rename, rm, rmdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
 import type { MemoryStorage } from '@wardkeep/testing';
@@ -63,6 +63,14 @@ it('keeps old files while one guardian has no new copy, then deletes only those 
   expect(remoteOf(1)).not.toEqual([]);
   expect(await readdir(folder)).toContain(written);
   expect(await findCause(life.first, 'old-share-files')).toBeUndefined();
+  // A folder that cannot be read is no evidence that its files are gone.
+  await rename(folder, `${folder}-away`);
+  await writeFile(folder, '');
+  await pass(0.3);
+  expect(await oldFiles()).toMatchObject({ local: [join(folder, written)] });
+  await rm(folder);
+  await rename(`${folder}-away`, folder);
+  await pass(0.3);
   refusal.mockRestore();
   await pass(0.1);
   expect(remoteOf(1)).toEqual([]);
