@@ -19,6 +19,12 @@ export const listModules = () => ({
 /** Rolldown warns about the time that plugins take whenever the machine is slow or busy. That says nothing about the sources. */
 export const checks = { bundlerTimings: false };
 
+/** What the first page needs anyway goes into one file, which compresses better than dozens. The admin app's long text loads beside it. */
+const groups = [
+  { name: 'text', tags: ['$initial'], test: /admin[\\/]src[\\/]messages[\\/].*\.json$/ },
+  { name: 'initial', tags: ['$initial'] },
+];
+
 /**
  * Vite settings of both apps: a folder that works from any place, with the same bytes for the same sources.
  * @param {{ port: number, proxy?: Record<string, string> }} options port of the development server, and what it hands on
@@ -39,8 +45,7 @@ export function appConfig({ port, proxy = {} }) {
       modulePreload: { polyfill: false },
       chunkSizeWarningLimit: 1000,
       reportCompressedSize: false,
-      // Modules that the first page needs anyway go into one file, which compresses better than dozens of small ones.
-      rolldownOptions: { checks, output: { codeSplitting: { groups: [{ name: 'initial', tags: ['$initial'] }] } } },
+      rolldownOptions: { checks, output: { codeSplitting: { groups } } },
     },
     server: { host: '127.0.0.1', port, strictPort: true, proxy },
   };
