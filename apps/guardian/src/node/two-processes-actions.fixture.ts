@@ -24,11 +24,11 @@ export const COVERED = {
     'resumeWebhook',
   ],
   shareFiles: ['makeShareFile', 'recordShareFile', 'scheduleShareFiles'],
-  copies: ['checkStorage', 'setCopies', 'copyNow', 'copyHead', 'recordDrill', 'stopCopies'],
+  copies: ['checkStorage', 'setCopies', 'copyNow', 'copyHead', 'recordDrill', 'deleteOldShareFiles', 'stopCopies'],
   cases: ['createAdmissionCode', 'practise', 'tellDeath', 'admit', 'assign', 'addNote', 'removeNote'],
   decisions: ['vote', 'unlock', 'override', 'confirmName', 'confirmDeath', 'hold', 'match', 'bounce', 'matchWill'],
   health: ['scrub', 'setAutomaticRepair', 'repair'],
-  rollback: ['claimInstance'],
+  rollback: ['claimInstance', 'startAfresh', 'dropRenewals'],
   reshare: [
     'proposeReshare',
     'callOffReshare',

@@ -249,6 +249,8 @@ describeOnPostgres('when requests alternate between two processes of one guardia
       expect((await ada.act('copyHead')).name).toBe(storage.copies[1]);
       const { sheet } = await ada.act('recordDrill', { recipient });
       expect(await ada.read('/copies')).toMatchObject({ sheet });
+      await ada.act('deleteOldShareFiles', { epoch: 1, acceptsRisk: true });
+      expect(storage.copies).toHaveLength(2);
       await ada.act('stopCopies');
       expect(await ada.read('/copies')).toMatchObject({ sheet: null, storage: null });
     }),
@@ -376,6 +378,11 @@ describeOnPostgres('when requests alternate between two processes of one guardia
       const membership = await noticing.get(FederationService).current();
       await eventually(() => ada.other.get(ReadinessGuardService).hasCaughtUp(membership));
       expect(await ada.act('claimInstance', { formerDestroyed: true })).toEqual({ generation: 3 });
+      for (const node of ada.processes) await eventually(() => isActing(node));
+      expect((await ada.read('/afresh')).paused).not.toBeNull();
+      await ada.act('startAfresh');
+      expect(await ada.read('/afresh')).toMatchObject({ paused: null, restartedAt: expect.any(Number) });
+      expect((await ada.act('dropRenewals')).lostRenewals.count).toBe(0);
       await third.start();
       for (const node of [...ada.processes, third]) await eventually(() => isActing(node));
       for (const node of ada.processes) expect(node.get(Keystore).generationOf(1)).toBe(3);
