@@ -159,7 +159,7 @@ export class OwnCardService implements OnModuleInit {
    * @throws ProtocolError STATEMENT_MALFORMED for an invalid node URL.
    */
   async announce({ urls, contact: changed }: UrlsRequest): Promise<UrlAnnouncement[]> {
-    const contact = changed ?? (await this.findAnnouncement())?.body.contact;
+    const contact = changed ?? (await this.#carryContact(urls));
     const keys = this.keystore.epochs.flatMap((epoch) =>
       this.keystore.signingKeys(epoch).map((key) => ({ epoch, key })),
     );
@@ -185,6 +185,14 @@ export class OwnCardService implements OnModuleInit {
     if (announced === undefined) throw new Error('node has no key for the epoch of the new card');
     await this.db.write((tx) => this.announcements.save(tx, announced));
     return { card, announcement: announced };
+  }
+
+  /** A guardian who gave no contact details has its address as its contact, which must not outlive a move. */
+  async #carryContact(urls: readonly string[]): Promise<string | undefined> {
+    const last = (await this.findAnnouncement())?.body;
+    if (last === undefined) return undefined;
+    const contact = last.contact ?? this.card.body.contact;
+    return last.urls.includes(contact) && !urls.includes(contact) ? urls[0] : last.contact;
   }
 
   async #findOrMakeCard(): Promise<GuardianCard> {

@@ -21,6 +21,17 @@ describe("a node's address", () => {
     expect([await node.get(NodeConfig).reload(), address()]).toEqual([[], at('localhost')]);
   });
 
+  it('takes along a contact that is only the address, and no other', async () => {
+    for (const [contact, after] of [
+      [at('127.0.0.1'), at('localhost')],
+      ['+41 44', '+41 44'],
+    ]) {
+      await node.admin('POST', '/federation/move', { urls: [at('127.0.0.1')], contact });
+      await node.admin('POST', '/federation/move', { urls: [at('localhost')] });
+      expect((await node.admin('GET', '/card')).contact).toBe(after);
+    }
+  });
+
   it('follows a later edit of node.json', async () => {
     // Not a loopback name to the node, yet its certificate check reaches only its own port.
     const publicUrl = `https://[::ffff:7f00:1]:${node.port}`;
