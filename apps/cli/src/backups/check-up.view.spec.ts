@@ -203,6 +203,9 @@ it('tells the owner of a lost backup to save it again, and offers no repair', ()
   const text = checkUpLines({ ...NO_FINDINGS, backups }).join();
   expect(text).toMatch(/LOST: .*wardkeep renew --backup=b/);
   expect(text).not.toContain('repair');
+  // A fire may have forgotten that this device recovered the backup, while its older version can still be claimed.
+  expect(text).toContain('cannot see or stop a claim');
+  expect(text).not.toMatch(/No claims|cannot be recovered/);
 });
 
 it('reports the release of an item that this device lacks', () => {

@@ -47,7 +47,9 @@ export function checkUpLines(
       `RELEASED: claim ${claimId} has opened or taken over your item ${backupId}, which is not on this device.`,
       '  If that was not you, move your funds and call your guardians.',
     ]),
-    ...(claims.length + otherReleases.length === 0 && claimsKnown ? ['No claims.'] : []),
+    ...(claims.length + otherReleases.length === 0 && claimsKnown && !backups.some(({ isLost }) => isLost)
+      ? ['No claims.']
+      : []),
     ...(claimsKnown ? [] : ['UNKNOWN whether there are claims.']),
     ...[...new Set(claims.map(({ claimId }) => claimId))].flatMap((id) =>
       claimLines(
@@ -157,8 +159,10 @@ function backupLines(backup: CheckUpView['backups'][number]): string[] {
 function shortageLines({ backupId, isLost, recoverable, underHeld }: CheckUpView['backups'][number]): string[] {
   if (isLost === true)
     return [
-      '  LOST: too few guardians still hold their part, so the backup cannot be recovered.',
+      '  LOST: too few guardians still hold their part of this version. An older version may remain.',
       `  Keep your secret safe, and save it again now: wardkeep renew --backup=${backupId}`,
+      '  If that is refused, the guardians have forgotten this device, and it cannot see or stop a claim.',
+      '  Then call them today to reject any claim that is not yours, and recover the backup again.',
     ];
   return [
     ...(recoverable ? [] : ['  The backup cannot be recovered in this state.']),

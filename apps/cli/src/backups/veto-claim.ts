@@ -24,7 +24,11 @@ export function chooseClaim(
       (backup === undefined || claim.backupId === backup) &&
       (named === undefined || matchesWords(claim.words, named) || claim.claimId.startsWith(named)),
   );
-  if (one === undefined) throw new CliError('USAGE', 'no guardian reports such a claim on your backups');
+  if (one === undefined)
+    throw new CliError(
+      'USAGE',
+      'no guardian reports such a claim on your backups; if you were warned of one, call your guardians, who can reject it',
+    );
   if (others.some(({ claimId }) => claimId !== one.claimId))
     throw new CliError('AMBIGUOUS', 'several claims match: specify one by its id or six words');
   return { claimId: one.claimId, backupIds: [one.backupId, ...others.map(({ backupId }) => backupId)] };

@@ -105,6 +105,9 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   INVITE_EXPIRED: 'Ask a guardian for a new invite. This one can still open a claim: wardkeep claim open',
   INVITE_USED_UP: 'Ask a guardian for a new invite. This one can still open a claim: wardkeep claim open',
   INVITE_REVOKED: 'Ask a guardian for a new invite. This one can still open a claim: wardkeep claim open',
+  INVITE_UNKNOWN: 'The guardians may have lost this invite in a restore. Ask for a new one, then: wardkeep join INVITE',
+  OWNER_KEY_REPLACED:
+    'Another device recovered the backup, or the guardians forgot your recovery in a restore. This device cannot stop claims. Unless you have the other one, call your guardians today, and recover again.',
   INVITE_TRUNCATED: 'Copy the whole code; it is one long word that begins with wk1.',
   INVITE_ALTERED: 'A character is wrong: copy the code again, or scan it.',
   INVITE_PREFIX: 'Copy the whole code; it is one long word that begins with wk1.',
