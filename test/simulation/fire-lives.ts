@@ -323,6 +323,18 @@ export const FIRE_LIVES: Readonly<Record<string, Script>> = {
     isTold('older'),
     concludeClaims,
   ),
+  'drop-during-wait': script(
+    '2-of-3',
+    enrol('Ada'),
+    save(),
+    on('Ada', the.renew, terms()),
+    save(1),
+    burn,
+    afresh,
+    claim('Ada'),
+    drop,
+    isTold('expired'),
+  ),
   'restores-lose-recovery': script(
     '2-of-3',
     enrol('Ada'),

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import {
+  backupsNeedingNewClaim,
   type LostBackup,
   mayLearnOfLosses,
   type UnavailableBackup,
@@ -30,7 +31,8 @@ export class UnavailableBackupsService {
 
   async list(snapshot: ClaimSnapshot, now: number): Promise<UnavailableBackup[]> {
     const { claim, state, backups, damaged } = snapshot;
-    if (claim.lookup_tag === null || !mayLearnOfLosses(claim.kind, state, now)) return [];
+    if (claim.lookup_tag === null) return [];
+    if (!mayLearnOfLosses(claim.kind, state, now)) return backupsNeedingNewClaim(state, backups);
     const tags = (await this.kinds.get(claim.kind).listTags?.(this.db, snapshot)) ?? [claim.lookup_tag];
     const unreadable = await together(damaged.map((manifestId) => this.backups.find(this.db, manifestId)));
     const ended = await together(tags.map((tag) => this.backups.listEnded(this.db, tag)));
