@@ -154,7 +154,8 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   SHARE_OF_OTHER_FEDERATION: 'Nothing was changed. To keep both guardians, restore the file on another machine.',
   SHARE_OF_OTHER_GUARDIAN: 'Nothing was changed. To keep both guardians, restore the file on another machine.',
   SHARE_STALE: 'Nothing was changed. If this machine still works, start the node instead of restoring it.',
-  SHARE_SUPERSEDED: 'Nothing was changed. If this machine still works, start the node instead of restoring it.',
+  SHARE_SUPERSEDED:
+    'Nothing was changed. If this machine still works, start the node instead of restoring it. If you restored an older file by mistake, add --replace.',
   SHARES_WOULD_BE_LOST: 'Nothing was changed. If this machine still works, start the node instead of restoring it.',
   KEYS_WOULD_BE_LOST: 'Nothing was changed. If this machine still works, start it and let the reshare finish.',
   SHARES_TOO_FEW: 'Ask more guardians of this federation for their share files, and list all files after --share.',

@@ -87,7 +87,7 @@ export const en = {
   'loss.lost':
     'Too few of your guardians at {federation} still have their part of the latest version of at least one of your backups. Neither you nor your beneficiaries can recover it now, and it may never come back.',
   'reshare.left-behind':
-    'Your guardians at {federation} have renewed their keys, but could not keep your backup: too few of them still had an undamaged part. Neither you nor your beneficiaries can open it any more. Nobody else has gained access to it.',
+    'Your guardians at {federation} have renewed their keys, but could not keep the latest version of your backup: too few of them still had an undamaged part. Neither you nor your beneficiaries can open it any more. Nobody else has gained access to it. If you had renewed it, ask them whether an older version remains.',
   rehearsal:
     'A device with your key asked the guardians of {federation} to test your memorable information. Nothing was released.',
   'act.rehearsal':

@@ -91,7 +91,7 @@ export const es: Messages = {
   'loss.lost':
     'Muy pocos de sus guardianes de {federation} conservan su parte de la última versión de al menos una de sus copias de seguridad. Ni usted ni sus beneficiarios pueden recuperarla ahora, y la pérdida puede ser definitiva.',
   'reshare.left-behind':
-    'Sus guardianes de {federation} han renovado sus claves, pero no han podido conservar su copia: muy pocos tenían aún una parte intacta. Ni usted ni sus beneficiarios pueden abrirla ya. Nadie más ha obtenido acceso a ella.',
+    'Sus guardianes de {federation} han renovado sus claves, pero no han podido conservar la última versión de su copia: muy pocos tenían aún una parte intacta. Ni usted ni sus beneficiarios pueden abrirla ya. Nadie más ha obtenido acceso a ella. Si la había renovado, pregúnteles si queda una versión anterior.',
   rehearsal:
     'Un dispositivo con su clave pidió a los guardianes de {federation} que comprobaran su información memorable. No se ha entregado nada.',
   'act.rehearsal':
