@@ -50,6 +50,7 @@ const NOTICES = {
   'winding-down': 'Your guardians are closing down. You need a backup elsewhere.',
   'clock-wrong': 'This device’s clock is wrong.',
   unchecked: 'Your guardians could not be reached.',
+  forgotten: 'The guardians lost your last change to this backup. Please repeat it.',
   'no-warning': 'No email would warn you of a claim, so open this wallet often.',
 };
 

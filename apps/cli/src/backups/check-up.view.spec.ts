@@ -208,6 +208,12 @@ it('tells the owner of a lost backup to save it again, and offers no repair', ()
   expect(text).not.toMatch(/No claims|cannot be recovered/);
 });
 
+it('asks the owner to repeat a change that the guardians have forgotten', () => {
+  const health = { healthy: 3, underHeld: false, recoverable: true, guardians: [], takenOver: null };
+  const backups = [{ backupId: 'b', backupVersion: 1, label: '', hasForgottenChange: true as const, ...health }];
+  expect(checkUpLines({ ...NO_FINDINGS, backups }).join()).toMatch(/FORGOTTEN: .*Repeat it/);
+});
+
 it('reports the release of an item that this device lacks', () => {
   const text = checkUpLines({ ...NO_FINDINGS, claims: [], otherReleases: [{ claimId: 'c', backupId: 'will' }] }).join();
   expect(text).toMatch(/RELEASED: claim c .* item will.*move your funds/);

@@ -151,6 +151,12 @@ function backupLines(backup: CheckUpView['backups'][number]): string[] {
       : [
           `  DELETED from ${formatTime(backup.deletedFrom)}. If that was not you, call your guardians. To undo it: wardkeep renew`,
         ]),
+    ...(backup.hasForgottenChange === true
+      ? [
+          '  FORGOTTEN: the guardians lost your last change in a restore, although this device still shows it.',
+          '  Repeat it today: your deletion, or your change of conditions, heirs or mail address.',
+        ]
+      : []),
     ...shortageLines(backup),
     ...postQuantumLines(backup),
   ];

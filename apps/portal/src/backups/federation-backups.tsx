@@ -195,10 +195,12 @@ export function FederationBackups({ federation, overview }: FederationBackupsPro
       <CheckIns backups={backups} federation={federation} found={checkUp.data} />
       <NameChanges backups={overview.backups} federationId={federationId} />
       {backups.map((backup) => {
-        const { backupId, backupVersion, label, committedAt, endsAt, heirsSince, hasLaterRound } = backup;
+        const { backupId, backupVersion, label, committedAt, heirsSince, hasLaterRound } = backup;
         // Rejections caused by a wrong clock say nothing about what guardians hold.
         const checked = checkUp.data?.clockAheadMs === null ? checkUp.data.backups : [];
         const health = checked.find((each) => each.backupId === backupId);
+        const isForgotten = health?.hasForgottenChange === true;
+        const endsAt = isForgotten ? null : backup.endsAt;
         const takenOver = health?.takenOver ?? null;
         return (
           <SectionCard
@@ -215,6 +217,11 @@ export function FederationBackups({ federation, overview }: FederationBackupsPro
                 {t('backups.givenUp', { when: format.time(endsAt) })}
               </Alert>
             )}
+            {isForgotten ? (
+              <Alert color="red" variant="light" icon={<Icon name="warning" />}>
+                {t(backup.endsAt === null ? 'health.forgottenChange' : 'health.forgottenDeletion')}
+              </Alert>
+            ) : null}
             {hasLaterRound ? <NewerVaultShareNotice /> : null}
             {heirsSince === null ? null : <HandedNotice since={heirsSince} federation={federation} />}
             {takenOver === null && recovered.includes(backupId) ? (

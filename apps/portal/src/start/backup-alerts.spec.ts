@@ -37,6 +37,11 @@ describe('the alerts of the start page', () => {
     expect(alertsOf({ deaths: [{ isAnswered: true }] })).toEqual([]);
   });
 
+  it('report a forgotten change, even of a backup that this device has deleted', () => {
+    const found = { backups: [{ ...health, hasForgottenChange: true }] };
+    expect(alertsOf(found, { backups: [{ backupId: 'b', endsAt: 1 }] })).toEqual(['forgotten']);
+  });
+
   it('flag a backup as at risk only if guardians responded and it is not deleted or taken over', () => {
     const lost = { ...health, isRecoverable: false };
     expect(alertsOf({ backups: [lost] })).toEqual(['atRisk']);

@@ -9,6 +9,7 @@ export type BackupAlert =
   | 'unchecked'
   | 'deleted'
   | 'replaced'
+  | 'forgotten'
   | 'atRisk';
 
 /**
@@ -43,6 +44,7 @@ export function backupAlerts(
     ['unchecked', hasFailed || !found.isHeard],
     ['deleted', kept.length < wanted.length],
     ['replaced', current.length < kept.length],
+    ['forgotten', found.backups.some(({ hasForgottenChange }) => hasForgottenChange)],
     // Silence from too many guardians says nothing about what they hold.
     ['atRisk', found.isHeard && current.some(({ isRecoverable, takenOver }) => !isRecoverable && takenOver === null)],
   ];

@@ -22,6 +22,8 @@ type BackupNotice =
   | { type: 'death-notice'; answerBy: number }
   /** Another device with the same owner key has deleted or renewed the backup. */
   | { type: 'deleted' | 'replaced' }
+  /** A restore made the guardians forget her deletion, or her last change of conditions. She must repeat it. */
+  | { type: 'forgotten' }
   /** Only `healthy` of the `guardians` proved that they hold their parts. */
   | { type: 'unhealthy'; healthy: number; guardians: number; isRecoverable: boolean; isLost?: true }
   /** No mail would warn her of a claim. */
@@ -52,7 +54,16 @@ export type WalletNotice = Readonly<
 >;
 
 const URGENCY: Readonly<Record<WalletNotice['type'], number>> = {
-  ...{ claim: 0, 'taken-over': 1, released: 2, 'death-notice': 3, deleted: 4, replaced: 5, 'restore-unfinished': 6 },
+  ...{
+    claim: 0,
+    'taken-over': 1,
+    released: 2,
+    'death-notice': 3,
+    deleted: 4,
+    replaced: 5,
+    forgotten: 5,
+    'restore-unfinished': 6,
+  },
   ...{ invalid: 7, unprotected: 7, outdated: 8, pending: 9, unhealthy: 10, 'winding-down': 11, 'clock-wrong': 12 },
   ...{ unchecked: 13, 'no-warning': 14 },
 };
@@ -98,9 +109,9 @@ function healthNotices(health: BackupHealth, { endsAt }: StoredBackup, isHeard: 
   const { healthy, guardians, isRecoverable, isLost } = health;
   if (health.takenOver !== null) return [{ type: 'taken-over' }];
   if (health.replacedBy !== undefined) return [{ type: 'replaced' }];
-  if (endsAt !== undefined) return [];
+  const notices: BackupNotice[] = health.hasForgottenChange ? [{ type: 'forgotten' }] : [];
+  if (endsAt !== undefined) return notices;
   if (health.deletedFrom !== undefined) return [{ type: 'deleted' }];
-  const notices: BackupNotice[] = [];
   if (isLost ?? (isHeard && health.isUnderHeld))
     notices.push({ type: 'unhealthy', healthy, guardians: guardians.size, isRecoverable, ...(isLost && { isLost }) });
   if (isHeard && lacksMailSender(health.mail)) notices.push({ type: 'no-warning', reason: 'no-sender' });

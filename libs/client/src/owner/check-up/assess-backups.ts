@@ -17,6 +17,7 @@ import {
 } from '@wardkeep/protocol/internal';
 import { UnreachableError, type StoredBackup, type JoinedFederation, type Outcome } from '../../internal/index.js';
 import { mailSendersOf, takeOverOf, deletedFromOf } from './findings.js';
+import { hasForgottenChange } from './forgotten-change.js';
 import { findReplacement } from './replacement.js';
 import type { BackupHealth, HoldingStatus } from './result.js';
 
@@ -51,6 +52,8 @@ export function assessBackups(
   const { size } = federation.config;
   const responses = responsesIn(outcomes);
   const reports = outcomes.flatMap((each) => (each.kind === 'ok' ? [each.value] : []));
+  // Only a restore by declaration forgets. Without one, a missing deletion means an early release that reports none.
+  const wasRestored = federation.membership.instances.some(({ isAttended }) => isAttended);
   const assessed = backups.map(async (stored) => {
     // No owner key is expected: a backup that was taken over keeps its former owner's manifest until it is rotated.
     const manifest = await inSteps(() => verifyManifest(stored.manifest, { federationId: federation.federationId }));
@@ -69,6 +72,7 @@ export function assessBackups(
     const takenOver = takeOverOf(backupId, responses, size);
     const isKept = replacedBy === 0 && (deletedFrom ?? stored.endsAt ?? takenOver) === null;
     const isLost = isKept && !size.hasRecoverQuorum(possibleHolders(guardians, responses));
+    const isBehind = wasRestored && !isLost && hasForgottenChange(stored, reports, size);
     const holds = stored.contents?.secrets?.map((secret) => secret.label);
     const version = {
       backupId,
@@ -79,6 +83,7 @@ export function assessBackups(
       ...(deletedFrom !== null && { deletedFrom }),
       ...(replacedBy > 0 && { replacedBy }),
       ...(isLost && { isLost }),
+      ...(isBehind && { hasForgottenChange: isBehind }),
     };
     const mail = mailSendersOf(stored, responses);
     const health = { ...version, guardians, healthy: healthy.length, isUnderHeld, isRecoverable, takenOver, mail };

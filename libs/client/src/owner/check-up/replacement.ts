@@ -8,15 +8,16 @@ import {
   parseEnvelopeOf,
 } from '@wardkeep/protocol/internal';
 
-interface Report {
+/** The parts of a guardian's response that show what it holds. */
+export interface HealthReport {
   readonly health: Pick<Body<'health'>, 'backups'>;
-  readonly response: Pick<CheckUpResponse, 'statements'>;
+  readonly response: Pick<CheckUpResponse, 'statements' | 'deleted'>;
 }
 
 type OwnVersion = Pick<ManifestHeader, 'backupId' | 'backupVersion' | 'ownerKey'>;
 
 /** The number of the newer version; 0 unless t guardians have committed one. A former key's later versions are void. */
-export function findReplacement(own: OwnVersion, reports: readonly Report[], size: FederationSize): number {
+export function findReplacement(own: OwnVersion, reports: readonly HealthReport[], size: FederationSize): number {
   const newest = reports.map(({ health, response }) => {
     const later = health.backups.filter(
       ({ backupId, backupVersion, manifestId, status }) =>

@@ -35,6 +35,8 @@ export interface BackupHealth {
   readonly isRecoverable: boolean;
   /** Set if more than n − t guardians report that they lack it or hold it damaged. Unreachable ones do not count. */
   readonly isLost?: true;
+  /** Set if a restore made the guardians forget this device's deletion, or its last change of conditions. Repeat it. */
+  readonly hasForgottenChange?: true;
   /** The newer version that another device has committed with this owner key. The other members describe this device's version. */
   readonly replacedBy?: number;
   /** When a deletion takes effect, in milliseconds since 1970, whichever device signed it. A renewal undoes it. */
