@@ -1,12 +1,11 @@
 import { Button, Text } from '@mantine/core';
-import { parseRescueSheet, type RescueSheet } from '@wardkeep/protocol/internal';
+import type { RescueSheet } from '@wardkeep/protocol/internal';
 import { Hint, Icon, RescueSheetInput } from '@wardkeep/ui';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { ApiError } from '../../../api/request.js';
 import { PrintedSheet } from './printed-sheet.js';
 import { StepCard } from './step-card.js';
-import { sheetIdOf } from './unfinished-sheet.js';
+import { readPrintedSheet } from './unfinished-sheet.js';
 
 /** A restored node knows its sheet's key, but not which storage the paper names. */
 export function NamedStep(props: {
@@ -57,12 +56,7 @@ export function ScanStep(props: {
 }): React.JSX.Element {
   const { t } = useTranslation();
   const take = async (text: string): Promise<void> => {
-    const sheet = parseRescueSheet(text);
-    if ((await sheetIdOf(sheet)) !== props.expectedId) {
-      sheet.identity.wipe();
-      throw new ApiError('SHEET_NOT_PRINTED', 0, '');
-    }
-    props.onScanned(sheet);
+    props.onScanned(await readPrintedSheet(text, props.expectedId));
   };
   return (
     <StepCard step="scan">
