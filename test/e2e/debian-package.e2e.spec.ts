@@ -201,6 +201,22 @@ describeWithDebian('the Debian package', () => {
       expect([await settings(), await nodePid()]).toEqual(before);
     });
 
+    it('keeps its address if the new name of a move gets no certificate', async () => {
+      await expectRefusal('wardkeep-setup --move closed.example', 'The node keeps its old address');
+      expect(await identity()).toBe(card);
+    });
+
+    it('moves by the command that its refusal names, and keeps serving the old name', async () => {
+      const [, command] = /run: sudo (.*)/.exec(await run('! wardkeep-setup moved.example 2>&1'))!;
+      expect(await run(command!)).toMatch(/Open: +https:\/\/admin\.moved\.example\n/);
+      expect(JSON.parse(await get(`${CONSOLE}/card`)).urls).toEqual(['https://moved.example']);
+      await run('wardkeep-setup moved.example');
+      for (const name of ['moved', 'guardian']) expect(await get(`https://${name}.example/health/live`)).toBe(LIVE);
+      await run('wardkeep-setup --move guardian.example');
+      expect(JSON.parse(await get(`${CONSOLE}/card`)).urls).toEqual(['https://guardian.example']);
+      card = await identity();
+    });
+
     it('prints a code while Caddy has an endless request, as from an open admin app', async () => {
       await run(`
         systemd-run --unit endless --socket-property ListenStream=127.0.0.1:9000 sleep infinity
@@ -260,19 +276,6 @@ describeWithDebian('the Debian package', () => {
       expect(has('/var/backups/wardkeep/first.wkshare')).toBe(true);
       await run(`dpkg --install next.deb; ${SET_UP}`);
       expect(await identity()).toBe(card);
-    });
-
-    it('keeps its address if the new name of a move gets no certificate', async () => {
-      await expectRefusal('wardkeep-setup --move closed.example', 'The node keeps its old address');
-      expect(await identity()).toBe(card);
-    });
-
-    it('moves by the command that its refusal names, and keeps serving the old name', async () => {
-      const [, command] = /run: sudo (.*)/.exec(await run('! wardkeep-setup moved.example 2>&1'))!;
-      expect(await run(command!)).toMatch(/Open: +https:\/\/admin\.moved\.example\n/);
-      expect(JSON.parse(await get(`${CONSOLE}/card`)).urls).toEqual(['https://moved.example']);
-      await run('wardkeep-setup moved.example');
-      for (const name of ['moved', 'guardian']) expect(await get(`https://${name}.example/health/live`)).toBe(LIVE);
     });
   });
 
