@@ -233,6 +233,16 @@ tests:
         exp_samples:
           - { labels: '{alertname="WardkeepReleasesPaused", instance="a", severity="critical"}', value: 1 }
 
+  - name: copies-failing is raised
+    interval: 1m
+    input_series:
+      - { series: 'wardkeep_condition{job="wardkeep", instance="a", condition="copies-failing"}', values: '0 1' }
+    promql_expr_test:
+      - eval_time: 1m
+        expr: count by (alertname, instance, severity) (ALERTS{alertstate="firing"})
+        exp_samples:
+          - { labels: '{alertname="WardkeepCopiesFailing", instance="a", severity="warning"}', value: 1 }
+
   - name: drill-due is raised
     interval: 1m
     input_series:
