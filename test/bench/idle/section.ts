@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ROOT } from '#scripts/processes.mjs';
 import { type Answer, type GuardianNode, waitFor } from '../../e2e/harness/index.js';
+import { setUpCopies, startWebdav } from '../../e2e/harness/storage-servers.js';
 import { BenchFederation } from '../federation/bench-federation.js';
 import { canReadCpuTime, cpuTimeOf } from '../frame/cpu-time.js';
 import { median } from '../frame/median.js';
@@ -20,13 +21,15 @@ const SETTLE_MS = 4 * MINUTE_MS;
 
 type Usage = Readonly<Record<'at' | 'cpuMs' | 'diskBytes' | 'trafficBytes', number>>;
 
-/** What a node of an empty 3-of-4 federation uses. An hour is its first minutes, and the rest at the rate that follows them. */
+/** What a node of an empty 3-of-4 federation uses, with copies set up. An hour is its first minutes, and the rest at the rate that follows them. */
 export const idle: Section = {
   name: 'idle',
   async measure({ quick, say }) {
     if (!canReadCpuTime) throw new Error('only Linux reports the CPU time and disk writes of other processes');
+    const storage = await startWebdav();
     const federation = await BenchFederation.found(4);
     try {
+      for (const [at, node] of federation.nodes.entries()) await setUpCopies(node, storage.form(`node${String(at)}`));
       const steadyMs = (quick ? 3 : 10) * MINUTE_MS;
       say(`  idling for ${String((2 * FIRST_ROUND_MS + SETTLE_MS + steadyMs) / MINUTE_MS)} minutes`);
       const stopAll = () => Promise.all(federation.nodes.map((node) => node.stop()));
@@ -52,6 +55,7 @@ export const idle: Section = {
       });
     } finally {
       await federation.close();
+      await storage.stop();
     }
   },
 };
