@@ -7,7 +7,7 @@ import { launchChromium } from '../browser/harness/chromium.js';
 import { approveOn } from '../e2e/claims/people.js';
 import { FrozenFederation } from './frozen-federation.js';
 import { loadIndexedDb } from './indexed-db.js';
-import { type Release } from './release-set.js';
+import type { Release } from './release-set.js';
 
 export const describeReleasedBrowserState = (releases: readonly Release[]): void =>
   describe.each(releases)('the browser state of release $name', defineTests);
