@@ -25,7 +25,7 @@ import { StorageCheckService } from '../../monitoring/conditions/storage-check.s
 import { enrolOn } from '../../reshare/enrolled.fixture.js';
 import { newestReshareOn, ShiftedClock } from '../../reshare/refresh.fixture.js';
 import { StatementService } from '../../statements/statement.service.js';
-import { CoverageService } from '../survival/coverage.service.js';
+import { StoredVersionRepository } from '../../backups/storage/stored-version.repository.js';
 import { copiesProblem } from './copies-problems.js';
 import { CopiesWorker } from './copies.worker.js';
 import { CopyInventoryService } from './copy-inventory.service.js';
@@ -170,7 +170,7 @@ describe('a node with a rescue sheet and storage', () => {
   });
 
   it('sends a copy whose coverage cannot be measured, and replaces it within twelve hours', async () => {
-    jest.spyOn(ada.get(CoverageService), 'mark').mockRejectedValueOnce(new Error('comparison failed'));
+    jest.spyOn(ada.get(StoredVersionRepository), 'findLastGap').mockRejectedValueOnce(new Error('comparison failed'));
     await copyNow();
     expect((await ada.get(CopyInventoryService).describe()).copies[0]?.mark).toBeNull();
     expect(await copiesAfter(11)).toBe(true);

@@ -7,7 +7,6 @@ import { RNG } from '../../../platform/clock/rng.js';
 import { NodeConfig } from '../../../platform/config/node-config.js';
 import { Database } from '../../../platform/database/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
-import { LOG, type Log } from '../../../platform/logging/logger.js';
 import { ShareFileWriterService } from '../share-file-writer.service.js';
 import { CoverageService } from '../survival/coverage.service.js';
 import { CopiesRepository, type CopiesState, type Sheet } from './copies.repository.js';
@@ -43,7 +42,6 @@ export class CopyFilesService {
     private readonly writer: ShareFileWriterService,
     private readonly clock: Clock,
     @Inject(RNG) private readonly rng: Rng,
-    @Inject(LOG) private readonly log: Log,
   ) {}
 
   /** @throws OvertakenError */
@@ -75,12 +73,7 @@ export class CopyFilesService {
     const { storage, signal } = visit;
     const stage = await this.changes.stage();
     const measured = await this.changes.measure();
-    const mark = await this.coverage.mark(signal).catch((error: unknown) => {
-      signal.throwIfAborted();
-      // A copy whose coverage is unknown is better than none.
-      this.log.error({ err: error }, 'cannot tell which dates the copy covers');
-      return null;
-    });
+    const mark = await this.coverage.mark(signal);
     const { header, bytes: plain } = await this.writer.make(null);
     const at = header.createdAt;
     const tags = { guardianTag: this.#tag('guardian'), sheetTag: this.#tag(sheet.recipient) };
