@@ -37,7 +37,7 @@ export class CaseNotesService implements EpochContents, OnModuleInit {
   ) {}
 
   onModuleInit(): void {
-    this.expiry.onSweep((now) => this.db.write((tx) => this.notes.dropOfClosed(tx, now - RETENTION_MS)));
+    this.expiry.onErasure((now) => this.db.write((tx) => this.notes.dropOfClosed(tx, now - RETENTION_MS)));
   }
 
   /** Oldest first. */

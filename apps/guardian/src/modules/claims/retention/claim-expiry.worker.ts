@@ -18,7 +18,8 @@ const EVERY_MS = 30_000;
 export class ClaimExpiryWorker implements OnApplicationBootstrap {
   readonly #task: RepeatingTask;
 
-  readonly #sweepTasks: ((now: number) => Promise<void>)[] = [];
+  readonly #sweepTasks: (() => Promise<void>)[] = [];
+  readonly #erasures: ((now: number) => Promise<void>)[] = [];
 
   constructor(
     private readonly db: Database,
@@ -52,15 +53,21 @@ export class ClaimExpiryWorker implements OnApplicationBootstrap {
     for (const claimId of await this.claims.listAwaiting(this.db, now)) {
       await this.db.write((tx) => this.settlement.settle(tx, claimId));
     }
-    for (const task of this.#sweepTasks) await task(now);
+    for (const task of this.#sweepTasks) await task();
     const membership = await this.federation.find();
     if (this.rollback.isRolledBack || (membership !== null && isKeptAfterRestore(memoryOf(membership), now))) return;
+    for (const erase of this.#erasures) await erase(now);
     const claims = await this.erasure.sweep(now);
     if (claims > 0) this.log.info({ claims }, 'erased personal data of closed claims');
   }
 
-  /** Adds a task to every sweep. Tasks get the agreed time, and run after claims are settled and before any are erased. */
-  onSweep(task: (now: number) => Promise<void>): void {
+  /** Adds a task to every sweep. Tasks run after claims are settled and before any are erased. */
+  onSweep(task: () => Promise<void>): void {
     this.#sweepTasks.push(task);
+  }
+
+  /** Adds an erasure, which gets the agreed time. It is left out while the node keeps everything after a restore. */
+  onErasure(erase: (now: number) => Promise<void>): void {
+    this.#erasures.push(erase);
   }
 }

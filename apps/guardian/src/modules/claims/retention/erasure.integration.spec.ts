@@ -1,12 +1,15 @@
 // @tier ci
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { leafHash, merkleRoot, utf8 } from '@wardkeep/crypto/internal';
-import type { BuiltClaim } from '@wardkeep/protocol/internal';
+import type { BuiltClaim, Memory } from '@wardkeep/protocol/internal';
 import { describeOnBothEngines, epochsOn } from '../../../testing/databases.js';
 import { EPOCHS, OPERATOR } from '../../../testing/claimants.fixture.js';
 import { INHERITANCE_POLICY, DAY, HEIR, heirsOn } from '../../../testing/heirs.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../../testing/claims-node.fixture.js';
 import { listRows } from '../../../testing/tables.js';
+import { FederationService } from '../../membership/federation.service.js';
+import { MembershipRepository } from '../../membership/membership.repository.js';
+import { MemoryRepository } from '../../membership/memory.repository.js';
 
 describeOnBothEngines('when personal data is no longer needed', (databases) => {
   describe.each(epochsOn(databases, EPOCHS))('in %s', (_, build) => {
@@ -120,6 +123,31 @@ describeOnBothEngines('when personal data is no longer needed', (databases) => {
       const now = node.clock.time;
       await node.db.write((tx) => node.retirement.retire(tx, manifest.id, 'committed', 'deleted', now));
       expect(await countWithParcels('policy')).toBe(0);
+    });
+
+    it('erases no claim, case note or death notice while paused, or for a week after starting afresh', async () => {
+      const remember = async (memory: Memory) => {
+        await node.db.write(async (tx) => {
+          await node.get(MemoryRepository).save(tx, { ...memory, declarations: [], notice: null });
+          await node.get(MembershipRepository).mark(tx, JSON.stringify(memory));
+        });
+        await node.get(FederationService).refreshIfChanged();
+      };
+      const storedCounts = () =>
+        Promise.all([countWithParcels('claim'), node.count('case_notes'), node.count('death_notices')]);
+      const built = await node.openClaim();
+      await node.notes.add(built.claim.id, 'sounds unlike the owner', OPERATOR);
+      for (const index of node.closing) await node.voteAs(index, built.claim.id, 'reject');
+      await node.deaths.publish({ identity: HEIR, contact: '' }, OPERATOR);
+
+      await remember({ knownUntil: node.clock.time, restarts: [] });
+      await later(400 * DAY);
+      expect(await storedCounts()).toEqual([1, 1, 1]);
+      await remember({ knownUntil: null, restarts: [node.clock.time] });
+      await later(7 * DAY - 1);
+      expect(await storedCounts()).toEqual([1, 1, 1]);
+      await later(1);
+      expect(await storedCounts()).toEqual([0, 0, 0]);
     });
 
     it('erases a death notice after 90 days', async () => {

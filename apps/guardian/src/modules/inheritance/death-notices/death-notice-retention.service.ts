@@ -29,7 +29,8 @@ export class DeathNoticeRetentionService implements EpochContents, OnModuleInit 
   ) {}
 
   onModuleInit(): void {
-    this.expiry.onSweep((now) => this.sweep(now));
+    this.expiry.onSweep(() => this.answers.settle());
+    this.expiry.onErasure((now) => this.eraseExpired(now));
   }
 
   reencrypt(): Promise<number> {
@@ -45,8 +46,7 @@ export class DeathNoticeRetentionService implements EpochContents, OnModuleInit 
     await this.notices.dropLookupTags(tx);
   }
 
-  private async sweep(now: number): Promise<void> {
-    await this.answers.settle();
+  private async eraseExpired(now: number): Promise<void> {
     const before = now - LIMITS.keptSeconds * 1000;
     const notices = await eraseInBatches(
       this.db,
