@@ -120,6 +120,12 @@ export class StatementRepository {
     return reader.scalar(queries.lastSeq());
   }
 
+  /** When the last stored statement was received; 0 without one. */
+  async lastReceivedAt(reader: Reads): Promise<number> {
+    const last = await reader.first(kysely.selectFrom('statements').select('received_at').orderBy('seq', 'desc'));
+    return last?.received_at ?? 0;
+  }
+
   /** The last sequence number of each of these types that has a statement after `after`. */
   listLatestByType(reader: Reads, after: number, types: Types): Promise<RowOf<typeof LATEST>[]> {
     return reader.all(queries.latestByType(after, types), LATEST);

@@ -35,7 +35,9 @@ async function backUp(node: FederationNode, { isDownloaded = true } = {}): Promi
     join(node.folder, `../file-${String(files++)}`),
     null,
   );
-  if (isDownloaded) await node.get(Database).write((tx) => noteDownload(tx, noteOf(header, null)));
+  // The command does not use the nodes' shifted clock.
+  const note = { ...noteOf(header, null), at: clock.now() };
+  if (isDownloaded) await node.get(Database).write((tx) => noteDownload(tx, note));
   return file;
 }
 const foundOn = async (node: FederationNode, id: string) => {

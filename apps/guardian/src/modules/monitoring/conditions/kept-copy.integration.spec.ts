@@ -2,19 +2,23 @@
 import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
+import { encodeBase64url, systemRng } from '@wardkeep/crypto/internal';
+import { signStatement } from '@wardkeep/protocol/internal';
 import { backUpNode } from '../../../node/back-up-node.js';
 import { loadConfig } from '../../../platform/config/node-config.js';
 import { type FederationNode, type NodeFederation, startTestFederation } from '../../../testing/test-federation.js';
-import { enrolOn } from '../../reshare/enrolled.fixture.js';
+import { type Enrolled, enrolOn } from '../../reshare/enrolled.fixture.js';
 import { ShiftedClock } from '../../reshare/refresh.fixture.js';
 import { ShareFileWriterService } from '../../share-files/share-file-writer.service.js';
 import { ShareScheduleWorker } from '../../share-files/share-schedule.worker.js';
+import { StatementService } from '../../statements/statement.service.js';
 import { StorageCheckService } from './storage-check.service.js';
 
 const DAY = 24 * 3_600_000;
 const LOGIN = { name: 'maria', password: 'correct horse battery staple' };
 const clock = new ShiftedClock();
 let federation: NodeFederation;
+let backup: Enrolled;
 let [ada, ben] = [] as unknown as [FederationNode, FederationNode];
 
 const warningOf = async (node: FederationNode) => (await node.get(StorageCheckService).observe())['stale-share-file'];
@@ -36,7 +40,7 @@ beforeAll(async () => {
   await mkdir(folder);
   const schedule = { folder, everyHours: 24, keep: 7, passphrase: LOGIN.password };
   await ada.admin('PUT', '/share-file/schedule', { schedule });
-  await enrolOn(federation.nodes);
+  backup = await enrolOn(federation.nodes);
 });
 afterAll(() => federation.stop());
 
@@ -83,9 +87,26 @@ describe('when the only download predates every backup', () => {
     expect((await warningOf(ada))?.detail).toContain('lacks newer backups');
   });
 
-  it('stops warning after a new download, for as long as that lacks no backup', async () => {
+  it('stops warning after a new download, for as long as nothing changes', async () => {
     await download();
     clock.shift += 365 * DAY;
     expect(await warningOf(ada)).toBeNull();
+  });
+
+  it('warns again once an owner has asked for a deletion, without any new backup', async () => {
+    const { version, federationId, epoch, signer, backupId } = backup.policy.body;
+    const nonce = encodeBase64url(systemRng.bytes(32));
+    const body = {
+      type: 'deletion',
+      version,
+      federationId,
+      epoch,
+      signer,
+      backupId,
+      nonce,
+      issuedAt: clock.now(),
+    } as const;
+    await ada.get(StatementService).accept({ text: signStatement(body, backup.ownerKey).text }, 'client');
+    expect((await warningOf(ada))?.detail).toContain('lacks later changes');
   });
 });

@@ -11,6 +11,7 @@ import { FederationService } from '../../membership/federation.service.js';
 import { CopyInventoryService } from '../../share-files/copies/copy-inventory.service.js';
 import { findKeptEpoch, findShareFileNote } from '../../share-files/share-file-note.js';
 import { ShareScheduleWorker } from '../../share-files/share-schedule.worker.js';
+import { StatementRepository } from '../../statements/statement.repository.js';
 import { type ConditionCheck, finding, type Observations } from './condition-state.js';
 import { findServedMembership } from './federation-check.service.js';
 
@@ -31,6 +32,7 @@ export class StorageCheckService implements ConditionCheck {
     private readonly health: HealthService,
     private readonly lost: LostVersionRepository,
     private readonly backups: BackupRepository,
+    private readonly statements: StatementRepository,
     private readonly schedule: ShareScheduleWorker,
     private readonly copies: CopyInventoryService,
     private readonly rollback: RollbackService,
@@ -93,9 +95,13 @@ export class StorageCheckService implements ConditionCheck {
     const epoch = copy?.epoch ?? (await findKeptEpoch(this.settings));
     if (epoch !== null && epoch < membership.current.epoch)
       return finding('Your copy of the share file predates a reshare.', { at });
-    if (!(await this.backups.hasCommitted(this.database, copy?.at))) return null;
+    if (!(await this.backups.hasCommitted(this.database))) return null;
     if (at === null) return finding('This node holds backups, and knows of no share file that was downloaded.');
     if (this.clock.now() - at <= MAX_SHARE_FILE_AGE_MS) return null;
-    return finding(`Your copy of the share file, made at ${new Date(at).toISOString()}, lacks newer backups.`, { at });
+    const lacks = (what: string): ConditionFinding =>
+      finding(`Your copy of the share file, made at ${new Date(at).toISOString()}, lacks ${what}.`, { at });
+    if (await this.backups.hasCommitted(this.database, at)) return lacks('newer backups');
+    // A restore would forget a veto, a deletion or stricter conditions too.
+    return (await this.statements.lastReceivedAt(this.database)) > at ? lacks('later changes') : null;
   }
 }
