@@ -80,10 +80,14 @@ it('tells peers a working address, and links warnings to it', async () => {
 
 it('keeps it after a restart, and has the doctor test no other', async () => {
   await page.close();
+  const diagnose = async () => JSON.stringify((await wardkeep(['guardian', 'doctor', '--dir', node.folder])).json);
   await node.stop();
+  const stopped = await diagnose();
+  expect(stopped).toContain(`${newUrl()} could not be checked`);
+  expect(stopped).not.toContain(node.url);
   await federation.startAll([1]);
   await expectWarningWithNewUrl('second@example.org');
-  const report = JSON.stringify((await wardkeep(['guardian', 'doctor', '--dir', node.folder])).json);
+  const report = await diagnose();
   expect(report).toContain(`${newUrl()} reaches this node`);
   expect(report).not.toContain(node.url);
 });

@@ -1,4 +1,9 @@
+import { encodeBase64url } from '@wardkeep/crypto/internal';
 import { ADMIN_API, isNodeUrl, NODE_API, verifyCard } from '@wardkeep/protocol/internal';
+import { AnnouncementRepository } from '../../modules/membership/announcement.repository.js';
+import type { Database } from '../../platform/database/index.js';
+import { readNodeKeys } from '../../platform/keystore/node-key.repository.js';
+import { SettingsRepository } from '../../platform/settings/settings.repository.js';
 import { PROCESS_HEADER } from '../../platform/health/process-header.js';
 import { codeOf } from '../../platform/system-fault.js';
 import { DeadlineError } from '../../platform/tasks/deadline.js';
@@ -33,20 +38,33 @@ interface Target {
   readonly stepMs: number;
 }
 
-/**
- * Checks that every URL that the node has announced, or will announce at its next start, leads to this very node.
- *
- * @param announcedUrl - The `publicUrl` that the node has read already. A move since then has replaced it.
- */
+interface Announced {
+  /** The `publicUrl` that the node has read already. A move since then has replaced it. */
+  readonly configured: string | null;
+  readonly urls: readonly string[] | undefined;
+}
+
+/** Reads the node's newest announcement, for when it cannot be asked. */
+export async function readAnnounced(reader: Database): Promise<Announced> {
+  const own = (await readNodeKeys(reader)).flatMap(({ public_key: key }) => (key === null ? [] : encodeBase64url(key)));
+  const all = await new AnnouncementRepository(reader).findAll(own);
+  return {
+    configured: await new SettingsRepository(reader).find('announced-url'),
+    urls: all.sort((a, b) => a.body.issuedAt - b.body.issuedAt).at(-1)?.body.urls,
+  };
+}
+
+/** Checks that every URL that the node has announced, or will announce at its next start, leads to this very node. */
 export async function checkPublicUrl(
   { file }: Setup,
   node: NodeState,
   stepMs: number,
-  announcedUrl?: string | null,
+  announced?: Announced,
 ): Promise<Finding[]> {
   const card = typeof node === 'string' ? undefined : await findCard(node);
-  const configured = card !== undefined && file?.publicUrl === announcedUrl ? undefined : file?.publicUrl;
-  const given = [configured ?? '', ...(card?.urls ?? [])].filter(isNodeUrl);
+  const known = card?.urls ?? announced?.urls;
+  const configured = known !== undefined && file?.publicUrl === announced?.configured ? undefined : file?.publicUrl;
+  const given = [configured ?? '', ...(known ?? [])].filter(isNodeUrl);
   const urls = [...new Set(given.map((url) => url.replace(/\/+$/, '')))];
   if (urls.length === 0) return [NEEDS_CONFIGURATION];
   const target = { node, signingKey: card?.signingKey, mayHaveOthers: file?.database === 'postgresql', stepMs };

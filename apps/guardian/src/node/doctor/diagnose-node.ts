@@ -3,7 +3,6 @@ import { cryptoReady, systemRng } from '@wardkeep/crypto/internal';
 import { AlertKeystore } from '../../modules/monitoring/conditions/alert-secrets.js';
 import type { StartOptions } from '../../platform/config/node-config.js';
 import { withDeadline } from '../../platform/tasks/deadline.js';
-import { SettingsRepository } from '../../platform/settings/settings.repository.js';
 import { checkAlerts, readAlertRecipients } from './check-alerts.js';
 import { checkConditions } from './check-conditions.js';
 import { checkConfiguration } from './check-configuration.js';
@@ -11,7 +10,7 @@ import { checkDatabase } from './check-database.js';
 import { checkFiles } from './check-files.js';
 import { checkMailThrough, checkStoredMail, MAIL_REMEDY, readStoredMail } from './check-mail.js';
 import { checkNode } from './check-node.js';
-import { checkPublicUrl } from './check-public-url.js';
+import { checkPublicUrl, readAnnounced } from './check-public-url.js';
 import { checkRootKey } from './check-root-key.js';
 import { checkTlsFiles } from './check-tls.js';
 import { failedWith, type Finding } from './finding.js';
@@ -45,10 +44,9 @@ export async function diagnoseNode(options: StartOptions, stepMs = STEP_MS): Pro
     // Without the root key, secrets come from the copies that a sealed node keeps for its alerts.
     const keys =
       key.keystore ?? new AlertKeystore({ resolve: (name) => resolve(setup.folder, name) }, reader, systemRng);
-    const announcedUrl = await new SettingsRepository(reader).find('announced-url');
     return {
       key,
-      announcedUrl,
+      announced: await readAnnounced(reader),
       mail: await readStoredMail(reader, keys),
       recipients: await readAlertRecipients(reader, keys),
     };
@@ -60,7 +58,7 @@ export async function diagnoseNode(options: StartOptions, stepMs = STEP_MS): Pro
   const [tls, publicUrl, mail, conditions] = await Promise.all([
     guarded(() => checkTlsFiles(setup), 'Correct tls in node.json, or replace the files that it names.'),
     guarded(
-      () => checkPublicUrl(setup, node, stepMs, database.value?.announcedUrl),
+      () => checkPublicUrl(setup, node, stepMs, database.value?.announced),
       'Check the DNS record, firewall and proxy.',
     ),
     guarded(checkMail, MAIL_REMEDY),
