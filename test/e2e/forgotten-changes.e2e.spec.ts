@@ -3,9 +3,9 @@ import { afterAll, expect, it } from '@jest/globals';
 import { changePolicy, checkUp, checkWallets, deleteBackup, fetchPolicy } from '@wardkeep/client/internal';
 import { EMPTY_PLAN } from '@wardkeep/protocol/internal';
 import { enrolPerson, type Person } from './claims/index.js';
-import { RunningFederation, waitFor } from './harness/index.js';
+import { forgetInFire } from './forget-in-fire.js';
+import { RunningFederation } from './harness/index.js';
 import { agreeAll, untilStage } from './harness/reshares.js';
-import { restoreElsewhere } from './wardkeep.js';
 
 let federation: RunningFederation;
 afterAll(() => federation?.close());
@@ -26,17 +26,7 @@ it('a check-up reports the changes that a fire forgot, also after a reshare, unt
   const forgotten = () =>
     Promise.all(people.map(async ({ device }) => (await checkUp(device)).backups[0]!.hasForgottenChange === true));
   await change(0);
-  for (const node of nodes) await restoreElsewhere(node, `${node.folder}-old`);
-  await change(2);
-
-  for (const node of nodes) await node.stop();
-  for (const node of nodes) await node.restoreData(`${node.folder}-old`);
-  for (const node of nodes) await node.start();
-  for (const node of nodes.slice(0, 2)) {
-    await waitFor('its peers', async () => (await node.get('/admin/v1/federation')).putBack.generation !== null);
-    await node.post('/admin/v1/node/claim-instance', { formerDestroyed: true });
-  }
-  for (const node of nodes) await node.untilReady();
+  await forgetInFire(federation, () => change(2));
   expect(await forgotten()).toEqual([false, false, true, true]);
 
   for (const node of nodes) await node.post('/admin/v1/afresh');

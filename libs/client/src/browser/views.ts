@@ -59,6 +59,8 @@ export interface BackupOverview extends Readonly<Pick<StoredBackup, 'identity' |
   readonly isUnderHeld: boolean;
   /** Time at which a deletion takes effect, in milliseconds since 1970; null unless the owner deleted the backup. */
   readonly endsAt: number | null;
+  /** The owner's own waiting period for a recovery. Missing if the federation's applies. */
+  readonly delaySeconds?: number;
   /** The inheritance path; null if the backup has none. */
   readonly heirs: HeirsOverview | null;
   /** True if only heirs can open the backup. */
@@ -197,6 +199,7 @@ function backupOverview(
   const { recovery, inheritance } = header.paths;
   const policy = parseEnvelopeOf(backup.policy, 'policy').body;
   const { silenceSeconds = 0 } = policy.paths.inheritance ?? {};
+  const { delaySeconds } = policy.paths.recovery ?? {};
   return {
     federationId,
     backupId,
@@ -211,6 +214,7 @@ function backupOverview(
     guardians,
     isUnderHeld: holders.length < guardians,
     endsAt: backup.endsAt ?? null,
+    ...(delaySeconds !== undefined && { delaySeconds }),
     heirs: inheritance === undefined ? null : { unlock: inheritance.unlock, silenceSeconds },
     isWill: recovery === undefined,
     ...(isUnopenedWill(backup) && { isUnopenedWill: true }),

@@ -251,6 +251,7 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
           <Stack gap="lg">
             <Review
               {...{ federation, secret, owner, heirs, isWill }}
+              delaySeconds={replaces?.delaySeconds}
               unlock={phrase.source === 'none' ? 'quorum' : 'phrase'}
             />
             {heirs === null ? null : <RenewedPeople {...{ plans, heirs }} />}

@@ -17,10 +17,13 @@ interface ReviewProps {
   readonly unlock: 'phrase' | 'quorum';
   /** Whether only beneficiaries can open the backup. */
   readonly isWill: boolean;
+  /** The owner's own waiting period for a recovery, which a renewal keeps. */
+  readonly delaySeconds: number | undefined;
 }
 
 /** The summary before enrolment. It lists everyone involved, and does not show the secret. */
-export function Review({ federation, secret, owner, heirs, unlock, isWill }: ReviewProps): React.JSX.Element {
+export function Review(props: ReviewProps): React.JSX.Element {
+  const { federation, secret, owner, heirs, unlock, isWill, delaySeconds } = props;
   const { t } = useTranslation('later');
   const format = useFormat();
   const now = useNow();
@@ -49,7 +52,7 @@ export function Review({ federation, secret, owner, heirs, unlock, isWill }: Rev
       t('review.guardians', { needed: size.approvalThreshold, all: size.guardians }),
       format.list(guardians.map(({ name }) => name)),
     ],
-    [t('review.delay'), isWill ? t('review.noRecovery') : span(policies.recoveryDelaySeconds)],
+    [t('review.delay'), isWill ? t('review.noRecovery') : span(delaySeconds ?? policies.recoveryDelaySeconds)],
     heirs === null ? null : [t('review.waiting'), span(waitingSecondsOf(template, federation, unlock))],
   ];
   return (
