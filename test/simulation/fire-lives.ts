@@ -4,6 +4,7 @@ import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { dropRenewals, fire, noteLosses, passMinutes, restoreByDeclaration, startAfresh } from './commands/fire.js';
 import * as the from './commands/index.js';
 import { addVersion, draftPolicy } from './commands/owner-key.js';
+import { beginReshare } from './commands/reshare.js';
 import type { Life } from './life.js';
 import { identityOf, newestOf } from './people.js';
 import { concludeClaims } from './random-life.js';
@@ -321,6 +322,35 @@ export const FIRE_LIVES: Readonly<Record<string, Script>> = {
     claim('Ada'),
     wait(2),
     isTold('older'),
+    concludeClaims,
+  ),
+  'drop-while-heirs-wait': script(
+    '3-of-4',
+    enrolWill('Ada'),
+    inherit('Ada'),
+    wait(1),
+    save(),
+    on('Ada', the.renew, terms()),
+    save(1),
+    burn,
+    afresh,
+    drop,
+    () => passMinutes(2),
+    isTold('expired'),
+    isMailed('', 'need to open a new claim'),
+  ),
+  'theft-after-fire': script(
+    '3-of-4',
+    enrolWill('Ada'),
+    inherit('Ada'),
+    wait(1),
+    save(),
+    burn,
+    afresh,
+    (life) => life.federation.takeOffline(life.federation.guardians[2]!),
+    (life) => beginReshare(life, 1, 'done', { isForTheft: true }),
+    () => passMinutes(2),
+    isMailed('', 'approve your claim again'),
     concludeClaims,
   ),
   'drop-during-wait': script(

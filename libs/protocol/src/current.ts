@@ -408,10 +408,9 @@ export {
   type ClaimantFacts,
   type ClaimantItem,
   type ClaimantStep,
-  claimantMailTurns,
   findClaimantStep,
-  withPeerProgress,
 } from './claims/claimant-step.js';
+export { claimantMailTurns, withPeerProgress } from './claims/claimant-turns.js';
 export {
   ballotsOf,
   findEffectiveVote,

@@ -67,6 +67,7 @@ export * from './claims/claim-contact.js';
 export * from './claims/claim-parcel.js';
 export * from './claims/claim.js';
 export * from './claims/claimant-step.js';
+export * from './claims/claimant-turns.js';
 export * from './claims/evidence-list.js';
 export * from './claims/evidence.js';
 export * from './claims/notifications.js';

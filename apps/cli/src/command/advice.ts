@@ -15,7 +15,8 @@ const REPAIR_ADVICE =
 export const UNAVAILABLE_ADVICE: Readonly<Record<UnavailableBackup['reason'], string>> = Object.freeze({
   damaged: REPAIR_ADVICE,
   'after-release': 'It is newer than a release to this claim. To get it, open a new claim now: wardkeep claim open',
-  expired: 'The time to open it with this claim is over. To get it, open a new claim now: wardkeep claim open',
+  expired:
+    'The time to open it with this claim is over, or the guardians lost its latest version and brought back an older one. To get it, open a new claim now: wardkeep claim open',
   'left-behind': 'A new claim does not help. Ask the guardians now for their share files from before the reshare.',
   deleted: 'If the owner did not delete it, call a guardian now: until it is erased, they can override the owner key.',
 });
@@ -100,7 +101,9 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   CLOCK_WRONG: CLOCK_ADVICE,
   CLOCK_SKEW: CLOCK_ADVICE,
   FEDERATION_SPLIT:
-    'Stop using this folder with this federation. Tell your guardians: they must settle which config is valid. Then join from an empty folder with an invite to that config, and enrol again.',
+    'Stop using this folder with this federation. Tell your guardians: they must settle which config is valid. Then join from an empty folder with an invite to that config, and enrol or claim again.',
+  CLAIM_NOT_FOUND:
+    'A new claim can take a minute to reach every guardian. An older one was removed, or forgotten in a restore: its claimant needs a new one (wardkeep claim open).',
   NOT_CLAIMED: 'Open a claim first: wardkeep claim open INVITE',
   INVITE_EXPIRED: 'Ask a guardian for a new invite. This one can still open a claim: wardkeep claim open',
   INVITE_USED_UP: 'Ask a guardian for a new invite. This one can still open a claim: wardkeep claim open',

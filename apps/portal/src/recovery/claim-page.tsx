@@ -26,7 +26,7 @@ import { RecoveredPage } from './recovered-page.js';
 import { RestoreList } from './restore-list.js';
 import { ReplacedNotice } from './replaced-notice.js';
 import { StaleStatusNotice } from './stale-status-notice.js';
-import { UnavailableNotice } from './unavailable-notice.js';
+import { opensWithNewClaim, UnavailableNotice } from './unavailable-notice.js';
 import { useClaimStatus } from './use-claim-status.js';
 import { VoteList, VoteProgress } from './vote-progress.js';
 
@@ -143,9 +143,7 @@ export default function ClaimPage(): React.JSX.Element {
   const { wills = [], progress } = report ?? {};
   const unavailable = progress?.unavailable ?? report?.unavailable;
   const hasRestored = (progress?.restored ?? 0) > 0;
-  const needsNewClaim =
-    unavailable?.some(({ reason }) => ['after-release', 'expired'].includes(reason)) === true ||
-    wills.some((will) => will.status === 'expired');
+  const needsNewClaim = opensWithNewClaim(unavailable) || wills.some((will) => will.status === 'expired');
   const isLive = !ENDED.has(stage) && !hasRestored && claim.guesses.every((guess) => guess.status !== 'right');
   const awaitsWill = !ENDED.has(stage) && wills.some((will) => !['taken-over', 'expired'].includes(will.status));
   return (

@@ -1,12 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { FederationSize } from '../membership/federation-size.js';
-import {
-  type ClaimantFacts,
-  type ClaimantItem,
-  claimantMailTurns,
-  findClaimantStep,
-  withPeerProgress,
-} from './claimant-step.js';
+import { type ClaimantFacts, type ClaimantItem, findClaimantStep } from './claimant-step.js';
+import { claimantMailTurns, withPeerProgress } from './claimant-turns.js';
 
 const DAY = 86_400_000;
 const OPEN: ClaimantFacts = {
@@ -67,9 +62,33 @@ describe('the mail to a claimant after a restore', () => {
     expect([0, 31].map((day) => keyOf({ ...waiting, afterRestore: 'paused' }, day))).toEqual([null, null]);
   });
 
+  it('asks for a new claim if only an older version is left, unless the owner has stopped the claim', () => {
+    const left = { ...APPROVED, needsNewClaim: true, afterRestore: DAY };
+    expect([keyOf(left, 2), keyOf({ ...left, status: 'vetoed' }, 2)]).toEqual(['older', 'stopped']);
+  });
+
   it('is sent again once the wait has restarted', () => {
     const keys = [0, 31].map((day) => keyOf({ ...waiting, afterRestore: 2.5 * DAY }, day));
     expect(keys).toEqual(['waiting/1/afresh/2', 'ready/1/afresh/2']);
+  });
+});
+
+describe('the mail to a claimant after a reshare for theft', () => {
+  const voided = { ...APPROVED, voidedIn: 3 };
+
+  it.each([0, 1])('says why approvals are needed again, with %i given since', (approvals) => {
+    const found = findClaimantStep({ ...OPEN, voidedIn: 3, approvals }, 0);
+    expect(found).toMatchObject({ event: 'voided', key: 'admitted/theft/3' });
+  });
+
+  it('asks nothing of a claimant who has already opened her backup', () => {
+    expect(keyOf({ ...voided, status: 'released', isApproved: false, approvals: 0 }, 0)).toBe('admitted');
+  });
+
+  it('reports the new wait and its end, but repeats no ending', () => {
+    const keys = [0, 31].map((day) => keyOf({ ...voided, items: [item()] }, day));
+    expect(keys).toEqual(['waiting/1/theft/3', 'ready/1/theft/3']);
+    expect(keyOf({ ...voided, status: 'withdrawn' }, 0)).toBe('withdrawn');
   });
 });
 

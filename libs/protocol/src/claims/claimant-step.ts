@@ -1,7 +1,5 @@
 /** Decides which step of a claim to report to its claimant by mail (docs/protocol/claims.md). */
-import { decodeBase64url } from '@wardkeep/crypto/internal';
 import { LIMITS } from '../limits.js';
-import type { FederationSize } from '../membership/federation-size.js';
 import type { WillStatus } from '../decision/will-status.js';
 import type { ClaimKind } from '../decision/votes/claim-rules.js';
 import type { ClaimStatus } from '../decision/status/claim-state.js';
@@ -16,6 +14,8 @@ export const CLAIMANT_EVENTS = [
   'approval',
   /** q guardians have approved an inheritance claim, and have yet to match the backups. */
   'approved',
+  /** A reshare for theft has voided the approvals. */
+  'voided',
   'missing-documents',
   'missing-death-check',
   'missing-name',
@@ -29,6 +29,8 @@ export const CLAIMANT_EVENTS = [
   'extended',
   /** The guardians have started afresh, and so has the wait. */
   'restarted',
+  /** The guardians have dropped a lost renewal, and the version before it needs a new claim. */
+  'older',
   'ready',
   /** A backup is ready but unopened, and expires within a week. */
   'expiring',
@@ -71,6 +73,10 @@ export interface ClaimantFacts {
   readonly holds: number;
   /** `paused`: this node does not know yet when anything opens. A time: it started afresh then, after the approval. */
   readonly afterRestore?: 'paused' | number | undefined;
+  /** The epoch whose reshare for theft voided this claim's approvals, if any did. */
+  readonly voidedIn?: number | undefined;
+  /** Whether the claim can only reach older versions, which open to new claims alone. */
+  readonly needsNewClaim?: boolean;
   /** Whether guardians have moved to override the owner key, which can restart a stopped wait. */
   readonly hasOverride: boolean;
   readonly items: readonly ClaimantItem[];
@@ -125,7 +131,17 @@ function step(event: ClaimantEvent, { repeat, ...details }: StepDetails = {}): C
  */
 export function findClaimantStep(facts: ClaimantFacts, now: number): ClaimantStep | null {
   const found = findUsualStep(facts, now);
-  if (found === null) return null;
+  return found && afterRestart(afterTheft(found, facts), facts);
+}
+
+/** A claim that has lost its approvals goes through its steps again, and the first one says why (promise 7). */
+function afterTheft(found: ClaimantStep, { voidedIn, status, isApproved }: ClaimantFacts): ClaimantStep {
+  if (voidedIn === undefined || found.isEnding || (status === 'released' && !isApproved)) return found;
+  const event = found.key === 'admitted' ? 'voided' : found.event;
+  return { ...found, event, key: `${found.key}/theft/${String(voidedIn)}` };
+}
+
+function afterRestart(found: ClaimantStep, facts: ClaimantFacts): ClaimantStep | null {
   if (found.date === null || !facts.isApproved || facts.afterRestore === undefined) return found;
   if (facts.afterRestore === 'paused') return null;
   // The dates of earlier mail no longer hold, so each step that has one is sent again.
@@ -154,6 +170,7 @@ function findApprovedStep(facts: ClaimantFacts, hasOpened: boolean, now: number)
   if (certified !== null || hasOpened) return certified;
   if (status === 'vetoed' || items.some(({ missing }) => missing === 'CLAIM_VETOED')) return step('stopped');
   if (items.some(({ missing }) => missing === 'CLAIM_EXPIRED')) return step('expired');
+  if (facts.needsNewClaim === true) return step('older');
   return findUndecidedStep(facts, now) ?? uncertifiedStep(facts, now);
 }
 
@@ -239,52 +256,4 @@ function findWaitingStep(facts: ClaimantFacts, isLengthened: boolean, now: numbe
   // A recovery shows a waiting backup only if the owner's delay outlasts the federation's, which was reported first.
   if (kind === 'recovery' || holds > 0 || isLengthened) return step('extended', { repeat: holds, date });
   return step('waiting', { repeat: hasOverride ? 0 : total + expired, date });
-}
-
-/** One node's view of a backup's wait. */
-export type ItemProgress = Pick<ClaimantItem, 'backupId' | 'opensAt' | 'opensAtBeforeBounce' | 'isOpened'>;
-
-/**
- * Replaces this node's view of each backup by the federation's. Nodes end a wait at different times, since each doubles it
- * unless it reached the owner, and the claimant needs q of them.
- *
- * @param peers - the reports of the peers that responded. Any other guardian is assumed to agree with this node,
- *   but to have recorded no bounce.
- */
-export function withPeerProgress(
-  items: readonly ClaimantItem[],
-  peers: readonly (readonly ItemProgress[])[],
-  size: FederationSize,
-): readonly ClaimantItem[] {
-  return items.map(({ opensAtBeforeBounce, ...item }) => {
-    const reports = peers.flatMap((peer) => peer.find(({ backupId }) => backupId === item.backupId) ?? []);
-    const isOpened = item.isOpened || reports.some((report) => report.isOpened);
-    if (item.opensAt === null) return { ...item, isOpened };
-    const assumed = opensAtBeforeBounce ?? item.opensAt;
-    const views = [{ ...item, opensAtBeforeBounce }, ...reports];
-    const quorumTime = (timeOf: (view?: ItemProgress) => number | null | undefined): number => {
-      const times = Array.from({ length: size.guardians }, (_, at) => timeOf(views[at]) ?? assumed);
-      return size.quorumReachedAt(times) ?? assumed;
-    };
-    const opensAt = quorumTime((view) => view?.opensAt);
-    const before = quorumTime((view) => view?.opensAtBeforeBounce ?? view?.opensAt);
-    const isLengthened = views.some((view) => isMovedLike(view, opensAt - before));
-    return { ...item, isOpened, opensAt, ...(isLengthened ? { opensAtBeforeBounce: before } : {}) };
-  });
-}
-
-/**
- * Whether the federation's date moved by more than half of what a bounce added on one node. Too few bounces also move it
- * slightly, to the next node's clock, which is not worth a mail.
- */
-function isMovedLike({ opensAt, opensAtBeforeBounce: before }: ItemProgress, movedMs: number): boolean {
-  return opensAt !== null && before !== undefined && opensAt > before && 2 * movedMs > opensAt - before;
-}
-
-/** Orders the guardians that can mail a claimant. The claim id picks the first, which spreads the work. */
-export function claimantMailTurns(claimId: string, indexes: readonly number[]): readonly number[] {
-  const [shift = 0] = decodeBase64url(claimId);
-  // Ranks do not depend on who else responds, so nodes that see different peers still agree on the order.
-  const rankOf = (index: number): number => (index * 97 + shift) % 256;
-  return indexes.toSorted((a, b) => rankOf(a) - rankOf(b) || a - b);
 }

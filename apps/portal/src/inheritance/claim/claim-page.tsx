@@ -11,6 +11,7 @@ import type { ChosenDocument, DocumentKind } from '../../recovery/evidence-field
 import { ReplacedNotice } from '../../recovery/replaced-notice.js';
 import { StaleStatusNotice } from '../../recovery/stale-status-notice.js';
 import { useClaimStatus } from '../../recovery/use-claim-status.js';
+import { opensWithNewClaim } from '../../recovery/unavailable-notice.js';
 import { Problem } from '../../shell/problem.js';
 import { Waiting } from '../../shell/waiting.js';
 import { OtherBeneficiaries, SentDetails } from './claim-details.js';
@@ -50,7 +51,7 @@ function ClaimOfHeirs(props: {
   const needsNewClaim =
     mayBeBlocked ||
     items.some(({ claimAgainAt = Infinity }) => claimAgainAt <= query.dataUpdatedAt) ||
-    report?.unavailable?.some(({ reason }) => reason === 'after-release') === true;
+    opensWithNewClaim(report?.unavailable);
   const isComplete = (stage === 'waiting' || stage === 'open') && items.every((item) => item.isComplete);
   return (
     <StatusPage

@@ -65,13 +65,21 @@ export function defaultsSince(membership: Membership, openedAt: number): Pick<Me
   return { current, policies: { ...policies, recoveryDelaySeconds, inheritanceWaitingSeconds } };
 }
 
-/** When a reshare for theft voided a live claim's approvals; null if none did. */
-export function approvalsVoidedAt({ votes, stored }: ClaimRecord, { chain }: Membership): number | null {
+/** The last reshare for theft, if it voided an approval among these votes. */
+export function findVoidingTheft(
+  votes: ClaimRecord['votes'],
+  { chain }: Membership,
+): Membership['chain'][number] | null {
   const theft = chain.findLast(({ config }) => config.statement.body.afterTheft);
   if (theft === undefined) return null;
-  const hasLost = votes.some(({ vote }) => vote.decision === 'approve' && vote.by.epoch < theft.config.epoch);
-  const voidedAt = startOf(theft);
-  if (!hasLost || voidedAt === null) return null;
+  return votes.some(({ vote }) => vote.decision === 'approve' && vote.by.epoch < theft.config.epoch) ? theft : null;
+}
+
+/** When a reshare for theft voided a live claim's approvals; null if none did. */
+export function approvalsVoidedAt({ votes, stored }: ClaimRecord, membership: Membership): number | null {
+  const theft = findVoidingTheft(votes, membership);
+  const voidedAt = theft && startOf(theft);
+  if (voidedAt === null) return null;
   const hadEnded = isFinalClaimStatus(stored.status) && stored.expiresAt < voidedAt;
   return hadEnded ? null : voidedAt;
 }

@@ -1,9 +1,11 @@
 import {
+  backupsNeedingNewClaim,
   type ClaimantFacts,
   type ClaimantItem,
   type ClaimedWill,
   type ClaimState,
   effectiveHolds,
+  findVoidingTheft,
   isFinalClaimStatus,
   LIMITS,
   recoveryDeadline,
@@ -44,6 +46,8 @@ export function claimantFactsOf(snapshot: ClaimSnapshot, now: number): ClaimantF
       expiresAt: deadlineOf(state, will),
     })),
     afterRestore: findRestore(snapshot),
+    voidedIn: findVoidingTheft(facts.votes, snapshot.membership)?.config.epoch,
+    needsNewClaim: backupsNeedingNewClaim(state, snapshot.backups).length > 0,
     hasOverride: facts.overrides.length > 0,
     items: [...items.values()].slice(0, LIMITS.backupsPerClaim),
   };

@@ -3,6 +3,7 @@ export const claimantEn = {
   'subject.admitted': 'A guardian has accepted your claim for review',
   'subject.approval': 'Approvals for your claim: {count} of {total}',
   'subject.approved': 'The guardians have approved your claim',
+  'subject.voided': 'The guardians need to approve your claim again',
   'subject.missing-documents': 'Your claim needs more documents',
   'subject.missing-death-check': 'A guardian still needs to verify the death',
   'subject.missing-name': 'The guardians have not confirmed you as a beneficiary',
@@ -12,6 +13,7 @@ export const claimantEn = {
   'subject.undecided': 'Your claim expires soon without a decision',
   'subject.waiting': 'The waiting period for your claim has started',
   'subject.restarted': 'The waiting period has started again',
+  'subject.older': 'You need to open a new claim',
   'subject.extended': 'Your waiting period now ends on {date}',
   'subject.ready': 'Your inheritance is ready to open',
   'subject.ready.some': 'Items ready to open: {count} of {total}',
@@ -36,6 +38,8 @@ export const claimantEn = {
     'Your claim has {count} of the {total} approvals that it needs. Contact the other guardians, so that they can check your identity and approve it by {date}.',
   approved:
     'Enough guardians have approved your claim. Next, they check whether the person left anything with them, and whether it is meant for you. If you hear nothing within a few days, look at your claim page: the guardians may need proof of another name of that person.',
+  voided:
+    'A guardian’s machine was stolen or broken into, so earlier approvals and dates no longer count. Your claim stays open. Contact the guardians: {total} of them need to approve it again by {date}, and the waiting period starts after that.',
   'missing-documents':
     'Too few guardians have seen all the documents that this claim requires. Ask a guardian which ones are missing.',
   'missing-death-check':
@@ -55,7 +59,9 @@ export const claimantEn = {
   'recovery.waiting':
     'The guardians have approved your recovery, and the waiting period has started. It ends on {date}, unless you chose a different waiting period for your backup. You will get another email when it is over.',
   restarted:
-    'The guardians lost several of their machines, and have restored them. For safety, every waiting period has started again. Yours now ends on {date}. You do not need a new claim.',
+    'The guardians lost several of their machines, and have restored them. For safety, every waiting period has started again. Earlier dates no longer hold. Your claim page shows the new one, and whether anything needs a new claim.',
+  older:
+    'The guardians lost the latest version of a backup when they restored their machines. An older version remains, which only a new claim can open. Start one now: the guardians will need to approve it, and the waiting period will start again.',
   extended:
     'The waiting period for your claim has been extended. It is now expected to end on {date}, and this replaces any earlier date. You will get another email when it is over.',
   'recovery.extended':

@@ -5,6 +5,7 @@ export const claimantEs: ClaimantMessages = {
   'subject.admitted': 'Un guardián ha admitido su solicitud',
   'subject.approval': 'Aprobaciones de su solicitud: {count} de {total}',
   'subject.approved': 'Los guardianes han aprobado su solicitud',
+  'subject.voided': 'Los guardianes deben aprobar de nuevo su solicitud',
   'subject.missing-documents': 'Faltan documentos en su solicitud',
   'subject.missing-death-check': 'Un guardián aún debe verificar el fallecimiento',
   'subject.missing-name': 'Los guardianes no han confirmado que usted sea beneficiario',
@@ -14,6 +15,7 @@ export const claimantEs: ClaimantMessages = {
   'subject.undecided': 'Su solicitud caducará pronto sin resolverse',
   'subject.waiting': 'Ha comenzado el plazo de espera de su solicitud',
   'subject.restarted': 'El plazo de espera ha vuelto a empezar',
+  'subject.older': 'Debe abrir una solicitud nueva',
   'subject.extended': 'Su plazo de espera termina ahora el {date}',
   'subject.ready': 'Ya puede abrir su herencia',
   'subject.ready.some': 'Elementos listos para abrir: {count} de {total}',
@@ -38,6 +40,8 @@ export const claimantEs: ClaimantMessages = {
     'Su solicitud tiene {count} de las {total} aprobaciones necesarias. Contacte con los demás guardianes para que comprueben su identidad y la aprueben antes del {date}.',
   approved:
     'Su solicitud ya tiene las aprobaciones necesarias. Ahora los guardianes comprobarán si esa persona les confió algo y si está destinado a usted. Si no tiene noticias en unos días, consulte la página de su solicitud: quizá los guardianes necesiten una prueba de otro nombre de esa persona.',
+  voided:
+    'Alguien robó la máquina de un guardián o entró en ella, así que las aprobaciones y fechas anteriores ya no valen. Su solicitud sigue abierta. Contacte con los guardianes: {total} de ellos deben aprobarla de nuevo antes del {date}, y el plazo de espera empieza después.',
   'missing-documents':
     'Aún no hay suficientes guardianes que hayan visto todos los documentos necesarios. Pregunte a un guardián cuáles faltan.',
   'missing-death-check':
@@ -57,7 +61,9 @@ export const claimantEs: ClaimantMessages = {
   'recovery.waiting':
     'Los guardianes han aprobado su recuperación y ha comenzado el plazo de espera. Termina el {date}, salvo que usted eligiera otro plazo para su copia. Recibirá otro correo cuando termine.',
   restarted:
-    'Los guardianes perdieron varias de sus máquinas y las han restaurado. Por seguridad, todos los plazos de espera han vuelto a empezar. El suyo termina ahora el {date}. No necesita una solicitud nueva.',
+    'Los guardianes perdieron varias de sus máquinas y las han restaurado. Por seguridad, todos los plazos de espera han vuelto a empezar. Las fechas anteriores ya no valen. La página de su solicitud indica la nueva, y si algo necesita otra solicitud.',
+  older:
+    'Los guardianes perdieron la última versión de una copia al restaurar sus máquinas. Queda una versión anterior, que solo puede abrirse con una solicitud nueva. Iníciela ahora: los guardianes tendrán que aprobarla y el plazo de espera volverá a empezar.',
   extended:
     'El plazo de espera de su solicitud se ha ampliado. Ahora está previsto que termine el {date}, y esta fecha sustituye a cualquier otra anterior. Recibirá otro correo cuando termine.',
   'recovery.extended':
