@@ -85,6 +85,8 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   REHEARSAL_CONFLICT: 'Another device with your key was rehearsing at the same time. Try again.',
   TOO_FEW_GUARDIANS:
     'Nothing is lost, and progress is saved. Try again when more guardians are reachable. If their addresses have changed, ask a guardian for a current one: wardkeep join INVITE --address URL',
+  EPOCH_STALE:
+    'Try another guardian. If all of them were restored from files older than their last reshare, ask for a new invite, and open a new claim from an empty folder (--state).',
   PARTS_NOT_HELD: REPAIR_ADVICE,
   QUOTA_EXCEEDED:
     'Ask a guardian for an invite with a larger quota, and run: wardkeep join INVITE. It applies from your next enrolment or renewal.',
@@ -146,7 +148,7 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   RESCUE_SHEET_MISSING: 'Pass --sheet, or omit the passphrase options to be prompted for the sheet.',
   RESCUE_SHEET_NEWER: 'Use the version of wardkeep that printed the sheet, or a newer one.',
   RESCUE_SHEET_WRONG:
-    'Nothing was changed. A sheet opens the copies made from its date until it was replaced. Use the newest of both.',
+    'Nothing was changed. A sheet opens the copies made from its date until it was replaced. Use the sheet that was in use when the file was made.',
   SHARE_FILE_FORGED:
     'Nothing was changed. Someone else may be able to write to the storage: change its password, and tell the other guardians.',
   SHARE_FILE_UNKNOWN: 'Use a file written by wardkeep guardian backup, or downloaded from the admin app.',

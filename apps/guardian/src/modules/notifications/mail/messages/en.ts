@@ -141,7 +141,7 @@ export const en = {
   'act.changed.owner':
     'Open Wardkeep on the device that holds your backup, and check that these guardians have it. If the page that you use is not listed above, do it today: it will help you to move your keys before it closes. If the device cannot reach them, start a recovery, enter the code from your recovery kit, and give one of the addresses above when asked. If your page no longer opens, go to one of these addresses, and open your key file or recover your backup there. If your keys or your kit are refused, call a guardian.\n\nYour recovery kit and letters still work with these addresses, but print new ones when you can. Your beneficiaries also get the addresses, if you gave their email address. Their email does not name you.',
   'act.changed.others':
-    'You do not need to do anything, but please keep this email. If you have a Wardkeep letter, or get one later, it still works: enter its code first, then one of these addresses if you are asked for one.',
+    'Please keep this email. If you have a Wardkeep letter, or get one later, it still works: enter its code first, then one of these addresses if you are asked for one.',
   'act.others.open': 'If you know that this person is alive, call a guardian now. To learn what happens next, visit:',
   'act.others.ended': 'You do not need to do anything. To learn more about Wardkeep, visit:',
 

@@ -146,7 +146,7 @@ export const es: Messages = {
   'act.changed.owner':
     'Abra Wardkeep en el dispositivo que tiene su copia y compruebe que estos guardianes la conservan. Si la página que usa no aparece arriba, hágalo hoy: le ayudará a trasladar sus claves antes de cerrar. Si el dispositivo no logra conectar, inicie una recuperación, escriba el código de su kit de recuperación e indique una de estas direcciones cuando se le pida. Si su página ya no se abre, vaya a una de ellas y abra allí su archivo de claves o recupere su copia. Si se rechazan sus claves o su kit, llame a un guardián.\n\nSu kit y sus cartas siguen funcionando con estas direcciones, pero imprímalos de nuevo cuando pueda. Sus beneficiarios también reciben las direcciones, si usted indicó su correo. En su mensaje no aparece el nombre de usted.',
   'act.changed.others':
-    'No tiene que hacer nada, pero guarde este correo. Si tiene una carta de Wardkeep, o la recibe más adelante, sigue siendo válida: escriba primero su código y, si se le pide, una de estas direcciones.',
+    'Guarde este correo. Si tiene una carta de Wardkeep, o la recibe más adelante, sigue siendo válida: escriba primero su código y, si se le pide, una de estas direcciones.',
   'act.others.open':
     'Si sabe que esa persona vive, llame ahora a un guardián. Para saber qué ocurre a continuación, visite:',
   'act.others.ended': 'No tiene que hacer nada. Para saber más sobre Wardkeep, visite:',
