@@ -8,11 +8,16 @@ interface Messages {
 
 describe('what operators are told about share files from before a reshare', () => {
   it.each([
-    ['en', /still open the backups/, /new .*then destroy/is, /destroy .* all copies, including automatic/i],
+    [
+      'en',
+      /still open the backups/,
+      /wait until .*guardians.*then destroy/is,
+      /destroy .* all copies, including automatic/i,
+    ],
     [
       'es',
       /siguen abriendo las copias/,
-      /nuevo.*después destruya/is,
+      /espere .*guardianes.*después destruya/is,
       /destruya .* duplicados, también los automáticos/i,
     ],
   ])('says in %s that they still open backups, and to destroy every copy', (language, risk, order, destroy) => {
