@@ -112,6 +112,11 @@ describe('a node with a rescue sheet and storage', () => {
     expect(clock.now() - (await status()).copies[0]!.seenAt).toBeLessThan(HOUR);
   });
 
+  it('replaces an unchanged copy after 30 days, in case the storage has damaged it', async () => {
+    await copyNow();
+    expect([await copiesAfter(29 * 24), await copiesAfter(24), await copiesAfter(24)]).toEqual([false, true, false]);
+  });
+
   it.each([
     ['an account', () => ada.admin('POST', '/operators', { ...LOGIN, role: 'admin' })],
     ['a statement', () => say('check-in', 0)],

@@ -14,6 +14,8 @@ import type { Copy, Stage } from './copies.repository.js';
 
 /** The least time between two copies. What is left of twelve hours, and of one hour, is for the upload. */
 const PAUSE_MS = { routine: 10 * 3_600_000, urgent: 30 * 60_000 };
+/** A listing shows no damage inside a file, so even an unchanged copy is replaced at this age. */
+const MAX_AGE_MS = 30 * 24 * 3_600_000;
 
 /** Decides whether the node has changed since a copy. Logins, audit entries and bookkeeping are not changes. */
 @Injectable()
@@ -33,6 +35,7 @@ export class CopyChangesService {
   async isDueAfter(last: Copy | undefined): Promise<boolean> {
     if (last === undefined || !(await this.isAt(last))) return true;
     const age = this.clock.now() - last.at;
+    if (age >= MAX_AGE_MS) return true;
     // If the clock was set back, the copy's age is unknown.
     if (age >= PAUSE_MS.routine || age < 0) {
       if (last.epoch !== null && last.mark === null) return true;

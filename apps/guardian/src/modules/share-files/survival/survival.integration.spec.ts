@@ -74,9 +74,10 @@ it('moves the date of unchanged copies forward, and names overdue drills', async
   await pass(1);
   const copies = storages.map((each) => each.copies.at(-1));
   expect((await answer()).guardians.filter((each) => each.isDrillOverdue)).toEqual([]);
-  await pass(370);
+  await pass(20);
   expect(storages.map((each) => each.copies.at(-1))).toEqual(copies);
   expect((await answer()).before).toBeGreaterThan(life.clock.now() - DAY);
+  await pass(350);
   expect((await answer()).guardians.map((each) => each.isDrillOverdue)).toEqual([true, true, true]);
 });
 
