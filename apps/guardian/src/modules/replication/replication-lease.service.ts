@@ -24,14 +24,15 @@ export class ReplicationLeaseService {
     // SQLite admits one process only.
     if (this.db.provider === 'sqlite') return true;
     if (performance.now() < this.#renewAt) return true;
-    const now = this.clock.now();
     const renewAt = performance.now() + LEASE_MS / 2;
-    const until = now + LEASE_MS;
     const isHeld = await this.db.write(async (tx) => {
       const [owner, end] = (await this.settings.find(KEY, tx))?.split(' ') ?? [];
-      // An expiry beyond the lease duration was written before the clock was set back, and is ignored.
-      if (owner !== undefined && owner !== this.#owner && Number(end) > now && Number(end) <= until) return false;
-      await this.settings.save(tx, KEY, `${this.#owner} ${until}`);
+      // The clock is read only now, because the holder may have renewed while this transaction waited.
+      const now = this.clock.now();
+      const leftMs = Number(end) - now;
+      // The holder's clock may be slightly ahead. A much later expiry was written before the clock was set back.
+      if (owner !== undefined && owner !== this.#owner && leftMs > 0 && leftMs <= 2 * LEASE_MS) return false;
+      await this.settings.save(tx, KEY, `${this.#owner} ${now + LEASE_MS}`);
       return true;
     });
     this.#renewAt = isHeld ? renewAt : 0;
