@@ -1,5 +1,4 @@
 import { Injectable, type OnModuleInit } from '@nestjs/common';
-import { encodeBase64url } from '@wardkeep/crypto/internal';
 import {
   type CardResponse,
   type CardBundle,
@@ -11,7 +10,7 @@ import {
 import { Clock } from '../../platform/clock/clock.js';
 import { NodeConfig } from '../../platform/config/node-config.js';
 import { Database } from '../../platform/database/index.js';
-import { readNodeKeys } from '../../platform/keystore/node-key.repository.js';
+import { readPublicKeys } from '../../platform/keystore/node-key.repository.js';
 import { problem } from '../../platform/problem/index.js';
 import { SettingsRepository } from '../../platform/settings/settings.repository.js';
 import { AnnouncementRepository } from '../membership/announcement.repository.js';
@@ -71,8 +70,7 @@ export class SealedCardService implements OnModuleInit {
   }
 
   async #bundle(membership: Membership | null): Promise<CardBundle> {
-    const rows = await readNodeKeys(this.database);
-    const own = new Set(rows.flatMap(({ public_key }) => (public_key === null ? [] : encodeBase64url(public_key))));
+    const own = new Set(await readPublicKeys(this.database));
     const isOwn = (key: string | null): boolean => key !== null && own.has(key);
     const [guardian] =
       membership?.configsInUse.flatMap((config) =>

@@ -1,8 +1,7 @@
-import { encodeBase64url } from '@wardkeep/crypto/internal';
-import { ADMIN_API, isNodeUrl, NODE_API, verifyCard } from '@wardkeep/protocol/internal';
+import { ADMIN_API, isNodeUrl, newestAnnouncement, NODE_API, verifyCard } from '@wardkeep/protocol/internal';
 import { AnnouncementRepository } from '../../modules/membership/announcement.repository.js';
 import type { Database } from '../../platform/database/index.js';
-import { readNodeKeys } from '../../platform/keystore/node-key.repository.js';
+import { readPublicKeys } from '../../platform/keystore/node-key.repository.js';
 import { SettingsRepository } from '../../platform/settings/settings.repository.js';
 import { PROCESS_HEADER } from '../../platform/health/process-header.js';
 import { codeOf } from '../../platform/system-fault.js';
@@ -46,11 +45,10 @@ interface Announced {
 
 /** Reads the node's newest announcement, for when it cannot be asked. */
 export async function readAnnounced(reader: Database): Promise<Announced> {
-  const own = (await readNodeKeys(reader)).flatMap(({ public_key: key }) => (key === null ? [] : encodeBase64url(key)));
-  const all = await new AnnouncementRepository(reader).findAll(own);
+  const all = await new AnnouncementRepository(reader).findAll(await readPublicKeys(reader));
   return {
     configured: await new SettingsRepository(reader).find('announced-url'),
-    urls: all.sort((a, b) => a.body.issuedAt - b.body.issuedAt).at(-1)?.body.urls,
+    urls: all.length === 0 ? undefined : all.reduce(newestAnnouncement).body.urls,
   };
 }
 

@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { encodeBase64url } from '@wardkeep/crypto/internal';
 import { insertIfAbsent, kysely, selectRows, TABLES } from '../database/index.js';
 import type { NewRow, Reads, RowOf, Tx } from '../database/index.js';
 import { SettingsRepository } from '../settings/settings.repository.js';
@@ -22,6 +23,11 @@ export type NodeKeyRow = RowOf<typeof NODE_KEY>;
 /** @returns Every key of the node, generations ascending. */
 export function readNodeKeys(reader: Reads): Promise<NodeKeyRow[]> {
   return reader.all(selectRows('node_keys').orderBy('epoch').orderBy('generation'), NODE_KEY);
+}
+
+/** The node's public keys in base64url. Reading them needs no root key. */
+export async function readPublicKeys(reader: Reads): Promise<string[]> {
+  return (await readNodeKeys(reader)).flatMap(({ public_key: key }) => (key === null ? [] : encodeBase64url(key)));
 }
 
 export async function hasNodeKeys(reader: Reads): Promise<boolean> {
