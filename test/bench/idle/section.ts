@@ -21,7 +21,7 @@ const SETTLE_MS = 4 * MINUTE_MS;
 
 type Usage = Readonly<Record<'at' | 'cpuMs' | 'diskBytes' | 'trafficBytes', number>>;
 
-/** What a node of an empty 3-of-4 federation uses, with copies set up. An hour is its first minutes, and the rest at the rate that follows them. */
+/** Measures a node of an empty 3-of-4 federation with copies set up. An hour is its first minutes, and the rest at the rate that follows them. */
 export const idle: Section = {
   name: 'idle',
   async measure({ quick, say }) {
