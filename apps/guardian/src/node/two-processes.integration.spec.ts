@@ -4,17 +4,15 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { ageRecipientOf, encodeBase64url, SecretBytes, systemRng } from '@wardkeep/crypto/internal';
-import { ADMIN_ROUTES, type AdminRoute, buildClaim, signStatement } from '@wardkeep/protocol/internal';
+import { ageRecipientOf, SecretBytes, systemRng } from '@wardkeep/crypto/internal';
+import { ADMIN_ROUTES, type AdminRoute } from '@wardkeep/protocol/internal';
 import { MEMORY_STORAGE_FORM, MemoryStorage } from '@wardkeep/testing';
 import { describeOnPostgres } from '@wardkeep/testing/describe-postgres';
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import { type PostgresServer, sharePostgres } from '@wardkeep/testing/postgres';
 import { FederationService } from '../modules/membership/federation.service.js';
 import { ReadinessGuardService } from '../modules/peers/readiness-guard.service.js';
-import { IDENTITY } from '../testing/claimants.fixture.js';
-import { APPROVE, DEATH, HEIR } from '../testing/heirs.fixture.js';
-import { enrolOn } from '../modules/reshare/enrolled.fixture.js';
+import { HEIR } from '../testing/heirs.fixture.js';
 import { newestReshareOn } from '../modules/reshare/refresh.fixture.js';
 import { CopiesWorker } from '../modules/share-files/copies/copies.worker.js';
 import { StorageClient } from '../modules/share-files/copies/storage.client.js';
@@ -28,6 +26,7 @@ import { eventually, type FederationNode, isActing, startTestNodes } from '../te
 import type { NodeFederation } from '../testing/test-federation.js';
 import { ADMIN_URL, TwoProcesses } from './two-processes.fixture.js';
 import { COVERED, SINGLE_PROCESS } from './two-processes-actions.fixture.js';
+import { decideCases } from './two-processes-cases.fixture.js';
 
 describe('operator actions', () => {
   it('are all tested with two processes', () => {
@@ -256,16 +255,6 @@ describeOnPostgres('when requests alternate between two processes of one guardia
     }),
   );
 
-  /** Opens a claim on every guardian. */
-  async function openClaim(extra: object = {}): Promise<string> {
-    const { current: config } = await second.get(FederationService).current();
-    const input = { config, identity: IDENTITY, contact: '', now: Date.now(), ...extra };
-    const { claim, parcels } = await buildClaim(input, systemRng);
-    for (const node of [ada.other, second, third])
-      await node.call('public', 'POST', '/v1/claims', { body: { claim: claim.text, parcels: [...parcels] } });
-    return claim.id;
-  }
-
   it(
     'shares the work on cases',
     covering('cases', async () => {
@@ -286,67 +275,7 @@ describeOnPostgres('when requests alternate between two processes of one guardia
 
   it(
     'builds each decision on those of the other process',
-    covering('decisions', async () => {
-      const { manifest, ownerKey } = await enrolOn([ada.other, second, third]);
-      const { backupId } = manifest.body.header;
-      const approve = async (claimId: string, vote: object): Promise<void> => {
-        await ada.act('vote', vote, { params: [claimId] });
-        await second.admin('POST', `/cases/${claimId}/vote`, vote);
-        await eventually(
-          async () =>
-            (await ada.read(`/cases/${claimId}`)).backups.length > 0 &&
-            (await ada.read(`/cases/${claimId}`)).approvals === 2,
-        );
-      };
-      const met = { identity: IDENTITY, method: 'in-person', documents: ['passport'] };
-      const claimId = await openClaim();
-      await approve(claimId, { decision: 'approve', ...met });
-      await ada.act('unlock', { manifestId: manifest.id, limit: 20 }, { params: [claimId] });
-      const { federationId } = manifest.body;
-      const signer = { role: 'owner', key: encodeBase64url(ownerKey.publicKey) };
-      const veto = {
-        type: 'veto',
-        version: 1,
-        federationId,
-        epoch: 1,
-        signer,
-        issuedAt: Date.now(),
-        claimId,
-        backupId,
-      };
-      const statements = [signStatement<'veto'>(veto as never, ownerKey).text];
-      await ada.processes[0].call('public', 'POST', '/v1/statements', { body: { statements } });
-      await ada.act('override', { backupId, ...met }, { params: [claimId] });
-      expect(await ada.read(`/cases/${claimId}`)).toMatchObject({
-        unlocks: [{ limit: 20 }],
-        overrides: [{ backupId }],
-      });
-
-      const maiden = { ...HEIR, givenNames: 'Ada' };
-      const heirs = await openClaim({ heir: { identity: HEIR, otherNames: [maiden] } });
-      await approve(heirs, {
-        ...APPROVE,
-        death: { ...DEATH, check: 'copy', date: new Date().toISOString().slice(0, 10) },
-      });
-      const seen = ['death', 'identity', 'appointment'].map((kind) => ({ kind, digest: null }));
-      const backups = [{ backupId, persons: [{ personId: heirs, executorDigest: null }] }];
-      await ada.act('match', { seen, backups }, { params: [heirs] });
-      await ada.act('confirmName', { identity: maiden, proof: 'civil-record' }, { params: [heirs] });
-      await ada.act('confirmDeath', { check: 'original', independent: true }, { params: [heirs] });
-      await ada.act('hold', { reason: 'a second will' }, { params: [heirs] });
-      expect((await ada.read(`/cases/${heirs}`)).heirs).toMatchObject({
-        names: [{ isSearched: true }, { isSearched: false, confirmedBy: [expect.any(Number)] }],
-        matches: [{}],
-        laterChecks: [{ check: 'original' }],
-        holds: [{ reason: 'a second will' }],
-      });
-      await ada.act('bounce', { backupId }, { params: [heirs] });
-      expect((await ada.read(`/cases/${heirs}`)).backups[0].heirs.bouncedAt).toEqual(expect.any(Number));
-
-      const will = await enrolOn([ada.other, second, third], { isWill: true });
-      await ada.act('matchWill', { backupId: will.manifest.body.header.backupId, ...met }, { params: [claimId] });
-      expect((await ada.read(`/cases/${claimId}`)).wills).toMatchObject([{ matchedBy: ['Ada & Co'] }]);
-    }),
+    covering('decisions', () => decideCases({ ada, second, third })),
   );
 
   it(

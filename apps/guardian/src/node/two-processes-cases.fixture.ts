@@ -1,0 +1,90 @@
+// The decisions on cases that a guardian with two processes signs.
+import { expect } from '@jest/globals';
+import { encodeBase64url, systemRng } from '@wardkeep/crypto/internal';
+import { buildClaim, signStatement } from '@wardkeep/protocol/internal';
+import { FederationService } from '../modules/membership/federation.service.js';
+import { enrolOn } from '../modules/reshare/enrolled.fixture.js';
+import { IDENTITY } from '../testing/claimants.fixture.js';
+import { APPROVE, DEATH, HEIR } from '../testing/heirs.fixture.js';
+import { eventually, type FederationNode } from '../testing/test-federation.js';
+import type { TwoProcesses } from './two-processes.fixture.js';
+
+interface Guardians {
+  readonly ada: TwoProcesses;
+  readonly second: FederationNode;
+  readonly third: FederationNode;
+}
+
+/** Opens a claim on every guardian. */
+async function openClaim({ ada, second, third }: Guardians, extra: object = {}): Promise<string> {
+  const { current: config } = await second.get(FederationService).current();
+  const input = { config, identity: IDENTITY, contact: '', now: Date.now(), ...extra };
+  const { claim, parcels } = await buildClaim(input, systemRng);
+  for (const node of [ada.other, second, third])
+    await node.call('public', 'POST', '/v1/claims', { body: { claim: claim.text, parcels: [...parcels] } });
+  return claim.id;
+}
+
+/** Signs each kind of decision on one process, and checks that the other shows it. */
+export async function decideCases(guardians: Guardians): Promise<void> {
+  const { ada, second, third } = guardians;
+  const { manifest, ownerKey } = await enrolOn([ada.other, second, third]);
+  const { backupId } = manifest.body.header;
+  const approve = async (claimId: string, vote: object): Promise<void> => {
+    await ada.act('vote', vote, { params: [claimId] });
+    await second.admin('POST', `/cases/${claimId}/vote`, vote);
+    await eventually(
+      async () =>
+        (await ada.read(`/cases/${claimId}`)).backups.length > 0 &&
+        (await ada.read(`/cases/${claimId}`)).approvals === 2,
+    );
+  };
+  const met = { identity: IDENTITY, method: 'in-person', documents: ['passport'] };
+  const claimId = await openClaim(guardians);
+  await approve(claimId, { decision: 'approve', ...met });
+  await ada.act('unlock', { manifestId: manifest.id, limit: 20 }, { params: [claimId] });
+  const { federationId } = manifest.body;
+  const signer = { role: 'owner', key: encodeBase64url(ownerKey.publicKey) };
+  const veto = {
+    type: 'veto',
+    version: 1,
+    federationId,
+    epoch: 1,
+    signer,
+    issuedAt: Date.now(),
+    claimId,
+    backupId,
+  };
+  const statements = [signStatement<'veto'>(veto as never, ownerKey).text];
+  await ada.processes[0].call('public', 'POST', '/v1/statements', { body: { statements } });
+  await ada.act('override', { backupId, ...met }, { params: [claimId] });
+  expect(await ada.read(`/cases/${claimId}`)).toMatchObject({
+    unlocks: [{ limit: 20 }],
+    overrides: [{ backupId }],
+  });
+
+  const maiden = { ...HEIR, givenNames: 'Ada' };
+  const heirs = await openClaim(guardians, { heir: { identity: HEIR, otherNames: [maiden] } });
+  await approve(heirs, {
+    ...APPROVE,
+    death: { ...DEATH, check: 'copy', date: new Date().toISOString().slice(0, 10) },
+  });
+  const seen = ['death', 'identity', 'appointment'].map((kind) => ({ kind, digest: null }));
+  const backups = [{ backupId, persons: [{ personId: heirs, executorDigest: null }] }];
+  await ada.act('match', { seen, backups }, { params: [heirs] });
+  await ada.act('confirmName', { identity: maiden, proof: 'civil-record' }, { params: [heirs] });
+  await ada.act('confirmDeath', { check: 'original', independent: true }, { params: [heirs] });
+  await ada.act('hold', { reason: 'a second will' }, { params: [heirs] });
+  expect((await ada.read(`/cases/${heirs}`)).heirs).toMatchObject({
+    names: [{ isSearched: true }, { isSearched: false, confirmedBy: [expect.any(Number)] }],
+    matches: [{}],
+    laterChecks: [{ check: 'original' }],
+    holds: [{ reason: 'a second will' }],
+  });
+  await ada.act('bounce', { backupId }, { params: [heirs] });
+  expect((await ada.read(`/cases/${heirs}`)).backups[0].heirs.bouncedAt).toEqual(expect.any(Number));
+
+  const will = await enrolOn([ada.other, second, third], { isWill: true });
+  await ada.act('matchWill', { backupId: will.manifest.body.header.backupId, ...met }, { params: [claimId] });
+  expect((await ada.read(`/cases/${claimId}`)).wills).toMatchObject([{ matchedBy: ['Ada & Co'] }]);
+}
