@@ -8,6 +8,7 @@ import {
   base64urlUpTo,
   lineField,
   pathField,
+  signingKeyField,
   statementIdField,
   timestampField,
 } from '../../statements/fields.js';
@@ -88,13 +89,29 @@ export const overrideRequest = z.strictObject({
   formerName: formerName.optional(),
   method,
   documents: documents.min(1),
-  /** Inheritance claims only: the time from which the owner key is compromised. Defaults to the date of death. */
+  /**
+   * The time from which someone else could have used the owner key. For heirs it defaults to the date of death. A recovery's
+   * override without it voids everything that the key ever did.
+   */
   since: timestampField.optional(),
+  /** The key whose acts the operator reviewed. Defaults to the key that blocks the claim. */
+  ownerKey: signingKeyField.optional(),
+  /** Inheritance claims only: the recovery whose upheld override supplies the key and the date. */
+  adopts: statementIdField.optional(),
 });
 export type OverrideRequest = z.infer<typeof overrideRequest>;
 
+/** POST /admin/v1/cases/:claimId/override-revocation */
+export const overrideRevocationRequest = z.strictObject({
+  /** Defaults to every key that is overridden under the claim. */
+  ownerKey: signingKeyField.optional(),
+  /** Keeps the override, and moves its date to this later time. */
+  since: timestampField.optional(),
+});
+export type OverrideRevocationRequest = z.infer<typeof overrideRevocationRequest>;
+
 /** POST /admin/v1/cases/:claimId/will-match, after the guardian met a recovery's claimant again. */
-export const willMatchRequest = overrideRequest.omit({ since: true });
+export const willMatchRequest = overrideRequest.omit({ since: true, ownerKey: true, adopts: true });
 export type WillMatchRequest = z.infer<typeof willMatchRequest>;
 
 /** POST /admin/v1/cases/:claimId/unlock */
