@@ -123,7 +123,7 @@ describe('when an owner keeps backups with five guardians', () => {
     device = tablet;
   });
 
-  it('erases a deleted backup after 7 days, unless a claim is open on it', async () => {
+  it('opens a deleted backup to an earlier claim, and erases it after 120 days', async () => {
     const claimed = newIdentity();
     const kept = await enrol(device, { identity: claimed, memorable, secrets: [secretOf('under a claim')] });
     const day = Date.now();
@@ -136,25 +136,28 @@ describe('when an owner keeps backups with five guardians', () => {
     await untilApproved(federation, claim, ALL);
     await untilReleasable(claim);
 
-    const clockShiftMs = 7 * DAY_MS + 600_000;
-    await federation.killAll(ALL);
-    for (const index of ALL) federation.at(index).shiftClock(clockShiftMs);
-    await federation.startAll(ALL);
-    const later = federation.device({ store: device.store, clockShiftMs });
+    async function restartOnDay(days: number): Promise<number> {
+      const clockShiftMs = days * DAY_MS + 600_000;
+      await federation.killAll(ALL);
+      for (const index of ALL) federation.at(index).shiftClock(clockShiftMs);
+      await federation.startAll(ALL);
+      return clockShiftMs;
+    }
+    const claimant = federation.device({ store: claim.device.store, clockShiftMs: await restartOnDay(7) });
+    const { secrets } = await recover(claimant, { memorable, afterwards: 'nothing' });
+    expect(textOf(secrets)).toBe('under a claim');
+
+    const later = federation.device({ store: device.store, clockShiftMs: await restartOnDay(120) });
     // A node sweeps in the background after it starts.
     for (const node of federation.nodes) await waitFor('the sweep', () => node.readLog().includes('"backups retired"'));
     const { backups } = await checkUp(later);
     const holdings = new Map(backups.map(({ backupId, guardians }) => [backupId, [...guardians.values()]]));
     expect(holdings.get(first.backupId)).toEqual(ALL.map(() => 'healthy'));
-    expect(holdings.get(second.backupId)).toEqual(ALL.map(() => 'missing'));
-    expect(holdings.get(kept.backupId)).toEqual(ALL.map(() => 'healthy'));
-    const claimant = federation.device({ store: claim.device.store, clockShiftMs });
-    const { secrets } = await recover(claimant, { memorable, afterwards: 'nothing' });
-    expect(textOf(secrets)).toBe('under a claim');
+    for (const { backupId } of [second, kept]) expect(holdings.get(backupId)).toEqual(ALL.map(() => 'missing'));
   });
 
   it('shows a claimant the newest version only, once the older ones are dropped', async () => {
-    const claimant = await joinedDevice(federation, { clockShiftMs: 7 * DAY_MS + 600_000 });
+    const claimant = await joinedDevice(federation, { clockShiftMs: 120 * DAY_MS + 600_000 });
     const claim = await claimAs(federation, identity, { device: claimant, approvedBy: [3, 4, 5] });
     await untilReleasable(claim);
     const { backups } = await claimStatus(claimant);

@@ -39,7 +39,7 @@ export const LIMITS = Object.freeze({
   overrideForHeirsSeconds: 90 * DAY,
   /** Shortest wait before a recovery takes over a will that guardians have matched, and no backup proves. */
   matchedWillSeconds: 90 * DAY,
-  /** Time until a looser recovery policy applies, and until a replaced or deleted version without an inheritance path is erased, in seconds. */
+  /** Time until a looser recovery policy or a deletion without an inheritance path applies, and until a retained version frees its slot, in seconds. */
   ownerChangeSeconds: 7 * 24 * 3600,
   /** Time that a recovery claim has to get its certificate, and again to finish after its delay, in seconds. */
   claimLifetimeSeconds: 30 * 24 * 3600,
@@ -47,7 +47,7 @@ export const LIMITS = Object.freeze({
    * Time until a looser inheritance policy, or the deletion of a backup with an inheritance path, applies, in seconds.
    */
   looserInheritanceSeconds: 30 * DAY,
-  /** Retention of a replaced or deleted version that has an inheritance path, in seconds. */
+  /** Retention of a replaced or deleted version, in seconds. */
   withdrawnSeconds: 120 * DAY,
   /** Minimum waiting period on an inheritance path with a phrase, in seconds. Trial federations are exempt. */
   shortestWaitingSeconds: 7 * DAY,

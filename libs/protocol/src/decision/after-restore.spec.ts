@@ -91,7 +91,7 @@ describe('when guardians start afresh on day 20', () => {
     const story = afresh(new Story().enrol('a', 'phone', delay(1)).enrol('b').wait(20));
     const isKept = (id: string, day: number, memory = memoryOf(story.membership)) =>
       isKeptAfterRestore(memory, START + day * DAY, story.item(id).versions[0]);
-    expect([isKept('a', 26.9), isKept('a', 27), isKept('b', 139.9), isKept('b', 140)]).toEqual([
+    expect([isKept('a', 139.9), isKept('a', 140), isKept('b', 139.9), isKept('b', 140)]).toEqual([
       true,
       false,
       true,

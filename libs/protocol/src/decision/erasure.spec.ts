@@ -17,12 +17,12 @@ describe('the end of retention', () => {
 
   it.each<[string, (story: Story) => Story, (number | null)[]]>([
     ['an uncommitted renewal', (story) => story.stage('a', PLAIN), [null]],
-    ['two renewals', (story) => story.renew('a').wait(2).renew('a'), [8, 10, null]],
-    ['a renewal and a deletion', (story) => story.renew('a').wait(2).delete('a'), [8, 10]],
-    ['a deletion and a renewal', (story) => story.delete('a').wait(2).renew('a'), [8, null]],
+    ['two renewals', (story) => story.renew('a').wait(2).renew('a'), [121, 123, null]],
+    ['a renewal and a deletion', (story) => story.renew('a').wait(2).delete('a'), [121, 123]],
+    ['a deletion and a renewal', (story) => story.delete('a').wait(2).renew('a'), [121, null]],
     ['a former key’s renewal and deletion', (story) => story.renew('a').delete('a').recover('a', 'new'), [null, null]],
-    ['a recovery’s rotation', (story) => story.renew('a').wait(2).recover('a', 'new').renew('a'), [10, 10, null]],
-  ])('is a week after the key in force ended a version, given %s', (_, act, days) => {
+    ['a recovery’s rotation', (story) => story.renew('a').wait(2).recover('a', 'new').renew('a'), [123, 123, null]],
+  ])('is 120 days after the key in force ended a version, given %s', (_, act, days) => {
     expect(daysOf(act(backup()))).toEqual(days);
   });
 
@@ -42,8 +42,8 @@ describe('the successors that guardians must hold before an erasure', () => {
     expect(neededIn(backup().renew('a').renew('a').renew('a').erase('a3').wait(400), 1)).toEqual(['a3', 'a4']);
   });
 
-  it('are none a week after her first deletion', () => {
-    const story = backup().renew('a').erase('a2').delete('a').wait(6).delete('a');
+  it('are none 120 days after her first deletion', () => {
+    const story = backup().renew('a').erase('a2').wait(50).delete('a').wait(119).delete('a');
     expect([neededIn(story), neededIn(story.wait(1))]).toEqual([['a2'], []]);
   });
 
@@ -53,18 +53,16 @@ describe('the successors that guardians must hold before an erasure', () => {
   });
 
   it('are none for a deleted version, despite an earlier will and a later enrolment', () => {
-    expect(neededIn(backup(willFor()).renew('a', PLAIN).delete('a').wait(1).renew('a').wait(6), 1)).toEqual([]);
+    expect(neededIn(backup(willFor()).renew('a', PLAIN).delete('a').wait(1).renew('a').wait(119), 1)).toEqual([]);
   });
 });
 
 describe('an item’s versions', () => {
-  it('are kept by an override of the key in force: at once for heirs, and after its delay for a recovery', () => {
-    const keptIn = (story: Story) =>
-      (['recovery', 'inheritance'] as const).filter((kind) => isKeptByOverride(story.item('a'), kind, story.now));
-    const story = backup().override('a', 'phone', null, 7);
-    expect(keptIn(story.wait(6))).toEqual(['inheritance']);
-    expect(keptIn(story.wait(1))).toEqual(['recovery', 'inheritance']);
-    expect(keptIn(story.recover('a', 'new'))).toEqual([]);
+  it('are kept by an override of the key in force, also during its delay', () => {
+    const story = backup();
+    expect(isKeptByOverride(story.item('a'))).toBe(false);
+    expect(isKeptByOverride(story.override('a', 'phone', null, 7).item('a'))).toBe(true);
+    expect(isKeptByOverride(story.wait(7).recover('a', 'new').item('a'))).toBe(false);
   });
 
   const isKeptBy = (claim: Claim, now = claim.story.now) => {

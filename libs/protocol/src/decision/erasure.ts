@@ -1,5 +1,4 @@
 /** When a version may be erased (docs/protocol/owner.md). Times are milliseconds since 1970. */
-import { LIMITS } from '../limits.js';
 import { isPaused, type Memory } from '../membership/memory.js';
 import { earliest, isReached, latest } from '../times.js';
 import type { DerivedClaim } from './derive-claim.js';
@@ -17,7 +16,7 @@ import { afreshNoticeEnd } from './status/restarts.js';
 export function erasureDueAt(item: ItemRecord, version: VersionRecord): number | null {
   const replacing = laterCommits(item, version).filter(({ by }) => by === item.ownerKey);
   const endedAt = earliest(...[...replacing, ...deletionsOf(item, version)].map(({ receivedAt }) => receivedAt));
-  return endedAt === null ? null : retentionEnd(endedAt, version);
+  return endedAt === null ? null : retirementDueAt(endedAt);
 }
 
 /**
@@ -30,13 +29,7 @@ export function isKeptAfterRestore(memory: Memory, now: number, version?: Versio
   const afreshAt = latest(...memory.restarts);
   if (isPaused(memory)) return true;
   if (afreshAt === null) return false;
-  return !isReached(latest(afreshNoticeEnd(afreshAt), version && retentionEnd(afreshAt, version)), now);
-}
-
-function retentionEnd(endedAt: number, version: VersionRecord): number {
-  // A damaged manifest may have a path for heirs.
-  const isDamaged = Object.keys(version.paths).length === 0;
-  return isDamaged ? endedAt + LIMITS.withdrawnSeconds * 1000 : retirementDueAt(endedAt, version);
+  return !isReached(latest(afreshNoticeEnd(afreshAt), version && retirementDueAt(afreshAt)), now);
 }
 
 /**
@@ -45,21 +38,15 @@ function retentionEnd(endedAt: number, version: VersionRecord): number {
  * @returns the manifest ids of the later versions; empty once her deletion has run out
  */
 export function neededSuccessors(item: ItemRecord, version: VersionRecord, now: number): string[] {
-  const isDeleted = (each: VersionRecord): boolean =>
-    deletionsOf(item, each).some(({ receivedAt }) => receivedAt + LIMITS.ownerChangeSeconds * 1000 <= now);
-  const later = item.versions.filter((each) => each.backupVersion > version.backupVersion && isDeleted(each));
-  const isOver = isDeleted(version) && later.every((each) => isReached(erasureDueAt(item, each), now));
+  const isOver = deletionsOf(item, version).some(({ receivedAt }) => retirementDueAt(receivedAt) <= now);
   return isOver ? [] : laterCommits(item, version).map(({ manifestId }) => manifestId);
 }
 
 const laterCommits = (item: ItemRecord, version: VersionRecord) =>
   replacingCommits(item).filter(({ backupVersion }) => backupVersion > version.backupVersion);
 
-/** An override of its owner key keeps an item's versions, and the heirs' override does so during its delay too (promise 6). */
-export function isKeptByOverride({ overrides, ownerKey }: ItemRecord, kind: ClaimRecord['kind'], now: number): boolean {
-  const override = overrides.get(ownerKey);
-  return override !== undefined && (kind === 'inheritance' || override.effectiveAt <= now);
-}
+/** From its q-th signature, an override of the key in force keeps an item's versions (promise 6). */
+export const isKeptByOverride = ({ overrides, ownerKey }: ItemRecord): boolean => overrides.has(ownerKey);
 
 /**
  * Whether a claim on its owner keeps an item's versions. A vetoed recovery does, because guardians may override the key.

@@ -47,7 +47,7 @@ describe('when a guardian is restored from a share file that has a will, but not
     await recovery.takeOver();
     await life.pass(100);
     await ada.wallet.delete();
-    await life.pass(10);
+    await life.pass(121);
     await life.first.stop();
     const [host, folder] = ['127.0.0.1', `${lost}-restored`];
     const node = { publicUrl: `http://${host}:${port}`, public: { host, port }, admin: { host, port: 0 } };
@@ -63,7 +63,7 @@ describe('when a guardian is restored from a share file that has a will, but not
 
   it('counts the deletion of the erased backup as a sign of life', async () => {
     expect(await ada.wallet.statuses()).toEqual([undefined, 'deleted', 'deleted']);
-    await expectSilence(ada.will, 170);
+    await expectSilence(ada.will, 59);
   });
 
   it('counts a veto by the key that recovered that backup', async () => {

@@ -39,7 +39,7 @@ describe('when an owner’s backup was erased or renamed', () => {
     await recovery.takeOver();
     await life.pass(200);
     await wallet.delete();
-    await life.pass(10);
+    await life.pass(121);
   });
   afterAll(() => life.stop());
 
@@ -67,7 +67,7 @@ describe('when an owner’s backup was erased or renamed', () => {
     it('counts her deletion as a sign of life, and her new key’s veto for the will', async () => {
       expect(await wallet.statuses()).toEqual(all(undefined));
       const claim = await will.claim('heir');
-      await life.pass(169);
+      await life.pass(58);
       expect(await claim.release()).toEqual(all('OWNER_NOT_SILENT'));
       await life.pass(2);
       expect(await claim.release()).toEqual(all('ok'));

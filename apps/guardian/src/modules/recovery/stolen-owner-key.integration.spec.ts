@@ -26,11 +26,11 @@ describeOnBothEngines('when a thief holds the owner key', (databases) => {
       node.sayAs('ada', type, { backupId: sealed.manifest.body.header.backupId, ...fields });
     const veto = () => submitAsThief('veto', { claimId: built.claim.id });
 
-    it('keeps a deleted backup while a vetoed claim on it is live', async () => {
+    it('keeps a deleted backup after a vetoed claim on it has expired', async () => {
       await submitAsThief('deletion', { nonce: NONCE });
       await veto();
       expect((await node.standing.getClaim(built.claim.id)).status).toBe('vetoed');
-      node.clock.time += 8 * DAY;
+      node.clock.time += 119 * DAY;
       expect(await node.retirement.sweep(node.clock.now())).toBe(0);
       expect(await node.count('backups', "status = 'committed'")).toBe(1);
     });

@@ -71,12 +71,12 @@ describe('when two of three guardians are replaced after owners renewed and dele
     expect(life.newcomers[0]!.get(FederationService).lacksParts).toBe(false);
   });
 
-  it('keeps a backup that was deleted and then renewed, and carries out the deletions that stand', async () => {
-    await life.pass(6);
+  it('retains deleted backups, but releases them to no claim that opens after a week', async () => {
+    await life.pass(7);
+    const claims = [await deleted.claim(), await deletedAgain.claim()];
+    await life.pass(1);
+    for (const claim of claims) expect(await claim.release()).toEqual(all('BACKUP_SUPERSEDED'));
     for (const owner of [deleted, deletedAgain]) expect(await owner.statuses()).toEqual(all('committed'));
-    await life.pass(2);
-    for (const owner of [deleted, deletedAgain]) expect(await owner.statuses()).toEqual(all('deleted'));
-    for (const owner of [renewed, recentlyRenewed]) expect(await owner.statuses()).toEqual(all('committed'));
   });
 
   it('releases a renewed will to the new executor after 180 days, and never to a removed one', async () => {
@@ -95,7 +95,8 @@ describe('when two of three guardians are replaced after owners renewed and dele
     for (const claim of removed) expect(await claim.release()).not.toContain('ok');
   });
 
-  it('releases the renewed backups a year later', async () => {
+  it('releases the renewed backups a year later, and has erased those whose deletions stand', async () => {
+    for (const owner of [deleted, deletedAgain]) expect(await owner.statuses()).toEqual(all('deleted'));
     await life.pass(180);
     const claims = [await renewed.claim(), await recentlyRenewed.claim()];
     await life.pass(1);
@@ -171,6 +172,7 @@ describe('when two of three guardians are replaced after owners changed policies
   it('lets the newcomers join, and they enforce the current policies', expectCurrentPolicies);
 
   it('carries out the deletions of the owner key in force only', async () => {
+    await life.pass(60);
     await expectOwnerKeys();
     expect(await recoveredAndDeleted.statuses()).toEqual(all('deleted'));
     expect(await renewedDuringDealing.statuses()).toEqual(all('committed'));

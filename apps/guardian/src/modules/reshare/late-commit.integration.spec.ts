@@ -91,7 +91,7 @@ describe('when a reshare to two newcomers has not carried a renewal', () => {
   });
 
   it('upholds a commit that came in time, but does not erase the last whole version', async () => {
-    await life.pass(10);
+    await life.pass(121);
     for (const node of life.guardians) {
       await node.get(DroppedVersionService).report(timely.old.manifest.body.header.backupId);
       expect(await count(node, 'version-dropped', timely.renewal)).toBe(0);

@@ -18,7 +18,7 @@ import {
 const outcome = <C extends string>(verdict: Verdict<C>) => (verdict.allowed ? 'allowed' : verdict.code);
 const DAY = 86_400_000;
 const JUMP = LIMITS.numberJump;
-type WithPaths = Parameters<typeof retirementDueAt>[1];
+type WithPaths = Parameters<typeof occupiesVersionSlot>[1];
 const RECOVERY = { paths: { recovery: {} } } as WithPaths;
 const WILL = { paths: { inheritance: {} } } as WithPaths;
 
@@ -80,9 +80,9 @@ describe('policyDecision', () => {
 });
 
 describe('when a version is retired', () => {
-  it('is due 7 days after replacement or deletion, or 120 days with an inheritance path', () => {
+  it('is due 120 days after replacement or deletion, with or without an inheritance path', () => {
     const now = 1_760_000_000_000;
-    expect(retirementDueAt(now, RECOVERY)).toBe(now + 7 * DAY);
+    expect(retirementDueAt(now, RECOVERY)).toBe(now + 120 * DAY);
     expect(retirementDueAt(now, WILL)).toBe(now + 120 * DAY);
     expect(stagingCutoffs(now)).toEqual({ withoutReceipt: now - DAY, withReceipt: now - 30 * DAY });
   });
@@ -95,36 +95,38 @@ describe('when a version is retired', () => {
   });
 });
 
-describe('when a backup with an inheritance path is replaced or deleted', () => {
+describe('when a backup is replaced or deleted', () => {
   const time = fc.integer({ min: 1, max: 400 * DAY });
 
-  it('occupies a version slot for only 7 days, like a backup without that path', () => {
+  it('occupies a version slot for only 7 days', () => {
     fc.assert(
       fc.property(time, time, (receivedAt, later) => {
         const takes = (header: WithPaths) =>
           occupiesVersionSlot(retirementDueAt(receivedAt, header), header, receivedAt + later);
         expect(takes(WILL)).toBe(later < 7 * DAY);
-        expect(takes(RECOVERY)).toBe(true);
+        expect(takes(RECOVERY)).toBe(later < 7 * DAY);
       }),
     );
     expect(occupiesVersionSlot(null, WILL, Number.MAX_SAFE_INTEGER)).toBe(true);
   });
 
-  it('applies a deletion after 30 days, unless a claim was opened before then', () => {
-    const deletedAt = 5 * DAY;
+  it.each([
+    [7, RECOVERY],
+    [30, WILL],
+  ])('applies a deletion after %i days, unless a claim was opened before then', (days, header) => {
+    const deletedAt = (35 - days) * DAY;
     const isGone = (now: number, claimedSince: number | null) =>
-      isDeletionEffective({ deletedAt, claimedSince, now }, WILL);
+      isDeletionEffective({ deletedAt, claimedSince, now }, header);
     expect([isGone(35 * DAY - 1, null), isGone(35 * DAY, null)]).toEqual([false, true]);
     expect([isGone(35 * DAY, 35 * DAY - 1), isGone(35 * DAY, 35 * DAY)]).toEqual([false, true]);
   });
 
-  it('applies a deletion only if there is one and the path exists, and never reverses it', () => {
+  it('applies a deletion only if there is one, and never reverses it', () => {
     const claimed = fc.option(time);
     let deletions = 0;
     fc.assert(
       fc.property(time, claimed, time, time, (deletedAt, claimedSince, now, later) => {
         expect(isDeletionEffective({ deletedAt: null, claimedSince, now }, WILL)).toBe(false);
-        expect(isDeletionEffective({ deletedAt, claimedSince, now }, RECOVERY)).toBe(false);
         if (!isDeletionEffective({ deletedAt, claimedSince, now }, WILL)) return;
         expect(isDeletionEffective({ deletedAt, claimedSince, now: now + later }, WILL)).toBe(true);
         deletions += 1;

@@ -86,7 +86,6 @@ export function policyStepDecision(
 const latestOf = (known: readonly Pick<NumberedPolicy, 'number'>[]): number =>
   Math.max(...known.map(({ number }) => number));
 
-/** Retention depends on the paths: heirs may need a version long after its owner's death. */
 type WithPaths = Pick<ManifestHeader, 'paths'>;
 
 /**
@@ -94,25 +93,29 @@ type WithPaths = Pick<ManifestHeader, 'paths'>;
  * change (promise 6).
  *
  * @param receivedAt - when this node accepted the commit or deletion, in milliseconds since 1970
+ * @param _version - ignored: every version has the same retention
  */
-export function retirementDueAt(receivedAt: number, { paths }: WithPaths): number {
-  return addSeconds(receivedAt, retentionSeconds({ paths }));
+export function retirementDueAt(receivedAt: number, _version?: WithPaths): number {
+  return addSeconds(receivedAt, LIMITS.withdrawnSeconds);
 }
 
-const retentionSeconds = ({ paths }: WithPaths): number =>
-  paths.inheritance === undefined ? LIMITS.ownerChangeSeconds : LIMITS.withdrawnSeconds;
+/**
+ * A version frees its slot and its quota a week after it was replaced or deleted. Otherwise its retention would let the
+ * owner change a backup only a few times in four months (promise 8).
+ *
+ * @returns the latest {@link retirementDueAt} of the versions that have done so, for a database query
+ */
+export const freedSlotCutoff = (now: number): number => retirementDueAt(addSeconds(now, -LIMITS.ownerChangeSeconds));
 
 /**
- * Whether a version counts towards `LIMITS.versionsPerBackup`. One kept only for heirs does not; otherwise a backup
- * with an inheritance path could be changed only a few times in several months.
+ * Whether a version counts towards `LIMITS.versionsPerBackup`: until a week after it was replaced or deleted.
  *
  * @param deleteAt - from {@link retirementDueAt}; null if the version is neither replaced nor deleted
+ * @param _version - ignored: the rule is the same for every version
  * @param now - milliseconds since 1970
  */
-export function occupiesVersionSlot(deleteAt: number | null, version: WithPaths, now: number): boolean {
-  if (deleteAt === null || version.paths.inheritance === undefined) return true;
-  const receivedAt = deleteAt - retentionSeconds(version) * 1000;
-  return now < receivedAt + LIMITS.ownerChangeSeconds * 1000;
+export function occupiesVersionSlot(deleteAt: number | null, _version: WithPaths, now: number): boolean {
+  return deleteAt === null || deleteAt > freedSlotCutoff(now);
 }
 
 /** When a deletion that was accepted at a time takes effect. {@link isDeletionEffective} exempts some claims. */
@@ -132,12 +135,12 @@ interface DeletionFacts {
 }
 
 /**
- * Whether a deletion denies a claim a version with an inheritance path. The deletion takes effect after 30 days, except
- * against a claim that was already blocking it. The version is kept longer, in case the owner key was stolen. Versions
- * without that path are simply erased, so this returns false for them (promises 6 and 7).
+ * Whether a deletion denies a claim a version. The deletion takes effect after 7 days, or 30 with an inheritance path,
+ * except against a claim that was already blocking it. The version is kept longer, so that guardians can override a stolen
+ * owner key (promises 6 and 7).
  */
 export function isDeletionEffective({ deletedAt, claimedSince, now }: DeletionFacts, { paths }: WithPaths): boolean {
-  if (deletedAt === null || paths.inheritance === undefined) return false;
+  if (deletedAt === null) return false;
   const effectiveAt = deletionTakesEffectAt(deletedAt, { paths });
   return now >= effectiveAt && (claimedSince === null || claimedSince >= effectiveAt);
 }

@@ -73,7 +73,7 @@ describeOnBothEngines('when versions are committed', (databases) => {
     });
 
     describe('and an older version exists', () => {
-      it('keeps the older version until 7 days after the commit', async () => {
+      it('keeps the older version until 120 days after the commit', async () => {
         const first = await stageAndCommit('ada');
         const second = await sealFor(node.federation, 'ada', { backupVersion: 2 });
         const own = await node.staging.stage(stageOf(second));
@@ -82,9 +82,9 @@ describeOnBothEngines('when versions are committed', (databases) => {
           commit: commitOf(node.federation, 'ada', second, { own, others: node.others.slice(0, -1) }),
           absentParcels: [],
         });
-        expect(await node.retirement.sweep(NOW + 7 * DAY - 1)).toBe(0);
+        expect(await node.retirement.sweep(NOW + 120 * DAY - 1)).toBe(0);
         expect([await statusOf(first.sealed), await statusOf(second)]).toEqual(['committed', 'committed']);
-        expect(await node.retirement.sweep(NOW + 7 * DAY)).toBe(1);
+        expect(await node.retirement.sweep(NOW + 120 * DAY)).toBe(1);
         expect([await statusOf(first.sealed), await statusOf(second)]).toEqual(['superseded', 'committed']);
         expect(await node.count('backup_parts')).toBe(1);
         expect(await node.count('payloads')).toBe(1);
@@ -159,13 +159,13 @@ describeOnBothEngines('when versions are committed', (databases) => {
         expect((await submitAsOwner('check-in', { nonce: NONCE })).outcome).toBe('new');
         expect((await submitAsOwner('check-in', { nonce: NONCE })).outcome).toBe('known');
       });
-      it('deletes the backup 7 days after a deletion, and keeps other owners’ backups', async () => {
+      it('erases the backup 120 days after a deletion, and keeps other owners’ backups', async () => {
         const ada = await stageAndCommit('ada');
         const bo = await stageAndCommit('bo');
         await submitAsOwner('deletion', { nonce: NONCE });
-        await node.retirement.sweep(NOW + 7 * DAY - 1);
+        await node.retirement.sweep(NOW + 120 * DAY - 1);
         expect(await statusOf(ada.sealed)).toBe('committed');
-        await node.retirement.sweep(NOW + 7 * DAY);
+        await node.retirement.sweep(NOW + 120 * DAY);
         expect([await statusOf(ada.sealed), await statusOf(bo.sealed)]).toEqual(['deleted', 'committed']);
         expect(await node.count('payloads')).toBe(1);
       });

@@ -276,7 +276,7 @@ describeOnBothEngines('when a node moves to the next epoch', (databases) => {
     const text = ownerStatement(next.federation, 'ada', 'deletion', { backupId, nonce: nonceOf('a') });
     await node.statements.accept({ text }, 'client');
     expect(await node.count('backup_parts')).toBe(2);
-    expect(await node.retirement.sweep(NOW + 7 * DAY)).toBe(1);
+    expect(await node.retirement.sweep(NOW + 120 * DAY)).toBe(1);
     for (const table of ['backup_parts', 'epoch_parts', 'payloads']) expect(await node.count(table)).toBe(0);
   });
   it('throws FEDERATION_MOVED once it has left the federation', async () => {

@@ -128,8 +128,8 @@ describeOnBothEngines('when a renewal is interrupted', (databases) => {
       playPeers();
       await statusesOn(100);
       await deleteBackup();
-      expect(await statusesOn(106)).toEqual(['committed', 'committed']);
-      await statusesOn(107);
+      expect(await statusesOn(219)).toEqual(['committed', 'committed']);
+      await statusesOn(220);
       expect(await node.count('backup_parts')).toBe(0);
     });
 
@@ -147,7 +147,7 @@ describeOnBothEngines('when a renewal is interrupted', (databases) => {
     it('keeps a deletion in force when the commit is disregarded', async () => {
       await deleteBackup();
       for (const index of quorum()) await drop(index);
-      expect(await statusesOn(7)).toEqual(['deleted', 'superseded']);
+      expect(await statusesOn(120)).toEqual(['deleted', 'superseded']);
     });
 
     it('rejects version-dropped from an earlier epoch, or about an unknown backup', async () => {

@@ -172,7 +172,7 @@ export class BackupRepository {
     return reader.first(committed.select(columnsOf(BACKUP)).where('manifest_id', '=', manifestId), BACKUP);
   }
 
-  /** The version that it replaced may also stay committed for seven days. */
+  /** The version that it replaced stays committed too, until its retention ends. */
   async findNewestCommitted(reader: Reads, backupId: string): Promise<BackupRow | null> {
     const query = committed.select(columnsOf(BACKUP)).where('backup_id', '=', backupId);
     return reader.first(query.orderBy('backup_version', 'desc'), BACKUP);

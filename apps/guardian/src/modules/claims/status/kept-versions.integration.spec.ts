@@ -26,11 +26,11 @@ describeOnBothEngines('when a version is due for erasure', (databases) => {
   it.each(['open', 'approved', 'vetoed', 'released'])(
     'keeps a deleted backup until a recovery that is %s expires',
     async (status) => {
-      const backup = await ada.addItem();
+      await remove(await ada.addItem());
+      node.clock.time += 115 * DAY;
       const built = await (status === 'open' ? node.openClaim() : ada.approvedClaim());
       if (status === 'vetoed') await ada.veto(built);
       if (status === 'released') await ada.release(built, first);
-      await remove(backup);
       const claim = await node.standing.getClaim(built.claim.id);
       expect(claim.status).toBe(status);
       // Only the agreed time counts, not this node's clock.
@@ -55,6 +55,7 @@ describeOnBothEngines('when a version is due for erasure', (databases) => {
   ])('keeps what a thief deleted when she withdraws her claim %s', async (_, isReleased, erased) => {
     const deleted = await ada.addItem();
     await remove(deleted);
+    node.clock.time += 115 * DAY;
     const built = await ada.approvedClaim();
     for (const index of node.quorum)
       await node.takeAs(index, 'override', {
@@ -78,7 +79,7 @@ describeOnBothEngines('when a version is due for erasure', (databases) => {
     const built = await heirs.claim();
     await heirs.approveAs(node.others[0]!, built);
     await remove(deleted);
-    node.clock.time += 8 * DAY;
+    node.clock.time += 121 * DAY;
     expect(await node.retirement.sweep(node.clock.now())).toBe(0);
     await ada.veto(built);
     expect(await node.retirement.sweep(node.clock.now())).toBe(1);
@@ -96,6 +97,7 @@ describeOnBothEngines('when a version is due for erasure', (databases) => {
       false,
     ]);
     expect(await columns()).toEqual(right);
+    node.clock.time += 115 * DAY;
     const { id } = (await ada.approvedClaim()).claim;
     const claim = await node.standing.getClaim(id);
     await node.db.write((tx) => tx.execute("UPDATE claims SET status = 'open', approved_at = NULL, expires_at = 1"));
