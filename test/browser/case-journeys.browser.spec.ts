@@ -266,10 +266,18 @@ describe('when guardians saw copies, and the deceased also left a backup to a si
 
 it('warns before the vote of a recovery by the deceased, and of a date of death that others contradict', async () => {
   const dead = { ...DEAD, surname: 'Lazarus' };
+  const recovery = await claimAs(federation, dead, { approvedBy: [1, 2] });
   const { claimId } = await claimAs(federation, dead, { heir: { identity: HEIR } });
   await untilKnown(federation, claimId, [1, 2]);
+  await federation.at(2).post(`/admin/v1/cases/${claimId}/admission`, {});
+  await waitFor(
+    'the recovery to show',
+    async () => (await federation.at(2).get(`/admin/v1/cases/${claimId}`)).contradictions.length > 0,
+  );
+  await federation
+    .at(2)
+    .post(`/admin/v1/cases/${claimId}/other-person`, { otherClaimId: recovery.claimId, finding: 'namesake' });
   await approveOnCopy(2, claimId, dead);
-  await claimAs(federation, dead, { approvedBy: [1, 2] });
   await openLink(`${claimId}?show=vote`);
   await meetAndIdentify(HEIR);
   await continueTo('Verify the death');
@@ -280,6 +288,15 @@ it('warns before the vote of a recovery by the deceased, and of a date of death 
   for (const text of ['identified this person alive', /Date of death: .*2025/, 'a different date'])
     await expectText(text);
   await look('contradictions');
+  await holdByTouch(page, 'Hold to approve');
+  await expectText('met this person alive after that date');
+  await page.getByText('These are two different people', { exact: true }).tap();
+  await tick('the same name and date of birth');
+  await look('other-person');
+  await holdByTouch(page, 'Hold to record');
+  await expectText('You recorded');
+  await holdByTouch(page, 'Hold to approve');
+  await waitFor('the approval', async () => (await caseOn(federation, 1, claimId)).ownDecision === 'approve');
 });
 
 it('goes no further while any check of a step is missing', async () => {

@@ -126,4 +126,34 @@ describe('when an owner has a backup under each of her names', () => {
       expect(readFileSync(file(`got ${name}`), 'utf8')).toBe(`kept as ${name}`);
     }
   });
+
+  it('has rejected the claim of her death, and approves that date again only for a namesake', async () => {
+    expect((await wardkeepText(['claim', 'status', ...state('laptop')])).stdout).toContain('met this person alive');
+    const claimId = await open('tablet', 'married', '--inheritance', '--heir-file', file('lars'));
+    const death = [
+      '--deceased-file',
+      file('married'),
+      '--date-of-death',
+      '2026-01-05',
+      '--death-check',
+      'original',
+      '--independent',
+    ];
+    const approve = () =>
+      wardkeep(['case', 'approve', claimId, '--identity-file', file('lars'), ...MET, ...death, ...dir(1)]);
+    expect((await approve()).json.code).toBe('DEATH_BEFORE_MEETING');
+    const { contradictions, earlierClaims } = await caseOn(federation, 1, claimId);
+    expect(earlierClaims).toContainEqual(expect.objectContaining({ kind: 'inheritance', status: 'rejected' }));
+    const recorded = await wardkeepText([
+      'case',
+      'other-person',
+      claimId,
+      contradictions[0].claimId,
+      '--finding',
+      'namesake',
+      ...dir(1),
+    ]);
+    expect(recorded.stdout).toContain('is about another person (namesake)');
+    expect((await approve()).code).toBe(0);
+  });
 });

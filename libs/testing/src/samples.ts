@@ -234,6 +234,11 @@ export function sampleStatements(
       nameDigest: claim.body.identityDigest,
       proof: 'marriage-certificate',
     }),
+    'other-person': signAsGuardian(federation, one, 'other-person', {
+      claimId: claim.id,
+      recoveryId: claim.id,
+      finding: 'namesake',
+    }),
     'death-confirmation': signAsGuardian(federation, one, 'death-confirmation', {
       claimId: claim.id,
       check: 'original',

@@ -8,7 +8,7 @@ import {
 } from '@wardkeep/protocol/internal';
 import { describeReason } from '../claims/claim.view.js';
 import { executorsOf } from '../inheritance/case-people.js';
-import { heirsBackupLines, heirsCaseLines } from '../inheritance/case.view.js';
+import { heirsBackupLines, heirsCaseLines, contradictionLines } from '../inheritance/case.view.js';
 import { formatTime } from '../terminal/time.js';
 import { nextStepLines, noBackupText, stageLines, statusOf } from './case-progress.view.js';
 import { enrolmentLines } from './enrolment.view.js';
@@ -38,6 +38,7 @@ export function caseLines(view: CaseView): string[] {
     `  ${isOfHeirs ? 'Heirs of' : 'Claims to be'}: ${identity?.display ?? '(not readable)'}${warningOf(view)}`,
     ...(isOfHeirs ? heirsCaseLines(view) : [`  Contact: ${parseClaimContact(identity?.contact ?? '-').text}`]),
     `  Opened ${formatTime(view.openedAt)}${isFinalClaimStatus(view.status) ? '' : `, expires ${formatTime(view.expiresAt)}`}`,
+    ...contradictionLines(view),
     ...(earlierClaims.length === 0 ? [] : [`  ${String(earlierClaims.length)} earlier claim(s) on this identity`]),
     ...(equivocations.length === 0
       ? []

@@ -128,6 +128,8 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   IDENTITY_TRUNCATED: 'The machine-readable line may be truncated: type the full name as printed above it.',
   MRZ_MALFORMED:
     'Copy the whole line into one field, with every < and no spaces, and leave the other empty. Or type the names as printed above it. For a backup that was enrolled with a space in this line, leave the space out.',
+  DEATH_BEFORE_MEETING: 'Check the date. Reject the claim, or record a namesake with `wardkeep case other-person`.',
+  OTHER_PERSON_UNSUPPORTED: 'Ask that guardian to upgrade. Heirs whose claim is rejected meanwhile can open a new one.',
   DEATH_CHECK_UNSUPPORTED: 'Ask that guardian to upgrade. Or a guardian who has not voted checks the original.',
   DEATH_NOT_STATED:
     'For an inheritance claim, state how you verified the death with --deceased-file, --date-of-death, --death-check and --independent.',

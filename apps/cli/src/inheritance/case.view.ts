@@ -30,11 +30,19 @@ export function heirsCaseLines(view: CaseView): string[] {
       return `    ${String(number)}  ${displayOf(identity)}; contact: ${contactOf(identity)}`;
     }),
     ...heirs.holds.map(({ name, reason, until }) => `  ${name} placed a hold until ${formatTime(until)}: ${reason}`),
-    ...(heirs.recoveries ?? []).map(({ claimId, openedAt }) => {
-      return `  SEEN ALIVE: guardians approved this person's recovery ${claimId}, opened ${formatTime(openedAt)}`;
-    }),
     ...(heirs.rivals.length === 0 ? [] : [`  ${String(heirs.rivals.length)} other active claim(s) on the same person`]),
   ];
+}
+
+/** The claims that say the opposite about whether the person is alive. Nodes before 0.12 list only recoveries. */
+export function contradictionLines({ contradictions, heirs }: CaseView): string[] {
+  const listed = contradictions ?? heirs?.recoveries?.map((each) => ({ ...each, metAt: each.openedAt, finding: null }));
+  return (listed ?? []).map(({ claimId, metAt, finding }) => {
+    if (finding !== null) return `  You recorded that claim ${claimId} is about another person (${finding})`;
+    return metAt === null
+      ? `  REPORTED DEAD in claim ${claimId}. Approving this recovery rejects it, unless you first run \`wardkeep case other-person\``
+      : `  SEEN ALIVE on ${formatTime(metAt)}: guardians approved this person's recovery ${claimId}`;
+  });
 }
 
 /** A backup's release conditions, the unmet one, and the owner's notes for guardians. */

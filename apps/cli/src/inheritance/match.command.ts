@@ -5,6 +5,7 @@ import {
   findLookupGap,
   FULL_DEATH_CHECKS,
   type MatchRequest,
+  OTHER_PERSON_FINDINGS,
 } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
@@ -54,7 +55,7 @@ export async function readDeath(options: z.output<z.ZodObject<typeof deathFields
   return { names, date, check, independent };
 }
 
-/** `case match|confirm-death|hold`. */
+/** `case match|confirm-death|other-person|hold`. */
 export function defineHeirsCommands(group: Command, session: Session): void {
   defineCommand(group, session, {
     usage: 'match <claim>',
@@ -114,6 +115,22 @@ export function defineHeirsCommands(group: Command, session: Session): void {
           body: { check, independent },
         }),
       );
+    },
+  });
+
+  defineCommand(group, session, {
+    usage: 'other-person <claim> <other>',
+    args: [CLAIM_ARGUMENT, 'id of the claim that contradicts it, from `case show`'],
+    summary: 'record that the claimant of a recovery is not the deceased of an inheritance claim',
+    options: {
+      ...DIR_OPTION,
+      '--finding <finding>': `who asked for the recovery: ${OTHER_PERSON_FINDINGS.join(', ')}`,
+    },
+    schema: z.strictObject({ dir: dirField, finding: oneOf(OTHER_PERSON_FINDINGS) }),
+    async run({ options: { dir, finding }, args: [claim = '', other = ''] }) {
+      const node = consoleOf(dir);
+      const body = { otherClaimId: await findCase(node, other), finding };
+      return caseOutcome(await node.send('otherPerson', { params: { claimId: await findCase(node, claim) }, body }));
     },
   });
 

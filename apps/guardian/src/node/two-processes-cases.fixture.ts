@@ -72,6 +72,8 @@ export async function decideCases(guardians: Guardians): Promise<void> {
   const seen = ['death', 'identity', 'appointment'].map((kind) => ({ kind, digest: null }));
   const backups = [{ backupId, persons: [{ personId: heirs, executorDigest: null }] }];
   await ada.act('match', { seen, backups }, { params: [heirs] });
+  await ada.act('otherPerson', { otherClaimId: claimId, finding: 'impostor' }, { params: [heirs] });
+  expect((await ada.read(`/cases/${heirs}`)).contradictions).toMatchObject([{ claimId, finding: 'impostor' }]);
   await ada.act('confirmName', { identity: maiden, proof: 'civil-record' }, { params: [heirs] });
   await ada.act('confirmDeath', { check: 'original', independent: true }, { params: [heirs] });
   await ada.act('hold', { reason: 'a second will' }, { params: [heirs] });

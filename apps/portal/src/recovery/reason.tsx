@@ -1,6 +1,7 @@
 import { Text } from '@mantine/core';
 import type { GuardianDecision } from '@wardkeep/client/internal';
 import { useTranslation } from 'react-i18next';
+import { MET_ALIVE } from '@wardkeep/protocol/internal';
 
 /** A guardian's reason for rejecting a claim. */
 export function Reason({ reason }: Pick<GuardianDecision, 'reason'>): React.JSX.Element | null {
@@ -8,9 +9,10 @@ export function Reason({ reason }: Pick<GuardianDecision, 'reason'>): React.JSX.
   if (reason === null) return null;
   const { kind, text } = reason;
   const why = t(`votes.rejectedAs.${kind}`);
+  const said = text === null ? why : t('votes.inWords', { reason: why, text });
   return (
     <Text size="sm" w="100%">
-      {text === null ? why : t('votes.inWords', { reason: why, text })}
+      {text === MET_ALIVE.text ? t('votes.metAlive') : said}
     </Text>
   );
 }

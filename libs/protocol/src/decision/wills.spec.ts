@@ -4,6 +4,7 @@ import { visibleWills } from './claim-views.js';
 import { type Claim, DAY, QUORUM, START, Story, type Unsigned, willFor } from './story.fixture.js';
 import { versionsOf } from './owner/versions.js';
 import { isWillAtStake } from './wills.js';
+import { deriveOwners } from './owner/owner-state.js';
 
 const will = (more: object = {}, heir = 'notary') => ({
   inheritance: willFor(heir, { waitingSeconds: 30 * 86_400, ...more }).inheritance,
@@ -48,6 +49,12 @@ function outlook(claim: Claim): number | string {
   const status = willStatusOf(state, wills[0]!, claim.story.now);
   return status === 'waiting' ? (wills[0]!.readyAt! - START) / DAY : status;
 }
+
+it('counts a backup’s take-over as a sign of life, but not a will’s', () => {
+  const story = takeOver(recovered().story.wait(30), 'new');
+  const [owner] = deriveOwners([story.item('seed'), story.item('will')], story.now);
+  expect(owner!.items.map((item) => Math.floor((item.signsOfLife().at(-1)! - START) / DAY))).toEqual([5, 5]);
+});
 
 describe('a will of the key that made a recovered backup', () => {
   it('waits its own period from the take-over, is ready for 30 days, and never opens', () => {

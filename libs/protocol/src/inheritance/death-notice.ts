@@ -79,13 +79,15 @@ export const DEATH_NOTICE_STATUSES = Object.freeze(['asked', 'answered', 'silent
  *
  * @param since - when this node received the notice, in milliseconds since 1970
  * @param signedLast - when the owner last signed anything; null if never
+ * @param signedAt - when the notice was signed. A node that receives it late must not ask an owner who has answered already
  */
 export function deathNoticeStatus(
   since: number,
   signedLast: number | null,
   now: number,
+  signedAt: number = since,
 ): (typeof DEATH_NOTICE_STATUSES)[number] {
-  if (signedLast !== null && signedLast > since) return 'answered';
+  if (signedLast !== null && signedLast > signedAt) return 'answered';
   return now < since + LIMITS.deathNoticeSeconds * 1000 ? 'asked' : 'silent';
 }
 

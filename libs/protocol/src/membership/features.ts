@@ -5,6 +5,7 @@ const FIRST_RELEASES = {
   addedNames: [0, 6],
   deathConfirmation: [0, 7],
   lostRenewals: [0, 11],
+  otherPerson: [0, 12],
   rehearsal: [0, 6],
   suite2: [0, 8],
   willTakeOver: [0, 6],

@@ -55,6 +55,17 @@ export const deathConfirmation = defineStatement('death-confirmation', 'guardian
   check: z.enum(FULL_DEATH_CHECKS),
 });
 
+export const OTHER_PERSON_FINDINGS = ['namesake', 'impostor'] as const;
+
+/** A guardian finds that a recovery's claimant is not the deceased, so that meeting her does not refute the inheritance claim. */
+export const otherPerson = defineStatement('other-person', 'guardian', {
+  claimId: statementIdField,
+  /** The recovery under the deceased's name. */
+  recoveryId: statementIdField,
+  /** Whether its claimant has the same name and date of birth, or only posed as the deceased. */
+  finding: z.enum(OTHER_PERSON_FINDINGS),
+});
+
 /** A document that a guardian has examined, on paper or as uploaded evidence. */
 const seenPaper = z.strictObject({
   /** The fact that the document proves. */

@@ -59,6 +59,7 @@ export const STATEMENT_SCHEMAS = Object.freeze({
   vote: claims.vote,
   join: inheritance.join,
   'name-confirmation': inheritance.nameConfirmation,
+  'other-person': inheritance.otherPerson,
   'death-confirmation': inheritance.deathConfirmation,
   match: inheritance.match,
   certified: inheritance.certified,

@@ -6,6 +6,7 @@ import { Link } from 'react-router';
 import { useVoteVerdicts } from './case-votes.js';
 import { VerdictBadge } from './verdict-badge.js';
 import { VoteReasonText } from './vote-reason.js';
+import { Contradictions } from './contradictions.js';
 
 export function PracticeNotice({ one }: { readonly one: CaseView }): React.JSX.Element | null {
   const { t } = useTranslation();
@@ -22,17 +23,12 @@ type Claims = CaseView['earlierClaims'];
 const without = (claims: Claims, shown: Claims): Claims =>
   claims.filter(({ claimId }) => shown.every((other) => other.claimId !== claimId));
 
-function OtherClaims(props: {
-  readonly title: string;
-  readonly claims: Claims;
-  readonly warning?: string;
-}): React.JSX.Element | null {
+function OtherClaims(props: { readonly title: string; readonly claims: Claims }): React.JSX.Element | null {
   const { t } = useTranslation();
   const format = useFormat();
   if (props.claims.length === 0) return null;
   return (
-    <Alert color={props.warning === undefined ? 'yellow' : 'red'} icon={<Icon name="info" />} title={props.title}>
-      {props.warning}
+    <Alert color="yellow" icon={<Icon name="info" />} title={props.title}>
       <ul>
         {props.claims.map(({ claimId, kind, openedAt, status }) => (
           <li key={claimId}>
@@ -54,15 +50,16 @@ export function CaseWarnings({ one }: { readonly one: CaseView }): React.JSX.Ele
   const now = useNow(60_000);
   const { hasVeto } = progressOfCase(one);
   const vetoedAt = one.vetoes.at(-1)?.issuedAt;
-  const { rivals = [], recoveries = [], holds = [] } = one.heirs ?? {};
-  const earlier = without(one.earlierClaims, [...rivals, ...recoveries]);
+  const { rivals = [], holds = [] } = one.heirs ?? {};
+  const { contradictions = [] } = one;
+  const earlier = without(one.earlierClaims, [...rivals, ...contradictions]);
   const verdicts = useVoteVerdicts(one);
   const doubtful = one.votes.filter(
     ({ id, decision }) => decision === 'reject' || (verdicts.get(id) ?? 'good') !== 'good',
   );
   return (
     <>
-      <OtherClaims title={t('heirs.seenAlive')} warning={t('heirs.seenAliveText')} claims={recoveries} />
+      <Contradictions one={one} />
       {one.identityStatus === 'differs' ? (
         <Alert color="red" icon={<Icon name="warning" />} title={t('case.identityDiffers')}>
           {t('case.identityDiffersText')}
@@ -92,7 +89,7 @@ export function CaseWarnings({ one }: { readonly one: CaseView }): React.JSX.Ele
             {t('hold.said', { name, time: format.time(until), reason })}
           </Alert>
         ))}
-      <OtherClaims title={t('heirs.rivals')} claims={without(rivals, recoveries)} />
+      <OtherClaims title={t('heirs.rivals')} claims={without(rivals, contradictions)} />
       <OtherClaims title={t('case.earlier', { count: earlier.length })} claims={earlier} />
     </>
   );

@@ -1,9 +1,10 @@
 import { Text } from '@mantine/core';
-import type { VoteReason } from '@wardkeep/protocol/internal';
+import { MET_ALIVE, type VoteReason } from '@wardkeep/protocol/internal';
 import { useTranslation } from 'react-i18next';
 
 export function VoteReasonText({ reason }: { readonly reason: VoteReason }): React.JSX.Element {
   const { t } = useTranslation();
+  if (reason.text === MET_ALIVE.text) return <Text>{t('alive.rejected')}</Text>;
   return (
     <Text>
       {t(`reasons.${reason.kind}`)}

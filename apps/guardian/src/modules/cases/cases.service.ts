@@ -36,6 +36,7 @@ import {
 import { identityView } from './identity-view.js';
 import { InheritanceCaseService } from './inheritance-case.service.js';
 import { ReleaseDatesService } from './release-dates.service.js';
+import { MeetingService } from '../inheritance/meeting.service.js';
 
 type IdentityView = NonNullable<CaseView['identity']>;
 
@@ -50,6 +51,7 @@ export class CasesService {
     private readonly records: CaseRecordsService,
     private readonly identities: ClaimIdentityService,
     private readonly claimStatus: ClaimStatusService,
+    private readonly meetings: MeetingService,
     private readonly heirs: InheritanceCaseService,
     private readonly notes: CaseNotesService,
     private readonly backups: CaseBackupService,
@@ -97,6 +99,7 @@ export class CasesService {
       earlierClaims: others
         .filter((other) => other.claim_id !== claimId && other.opened_at <= claim.opened_at)
         .map(otherClaimOf),
+      contradictions: await this.meetings.listContradictions(this.db, claim),
       votes: voteViews(snapshot),
       unlocks: unlockViews(
         unlocks.map((row) => unlockOf(acceptedOf(row, 'unlock'))),

@@ -6,6 +6,7 @@ import {
   type NameConfirmationRequest,
   type StatementId,
   type VoteRequest,
+  type OtherPersonRequest,
 } from '@wardkeep/protocol/internal';
 import { Operator, type OperatorCaller, Route } from '../../platform/http/index.js';
 import { VoteService } from '../claims/voting/vote.service.js';
@@ -13,6 +14,7 @@ import { DeathConfirmationService } from '../inheritance/death-confirmation.serv
 import { NameConfirmationService } from '../inheritance/name-confirmation.service.js';
 import { CaseNotesService } from './case-notes.service.js';
 import { CasesService } from './cases.service.js';
+import { OtherPersonService } from '../inheritance/other-person.service.js';
 
 @Controller()
 export class VotesController {
@@ -22,6 +24,7 @@ export class VotesController {
     private readonly notes: CaseNotesService,
     private readonly names: NameConfirmationService,
     private readonly deaths: DeathConfirmationService,
+    private readonly findings: OtherPersonService,
   ) {}
 
   @Route(ADMIN_API.vote)
@@ -41,6 +44,16 @@ export class VotesController {
     @Operator() operator: OperatorCaller,
   ): Promise<CaseView> {
     await this.names.confirm(claimId, body, operator);
+    return this.cases.get(claimId);
+  }
+
+  @Route(ADMIN_API.otherPerson)
+  async otherPerson(
+    @Param('claimId') claimId: StatementId,
+    @Body() body: OtherPersonRequest,
+    @Operator() operator: OperatorCaller,
+  ): Promise<CaseView> {
+    await this.findings.record(claimId, body, operator);
     return this.cases.get(claimId);
   }
 

@@ -30,6 +30,10 @@ export const claimProblem = defineProblems({
   CLAIM_WITHDRAWN: 403,
   /** Too many claims are open. Ask a guardian for an admission code. */
   CLAIMS_FULL: 503,
+  /** Guardians met the person alive after that date of death. Reject the claim, or record a namesake or an impostor. */
+  DEATH_BEFORE_MEETING: 409,
+  /** A namesake or an impostor can be recorded only once every guardian runs 0.12 or later. */
+  OTHER_PERSON_UNSUPPORTED: 409,
   /** A death can be confirmed after a vote only once every guardian runs 0.7 or later. */
   DEATH_CHECK_UNSUPPORTED: 409,
   /** This death was already reported recently. */

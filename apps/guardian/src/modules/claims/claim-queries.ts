@@ -47,6 +47,13 @@ export const queries = {
         eb.or([eb('claim_id', 'in', naming), eb('identity_status', '=', 'pending').and('admitted_at', 'is not', null)]),
       );
   }),
+  deathClaims: precompile((lookupTag: Uint8Array, now: number) =>
+    selectRows('claims')
+      .where('claim_id', 'in', kysely.selectFrom('claim_names').select('claim_id').where('lookup_tag', '=', lookupTag))
+      .where('status', '<>', 'rejected')
+      .where('expires_at', '>=', now)
+      .orderBy('opened_at'),
+  ),
 
   toVouchOn: (guardian: number, signingKey: string, decision: 'reject' | null) =>
     claimIds

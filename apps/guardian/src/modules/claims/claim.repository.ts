@@ -74,6 +74,11 @@ export class ClaimRepository {
     return reader.all(queries.rivals(claimId).limit(MAX_RIVALS), CLAIM);
   }
 
+  /** Inheritance claims that name an identity, and are neither rejected nor expired. */
+  listDeathClaims(reader: Reads, lookupTag: Uint8Array, now: number): Promise<ClaimRow[]> {
+    return reader.all(queries.deathClaims(lookupTag, now), CLAIM);
+  }
+
   /** That person's recoveries that a quorum approved, also those that have ended, newest first. */
   listApprovedRecoveries(reader: Reads, claimId: string): Promise<ClaimRow[]> {
     return reader.all(queries.approvedRecoveries(claimId).limit(MAX_RIVALS), CLAIM);

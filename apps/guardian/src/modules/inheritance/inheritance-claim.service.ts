@@ -37,6 +37,7 @@ import { StatementService } from '../statements/statement.service.js';
 import { INHERITANCE_STATEMENT_TYPES, inheritanceFactsOf, laterChecksOf, nameFactsOf } from './inheritance-facts.js';
 import { InheritanceIdentityService } from './inheritance-identity.service.js';
 import { OwnerNotificationRepository } from './owner-notification.repository.js';
+import { MeetingService } from './meeting.service.js';
 
 /** The kind of claim that heirs open after an owner's death (docs/protocol/inheritance.md). */
 @Injectable()
@@ -69,6 +70,7 @@ export class InheritanceClaimService implements ClaimKindDefinition {
     private readonly people: InheritanceIdentityService,
     private readonly claims: ClaimRepository,
     private readonly clock: Clock,
+    private readonly meetings: MeetingService,
   ) {
     kinds.register(this);
   }
@@ -79,7 +81,9 @@ export class InheritanceClaimService implements ClaimKindDefinition {
         'DEATH_NOT_STATED',
         'an approval of an inheritance claim must state how the death was verified',
       );
-    return { death: await this.people.deathProofOf(claim, death) };
+    const proof = await this.people.deathProofOf(claim, death);
+    await this.meetings.requireNotMetAfter(claim, proof.date);
+    return { death: proof };
   }
 
   /** Dates the compromise of the owner key, by default to the death and never earlier. */
@@ -91,8 +95,12 @@ export class InheritanceClaimService implements ClaimKindDefinition {
     throw claimProblem('SINCE_INVALID', 'the date of the compromise must not be before the death or in the future');
   }
 
-  /** Signs when this node first knew each backup's certificate, so an offline node need not restart the wait. */
   async beforeStatusUpdate(tx: Tx, snapshot: ClaimSnapshot): Promise<boolean> {
+    return (await this.meetings.rejectIfRefuted(tx, snapshot.claim)) || this.#certify(tx, snapshot);
+  }
+
+  /** Signs when this node first knew each backup's certificate, so an offline node need not restart the wait. */
+  async #certify(tx: Tx, snapshot: ClaimSnapshot): Promise<boolean> {
     const { claim, backups, membership } = snapshot;
     const self = this.federation.findSelf(membership.current);
     // After one backup is released, others may still follow.

@@ -15,6 +15,7 @@ export const INHERITANCE_STATEMENT_TYPES = [
   'join',
   'name-confirmation',
   'death-confirmation',
+  'other-person',
   'match',
   'certified',
   'hold',

@@ -20,6 +20,9 @@ import { MatchService } from './match.service.js';
 import { NameConfirmationHandler } from './name-confirmation.handler.js';
 import { NameConfirmationService } from './name-confirmation.service.js';
 import { OwnerNotificationRepository } from './owner-notification.repository.js';
+import { MeetingService } from './meeting.service.js';
+import { OtherPersonService } from './other-person.service.js';
+import { OtherPersonHandler } from './other-person.handler.js';
 
 const EXPORTED = [
   BounceService,
@@ -29,7 +32,9 @@ const EXPORTED = [
   DeathQuestionService,
   InheritanceIdentityService,
   MatchService,
+  MeetingService,
   NameConfirmationService,
+  OtherPersonService,
   OwnerNotificationRepository,
 ];
 
@@ -48,6 +53,7 @@ const EXPORTED = [
     JoinHandler,
     MatchHandler,
     NameConfirmationHandler,
+    OtherPersonHandler,
   ],
   exports: EXPORTED,
 })

@@ -1,14 +1,15 @@
 import { Injectable } from '@nestjs/common';
 import type { WillsRecord } from '@wardkeep/protocol/internal';
-import { Database, type Reads } from '../../platform/database/index.js';
+import { Database, type Reads, type Tx } from '../../platform/database/index.js';
 import { OwnerClaimsRegistry, type OwnerTakeOver } from '../backups/enrolment/owner-claims.registry.js';
 import { type ClaimKindDefinition, ClaimKindRegistry } from '../claims/claim-kind.registry.js';
 import { ClaimRepository } from '../claims/claim.repository.js';
 import { ClaimStatusService } from '../claims/status/claim-status.service.js';
-import type { ClaimContext } from '../claims/status/claim-snapshot.js';
+import type { ClaimContext, ClaimSnapshot } from '../claims/status/claim-snapshot.js';
 import { OwnerNotificationRepository } from '../inheritance/owner-notification.repository.js';
 import { acceptedOf } from '../statements/accepted-statements.js';
 import { StatementRepository } from '../statements/statement.repository.js';
+import { MeetingService } from '../inheritance/meeting.service.js';
 
 /** Capacity of a check-up response. */
 const MAX_TAKE_OVERS = 64;
@@ -30,9 +31,14 @@ export class RecoveryClaimService implements ClaimKindDefinition {
     private readonly claims: ClaimRepository,
     private readonly claimStatus: ClaimStatusService,
     private readonly notices: OwnerNotificationRepository,
+    private readonly meetings: MeetingService,
   ) {
     kinds.register(this);
     owners.register(this);
+  }
+
+  async afterStatusUpdate(tx: Tx, { claim, state }: ClaimSnapshot): Promise<void> {
+    if (state.approvedAt !== null) await this.meetings.rejectDeathsOf(tx, claim);
   }
 
   async readWills(reader: Reads, { claim, facts }: ClaimContext): Promise<WillsRecord> {

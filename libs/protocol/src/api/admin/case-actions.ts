@@ -12,7 +12,7 @@ import {
   statementIdField,
   timestampField,
 } from '../../statements/fields.js';
-import { FULL_DEATH_CHECKS, hold, match, NAME_PROOFS } from '../../statements/inheritance.js';
+import { FULL_DEATH_CHECKS, hold, match, NAME_PROOFS, OTHER_PERSON_FINDINGS } from '../../statements/inheritance.js';
 import { idText, type ReadonlyView } from './view.js';
 
 const MAX_DOCUMENTS = 8;
@@ -66,6 +66,13 @@ export const deathConfirmationRequest = z.strictObject({
   independent: z.literal(true),
 });
 export type DeathConfirmationRequest = z.infer<typeof deathConfirmationRequest>;
+
+/** POST /admin/v1/cases/:claimId/other-person: one of the case's `contradictions` is about somebody else. */
+export const otherPersonRequest = z.strictObject({
+  otherClaimId: statementIdField,
+  finding: z.enum(OTHER_PERSON_FINDINGS),
+});
+export type OtherPersonRequest = z.infer<typeof otherPersonRequest>;
 
 /** POST /admin/v1/cases/:claimId/match: states which backups belong to the deceased, and who the heirs are. */
 export const matchRequest = z.strictObject({

@@ -8,6 +8,7 @@ import { caseBackup } from './case-backup.js';
 import { identityView, nameView } from './case-names.js';
 import { idText, type ReadonlyView } from './view.js';
 import { caseWill } from './case-will.js';
+import { OTHER_PERSON_FINDINGS } from '../../statements/inheritance.js';
 
 const status = z.enum(CLAIM_STATUSES);
 
@@ -162,6 +163,17 @@ export const caseView = caseSummary.extend({
   wills: z.array(caseWill).optional(),
   /** Earlier claims on this identity. */
   earlierClaims: z.array(otherClaim),
+  /** For heirs, the deceased's approved recoveries. For a recovery, the claims of her death that a meeting would reject. */
+  contradictions: z
+    .array(
+      otherClaim.extend({
+        /** The last meeting of a recovery. */
+        metAt: timestampField.nullable(),
+        /** Set if this guardian has recorded that the two claims are about different people. */
+        finding: z.enum(OTHER_PERSON_FINDINGS).nullable(),
+      }),
+    )
+    .optional(),
   votes: z.array(voteView),
   unlocks: z.array(decision.extend({ manifestId: idText, path: pathField, limit: z.int() })),
   overrides: z.array(

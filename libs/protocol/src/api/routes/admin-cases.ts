@@ -16,6 +16,7 @@ import {
   unlockResponse,
   voteRequest,
   willMatchRequest,
+  otherPersonRequest,
 } from '../admin/case-actions.js';
 import { casesQuery, casesResponse, caseView, openedEvidence } from '../admin/cases.js';
 import { checklistsResponse } from '../admin/checklists.js';
@@ -104,6 +105,16 @@ export const ADMIN_CASES_API = {
     stepUp: true,
     params: { claimId: statementIdField },
     body: nameConfirmationRequest,
+    response: caseView,
+  },
+  otherPerson: {
+    method: 'POST',
+    path: '/admin/v1/cases/:claimId/other-person',
+    summary: 'Record a namesake or an impostor',
+    access: CASE_OFFICER,
+    stepUp: true,
+    params: { claimId: statementIdField },
+    body: otherPersonRequest,
     response: caseView,
   },
   confirmDeath: {

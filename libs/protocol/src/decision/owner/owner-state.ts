@@ -119,8 +119,12 @@ function signsOfLifeOf({ items }: KeyChain, now: number): OwnerAct[] {
   return [...items.flatMap((item) => actsOf(item, now)), ...reported];
 }
 
+/** A device sends a will's take-over unattended, possibly after her death. */
+const attendedTakeOvers = (item: ItemRecord): OwnerAct[] =>
+  takeOversOf(item).filter(({ isUnopened }) => isUnopened !== true);
+
 const actsOf = (item: ItemRecord, now: number): OwnerAct[] =>
-  [...item.commits, ...item.policies, ...item.deletions, ...takeOversOf(item), ...item.otherActs].filter(
+  [...item.commits, ...item.policies, ...item.deletions, ...attendedTakeOvers(item), ...item.otherActs].filter(
     ({ by, notBefore }) => !isVoid(item, by, notBefore, now),
   );
 

@@ -79,7 +79,8 @@ export class IdentityCheckWorker implements OnApplicationBootstrap {
     }
   }
 
-  private async check(claim: ClaimRow): Promise<void> {
+  /** Checks one pending claim now. If two checks overlap, the first result is stored. */
+  async check(claim: ClaimRow): Promise<void> {
     const { epoch } = (await this.federation.current()).current;
     const details = await this.identities.open(claim);
     const found = details === null ? null : await this.findNames(details, claim);

@@ -17,7 +17,14 @@ export class DecisionService {
   async record(
     tx: Tx,
     statement: GuardianStatement<
-      'vote' | 'name-confirmation' | 'death-confirmation' | 'override' | 'match' | 'will-match' | 'hold'
+      | 'vote'
+      | 'name-confirmation'
+      | 'death-confirmation'
+      | 'other-person'
+      | 'override'
+      | 'match'
+      | 'will-match'
+      | 'hold'
     >,
     operator: OperatorCaller,
     action: string,

@@ -66,6 +66,26 @@ describeOnBothEngines('when a death notice is published', (databases) => {
       expect(await shown('ada')).toMatchObject([{ ...seen, isAnswered: true }]);
     });
 
+    it.each([
+      ['does not ask after a late notice that she has answered', 2, 'answered'],
+      ['asks after a notice that is dated before this node’s last sync', 0, 'asked'],
+    ])('%s', async (_title, daysSinceSync, status) => {
+      node.clock.time += DAY;
+      const guardian = node.others[0]!;
+      const heard = { config: node.config, guardian, identity: IDENTITY, contact: '', now: node.clock.now() };
+      const { fields, parcels } = await sealDeathNotice(heard, systemRng);
+      const { text } = node.signAs(guardian, 'death-notice', fields);
+      node.clock.time += DAY;
+      await node.sayAs('ada', 'check-in', { backupId, nonce: encodeBase64url(systemRng.bytes(32)) });
+      node.clock.time += DAY;
+      await node.statements.accept(
+        { text, parcels: [...parcels] },
+        `peer/${guardian}`,
+        node.clock.time - daysSinceSync * DAY,
+      );
+      expect(await later(13 * DAY)).toEqual([status]);
+    });
+
     it('responds the same for a person without a backup', async () => {
       const { noticeId } = await publishNotice(UNKNOWN);
       expect(noticeId).toHaveLength(43);

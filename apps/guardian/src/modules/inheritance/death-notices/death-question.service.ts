@@ -10,6 +10,7 @@ import { OwnerRecordService } from '../../claims/status/owner-record.service.js'
 import { isFromPeer, type ApplyContext } from '../../statements/statement-handler.js';
 import { DeathNoticeRepository } from './death-notice.repository.js';
 import { DeathQuestionRepository, type DeathQuestionRow } from './death-question.repository.js';
+import { StatementRepository } from '../../statements/statement.repository.js';
 
 type DeathAnswer = DeathQuestionRow['status'];
 
@@ -37,6 +38,7 @@ export class DeathQuestionService implements OnModuleInit {
     private readonly records: OwnerRecordService,
     private readonly notifier: DeathNotifier,
     private readonly owners: OwnerClaimsRegistry,
+    private readonly statements: StatementRepository,
   ) {}
 
   onModuleInit(): void {
@@ -89,7 +91,8 @@ export class DeathQuestionService implements OnModuleInit {
   async answeredAt(noticeId: string): Promise<number | null> {
     const asked = await this.questions.list(this.db, { notice_id: noticeId });
     const signs = await this.readSigns(asked);
-    const answers = asked.flatMap(({ backup_id, since }) => signs.get(backup_id)?.find((at) => at > since) ?? []);
+    const signedAt = await this.readSigningTimes(asked);
+    const answers = asked.flatMap((row) => signs.get(row.backup_id)?.find((at) => at > signedAt(row)) ?? []);
     return answers.length === 0 ? null : Math.min(...answers);
   }
 
@@ -118,7 +121,16 @@ export class DeathQuestionService implements OnModuleInit {
 
   private async readAnswers(asked: readonly DeathQuestionRow[]): Promise<(row: DeathQuestionRow) => DeathAnswer> {
     const signs = await this.readSigns(asked);
-    return (row) => deathNoticeStatus(row.since, signs.get(row.backup_id)?.at(-1) ?? null, this.clock.now());
+    const signedAt = await this.readSigningTimes(asked);
+    return (row) =>
+      deathNoticeStatus(row.since, signs.get(row.backup_id)?.at(-1) ?? null, this.clock.now(), signedAt(row));
+  }
+
+  /** A notice is no older than this node's last complete sync, so that a backdated one cannot silence the question. */
+  private async readSigningTimes(asked: readonly DeathQuestionRow[]): Promise<(row: DeathQuestionRow) => number> {
+    const id = [...new Set(asked.map((row) => row.notice_id))];
+    const notices = id.length === 0 ? [] : await this.statements.list(this.db, { id }, 'death-notice');
+    return (row) => notices.find((notice) => notice.id === row.notice_id)?.not_before ?? row.since;
   }
 
   private readSigns(asked: readonly DeathQuestionRow[]) {

@@ -1,0 +1,154 @@
+import { Injectable } from '@nestjs/common';
+import {
+  ballotsOf,
+  type CaseView,
+  findSeenAlive,
+  isClosedByRejections,
+  isDeathBeforeMeeting,
+  isRefuted,
+  lastMeetingAt,
+  MET_ALIVE,
+  parseGuardianIndex,
+  type SeenAlive,
+  statementIdField,
+  tallyBallot,
+} from '@wardkeep/protocol/internal';
+import { Clock } from '../../platform/clock/clock.js';
+import { Database, type Reads, type Tx } from '../../platform/database/index.js';
+import { claimProblem } from '../claims/claim-problems.js';
+import { ClaimRepository, type ClaimRow } from '../claims/claim.repository.js';
+import { ClaimFactsService } from '../claims/status/claim-facts.service.js';
+import type { KnownFacts } from '../claims/status/claim-snapshot.js';
+import { FederationService } from '../membership/federation.service.js';
+import { FeatureService } from '../peers/feature.service.js';
+import { ReadinessGuardService } from '../peers/readiness-guard.service.js';
+import { acceptedOf } from '../statements/accepted-statements.js';
+import { StatementService } from '../statements/statement.service.js';
+import { IdentityCheckWorker } from '../claims/identity/identity-check.worker.js';
+
+type Contradiction = NonNullable<CaseView['contradictions']>[number];
+
+/** Applies the meetings of a recovery to the claims of its claimant's death (docs/protocol/inheritance.md#meeting-her-alive). */
+@Injectable()
+export class MeetingService {
+  constructor(
+    private readonly db: Database,
+    private readonly clock: Clock,
+    private readonly federation: FederationService,
+    private readonly readiness: ReadinessGuardService,
+    private readonly features: FeatureService,
+    private readonly claims: ClaimRepository,
+    private readonly facts: ClaimFactsService,
+    private readonly identities: IdentityCheckWorker,
+    private readonly intake: StatementService,
+  ) {}
+
+  /** Includes withdrawn claims, whose waiting a continuation could otherwise inherit. */
+  async rejectDeathsOf(tx: Tx, recovery: ClaimRow): Promise<void> {
+    for (const death of await this.#listDeaths(tx, recovery)) await this.rejectIfRefuted(tx, death);
+  }
+
+  /**
+   * A node that is catching up signs nothing, because it may lack a finding. The next sweep or vote calls this again.
+   *
+   * @returns Whether this node signed a rejection of the inheritance claim.
+   */
+  async rejectIfRefuted(tx: Tx, { claim_id: claimId, opened_at: openedAt, expires_at }: ClaimRow): Promise<boolean> {
+    const membership = await this.federation.current();
+    const own = this.federation.findSelf(membership.current);
+    if (own === null || !this.readiness.isReady || expires_at < this.clock.now()) return false;
+    const recoveries = await this.#listSeen(tx, claimId);
+    if (recoveries.length === 0) return false;
+    const self = parseGuardianIndex(own.index);
+    const facts = await this.facts.of(tx, claimId);
+    const ballots = ballotsOf(facts.votes, facts.vouches, membership);
+    const { rejecters } = tallyBallot(ballots.at(-1) ?? ballots[0], claimId);
+    if (rejecters.has(self) || isClosedByRejections(ballots, claimId)) return false;
+    const isAlive = recoveries.some(({ recovery, seen }) => {
+      const otherPersonBy = findingsOn(facts, recovery).map(({ by }) => by.index);
+      return isRefuted({ openedAt, self, size: membership.size, otherPersonBy }, seen);
+    });
+    if (!isAlive) return false;
+    const statement = await this.federation.sign('vote', {
+      claimId: statementIdField.parse(claimId),
+      configId: membership.current.id,
+      decision: 'reject',
+      documents: [],
+      reason: MET_ALIVE,
+    });
+    await this.intake.take(tx, { statement, origin: 'self' });
+    return true;
+  }
+
+  /**
+   * Until every guardian can record a namesake, the operator alone judges the date. A namesake's heirs would be locked out.
+   *
+   * @throws ProblemError DEATH_BEFORE_MEETING
+   */
+  async requireNotMetAfter(death: ClaimRow, date: string): Promise<void> {
+    // An approval can be a claim's first admission, before which its names are not indexed.
+    if (death.identity_status === 'pending') await this.identities.check(death);
+    for (const { recovery, seen } of await this.#listSeen(this.db, death.claim_id)) {
+      if (!isDeathBeforeMeeting(date, seen) || (await this.#findOwn(this.db, death, recovery)) !== null) continue;
+      if ((await this.features.listLacking('otherPerson')).length > 0) return;
+      throw claimProblem('DEATH_BEFORE_MEETING', 'guardians met this person alive after that date of death');
+    }
+  }
+
+  /** The claims of the other kind on the same name: approved recoveries, or inheritance claims that a meeting would reject. */
+  async listContradictions(reader: Reads, claim: ClaimRow): Promise<Contradiction[]> {
+    const found: Contradiction[] = [];
+    const add = async (other: ClaimRow, death: ClaimRow, recovery: ClaimRow, metAt: number | null): Promise<void> => {
+      const { claim_id: claimId, kind, status, opened_at: openedAt } = other;
+      found.push({ claimId, kind, status, openedAt, metAt, finding: await this.#findOwn(reader, death, recovery) });
+    };
+    if (claim.kind === 'recovery') {
+      for (const death of await this.#listDeaths(reader, claim)) await add(death, death, claim, null);
+      return found;
+    }
+    for (const { recovery, seen } of await this.#listSeen(reader, claim.claim_id))
+      await add(recovery, claim, recovery, lastMeetingAt(seen));
+    return found;
+  }
+
+  async #findOwn(reader: Reads, death: ClaimRow, recovery: ClaimRow): Promise<Contradiction['finding']> {
+    const own = this.federation.findSelf((await this.federation.current()).current);
+    const findings = findingsOn(await this.facts.of(reader, death.claim_id), recovery);
+    return findings.find(({ by }) => by.index === own?.index)?.body.finding ?? null;
+  }
+
+  async #listDeaths(reader: Reads, { lookup_tag: tag }: ClaimRow): Promise<ClaimRow[]> {
+    return tag === null ? [] : this.claims.listDeathClaims(reader, tag, this.clock.now());
+  }
+
+  async #listSeen(reader: Reads, deathId: string): Promise<{ recovery: ClaimRow; seen: SeenAlive }[]> {
+    const recoveries = await this.claims.listApprovedRecoveries(reader, deathId);
+    if (recoveries.length === 0) return [];
+    const membership = await this.federation.current();
+    const ids = recoveries.map((each) => each.claim_id);
+    const factsOf = await this.facts.ofEach(reader, ids);
+    return recoveries.flatMap((recovery) => {
+      const facts = factsOf(recovery.claim_id);
+      const ballots = ballotsOf(facts.votes, facts.vouches, membership);
+      const seen = findSeenAlive({ claimId: recovery.claim_id, ballots }, laterMeetingsOf(facts));
+      return seen === null ? [] : [{ recovery, seen }];
+    });
+  }
+}
+
+function laterMeetingsOf({ overrides, kindStatements }: KnownFacts) {
+  const matches = kindStatements
+    .filter(({ type }) => type === 'will-match')
+    .map((row) => ({ statement: acceptedOf(row, 'will-match'), knownAt: row.received_at }));
+  return [...overrides, ...matches].map(({ statement: { by, body }, knownAt }) => ({
+    guardian: by.index,
+    issuedAt: body.issuedAt,
+    knownAt,
+  }));
+}
+
+const findingsOn = ({ kindStatements }: KnownFacts, recovery: ClaimRow) =>
+  kindStatements
+    .filter(({ type }) => type === 'other-person')
+    .map((row) => acceptedOf(row, 'other-person'))
+    .filter(({ body }) => body.recoveryId === recovery.claim_id);
