@@ -258,6 +258,16 @@ export function sampleStatements(
       parcelDigests: perGuardian(() => ({ digest: bytes(32) })),
     }),
     veto: signAsOwner(federation, owner, 'veto', { claimId: claim.id, backupId }),
+    'dated-override': signAsGuardian(federation, one, 'dated-override', {
+      claimId: claim.id,
+      backupId,
+      ownerKey: keyText(owner),
+      since: claim.body.issuedAt,
+    }),
+    'override-revocation': signAsGuardian(federation, one, 'override-revocation', {
+      claimId: claim.id,
+      ownerKey: keyText(owner),
+    }),
     override: signAsGuardian(federation, one, 'override', { claimId: claim.id, backupId, ownerKey: keyText(owner) }),
     unlock: signAsGuardian(federation, one, 'unlock', { manifestId: manifest.id, path: 'recovery', limit: 15 }),
     'attempt-request': signAsClaimant(federation, [session], 'attempt-request', { ...guess, alphaDigest }),

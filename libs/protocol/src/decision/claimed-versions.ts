@@ -9,6 +9,7 @@ import { findRevivedAt } from './owner/deletions.js';
 import { isCommittedAfter, versionNumberOf, type Opening } from './owner/fresh-start.js';
 import { summaryOf, type ItemState, type OwnerState, type VersionSummary } from './owner/owner-state.js';
 import type { ClaimRecord } from './owner/records.js';
+import { findUnblockedAt } from './owner/standing-policies.js';
 import { isDeletionEffective } from './owner/version-rules.js';
 import { type VersionState, isOpenedBeforeFallback } from './owner/versions.js';
 import { recoveryVersionState } from './recovery-version.js';
@@ -112,7 +113,9 @@ function deriveClaimedVersion(
   const { on, path } = found;
   const supersession = findSupersession(subject, history);
   const released = supersession === null ? isReleasedTo(history, version) : isAnyVersionReleasedTo(history, item);
-  const target = { item, version, on, path, released, waitsFrom: earliestWaitStart(subject, history) };
+  const unblockedAt = released || supersession !== null ? null : findUnblockedAt(item.record);
+  const waitsFrom = latest(earliestWaitStart(subject, history), unblockedAt);
+  const target = { item, version, on, path, released, waitsFrom };
   const { isForHeirs } = claimRules(claim.kind);
   const derived = (isForHeirs ? heirsVersionState : recoveryVersionState)(target, claim, viewpoint);
   if (derived === null) return null;

@@ -4,6 +4,7 @@ import { earliest, isReached, latest } from '../times.js';
 import type { DerivedClaim } from './derive-claim.js';
 import { deletionsOf } from './owner/deletions.js';
 import { replacingCommits } from './owner/lost-renewals.js';
+import { standingOverrides } from './owner/overrides.js';
 import type { ItemState } from './owner/owner-state.js';
 import type { ClaimRecord, ItemRecord, VersionRecord } from './owner/records.js';
 import { retirementDueAt } from './owner/version-rules.js';
@@ -46,7 +47,8 @@ const laterCommits = (item: ItemRecord, version: VersionRecord) =>
   replacingCommits(item).filter(({ backupVersion }) => backupVersion > version.backupVersion);
 
 /** From its q-th signature, an override of the key in force keeps an item's versions (promise 6). */
-export const isKeptByOverride = ({ overrides, ownerKey }: ItemRecord): boolean => overrides.has(ownerKey);
+export const isKeptByOverride = (item: ItemRecord): boolean =>
+  standingOverrides(item).some(({ ownerKey }) => ownerKey === item.ownerKey);
 
 /**
  * Whether a claim on its owner keeps an item's versions. A vetoed recovery does, because guardians may override the key.

@@ -4,6 +4,7 @@ import { memoryOf } from '../membership/memory.js';
 import { addSeconds, latest } from '../times.js';
 import { policyInForce } from './conditions/policy-in-force.js';
 import { defaultsSince } from './owner/federation-history.js';
+import { extendedUntil } from './owner/overrides.js';
 import type { ClaimRecord } from './owner/records.js';
 import { backupState, type BackupState, type BackupFacts } from './status/backup-state.js';
 import { recoveryDeadline } from './status/claim-state.js';
@@ -19,7 +20,20 @@ export function recoveryVersionState(
   const defaults = defaultsSince(membership, openedAt);
   const terms = policyInForce(version.policies, defaults, openedAt);
   const facts = { claimId, ballots, terms, vetoed: item.filterEffective(vetoes).length > 0, released, now };
-  return { state: restartedState(facts, waitsFrom, openedAt, membership), terms: null };
+  const overridden = {
+    extendedUntil: extendedUntil(item.record, { claimId }),
+    notBefore: released ? null : findChoiceAt({ item, version }),
+  };
+  return { state: restartedState({ ...facts, ...overridden }, waitsFrom, openedAt, membership), terms: null };
+}
+
+/**
+ * A suspect version waits until the override also offers the versions that it hides (promise 6). Recovering and renewing a
+ * thief's version before then would replace the owner's for good.
+ */
+function findChoiceAt({ item, version }: Pick<Target, 'item' | 'version'>): number | null {
+  const hidesAnother = item.versions.some(({ backupVersion }) => backupVersion < version.backupVersion);
+  return version.isSuspect && hidesAnother ? version.voidFrom : null;
 }
 
 /** A recovery's wait, after a new item, a fresh start or the guardians' starting afresh (promises 2, 4 and 11). */
@@ -40,7 +54,9 @@ export function restartedState(
     findWaitStart(committedAt, memoryOf(membership).restarts, (start) => {
       const { waitingSince, releasableAt } = stateFrom(start);
       const delayEndsAt = addSeconds(waitingSince, recoveryDelaySeconds);
-      return releasableAt === null ? null : recoveryDeadline({ delayEndsAt }, releasableAt);
+      return releasableAt === null
+        ? null
+        : latest(recoveryDeadline({ delayEndsAt }, releasableAt), facts.extendedUntil);
     }),
   );
 }

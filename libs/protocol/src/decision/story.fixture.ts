@@ -2,6 +2,7 @@
 import { FIRST, guardianStatement, ISSUED_AT } from '../membership/members.fixture.js';
 import { Membership } from '../membership/membership.js';
 import type { ClaimedVersion } from './claimed-versions.js';
+import { datedOverridesOf, type OverridingClaim } from './dated-overrides.js';
 import { deriveClaim, type DerivedClaim } from './derive-claim.js';
 import { formerPoliciesOf } from './owner/federation-history.js';
 import type { ClaimRecord, ItemRecord, OwnerAct, ReleaseRecord } from './owner/records.js';
@@ -68,7 +69,7 @@ export class Story {
   /** Versions are named after their item and number, such as `a1`. */
   enrol(backupId: string, ownerKey = 'phone', paths: object = willFor()): this {
     const lists = { versions: [], commits: [], policies: [], deletions: [], takeOvers: [], otherActs: [] };
-    this.items.set(backupId, { backupId, ownerKey, ...lists, overrides: new Map() });
+    this.items.set(backupId, { backupId, ownerKey, ...lists, overrides: [] });
     return this.renew(backupId, paths);
   }
 
@@ -121,11 +122,25 @@ export class Story {
     return this;
   }
 
-  /** An override that takes effect after some days. */
+  /** A quorum of `override` statements that takes effect after some days, for whichever kind of claim is derived. */
   override(id: string, key: string, since: number | null = null, days = 0): this {
     const item = this.item(id);
-    item.overrides = new Map([...item.overrides, [key, { effectiveAt: this.now + days * DAY, since }]]);
+    const times = { since, signedAt: this.now, effectiveAt: this.now + days * DAY, endedAt: null };
+    const kind = since === null ? 'recovery' : 'inheritance';
+    item.overrides = item.overrides.filter(({ ownerKey, claimId }) => ownerKey !== key || claimId !== null);
+    item.overrides.push({ ownerKey: key, kind, claimId: null, isUpheld: false, isForThisKind: true, ...times });
     return this;
+  }
+
+  /** The items, as a node loads them for one kind of claim. */
+  recordsFor(kind: ClaimKind): ItemRecord[] {
+    return [...this.items.values()].map((item) => ({
+      ...item,
+      overrides: item.overrides.map((each) => ({
+        ...each,
+        isForThisKind: each.claimId === null || each.kind === kind,
+      })),
+    }));
   }
 
   by(index: number) {
@@ -178,6 +193,8 @@ export class Claim {
   readonly matches: Unsigned[] = [];
   readonly certified: Unsigned[] = [];
   readonly holds: Unsigned[] = [];
+  readonly overrides: Unsigned[] = [];
+  readonly revocations: Unsigned[] = [];
   readonly warnedAt = new Map<string, number>();
   /** Replaces fields of the record. */
   changes: Partial<ClaimRecord> = {};
@@ -237,6 +254,38 @@ export class Claim {
     return this;
   }
 
+  /** Guardians sign that a key has been in the wrong hands since a time. */
+  override(ownerKey: string, since: number, ids = [...this.story.items.keys()], guardians = QUORUM): this {
+    const { story } = this;
+    const statement = { body: { type: 'dated-override', since, issuedAt: story.now } };
+    for (const backupId of ids)
+      for (const guardian of guardians)
+        this.overrides.push({ guardian, backupId, ownerKey, statement, by: story.by(guardian), knownAt: story.now });
+    return this.settle();
+  }
+
+  /** Guardians revoke this claim's override of a key, or move its date later. */
+  revoke(ownerKey = 'phone', since?: number, guardians = QUORUM): this {
+    const { story } = this;
+    const body = { ownerKey, since, issuedAt: story.now };
+    for (const index of guardians)
+      this.revocations.push({ statement: { by: story.by(index), body }, knownAt: story.now });
+    return this.settle();
+  }
+
+  /** Derives this claim's overrides again, and certifies what has become possible. */
+  settle(times: Partial<OverridingClaim> = {}): this {
+    const { story, claimId } = this;
+    const usedAt = story.releases.find((each) => each.claimId === claimId)?.notBefore ?? null;
+    const found = datedOverridesOf({ ...this, calledOffAt: null, endedAt: null, usedAt, ...times }, story.membership);
+    for (const item of story.items.values()) {
+      const own = found.filter(({ backupId }) => backupId === item.backupId);
+      item.overrides = item.overrides.filter((each) => each.claimId !== claimId);
+      item.overrides.push(...own.map((each) => ({ ...each, isForThisKind: true })));
+    }
+    return this.#certify();
+  }
+
   /** @param by - guardians' indexes, or who else signs */
   open(manifestId: string, by: readonly (number | 'self' | 'claimant')[] = ['self']): this {
     const { story, claimId } = this;
@@ -270,8 +319,9 @@ export class Claim {
   }
 
   derive(record = this.record): DerivedClaim {
-    const { items, releases, membership, self, now } = this.story;
-    return deriveClaim(record, { items: [...items.values()], releases }, { membership, self: self as Unsigned, now });
+    const { releases, membership, self, now } = this.story;
+    const items = this.story.recordsFor(this.kind);
+    return deriveClaim(record, { items, releases }, { membership, self: self as Unsigned, now });
   }
 
   version = (manifestId: string): ClaimedVersion =>

@@ -3,10 +3,11 @@ import type { GuardianIndex } from '../membership/federation-size.js';
 import type { Membership } from '../membership/membership.js';
 import type { PathHeader } from '../statements/backups.js';
 import type { Path } from '../statements/fields.js';
-import { latest } from '../times.js';
+import { earliest, isReached, latest } from '../times.js';
 import { takeOversOf } from './owner/key-chain.js';
+import { standingOverrides, voidFrom } from './owner/overrides.js';
 import type { ItemState, OwnerState } from './owner/owner-state.js';
-import type { ClaimRecord } from './owner/records.js';
+import type { ClaimRecord, OwnerAct } from './owner/records.js';
 import type { VersionState } from './owner/versions.js';
 
 /** The guardian that derives the state, and the time. */
@@ -30,10 +31,16 @@ export interface Target {
 
 /** When the overrides that a claim needs for an item take effect: of the keys that vetoed, or else of the key in force. */
 export function overrideFor(item: ItemState, { vetoes }: ClaimRecord): number | null {
-  const { ownerKey, overrides } = item.record;
-  const times = [...vetoes.map(({ by }) => by), ownerKey].flatMap((key) => overrides.get(key)?.effectiveAt ?? []);
-  const isBlocked = item.filterEffective(vetoes).some(({ by }) => !overrides.has(by));
-  return isBlocked ? null : latest(...times);
+  const { record } = item;
+  const liftedAt = ({ by, notBefore }: OwnerAct): number | null => voidFrom(record, by, notBefore);
+  // A veto from before the date is the owner's own (promise 3).
+  if (item.filterEffective(vetoes).some((veto) => liftedAt(veto) === null)) return null;
+  const ofKey = standingOverrides(record).filter((each) => each.isForThisKind && each.ownerKey === record.ownerKey);
+  // The earliest date voids the most. An override without a date voids everything.
+  const widest = ofKey.filter(
+    (each) => each.since === null || ofKey.every(({ since }) => since !== null && isReached(each.since, since)),
+  );
+  return latest(earliest(...widest.map(({ effectiveAt }) => effectiveAt)), ...vetoes.map(liftedAt));
 }
 
 /** The owner keys that a claim's take-overs have installed on an owner's items. */

@@ -7,8 +7,10 @@ import type { HeirsTerms } from './conditions/heirs-terms.js';
 import { termsForHeirs } from './heirs-version.js';
 import { approvalsForHeirs } from './heirs/heirs-certificate.js';
 import { takeOversOf } from './owner/key-chain.js';
+import { extendedUntil } from './owner/overrides.js';
 import { summaryOf, type ItemState, type OwnerState, type VersionSummary } from './owner/owner-state.js';
 import type { ClaimRecord, OwnerAct, TakeOverAct } from './owner/records.js';
+import { findUnblockedAt } from './owner/standing-policies.js';
 import { type VersionState, isOpenedBeforeFallback } from './owner/versions.js';
 import { restartedState } from './recovery-version.js';
 import type { BackupFacts, BackupState } from './status/backup-state.js';
@@ -132,10 +134,11 @@ function takeOverWait(
       released,
       ballots: [{ config, votes: released ? [] : votes.filter(({ vote }) => !barred.has(vote.by.index)) }],
       terms: { approvals: needed, delaySeconds },
+      extendedUntil: extendedUntil(item.record, { claimId }),
       ...facts,
       ...(waitsFrom !== null && { waitsFrom }),
     };
-    return restartedState(wait, null, openedAt, membership);
+    return restartedState(wait, findUnblockedAt(item.record), openedAt, membership);
   };
   const matchedSeconds = Math.max(LIMITS.matchedWillSeconds, terms.waitingSeconds);
   const afterMatches = matchedBallots.map((ballot) => waitOn(ballot, heldSince, matchedSeconds));

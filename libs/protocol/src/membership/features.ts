@@ -3,6 +3,7 @@
 /** The first release with each feature, as major and minor version. */
 const FIRST_RELEASES = {
   addedNames: [0, 6],
+  datedOverrides: [0, 12],
   deathConfirmation: [0, 7],
   lostRenewals: [0, 11],
   otherPerson: [0, 12],

@@ -9,6 +9,8 @@ interface Candidate {
   /** The owner key in force. */
   readonly ownerKey: string;
   readonly vetoedBy: readonly string[];
+  /** The keys with a standing override on it, which may be former ones. */
+  readonly overriddenKeys?: readonly string[];
   readonly enrolledAt: number;
 }
 
@@ -19,15 +21,19 @@ export interface OverrideScope {
 }
 
 /**
- * Extends an override to the owner's other items that the same key holds or has vetoed.
+ * Extends an override to the owner's other items that the same key holds, has vetoed or is overridden on.
  *
  * @param room - the most items to cover; the chosen one always is
  */
-export function overrideScope(chosen: Candidate, versions: readonly Candidate[], room: number): OverrideScope {
-  const ownerKey = keyToOverride(chosen.ownerKey, chosen.vetoedBy);
+export function overrideScope(
+  chosen: Candidate,
+  versions: readonly Candidate[],
+  room: number,
+  ownerKey = keyToOverride(chosen.ownerKey, chosen.vetoedBy),
+): OverrideScope {
   const others = versions
     .filter(({ identity }) => identity === chosen.identity)
-    .filter((each) => each.ownerKey === ownerKey || each.vetoedBy.includes(ownerKey))
+    .filter((each) => [each.ownerKey, ...each.vetoedBy, ...(each.overriddenKeys ?? [])].includes(ownerKey))
     .toSorted((a, b) => a.enrolledAt - b.enrolledAt);
   const backupIds = [...new Set([chosen, ...others].map(({ backupId }) => backupId))];
   return { ownerKey, backupIds: backupIds.slice(0, Math.max(1, room)) };

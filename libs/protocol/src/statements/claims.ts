@@ -154,5 +154,25 @@ export const override = defineStatement('override', 'guardian', {
   since: timestampField.optional(),
 });
 
+/**
+ * A guardian, after meeting the claimant again, declares that an owner key has been in the wrong hands since a time. With q
+ * of these, the key's later acts permit nothing, and after a delay they are void. It succeeds `override`.
+ */
+export const datedOverride = defineStatement('dated-override', 'guardian', {
+  claimId: statementIdField,
+  backupId: backupIdField,
+  ownerKey: signingKeyField,
+  /** What guardians accepted from the key up to this time stands. */
+  since: timestampField,
+});
+
+/** A guardian asks to revoke a claim's override of an owner key, on all items. It takes q guardians of one config. */
+export const overrideRevocation = defineStatement('override-revocation', 'guardian', {
+  claimId: statementIdField,
+  ownerKey: signingKeyField,
+  /** If present, the override stays, and its date moves forward to this time. */
+  since: timestampField.optional(),
+});
+
 /** A guardian reaffirms its own vote from an earlier epoch, so that the vote counts in the current config. */
 export const vouch = defineStatement('vouch', 'guardian', { claimId: statementIdField, voteId: statementIdField });

@@ -67,6 +67,8 @@ export const STATEMENT_SCHEMAS = Object.freeze({
   'death-notice': inheritance.deathNotice,
   veto: claims.veto,
   override: claims.override,
+  'dated-override': claims.datedOverride,
+  'override-revocation': claims.overrideRevocation,
   'rehearsal-query': rehearsal.rehearsalQuery,
   'rehearsal-request': rehearsal.rehearsalRequest,
   'rehearsal-ticket': rehearsal.rehearsalTicket,

@@ -3,8 +3,6 @@ import type {
   Body,
   ClaimKind,
   StatementType,
-  OverrideRequest,
-  Approval,
   ClaimantDetails,
   VoteRequest,
   HeirsRecord,
@@ -37,8 +35,6 @@ export interface ClaimKindDefinition {
   readWills?(reader: Reads, context: ClaimContext): Promise<WillsRecord>;
   /** Validates and returns further fields for this guardian's approval. */
   approvalFields?(claim: ClaimRow, request: ApprovalRequest): Promise<Partial<VoteFields>>;
-  /** Validates and returns further fields for this guardian's override. */
-  overrideFields?(request: OverrideRequest, approval: Approval, issuedAt: number): { readonly since?: number };
   /** Runs before a claim's status is stored. Returns true if it recorded statements, to force a new evaluation. */
   beforeStatusUpdate?(tx: Tx, snapshot: ClaimSnapshot): Promise<boolean>;
   /** Runs after a claim's status is stored, in the same transaction. */

@@ -84,6 +84,10 @@ export const claimProblem = defineProblems({
   NOTES_FULL: 409,
   /** The owner key has done nothing that an override would undo. */
   NOTHING_TO_OVERRIDE: 409,
+  /** A recovery's override can have a date, and an override can be adopted or revoked, only once every guardian runs 0.12 or later. */
+  OVERRIDE_DATES_UNSUPPORTED: 409,
+  /** No guardian has overridden this owner key under the claim. */
+  OVERRIDE_NOT_FOUND: 404,
   /** The claim cannot take over this will now. A claim query gives the reason. */
   WILL_NOT_READY: 403,
   /** A guardian runs a release in which a recovery cannot take over wills. */

@@ -1,9 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import {
   parseEnvelopeOf,
-  type OverrideRequest,
-  type Approval,
-  isOverrideDateValid,
   isClosedStatus,
   isFinalClaimStatus,
   backupIdField,
@@ -84,15 +81,6 @@ export class InheritanceClaimService implements ClaimKindDefinition {
     const proof = await this.people.deathProofOf(claim, death);
     await this.meetings.requireNotMetAfter(claim, proof.date);
     return { death: proof };
-  }
-
-  /** Dates the compromise of the owner key, by default to the death and never earlier. */
-  overrideFields({ since }: OverrideRequest, approval: Approval, issuedAt: number): { readonly since?: number } {
-    const { death } = approval.statement.body;
-    if (death === undefined) return {};
-    const dated = { since: since ?? Date.parse(death.date) };
-    if (isOverrideDateValid({ ...dated, issuedAt }, death)) return dated;
-    throw claimProblem('SINCE_INVALID', 'the date of the compromise must not be before the death or in the future');
   }
 
   async beforeStatusUpdate(tx: Tx, snapshot: ClaimSnapshot): Promise<boolean> {

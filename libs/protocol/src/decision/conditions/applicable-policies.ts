@@ -8,6 +8,14 @@ export interface KnownPolicy {
   readonly receivedAt: number;
   /** False if a thief may have signed it, or its renewal was dropped. It adds its conditions, but ends nothing that came before it. */
   readonly replacesEarlier?: boolean | undefined;
+  /** True if it was signed after the date of an override. It then also names no new heir, and is not carried over. */
+  readonly isSuspect?: boolean | undefined;
+}
+
+/** The policies that are not suspect. If a date precedes them all, the first is the least likely to be a thief's. */
+export function trustedPolicies<P extends KnownPolicy>(policies: readonly P[]): readonly P[] {
+  const trusted = policies.filter(({ isSuspect }) => isSuspect !== true);
+  return trusted.length > 0 ? trusted : policies.toSorted((a, b) => a.receivedAt - b.receivedAt).slice(0, 1);
 }
 
 /** The time from which a policy counts as the owner's word and can replace earlier ones; null if it never does. */

@@ -1,16 +1,16 @@
 /** Selects and adapts the conditions that a renewal, a recovery or a policy change carries over. */
 import type { InheritancePolicy } from '../../statements/backups.js';
 import { samePaths, type PerPath } from '../../statements/fields.js';
-import type { KnownPolicy } from './applicable-policies.js';
+import { trustedPolicies, type KnownPolicy } from './applicable-policies.js';
 
 /**
  * Returns the policy that a device may sign again for a version: the newest one with the version's paths.
- * A device never signs voided conditions again unasked (promise 1).
+ * A device never signs void or suspect conditions again unasked (promise 1).
  *
  * @param policies - the backup's policies that are neither void nor merely staged
  */
 export function findCarriedPolicy<P extends KnownPolicy>(policies: readonly P[], paths: PerPath<unknown>): P | null {
-  const fitting = policies.filter(({ body }) => samePaths(body.paths, paths));
+  const fitting = trustedPolicies(policies.filter(({ body }) => samePaths(body.paths, paths)));
   return fitting.toSorted((a, b) => b.body.number - a.body.number || b.body.issuedAt - a.body.issuedAt)[0] ?? null;
 }
 

@@ -3,7 +3,7 @@ import { LIMITS } from '../../limits.js';
 import type { Membership } from '../../membership/membership.js';
 import type { HeirPaper, InheritancePolicy, PathHeader } from '../../statements/backups.js';
 import type { Path } from '../../statements/fields.js';
-import { applicablePolicies, type KnownPolicy } from './applicable-policies.js';
+import { applicablePolicies, trustedPolicies, type KnownPolicy } from './applicable-policies.js';
 import { policyInForce } from './policy-in-force.js';
 
 /** {@link HeirsTerms} is a public type, which has a number for `notBefore` even if the owner has set no date. */
@@ -52,7 +52,15 @@ interface HeirsRules {
  * @param claimOpenedAt - milliseconds by this node's clock; the current time if no claim is open
  */
 export function heirsTerms(policies: readonly KnownPolicy[], rules: HeirsRules, claimOpenedAt: number): HeirsTerms {
-  const asked = policiesForHeirs(policies, claimOpenedAt).map(({ body }) => termsOf(body.paths.inheritance, rules));
+  const applicable = policiesForHeirs(policies, claimOpenedAt);
+  const terms = strictestOf(applicable, rules);
+  // A suspect policy can exclude heirs, but names none, not even a backup's first.
+  const { named } = strictestOf(trustedPolicies(applicable), rules);
+  return { ...terms, named: named.filter(({ digest }) => terms.named.some((each) => each.digest === digest)) };
+}
+
+function strictestOf(policies: readonly KnownPolicy[], rules: HeirsRules): HeirsTerms {
+  const asked = policies.map(({ body }) => termsOf(body.paths.inheritance, rules));
   const [first = termsOf(undefined, rules), ...others] = asked;
   return others.reduce(strictest, first);
 }
@@ -155,7 +163,7 @@ export function strictest(a: HeirsTerms, b: HeirsTerms): HeirsTerms {
     papers: [...new Set([...a.papers, ...b.papers])],
     notBefore: Math.max(a.notBefore, b.notBefore),
     silenceSeconds: Math.max(a.silenceSeconds, b.silenceSeconds),
-    isThroughRecovery: a.isThroughRecovery,
+    isThroughRecovery: a.isThroughRecovery || b.isThroughRecovery,
   };
 }
 

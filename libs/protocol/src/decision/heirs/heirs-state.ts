@@ -22,6 +22,8 @@ export interface HeirsFacts extends Omit<WaitingFacts, 'since' | 'hasStandIn'>, 
   readonly vetoed: boolean;
   /** Time at which an override of the owner key takes effect; null without one. */
   readonly overriddenAt: number | null;
+  /** From `extendedUntil`. */
+  readonly extendedUntil?: number;
   /** Whether this node has released this backup to this claim. */
   readonly released: boolean;
   readonly now: number;
@@ -91,7 +93,10 @@ function waitingAfterRestart({ waitsFrom, restarts = [], ...facts }: HeirsFacts 
 /** Heirs who had to wait for an override get the full release window after it (promise 7). */
 function waitingForHeirs(facts: HeirsFacts & WaitingFacts): Waiting {
   const waiting = waitingOf(withoutLateBounce(facts));
-  return { ...waiting, expiresAt: latest(waiting.expiresAt, addSeconds(facts.overriddenAt, LIMITS.readySeconds)) };
+  return {
+    ...waiting,
+    expiresAt: latest(waiting.expiresAt, addSeconds(facts.overriddenAt, LIMITS.readySeconds), facts.extendedUntil),
+  };
 }
 
 /** A bounce is ignored once this node's share is out. A longer wait would only block the heir's retry (promise 7). */

@@ -10,7 +10,7 @@ import type { ClaimRecord } from './records.js';
 const starts = new WeakMap<ChainedConfig, number | null>();
 
 /** The median time of a config's commit certificate, which is the same on every node; null for the founding config. */
-function startOf(chained: ChainedConfig): number | null {
+export function startOf(chained: ChainedConfig): number | null {
   const known = starts.get(chained);
   if (known !== undefined) return known;
   const times = (chained.certificate?.proof ?? []).map((text) => parseEnvelope(text).body.issuedAt);

@@ -1,6 +1,7 @@
 /** The state of the owners under one identity (docs/protocol/owner.md). Times are milliseconds since 1970. */
-import { earliest } from '../../times.js';
+import { earliest, latest } from '../../times.js';
 import { keyChainsOf, keyChangesOf, takeOversOf, type KeyChain } from './key-chain.js';
+import { clearedAt, isSuspect, standingOverrides, type ItemOverride } from './overrides.js';
 import { joinHistories, type OwnerHistory } from './owner-history.js';
 import { isVoid, type ItemRecord, type OwnerAct } from './records.js';
 import { versionsOf, type VersionState } from './versions.js';
@@ -18,6 +19,8 @@ export interface ItemState {
   filterEffective(acts: readonly OwnerAct[]): readonly OwnerAct[];
   /** The times of the owner's signs of life, on any of her items, oldest first. */
   signsOfLife(): readonly number[];
+  /** Her last sign of life before a claim opened. It can shorten the wait, so it must not have been suspect since then. */
+  lastTrustedSign(openedAt: number): number | null;
   /** The history of the owner's other items, for this item's report. `named` are the manifest ids under this identity. */
   history(named: ReadonlySet<string>): OwnerHistory;
 }
@@ -26,11 +29,14 @@ export interface ItemState {
 export interface VersionSummary
   extends
     Pick<VersionState, 'manifestId' | 'backupVersion' | 'policies' | 'lacksPolicy' | 'deletedAt'>,
+    Pick<VersionState, 'isVoid' | 'isSuspect' | 'disputedPolicies'>,
     Pick<ItemState, 'ownerId'> {
   readonly backupId: string;
   /** When the item's first version under this identity was committed. */
   readonly enrolledAt: number;
   readonly firstEnrolledAt: number;
+  /** The item's standing overrides. */
+  readonly overrides: readonly ItemOverride[];
 }
 
 export interface OwnerState {
@@ -45,7 +51,8 @@ export function deriveOwners(items: readonly ItemRecord[], now: number): OwnerSt
 function itemStateOf(record: ItemRecord, chain: KeyChain, now: number): ItemState {
   const filterEffective = (acts: readonly OwnerAct[]): OwnerAct[] =>
     acts.filter((act) => isEffectiveFor(act, record, chain, now));
-  let signs: readonly number[] | undefined;
+  let signs: readonly OwnerAct[] | undefined;
+  const getSigns = () => (signs ??= filterEffective(signsOfLifeOf(chain, now)));
   return {
     record,
     ownerId: chain.id,
@@ -55,11 +62,18 @@ function itemStateOf(record: ItemRecord, chain: KeyChain, now: number): ItemStat
     filterEffective,
     history: (named) => historyOf(record, chain, named, now),
     signsOfLife: () =>
-      (signs ??= filterEffective(signsOfLifeOf(chain, now))
+      getSigns()
         .map(signedAt)
-        .sort((a, b) => a - b)),
+        .sort((a, b) => a - b),
+    lastTrustedSign: (openedAt) =>
+      getSigns()
+        .filter((act) => signedAt(act) <= openedAt && isTrustedSince(record, act, openedAt))
+        .reduce<number | null>((last, act) => latest(last, signedAt(act)), null),
   };
 }
+
+const isTrustedSince = (item: ItemRecord, { by, notBefore }: OwnerAct, since: number): boolean =>
+  !isSuspect(item, by, notBefore) && (clearedAt(item, by, notBefore) ?? since) <= since;
 
 /**
  * A veto or a sign of life counts for an item until guardians override its key on that very item (promises 3 and 5). An
@@ -78,6 +92,10 @@ export function summaryOf(item: ItemState, version: VersionState): VersionSummar
     policies,
     lacksPolicy,
     deletedAt,
+    isVoid: version.isVoid,
+    isSuspect: version.isSuspect,
+    disputedPolicies: version.disputedPolicies,
+    overrides: standingOverrides(item.record),
     backupId: item.record.backupId,
     ownerId: item.ownerId,
     enrolledAt: item.enrolledAt ?? committedAt,

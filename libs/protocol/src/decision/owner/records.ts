@@ -2,14 +2,15 @@
 import type { GuardianIndex } from '../../membership/federation-size.js';
 import type { ManifestHeader } from '../../statements/backups.js';
 import type { Body } from '../../statements/registry.js';
+import { earliest, isReached } from '../../times.js';
 import type { LaterCheck } from '../heirs/death-checks.js';
 import type { Match } from '../heirs/heirs-certificate.js';
 import type { Certified, KnownHold } from '../heirs/waiting.js';
 import type { ClaimStatus } from '../status/claim-state.js';
 import type { ClaimKind } from '../votes/claim-rules.js';
-import { isVoidedByOverride, type OverriddenKey } from '../votes/veto.js';
 import type { Ballot, KnownVote } from '../votes/vote.js';
 import type { CommitFacts } from './backup-history.js';
+import { voidFrom, type ItemOverride } from './overrides.js';
 import type { OwnerHistory } from './owner-history.js';
 
 /** A statement of an owner about one item. Guardians accepted it between `notBefore` and `receivedAt`. */
@@ -77,8 +78,8 @@ export interface ItemRecord {
   readonly otherActs: readonly OwnerAct[];
   /** The reported history of the owner's other items, which this node may never have had. */
   readonly history?: OwnerHistory | undefined;
-  /** By owner key, for the kind of claim in question. */
-  readonly overrides: ReadonlyMap<string, OverriddenKey>;
+  /** As seen from the kind of claim in question, including those that have ended. */
+  readonly overrides: readonly ItemOverride[];
 }
 
 /** A guardian's `release`, or the claimant's `release-request`, which is signed with the claim key. */
@@ -145,8 +146,12 @@ export interface HeirsRecord {
 }
 
 /** Whether an override on an item voids what a key signed and guardians accepted at a time. */
-export const isVoid = ({ overrides }: ItemRecord, key: string, acceptedAt: number, now: number): boolean =>
-  isVoidedByOverride(overrides.get(key) ?? null, acceptedAt, now);
+export const isVoid = (item: ItemRecord, key: string, acceptedAt: number, now: number): boolean =>
+  isReached(voidFrom(item, key, acceptedAt), now);
 
 export const commitOf = ({ commits }: ItemRecord, { manifestId }: VersionRecord): CommitAct | undefined =>
   commits.find((commit) => commit.manifestId === manifestId);
+
+/** The receipts give the real time of a commit that reached this node late. */
+export const madeAt = (item: ItemRecord, version: VersionRecord): number =>
+  earliest(version.committedAt, commitOf(item, version)?.committedAt);

@@ -1,9 +1,10 @@
 /** Which of an item's policies bind each of its versions. Times are milliseconds since 1970. */
 import { PATHS, type Path } from '../../statements/fields.js';
-import { latest } from '../../times.js';
+import { earliest, latest } from '../../times.js';
 import type { KnownPolicy } from '../conditions/applicable-policies.js';
 import { takeOversOf } from './key-chain.js';
 import { findFallback } from './lost-renewals.js';
+import { clearedAt, isSuspect } from './overrides.js';
 import { commitOf, isVoid, type ItemRecord, type PolicyAct, type VersionRecord } from './records.js';
 import type { NumberedPolicy } from './version-rules.js';
 
@@ -40,7 +41,8 @@ export function standingPoliciesOf(
   return item.policies.flatMap((act): StandingPolicy[] => {
     const receivedAt = policyCountsFrom(act, enrolledAt.get(act.id));
     if (receivedAt === null) return [];
-    const policy = { id: act.id, body: act.body, receivedAt };
+    const restriction = isPolicySuspect(item, act) && { isSuspect: true, replacesEarlier: false };
+    const policy = { id: act.id, body: act.body, receivedAt, ...restriction };
     if (act.id === ownId) return [policy];
     if (dropsPathOf(paths, act, own)) return [];
     if (isVoid(item, act.by, act.notBefore, now)) return [];
@@ -48,6 +50,37 @@ export function standingPoliciesOf(
     const mayBeVoid = isVoid(item, act.by, act.receivedAt, now);
     return [mayBeVoid || fallback?.isForDropped(act) === true ? { ...policy, replacesEarlier: false } : policy];
   });
+}
+
+/** The latest time at which guardians can have accepted a policy. Receipts date one that came with a version. */
+function acceptedBy({ commits }: ItemRecord, { id, receivedAt }: PolicyAct): number {
+  return earliest(receivedAt, commits.find(({ policyId }) => policyId === id)?.committedAt);
+}
+
+const isPolicySuspect = (item: ItemRecord, act: PolicyAct): boolean =>
+  item.overrides.length > 0 && isSuspect(item, act.by, acceptedBy(item, act));
+
+/** The policies that took effect and are now void or suspect, oldest first. */
+export function disputedPoliciesOf(
+  item: ItemRecord,
+  enrolledAt: ReturnType<typeof enrolmentTimes>,
+  now: number,
+): StandingPolicy[] {
+  return item.policies
+    .filter((act) => isPolicySuspect(item, act) || isVoid(item, act.by, act.notBefore, now))
+    .flatMap((act) => {
+      const receivedAt = policyCountsFrom(act, enrolledAt.get(act.id));
+      return receivedAt === null ? [] : [{ id: act.id, body: act.body, receivedAt }];
+    });
+}
+
+/**
+ * When one of an item's policies last stopped being suspect; null if none has. The owner had no reason to veto a claim that
+ * the override blocked, so the item's waits start again (promise 2).
+ */
+export function findUnblockedAt(item: ItemRecord): number | null {
+  if (item.overrides.length === 0) return null;
+  return latest(...item.policies.map((act) => clearedAt(item, act.by, acceptedBy(item, act))));
 }
 
 /**

@@ -1,11 +1,21 @@
 /** Which versions of an item stand, and under which policies and deletions. Times are milliseconds since 1970. */
 import { earliest } from '../../times.js';
-import { claimableVersions, type HeldVersion } from './claimable-versions.js';
+import { versionsOnOffer, type HeldVersion } from './claimable-versions.js';
 import { findDeletedAt } from './deletions.js';
 import { takeOversOf } from './key-chain.js';
 import { findFallback, replacingCommits, type Fallback } from './lost-renewals.js';
-import { commitOf, isVoid, type ItemRecord, type OwnerAct, type TakeOverAct, type VersionRecord } from './records.js';
+import { isSuspect, overridesVoiding, voidFrom } from './overrides.js';
 import {
+  commitOf,
+  isVoid,
+  madeAt,
+  type ItemRecord,
+  type OwnerAct,
+  type TakeOverAct,
+  type VersionRecord,
+} from './records.js';
+import {
+  disputedPoliciesOf,
   enrolledPolicyId,
   enrolmentTimes,
   keptPoliciesOf,
@@ -18,6 +28,12 @@ export interface VersionState extends VersionRecord {
   readonly isCurrent: boolean;
   /** Whether an override has voided its commit. */
   readonly isVoid: boolean;
+  /** When an override voids its commit, or null. */
+  readonly voidFrom: number | null;
+  /** Whether it was committed after the date of an override, of either kind and in effect or not. */
+  readonly isSuspect: boolean;
+  /** The item's void and suspect policies. */
+  readonly disputedPolicies: readonly StandingPolicy[];
   /** The policy enrolled with the version, and the others that took effect and are not void. */
   readonly policies: readonly StandingPolicy[];
   /** For each time that it was taken over unopened: the policies of the keys before that, which later keys cannot loosen. */
@@ -42,6 +58,7 @@ export const isOpenedBeforeFallback = (
 export function versionsOf(item: ItemRecord, now: number): VersionState[] {
   const current = currentVersions(item, now);
   const enrolledAt = enrolmentTimes(item);
+  const disputedPolicies = disputedPoliciesOf(item, enrolledAt, now);
   return item.versions.map((version) => {
     const own = enrolledPolicyId(item, version);
     const { manifestId, backupVersion, madeBy, paths, source } = version;
@@ -56,6 +73,9 @@ export function versionsOf(item: ItemRecord, now: number): VersionState[] {
       committedAt: earliest(version.committedAt, commitOf(item, version)?.receivedAt),
       isCurrent: current.has(version.manifestId),
       isVoid: isVoid(item, version.madeBy, madeAt(item, version), now),
+      voidFrom: voidFrom(item, madeBy, madeAt(item, version)),
+      isSuspect: isSuspect(item, madeBy, madeAt(item, version)),
+      disputedPolicies,
       policies,
       keptPolicies: keptPoliciesOf(item, version, policies),
       lacksPolicy: item.policies.every(({ id }) => id !== own) || fallback?.lacksPolicy === true,
@@ -64,10 +84,6 @@ export function versionsOf(item: ItemRecord, now: number): VersionState[] {
     };
   });
 }
-
-/** The receipts give the real time of a commit that reached this node late. */
-const madeAt = (item: ItemRecord, version: VersionRecord): number =>
-  earliest(version.committedAt, commitOf(item, version)?.committedAt);
 
 /** The newest committed version is current, and so are those that an override has restored (promises 4 and 6). */
 function currentVersions(item: ItemRecord, now: number): ReadonlySet<string> {
@@ -79,14 +95,16 @@ function currentVersions(item: ItemRecord, now: number): ReadonlySet<string> {
     .filter(({ manifestId }) => held.every((each) => each.manifestId !== manifestId))
     .filter(({ backupVersion }) => held.some((each) => each.backupVersion < backupVersion))
     .map((commit) => ({ ...commit, madeBy: commit.by }));
-  const candidates = [...held, ...absent].filter(
-    (version) => isVoid(item, version.madeBy, version.committedAt, now) || !isPassedOver(item, version, now),
-  );
-  return new Set(claimableVersions(candidates, item.overrides, now).map(({ manifestId }) => manifestId));
+  const stands = ({ madeBy, committedAt }: HeldVersion): boolean => !isVoid(item, madeBy, committedAt, now);
+  // A date can be too early, and only the owner can tell which versions are hers.
+  const staysOnOffer = ({ madeBy, committedAt }: HeldVersion): boolean =>
+    overridesVoiding(item, madeBy, committedAt).some(({ kind }) => kind === 'recovery');
+  const candidates = [...held, ...absent].filter((version) => !stands(version) || !isPassedOver(item, version, now));
+  return new Set(versionsOnOffer(candidates, stands, staysOnOffer).map(({ manifestId }) => manifestId));
 }
 
 /**
- * A version is passed over once the owner has recovered an earlier one instead (promise 7). Her override does not count for
+ * A version is passed over once the owner has recovered an earlier one instead (promise 7). Her override voids nothing for
  * heirs, who would otherwise find only the thief's version. Her new key must also have signed a policy, so that the thief's
  * conditions never open her secret (promise 1).
  */

@@ -17,6 +17,10 @@ export interface BackupFacts extends WaitStart {
   readonly ballots: readonly [Ballot<KnownVote>, ...Ballot<KnownVote>[]];
   /** The strictest conditions since the claim opened. */
   readonly terms: ReleaseTerms;
+  /** The earliest end of the delay. */
+  readonly notBefore?: number | null;
+  /** From `extendedUntil`. */
+  readonly extendedUntil?: number | null;
   /** Whether a veto holds. */
   readonly vetoed: boolean;
   /** Whether this node has released this backup to this claim. */
@@ -37,6 +41,8 @@ export interface BackupState {
   readonly waitingSince?: number;
   /** When its wait ended, if a paused node holds it back. The owner is shown this date, since the pause can end at any time. */
   readonly heldSince?: number;
+  /** The earliest expiry for this item, if the claim has an override on it. */
+  readonly extendedUntil?: number;
   /** Present for an inheritance claim. */
   readonly heirs?: HeirsProgress;
 }
@@ -60,7 +66,7 @@ export function enoughApprovalsAt(
 
 /** Derives a backup's state under a recovery. Its delay starts with the last approval that it needs (promise 2). */
 export function backupState(facts: BackupFacts): BackupState {
-  const { claimId, ballots, terms, now } = facts;
+  const { claimId, ballots, terms, now, extendedUntil = null } = facts;
   const { ballot, certificate } = certifiedBallot(ballots, claimId, terms.approvals);
   const approvalsNeeded = ballot.config.size.effectiveApprovals(terms.approvals);
   const enoughAt = enoughApprovalsAt({ claimId, votes: ballot.votes }, approvalsNeeded);
@@ -68,9 +74,16 @@ export function backupState(facts: BackupFacts): BackupState {
   const releasableAt =
     waitingSince === null
       ? null
-      : latest(addSeconds(waitingSince, terms.delaySeconds), afreshNoticeEnd(facts.afreshAt));
+      : latest(addSeconds(waitingSince, terms.delaySeconds), afreshNoticeEnd(facts.afreshAt), facts.notBefore);
   const status = backupStatusOf(facts, isReached(releasableAt, now));
-  return { status, approvalsNeeded, certificate, releasableAt, ...(waitingSince !== null && { waitingSince }) };
+  return {
+    status,
+    approvalsNeeded,
+    certificate,
+    releasableAt,
+    ...(waitingSince !== null && { waitingSince }),
+    ...(extendedUntil !== null && { extendedUntil }),
+  };
 }
 
 /** A release is a fact that a later veto cannot hide (promise 10). Otherwise a veto outranks the wait (promise 3). */

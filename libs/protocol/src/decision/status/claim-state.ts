@@ -103,6 +103,7 @@ function approvedClaimExpiry({ kind, backups }: ClaimFacts, deadline: number, de
   return latest(
     addSeconds(delayEndsAt, readySeconds) ?? deadline,
     ...backups.flatMap(({ releasableAt, heirs }) => [addSeconds(releasableAt, readySeconds), heirs?.expiresAt]),
+    ...backups.map(({ extendedUntil }) => extendedUntil),
   );
 }
 
@@ -121,10 +122,14 @@ function claimStatusOf(facts: ClaimFacts, isApproved: boolean, expiresAt: number
  * A claim expires for each backup separately (promise 1). The claim itself lasts as long as its slowest backup needs, so a
  * claimant could otherwise keep old approvals valid by enrolling a slow backup under the same name.
  */
-export function hasExpiredFor(state: ClaimState, { heirs, releasableAt }: BackupState, now: number): boolean {
+export function hasExpiredFor(
+  state: ClaimState,
+  { heirs, releasableAt, extendedUntil }: BackupState,
+  now: number,
+): boolean {
   if (now > state.expiresAt) return true;
   if (heirs !== undefined) return heirs.refusal?.code === 'CLAIM_EXPIRED';
-  return releasableAt !== null && now > recoveryDeadline(state, releasableAt);
+  return releasableAt !== null && now > latest(recoveryDeadline(state, releasableAt), extendedUntil);
 }
 
 /** The last moment at which a recovery can open or take over an item, in milliseconds since 1970. */

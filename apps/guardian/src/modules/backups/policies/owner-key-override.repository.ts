@@ -1,9 +1,9 @@
 import { Injectable } from '@nestjs/common';
-import type { ClaimKind } from '@wardkeep/protocol/internal';
+import { addSeconds, claimRules, type ClaimKind, type KeyOverride } from '@wardkeep/protocol/internal';
 import { insertIfAbsent, kysely, precompile, selectRows, TABLES } from '../../../platform/database/index.js';
 import type { Reads, RowOf, Tx } from '../../../platform/database/index.js';
 
-const OVERRIDE = { ...TABLES.owner_key_overrides.columns, kind: ['recovery', 'inheritance'] } as const;
+const OVERRIDE = { ...TABLES.owner_key_overrides.columns, kind: ['recovery', 'inheritance', 'dated'] } as const;
 export type OverrideRow = RowOf<typeof OVERRIDE>;
 
 const overridesOf = (backupId: string, ownerKey: string) =>
@@ -13,7 +13,20 @@ const selectOfBackups = precompile((backupIds: readonly string[], kind: ClaimKin
   selectRows('owner_key_overrides').where('backup_id', 'in', backupIds).where('kind', '=', kind),
 );
 
-/** Owner keys that q guardians have overridden, and from when. One row per key, backup and kind of claim. */
+/** The quorum of `override` statements that a row stands for. */
+export function keyOverrideOf(
+  { owner_key: ownerKey, effective_at: effectiveAt, since }: OverrideRow,
+  kind: ClaimKind,
+): KeyOverride {
+  const signedAt = addSeconds(effectiveAt, -claimRules(kind).overrideSeconds);
+  return { ownerKey, kind, since, signedAt, effectiveAt, claimId: null, endedAt: null, isUpheld: false };
+}
+
+/**
+ * Owner keys that q guardians have overridden, and from when. `override` statements have one row per key, backup and kind of
+ * claim. Dated overrides are derived from their statements, and a row of the kind `dated` sums them up for the check of a
+ * key's rights and for the readers of share files.
+ */
 @Injectable()
 export class OwnerKeyOverrideRepository {
   async list(reader: Reads, backupIds: readonly string[], kind: ClaimKind): Promise<OverrideRow[]> {
@@ -21,7 +34,7 @@ export class OwnerKeyOverrideRepository {
     return reader.all(selectOfBackups(backupIds, kind), OVERRIDE);
   }
 
-  find(reader: Reads, backupId: string, ownerKey: string, kind: ClaimKind): Promise<OverrideRow | null> {
+  find(reader: Reads, backupId: string, ownerKey: string, kind: OverrideRow['kind']): Promise<OverrideRow | null> {
     return reader.first(overridesOf(backupId, ownerKey).where('kind', '=', kind), OVERRIDE);
   }
 
@@ -48,7 +61,7 @@ export class OwnerKeyOverrideRepository {
   }
 
   /** Restores an owner key's rights. Returns whether there was an override. */
-  async drop(tx: Tx, backupId: string, ownerKey: string, kind: ClaimKind): Promise<boolean> {
+  async drop(tx: Tx, backupId: string, ownerKey: string, kind: OverrideRow['kind']): Promise<boolean> {
     const query = kysely.deleteFrom('owner_key_overrides').where('backup_id', '=', backupId);
     return (await tx.run(query.where('owner_key', '=', ownerKey).where('kind', '=', kind))) === 1;
   }

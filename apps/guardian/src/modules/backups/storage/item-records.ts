@@ -11,7 +11,6 @@ import {
   droppedRenewals,
   type Membership,
 } from '@wardkeep/protocol/internal';
-import type { Row } from '../../../platform/database/index.js';
 import type { BackupRow } from './backup-rows.js';
 import { commitFactsOf } from './commit-facts.js';
 import { notBeforeOf } from '../../statements/accepted-statements.js';
@@ -27,7 +26,7 @@ interface ItemRows {
   readonly versions: readonly BackupRow[];
   readonly renamedAfter: number;
   readonly statements: readonly StatementRow[];
-  readonly overrides: readonly Row<'owner_key_overrides'>[];
+  readonly overrides: ItemRecord['overrides'];
   readonly history?: ItemRecord['history'];
   /** From {@link findDropped}. */
   readonly dropped?: ItemRecord['dropped'];
@@ -76,7 +75,7 @@ export function itemRecordOf({
     history,
     dropped,
     versions: versions.map((row) => versionRecordOf(row, statements)),
-    overrides: new Map(overrides.map((row) => [row.owner_key, { effectiveAt: row.effective_at, since: row.since }])),
+    overrides,
     ...acts,
   };
 }

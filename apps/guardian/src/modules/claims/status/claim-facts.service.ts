@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { overrideOf, voteOf } from '@wardkeep/protocol/internal';
+import { datedSignatureOf, overrideOf, voteOf } from '@wardkeep/protocol/internal';
 import type { Reads } from '../../../platform/database/index.js';
 import { memoizeAccepted } from '../../statements/accepted-statements.js';
 import { StatementRepository, type StatementRow } from '../../statements/statement.repository.js';
@@ -14,8 +14,20 @@ const readVote = memoizeAccepted('vote', voteOf, MAX_VOTES);
 const readVouch = memoizeAccepted('vouch', (vouch) => vouch, MAX_OTHERS);
 const readAdmission = memoizeAccepted('admission', (admission) => admission, MAX_OTHERS);
 const readOverride = memoizeAccepted('override', overrideOf, MAX_OTHERS);
+const readDated = memoizeAccepted('dated-override', datedSignatureOf, MAX_OTHERS);
+const readRevocation = memoizeAccepted('override-revocation', (revocation) => revocation, MAX_OTHERS);
 
-const TYPES = ['vote', 'vouch', 'admission', 'veto', 'override', 'withdraw', ...RELEASE_TYPES] as const;
+const TYPES = [
+  'vote',
+  'vouch',
+  'admission',
+  'veto',
+  'override',
+  'dated-override',
+  'override-revocation',
+  'withdraw',
+  ...RELEASE_TYPES,
+] as const;
 
 /** Loads a claim's statements in one query. It does not evaluate them or filter them by config. */
 @Injectable()
@@ -54,7 +66,14 @@ export class ClaimFactsService {
       admittedAt: admittedAt === Infinity ? null : admittedAt,
       vouches: ofType('vouch').map((row) => ({ vouch: readVouch(row), knownAt: row.received_at })),
       admissions: admissions.map(({ admission }) => admission),
-      overrides: ofType('override').map((row) => ({ ...readOverride(row), knownAt: row.received_at })),
+      overrides: [
+        ...ofType('override').map((row) => ({ ...readOverride(row), knownAt: row.received_at })),
+        ...ofType('dated-override').map((row) => ({ ...readDated(row), knownAt: row.received_at })),
+      ],
+      revocations: ofType('override-revocation').map((row) => ({
+        statement: readRevocation(row),
+        knownAt: row.received_at,
+      })),
       vetoes: ofType('veto'),
       releases: RELEASE_TYPES.flatMap(ofType),
       isWithdrawn: ofType('withdraw').length > 0,

@@ -55,6 +55,7 @@ export class ClaimSettlementService implements OnModuleInit {
     const isAgreed = wasAgreed && (await this.agreedClock.find()) !== null;
     const isKnown = (isAgreed || state.status !== 'expired') && !isExpiryUnknown(snapshot);
     const hasMoved = isKnown && (await this.move(tx, claim, state));
+    await this.overrideQuorums.summarize(tx, snapshot);
     await kind.afterStatusUpdate?.(tx, snapshot);
     await (isAgreed ? this.notifier.notifyDue(tx, snapshot) : this.agreedClock.defer(tx, DEFERRED, claimId));
     return hasMoved;

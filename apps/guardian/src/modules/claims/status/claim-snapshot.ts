@@ -10,7 +10,7 @@ import {
   type ClaimBallots,
   type ClaimedVersion,
   type DerivedClaim,
-  type KnownOverride,
+  type OverrideStatements,
   visibleVersions,
   type ClaimedWill,
   isWillAtStake,
@@ -22,13 +22,12 @@ import { claimProblem } from '../claim-problems.js';
 import type { ClaimRow } from '../claim.repository.js';
 
 /** The verified statements about one claim, each list in order of arrival. */
-export interface KnownFacts {
+export interface KnownFacts extends OverrideStatements {
   readonly votes: readonly KnownVote[];
   readonly vouches: readonly KnownVouch[];
   readonly admissions: readonly Admission[];
   /** The earliest admission or approval, in Unix ms; its signed time if earlier, as a node may receive it late. */
   readonly admittedAt: number | null;
-  readonly overrides: readonly KnownOverride[];
   /** Includes vetoes that an override has voided. */
   readonly vetoes: readonly StatementRow[];
   /** Every guardian's releases, and the requests for them. */

@@ -9,6 +9,7 @@ import { ClaimSettlementService } from './claim-settlement.service.js';
 import { ClaimStatusService } from './claim-status.service.js';
 import { KeptVersionsService } from './kept-versions.service.js';
 import { OverrideQuorumService } from './override-quorum.service.js';
+import { OverrideRecordService } from './override-record.service.js';
 import { OwnerRecordService } from './owner-record.service.js';
 import { RelatedItemsService } from './related-items.service.js';
 import { ReleaseRepository } from './release.repository.js';
@@ -20,6 +21,7 @@ const EXPORTED = [
   ClaimRepository,
   ClaimSettlementService,
   ClaimStatusService,
+  OverrideRecordService,
   OwnerRecordService,
   RelatedItemsService,
   ReleaseRepository,

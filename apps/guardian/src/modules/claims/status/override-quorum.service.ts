@@ -2,7 +2,12 @@ import { Injectable } from '@nestjs/common';
 import {
   type Membership,
   ballotsOf,
+  earliest,
   findOverrideQuorum,
+  isDatedSignature,
+  isRevoked,
+  type KnownOverride,
+  type OverrideStatements,
   type OverriddenKey,
   type OverrideTarget,
 } from '@wardkeep/protocol/internal';
@@ -12,7 +17,12 @@ import { StatementRepository } from '../../statements/statement.repository.js';
 import { ClaimRepository } from '../claim.repository.js';
 import { ClaimFactsService } from './claim-facts.service.js';
 import type { ClaimSnapshot } from './claim-snapshot.js';
+import { OverrideRecordService } from './override-record.service.js';
 import { ReleaseRepository } from './release.repository.js';
+
+/** The `override` statements that q guardians have not revoked. */
+const unrevoked = ({ overrides, revocations }: OverrideStatements, membership: Membership): KnownOverride[] =>
+  overrides.flatMap((each) => (isDatedSignature(each) || isRevoked(each, revocations, membership) ? [] : [each]));
 
 /** Turns a quorum of overrides into the stored loss of an owner key's rights. */
 @Injectable()
@@ -23,27 +33,63 @@ export class OverrideQuorumService {
     private readonly statements: StatementRepository,
     private readonly overrides: OwnerKeyOverrideRepository,
     private readonly releases: ReleaseRepository,
+    private readonly records: OverrideRecordService,
   ) {}
 
+  /** Rewrites the rows that sum up the dated overrides of the keys that a claim names. Call it once the claim's status is stored. */
+  async summarize(tx: Tx, { facts }: ClaimSnapshot): Promise<void> {
+    const signatures = facts.overrides.filter(isDatedSignature);
+    if (signatures.length === 0) return;
+    const about = { backup_id: [...new Set(signatures.map(({ backupId }) => backupId))] };
+    const all = await this.records.ofItems(tx, await this.statements.list(tx, about, 'dated-override'));
+    const subjects = new Map(signatures.map((each) => [`${each.backupId}/${each.ownerKey}`, each]));
+    for (const { backupId, ownerKey } of subjects.values()) {
+      const standing = all.filter(
+        (each) => each.backupId === backupId && each.ownerKey === ownerKey && each.endedAt === null,
+      );
+      const effectiveAt = earliest(...standing.map((each) => each.effectiveAt));
+      const since = earliest(...standing.map((each) => each.since));
+      const stored = await this.overrides.find(tx, backupId, ownerKey, 'dated');
+      if (stored?.effective_at === effectiveAt && stored.since === since) continue;
+      if (stored !== null) await this.overrides.drop(tx, backupId, ownerKey, 'dated');
+      if (effectiveAt !== null)
+        await this.overrides.put(tx, {
+          backup_id: backupId,
+          owner_key: ownerKey,
+          kind: 'dated',
+          effective_at: effectiveAt,
+          since,
+        });
+    }
+  }
+
   /**
-   * Starts an owner key's waiting period once q guardians that approve the claim have overridden it. Restores the key's
+   * Starts an owner key's waiting period once q guardians that approve the claim have signed an `override`. Restores the key's
    * rights if they fall below q: revoking an approval or withdrawing the claim before any release also revokes the override.
    *
    * @returns Whether anything changed.
    */
   async settle(tx: Tx, { claim, facts, ballots, membership, state }: ClaimSnapshot): Promise<boolean> {
-    const subjects = new Map(facts.overrides.map((each) => [`${each.backupId}/${each.ownerKey}`, each] as const));
+    const signatures = facts.overrides.filter((each) => !isDatedSignature(each));
+    const subjects = new Map(signatures.map((each) => [`${each.backupId}/${each.ownerKey}`, each] as const));
     const { kind } = claim;
     const isCalledOff = facts.isWithdrawn && state.status !== 'released' && claim.status !== 'released';
     let isChanged = false;
     for (const { backupId, ownerKey } of subjects.values()) {
       const about = { claimId: claim.claim_id, kind, backupId, ownerKey };
-      const here = isCalledOff ? null : findOverrideQuorum(ballots, facts.overrides, about, membership);
+      const here = isCalledOff ? null : findOverrideQuorum(ballots, unrevoked(facts, membership), about, membership);
       const stored = await this.overrides.find(tx, backupId, ownerKey, kind);
       // With no stored override there is nothing to restore, so fewer than q never cause a search of other claims.
       if (here === null && stored === null) continue;
-      // A release is final, and so is the override that enabled it.
-      if (stored !== null && (await this.releases.hasReleased(tx, claim.claim_id, backupId, stored.effective_at)))
+      // A release is final, and so is the override that enabled it, unless q guardians revoke it.
+      const wasRevoked = signatures.some(
+        (each) => each.ownerKey === ownerKey && isRevoked(each, facts.revocations, membership),
+      );
+      if (
+        stored !== null &&
+        !wasRevoked &&
+        (await this.releases.hasReleased(tx, claim.claim_id, backupId, stored.effective_at))
+      )
         continue;
       const found = here ?? (await this.findElsewhere(tx, about, membership));
       const key = { backup_id: backupId, owner_key: ownerKey, kind };
@@ -61,10 +107,10 @@ export class OverrideQuorumService {
     for (const claimId of await this.statements.listOverridden(tx, about.backupId)) {
       const other = claimId === about.claimId ? null : await this.claims.find(tx, claimId);
       if (other?.kind !== about.kind) continue;
-      const { votes, vouches, overrides, isWithdrawn } = await this.facts.of(tx, claimId);
+      const { votes, vouches, isWithdrawn, ...facts } = await this.facts.of(tx, claimId);
       if (isWithdrawn && other.status !== 'released') continue;
       const ballots = ballotsOf(votes, vouches, membership);
-      const found = findOverrideQuorum(ballots, overrides, { ...about, claimId }, membership);
+      const found = findOverrideQuorum(ballots, unrevoked(facts, membership), { ...about, claimId }, membership);
       if (found !== null) return found;
     }
     return null;

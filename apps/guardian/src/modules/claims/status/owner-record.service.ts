@@ -11,7 +11,7 @@ import {
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { type Reads, together } from '../../../platform/database/index.js';
-import { OwnerKeyOverrideRepository } from '../../backups/policies/owner-key-override.repository.js';
+import { keyOverrideOf, OwnerKeyOverrideRepository } from '../../backups/policies/owner-key-override.repository.js';
 import {
   BackupRepository,
   type BackupRow,
@@ -29,9 +29,10 @@ import {
   findDropped,
 } from '../../backups/storage/item-records.js';
 import { groupByBackup, isRowIntact } from '../../backups/storage/stored-backup.js';
+import { OverrideRecordService } from './override-record.service.js';
 import { OwnerFocus } from './owner-focus.js';
 
-const ACTS = ['commit', 'policy', 'deletion', 'renewal-lost', ...TAKE_OVER_TYPES] as const;
+const ACTS = ['commit', 'policy', 'deletion', 'renewal-lost', 'dated-override', ...TAKE_OVER_TYPES] as const;
 /** Check-ins are many, and only heirs depend on signs of life. */
 const TYPES = { recovery: ACTS, inheritance: [...ACTS, 'check-in', 'veto'] } as const;
 
@@ -51,6 +52,7 @@ export class OwnerRecordService {
     private readonly backups: BackupRepository,
     private readonly statements: StatementRepository,
     private readonly overrides: OwnerKeyOverrideRepository,
+    private readonly datedOverrides: OverrideRecordService,
     private readonly histories: OwnerHistoryRepository,
     private readonly federation: FederationService,
   ) {}
@@ -93,6 +95,7 @@ export class OwnerRecordService {
     const versions = groupByBackup([...rows, ...others.committed]);
     const [statements, overrides] = [groupByBackup(stored), groupByBackup(overridden)];
     const membership = await this.federation.current();
+    const dated = await this.datedOverrides.ofItems(reader, stored);
     const unreadable = new Set(stored.filter(isUnreadable).map((row) => row.backup_id));
     return {
       items: [...keys].map(([backupId, ownerKey]) =>
@@ -102,7 +105,10 @@ export class OwnerRecordService {
           versions: versions.get(backupId) ?? [],
           renamedAfter: others.renamedAfter.get(backupId) ?? 0,
           statements: statements.get(backupId) ?? [],
-          overrides: overrides.get(backupId) ?? [],
+          overrides: [
+            ...(overrides.get(backupId) ?? []).map((row) => keyOverrideOf(row, kind)),
+            ...dated.filter((each) => each.backupId === backupId),
+          ].map((each) => ({ ...each, isForThisKind: each.kind === kind })),
           dropped: findDropped(statements.get(backupId) ?? [], membership),
           history: histories?.get(backupId),
         }),

@@ -31,7 +31,7 @@ export class ClaimScopeService {
     reader: Reads,
     claim: ClaimRow,
     backupId: string,
-    { type, signerKey }: { readonly type: 'veto' | 'override'; readonly signerKey: string },
+    { type, signerKey }: { readonly type: 'veto' | 'override' | 'dated-override'; readonly signerKey: string },
   ): Promise<void> {
     const { claim_id: claimId, lookup_tag: lookupTag } = claim;
     if (claim.identity_status === 'matches') {

@@ -22,6 +22,8 @@ export class DecisionService {
       | 'death-confirmation'
       | 'other-person'
       | 'override'
+      | 'dated-override'
+      | 'override-revocation'
       | 'match'
       | 'will-match'
       | 'hold'

@@ -1,15 +1,41 @@
 import { encodeBase64url } from '@wardkeep/crypto/internal';
-import { type KnownOverride, overrideScope, type OverrideScope } from '@wardkeep/protocol/internal';
+import {
+  currentSignatures,
+  type OverrideSignature,
+  overrideScope,
+  type OverrideScope,
+} from '@wardkeep/protocol/internal';
+import { statementProblem } from '../../statements/statement-problems.js';
+import { claimProblem } from '../claim-problems.js';
 import type { ClaimSnapshot, ItemSnapshot } from '../status/claim-snapshot.js';
 
 /** Overrides that nodes accept from one guardian under one claim. */
 export const OVERRIDES_PER_CLAIM = 64;
 
-const candidateOf = ({ row, backupId, vetoedBy, enrolledAt }: ItemSnapshot) => ({
+/** @throws ProblemError STATEMENTS_TOO_MANY, since peers would refuse a statement that this node had counted. */
+export function requireRoom(count: number): void {
+  if (count > OVERRIDES_PER_CLAIM)
+    throw statementProblem(
+      'STATEMENTS_TOO_MANY',
+      `a guardian can sign at most ${String(OVERRIDES_PER_CLAIM)} of these per claim`,
+    );
+}
+
+/** @param lacking - The guardians whose release has no dated overrides. */
+export function requireUpgraded(lacking: readonly number[]): void {
+  if (lacking.length > 0)
+    throw claimProblem(
+      'OVERRIDE_DATES_UNSUPPORTED',
+      `guardian ${lacking.join(', ')} must upgrade before an override can be dated, adopted or revoked`,
+    );
+}
+
+const candidateOf = ({ row, backupId, vetoedBy, enrolledAt, overrides }: ItemSnapshot) => ({
   backupId,
   identity: encodeBase64url(row.lookup_tag),
   ownerKey: row.owner_key,
   vetoedBy,
+  overriddenKeys: overrides.map(({ ownerKey }) => ownerKey),
   enrolledAt,
 });
 
@@ -18,15 +44,18 @@ export function planOverride(
   { backups, wills, facts, membership }: ClaimSnapshot,
   backup: ItemSnapshot,
   index: number,
-): OverrideScope & { readonly signed: readonly KnownOverride[] } {
+  key?: string,
+): OverrideScope & { readonly signed: readonly OverrideSignature[] } {
   const own = facts.overrides.filter(({ guardian }) => guardian === index);
   // A take-over runs unattended, so a will that she may have deleted herself is revived only by choice.
   const others = [...backups, ...wills.filter(({ deletedAt }) => deletedAt === null)];
   // Half stays free for chosen items, so that a thief cannot exhaust the allowance by enrolling many.
-  const scope = overrideScope(candidateOf(backup), others.map(candidateOf), OVERRIDES_PER_CLAIM / 2 - own.length);
+  const scope = overrideScope(candidateOf(backup), others.map(candidateOf), OVERRIDES_PER_CLAIM / 2 - own.length, key);
   return {
     ...scope,
-    signed: own.filter(({ by, ownerKey }) => membership.countsNow(by) && ownerKey === scope.ownerKey),
+    signed: currentSignatures(facts, membership).filter(
+      ({ guardian, ownerKey }) => guardian === index && ownerKey === scope.ownerKey,
+    ),
   };
 }
 
@@ -34,4 +63,10 @@ export function planOverride(
 export function findUnsignedOverride(snapshot: ClaimSnapshot, item: ItemSnapshot, index: number): OverrideScope | null {
   const { signed, ...scope } = planOverride(snapshot, item, index);
   return signed.some(({ backupId }) => backupId === item.backupId) ? null : scope;
+}
+
+/** An operator can name the key in force, one that has vetoed, or a former one that guardians have begun to override. */
+export function mayOverrideKey({ facts }: ClaimSnapshot, item: ItemSnapshot, key: string): boolean {
+  const begun = [...item.overrides, ...facts.overrides.filter(({ backupId }) => backupId === item.backupId)];
+  return [item.row.owner_key, ...item.vetoedBy, ...begun.map(({ ownerKey }) => ownerKey)].includes(key);
 }

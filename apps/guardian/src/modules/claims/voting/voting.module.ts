@@ -4,7 +4,9 @@ import { ClaimIdentityModule } from '../identity/claim-identity.module.js';
 import { ClaimStatusModule } from '../status/claim-status.module.js';
 import { ClaimScopeService } from './claim-scope.service.js';
 import { DecisionService } from './decision.service.js';
-import { OverrideHandler } from './override.handler.js';
+import { OverrideRevocationHandler } from './override-revocation.handler.js';
+import { OverrideRevocationService } from './override-revocation.service.js';
+import { DatedOverrideHandler, OverrideHandler } from './override.handler.js';
 import { OverrideService } from './override.service.js';
 import { VetoHandler } from './veto.handler.js';
 import { VoteHandler } from './vote.handler.js';
@@ -21,11 +23,14 @@ import { VouchWorker } from './vouch.worker.js';
     VoteService,
     ClaimScopeService,
     OverrideHandler,
+    DatedOverrideHandler,
+    OverrideRevocationHandler,
+    OverrideRevocationService,
     VetoHandler,
     VoteHandler,
     VouchHandler,
     VouchWorker,
   ],
-  exports: [DecisionService, OverrideService, VoteService],
+  exports: [DecisionService, OverrideService, OverrideRevocationService, VoteService],
 })
 export class VotingModule {}

@@ -1,0 +1,91 @@
+import { Injectable } from '@nestjs/common';
+import {
+  compareTimes,
+  isDatedSignature,
+  isRevocationOf,
+  type OverrideRevocationRequest,
+  signingKeyField,
+  statementIdField,
+  type StatementId,
+} from '@wardkeep/protocol/internal';
+import { Clock } from '../../../platform/clock/clock.js';
+import { Database, type Tx } from '../../../platform/database/index.js';
+import type { OperatorCaller } from '../../../platform/http/index.js';
+import { FederationService } from '../../membership/federation.service.js';
+import { FeatureService } from '../../peers/feature.service.js';
+import { ReadinessGuardService } from '../../peers/readiness-guard.service.js';
+import { claimProblem } from '../claim-problems.js';
+import type { ClaimContext } from '../status/claim-snapshot.js';
+import { ClaimStatusService } from '../status/claim-status.service.js';
+import { DecisionService } from './decision.service.js';
+import { requireRoom, requireUpgraded } from './own-overrides.js';
+
+interface Revocation {
+  readonly ownerKey: string;
+  /** The later date, if the override is to stay. */
+  readonly since?: number | undefined;
+}
+
+/** Signs this guardian's share of revoking an override, or of moving its date later. */
+@Injectable()
+export class OverrideRevocationService {
+  constructor(
+    private readonly db: Database,
+    private readonly clock: Clock,
+    private readonly federation: FederationService,
+    private readonly features: FeatureService,
+    private readonly readiness: ReadinessGuardService,
+    private readonly claimStatus: ClaimStatusService,
+    private readonly decisions: DecisionService,
+  ) {}
+
+  /**
+   * Any current guardian can sign, also after the claim has ended. Repeating it changes nothing.
+   *
+   * @throws ProblemError OVERRIDE_DATES_UNSUPPORTED, CLAIM_NOT_FOUND, OVERRIDE_NOT_FOUND, SINCE_INVALID
+   */
+  async revoke(
+    claimId: StatementId,
+    { ownerKey, since }: OverrideRevocationRequest,
+    operator: OperatorCaller,
+  ): Promise<void> {
+    await this.readiness.ensure();
+    requireUpgraded(await this.features.listLacking('datedOverrides'));
+    await this.db.write(async (tx) => {
+      const snapshot = await this.claimStatus.get(tx, claimId);
+      const keys = snapshot.facts.overrides.map((each) => each.ownerKey).filter((key) => key === (ownerKey ?? key));
+      if (keys.length === 0) throw claimProblem('OVERRIDE_NOT_FOUND', 'the claim has no such override');
+      for (const key of new Set(keys))
+        await this.sign(tx, await this.claimStatus.get(tx, claimId), { ownerKey: key, since }, operator);
+    });
+  }
+
+  /** Like {@link revoke}, in the transaction of a caller that has checked the guardians' releases. */
+  async sign(
+    tx: Tx,
+    { claim, facts, membership }: ClaimContext,
+    { ownerKey, since }: Revocation,
+    operator: OperatorCaller,
+  ): Promise<void> {
+    const signatures = facts.overrides.filter((each) => each.ownerKey === ownerKey);
+    const dates = signatures.filter(isDatedSignature).map(({ statement }) => statement.body.since);
+    if (since !== undefined && (since > this.clock.now() || dates.every((date) => date >= since)))
+      throw claimProblem(
+        'SINCE_INVALID',
+        'the new date must be after a signed date of the override, and not in the future',
+      );
+    const { index } = this.federation.self(membership);
+    const own = facts.revocations.filter(({ statement: { by } }) => by.index === index);
+    const isSigned = own
+      .filter((each) => membership.countsNow(each.statement.by) && signatures.every((one) => isRevocationOf(each, one)))
+      .some(({ statement: { body } }) => compareTimes(body.since ?? null, since ?? null) >= 0);
+    if (isSigned) return;
+    requireRoom(own.length + 1);
+    const statement = await this.federation.sign('override-revocation', {
+      claimId: statementIdField.parse(claim.claim_id),
+      ownerKey: signingKeyField.parse(ownerKey),
+      ...(since !== undefined && { since }),
+    });
+    await this.decisions.record(tx, statement, operator, 'case.override-revocation');
+  }
+}

@@ -1,0 +1,114 @@
+/**
+ * Derives a claim's dated overrides, by going through its statements in the order in which this node accepted them
+ * (docs/protocol/owner.md). Times are milliseconds since 1970.
+ */
+import type { Membership } from '../membership/membership.js';
+import { addSeconds, earliest, isReached } from '../times.js';
+import { startOf } from './owner/federation-history.js';
+import type { KeyOverride } from './owner/overrides.js';
+import { overrideEffectiveAt, type ClaimKind } from './votes/claim-rules.js';
+import {
+  isDatedSignature,
+  quorumDates,
+  signedDate,
+  type DatedSignature,
+  type OverrideStatements,
+} from './votes/override-signatures.js';
+import type { KnownVote } from './votes/vote.js';
+
+/** A rejection can itself end a claim, and a node that learns of both from reports gets slightly different times for them. */
+const DELIVERY_SECONDS = 600;
+
+/** A claim, as far as its overrides depend on it. */
+export interface OverridingClaim extends OverrideStatements {
+  readonly claimId: string;
+  readonly kind: ClaimKind;
+  readonly votes: readonly KnownVote[];
+  /** When its claimant withdrew it, or rejections closed it. */
+  readonly calledOffAt: number | null;
+  /** When it expired, or another claim continued it. */
+  readonly endedAt: number | null;
+  /** When it first opened or took over an item. */
+  readonly usedAt: number | null;
+}
+
+export interface ClaimOverride extends KeyOverride {
+  readonly backupId: string;
+}
+
+/** An event that cancels signatures, unless their override is upheld by then. */
+interface Lapse {
+  readonly issuedAt: number;
+  readonly knownAt: number;
+  readonly cancels: (signature: DatedSignature) => boolean;
+}
+
+/** The time during which q guardians agreed on one date. */
+interface Period extends Pick<KeyOverride, 'signedAt' | 'endedAt'> {
+  readonly since: number;
+}
+
+/** Every date that q guardians have signed under a claim, for each key and item, including those that have ended. */
+export function datedOverridesOf(claim: OverridingClaim, membership: Membership): ClaimOverride[] {
+  const { claimId, kind } = claim;
+  const signatures = claim.overrides.filter(isDatedSignature);
+  const subjects = new Map(signatures.map((each) => [`${each.backupId}/${each.ownerKey}`, each]));
+  const isUpheld = (claim.endedAt ?? claim.usedAt) !== null;
+  return [...subjects.values()].flatMap(({ backupId, ownerKey }) => {
+    const own = signatures.filter((each) => each.backupId === backupId && each.ownerKey === ownerKey);
+    return periodsOf(own, claim, membership).map((period) => {
+      const effectiveAt = overrideEffectiveAt(period.signedAt, kind);
+      return { claimId, kind, backupId, ownerKey, isUpheld, effectiveAt, ...period };
+    });
+  });
+}
+
+/** The date is the q-th earliest of one config, so that q guardians doubt every act after it (promises 1 and 7). */
+function periodsOf(signatures: readonly DatedSignature[], claim: OverridingClaim, membership: Membership): Period[] {
+  const lapses = lapsesOf(claim, membership);
+  const times = new Set([...signatures, ...claim.revocations, ...lapses].map(({ knownAt }) => knownAt));
+  let remaining = signatures;
+  let periods: Period[] = [];
+  for (const time of [...times].sort((a, b) => a - b)) {
+    const isStanding = periods.some(({ endedAt }) => endedAt === null);
+    const due = lapses.filter((each) => each.knownAt <= time && !(isStanding && isAfterUpholding(each, claim)));
+    remaining = remaining.filter((each) => !due.some(({ cancels }) => cancels(each)));
+    const revocations = claim.revocations.filter(({ knownAt }) => knownAt <= time);
+    const opinions = remaining
+      .filter(({ knownAt }) => knownAt <= time)
+      .map((each) => ({ by: each.by, since: signedDate(each, revocations, membership) }));
+    periods = withDate(periods, earliest(...quorumDates(opinions, 'earliest', membership)), time);
+  }
+  return periods;
+}
+
+/** A later date keeps the delay that has run. An earlier date voids more, so it starts a delay of its own (promise 2). */
+function withDate(periods: readonly Period[], since: number | null, time: number): Period[] {
+  const isOutdated = (each: Period): boolean => each.endedAt === null && !isReached(since, each.since);
+  const next = periods.map((each) => (isOutdated(each) ? { ...each, endedAt: time } : each));
+  if (since === null || next.some((each) => each.endedAt === null && each.since === since)) return next;
+  const signedAt = earliest(time, ...periods.filter(isOutdated).map((each) => each.signedAt));
+  return [...next, { since, signedAt, endedAt: null }];
+}
+
+/** A signature rests on its guardian's approval, and so falls with a rejection, the claim, or a reshare for theft. */
+function lapsesOf({ votes, calledOffAt }: OverridingClaim, { chain }: Membership): Lapse[] {
+  const lapseAt = (time: number | null, cancels: Lapse['cancels']): Lapse[] =>
+    time === null ? [] : [{ issuedAt: time, knownAt: time, cancels }];
+  const rejections = votes
+    .filter(({ vote }) => vote.decision === 'reject')
+    .map(({ vote, knownAt }): Lapse => {
+      const issuedAt = earliest(vote.statement.body.issuedAt, knownAt);
+      return { issuedAt, knownAt, cancels: ({ guardian }) => guardian === vote.guardian };
+    });
+  const thefts = chain
+    .filter(({ config }) => config.statement.body.afterTheft)
+    .flatMap((theft) => lapseAt(startOf(theft), ({ by }) => by.epoch < theft.config.epoch));
+  return [...rejections, ...thefts, ...lapseAt(calledOffAt, () => true)];
+}
+
+/** Once a claim has ended or opened an item, nobody watches it, so one guardian must not undo its override (promise 1). */
+function isAfterUpholding({ issuedAt, knownAt }: Lapse, { usedAt, endedAt }: OverridingClaim): boolean {
+  if (isReached(usedAt, knownAt)) return true;
+  return endedAt !== null && (issuedAt > endedAt || knownAt > addSeconds(endedAt, DELIVERY_SECONDS));
+}

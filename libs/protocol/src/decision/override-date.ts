@@ -1,0 +1,52 @@
+/** The date that a guardian may sign in an override. Times are milliseconds since 1970. */
+import type { DeathProof } from '../statements/claims.js';
+import { compareTimes, earliest, isReached } from '../times.js';
+import { rejection, type Verdict } from '../verdict.js';
+import type { KeyOverride } from './owner/overrides.js';
+
+/** A day of death has no time zone, and can begin this long before it does in UTC. */
+const EARLIEST_ZONE_MS = 14 * 3_600_000;
+
+/** The standing overrides whose key and date heirs may adopt, earliest date first. */
+export const adoptableOverrides = (overrides: readonly KeyOverride[]): KeyOverride[] =>
+  overrides
+    .filter(({ kind, isUpheld }) => kind === 'recovery' && isUpheld)
+    .sort((a, b) => compareTimes(a.since, b.since));
+
+interface DatingFacts {
+  readonly ownerKey: string;
+  /** The item's standing overrides. */
+  readonly overrides: readonly KeyOverride[];
+  /** From the guardian's approval; undefined in a recovery. */
+  readonly death: Pick<DeathProof, 'date'> | undefined;
+}
+
+interface OverrideDate {
+  /** Undefined if a program from before 0.12 asks for a recovery's override. */
+  readonly since: number | undefined;
+  /** Whether an `override` statement cannot express it. */
+  readonly needsDatedType: boolean;
+}
+
+/**
+ * The owner can give any date in the past. Heirs cannot undo what she did in her lifetime (promise 1), so their date is not
+ * before her death, unless she herself reported the theft, in a recovery whose override is upheld.
+ */
+export function overrideDate(
+  asked: number | undefined,
+  { ownerKey, overrides, death }: DatingFacts,
+  now: number,
+): Verdict<'SINCE_INVALID', OverrideDate> {
+  const hers = adoptableOverrides(overrides).filter((each) => each.ownerKey === ownerKey);
+  const stolenAt = earliest(...hers.map(({ since }) => since));
+  const diedAt = death && Date.parse(death.date);
+  const since = asked ?? diedAt;
+  if (since === undefined) return { allowed: true, since, needsDatedType: false };
+  if (since > now) return rejection('SINCE_INVALID', 'the date of the compromise must not be in the future');
+  if (diedAt !== undefined && since < earliest(diedAt - EARLIEST_ZONE_MS, stolenAt))
+    return rejection(
+      'SINCE_INVALID',
+      'the date of the compromise must not be before the death, or a theft that the owner reported',
+    );
+  return { allowed: true, since, needsDatedType: !isReached(diedAt, since) };
+}
