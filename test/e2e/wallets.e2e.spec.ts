@@ -19,33 +19,31 @@ import {
   testSecretPhrase,
   veto,
   type ClientContext,
-  type ProtectWalletRequest,
-  type RestoreWalletRequest,
 } from '@wardkeep/client/internal';
-import { encodeBech32m, SecretBytes, utf8 } from '@wardkeep/crypto/internal';
+import { drop, dropResponse } from '@wardkeep/testing';
+import { newIdentity, SharedTime, textOf } from './claims/index.js';
 import {
-  encodeFedimintWallet,
-  FEDIMINT_WALLET_KIND,
-  type FedimintWallet,
-  type IdentityInput,
-} from '@wardkeep/protocol/internal';
-import { drop, dropResponse, withFaults, type Fault } from '@wardkeep/testing';
-import { approveOn, newIdentity, SharedTime, textOf, untilApproved } from './claims/index.js';
-import { agreeAll, RunningFederation, untilStage, waitFor } from './harness/index.js';
-
-const DAY = 86_400_000;
-const INVITES = [1, 2, 3].map((byte) => encodeBech32m('fed1', new Uint8Array(40).fill(byte))).sort();
-const [app, memorable] = ['Harbour', 'the blue boat at Arosa'];
-const mnemonic = 'legal winner thank year wave sausage worth useful legal winner thank yellow';
-const walletWith = (count: number): FedimintWallet => ({
-  mnemonic,
-  invites: INVITES.slice(0, count),
   app,
-  walletNumber: 0,
-});
-const [ONE, TWO, THREE] = [walletWith(1), walletWith(2), walletWith(3)];
-const [STAGE, COMMIT] = ['/v1/enrolments/stage', '/v1/enrolments/commit'];
-const OFFLINE = drop(() => true);
+  COMMIT,
+  DAY,
+  fails,
+  faulty,
+  INVITES,
+  memorable,
+  mnemonic,
+  noticesOf,
+  OFFLINE,
+  ONE,
+  restored,
+  secretOf,
+  secretsOf,
+  STAGE,
+  THREE,
+  TWO,
+  walletSteps,
+  walletWith,
+} from './claims/wallets.js';
+import { agreeAll, RunningFederation, untilStage, waitFor } from './harness/index.js';
 
 let federation: RunningFederation;
 let time: SharedTime;
@@ -55,37 +53,7 @@ beforeAll(async () => {
 });
 afterAll(() => federation?.close());
 
-const newDevice = () => federation.device({ clock: time.clock });
-const faulty = (device: ClientContext, fault: Fault) => ({ ...device, transport: withFaults(device.transport, fault) });
-const secretOf = (label: string, kind: string, text: string) => ({ label, kind, bytes: SecretBytes.from(utf8(text)) });
-const secretsOf = (wallet: FedimintWallet) => [
-  { label: 'Fedimint wallet', kind: FEDIMINT_WALLET_KIND, bytes: SecretBytes.from(encodeFedimintWallet(wallet)) },
-];
-const fails = (call: Promise<unknown>, code: string) => expect(call).rejects.toMatchObject({ code });
-const firstRequest = () => ({ wallet: ONE, invite: federation.plainInvite(), identity: newIdentity(), memorable });
-
-/** These guardians have no mail server, which every call reports. */
-const noticesOf = async (device: ClientContext, ...wallets: FedimintWallet[]) =>
-  (await checkWallets(device, wallets)).filter(({ type }) => type !== 'no-warning');
-
-async function protect(more: Partial<ProtectWalletRequest> = {}, device = newDevice()) {
-  const request = { ...firstRequest(), ...more };
-  return { device, identity: request.identity!, ...(await protectWallet(device, request)) };
-}
-
-async function approvedDevice(identity: IdentityInput, device = newDevice(), more: Partial<RestoreWalletRequest> = {}) {
-  const step = await restoreWallet(device, { app, invite: federation.plainInvite(), identity, ...more });
-  expect(step).toMatchObject({ status: 'waiting', approvals: 0, approvalsNeeded: 2, releasableAt: null });
-  await approveOn(federation.nodes.slice(0, 2), step, identity);
-  await untilApproved(federation, step, [1, 2, 3], 2);
-  return device;
-}
-
-async function restored(device: ClientContext, more: Partial<RestoreWalletRequest> = {}) {
-  const step = await restoreWallet(device, { app, memorable, ...more });
-  if (step.status !== 'restored') throw new Error(`the restore is ${JSON.stringify(step)}`);
-  return step;
-}
+const { newDevice, firstRequest, protect, approvedDevice } = walletSteps(() => ({ federation, time }));
 
 /** A device whose process dies just before its nth write. */
 function dying(device: ClientContext, writes: number): ClientContext {
@@ -104,7 +72,8 @@ describe('protectWallet', () => {
     expect(await noticesOf(device, ONE)).toEqual([{ type: 'unprotected', wallet: 0 }]);
     const results = await Promise.all([protectWallet(device, request), protectWallet(device, request)]);
     expect(results).toMatchObject([{ status: 'enrolled' }, { status: 'unchanged' }]);
-    expect(await protectWallet(faulty(device, OFFLINE), { wallet: ONE })).toEqual(results[1]);
+    expect(await protectWallet(device, { wallet: ONE })).toEqual(results[1]);
+    await fails(protectWallet(faulty(device, OFFLINE), { wallet: ONE }), 'TOO_FEW_GUARDIANS');
     expect(await noticesOf(device, THREE)).toMatchObject([{ type: 'outdated', invites: INVITES.slice(1) }]);
     const updated = { ...results[0], status: 'updated' };
     expect(await protectWallet(device, { wallet: TWO, memorable, invite: {} })).toEqual({
@@ -187,6 +156,7 @@ describe('protectWallet', () => {
     const copy = { ...device, store: memoryStore(await device.store.load()) };
     await protectWallet(copy, { wallet: THREE, memorable });
     await fails(protectWallet(device, { wallet: TWO, memorable }), 'CHANGE_NOT_CONFIRMED');
+    await fails(protectWallet(device, { wallet: ONE }), 'CHANGE_NOT_CONFIRMED');
     expect(await noticesOf(device, ONE)).toMatchObject([{ type: 'replaced' }]);
     const unaware = { ...device, store: memoryStore(await copy.store.load()) };
     await deleteBackup(copy, backupId);
@@ -237,7 +207,10 @@ describe('restoreWallet', () => {
     expect(await restoreWallet(next, { app })).toMatchObject({ status: 'ready' });
     await fails(restored(next, { memorable: 'a typo here' }), 'WRONG_MEMORABLE');
     const wallets = all.map((each) => ({ ...each, isSameApp: each.app === app })).reverse();
-    expect(await restored(next)).toMatchObject({ wallets, others: [], remaining: 0 });
+    const step = await restored(next);
+    expect(step).toMatchObject({ wallets, others: [], remaining: 0 });
+    expect(step.wallets.map(({ isOfOtherApp }) => isOfOtherApp ?? false)).toEqual([true, false, false, false]);
+    await restored(next, { backup: step.wallets[0]!.backupId, takesOver: true });
     expect(await noticesOf(next, ...all.slice(1))).toMatchObject([{ type: 'restore-unfinished' }]);
     expect((await restored(next)).wallets).toMatchObject([ONE]);
     expect(await noticesOf(next, ...all)).toEqual([]);

@@ -115,7 +115,7 @@ export { testSecretPhrase, type SecretPhraseMatch, type SecretPhraseTest } from 
 export { readPolicy, type OwnPolicy } from './owner/read-policy.js';
 export type { RenewalObstacle } from './owner/enrolment/stored-enrolment.js';
 export { finishEnrolments, type EnrolmentAttempt } from './owner/finish-enrolments.js';
-export { resumeEnrolment } from './owner/resume-enrolment.js';
+export { resumeEnrolment, type ResumeOptions } from './owner/resume-enrolment.js';
 export { changePolicyChecked, previewPolicyChange } from './owner/changes/checked-policy.js';
 export { previewRenewal, renew, type RenewRequest } from './owner/changes/renew.js';
 export type { Consent } from './owner/changes/consent.js';

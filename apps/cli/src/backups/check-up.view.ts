@@ -69,6 +69,7 @@ const ENROLMENT_TEXTS = {
   'never-enrolled':
     'CANNOT BE FINISHED; the guardians have changed since. Discard it with wardkeep delete --backup ID, and repeat wardkeep enrol.',
   deleted: 'not renewed, because you deleted the backup. Finishing the renewal would undo that.',
+  gone: 'The backup was deleted or taken over.',
 } as const;
 
 /** The outcome of each pending enrolment or renewal. */
@@ -78,8 +79,9 @@ export const enrolmentLines = (
 ): string[] =>
   attempts.map(({ label, backupId, status, code, obstacle }) => {
     const outdated = backups.some((each) => each.backupId === backupId) ? 'outdated' : 'never-enrolled';
-    const state = code === 'ENROLMENT_OUTDATED' ? outdated : (obstacle ?? status);
-    const cause = state === 'needs-owner' && code !== null ? `failed with ${code}. ` : '';
+    const isGone = code === 'BACKUP_DELETED' || code === 'OWNER_KEY_REPLACED';
+    const state = isGone ? 'gone' : code === 'ENROLMENT_OUTDATED' ? outdated : (obstacle ?? status);
+    const cause = (isGone || state === 'needs-owner') && code !== null ? `failed with ${code}. ` : '';
     return `${label} (${backupId}): ${cause}${ENROLMENT_TEXTS[state].replace('--backup ID', `--backup=${backupId}`)}`;
   });
 

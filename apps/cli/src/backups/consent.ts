@@ -28,6 +28,7 @@ export function lossRuleOf(
 const SUBJECTS: Readonly<Record<Difference['subject'], string>> = {
   contents: 'the secrets of the current version',
   renewal: 'the unfinished renewal (to keep it, first run wardkeep renew --resume)',
+  deletion: 'the deletion of this backup (if you did not delete it, call your guardians)',
   secret: 'secret',
   identity: 'name and date of birth',
   memorable: 'memorable information',

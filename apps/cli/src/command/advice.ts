@@ -111,6 +111,7 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   INVITE_USED_UP: 'Ask a guardian for a new invite. This one can still open a claim: wardkeep claim open',
   INVITE_REVOKED: 'Ask a guardian for a new invite. This one can still open a claim: wardkeep claim open',
   INVITE_UNKNOWN: 'The guardians may have lost this invite in a restore. Ask for a new one, then: wardkeep join INVITE',
+  BACKUP_DELETED: 'If you did not delete it, call your guardians today. To keep the backup: wardkeep renew',
   OWNER_KEY_REPLACED:
     'Another device recovered the backup, or the guardians forgot your recovery in a restore. This device cannot stop claims. Unless you have the other one, call your guardians today, and recover again.',
   INVITE_TRUNCATED: 'Copy the whole code; it is one long word that begins with wk1.',

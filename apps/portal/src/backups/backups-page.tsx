@@ -18,7 +18,7 @@ import { FindKeys } from './key-address/find-keys.js';
 import { MoveKeysLink } from './key-address/move-keys-link.js';
 import { hasKeysInUse } from './key-address/search.js';
 import { UnrestoredNotice } from './unrestored-notice.js';
-import { useTakenOver } from './use-check-up.js';
+import { useHealths } from './use-check-up.js';
 
 /** Guardians' contacts, for an owner who was warned of a claim but has no device that can veto it. */
 function CallGuardians(props: { readonly federations: readonly FederationView[] }): React.JSX.Element {
@@ -40,7 +40,7 @@ export default function BackupsPage(): React.JSX.Element {
   const { t } = useTranslation(['app', 'later']);
   const overview = useOverview();
   const joined = overview.data?.federations;
-  const takenOver = useTakenOver(joined ?? []);
+  const takenOver = useHealths(joined ?? []).flatMap((each) => (each.takenOver === null ? [] : each.backupId));
   // Without a backup there is no check-up, so the guardians stored here may be out of date.
   const isEmpty = overview.data?.backups.length === 0;
   const home = useQuery({ ...homeQuery, enabled: isEmpty }).data?.federation;

@@ -202,6 +202,7 @@ export function FederationBackups({ federation, overview }: FederationBackupsPro
         const isForgotten = health?.hasForgottenChange === true;
         const endsAt = isForgotten ? null : backup.endsAt;
         const takenOver = health?.takenOver ?? null;
+        const isDeletedElsewhere = endsAt === null && health?.deletedFrom !== undefined;
         return (
           <SectionCard
             key={backupId}
@@ -236,15 +237,17 @@ export function FederationBackups({ federation, overview }: FederationBackupsPro
             {endsAt === null && takenOver === null && (health?.deletedFrom ?? health?.replacedBy) === undefined ? (
               <PostQuantum backup={backup} />
             ) : null}
-            {takenOver === null ? <RehearsalLink backup={backup} /> : null}
+            {takenOver === null && !isDeletedElsewhere ? <RehearsalLink backup={backup} /> : null}
             {takenOver === null ? (
               <Group gap="sm">
                 <Button variant="light" component={Link} to={`/backups/${backupId}/change`}>
                   {t('backups.change')}
                 </Button>
-                <Button variant="light" component={Link} to={`/backups/${backupId}/family`}>
-                  {t('backups.family')}
-                </Button>
+                {isDeletedElsewhere ? null : (
+                  <Button variant="light" component={Link} to={`/backups/${backupId}/family`}>
+                    {t('backups.family')}
+                  </Button>
+                )}
                 {endsAt === null && backup.heirs === null ? (
                   <Button variant="light" component={Link} to={`/inheritance/include/${backupId}`}>
                     {t('backups.leave')}

@@ -39,8 +39,8 @@ const checkUpQuery = (queries: QueryClient, federationId: FederationView['federa
     refetchInterval: FRESH_MS,
   });
 
-/** The backups that this page's check-ups have found to be taken over. Makes no request of its own unless `asks`. */
-export function useTakenOver(federations: readonly FederationView[], { asks = false } = {}): readonly string[] {
+/** What this page's check-ups have found of each backup. Makes no request of its own unless `asks`. */
+export function useHealths(federations: readonly FederationView[], { asks = false } = {}): CheckUpResult['backups'] {
   const queries = useQueryClient();
   const { pathname } = useLocation();
   return useQueries({
@@ -48,9 +48,7 @@ export function useTakenOver(federations: readonly FederationView[], { asks = fa
       ...checkUpQuery(queries, federationId, pathname),
       enabled: asks,
     })),
-  })
-    .flatMap(({ data }) => data?.backups ?? [])
-    .flatMap(({ backupId, takenOver }) => (takenOver === null ? [] : [backupId]));
+  }).flatMap(({ data }) => data?.backups ?? []);
 }
 
 /** Asks one federation's guardians about this device's backups, and again every minute. It is not a sign of life. */

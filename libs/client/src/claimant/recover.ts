@@ -9,6 +9,7 @@ import {
   QUORUM_PHRASE,
   wipeStretched,
   type BackupSecret,
+  type ManifestHeader,
   type StatementId,
 } from '@wardkeep/protocol/internal';
 import { buildStatusReport } from './claim-status.js';
@@ -123,7 +124,7 @@ export function recover(context: ClientContext, input: RecoverInput): Promise<Re
 /** As {@link recover}, with a pause between the take-over and the rotation. */
 export async function recoverReviewed(
   context: ClientContext,
-  input: RecoverInput,
+  input: RecoverInput & { readonly mayTakeOver?: (secrets: readonly BackupSecret[], of: ManifestHeader) => boolean },
   review?: ReviewConditions,
 ): Promise<Recovered> {
   await cryptoReady();
@@ -144,7 +145,8 @@ export async function recoverReviewed(
     const culprits = outcomes.flatMap((each) => culpritsOf(each));
     // Heirs receive the secrets but do not become the owner.
     const { kind } = parseEnvelopeOf(loaded.stored.claim, 'claim').body;
-    const afterwards = claimRules(kind).isForHeirs ? 'nothing' : (input.afterwards ?? 'rotate');
+    const isLeft = claimRules(kind).isForHeirs || input.mayTakeOver?.(secrets, body.header) === false;
+    const afterwards = isLeft ? 'nothing' : (input.afterwards ?? 'rotate');
     const wanted = {
       afterwards,
       label,

@@ -75,6 +75,8 @@ export const CLIENT_ERROR_CODES = [
   'NOT_CLAIMED',
   /** An interrupted enrolment cannot be resumed, because the guardians have changed. */
   'ENROLMENT_OUTDATED',
+  /** Guardians report that the backup is deleted, perhaps by another device. A renewal undoes that. */
+  'BACKUP_DELETED',
   /** A thief may have set the conditions of the recovered version. Confirm that it is your own, or recover an older one. */
   'CONDITIONS_UNCONFIRMED',
   // Invalid arguments.

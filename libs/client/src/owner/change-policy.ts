@@ -21,7 +21,8 @@ import {
 } from '../internal/index.js';
 import { submitToQuorum } from '../internal/submit.js';
 import { findContentKey } from './bundle-plan-key.js';
-import { fetchLatestVersion, withNewest } from './enrolment/latest-version.js';
+import { requireStillOwn } from './check-up/standing.js';
+import { fetchBackupReport, withNewest } from './enrolment/latest-version.js';
 import { prepareForHeirs } from './enrolment/policy-for-heirs.js';
 import { isSameBackup } from './enrolment/seal-version.js';
 import { isSealedFor } from './enrolment/stage-and-commit.js';
@@ -50,7 +51,7 @@ export interface PolicyChange {
  * const recovery = { ...paths.recovery, delaySeconds: 3 * 24 * 3600 };
  * await changePolicy(context, { backupId, paths: { ...paths, recovery }, plan: plan ?? EMPTY_PLAN });
  * ```
- * @throws ProtocolError POLICY_INVALID; InputError NOT_JOINED, NOT_ENROLLED
+ * @throws ProtocolError POLICY_INVALID; InputError NOT_JOINED, NOT_ENROLLED, BACKUP_DELETED
  * @throws InputError INPUT_INVALID if a renewal was interrupted during its commit and must be resumed first
  * @throws RefusedError such as POLICY_INVALID or OWNER_KEY_REPLACED; TooFewGuardiansError
  */
@@ -78,7 +79,8 @@ export async function amendPolicy(
   const { text, outcomes } = await acrossEpochs(context, joined, async (federation) => {
     const { config } = federation;
     // Another device of the owner may have set a newer policy.
-    const latest = await fetchLatestVersion(context, federation, owner, backupId);
+    const { latest, standing } = await fetchBackupReport(context, federation, owner, stored);
+    requireStillOwn(standing, stored);
     const number = Math.max(highestPolicyNumber(stored) + 1, latest?.numbers.policyNumber ?? 0);
     const newest = withNewest(stored, latest);
     // The change would outrank the renewal's conditions without being based on them.

@@ -25,7 +25,6 @@ import {
   hasEpochMismatch,
   summarizeOutcomes,
   type ClientContext,
-  type GuardianApi,
   type JoinedFederation,
 } from '../internal/index.js';
 import {
@@ -42,10 +41,10 @@ import {
   otherReleasesIn,
   versionInForce,
 } from './check-up/findings.js';
-import { requestHealth } from './check-up/request.js';
+import { requestHealthOf } from './check-up/request.js';
 import type { CheckUpResult, EpochTransition, ReportedClaim } from './check-up/result.js';
 import { isSameBackup } from './enrolment/seal-version.js';
-import { type DeviceOwnerKey, getOwnerKey } from './owner-key.js';
+import { getOwnerKey } from './owner-key.js';
 import { changeBackup } from './owner-statement.js';
 import { mayBeOutranked, reaffirmPolicy } from './reaffirm-policy.js';
 
@@ -126,28 +125,23 @@ async function queryAllGuardians(
   return Promise.all(
     keys.map(async (text) => {
       const owner = getOwnerKey(state, { federationId: federation.federationId, ownerKey: text });
+      const own = mine.filter(({ ownerKey }) => ownerKey === text);
+      const ids = own.map(({ backupId }) => backupId);
       const { outcomes } = await collect(
         context,
         federation.guardians,
-        (guardian, options) => queryGuardian(context, federation, owner, guardian, options),
+        (guardian, options) => queryGuardian(ids, context, federation, owner, guardian, options),
         { step: 'check-up' },
       );
       const reports = outcomes.flatMap((each) => (each.kind === 'ok' ? [each.value.health] : []));
-      const own = mine.filter(({ ownerKey }) => ownerKey === text);
       const backups = own.map((stored) => versionInForce(stored, state.enrolments, reports, federation.config.size));
       return { federation, outcomes, backups };
     }),
   );
 }
 
-async function queryGuardian(
-  context: ClientContext,
-  federation: JoinedFederation,
-  owner: DeviceOwnerKey,
-  guardian: GuardianApi,
-  options: { readonly timeoutMs: number; readonly signal: AbortSignal },
-): Promise<VerifiedHealth> {
-  const { response, body, isFresh } = await requestHealth(context, federation, owner, guardian, options);
+async function queryGuardian(...request: Parameters<typeof requestHealthOf>): Promise<VerifiedHealth> {
+  const { response, body, isFresh } = await requestHealthOf(...request);
   if (!isFresh) throw new ProtocolError('WRONG_NONCE', 'health statement has the nonce of another check-up');
   // The owner sees claims by id, so each must at least parse.
   for (const { claim } of response.claims) parseEnvelopeOf(claim, 'claim');

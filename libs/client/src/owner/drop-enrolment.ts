@@ -1,11 +1,9 @@
 /** Discards an interrupted enrolment. */
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import type { BackupId } from '@wardkeep/protocol/internal';
-import { type ClientContext, InputError, openFederation, changeState } from '../internal/index.js';
-import { isSameBackup } from './enrolment/seal-version.js';
+import { type ClientContext, InputError, openFederation } from '../internal/index.js';
 import { isSealedFor } from './enrolment/stage-and-commit.js';
-import { withStagedPolicies } from './enrolment/staged-policies.js';
-import { getPending } from './enrolment/stored-enrolment.js';
+import { discardPending, getPending } from './enrolment/stored-enrolment.js';
 import { reaffirmPolicy } from './reaffirm-policy.js';
 
 /**
@@ -29,9 +27,6 @@ export async function dropEnrolment(context: ClientContext, backupId?: BackupId)
   if (stored.commit !== null && isSealedFor(stored, config)) {
     throw new InputError('INPUT_INVALID', 'enrolment is already committed and can only be resumed');
   }
-  await changeState(context, (state) => ({
-    ...withStagedPolicies(state),
-    enrolments: state.enrolments.filter((entry) => !isSameBackup(entry, stored)),
-  }));
+  await discardPending(context, stored);
   await reaffirmPolicy(context, stored);
 }

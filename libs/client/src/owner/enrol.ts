@@ -111,7 +111,7 @@ export async function sealAndEnrol(
       const isMoved = latest.config.id !== current.config.id;
       // A restored guardian signs with a new key, but still opens its parcel, so the version needs no resealing.
       if (!isMoved && latest.membership.instances.length > current.membership.instances.length)
-        return resumeEnrolment(context, stored.backupId, options);
+        return resumeEnrolment(context, stored.backupId, { ...options, undoesDeletion: true });
       const higher = isMoved ? nextNumbers(numbers) : higherNumbers(error, numbers);
       if (higher === null) throw error;
       next = { federation: latest, numbers: higher };

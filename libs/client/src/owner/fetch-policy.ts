@@ -2,7 +2,7 @@
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import type { BackupId, FederationId } from '@wardkeep/protocol/internal';
 import type { ClientContext } from '../internal/index.js';
-import { withNewest, fetchLatestVersion } from './enrolment/latest-version.js';
+import { withNewest, fetchBackupReport } from './enrolment/latest-version.js';
 import { openOwnBackup } from './owner-statement.js';
 import { type OwnPolicy, policyOf } from './read-policy.js';
 
@@ -10,6 +10,8 @@ import { type OwnPolicy, policyOf } from './read-policy.js';
 export interface FetchedPolicy extends OwnPolicy {
   /** The signed manifest of that version. */
   readonly manifest: string;
+  /** Set if t guardians report so. After a take-over, the policy is only the last that this device knew. */
+  readonly gone?: 'deleted' | 'taken-over';
 }
 
 /**
@@ -30,6 +32,11 @@ export async function fetchPolicy(
 ): Promise<FetchedPolicy> {
   await cryptoReady();
   const { federation, stored, owner } = await openOwnBackup(context, backupId, federationId);
-  const newest = withNewest(stored, await fetchLatestVersion(context, federation, owner, backupId));
-  return { ...(await policyOf(newest, owner)), manifest: newest.manifest };
+  const {
+    latest,
+    standing: { status },
+  } = await fetchBackupReport(context, federation, owner, stored);
+  const newest = withNewest(stored, latest);
+  const isGone = status === 'deleted' || status === 'taken-over';
+  return { ...(await policyOf(newest, owner)), manifest: newest.manifest, ...(isGone && { gone: status }) };
 }

@@ -35,7 +35,8 @@ export function finishesByItself(pending: StoredEnrolment, state: DeviceState, n
 
 /**
  * Resumes each enrolment or renewal of the last four weeks that failed because a guardian was unreachable. It needs all
- * guardians, and leaves alone those that were cancelled or whose backup is deleted. Call it when the app starts.
+ * guardians, and leaves alone those that were cancelled or whose backup is deleted or taken over, on whichever device.
+ * Call it when the app starts.
  *
  * @example
  * ```ts

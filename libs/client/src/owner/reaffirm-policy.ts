@@ -8,7 +8,8 @@ import {
   type StoredBackup,
 } from '../internal/index.js';
 import { amendPolicy } from './change-policy.js';
-import { fetchLatestVersion, hasStagedPolicy, withNewest } from './enrolment/latest-version.js';
+import { isDeletedElsewhere } from './check-up/standing.js';
+import { fetchBackupReport, hasStagedPolicy, withNewest } from './enrolment/latest-version.js';
 import { isSameBackup } from './enrolment/seal-version.js';
 import { highestPolicyNumber, policyNumberOf, stagedPoliciesOf } from './enrolment/staged-policies.js';
 import { openOwnBackup } from './owner-statement.js';
@@ -50,7 +51,9 @@ async function isOutranked(
   isPending: boolean,
 ): Promise<boolean> {
   const { federation, owner, stored } = await openOwnBackup(context, backupId, federationId);
-  const latest = await fetchLatestVersion(context, federation, owner, backupId);
+  const report = await fetchBackupReport(context, federation, owner, stored);
+  if (isDeletedElsewhere(report.standing, stored)) return false;
+  const { latest } = report;
   // Without the guardians' view, signing could undo a change by another device of the owner.
   if (latest === null) return false;
   const standing = withNewest(stored, latest);

@@ -27,7 +27,8 @@ import { RefusedError, type ClientContext } from '../internal/index.js';
 import { submitStatements } from '../internal/submit.js';
 import { refreshFederation } from '../refresh-federation.js';
 import { checkIn } from './check-in.js';
-import { fetchLatestVersion, withNewest } from './enrolment/latest-version.js';
+import { requireStillOwn } from './check-up/standing.js';
+import { fetchBackupReport, withNewest } from './enrolment/latest-version.js';
 import { openOwnBackup } from './owner-statement.js';
 import { evaluateRehearsal, queryRehearsal, type RehearsalTarget } from './rehearsal-requests.js';
 
@@ -61,7 +62,7 @@ export interface RehearsalResult {
  * const { outcome } = await rehearse(context, { backupId, memorable: 'the lake where we met' });
  * if (outcome === 'wrong') console.log('Renew the backup while you still have the secret.');
  * ```
- * @throws InputError NOT_JOINED, NOT_ENROLLED; ProtocolError as `normalizeMemorable`
+ * @throws InputError NOT_JOINED, NOT_ENROLLED, BACKUP_DELETED; ProtocolError as `normalizeMemorable`
  * @throws RefusedError such as OWNER_KEY_REPLACED, REHEARSALS_TOO_MANY or REHEARSAL_CONFLICT; TooFewGuardiansError
  */
 export function rehearse(context: ClientContext, request: RehearsalRequest): Promise<RehearsalResult> {
@@ -73,12 +74,14 @@ type OutputListener = (claimKey: SigningKey) => void;
 /** As {@link rehearse}. After a right guess, `onRight` gets the claim key, which it must not store. */
 export async function rehearseWith(
   context: ClientContext,
-  request: RehearsalRequest,
+  request: RehearsalRequest & { readonly mayBeDeleted?: true },
   onRight?: OutputListener,
 ): Promise<RehearsalResult> {
   await cryptoReady();
   const own = await openOwnBackup(context, request.backupId, request.federationId);
-  const newest = withNewest(own.stored, await fetchLatestVersion(context, own.federation, own.owner, request.backupId));
+  const { latest, standing } = await fetchBackupReport(context, own.federation, own.owner, own.stored);
+  if (request.mayBeDeleted !== true) requireStillOwn(standing, own.stored);
+  const newest = withNewest(own.stored, latest);
   const manifest = verifyManifest(newest.manifest, { federationId: own.federation.federationId });
   const header = manifest.body.header.paths.recovery;
   if (header === undefined) return { outcome: 'heirs-only', guessesLeft: 0 };

@@ -5,6 +5,7 @@ import { acrossEpochs } from '../internal/across-epochs.js';
 import { type ClientContext, readState } from '../internal/index.js';
 import { refreshFederation } from '../refresh-federation.js';
 import { findCommitted } from './enrolment/find-committed.js';
+import { requireResumable } from './enrolment/require-resumable.js';
 import {
   type ReceiptOptions,
   type EnrolmentResult,
@@ -14,8 +15,14 @@ import {
 } from './enrolment/stage-and-commit.js';
 import { getPending, requireNewestPolicy } from './enrolment/stored-enrolment.js';
 
+/** Options of {@link resumeEnrolment}. */
+export interface ResumeOptions extends ReceiptOptions {
+  /** The owner has been told of `BACKUP_DELETED`, and wants to keep the backup. */
+  readonly undoesDeletion?: boolean | undefined;
+}
+
 /**
- * Continues an interrupted enrolment. Like any renewal, it undoes a deletion of the backup.
+ * Continues an interrupted enrolment. Like any renewal, it undoes this device's deletion of the backup.
  *
  * @example
  * ```ts
@@ -25,12 +32,14 @@ import { getPending, requireNewestPolicy } from './enrolment/stored-enrolment.js
  * @param backupId - optional if only one enrolment is pending
  * @throws InputError NOT_ENROLLED if none is pending; ENROLMENT_OUTDATED if the guardians have changed and do not have
  *   the backup, or its policy has changed since: drop it and enrol again
+ * @throws InputError BACKUP_DELETED if another device has deleted the backup, or a deletion covers this version too
+ * @throws RefusedError OWNER_KEY_REPLACED if another device has taken the backup over, which ends the enrolment
  * @throws TooFewGuardiansError as `enrol`
  */
 export async function resumeEnrolment(
   context: ClientContext,
   backupId?: BackupId,
-  options: ReceiptOptions = {},
+  options: ResumeOptions = {},
 ): Promise<EnrolmentResult> {
   await cryptoReady();
   const stored = await getPending(context, backupId);
@@ -40,6 +49,7 @@ export async function resumeEnrolment(
   const federation = await refreshFederation(context, stored.federationId).catch((error: unknown) =>
     failWaiting(context, stored, error),
   );
+  await requireResumable(context, federation, stored, options.undoesDeletion === true);
   return acrossEpochs(context, federation, async (current) =>
     isSealedFor(stored, current.config)
       ? stageAndCommit(context, current, stored, options)

@@ -2,8 +2,9 @@
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import { parseEnvelopeOf, withOwnerContact, type BackupId, type Plan } from '@wardkeep/protocol/internal';
 import { InputError, openFederation, readState, type ClientContext, type StoredBackup } from '../internal/index.js';
+import { requireNotTakenOver } from './check-up/standing.js';
 import { enrolVersion, type EnrolRequest } from './enrol.js';
-import { fetchLatestVersion, withNewest } from './enrolment/latest-version.js';
+import { fetchBackupReport, fetchLatestVersion, withNewest } from './enrolment/latest-version.js';
 import { isSameBackup, nextNumbers } from './enrolment/seal-version.js';
 import type { EnrolmentResult } from './enrolment/stage-and-commit.js';
 import { findOwnerKey, type DeviceOwnerKey, getOwnerKey } from './owner-key.js';
@@ -44,8 +45,10 @@ export async function rotateFrom(
   if (numbers !== null) {
     const known = state.backups.find((backup) => isSameBackup(backup, { federationId, backupId }));
     const key = known === undefined ? null : getOwnerKey(state, known);
-    const latest =
-      key === null || source === 'stored' ? null : await fetchLatestVersion(context, federation, key, backupId);
+    const report =
+      known && key && source === 'newest' ? await fetchBackupReport(context, federation, key, known) : null;
+    if (report !== null) requireNotTakenOver(report.standing);
+    const latest = report?.latest ?? null;
     const newest = known && withNewest(known, latest);
     const kept = newest === undefined ? {} : await inheritedSettings(newest, key, request);
     const filled = { ...request, ...kept, label: request.label ?? known?.label };

@@ -12,6 +12,7 @@ import { openFederation, readState, type ClientContext, type DeviceState } from 
 import { checkUp } from '../owner/check-up.js';
 import { mailOf } from '../owner/confirm-mail.js';
 import { refreshFederation } from '../refresh-federation.js';
+import { isGone, withWallet } from './gone-notices.js';
 import { findWalletBackup, isUpToDate } from './held-wallet.js';
 import { inTurn } from './in-turn.js';
 import { byUrgency, checkUpNotices, type WalletNotice } from './notices.js';
@@ -52,17 +53,20 @@ export async function checkWalletsWith(
   const valid = wallets.flatMap((each) => ('type' in each ? [] : each));
   const unfinished = [...(await finishPending(context, exclusively)), ...(await finishRestores(context, valid))];
   const federations = new Set((await readState(context)).backups.map(({ federationId }) => federationId));
-  const reported = await Promise.all([...federations].map((id) => checkFederation(context, id)));
-  // An update would fail for a backup that another device has taken or renewed.
-  const lost = reported
-    .flat()
-    .flatMap((each) => (each.type === 'taken-over' || each.type === 'replaced' ? each.backupId : []));
-  const stored = await storedNotices(await readState(context), wallets);
-  const known = stored.filter((each) => each.type !== 'outdated' || !lost.includes(each.backupId));
+  const found = (await Promise.all([...federations].map((id) => checkFederation(context, id)))).flat();
+  const state = await readState(context);
+  const gone = found.filter(isGone).map(({ backupId }) => backupId);
+  const readable = wallets.map((each) => ('type' in each ? null : each));
+  const reported = found.flatMap((each) => withWallet(each, state, readable, gone));
+  // An update would fail for a backup that another device has renewed.
+  const replaced = found.flatMap((each) => (each.type === 'replaced' ? each.backupId : []));
+  const stored = await storedNotices(state, wallets, gone);
+  const known = stored.filter((each) => each.type !== 'outdated' || !replaced.includes(each.backupId));
+  const resumable = unfinished.filter((each) => each.type !== 'pending' || !gone.includes(each.backupId));
   // Guardians also report that they cannot send mail if they have no address.
   const isKnown = (notice: WalletNotice): boolean =>
     'backupId' in notice && known.some((each) => each.type === notice.type && each.backupId === notice.backupId);
-  return [...unfinished, ...known, ...reported.flat().filter((each) => !isKnown(each))].sort(byUrgency);
+  return [...resumable, ...known, ...reported.filter((each) => !isKnown(each))].sort(byUrgency);
 }
 
 /** A malformed wallet becomes a notice, because an error would hide a claim on any other. */
@@ -108,11 +112,12 @@ function withClockSetBack(context: ClientContext, ms: number): ClientContext {
 async function storedNotices(
   state: DeviceState,
   wallets: readonly (FedimintWallet | WalletNotice)[],
+  gone: readonly string[],
 ): Promise<WalletNotice[]> {
   const notices = wallets.flatMap((each, wallet): WalletNotice[] => {
     if ('type' in each) return [each];
-    const held = findWalletBackup(state, each);
-    if (held === null) return [{ type: 'unprotected', wallet }];
+    const held = findWalletBackup(state, each, gone);
+    if (held === null) return findWalletBackup(state, each) === null ? [{ type: 'unprotected', wallet }] : [];
     const { federationId, backupId } = held.version;
     return isUpToDate(held)
       ? []
@@ -130,7 +135,7 @@ async function storedNotices(
   for (const backup of state.backups.filter(({ endsAt }) => endsAt === undefined)) {
     const { federationId, backupId } = backup;
     if (backup.heirsSince !== undefined) notices.push({ type: 'released', federationId, backupId });
-    if ((await mailOf(state, backup)) === null)
+    if (!gone.includes(backupId) && (await mailOf(state, backup)) === null)
       notices.push({ type: 'no-warning', federationId, backupId, reason: 'no-address' });
   }
   return notices;

@@ -17,7 +17,7 @@ export interface HeldWallet<Version = StoredBackup> {
 }
 
 /** Wallets stored a `bip39` seed and such notes before they had a kind of their own. */
-export const isInviteNote = ({ kind, label }: StoredSecret): boolean =>
+export const isInviteNote = ({ kind, label }: Pick<StoredSecret, 'kind' | 'label'>): boolean =>
   kind === 'note' && label.startsWith('Fedimint invite');
 
 /** Prefers a version that names the app, and then the latest. */
@@ -43,10 +43,14 @@ export function findHeld<Version extends Pick<StoredBackup, 'backupId' | 'conten
 export const hasRecoveryPath = ({ manifest }: Pick<StoredBackup, 'manifest'>): boolean =>
   parseEnvelopeOf(manifest, 'manifest').body.header.paths.recovery !== undefined;
 
-/** Leaves out wills and deleted backups. */
-export const findWalletBackup = ({ backups }: DeviceState, wallet: FedimintWallet): HeldWallet | null =>
+/** Leaves out wills, the backups that this device has deleted, and the ids in `except`. */
+export const findWalletBackup = (
+  { backups }: DeviceState,
+  wallet: FedimintWallet,
+  except: readonly string[] = [],
+): HeldWallet | null =>
   findHeld(
-    backups.filter((each) => each.endsAt === undefined && hasRecoveryPath(each)),
+    backups.filter((each) => each.endsAt === undefined && hasRecoveryPath(each) && !except.includes(each.backupId)),
     wallet,
   );
 

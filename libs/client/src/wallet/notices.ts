@@ -6,6 +6,7 @@ import { lacksMailSender, type BackupHealth, type CheckUpResult } from '../owner
 import { liveClaims, recoveredElsewhere } from '../owner/check-up/seen-claims.js';
 import { hasRecoveryPath } from './held-wallet.js';
 
+/** If a taken-over, deleted or lost backup has a `wallet`, then `wallets[wallet]` needs `protectWallet` with `insteadOf`. */
 type BackupNotice =
   /** Another device claims the backup. Unless the user made the claim, pass this notice to `veto`. */
   | {
@@ -17,15 +18,17 @@ type BackupNotice =
       releasableAt: number | null;
     }
   /** Another device now owns the backup, or has opened it. Unless that was the user, she should move her funds. */
-  | { type: 'taken-over' | 'released' }
+  | { type: 'taken-over'; at?: number; wallet?: number }
+  | { type: 'released' }
   /** Someone has reported her death. `checkIn` refutes it. */
   | { type: 'death-notice'; answerBy: number }
   /** Another device with the same owner key has deleted or renewed the backup. */
-  | { type: 'deleted' | 'replaced' }
+  | { type: 'deleted'; wallet?: number }
+  | { type: 'replaced' }
   /** A restore made the guardians forget her deletion, or her last change of conditions. She must repeat it. */
   | { type: 'forgotten' }
   /** Only `healthy` of the `guardians` proved that they hold their parts. */
-  | { type: 'unhealthy'; healthy: number; guardians: number; isRecoverable: boolean; isLost?: true }
+  | { type: 'unhealthy'; healthy: number; guardians: number; isRecoverable: boolean; isLost?: true; wallet?: number }
   /** No mail would warn her of a claim. */
   | { type: 'no-warning'; reason: 'no-address' | 'no-sender' }
   /** An interrupted backup or update. Unless it `isWaiting` for guardians, it needs `protectWallet`. */
@@ -107,11 +110,11 @@ export function checkUpNotices(
 
 function healthNotices(health: BackupHealth, { endsAt }: StoredBackup, isHeard: boolean): BackupNotice[] {
   const { healthy, guardians, isRecoverable, isLost } = health;
-  if (health.takenOver !== null) return [{ type: 'taken-over' }];
+  if (health.takenOver !== null) return [{ type: 'taken-over', at: health.takenOver.at }];
+  if (endsAt === undefined && health.deletedFrom !== undefined) return [{ type: 'deleted' }];
   if (health.replacedBy !== undefined) return [{ type: 'replaced' }];
   const notices: BackupNotice[] = health.hasForgottenChange ? [{ type: 'forgotten' }] : [];
   if (endsAt !== undefined) return notices;
-  if (health.deletedFrom !== undefined) return [{ type: 'deleted' }];
   if (isLost ?? (isHeard && health.isUnderHeld))
     notices.push({ type: 'unhealthy', healthy, guardians: guardians.size, isRecoverable, ...(isLost && { isLost }) });
   if (isHeard && lacksMailSender(health.mail)) notices.push({ type: 'no-warning', reason: 'no-sender' });

@@ -12,6 +12,7 @@ import { isSamePerson } from '../owner/life-events/same-person.js';
 import { resumeEnrolment } from '../owner/resume-enrolment.js';
 import { findHeld } from './held-wallet.js';
 import type { WalletNotice } from './notices.js';
+import { countRemaining } from './other-apps.js';
 
 /** Runs work that must not overlap with an enrolment. */
 export type Exclusively = <T>(work: () => Promise<T>) => Promise<T>;
@@ -66,8 +67,7 @@ async function finishRestore(context: ClientContext, claim: StoredClaim, saved: 
   if (claim.takeOvers.length === 0) return false;
   // This also stores a take-over whose responses were lost. If it fails, the check-up reports why.
   const report = await claimStatus(context, claimId).catch(codeOf);
-  const progress = typeof report === 'string' ? undefined : report.progress;
-  const isLeft = progress !== undefined && progress.restored < progress.total;
+  const isLeft = typeof report !== 'string' && (countRemaining(claim, report) ?? 0) > 0;
   const { backups } = await readState(context);
   for (const { backupId, manifestId } of takeOversOf(claim))
     if (backups.some((each) => each.backupId === backupId && holdsOnly(each, saved)))

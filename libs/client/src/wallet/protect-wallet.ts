@@ -4,6 +4,7 @@ import {
   canonicalWallet,
   encodeFedimintWallet,
   FEDIMINT_WALLET_KIND,
+  identityInputOf,
   parseInvite,
   type BackupSecret,
   federationIdField,
@@ -17,8 +18,10 @@ import {
   type DeviceState,
   type StoredEnrolment,
 } from '../internal/index.js';
+import { enrol } from '../owner/enrol.js';
 import { findCommitted } from '../owner/enrolment/find-committed.js';
 import { isSameBackup } from '../owner/enrolment/seal-version.js';
+import { discardPending } from '../owner/enrolment/stored-enrolment.js';
 import { isRecent } from '../owner/finish-enrolments.js';
 import { joinAndEnrol } from '../owner/join-and-enrol.js';
 import { resumeEnrolment } from '../owner/resume-enrolment.js';
@@ -26,12 +29,13 @@ import { distinctLabel, toLabel } from '../owner/secret-label.js';
 import { refreshFederation } from '../refresh-federation.js';
 import { findHeld, findWalletBackup, hasRecoveryPath } from './held-wallet.js';
 import { inTurn } from './in-turn.js';
+import { fetchWalletBackup, formerSettings, requireConsent, type GoneBackup } from './kept-backup.js';
 import type { ProtectedWallet, ProtectWalletRequest } from './protection.js';
-import { updateWallet } from './update-wallet.js';
+import { renewedElsewhere, updateWallet } from './update-wallet.js';
 
 /**
  * Backs up a Fedimint wallet. Call it whenever the wallet has joined a federation, and again after a failure. If it
- * succeeds, the backup holds this wallet, and any `memorable` that was given opens it.
+ * succeeds, guardians have confirmed that they hold this wallet for this device, and any `memorable` that was given opens it.
  *
  * The first call enrols, so have the user type the memorable information twice. Later calls rehearse it, which mails
  * her, and then update that backup with the same guardians, conditions and heirs. Another mnemonic, app or wallet number
@@ -45,6 +49,7 @@ import { updateWallet } from './update-wallet.js';
  * @throws WrongMemorableError with the rehearsals left; InputError MEMORABLE_MISSING, MEMORABLE_UNCONFIRMED,
  *   PHRASE_UNCONFIRMED
  * @throws InputError INVITES_DROPPED; CHANGE_NOT_CONFIRMED if the backup could lose anything else; INPUT_INVALID
+ * @throws RefusedError OWNER_KEY_REPLACED; InputError BACKUP_DELETED, BACKUP_NOT_FOUND: see `insteadOf`
  * @throws ProtocolError FEDIMINT_WALLET_INVALID; as `joinAndEnrol` and `rehearse`
  */
 export async function protectWallet(context: ClientContext, request: ProtectWalletRequest): Promise<ProtectedWallet> {
@@ -64,15 +69,18 @@ async function protect(
   secret: BackupSecret,
 ): Promise<ProtectedWallet> {
   const state = await readState(context);
-  const before = findWalletBackup(state, request.wallet)?.version;
+  const first = await fetchWalletBackup(context, request.wallet);
+  const before = first.held?.version;
   const pending =
     before === undefined
       ? // An uncommitted first attempt may be under other words than the user has typed now.
         firstAttempts(state, request).findLast(({ commit }) => commit !== null || request.memorable === undefined)
       : state.enrolments.find((each) => isSameBackup(each, before));
   if (pending !== undefined) await resume(context, pending, request);
-  const held = findWalletBackup(await readState(context), request.wallet);
-  if (held === null) return enrolWallet(context, request, secret);
+  const found = pending === undefined ? first : await fetchWalletBackup(context, request.wallet);
+  if (found.held === null) return enrolWallet(context, request, secret, found.gone);
+  if (found.isReplaced) throw renewedElsewhere();
+  const { held } = found;
   const { backupId, backupVersion } = (await updateWallet(context, held, request, secret)) ?? held.version;
   const status = before === undefined ? 'enrolled' : backupVersion === before.backupVersion ? 'unchanged' : 'updated';
   return { status, federationId: held.version.federationId, backupId, backupVersion };
@@ -101,28 +109,40 @@ async function enrolWallet(
   context: ClientContext,
   request: ProtectWalletRequest,
   secret: BackupSecret,
+  gone: GoneBackup | null,
 ): Promise<ProtectedWallet> {
-  const { wallet, invite, identity, memorable, otherSecrets = [], phrase, mayDropInvites, ...settings } = request;
+  const { wallet, invite, memorable, otherSecrets = [], phrase, mayDropInvites, insteadOf, ...settings } = request;
+  if (gone !== null) requireConsent(gone, request);
   // `enrol` takes null, which a cancelled prompt returns, for a will.
   if (typeof memorable !== 'string')
     throw new InputError('MEMORABLE_MISSING', 'a first backup needs memorable information');
-  if (invite === undefined || identity === undefined)
+  const former = gone?.stored;
+  const identity = request.identity ?? (former?.identity && identityInputOf(former.identity));
+  const federationId =
+    invite === undefined
+      ? former?.federationId
+      : federationIdField.parse(encodeBase64url(parseInvite(inviteCodeOf(invite)).federationId));
+  if (federationId === undefined || identity === undefined)
     throw new InputError('INPUT_INVALID', 'this wallet has no backup yet: give an invite and an identity');
-  const federationId = federationIdField.parse(encodeBase64url(parseInvite(inviteCodeOf(invite)).federationId));
   const state = await readState(context);
   const earlier = new Set(firstAttempts(state, request).map(({ backupId }) => backupId));
+  const known = state.backups.map(({ backupId }) => backupId);
   const taken = state.backups.map((each) => each.label);
   const label = settings.label ?? distinctLabel(toLabel(wallet.app), taken);
-  const options = { ...settings, label, remembersName: true, secrets: [secret, ...otherSecrets] };
+  const kept = former && (await formerSettings(context, former, request));
+  const options = { ...settings, ...kept, label, remembersName: true, secrets: [secret, ...otherSecrets] };
   try {
-    const { backupId, backupVersion } = await joinAndEnrol(context, invite, secret, identity, memorable, options);
+    const { backupId, backupVersion } = await (invite === undefined
+      ? enrol(context, { ...options, federationId, identity, memorable })
+      : joinAndEnrol(context, invite, secret, identity, memorable, options));
+    if (former !== undefined) await discardPending(context, former);
     return { status: 'enrolled', federationId, backupId, backupVersion };
   } finally {
     // Earlier attempts go only once this one is stored.
     if (earlier.size > 0)
       await changeState(context, (now) => {
         const next = { ...now, enrolments: now.enrolments.filter(({ backupId }) => !earlier.has(backupId)) };
-        return firstAttempts(next, request).length > 0 || findWalletBackup(next, wallet) !== null ? next : now;
+        return firstAttempts(next, request).length > 0 || findWalletBackup(next, wallet, known) !== null ? next : now;
       });
   }
 }

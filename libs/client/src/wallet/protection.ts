@@ -19,6 +19,12 @@ export interface ProtectWalletRequest extends Settings {
   readonly phrase?: string | undefined;
   /** The backup's secrets besides the wallet. The device does not store them, so an update needs them again. */
   readonly otherSecrets?: EnrolRequest['secrets'] | undefined;
+  /**
+   * Enrols anew if this backup of the wallet is taken over, deleted or lost. First tell the user that the old backup keeps its
+   * heirs, and to move her funds unless she did that herself. The new one gets the same guardians, name, recovery conditions and
+   * warning address unless the request has others, but no heirs or other secrets unless it gives them again.
+   */
+  readonly insteadOf?: string | undefined;
   /** The user agrees that the backup loses the invites that `wallet` lacks. */
   readonly mayDropInvites?: boolean | undefined;
 }

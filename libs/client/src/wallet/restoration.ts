@@ -15,6 +15,8 @@ export interface RestoreWalletRequest
   readonly identity?: IdentityInput | undefined;
   /** As typed. It is used only once the restore is `ready`. */
   readonly memorable?: string | undefined;
+  /** The user agrees that this app takes over `backup`, which an earlier call returned with `isOfOtherApp`. */
+  readonly takesOver?: boolean | undefined;
   /** Opens a new claim if the restore has `stopped`. */
   readonly startsAgain?: boolean | undefined;
 }
@@ -27,6 +29,11 @@ export interface OpenedItem {
   readonly label: string;
   /** Set if the take-over or renewal failed, so that the lost device may still have its rights. Restoring again retries it. */
   readonly takeOverError?: unknown;
+  /**
+   * Set if it was not taken over, because another app may manage it. Ask the user, and then call `restoreWallet` with
+   * `takesOver`, or `finishRecovery` to leave it. If she leaves it, a lost device keeps its rights until that app restores it.
+   */
+  readonly isOfOtherApp?: true;
 }
 
 /** A wallet that `restoreWallet` has opened. `app` and `walletNumber` are null if its backup is only a seed with notes. */

@@ -7,8 +7,11 @@ import type { RestoreStep } from './restoration.js';
 const canOpen = ({ status, isFinished }: RestoreItem): boolean =>
   status === 'ready' || (status === 'restored' && !isFinished);
 
-/** @param askedAt - when the status was requested */
-export function restoreStepOf(report: ClaimStatusReport, askedAt: number): RestoreStep {
+/**
+ * @param askedAt - when the status was requested
+ * @param left - the ids of backups that the user has left to another app
+ */
+export function restoreStepOf(report: ClaimStatusReport, askedAt: number, left: readonly string[] = []): RestoreStep {
   const { status, approvalsNeeded, delayEndsAt, items = [], progress, unavailable = [] } = report;
   if (report.isFinished === true) return { status: 'stopped', reason: 'finished' };
   const waiting = { status: 'waiting', approvals: report.approvals.length, approvalsNeeded } as const;
@@ -16,7 +19,7 @@ export function restoreStepOf(report: ClaimStatusReport, askedAt: number): Resto
   if (report.guardians.filter(({ outcome }) => outcome === 'ok').length < approvalsNeeded)
     return { ...waiting, releasableAt: delayEndsAt };
   if (isClosedStatus(status)) return { status: 'stopped', reason: status };
-  const ready = findReadyStep(report);
+  const ready = findReadyStep({ ...report, items: items.filter(({ backupId }) => !left.includes(backupId)) });
   if (ready !== null) return ready;
   const later = items.filter((item) => item.status === 'waiting');
   // Guardians list backups only once the delay has ended by their own clocks.

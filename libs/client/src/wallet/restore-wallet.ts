@@ -1,13 +1,11 @@
 /** Restores Fedimint wallets on a new device, one step for each call (docs/adr/wallets.md). */
 import { cryptoReady, encodeBase64url } from '@wardkeep/crypto/internal';
 import { identityInputOf, parseInvite, verificationWords } from '@wardkeep/protocol/internal';
-import { claimStatus } from '../claimant/claim-status.js';
+import { claimStatus, type ClaimStatusReport } from '../claimant/claim-status.js';
 import { getStoredClaim } from '../claimant/claim/claim-session.js';
 import { isRecovery } from '../claimant/claim/erased-secrets.js';
 import { dropClaim } from '../claimant/drop-claim.js';
 import { openClaim } from '../claimant/open-claim.js';
-import { recover } from '../claimant/recover.js';
-import { restoreBackups } from '../claimant/restore-backups.js';
 import { inviteCodeOf } from '../fedimint-invite.js';
 import {
   InputError,
@@ -22,13 +20,15 @@ import {
 import { join } from '../join.js';
 import { isSamePerson } from '../owner/life-events/same-person.js';
 import { inTurn } from './in-turn.js';
-import { readWallets } from './read-wallets.js';
-import type { RestoredStep, RestoreStep, RestoreWalletRequest, WalletRestore } from './restoration.js';
+import { openWallets } from './open-wallets.js';
+import { leftBackups } from './other-apps.js';
+import type { RestoreStep, RestoreWalletRequest, WalletRestore } from './restoration.js';
 import { restoreStepOf } from './restore-step.js';
 
 /**
  * Opens or continues the user's claim, and returns what to show. Call it until the status is `restored`, also after a
- * restart. Once the claim is ready and `memorable` is given, it opens and takes over her backups as `restoreBackups` does.
+ * restart. Once the claim is ready and `memorable` is given, it opens her backups as `restoreBackups` does. It takes over
+ * this app's, and another app's only with `takesOver`.
  *
  * It returns a wallet again until `checkWallets` is given that wallet or `finishRecovery` is called, so nothing is lost
  * if the app dies before it has saved the mnemonic.
@@ -45,24 +45,33 @@ import { restoreStepOf } from './restore-step.js';
 export async function restoreWallet(context: ClientContext, request: RestoreWalletRequest): Promise<WalletRestore> {
   await cryptoReady();
   if (typeof request.app !== 'string') throw new InputError('INPUT_INVALID', 'app must be the name of this app');
+  if (request.takesOver === true && request.backup === undefined)
+    throw new InputError('INPUT_INVALID', 'takesOver needs the backup that the user agreed to');
   return inTurn(context.store, async () => {
-    const { claim, step } = await continueClaim(context, request);
+    const { claim, step, report } = await continueClaim(context, request);
     const { claimId } = claim;
     const shown = { claimId, words: verificationWords(claimId) };
     const { memorable, backup = step.status === 'ready' ? step.backups[0]?.manifestId : undefined } = request;
-    if (!('backups' in step) || typeof memorable !== 'string' || backup === undefined) return { ...shown, ...step };
-    return { ...shown, ...(await openWallets(context, { ...request, claimId, memorable, backup })) };
+    if (!('backups' in step) || !report || typeof memorable !== 'string' || backup === undefined)
+      return { ...shown, ...step };
+    return { ...shown, ...(await openWallets(context, { ...request, claimId, memorable }, backup, report)) };
   });
+}
+
+interface Position {
+  readonly step: RestoreStep;
+  /** Missing if guardians have erased the claim. */
+  readonly report?: ClaimStatusReport;
 }
 
 async function continueClaim(
   context: ClientContext,
   request: RestoreWalletRequest,
-): Promise<{ claim: StoredClaim; step: RestoreStep }> {
+): Promise<Position & { claim: StoredClaim }> {
   const old = await findClaim(context, request);
-  const step = old === undefined ? null : await fetchStep(context, old);
-  if (old !== undefined && step !== null && !(step.status === 'stopped' && request.startsAgain === true))
-    return { claim: old, step };
+  const found = old === undefined ? null : await fetchStep(context, old, request);
+  if (old !== undefined && found !== null && !(found.step.status === 'stopped' && request.startsAgain === true))
+    return { claim: old, ...found };
   const { invite, admissionCode, contact = old?.sent?.contact ?? '' } = request;
   const identity = request.identity ?? (old?.sent && identityInputOf(old.sent.identity));
   if (identity === undefined || (old === undefined && request.claimId !== undefined))
@@ -72,9 +81,9 @@ async function continueClaim(
     : join(context, inviteCodeOf(invite)));
   const input = { federationId, identity, contact, ...(admissionCode !== undefined && { admissionCode }) };
   const { claimId } = await openClaim(context, input);
-  if (old !== undefined && step === null) await dropClaim(context, old.claimId);
+  if (old !== undefined && found === null) await dropClaim(context, old.claimId);
   const report = await claimStatus(context, claimId);
-  return { claim: await getStoredClaim(context, claimId), step: restoreStepOf(report, context.clock.now()) };
+  return { claim: await getStoredClaim(context, claimId), report, step: restoreStepOf(report, context.clock.now()) };
 }
 
 /** The latest recovery claim that fits the request. */
@@ -90,10 +99,16 @@ async function findClaim(context: ClientContext, { claimId, invite, identity }: 
 }
 
 /** @returns null if the claim was stored but never reached the guardians */
-async function fetchStep(context: ClientContext, claim: StoredClaim): Promise<RestoreStep | null> {
+async function fetchStep(
+  context: ClientContext,
+  claim: StoredClaim,
+  { takesOver }: RestoreWalletRequest,
+): Promise<Position | null> {
   const askedAt = context.clock.now();
   try {
-    return restoreStepOf(await claimStatus(context, claim.claimId), askedAt);
+    const report = await claimStatus(context, claim.claimId);
+    // She may change her mind about a backup that she has left.
+    return { report, step: restoreStepOf(report, askedAt, takesOver === true ? [] : leftBackups(claim, report)) };
   } catch (error) {
     const { size } = (await openFederation(context, claim.federationId)).config;
     const isUnknown =
@@ -102,33 +117,8 @@ async function fetchStep(context: ClientContext, claim: StoredClaim): Promise<Re
         : error instanceof RefusedError && error.code === 'CLAIM_NOT_FOUND';
     if (!isUnknown) throw error;
     // Guardians erase a claim some time after its end.
-    return claim.status === undefined && claim.attempts.length === 0 ? null : { status: 'stopped', reason: 'expired' };
+    return claim.status === undefined && claim.attempts.length === 0
+      ? null
+      : { step: { status: 'stopped', reason: 'expired' } };
   }
-}
-
-async function openWallets(
-  context: ClientContext,
-  request: RestoreWalletRequest & Record<'claimId' | 'memorable' | 'backup', string>,
-): Promise<RestoredStep> {
-  const { app, claimId, memorable, backup: chosen, isOwnVersion = false } = request;
-  const { opened, report, stopped } = await restoreBackups({
-    backup: chosen,
-    open: (backup) => recover(context, { claimId, memorable, backup, isOwnVersion: isOwnVersion && backup === chosen }),
-    status: () => claimStatus(context, claimId),
-  });
-  const read = opened.map(({ backupId, manifestId, label = '', secrets, ownership: { error } }) => ({
-    item: { claimId, backupId, manifestId, label, ...(error !== undefined && { takeOverError: error }) },
-    ...readWallets(secrets),
-  }));
-  const progress = report?.progress;
-  return {
-    status: 'restored',
-    wallets: read.flatMap(({ item, wallets }) =>
-      wallets.map((wallet) => ({ ...item, ...wallet, isSameApp: wallet.app === app.trim() })),
-    ),
-    others: read.flatMap(({ item, others: secrets }) => (secrets.length === 0 ? [] : [{ ...item, secrets }])),
-    remaining: progress === undefined ? null : progress.total - progress.restored,
-    fromOtherDevices: report?.items?.filter((item) => item.isOfOtherKey && item.deletedAt === undefined).length ?? null,
-    ...(stopped && { error: stopped.error }),
-  };
 }

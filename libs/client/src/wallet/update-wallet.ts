@@ -35,6 +35,9 @@ export const hasPhrase = (backup: StoredBackup): boolean => pathsOf(backup).inhe
 const wouldLose = (reason: string): InputError =>
   new InputError('CHANGE_NOT_CONFIRMED', `the backup was not updated: ${reason}`);
 
+export const renewedElsewhere = (): InputError =>
+  wouldLose('another device has renewed it, so this one does not know what it holds');
+
 const invitesDropped = (): InputError =>
   new InputError('INVITES_DROPPED', 'the backup may hold an invite that the wallet lacks: add it, or allow its loss');
 
@@ -86,8 +89,7 @@ async function confirmMemorable(context: ClientContext, stored: StoredBackup, me
   const [key] = keys;
   if (key === undefined)
     throw new InputError('MEMORABLE_UNCONFIRMED', `the memorable information cannot be rehearsed: ${result.outcome}`);
-  if (encodeBase64url(key.publicKey) !== pathsOf(stored).recovery?.claimKey)
-    throw wouldLose('another device has renewed it, so this one does not know what it holds');
+  if (encodeBase64url(key.publicKey) !== pathsOf(stored).recovery?.claimKey) throw renewedElsewhere();
   return key;
 }
 

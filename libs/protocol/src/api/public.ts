@@ -80,11 +80,16 @@ export type PushKeyResponse = z.infer<typeof pushKeyResponse>;
 const MAIL_CODE_RESULTS = ['sent', 'off', 'too-many', 'refused'] as const;
 export type MailCodeResult = (typeof MAIL_CODE_RESULTS)[number];
 
+/** Maximum number of backups that one check-up asks about by id. */
+export const MAX_MISSING_BACKUPS = 16;
+
 /** POST /v1/owner/check-up */
 export const checkUpBody = z.strictObject({
   request: envelopeTextField,
   /** Asks for suite 2 versions too, which released clients cannot parse. */
   withSuite2: z.literal(true).optional(),
+  /** Backups that an earlier response omitted, for `takeOvers`. Nodes before 0.12 reject it. */
+  missing: z.array(base64urlOf(16)).max(MAX_MISSING_BACKUPS).optional(),
 });
 export const checkUpResponse = z.object({
   health: envelopeTextField,

@@ -1,15 +1,18 @@
 import { Injectable } from '@nestjs/common';
-import type { WillsRecord } from '@wardkeep/protocol/internal';
+import { isTakeOver, TAKE_OVER_TYPES, type WillsRecord } from '@wardkeep/protocol/internal';
 import { Database, type Reads, type Tx } from '../../platform/database/index.js';
 import { OwnerClaimsRegistry, type OwnerTakeOver } from '../backups/enrolment/owner-claims.registry.js';
+import { BackupRepository } from '../backups/storage/backup.repository.js';
+import { findBody, findHeader } from '../backups/storage/stored-backup.js';
 import { type ClaimKindDefinition, ClaimKindRegistry } from '../claims/claim-kind.registry.js';
 import { ClaimRepository } from '../claims/claim.repository.js';
 import { ClaimStatusService } from '../claims/status/claim-status.service.js';
 import type { ClaimContext, ClaimSnapshot } from '../claims/status/claim-snapshot.js';
 import { OwnerNotificationRepository } from '../inheritance/owner-notification.repository.js';
+import { FederationService } from '../membership/federation.service.js';
 import { acceptedOf } from '../statements/accepted-statements.js';
-import { StatementRepository } from '../statements/statement.repository.js';
 import { MeetingService } from '../inheritance/meeting.service.js';
+import { StatementRepository, type StatementRow } from '../statements/statement.repository.js';
 
 /** Capacity of a check-up response. */
 const MAX_TAKE_OVERS = 64;
@@ -32,6 +35,8 @@ export class RecoveryClaimService implements ClaimKindDefinition {
     private readonly claimStatus: ClaimStatusService,
     private readonly notices: OwnerNotificationRepository,
     private readonly meetings: MeetingService,
+    private readonly backups: BackupRepository,
+    private readonly federation: FederationService,
   ) {
     kinds.register(this);
     owners.register(this);
@@ -52,15 +57,34 @@ export class RecoveryClaimService implements ClaimKindDefinition {
   }
 
   /** Lists the backups that an owner key lost to a recovery, with their approvals, for the replaced device. */
-  async findTakeOvers(ownerKey: string): Promise<OwnerTakeOver[]> {
-    const found = new Map<string, OwnerTakeOver>();
-    for (const row of await this.statements.listTakeOvers(this.db, ownerKey, MAX_TAKE_OVERS)) {
-      const { claim_id: claimId, backup_id: backupId, received_at: at } = row;
-      const claim = found.has(backupId) ? null : await this.claims.find(this.db, claimId);
-      if (claim === null) continue;
-      const { tally } = await this.claimStatus.snapshotOf(this.db, { ...claim, lookup_tag: null });
-      found.set(backupId, { backupId, at, approvals: tally.approvals.size });
+  async findTakeOvers(ownerKey: string, missing: readonly string[]): Promise<OwnerTakeOver[]> {
+    const rows = await this.statements.listTakeOvers(this.db, ownerKey, MAX_TAKE_OVERS);
+    const found: OwnerTakeOver[] = [];
+    for (const backupId of new Set([...missing, ...rows.map((row) => row.backup_id)])) {
+      const row = rows.find((each) => each.backup_id === backupId) ?? (await this.findTakeOverFrom(ownerKey, backupId));
+      if (row !== null)
+        found.push({ backupId, at: row.received_at, approvals: await this.countApprovals(row.claim_id) });
     }
-    return [...found.values()];
+    return found.slice(0, MAX_TAKE_OVERS);
+  }
+
+  /** The take-over that replaced a key. Null for a key that never held the backup, which must learn nothing about it. */
+  private async findTakeOverFrom(ownerKey: string, backupId: string): Promise<StatementRow | null> {
+    const rows = await this.statements.list(this.db, { backup_id: backupId }, TAKE_OVER_TYPES);
+    const [newest] = rows.length === 0 ? [] : await this.backups.listLive(this.db, backupId);
+    if (newest === undefined || newest.owner_key === ownerKey) return null;
+    const installedAt = rows.findLastIndex(({ text }) => {
+      const body = findBody(text);
+      return isTakeOver(body) && body.newOwnerKey === ownerKey;
+    });
+    const hasHeld = installedAt >= 0 || findHeader(newest)?.origin.ownerKey === ownerKey;
+    return hasHeld ? (rows[installedAt + 1] ?? null) : null;
+  }
+
+  /** A guardian that joined later may lack the claim, and then knows only that it had a quorum. */
+  private async countApprovals(claimId: string | null): Promise<number> {
+    const claim = claimId === null ? null : await this.claims.find(this.db, claimId);
+    if (claim === null) return (await this.federation.current()).size.approvalThreshold;
+    return (await this.claimStatus.snapshotOf(this.db, { ...claim, lookup_tag: null })).tally.approvals.size;
   }
 }

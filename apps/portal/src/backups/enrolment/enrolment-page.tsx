@@ -35,10 +35,12 @@ export default function EnrolmentPage(): React.JSX.Element {
     return task.isRunning || isLeaving ? <Waiting /> : <Navigate replace to="/backups" />;
   }
   const { size } = federation;
+  // Her next tap comes after she has read the error, which says that finishing cancels the deletion.
+  const undoesDeletion = errorCode(task.error) === 'BACKUP_DELETED';
   const resume = (minReceipts?: number): void => {
     void task.run(async (client, options) => {
       const id = enrolment.backupId;
-      const result = await client.resumeEnrolment(id, minReceipts === undefined ? {} : { minReceipts }, options);
+      const result = await client.resumeEnrolment(id, { minReceipts, undoesDeletion }, options);
       setLeaving(true);
       settlePendingIdentity(enrolment, 'finished');
       const backup = (await client.overview()).backups.find((each) => each.backupId === id);
@@ -105,7 +107,7 @@ export default function EnrolmentPage(): React.JSX.Element {
             </Alert>
           ) : null}
           <Button size="lg" onClick={() => resume()}>
-            {t('enrolment.resume')}
+            {t(undoesDeletion ? 'enrolment.undoDeletion' : 'enrolment.resume')}
           </Button>
           {isWaiting ? <FinishWhenReachable federation={federation} onReachable={resume} /> : null}
           {isEnough && missing > 0 ? (
@@ -122,7 +124,7 @@ export default function EnrolmentPage(): React.JSX.Element {
             </Alert>
           )}
           {enrolment.isCommitted ? null : (
-            <details className="ward-details" open={enrolment.obstacle === 'deleted'}>
+            <details className="ward-details" open={undoesDeletion || enrolment.obstacle === 'deleted'}>
               <summary>{t('enrolment.drop')}</summary>
               <Stack gap="sm">
                 <Text size="sm">{t('enrolment.dropText')}</Text>

@@ -6,7 +6,7 @@ import { Link, Navigate, useLocation } from 'react-router';
 import { presentNameOf } from '../../backups/enrolment/same-owner.js';
 import { NameChanges } from '../../backups/name-changes.js';
 import { UnrestoredNotice } from '../../backups/unrestored-notice.js';
-import { useTakenOver } from '../../backups/use-check-up.js';
+import { useHealths } from '../../backups/use-check-up.js';
 import { useOverview } from '../../device/use-overview.js';
 import { StorageWarning } from '../../shell/storage-warning.js';
 import { WindingDownNotice } from '../../shell/winding-down-notice.js';
@@ -133,12 +133,17 @@ function Inheritance({ overview, plans }: Plans): React.JSX.Element {
   const inUse = overview.federations.filter(({ federationId }) =>
     overview.backups.some((each) => each.federationId === federationId),
   );
-  const takenOver = useTakenOver(inUse, { asks: true });
-  const isOwn = (backup: BackupOverview): boolean => !takenOver.includes(backup.backupId);
-  const lost = overview.backups.filter((backup) => !isOwn(backup)).map(({ label }) => label);
-  if (plans.length === 0 && outside.length === 0) return <Navigate replace to="/inheritance/new" />;
+  const healths = useHealths(inUse, { asks: true });
+  const healthOf = (backup: BackupOverview) => healths.find((each) => each.backupId === backup.backupId);
+  const kept = overview.backups.filter(({ endsAt }) => endsAt === null);
+  const takenOver = overview.backups.filter((backup) => healthOf(backup)?.takenOver);
+  const deleted = kept.filter((backup) => healthOf(backup)?.deletedFrom !== undefined);
+  const isOwn = (backup: BackupOverview): boolean =>
+    [...takenOver, ...deleted].every((each) => each.backupId !== backup.backupId);
+  const labelsOf = (backups: readonly BackupOverview[]): string => format.list(backups.map(({ label }) => label));
+  if (kept.length === 0) return <Navigate replace to="/inheritance/new" />;
   return (
-    <Page title={t('plan.title')} {...(plans.length === 0 ? { text: t('plan.empty') } : {})}>
+    <Page title={t('plan.title')} {...(kept.length === outside.length ? { text: t('plan.empty') } : {})}>
       {added === undefined ? null : (
         <>
           <Alert color="ward" role="status" icon={<Icon name="check" />}>
@@ -156,7 +161,8 @@ function Inheritance({ overview, plans }: Plans): React.JSX.Element {
       {added?.newIdentity === undefined ? null : (
         <NameChanges backups={current?.backups ?? []} federationId={added.federationId} />
       )}
-      {lost.length === 0 ? null : <SectionCard title={t('takenOver.title')} text={format.list(lost)} />}
+      {takenOver.length === 0 ? null : <SectionCard title={t('takenOver.title')} text={labelsOf(takenOver)} />}
+      {deleted.length === 0 ? null : <SectionCard title={t('start.alerts.deleted.title')} text={labelsOf(deleted)} />}
       {plans
         .filter(({ items }) => items.some(({ backup }) => isOwn(backup)))
         .map((plan) => (

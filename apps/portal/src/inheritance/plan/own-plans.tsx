@@ -18,7 +18,7 @@ export interface Plans {
 interface OwnPlansProps {
   /** `device` asks no guardian, and so misses changes made on the owner's other devices. */
   readonly source?: 'guardians' | 'device';
-  /** A backup to include even if the owner has deleted it. */
+  /** A backup to include even if it is deleted or taken over. */
   readonly including?: string | undefined;
   readonly children: (own: Plans) => React.JSX.Element;
 }
@@ -44,7 +44,8 @@ export function OwnPlans({ source = 'guardians', including, children }: OwnPlans
             policy: await portalClient()[read](backup.backupId, backup.federationId),
           })),
       );
-      return { overview, plans: plansOf(items, overview.federations, Date.now()) };
+      const own = items.filter(({ backup, policy }) => !('gone' in policy) || backup.backupId === including);
+      return { overview, plans: plansOf(own, overview.federations, Date.now()) };
     },
     gcTime: 0,
     staleTime: Infinity,

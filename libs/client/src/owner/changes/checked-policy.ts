@@ -3,7 +3,8 @@ import { cryptoReady } from '@wardkeep/crypto/internal';
 import { parseEnvelopeOf } from '@wardkeep/protocol/internal';
 import { readState, type ClientContext, type GuardianOutcome } from '../../internal/index.js';
 import { amendPolicy, type PolicyChange } from '../change-policy.js';
-import { fetchLatestVersion, withNewest } from '../enrolment/latest-version.js';
+import { requireStillOwn } from '../check-up/standing.js';
+import { fetchBackupReport, withNewest } from '../enrolment/latest-version.js';
 import { findRenewalAtStake } from '../enrolment/stored-enrolment.js';
 import { openOwnBackup } from '../owner-statement.js';
 import { readPlan } from '../read-policy.js';
@@ -18,13 +19,15 @@ import type { ChangePreview } from './difference.js';
  * ```ts
  * const { differences } = await previewPolicyChange(context, { backupId, paths: { recovery: {} }, plan: EMPTY_PLAN });
  * ```
- * @throws InputError NOT_JOINED, NOT_ENROLLED
+ * @throws InputError NOT_JOINED, NOT_ENROLLED, BACKUP_DELETED; RefusedError OWNER_KEY_REPLACED
  */
 export async function previewPolicyChange(context: ClientContext, change: PolicyChange): Promise<ChangePreview> {
   await cryptoReady();
   const { backupId, paths, plan } = change;
   const { federation, stored, owner } = await openOwnBackup(context, backupId, change.federationId);
-  const newest = withNewest(stored, await fetchLatestVersion(context, federation, owner, backupId));
+  const { latest, standing } = await fetchBackupReport(context, federation, owner, stored);
+  requireStillOwn(standing, stored);
+  const newest = withNewest(stored, latest);
   const { body } = parseEnvelopeOf(newest.policy, 'policy');
   const differences = comparePolicies(body, await readPlan(newest, owner), change, federation);
   const ends = findRenewalAtStake(await readState(context), backupId)?.manifest ?? null;

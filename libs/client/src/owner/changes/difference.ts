@@ -19,10 +19,14 @@ export type UnknownReason =
 export interface Difference {
   /** `unknown` means that the device cannot compare the two, so the old one may be lost. */
   readonly change: 'added' | 'tightened' | 'replaced' | 'dropped' | 'loosened' | 'unknown';
-  /** `contents` and `plan` stand for all secrets and all notes, if the device does not know the old ones. `renewal` is a pending one. */
+  /**
+   * `contents` and `plan` stand for all secrets and all notes, if the device does not know the old ones. `renewal` is a
+   * pending one, and `deletion` is another device's, which a renewal undoes.
+   */
   readonly subject:
     | 'contents'
     | 'renewal'
+    | 'deletion'
     | 'secret'
     | 'identity'
     | 'memorable'

@@ -2,7 +2,8 @@
 import { cryptoReady, fromUtf8, type SigningKey } from '@wardkeep/crypto/internal';
 import { DEFAULT_INHERITANCE, parseEnvelopeOf } from '@wardkeep/protocol/internal';
 import { readState, RefusedError, TooFewGuardiansError, type ClientContext } from '../../internal/index.js';
-import { fetchLatestVersion, withNewest } from '../enrolment/latest-version.js';
+import { isDeletedElsewhere, requireNotTakenOver } from '../check-up/standing.js';
+import { fetchBackupReport, withNewest } from '../enrolment/latest-version.js';
 import { lookupIdOf, policyOf } from '../enrolment/seal-version.js';
 import type { EnrolmentResult } from '../enrolment/stage-and-commit.js';
 import { nameVaultShares } from '../inspect-vault-shares.js';
@@ -33,7 +34,7 @@ export interface RenewRequest extends RotateRequest {
  * ```ts
  * const { differences } = await previewRenewal(context, { backupId, identity, secrets, memorable });
  * ```
- * @throws InputError NOT_JOINED, NOT_ENROLLED, INPUT_INVALID, VAULT_SHARE_REPLACED
+ * @throws InputError NOT_JOINED, NOT_ENROLLED, INPUT_INVALID, VAULT_SHARE_REPLACED; RefusedError OWNER_KEY_REPLACED
  * @throws ProtocolError as `normalizeIdentity` and `normalizeMemorable`
  */
 export async function previewRenewal(context: ClientContext, request: RenewRequest): Promise<ChangePreview> {
@@ -78,9 +79,12 @@ async function prepareRenewal(context: ClientContext, asked: RenewRequest) {
   const { federation, stored, owner } = await openOwnBackup(context, backupId, asked.federationId);
   const { federationId } = federation;
   const { secrets } = await nameVaultShares(context, asked.secrets, { federationId, backupId, despite });
-  const newest = withNewest(stored, await fetchLatestVersion(context, federation, owner, backupId));
+  const { latest, standing } = await fetchBackupReport(context, federation, owner, stored);
+  requireNotTakenOver(standing);
+  const newest = withNewest(stored, latest);
   const state = await readState(context);
   const old = {
+    isDeleted: isDeletedElsewhere(standing, stored),
     paths: parseEnvelopeOf(newest.manifest, 'manifest').body.header.paths,
     policy: parseEnvelopeOf(newest.policy, 'policy').body,
     plan: await readPlan(newest, owner),
@@ -95,7 +99,7 @@ async function prepareRenewal(context: ClientContext, asked: RenewRequest) {
   const label = asked.label ?? renewedLabel(state, stored, [...asked.secrets, ...secrets]);
   const request = { ...asked, ...kept, inheritance, label };
   const policy = policyOf(request, inheritance?.policy, old.policy.number + 1);
-  const replaces = [newest.manifest, newest.policy];
+  const replaces = [newest.manifest, newest.policy, old.isDeleted];
   const consent = consentTo(context, { replaces, identity, memorable, secrets, phrase: heirs?.phrase, policy });
   return { federation, old, request, secrets, policy, consent };
 }
@@ -109,6 +113,7 @@ async function compareRenewal(context: ClientContext, renewal: Renewal): Promise
   const [claimKey, reason] = typeof rehearsed === 'string' ? [null, rehearsed] : [rehearsed, null];
   const held = old.contents?.secrets;
   return [
+    ...(old.isDeleted ? [{ change: 'dropped', subject: 'deletion' } as const] : []),
     ...(held === undefined
       ? [notRecorded('contents')]
       : compareSecrets(held, await describeSecrets(request.backupId, secrets, claimKey), reason ?? 'not-recorded')),
@@ -157,7 +162,9 @@ async function rehearseRenewal(context: ClientContext, { old, request }: Renewal
   if (memorable === null || isNewMemorable === true) return 'other-memorable';
   try {
     const keys: SigningKey[] = [];
-    const { outcome } = await rehearseWith(context, { backupId, federationId, memorable }, (key) => keys.push(key));
+    const { outcome } = await rehearseWith(context, { backupId, federationId, memorable, mayBeDeleted: true }, (key) =>
+      keys.push(key),
+    );
     return outcome === 'right' || outcome === 'wrong' ? (keys[0] ?? 'other-memorable') : outcome;
   } catch (error) {
     // A backup that guardians cannot rehearse must still be renewable, since that repairs it.

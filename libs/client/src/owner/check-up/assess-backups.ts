@@ -16,10 +16,11 @@ import {
   suiteOf,
 } from '@wardkeep/protocol/internal';
 import { UnreachableError, type StoredBackup, type JoinedFederation, type Outcome } from '../../internal/index.js';
-import { mailSendersOf, takeOverOf, deletedFromOf } from './findings.js';
+import { mailSendersOf, takeOverOf } from './findings.js';
 import { hasForgottenChange } from './forgotten-change.js';
 import { findReplacement } from './replacement.js';
 import type { BackupHealth, HoldingStatus } from './result.js';
+import { findDeletion } from './standing.js';
 
 /** A guardian's response with its verified health statement. */
 export interface VerifiedHealth {
@@ -65,7 +66,7 @@ export function assessBackups(
     const healthy = [...guardians].filter(([, holding]) => holding === 'healthy').map(([index]) => index);
     const { backupId, backupVersion, label } = stored;
     const isUnderHeld = healthy.length < size.guardians;
-    const deletedFrom = deletedFromOf(manifest.id, responses, size);
+    const deletedFrom = findDeletion(backupId, reports, size)?.from ?? null;
     const replacedBy = findReplacement({ ...manifest.body.header, ownerKey: stored.ownerKey }, reports, size);
     const isInForce = replacedBy === 0 && now < (deletedFrom ?? Infinity);
     const isRecoverable = isInForce && size.hasApprovalQuorum(healthy.map(parseGuardianIndex));

@@ -26,18 +26,6 @@ export function takeOverOf(
   return { at: median(reports.map(({ at }) => at)), approvals: median(reports.map(({ approvals }) => approvals)) };
 }
 
-/** When a version's deletion takes effect; null unless t guardians report one. */
-export function deletedFromOf(
-  manifestId: string,
-  responses: ReadonlyMap<number, Pick<CheckUpResponse, 'deleted'>>,
-  size: FederationSize,
-): number | null {
-  const times = [...responses.values()].flatMap(
-    ({ deleted }) => deleted?.find((each) => each.manifestId === manifestId)?.from ?? [],
-  );
-  return times.length < size.recoverThreshold ? null : median(times);
-}
-
 /** The ids of backups that t guardians report as released: recovery takes t, and one of any t is honest. */
 export function releasedToHeirs(claims: readonly ReportedClaim[], size: FederationSize): ReadonlySet<string> {
   const handed = claims.filter(({ kind, reports }) => {

@@ -3,11 +3,19 @@ import { encodeBase64url } from '@wardkeep/crypto/internal';
 import {
   signStatement,
   verifyGuardianStatement,
+  MAX_MISSING_BACKUPS,
+  type BackupId,
   type Body,
   type SealedConfig,
   suiteOf,
 } from '@wardkeep/protocol/internal';
-import type { ClientContext, GuardianApi, JoinedFederation, RequestOptions } from '../../internal/index.js';
+import {
+  RefusedError,
+  type ClientContext,
+  type GuardianApi,
+  type JoinedFederation,
+  type RequestOptions,
+} from '../../internal/index.js';
 import type { DeviceOwnerKey } from '../owner-key.js';
 
 const NONCE_BYTES = 32;
@@ -45,12 +53,34 @@ export async function requestHealth(
   owner: DeviceOwnerKey,
   guardian: GuardianApi,
   options: RequestOptions,
-  more: Pick<Body<'check-up-request'>, 'push'> = {},
+  { missing, ...more }: Pick<Body<'check-up-request'>, 'push'> & { readonly missing?: BackupId[] } = {},
 ) {
   const { request, nonce } = signCheckUp(context, config, owner, guardian.index, more);
   const withSuite2 = suiteOf(config) === 'wardkeep-2';
-  const response = await guardian.checkUp({ request, ...(withSuite2 && { withSuite2 }) }, options);
+  const response = await guardian.checkUp(
+    { request, ...(withSuite2 && { withSuite2 }), ...(missing && { missing }) },
+    options,
+  );
   const expected = { index: guardian.index, configId: config.id };
   const { body } = verifyGuardianStatement(response.health, 'health', membership, expected);
   return { response, body, isFresh: body.nonce === nonce };
+}
+
+/**
+ * As {@link requestHealth}, and asks again about the expected backups that the response omits. From the key alone, a guardian
+ * finds a take-over only if it has that key's commit.
+ */
+export async function requestHealthOf(
+  expected: readonly BackupId[],
+  ...request: [ClientContext, JoinedFederation, DeviceOwnerKey, GuardianApi, RequestOptions]
+): ReturnType<typeof requestHealth> {
+  const first = await requestHealth(...request);
+  const listed = [...first.body.backups, ...first.response.takeOvers];
+  const missing = expected.filter((id) => listed.every(({ backupId }) => backupId !== id)).slice(-MAX_MISSING_BACKUPS);
+  if (missing.length === 0) return first;
+  return requestHealth(...request, { missing }).catch((error: unknown) => {
+    // Guardians before 0.12 reject the member.
+    if (error instanceof RefusedError) return first;
+    throw error;
+  });
 }

@@ -15,9 +15,11 @@ import {
   hasEpochMismatch,
   type ClientContext,
   type JoinedFederation,
+  type Outcome,
   type StoredBackup,
 } from '../../internal/index.js';
-import { requestHealth } from '../check-up/request.js';
+import { requestHealthOf } from '../check-up/request.js';
+import { standingOf, type Standing, type StandingReport } from '../check-up/standing.js';
 import type { DeviceOwnerKey } from '../owner-key.js';
 import type { VersionNumbers } from './seal-version.js';
 import { policyNumberOf, stagedPoliciesOf } from './staged-policies.js';
@@ -58,12 +60,26 @@ export async function fetchLatestVersion(
   owner: DeviceOwnerKey,
   backupId: BackupId,
 ): Promise<LatestVersion | null> {
-  const { ok, size } = await acrossEpochs(
+  return (await fetchBackupReport(context, federation, owner, { backupId, backupVersion: 1 })).latest;
+}
+
+/** As {@link fetchLatestVersion}, and tells from the same responses whether the backup is still this device's. */
+export async function fetchBackupReport(
+  context: ClientContext,
+  federation: JoinedFederation,
+  owner: DeviceOwnerKey,
+  own: Pick<StoredBackup, 'backupId' | 'backupVersion'>,
+): Promise<{ latest: LatestVersion | null; standing: Standing; outcomes: readonly Outcome<unknown>[] }> {
+  const asked = await acrossEpochs(
     context,
     federation,
-    (current) => askAll(context, current, owner, backupId),
+    (current) => askAll(context, current, owner, own.backupId),
     ({ outcomes }) => hasEpochMismatch(outcomes),
   );
+  return { latest: latestIn(asked), standing: standingOf(own, asked.fresh, asked.size), outcomes: asked.outcomes };
+}
+
+function latestIn({ ok, size }: Awaited<ReturnType<typeof askAll>>): LatestVersion | null {
   const reports = ok.flatMap(({ index, value }): { index: number; value: VersionReport }[] =>
     value === null ? [] : [{ index, value }],
   );
@@ -111,12 +127,21 @@ export function withNewest(stored: StoredBackup, found: LatestVersion | null): S
 
 async function askAll(context: ClientContext, federation: JoinedFederation, owner: DeviceOwnerKey, backupId: BackupId) {
   const { config, guardians, federationId } = federation;
+  const fresh = new Map<number, StandingReport>();
   const collected = await collect<VersionReport | null>(
     context,
     guardians,
     async (guardian, options) => {
-      const { response, body, isFresh } = await requestHealth(context, federation, owner, guardian, options);
+      const { response, body, isFresh } = await requestHealthOf(
+        [backupId],
+        context,
+        federation,
+        owner,
+        guardian,
+        options,
+      );
       if (!isFresh) return null;
+      fresh.set(guardian.index, { health: body, response });
       const held = body.backups.filter((backup) => backup.backupId === backupId);
       const versions = held.map((backup) => backup.backupVersion);
       const policies = response.statements.filter(
@@ -149,7 +174,7 @@ async function askAll(context: ClientContext, federation: JoinedFederation, owne
     },
     { step: 'check-up' },
   );
-  return { ...collected, size: config.size };
+  return { ...collected, fresh, size: config.size };
 }
 
 /** A response has one manifest and one policy for each version, in the order of the health statement. */

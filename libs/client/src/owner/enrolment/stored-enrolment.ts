@@ -23,7 +23,7 @@ import {
 } from '../../internal/index.js';
 import { getOwnerKey } from '../owner-key.js';
 import { isSameBackup } from './seal-version.js';
-import { policyNumberOf } from './staged-policies.js';
+import { policyNumberOf, withStagedPolicies } from './staged-policies.js';
 
 /** A reason not to finish a renewal: a later policy has ended it, or it could undo its backup's deletion. */
 export type RenewalObstacle = 'outdated' | 'deleted';
@@ -85,11 +85,26 @@ export async function saveWaiting(context: ClientContext, { manifest }: StoredEn
   }));
 }
 
-/** Turns a pending enrolment into a backup and discards its parcels and payload. */
-export async function saveBackup(context: ClientContext, entry: StoredEnrolment): Promise<void> {
+/** Forgets a backup's pending version, but not the number of the policy that was staged with it. */
+export async function discardPending(
+  context: ClientContext,
+  backup: Pick<StoredBackup, 'federationId' | 'backupId'>,
+): Promise<void> {
+  await changeState(context, (state) => ({
+    ...withStagedPolicies(state),
+    enrolments: state.enrolments.filter((entry) => !isSameBackup(entry, backup)),
+  }));
+}
+
+/**
+ * Turns a pending enrolment into a backup and discards its parcels and payload.
+ *
+ * @param endsAt - set if this device has deleted the backup since guardians committed this version
+ */
+export async function saveBackup(context: ClientContext, entry: StoredEnrolment, endsAt?: number): Promise<void> {
   const committedAt = context.clock.now();
   const { parcels, policyParcels, payload, commit, startedAt, isWaiting, ...version } = entry;
-  const backup = { ...version, committedAt };
+  const backup = { ...version, committedAt, ...(endsAt !== undefined && { endsAt }) };
   await changeState(context, (state) => ({
     ...state,
     backups: withEntry(state.backups, { ...backup, ...carriedOver(state, entry) }, (old) => isSameBackup(old, backup)),

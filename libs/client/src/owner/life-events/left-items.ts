@@ -25,5 +25,7 @@ export async function fetchOtherItems(context: ClientContext, own: StoredBackup)
     )
     .filter((item) => mayHaveSameOwner(item, own, context.clock.now()))
     .sort((a, b) => a.committedAt - b.committedAt);
-  return Promise.all(others.map((item) => fetchItem(context, item)));
+  const items = await Promise.all(others.map((item) => fetchItem(context, item)));
+  // An item that was taken over keeps its heirs, so it still bears on what they inherit.
+  return items.filter(({ policy }) => policy.gone !== 'deleted');
 }

@@ -49,12 +49,13 @@ export class CheckUpService {
    * Reports shares of the current epoch only, because earlier ones are useless.
    *
    * @param withSuite2 - Without it, suite 2 versions are omitted. The claims on them are not, so that any client can veto.
+   * @param missing - Backups that the key may have lost without ever having committed a version here.
    * @returns The signed health report, the backups' statements, the claims on them, and the backups that the key lost
    *   to a claim. The lists are empty for an unknown owner key.
    * @throws ProblemError with a code of `verifyParsed`, WRONG_SUBJECT, CLOCK_SKEW, CHECK_UP_EXPIRED, NONCE_USED,
    *   NOT_SEALED, FEDERATION_MOVED.
    */
-  async respond(text: string, withSuite2 = false): Promise<CheckUpResponse> {
+  async respond(text: string, withSuite2 = false, missing: readonly string[] = []): Promise<CheckUpResponse> {
     const membership = await this.federation.current();
     const request = await fromInput(() => this.verify(text, membership));
     const rows = await this.backups.listOwned(this.db, request.signer.key);
@@ -76,7 +77,7 @@ export class CheckUpService {
       .filter((row) => standing.has(row.manifest_id))
       .map((row) => ({ backupId: row.backup_id, number: row.policy_number }));
     const [takeOvers, claims, deaths, warnsByMail] = await together([
-      this.claims.findTakeOvers(request.signer.key),
+      this.claims.findTakeOvers(request.signer.key, missing),
       this.claims.find(rows),
       this.claims.findDeaths(rows),
       this.channels.listReachable(rows),

@@ -17,7 +17,7 @@ interface ClaimSource {
   /** The death notices that concern these backups. */
   findDeaths(rows: readonly BackupRow[]): Promise<OwnerDeath[]>;
   /** The backups that a key lost to a claim, each once. */
-  findTakeOvers(ownerKey: string): Promise<OwnerTakeOver[]>;
+  findTakeOvers(ownerKey: string, missing: readonly string[]): Promise<OwnerTakeOver[]>;
   /** By manifest id, the standing policy of each version whose row holds another. */
   findPolicies(rows: readonly BackupRow[]): Promise<ReadonlyMap<string, string>>;
 }
@@ -40,8 +40,8 @@ export class OwnerClaimsRegistry {
     return rows.length === 0 ? [] : (this.#sourceOf('findDeaths').findDeaths?.(rows) ?? []);
   }
 
-  async findTakeOvers(ownerKey: string): Promise<OwnerTakeOver[]> {
-    return this.#sourceOf('findTakeOvers').findTakeOvers?.(ownerKey) ?? [];
+  async findTakeOvers(ownerKey: string, missing: readonly string[]): Promise<OwnerTakeOver[]> {
+    return this.#sourceOf('findTakeOvers').findTakeOvers?.(ownerKey, missing) ?? [];
   }
 
   async findPolicies(rows: readonly BackupRow[]): Promise<ReadonlyMap<string, string>> {

@@ -1,0 +1,53 @@
+/** Asks the guardians what has become of a backup since its enrolment or renewal was interrupted. */
+import {
+  changeState,
+  quorumError,
+  readState,
+  type ClientContext,
+  type JoinedFederation,
+  type StoredEnrolment,
+} from '../../internal/index.js';
+import { deletedError, isDeletedElsewhere, requireNotTakenOver } from '../check-up/standing.js';
+import { getOwnerKey } from '../owner-key.js';
+import { fetchBackupReport } from './latest-version.js';
+import { isSameBackup } from './seal-version.js';
+import { failWaiting } from './stage-and-commit.js';
+import { discardPending, saveBackup } from './stored-enrolment.js';
+
+/**
+ * Also ends a pending version that can never be finished, so that the owner is not asked about it for ever.
+ *
+ * @throws RefusedError OWNER_KEY_REPLACED; InputError BACKUP_DELETED; TooFewGuardiansError if fewer than q respond
+ */
+export async function requireResumable(
+  context: ClientContext,
+  federation: JoinedFederation,
+  pending: StoredEnrolment,
+  undoesDeletion: boolean,
+): Promise<void> {
+  const state = await readState(context);
+  const replaced = state.backups.find((each) => isSameBackup(each, pending));
+  if (replaced === undefined && pending.commit === null) return;
+  const { standing, outcomes } = await fetchBackupReport(context, federation, getOwnerKey(state, pending), pending);
+  // A first version that was taken over must have been committed. Once it is stored, check-ups report its fate.
+  if (standing.status === 'taken-over') await (replaced ? discardPending : saveBackup)(context, pending);
+  requireNotTakenOver(standing);
+  if (standing.status === 'deleted' && standing.backupVersion >= pending.backupVersion) {
+    // The deletion covers this version too, so its commit would succeed and yet save nothing.
+    const isCommitted = pending.commit !== null && (!replaced || standing.backupVersion === pending.backupVersion);
+    await (isCommitted ? saveBackup(context, pending, replaced?.endsAt) : discardPending(context, pending));
+    throw deletedError();
+  }
+  if (isDeletedElsewhere(standing, replaced ?? {}) && !undoesDeletion) {
+    await changeState(context, (old) => ({
+      ...old,
+      enrolments: old.enrolments.map((each) =>
+        isSameBackup(each, pending) ? { ...each, isWaiting: undefined } : each,
+      ),
+    }));
+    throw deletedError();
+  }
+  const need = federation.config.size.approvalThreshold;
+  if (outcomes.filter(({ kind }) => kind === 'ok').length < need)
+    await failWaiting(context, pending, quorumError('check-up', need, outcomes));
+}
