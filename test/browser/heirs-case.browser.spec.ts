@@ -219,10 +219,10 @@ describe('when a quorum has approved', () => {
 
   it('puts the claim on hold for two weeks, once, with a reason', async () => {
     await page.getByLabel('Reason for the hold').fill('The sister is away until Monday');
-    await signed('hold', () => hold(page, 'Hold to pause for two weeks'));
+    await signed('hold', () => hold(page, 'Hold to delay by two weeks'));
     await expectText('A guardian has put the claim on hold.');
     await expectText(/^Guardian 1, until .*: The sister is away until Monday$/);
-    await expect(page.getByRole('button', { name: 'Hold to pause for two weeks' })).toBeDetached();
+    await expect(page.getByRole('button', { name: 'Hold to delay by two weeks' })).toBeDetached();
     await waitFor('guardian 2 to know', async () => {
       return (await findCase(federation, 2, claim.claimId))?.heirs.holds.length === 1;
     });

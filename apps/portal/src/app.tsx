@@ -27,6 +27,7 @@ const FamilyPage = lazy(() => import('./inheritance/plan/family-page.js'));
 const LettersPage = lazy(() => import('./inheritance/plan/letters-page.js'));
 const ReviewPage = lazy(() => import('./inheritance/plan/review-page.js'));
 const OpenPage = lazy(() => import('./links/open-page.js'));
+const PausePage = lazy(() => import('./links/pause-page.js'));
 const MovePage = lazy(() => import('./backups/move-page.js'));
 const NewAddressPage = lazy(() => import('./backups/key-address/new-address-page.js'));
 const ShowPage = lazy(() => import('./transfer/show-page.js'));
@@ -73,6 +74,7 @@ export function App(): React.JSX.Element {
       <Suspense fallback={<Waiting />}>
         <Routes>
           <Route path="/" element={<StartPage />} />
+          <Route path="/pause/:token" element={<PausePage />} />
           <Route element={<WithLaterMessages />}>
             <Route path="/protect" element={<ProtectPage />} />
             <Route path="/enrolments/:backupId" element={<EnrolmentPage />} />

@@ -69,6 +69,8 @@ export const LIMITS = Object.freeze({
   readySeconds: 90 * DAY,
   /** Time after a guardian's hold in which nothing is released to the heirs, in seconds. */
   holdSeconds: 14 * DAY,
+  /** Time that a pause adds after a wait, or after the pause itself if that is later, in seconds. */
+  pauseSeconds: 7 * DAY,
   /**
    * Time that an owner has to sign anything after a death notice before executors and informed people are notified, in
    * seconds.

@@ -251,6 +251,7 @@ export function sampleStatements(
       backups: [{ backupId, persons: [{ personId: claim.id, executorDigest: bytes(32) }] }],
     }),
     certified: signAsGuardian(federation, one, 'certified', { claimId: claim.id, backupId, votes: [vote.id], at: now }),
+    pause: signAsGuardian(federation, one, 'pause', { claimId: claim.id, link: 'BwcHBwcH' }),
     hold: signAsGuardian(federation, one, 'hold', { claimId: claim.id, reason: 'the register is closed until May' }),
     'death-notice': signAsGuardian(federation, one, 'death-notice', {
       configId: config.id,

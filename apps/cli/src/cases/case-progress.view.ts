@@ -9,6 +9,7 @@ import {
 } from '@wardkeep/protocol/internal';
 import { table } from '../terminal/table.js';
 import { formatTime } from '../terminal/time.js';
+import { objectionSteps } from './objection.view.js';
 
 /** The stages that the claim's status does not already name. */
 const STAGES: Readonly<Partial<Record<CaseStage, string>>> = {
@@ -21,6 +22,7 @@ const STAGES: Readonly<Partial<Record<CaseStage, string>>> = {
 };
 
 const TASKS: Readonly<Record<CaseTaskKind, string>> = {
+  objection: 'URGENT: verify who objects to this claim, then decide',
   admit: 'admit the claim, if the claimant contacts you',
   vote: 'vote',
   'check-death': 'verify the death from more than a copy',
@@ -89,6 +91,8 @@ function stepsOf(kind: CaseTaskKind, backupIds: readonly string[], view: CaseVie
           `  --deceased-file ${view.heirs.names.map(() => 'F').join(' ')} --date-of-death YYYY-MM-DD --death-check register --independent`,
         ];
   switch (kind) {
+    case 'objection':
+      return objectionSteps(view, named);
     case 'admit':
       return [
         [

@@ -25,6 +25,7 @@ import { caseLines, caseListLines } from './case.view.js';
 import { caseOutcome, chooseBackup, CLAIM_ARGUMENT, findCase, getCase, listCases } from './find-case.js';
 import { BACKUP_OPTION, documentsField, IDENTITY_OPTION, METHOD_OPTION, methodField } from './meeting-options.js';
 import { defineMatchWillCommand } from './match-will.command.js';
+import { defineObjectionCommands } from './objection.command.js';
 
 const OVERRIDE_HELP = `The override takes effect ${formatDuration(LIMITS.overrideSeconds)} after an approval quorum has signed it, or ${formatDuration(LIMITS.overrideForHeirsSeconds)} after for an inheritance claim.
 From then on, only statements that the key signed before --since can delay the heirs.
@@ -124,6 +125,7 @@ export function addCaseCommands(program: Command, session: Session): void {
   });
 
   defineConfirmName(group, session);
+  defineObjectionCommands(group, session);
   defineHeirsCommands(group, session);
   defineBounceCommand(group, session);
   defineMatchWillCommand(group, session);

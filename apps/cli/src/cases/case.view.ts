@@ -13,6 +13,7 @@ import { formatTime } from '../terminal/time.js';
 import { nextStepLines, noBackupText, stageLines, statusOf } from './case-progress.view.js';
 import { enrolmentLines } from './enrolment.view.js';
 import { willLines } from './will.view.js';
+import { pauseLines } from './objection.view.js';
 
 export function caseListLines(cases: readonly CaseSummary[]): string[] {
   if (cases.length === 0) return ['No cases.'];
@@ -33,6 +34,7 @@ export function caseLines(view: CaseView): string[] {
   return [
     `Case ${view.claimId}: ${practiceOf(view)}${statusOf(view)}, ${approvalsOf(view)}`,
     ...stageLines(view),
+    ...pauseLines(view),
     `  Verification words, which the claimant must read to you: ${view.words.join(' ')}`,
     '  Never ask for the secret phrase or the memorable information.',
     `  ${isOfHeirs ? 'Heirs of' : 'Claims to be'}: ${identity?.display ?? '(not readable)'}${warningOf(view)}`,

@@ -4,7 +4,7 @@ import {
   type ClaimStatusReport,
   type EvidenceReport,
 } from '@wardkeep/client/internal';
-import type { VoteReason } from '@wardkeep/protocol/internal';
+import { earliest, type VoteReason } from '@wardkeep/protocol/internal';
 import { versionLine } from '../command/advice.js';
 import { heirsLines } from '../inheritance/claim.view.js';
 import { openable, restoreLines, unavailableLines } from '../release/restore-lines.js';
@@ -36,7 +36,7 @@ export function isWaitingFutile({ backups, heirs, unavailable = [] }: ClaimStatu
 
 /** The status of a claim, and the next step. */
 export function claimStatusLines(report: ClaimStatusReport): string[] {
-  const { words, status, approvals, approvalsNeeded, rejections, delayEndsAt, expiresAt, backups, culprits } = report;
+  const { words, status, approvals, approvalsNeeded, rejections, expiresAt, backups, culprits } = report;
   if (report.isFinished === true)
     return [`Six words: ${words.join(' ')}`, 'The recovery is finished. To check the backup: wardkeep check-up'];
   const by = approvals.length === 0 ? '' : ` (guardian ${approvals.join(', ')})`;
@@ -45,7 +45,7 @@ export function claimStatusLines(report: ClaimStatusReport): string[] {
     ...sentLines(report),
     `The claim is ${status}, with ${String(approvals.length)} of ${String(approvalsNeeded)} approvals${by}.`,
     ...rejections.map((guardian) => rejectionLine(guardian, report)),
-    ...(delayEndsAt === null ? [] : [`The waiting time ends ${formatTime(delayEndsAt)}.`]),
+    ...waitLines(report),
     ...(status === 'open' ? [`It expires ${formatTime(expiresAt)}.`] : []),
     ...(report.heirs === null ? backups.map(backupLine) : heirsLines(report.heirs)),
     ...(mayBeBlockedByRejection(report)
@@ -60,6 +60,13 @@ export function claimStatusLines(report: ClaimStatusReport): string[] {
     ...outageLines(report),
     nextStep(report),
   ];
+}
+
+function waitLines({ hasPause, delayEndsAt, backups }: ClaimStatusReport): string[] {
+  const paused = hasPause === true ? ['Someone has objected, so the claim is paused for an extra week.'] : [];
+  const ends = backups.filter(({ status }) => status === 'waiting').map(({ releasableAt }) => releasableAt);
+  const endsAt = earliest(...ends) ?? delayEndsAt;
+  return endsAt === null ? paused : [...paused, `The waiting time ends ${formatTime(endsAt)}.`];
 }
 
 /** Without a quorum, the report may lack backups that exist. */

@@ -113,7 +113,7 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   INVITE_UNKNOWN: 'The guardians may have lost this invite in a restore. Ask for a new one, then: wardkeep join INVITE',
   BACKUP_DELETED: 'If you did not delete it, call your guardians today. To keep the backup: wardkeep renew',
   OWNER_KEY_REPLACED:
-    'Another device recovered the backup, or the guardians forgot your recovery in a restore. This device cannot stop claims. Unless you have the other one, call your guardians today, and recover again.',
+    'Another device recovered the backup, or the guardians forgot your recovery in a restore. This device cannot stop claims, but the link in a warning email, or any guardian, can pause one. Unless you have the other device, call your guardians today, and recover again.',
   INVITE_TRUNCATED: 'Copy the whole code; it is one long word that begins with wk1.',
   INVITE_ALTERED: 'A character is wrong: copy the code again, or scan it.',
   INVITE_PREFIX: 'Copy the whole code; it is one long word that begins with wk1.',
@@ -180,6 +180,8 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
     'The existing guardian was not changed. If you have no better share file, restore this one to a new folder, start the node and run wardkeep guardian scrub.',
   IDENTITY_MISMATCH:
     'The documents do not match the identity in the claim. If a document proves a change of name, add --former-name-file and --name-proof. A name of the deceased must be one that the claim gives. Otherwise do not approve it.',
+  PAUSE_UNCONFIRMED: 'This node keeps trying. Repeat the command, or call another guardian to pause the claim too.',
+  PAUSE_UNSUPPORTED: 'Call the other guardians now. Ask them to upgrade, or to reject the claim if it is false.',
   NAMES_UNSUPPORTED: 'Ask that guardian to upgrade. Or the heirs open a new claim, and every guardian types each name.',
 });
 

@@ -22,6 +22,7 @@ import { nestLogger } from '../platform/logging/logger.js';
 import type { NodeResources } from '../platform/platform.module.js';
 import { RollbackService } from '../platform/rollback/rollback.service.js';
 import { AppFolder } from '../platform/web/app-folder.js';
+import { pauseRedirect } from '../platform/web/pause-redirect.js';
 import { WebPages } from '../platform/web/web-pages.js';
 
 /** An initialised application, with every route guarded, that is not yet attached to a listener. */
@@ -86,7 +87,7 @@ async function build(module: DynamicModule, pages: WebPages, resources: NodeReso
   server.set('query parser', 'simple');
   server.set('etag', false);
   server.disable('x-powered-by');
-  server.use(requestLog(log), securityHeaders, ownHost(config), cors, pages.handler);
+  server.use(requestLog(log), securityHeaders, ownHost(config), cors, pauseRedirect, pages.handler);
   // eslint-disable-next-line @typescript-eslint/no-unsafe-class-instance-assignment -- Nest takes options as a plain object
   return NestFactory.create(module, new ExpressAdapter(server), {
     bodyParser: false,

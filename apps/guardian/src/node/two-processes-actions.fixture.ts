@@ -34,6 +34,8 @@ export const COVERED = {
     'confirmDeath',
     'otherPerson',
     'hold',
+    'pause',
+    'dismissObjections',
     'match',
     'bounce',
     'matchWill',

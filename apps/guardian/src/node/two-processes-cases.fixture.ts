@@ -83,6 +83,10 @@ export async function decideCases(guardians: Guardians): Promise<void> {
     laterChecks: [{ check: 'original' }],
     holds: [{ reason: 'a second will' }],
   });
+  await ada.act('pause', undefined, { params: [heirs] });
+  const [{ id }] = (await ada.read(`/cases/${heirs}`)).objections;
+  await ada.act('dismissObjections', { ids: [id] }, { params: [heirs] });
+  expect((await ada.read(`/cases/${heirs}`)).objections).toMatchObject([{ kind: 'operator', isDismissed: true }]);
   await ada.act('bounce', { backupId }, { params: [heirs] });
   expect((await ada.read(`/cases/${heirs}`)).backups[0].heirs.bouncedAt).toEqual(expect.any(Number));
 

@@ -20,6 +20,7 @@ import type { ChosenDocument } from './evidence-field.js';
 import { GuessForm, NextGuess } from './guess-form.js';
 import { InheritanceHint } from './inheritance-hint.js';
 import { isOfHeirs } from './of-heirs.js';
+import { PauseNotice } from './pause-notice.js';
 import { Reason } from './reason.js';
 import type { Opened } from './open-backups.js';
 import { RecoveredPage } from './recovered-page.js';
@@ -150,6 +151,7 @@ export default function ClaimPage(): React.JSX.Element {
     <Page key={stage} title={t(`claim.titles.${stage}`)} text={t(`claim.texts.${stage}`)}>
       <ReplacedNotice claims={overview.data.claims} />
       <StaleStatusNotice status={status} onRetry={refresh} />
+      <PauseNotice report={report} />
       <UnavailableNotice backups={unavailable} />
       {stage === 'votes' ? (
         <VoteProgress claimId={claimId} words={claim.words} federation={federation} report={report} />

@@ -244,6 +244,8 @@ export const claimQueryResponse = z.object({
     .default([]),
   /** End of the delay by this node's clock; null before the certificate. */
   delayEndsAt: timestampField.nullable(),
+  /** True while a pause holds an item back. The dates include it. */
+  hasPause: z.boolean().optional(),
   backups: z.array(claimedBackup).max(LIMITS.backupsPerClaim),
   /** Backups that this claim cannot open, if any. `reason` is `deleted`, `left-behind`, `damaged`, `expired` or `after-release`. */
   unavailable: z.array(unavailableBackup).max(LIMITS.backupsPerClaim).optional(),

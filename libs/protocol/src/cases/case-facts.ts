@@ -7,6 +7,7 @@ import type { BackupState } from '../decision/status/backup-state.js';
 import type { ClaimState } from '../decision/status/claim-state.js';
 import type { ClaimKind } from '../decision/votes/claim-rules.js';
 import type { Ballot, KnownVote } from '../decision/votes/vote.js';
+import type { ObjectionKind } from './case-task.js';
 
 /** A claimable version of a backup, or a will under a recovery. */
 export interface CaseBackupFacts {
@@ -30,7 +31,10 @@ export interface CaseBackupFacts {
   } | null;
 }
 
-export interface CaseFacts extends Pick<ClaimState, 'status' | 'approvedAt' | 'delayEndsAt' | 'expiresAt'> {
+export interface CaseFacts extends Pick<
+  ClaimState,
+  'status' | 'approvedAt' | 'delayEndsAt' | 'expiresAt' | 'isRejected'
+> {
   readonly claimId: string;
   readonly kind: ClaimKind;
   readonly isPractice: boolean;
@@ -40,6 +44,8 @@ export interface CaseFacts extends Pick<ClaimState, 'status' | 'approvedAt' | 'd
   readonly ownDecision: 'approve' | 'reject' | null;
   /** From `ballotsOf`. */
   readonly ballots: readonly [Ballot<KnownVote>, ...Ballot<KnownVote>[]];
+  /** The pauses and rejections that this guardian has not dismissed, oldest first. */
+  readonly objections?: readonly { readonly id: string; readonly kind: ObjectionKind }[];
   /** The claimed names of the deceased. */
   readonly names?: readonly NameState[];
   readonly matches: readonly Match[];

@@ -4,6 +4,7 @@ import { tallyBallot } from '../decision/votes/vote.js';
 import type { CaseBackupFacts, CaseFacts } from './case-facts.js';
 import { CASE_TASKS, type CaseProgress, type CaseStage, type CaseTask } from './case-task.js';
 import { findHeirsTask, nameTasks } from './heirs-tasks.js';
+import { objectionTasks } from './objections.js';
 
 type Task = Omit<CaseTask, 'backupIds'>;
 
@@ -12,7 +13,7 @@ const BY_PROGRESS = ['ready', 'locked', 'waiting', 'matching', 'voting', 'vetoed
 
 export function caseProgress(facts: CaseFacts): CaseProgress {
   const { status, backups, earlyVetoes, now } = facts;
-  const isOver = status === 'released' && now > facts.expiresAt;
+  const isOver = status === 'released' && (now > facts.expiresAt || facts.isRejected === true);
   if (status === 'rejected' || status === 'withdrawn' || status === 'expired' || isOver)
     return { stage: status, tasks: [], waitEndsAt: null, hasVeto: false };
   const hasVeto = earlyVetoes !== 'none' || backups.some(({ state }) => state.status === 'vetoed');
@@ -69,7 +70,11 @@ function tasksOf(facts: CaseFacts, stage: CaseStage): readonly CaseTask[] {
     ),
   );
   const isEarly = facts.approvedAt === null && stage !== 'released';
-  const all = [...(isEarly ? beforeQuorum(facts).tasks : nameTasks(facts)), ...ofBackups];
+  const all = [
+    ...objectionTasks(facts, stage),
+    ...(isEarly ? beforeQuorum(facts).tasks : nameTasks(facts)),
+    ...ofBackups,
+  ];
   return CASE_TASKS.flatMap((kind) => {
     const same = all.filter((task) => task.kind === kind);
     const backupIds = [...new Set(same.flatMap((task) => task.backupIds))];

@@ -2,6 +2,7 @@
 
 /** In the order in which to do them. docs/operations/cases.md says when each one arises. */
 export const CASE_TASKS = [
+  'objection',
   'admit',
   'vote',
   'check-death',
@@ -34,6 +35,10 @@ export const CASE_STAGES = [
   'expired',
 ] as const;
 export type CaseStage = (typeof CASE_STAGES)[number];
+
+/** A pause through the link in a warning, a pause by an operator, or a guardian's rejection. */
+export const OBJECTION_KINDS = ['link', 'operator', 'rejection'] as const;
+export type ObjectionKind = (typeof OBJECTION_KINDS)[number];
 
 export interface CaseTask {
   readonly kind: CaseTaskKind;

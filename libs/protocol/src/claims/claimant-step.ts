@@ -27,6 +27,8 @@ export const CLAIMANT_EVENTS = [
   'waiting',
   /** The wait ends later than first reported. */
   'extended',
+  /** Someone has objected, which adds a week to the wait. */
+  'paused',
   /** The guardians have started afresh, and so has the wait. */
   'restarted',
   /** The guardians have dropped a lost renewal, and the version before it needs a new claim. */
@@ -71,6 +73,8 @@ export interface ClaimantFacts {
   readonly delayEndsAt: number | null;
   readonly expiresAt: number;
   readonly holds: number;
+  /** Whether the claim has a pause, even one that is over. */
+  readonly wasPaused?: boolean;
   /** `paused`: this node does not know yet when anything opens. A time: it started afresh then, after the approval. */
   readonly afterRestore?: 'paused' | number | undefined;
   /** The epoch whose reshare for theft voided this claim's approvals, if any did. */
@@ -116,6 +120,16 @@ const MISSING: ReadonlyMap<string | null, ClaimantEvent> = new Map([
   ['NOT_APPROVED', 'missing-approvals'],
 ]);
 
+const MOVED_BY_PAUSE: readonly ClaimantEvent[] = [
+  'waiting',
+  'extended',
+  'ready',
+  'expiring',
+  'will-waiting',
+  'will-ready',
+  'will-expiring',
+];
+
 type StepDetails = Partial<Pick<ClaimantStep, 'date' | 'count' | 'total'>> & { readonly repeat?: number };
 
 function step(event: ClaimantEvent, { repeat, ...details }: StepDetails = {}): ClaimantStep {
@@ -131,7 +145,15 @@ function step(event: ClaimantEvent, { repeat, ...details }: StepDetails = {}): C
  */
 export function findClaimantStep(facts: ClaimantFacts, now: number): ClaimantStep | null {
   const found = findUsualStep(facts, now);
-  return found && afterRestart(afterTheft(found, facts), facts);
+  return found && afterRestart(afterTheft(afterObjection(found, facts), facts), facts);
+}
+
+/** A pause outdates the dates in earlier mail, so those steps are sent once more, and a wait's mail says why (promise 10). */
+function afterObjection(found: ClaimantStep, { wasPaused = false, holds }: ClaimantFacts): ClaimantStep {
+  if (!wasPaused || !MOVED_BY_PAUSE.includes(found.event)) return found;
+  if (found.event !== 'waiting' && found.event !== 'extended') return { ...found, key: `${found.key}/paused` };
+  const { key } = step('paused', { repeat: holds });
+  return { ...found, event: 'paused', key: found.key.endsWith('/longer') ? `${key}/longer` : key };
 }
 
 /** A claim that has lost its approvals goes through its steps again, and the first one says why (promise 7). */
@@ -145,7 +167,8 @@ function afterRestart(found: ClaimantStep, facts: ClaimantFacts): ClaimantStep |
   if (found.date === null || !facts.isApproved || facts.afterRestore === undefined) return found;
   if (facts.afterRestore === 'paused') return null;
   // The dates of earlier mail no longer hold, so each step that has one is sent again.
-  const isWait = found.event === 'waiting' || (found.event === 'extended' && facts.kind === 'recovery');
+  const isWait =
+    found.event === 'waiting' || found.event === 'paused' || (found.event === 'extended' && facts.kind === 'recovery');
   // Operators start afresh one after another, so only the day is likely to be the same on every node.
   const day = String(Math.floor(facts.afterRestore / 86_400_000));
   return { ...found, event: isWait ? 'restarted' : found.event, key: `${found.key}/afresh/${day}` };

@@ -44,12 +44,12 @@ export function itemsAtStake<V extends ClaimedVersion>(versions: readonly V[]): 
 
 /** The status of a claim on one item. A claim that has opened one item can end for the others. */
 export function itemStatusOf(
-  { state, ballot, tally }: Pick<DerivedClaim, 'state' | 'ballot' | 'tally'>,
+  { state }: Pick<DerivedClaim, 'state'>,
   { state: own }: Pick<ClaimedVersion, 'state'>,
   now: number,
 ): BackupState['status'] | 'withdrawn' | 'rejected' | 'expired' {
   if (own.status === 'released') return 'released';
   if (state.isWithdrawn) return 'withdrawn';
-  if (state.status === 'rejected' || ballot.config.size.hasClosingRejections(tally.rejecters)) return 'rejected';
+  if (state.isRejected === true) return 'rejected';
   return state.status === 'expired' || hasExpiredFor(state, own, now) ? 'expired' : own.status;
 }

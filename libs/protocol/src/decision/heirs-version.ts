@@ -14,7 +14,7 @@ import type { ClaimRecord, HeirsRecord } from './owner/records.js';
 import type { BackupState } from './status/backup-state.js';
 import { isClosedByRejections } from './status/claim-state.js';
 import type { EarlierClaim } from './status/heirs-progress.js';
-import { overrideFor, type Target, type Viewpoint } from './target.js';
+import { overrideFor, pauseOn, type Target, type Viewpoint } from './target.js';
 import { claimedPath } from './votes/claim-rules.js';
 
 /** The conditions for the heirs of a claim; null if the owner excludes heirs from the only path (promise 1). */
@@ -71,6 +71,7 @@ export function heirsVersionState(
     bouncedAt: bounceInForce(heirs.bouncedAt.get(backupId) ?? null, version.policies, openedAt),
     signedBefore: item.lastTrustedSign(openedAt),
     signedLast: item.signsOfLife().at(-1) ?? null,
+    pause: pauseOn(item, claim),
     holds: effectiveHolds(heirs.holds),
     earlier: heirs.continues === null ? null : inheritedFrom(heirs.continues, target, viewpoint),
     decidedBy: latest(deadlineOf(claim, membership), extended),

@@ -7,16 +7,18 @@ import { defaultsSince } from './owner/federation-history.js';
 import { extendedUntil } from './owner/overrides.js';
 import type { ClaimRecord } from './owner/records.js';
 import { backupState, type BackupState, type BackupFacts } from './status/backup-state.js';
+import { isPausedInTime } from './status/claim-pause.js';
 import { recoveryDeadline } from './status/claim-state.js';
 import { findWaitStart, type WaitStart } from './status/restarts.js';
-import type { Target, Viewpoint } from './target.js';
+import { pauseOn, type Target, type Viewpoint } from './target.js';
 
 /** A recovery waits for the strictest approvals and delay since it opened, and stops at a veto (promises 1 to 3). */
 export function recoveryVersionState(
   { item, version, released, waitsFrom }: Target,
-  { claimId, ballots, openedAt, vetoes }: ClaimRecord,
+  claim: ClaimRecord,
   { membership, now }: Viewpoint,
 ): { readonly state: BackupState; readonly terms: null } {
+  const { claimId, ballots, openedAt, vetoes } = claim;
   const defaults = defaultsSince(membership, openedAt);
   const terms = policyInForce(version.policies, defaults, openedAt);
   const facts = { claimId, ballots, terms, vetoed: item.filterEffective(vetoes).length > 0, released, now };
@@ -24,7 +26,10 @@ export function recoveryVersionState(
     extendedUntil: extendedUntil(item.record, { claimId }),
     notBefore: released ? null : findChoiceAt({ item, version }),
   };
-  return { state: restartedState({ ...facts, ...overridden }, waitsFrom, openedAt, membership), terms: null };
+  return {
+    state: restartedState({ ...facts, ...overridden, pause: pauseOn(item, claim) }, waitsFrom, openedAt, membership),
+    terms: null,
+  };
 }
 
 /**
@@ -36,27 +41,26 @@ function findChoiceAt({ item, version }: Pick<Target, 'item' | 'version'>): numb
   return version.isSuspect && hidesAnother ? version.voidFrom : null;
 }
 
-/** A recovery's wait, after a new item, a fresh start or the guardians' starting afresh (promises 2, 4 and 11). */
+/** A recovery's wait, after a new item, a fresh start, a pause or the guardians' starting afresh (promises 2, 4 and 11). */
 export function restartedState(
-  facts: BackupFacts,
+  { pause, ...facts }: BackupFacts,
   committedAt: number | null,
   openedAt: number,
   membership: Membership,
 ): BackupState {
   const { recoveryDelaySeconds } = defaultsSince(membership, openedAt).policies;
-  const stateFrom = ({ waitsFrom, ...start }: WaitStart): BackupState =>
-    backupState({
+  const deadlineOf = ({ waitingSince, releasableAt }: BackupState): number | null => {
+    const delayEndsAt = addSeconds(waitingSince, recoveryDelaySeconds);
+    return releasableAt === null ? null : latest(recoveryDeadline({ delayEndsAt }, releasableAt), facts.extendedUntil);
+  };
+  const stateFrom = ({ waitsFrom, ...start }: WaitStart): BackupState => {
+    const started = {
       ...facts,
       ...start,
       ...(waitsFrom !== undefined && { waitsFrom: latest(waitsFrom, facts.waitsFrom) }),
-    });
-  return stateFrom(
-    findWaitStart(committedAt, memoryOf(membership).restarts, (start) => {
-      const { waitingSince, releasableAt } = stateFrom(start);
-      const delayEndsAt = addSeconds(waitingSince, recoveryDelaySeconds);
-      return releasableAt === null
-        ? null
-        : latest(recoveryDeadline({ delayEndsAt }, releasableAt), facts.extendedUntil);
-    }),
-  );
+    };
+    const unpaused = backupState(started);
+    return isPausedInTime(pause, deadlineOf(unpaused)) ? backupState({ ...started, pause }) : unpaused;
+  };
+  return stateFrom(findWaitStart(committedAt, memoryOf(membership).restarts, (start) => deadlineOf(stateFrom(start))));
 }

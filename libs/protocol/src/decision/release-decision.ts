@@ -82,7 +82,8 @@ function refusalOfClaim(
   if (isPractice) return rejection('CLAIM_IS_PRACTICE', 'nothing is released to a practice claim');
   if (state.isWithdrawn || status === 'withdrawn')
     return rejection('CLAIM_WITHDRAWN', 'claim was withdrawn by its claimant');
-  if (state.status === 'rejected' || status === 'rejected') return rejection('CLAIM_REJECTED', 'claim was rejected');
+  if (state.isRejected === true || state.status === 'rejected' || status === 'rejected')
+    return rejection('CLAIM_REJECTED', 'claim was rejected');
   if (now > state.expiresAt || status === 'expired') return rejection('CLAIM_EXPIRED', 'claim has expired');
   return null;
 }

@@ -9,6 +9,7 @@ import { standingOverrides, voidFrom } from './owner/overrides.js';
 import type { ItemState, OwnerState } from './owner/owner-state.js';
 import type { ClaimRecord, OwnerAct } from './owner/records.js';
 import type { VersionState } from './owner/versions.js';
+import type { ClaimPause } from './status/claim-pause.js';
 
 /** The guardian that derives the state, and the time. */
 export interface Viewpoint {
@@ -47,4 +48,10 @@ export function overrideFor(item: ItemState, { vetoes }: ClaimRecord): number | 
 export function keysInstalledBy({ claimId }: ClaimRecord, { items }: OwnerState): ReadonlySet<string> {
   const takeOvers = items.flatMap(({ record }) => takeOversOf(record));
   return new Set(takeOvers.filter((each) => each.claimId === claimId).map(({ by }) => by));
+}
+
+/** A pause applies to every item under its claim, whoever asked for it (promise 2). */
+export function pauseOn(item: ItemState, claim: ClaimRecord): ClaimPause | undefined {
+  if (claim.pausedAt === undefined) return undefined;
+  return { at: claim.pausedAt, vetoLiftedAt: claim.vetoes.length === 0 ? null : overrideFor(item, claim) };
 }

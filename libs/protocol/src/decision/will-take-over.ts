@@ -6,6 +6,7 @@ import { isReached } from '../times.js';
 import { findCarriedPolicy, fitToGuardians } from './conditions/carried-policy.js';
 import { looserForHeirs } from './conditions/heirs-terms.js';
 import type { VersionState } from './owner/versions.js';
+import { isLatePause } from './status/claim-pause.js';
 import { hasExpiredFor, type ClaimState } from './status/claim-state.js';
 import type { WillStatus } from './will-status.js';
 import type { ClaimedWill } from './wills.js';
@@ -17,7 +18,10 @@ export const isTakeOver = (body: AnyBody | null): body is Body<'owner-key'> | Bo
   TAKE_OVER_TYPES.some((type) => type === body?.type);
 
 const hasEnded = (claim: ClaimState, will: ClaimedWill, now: number): boolean =>
-  claim.isWithdrawn || ['rejected', 'expired'].includes(claim.status) || hasExpiredFor(claim, will.state, now);
+  claim.isWithdrawn ||
+  claim.isRejected === true ||
+  ['rejected', 'expired'].includes(claim.status) ||
+  hasExpiredFor(claim, will.state, now);
 
 /**
  * A node accepts a claimant's take-over only if this is `ready` (promises 2, 3 and 8).
@@ -36,11 +40,12 @@ export function willStatusOf(claim: ClaimState, will: ClaimedWill, now: number, 
 }
 
 /**
- * Whether a node follows a take-over that a peer has accepted. The peer may not have known of an objection made after
+ * Whether a node follows a take-over that a peer has accepted. The peer may not have known of an objection or pause made after
  * the wait, and guardians must agree on the owner. One made during the wait binds whatever a peer does (promise 3).
  */
 export function followsWillTakeOver(claim: ClaimState, will: ClaimedWill, now: number): boolean {
-  const { releasableAt } = will.state;
+  const { pause } = will.state;
+  const releasableAt = isLatePause(pause) ? pause.waitEnd : will.state.releasableAt;
   if (releasableAt === null || claim.approvedAt === null || hasEnded(claim, will, now)) return false;
   return will.takenBy === null && releasableAt <= now && !isReached(will.objectedAt, releasableAt);
 }

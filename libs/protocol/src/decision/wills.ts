@@ -14,7 +14,8 @@ import { findUnblockedAt } from './owner/standing-policies.js';
 import { type VersionState, isOpenedBeforeFallback } from './owner/versions.js';
 import { restartedState } from './recovery-version.js';
 import type { BackupFacts, BackupState } from './status/backup-state.js';
-import { keysInstalledBy, overrideFor, type Viewpoint } from './target.js';
+import { afterPause } from './status/claim-pause.js';
+import { keysInstalledBy, overrideFor, pauseOn, type Viewpoint } from './target.js';
 import type { Ballot, KnownVote } from './votes/vote.js';
 import { willLinkOf, type WillLink } from './will-link.js';
 
@@ -82,7 +83,13 @@ function deriveClaimedWill(
 ): ClaimedWill {
   const { item, version, taken } = will;
   const objections = objectionsToTakeOver(will, link, claim);
-  const wait = takeOverWait(will, link, claim, { vetoed: objections.length > 0, now }, membership);
+  const wait = takeOverWait(
+    will,
+    link,
+    claim,
+    { vetoed: objections.length > 0, pause: pauseOn(item, claim), now },
+    membership,
+  );
   return {
     // The claim outlasts a take-over, so that a device that missed the responses can still fetch the plan.
     state: taken === undefined ? wait : { ...wait, releasableAt: taken.receivedAt },
@@ -93,7 +100,10 @@ function deriveClaimedWill(
     vetoedBy: [...new Set(objections.map(({ by }) => by))].sort(),
     objectedAt: earliest(version.deletedAt, ...objections.map(({ receivedAt }) => receivedAt)),
     overriddenAt: overrideFor(item, claim),
-    readyAt: wait.releasableAt === null ? null : latest(wait.releasableAt, takeOverNoticeEnd(will, claim, now)),
+    readyAt:
+      wait.releasableAt === null
+        ? null
+        : latest(wait.releasableAt, afterPause(takeOverNoticeEnd(will, claim, now), wait.pause)),
     ...summaryOf(item, version),
   };
 }
@@ -118,7 +128,7 @@ function takeOverWait(
   { item, terms, taken }: Will,
   { provenAt, matchedBallots }: WillLink,
   { claimId, ballots, openedAt }: ClaimRecord,
-  facts: Pick<BackupFacts, 'vetoed' | 'now'>,
+  facts: Pick<BackupFacts, 'vetoed' | 'pause' | 'now'>,
   membership: Membership,
 ): BackupState {
   const released = taken !== undefined;

@@ -4,6 +4,7 @@
 const FIRST_RELEASES = {
   addedNames: [0, 6],
   datedOverrides: [0, 12],
+  claimPause: [0, 12],
   deathConfirmation: [0, 7],
   lostRenewals: [0, 11],
   otherPerson: [0, 12],

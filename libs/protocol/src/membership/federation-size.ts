@@ -113,6 +113,11 @@ export class FederationSize implements FederationSizeNumbers {
     return isAttended ? this.approvalThreshold - 1 : this.instanceAcknowledgements;
   }
 
+  /** Whether any q guardians include one of these, which takes n − q + 1. */
+  blocksEveryQuorum(indexes: Iterable<GuardianIndex>): boolean {
+    return this.hasClosingRejections(indexes);
+  }
+
   /** Whether enough distinct guardians have rejected a claim to make q approvals impossible. */
   hasClosingRejections(indexes: Iterable<GuardianIndex>): boolean {
     return new Set(indexes).size >= this.rejectionsToClose;

@@ -11,7 +11,8 @@ import type { MergedEntry } from './merge-reports.js';
  * @param claimEpoch - the epoch in which the claim was opened
  */
 export function isRestriction({ body, by }: GuardianStatement, claimEpoch: number): boolean {
-  const isRestrictive = body.type === 'hold' || (body.type === 'vote' && body.decision === 'reject');
+  const isRestrictive =
+    body.type === 'hold' || body.type === 'pause' || (body.type === 'vote' && body.decision === 'reject');
   return isRestrictive && claimEpoch <= by.epoch;
 }
 

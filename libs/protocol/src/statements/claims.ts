@@ -176,3 +176,13 @@ export const overrideRevocation = defineStatement('override-revocation', 'guardi
 
 /** A guardian reaffirms its own vote from an earlier epoch, so that the vote counts in the current config. */
 export const vouch = defineStatement('vouch', 'guardian', { claimId: statementIdField, voteId: statementIdField });
+
+/** A guardian reports that someone objects to a claim. The claim's first pause delays its releases and take-overs by a week. */
+export const pause = defineStatement('pause', 'guardian', {
+  claimId: statementIdField,
+  /** Tells apart the links that this guardian mailed about the claim, and names no address. Absent if an operator paused. */
+  link: z
+    .string()
+    .regex(/^[\w-]{8}$/)
+    .optional(),
+});

@@ -40,6 +40,7 @@ export const STATEMENT_SCHEMAS = Object.freeze({
   'instance-claim': membership.instanceClaim,
   'instance-acknowledgement': membership.instanceAcknowledgement,
   vouch: claims.vouch,
+  pause: claims.pause,
   manifest: backups.manifest,
   'epoch-part': backups.epochPart,
   policy: backups.policy,

@@ -11,6 +11,7 @@ import { CaseDetails, CaseOverview, InboxLink } from './case-views.js';
 import { AdmitFlow } from './flows/admit-flow.js';
 import { ConfirmDeathFlow, ConfirmNameFlow } from './flows/confirm-flows.js';
 import { MatchFlow } from './flows/match-flow.js';
+import { ObjectionFlow, PauseFlow } from './flows/objection-flows.js';
 import { RejectFlow } from './flows/reject-flow.js';
 import { SecondMeetingFlow } from './flows/second-meeting-flow.js';
 import { FlowContext } from './flows/steps.js';
@@ -23,6 +24,8 @@ const FLOWS: Readonly<Partial<Record<CaseScreen, typeof VoteFlow>>> = {
   admit: AdmitFlow,
   vote: VoteFlow,
   reject: RejectFlow,
+  pause: PauseFlow,
+  objection: ObjectionFlow,
   match: MatchFlow,
   'confirm-name': ConfirmNameFlow,
   'confirm-death': ConfirmDeathFlow,

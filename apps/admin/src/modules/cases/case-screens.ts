@@ -10,6 +10,8 @@ export type CaseScreen =
   | 'admit'
   | 'vote'
   | 'reject'
+  | 'pause'
+  | 'objection'
   | 'match'
   | 'confirm-name'
   | 'confirm-death'
@@ -48,10 +50,22 @@ function approverFlows(one: CaseView, self: number | null): CaseScreen[] {
   ];
 }
 
+/** A claim that has opened everything can still take it over, so objections outlast the other flows. */
+function objectionFlows(one: CaseView, now: number): CaseScreen[] {
+  const isAsked = progressOfCase(one).tasks.some(({ kind }) => kind === 'objection');
+  const isLive = isUnderWay(one, now);
+  return [
+    ...when(isAsked, 'objection'),
+    ...when(isAsked && !isLive, 'reject'),
+    ...when((isLive || isAsked) && !one.practice, 'pause'),
+  ];
+}
+
 /** The flows that this guardian could sign now, whether or not a task asks for them. */
 export function openFlows(one: CaseView, self: number | null, now: number): CaseScreen[] {
-  if (!isUnderWay(one, now)) return [];
+  if (!isUnderWay(one, now)) return objectionFlows(one, now);
   return [
+    ...objectionFlows(one, now),
     ...when(progressOfCase(one).stage === 'unadmitted', 'admit'),
     ...when(one.ownDecision === null, 'vote'),
     ...(one.ownDecision === 'approve' ? approverFlows(one, self) : []),

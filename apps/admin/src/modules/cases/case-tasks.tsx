@@ -45,6 +45,7 @@ export function CaseActions({ one }: { readonly one: CaseView }): React.JSX.Elem
       {(['vote', 'match', 'confirm-name', 'confirm-death'] as const).map((screen) => (
         <ScreenLink key={screen} to={screen} label={t(`screens.${screen}`)} />
       ))}
+      <ScreenLink to="pause" label={t('objection.pause')} />
       <ScreenLink to="reject" label={t(one.ownDecision === null ? 'vote.reject' : 'vote.takeBack')} />
     </>
   );

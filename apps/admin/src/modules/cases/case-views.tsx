@@ -64,7 +64,7 @@ export function CaseOverview({ one, mayAct }: Props): React.JSX.Element {
         <CaseWarnings one={one} />
         <Fold label={t('screens.more')} isOpen={one.ownDecision === null}>
           <ScreenLink to="backups" label={t('backup.title')} />
-          <ScreenLink to="hold" label={t(hasBounces(one) ? 'screens.hold' : 'screens.pause')} />
+          <ScreenLink to="hold" label={t(hasBounces(one) ? 'screens.hold' : 'hold.title')} />
           <CaseActions one={one} />
         </Fold>
         <Group justify="space-between">

@@ -28,7 +28,7 @@ export function StatusBadges({ one }: { readonly one: CaseSummary }): React.JSX.
         </Badge>
       ) : null}
       {tasks.map(({ kind }) => (
-        <Badge key={kind} color="orange">
+        <Badge key={kind} color={kind === 'objection' ? 'red' : 'orange'}>
           {t(`task.badge.${kind}`)}
         </Badge>
       ))}

@@ -12,6 +12,7 @@ import {
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';
 import type { BackupSnapshot, ClaimSnapshot, ItemSnapshot } from '../claims/status/claim-snapshot.js';
+import { DismissalService } from '../claims/pause/dismissal.service.js';
 import { ClaimStatusService } from '../claims/status/claim-status.service.js';
 import { inheritanceFactsOf, laterChecksOf } from '../inheritance/inheritance-facts.js';
 import { InheritanceIdentityService } from '../inheritance/inheritance-identity.service.js';
@@ -30,6 +31,7 @@ export class CaseProgressService {
     private readonly db: Database,
     private readonly clock: Clock,
     private readonly claimStatus: ClaimStatusService,
+    private readonly dismissals: DismissalService,
     private readonly counters: GuessCounterService,
     private readonly records: CaseRecordsService,
     private readonly people: InheritanceIdentityService,
@@ -51,6 +53,7 @@ export class CaseProgressService {
       self: self ?? null,
       ownDecision: decisionOf(snapshot, self),
       ballots,
+      objections: (await this.dismissals.list(facts, self)).filter(({ isDismissed }) => !isDismissed),
       // Before the lookup, finding no backup is no reason to ask for another name.
       names:
         state.approvedAt === null || claim.identity_status === 'pending' ? [] : await this.people.listNames(snapshot),

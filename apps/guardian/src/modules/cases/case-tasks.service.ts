@@ -140,8 +140,8 @@ export class CaseTasksService {
   }
 }
 
-function needsEvaluation({ status, admitted_at: admittedAt, vetoes, overrides }: ActiveClaim): boolean {
-  if (status === 'approved' || status === 'released' || overrides > 0) return true;
-  // A veto may have lapsed or, for heirs, not show in the stored status.
-  return admittedAt !== null && vetoes > 0;
+function needsEvaluation({ status, admitted_at: admittedAt, vetoes, overrides, votes, pauses }: ActiveClaim): boolean {
+  if (status === 'approved' || status === 'released' || overrides > 0 || pauses > 0) return true;
+  // A veto may have lapsed or, for heirs, not show in the stored status. A vote may be a rejection.
+  return admittedAt !== null && vetoes + votes > 0;
 }

@@ -24,6 +24,7 @@ import { DeathNoticeViewService } from './death-notice-view.service.js';
 import { DeathNoticesController } from './death-notices.controller.js';
 import { ExecutorNameService } from './executor-name.service.js';
 import { InheritanceCaseService } from './inheritance-case.service.js';
+import { ObjectionsController } from './objections.controller.js';
 import { VotesController } from './votes.controller.js';
 import { CaseWillService } from './case-will.service.js';
 import { WillsController } from './wills.controller.js';
@@ -36,6 +37,7 @@ import { ReleaseDatesService } from './release-dates.service.js';
     AssignmentsController,
     CaseNotesController,
     CasesController,
+    ObjectionsController,
     VotesController,
     WillsController,
     ChecklistsController,

@@ -18,6 +18,7 @@ import { LIVE } from '../claims/claim-queries.js';
 import { ClaimRepository } from '../claims/claim.repository.js';
 import { ClaimIdentityService } from '../claims/identity/claim-identity.service.js';
 import type { ClaimSnapshot } from '../claims/status/claim-snapshot.js';
+import { DismissalService } from '../claims/pause/dismissal.service.js';
 import { ClaimStatusService } from '../claims/status/claim-status.service.js';
 import { acceptedOf } from '../statements/accepted-statements.js';
 import { CaseBackupService } from './case-backup.service.js';
@@ -29,6 +30,7 @@ import {
   decisionOf,
   overrideViews,
   shownStatusOf,
+  signerOf,
   unlockViews,
   vetoViews,
   voteViews,
@@ -51,6 +53,7 @@ export class CasesService {
     private readonly records: CaseRecordsService,
     private readonly identities: ClaimIdentityService,
     private readonly claimStatus: ClaimStatusService,
+    private readonly dismissals: DismissalService,
     private readonly meetings: MeetingService,
     private readonly heirs: InheritanceCaseService,
     private readonly notes: CaseNotesService,
@@ -84,6 +87,7 @@ export class CasesService {
     const others = claim.lookup_tag === null ? [] : await this.claims.listByLookupTag(this.db, claim.lookup_tag);
     const unlocks = await this.records.unlocksOf(snapshot.backups.map(({ row }) => row.manifest_id));
     const timeline = [...(await this.records.timelineOf(claimId)), ...unlocks].map(entryOf);
+    const objections = await this.dismissals.list(snapshot.facts, this.tasks.findOwnIndex(membership));
     const notes = await this.notes.list(claimId);
     const people = await this.heirs.openPeople(snapshot);
     return {
@@ -101,6 +105,7 @@ export class CasesService {
         .map(otherClaimOf),
       contradictions: await this.meetings.listContradictions(this.db, claim),
       votes: voteViews(snapshot),
+      objections: objections.map(({ by, ...objection }) => ({ ...objection, ...signerOf(by, membership) })),
       unlocks: unlockViews(
         unlocks.map((row) => unlockOf(acceptedOf(row, 'unlock'))),
         membership,

@@ -16,6 +16,8 @@ const ACTIVE = {
   vetoes: 'integer',
   overrides: 'integer',
   own_votes: 'integer',
+  votes: 'integer',
+  pauses: 'integer',
 } as const;
 export type ActiveClaim = RowOf<typeof ACTIVE>;
 
@@ -47,6 +49,8 @@ export class ClaimCountsRepository {
       .selectFrom('claims')
       .select(['claim_id', 'kind', 'status', 'opened_at', 'admitted_at', 'expires_at'])
       .select((eb) => [
+        countStatements(eb, ['vote']).as('votes'),
+        countStatements(eb, ['pause']).as('pauses'),
         countStatements(eb, ['veto']).as('vetoes'),
         countStatements(eb, ['override']).as('overrides'),
         countStatements(eb, ['vote', 'vouch'])

@@ -94,6 +94,14 @@ export const claimProblem = defineProblems({
   WILLS_UNSUPPORTED: 409,
   /** The owner has not been inactive for as long as the policy requires. */
   OWNER_NOT_SILENT: 403,
+  /** The claim has no pause or rejection with this id. */
+  OBJECTION_NOT_FOUND: 404,
+  /** The link from a warning is incomplete, or is another guardian's. */
+  PAUSE_LINK_INVALID: 403,
+  /** The node has stored the pause, but fewer than n − q + 1 guardians have confirmed it. It keeps trying. */
+  PAUSE_UNCONFIRMED: 503,
+  /** A claim can be paused only once n − q + 1 guardians run 0.12 or later. */
+  PAUSE_UNSUPPORTED: 409,
   /** No person with this id has joined the claim. */
   PERSON_NOT_FOUND: 404,
   /** Only guardians can open practice claims. */

@@ -2,6 +2,7 @@ import { Module } from '@nestjs/common';
 import { EvidenceModule } from './evidence/evidence.module.js';
 import { ClaimIdentityModule } from './identity/claim-identity.module.js';
 import { ClaimIntakeModule } from './intake/claim-intake.module.js';
+import { PauseModule } from './pause/pause.module.js';
 import { ClaimRetentionModule } from './retention/claim-retention.module.js';
 import { ClaimStatusModule } from './status/claim-status.module.js';
 import { VotingModule } from './voting/voting.module.js';
@@ -12,6 +13,7 @@ const MODULES = [
   ClaimRetentionModule,
   ClaimStatusModule,
   EvidenceModule,
+  PauseModule,
   VotingModule,
 ];
 

@@ -66,6 +66,19 @@ export class AnnouncementRepository {
     return found.filter((announcement) => announcement !== null);
   }
 
+  /** The current guardians with their latest announced contact details. */
+  listAddresses(membership: Membership) {
+    const { current } = membership;
+    return Promise.all(
+      current.guardians.map(async (guardian) => {
+        const { index, name, contact } = guardian;
+        const keys = [...membership.keysOf(current, guardian), ...membership.keysOfMember(index)];
+        const announced = await this.findFirst(keys);
+        return { index, name, contact: announced?.body.contact ?? contact, urls: announced?.body.urls ?? [] };
+      }),
+    );
+  }
+
   /** Skips keys without an announcement. */
   async findAll(signerKeys: readonly string[]): Promise<UrlAnnouncement[]> {
     const found = await Promise.all(signerKeys.map((key) => this.find(key)));

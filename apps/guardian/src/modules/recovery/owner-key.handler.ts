@@ -1,5 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import {
+  isLatePause,
+  latest,
   verifyOwnerKey,
   type ParsedStatement,
   type PathHeader,
@@ -11,6 +13,7 @@ import { BackupRepository, type BackupRow } from '../backups/storage/backup.repo
 import { OwnerRepository } from '../backups/storage/owner.repository.js';
 import { VersionColumnsService } from '../backups/storage/version-columns.service.js';
 import { claimProblem } from '../claims/claim-problems.js';
+import { objectionsOf } from '../claims/pause/objections.js';
 import { ClaimSettlementService } from '../claims/status/claim-settlement.service.js';
 import type { ClaimSnapshot } from '../claims/status/claim-snapshot.js';
 import { ClaimStatusService } from '../claims/status/claim-status.service.js';
@@ -63,6 +66,9 @@ export class OwnerKeyHandler implements StatementHandler<'owner-key'> {
     const isVetoed = snapshot.backups.some((each) => each.manifestId === manifestId && each.vetoedBy.length > 0);
     if (isVetoed && snapshot.state.approvedAt !== null && !isFromPeer(origin))
       throw claimProblem('CLAIM_VETOED', 'the owner of the backup has vetoed this claim');
+    // Earlier releases do not exempt a claimant from a pause or from rejections.
+    if (objectionsOf(snapshot.facts).length > 0 && !isFromPeer(origin))
+      requireReleasable(snapshot, manifestId, this.clock.now());
     const { row, header } = await this.backupOf(manifestId, snapshot);
     const keys = { sessionKey: claim.session_key, claimKey: header.claimKey };
     return verifyOwnerKey(statement, { membership, claimId, manifestId, path: claim.path, ...keys }, row.backup_id);
@@ -100,7 +106,10 @@ export class OwnerKeyHandler implements StatementHandler<'owner-key'> {
   private async backupOf(manifestId: string, snapshot: ClaimSnapshot): Promise<{ row: BackupRow; header: PathHeader }> {
     const { claim } = snapshot;
     if (!(await this.isReleasedByOthers(manifestId, snapshot))) {
-      const { row, path } = requireReleasable(snapshot, manifestId, this.clock.now());
+      // Only a peer's take-over gets here during a pause. It stands if the wait was over before the pause came.
+      const state = snapshot.backups.find((each) => each.manifestId === manifestId)?.state;
+      const at = latest(this.clock.now(), isLatePause(state?.pause) ? state.releasableAt : null);
+      const { row, path } = requireReleasable(snapshot, manifestId, at);
       return { row, header: path };
     }
     const row = await this.backups.findCommitted(this.db, manifestId);

@@ -5,6 +5,7 @@ import {
   requireEpochStarted,
   verifyParsed,
   requireFresh,
+  shownDelayEnd,
   claimRules,
   LIMITS,
   expiredBackups,
@@ -19,6 +20,7 @@ import { Database } from '../../platform/database/index.js';
 import { fromInput } from '../../platform/problem/index.js';
 import { upgradeNeeded } from '../backups/storage/backup-problems.js';
 import { EvidenceRepository } from '../claims/evidence/evidence.repository.js';
+import { isPauseShown } from '../claims/pause/objections.js';
 import { type ClaimSnapshot, visibleBackups, type BackupSnapshot } from '../claims/status/claim-snapshot.js';
 import { ClaimStatusService } from '../claims/status/claim-status.service.js';
 import { hasJoined, heirsProgressOf } from '../inheritance/claim-progress.js';
@@ -65,10 +67,12 @@ export class ClaimQueryService {
       requireFresh(query.body.issuedAt, this.clock.now());
       return verifyKemOffer(kem, query.body.nonce);
     });
-    const reached = claim.status === 'released' ? 'released' : state.status;
+    const hasPause = isPauseShown(snapshot, this.clock.now());
+    const isRejected = state.isRejected === true && !state.isWithdrawn;
+    const reached = isRejected ? 'rejected' : claim.status === 'released' ? 'released' : state.status;
     // The claimant must learn that anything more needs a new claim. Owners and guardians still see the release.
     const hasExpired = reached === 'released' && this.clock.now() > state.expiresAt;
-    const due = isJoined || hasExpired ? [] : visibleBackups(snapshot, this.clock.now());
+    const due = isJoined || hasExpired || isRejected ? [] : visibleBackups(snapshot, this.clock.now());
     const visible = kemKey === null ? await fromInput(() => suite1Backups(due, membership, query.body.epoch)) : due;
     // A ticket request comes next, so start the quorum read while the claimant's device derives its keys.
     for (const {
@@ -98,7 +102,8 @@ export class ClaimQueryService {
       vouches: facts.vouches.slice(-128).map(({ vouch }) => vouch.text),
       admissions: facts.admissions.slice(-128).map(({ text }) => text),
       evidence: (await this.evidence.list(this.db, claim.claim_id)).map(({ digest, isHere }) => ({ digest, isHere })),
-      delayEndsAt: state.delayEndsAt,
+      delayEndsAt: shownDelayEnd(state, hasPause, this.clock.now()),
+      ...(hasPause && { hasPause }),
       backups: described.flat(),
       ...(claim.kind === 'recovery' && state.approvedAt !== null && { wills }),
       ...(unavailable.length === 0 ? {} : { unavailable: unavailable.slice(0, LIMITS.backupsPerClaim) }),

@@ -12,7 +12,7 @@ export type HeirsReport = Pick<
   ClaimSummary,
   'status' | 'approvals' | 'approvalsNeeded' | 'rejections' | 'decisions' | 'expiresAt' | 'heirs' | 'guardians'
 > &
-  Partial<Pick<ClaimStatusReport, 'backups' | 'evidence' | 'unavailable' | 'unconfirmedNames'>>;
+  Partial<Pick<ClaimStatusReport, 'backups' | 'evidence' | 'unavailable' | 'unconfirmedNames' | 'hasPause'>>;
 
 /** The stage that each condition of an item implies, most pressing first. The claim is in the first that occurs. */
 const STAGE_BY_CONDITION = {

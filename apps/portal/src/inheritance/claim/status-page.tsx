@@ -4,6 +4,7 @@ import { type IdentityInput, LIMITS } from '@wardkeep/protocol/internal';
 import { Page, PublicWords, SectionCard, useFormat } from '@wardkeep/ui';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import { PauseNotice } from '../../recovery/pause-notice.js';
 import { UnavailableNotice } from '../../recovery/unavailable-notice.js';
 import { StorageWarning } from '../../shell/storage-warning.js';
 import { type HeirsReport, isMeeting, type Stage, type Status } from './claim-status.js';
@@ -50,6 +51,7 @@ export function StatusPage(props: {
     <Page key={stage} title={t(`heirs.titles.${stage}`)} text={t(text, facts)}>
       <UnavailableNotice backups={report?.unavailable} />
       {top}
+      <PauseNotice report={report} />
       {isLive ? <UnconfirmedNames report={report} names={names} /> : null}
       <ItemList title={t(canOpen ? 'heirs.otherItems' : 'heirs.items')} items={listed} />
       <GuardianList federation={federation} stage={stage} report={report} />

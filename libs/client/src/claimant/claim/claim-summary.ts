@@ -44,6 +44,8 @@ export interface ClaimSummary {
   /** Every verified vote, oldest first. */
   readonly decisions: readonly GuardianDecision[];
   readonly expiresAt: number;
+  /** Present while t guardians report that someone has paused the claim. Its dates include the extra week. */
+  readonly hasPause?: true;
   /** The unmet conditions of each backup, once enough guardians have approved; null for a recovery claim. */
   readonly heirs: readonly HeirsBackupStatus[] | null;
   /**
@@ -76,6 +78,7 @@ export function summarizeClaim(participant: ClaimParticipant, queried: QueriedCl
   const expiries = reports.map(({ value }) => value.expiresAt);
   const unavailable = unavailableIn(queried, participant.federation.config.size);
   const unconfirmedNames = unconfirmedNamesIn(responses, participant.federation.config);
+  const pausing = reports.filter(({ value }) => value.hasPause === true).map(({ index }) => index);
   return {
     claimId: participant.claimId,
     status: largest?.value.status ?? 'open',
@@ -87,6 +90,7 @@ export function summarizeClaim(participant: ClaimParticipant, queried: QueriedCl
     heirs: queried.heirs?.filter(({ backupId }) => unavailable.every((each) => each.backupId !== backupId)) ?? null,
     ...(unavailable.length === 0 ? {} : { unavailable }),
     ...(unconfirmedNames.length === 0 ? {} : { unconfirmedNames }),
+    ...(participant.federation.config.size.hasRecoverQuorum(pausing) && { hasPause: true }),
     joins: queried.joins,
     guardians: summarizeOutcomes(outcomes),
     culprits: culpritsOf(outcomes),

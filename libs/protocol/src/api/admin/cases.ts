@@ -6,6 +6,7 @@ import { indexField, pathField, statementIdField, timestampField } from '../../s
 import { CLAIM_STATUSES } from '../../decision/status/claim-state.js';
 import { caseBackup } from './case-backup.js';
 import { identityView, nameView } from './case-names.js';
+import { objectionView } from './case-objections.js';
 import { idText, type ReadonlyView } from './view.js';
 import { caseWill } from './case-will.js';
 import { OTHER_PERSON_FINDINGS } from '../../statements/inheritance.js';
@@ -175,6 +176,8 @@ export const caseView = caseSummary.extend({
     )
     .optional(),
   votes: z.array(voteView),
+  /** Pauses and rejections, oldest first. Absent before 0.12.0. */
+  objections: z.array(objectionView).optional(),
   unlocks: z.array(decision.extend({ manifestId: idText, path: pathField, limit: z.int() })),
   overrides: z.array(
     decision.extend({

@@ -24,6 +24,7 @@ import { deathNoticeRequest, deathNoticeResponse, deathNoticesResponse } from '.
 import { assigneeRequest } from '../admin/operators.js';
 import { ADMIN, CASE_OFFICER, VIEWER } from './access.js';
 import type { RouteTable } from './declaration.js';
+import { dismissalRequest } from '../admin/case-objections.js';
 
 export const ADMIN_CASES_API = {
   cases: {
@@ -134,6 +135,23 @@ export const ADMIN_CASES_API = {
     access: CASE_OFFICER,
     params: { claimId: statementIdField },
     body: holdRequest,
+    response: caseView,
+  },
+  pause: {
+    method: 'POST',
+    path: '/admin/v1/cases/:claimId/pause',
+    summary: 'Pause a claim for a week, and alert every guardian',
+    access: CASE_OFFICER,
+    params: { claimId: statementIdField },
+    response: caseView,
+  },
+  dismissObjections: {
+    method: 'POST',
+    path: '/admin/v1/cases/:claimId/objections/dismissal',
+    summary: 'Record that objections were found unfounded',
+    access: CASE_OFFICER,
+    params: { claimId: statementIdField },
+    body: dismissalRequest,
     response: caseView,
   },
   assign: {

@@ -1,4 +1,6 @@
-/** Paths of `NODE_API` that browsers request. They are separate so that a page's first load does not include that table. */
+/** Paths of `NODE_API` and `PAUSE_API` that browsers request. They are separate so that a page's first load does not include those tables. */
 export const LIVENESS_PATH = '/health/live';
 export const PORTAL_PATH = '/v1/portal';
 export const PUSH_KEY_PATH = '/v1/push-key';
+export const PAUSE_PATH = '/v1/pause';
+export const PAUSE_STATUS_PATH = '/v1/pause/status';

@@ -18,14 +18,22 @@ interface EarlierFacts extends Pick<EarlierClaim, 'isSamePerson' | 'isOwnerTold'
  * @param state - the backup's state under the earlier claim
  */
 export function earlierClaim(
-  { status, certificate, heirs }: BackupState,
+  { status, certificate, heirs, pause }: BackupState,
   { isRejected, decidedBy, ...about }: EarlierFacts,
 ): EarlierClaim | null {
   if (isRejected || status === 'vetoed' || certificate === null || heirs === undefined) return null;
   const { certifiedAt, since, expiresAt, heir } = heirs;
   if (certifiedAt === null || certifiedAt > decidedBy || since === null || expiresAt === null) return null;
   const holds = [...about.holds, ...(heirs.earlier?.holds ?? [])];
-  return { ...firstWarning(about, heirs.earlier), isSamePerson: about.isSamePerson, holds, since, expiresAt, heir };
+  return {
+    ...firstWarning(about, heirs.earlier),
+    isSamePerson: about.isSamePerson,
+    holds,
+    since,
+    expiresAt,
+    heir,
+    ...(pause && { pause }),
+  };
 }
 
 /**

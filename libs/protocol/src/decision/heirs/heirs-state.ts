@@ -3,12 +3,13 @@ import { LIMITS } from '../../limits.js';
 import { addSeconds, earliest, latest } from '../../times.js';
 import { rejection, type RuleRejection } from '../../verdict.js';
 import { backupStatusOf, type BackupState } from '../status/backup-state.js';
+import type { ClaimPause } from '../status/claim-pause.js';
 import type { EarlierClaim, HeirsProgress, HeirsRejectionCode, Waiting } from '../status/heirs-progress.js';
 import { findWaitStart } from '../status/restarts.js';
 import { findCertifiedAt, type CertificateHistory } from './certificate-time.js';
 import { isContinued } from './earlier-claim.js';
 import { approvalsForHeirs, effectiveMatches, heirsCertificate } from './heirs-certificate.js';
-import { waitingOf, type WaitingFacts } from './waiting.js';
+import { waitingAfterPause, waitingOf, type WaitingFacts } from './waiting.js';
 
 /** Input to {@link heirsBackupState}. Times are milliseconds since 1970. */
 export interface HeirsFacts extends Omit<WaitingFacts, 'since' | 'hasStandIn'>, CertificateHistory {
@@ -18,6 +19,7 @@ export interface HeirsFacts extends Omit<WaitingFacts, 'since' | 'hasStandIn'>, 
   readonly restarts?: readonly number[];
   /** When q guardians had confirmed the name that this version is under. */
   readonly namedAt?: number | undefined;
+  readonly pause?: ClaimPause | undefined;
   /** Whether a veto holds. */
   readonly vetoed: boolean;
   /** Time at which an override of the owner key takes effect; null without one. */
@@ -59,6 +61,7 @@ export function heirsBackupState(facts: HeirsFacts): BackupState & { readonly he
     approvalsNeeded,
     certificate,
     releasableAt: waiting.until,
+    ...(waiting.pause && { pause: waiting.pause }),
     ...(certifiedAt !== null && { waitingSince: latest(certifiedAt, restartedAt) }),
     heirs: { refusal, certifiedAt, since, earlier, heir, waiting, expiresAt: waiting.expiresAt },
   };
@@ -90,13 +93,14 @@ function waitingAfterRestart({ waitsFrom, restarts = [], ...facts }: HeirsFacts 
   return { waiting: waitingForHeirs({ ...facts, ...start }), restartedAt: start.waitsFrom ?? null };
 }
 
-/** Heirs who had to wait for an override get the full release window after it (promise 7). */
+/**
+ * Heirs who had to wait for an override get the full release window after it (promise 7). A continuation inherits a pause with
+ * the waiting time, or it would be a way around the pause (promise 2).
+ */
 function waitingForHeirs(facts: HeirsFacts & WaitingFacts): Waiting {
   const waiting = waitingOf(withoutLateBounce(facts));
-  return {
-    ...waiting,
-    expiresAt: latest(waiting.expiresAt, addSeconds(facts.overriddenAt, LIMITS.readySeconds), facts.extendedUntil),
-  };
+  const expiresAt = latest(waiting.expiresAt, addSeconds(facts.overriddenAt, LIMITS.readySeconds), facts.extendedUntil);
+  return waitingAfterPause({ ...waiting, expiresAt }, facts.pause ?? facts.earlier?.pause);
 }
 
 /** A bounce is ignored once this node's share is out. A longer wait would only block the heir's retry (promise 7). */

@@ -7,6 +7,7 @@ import { replacesFrom, type KnownPolicy } from '../conditions/applicable-policie
 import type { HeirsTerms } from '../conditions/heirs-terms.js';
 import { DOUBLING_REASONS, type DoublingReason, type EarlierClaim, type Waiting } from '../status/heirs-progress.js';
 import { afreshNoticeEnd, type WaitStart } from '../status/restarts.js';
+import { afterPause, isPausedInTime, type ClaimPause } from '../status/claim-pause.js';
 
 /** A guardian's verified statement of when its node first saw a backup's certificate. */
 export type Certified = GuardianStatement<'certified'>;
@@ -218,4 +219,20 @@ function silenceEnd({ terms, signedLast, afreshAt }: WaitingFacts): number | nul
 /** Nothing opens for 14 days after a guardian's hold, also one on the claim that this one continues (promise 2). */
 function holdsEnd({ holds, earlier }: WaitingFacts): number | null {
   return addSeconds(latest(...holds, ...(earlier?.holds ?? [])), LIMITS.holdSeconds);
+}
+
+/** The heirs' wait after a pause. They keep their whole time to open the item (promise 7). */
+export function waitingAfterPause(waiting: Waiting, pause: ClaimPause | undefined): Waiting {
+  const { until, untilIfTold, untilBeforeBounce, expiresAt } = waiting;
+  if (!isPausedInTime(pause, expiresAt)) return waiting;
+  const longestWaitEnd = addSeconds(expiresAt, -LIMITS.readySeconds);
+  return {
+    ...waiting,
+    reason: 'DELAY_NOT_OVER',
+    until: afterPause(until, pause),
+    untilIfTold: afterPause(untilIfTold, pause),
+    ...(untilBeforeBounce !== undefined && { untilBeforeBounce: afterPause(untilBeforeBounce, pause) }),
+    expiresAt: addSeconds(afterPause(longestWaitEnd, pause), LIMITS.readySeconds),
+    pause: { ...pause, waitEnd: until },
+  };
 }

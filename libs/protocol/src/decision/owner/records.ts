@@ -104,6 +104,8 @@ export interface ClaimRecord {
   readonly votes: readonly KnownVote[];
   readonly ballots: ClaimBallots;
   readonly isWithdrawn: boolean;
+  /** When this node accepted the claim's first pause; absent without one. */
+  readonly pausedAt?: number | undefined;
   readonly vetoes: readonly OwnerAct[];
   readonly releases: readonly ReleaseRecord[];
   /** Manifest ids of the versions under the claimed identity. */

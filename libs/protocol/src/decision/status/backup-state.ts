@@ -2,6 +2,7 @@
 import { addSeconds, isReached, latest } from '../../times.js';
 import { findQuorumCertificate, type QuorumCertificate } from '../votes/certificate.js';
 import { tallyBallot, type Ballot, type KnownVote } from '../votes/vote.js';
+import { afterPause, type AppliedPause, type ClaimPause } from './claim-pause.js';
 import type { HeirsProgress } from './heirs-progress.js';
 import { afreshNoticeEnd, type WaitStart } from './restarts.js';
 
@@ -21,6 +22,7 @@ export interface BackupFacts extends WaitStart {
   readonly notBefore?: number | null;
   /** From `extendedUntil`. */
   readonly extendedUntil?: number | null;
+  readonly pause?: ClaimPause | undefined;
   /** Whether a veto holds. */
   readonly vetoed: boolean;
   /** Whether this node has released this backup to this claim. */
@@ -43,6 +45,8 @@ export interface BackupState {
   readonly heldSince?: number;
   /** The earliest expiry for this item, if the claim has an override on it. */
   readonly extendedUntil?: number;
+  /** Present if the claim's pause has moved `releasableAt`. */
+  readonly pause?: AppliedPause;
   /** Present for an inheritance claim. */
   readonly heirs?: HeirsProgress;
 }
@@ -66,15 +70,16 @@ export function enoughApprovalsAt(
 
 /** Derives a backup's state under a recovery. Its delay starts with the last approval that it needs (promise 2). */
 export function backupState(facts: BackupFacts): BackupState {
-  const { claimId, ballots, terms, now, extendedUntil = null } = facts;
+  const { claimId, ballots, terms, pause, now, extendedUntil = null } = facts;
   const { ballot, certificate } = certifiedBallot(ballots, claimId, terms.approvals);
   const approvalsNeeded = ballot.config.size.effectiveApprovals(terms.approvals);
   const enoughAt = enoughApprovalsAt({ claimId, votes: ballot.votes }, approvalsNeeded);
   const waitingSince = enoughAt === null ? null : latest(enoughAt, facts.waitsFrom);
-  const releasableAt =
+  const waitEnd =
     waitingSince === null
       ? null
       : latest(addSeconds(waitingSince, terms.delaySeconds), afreshNoticeEnd(facts.afreshAt), facts.notBefore);
+  const releasableAt = waitEnd === null ? null : afterPause(waitEnd, pause);
   const status = backupStatusOf(facts, isReached(releasableAt, now));
   return {
     status,
@@ -83,6 +88,7 @@ export function backupState(facts: BackupFacts): BackupState {
     releasableAt,
     ...(waitingSince !== null && { waitingSince }),
     ...(extendedUntil !== null && { extendedUntil }),
+    ...(pause && waitEnd !== null && { pause: { ...pause, waitEnd } }),
   };
 }
 

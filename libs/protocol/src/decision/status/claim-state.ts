@@ -65,6 +65,8 @@ export interface ClaimState {
   readonly expiresAt: number;
   /** Whether the claimant has withdrawn, even if a backup was released first. */
   readonly isWithdrawn: boolean;
+  /** Present if enough guardians of one config have rejected it, even if a backup was released first. */
+  readonly isRejected?: true;
 }
 
 /**
@@ -80,7 +82,15 @@ export function claimState(facts: ClaimFacts): ClaimState {
       : defaultDelayEnd(approvedAt, facts.defaultDelaySeconds, facts.restarts ?? []);
   const expiresAt = approvedAt === null ? deadline : approvedClaimExpiry(facts, deadline, delayEndsAt);
   const status = claimStatusOf(facts, approvedAt !== null, expiresAt);
-  return { status, approvedAt, delayEndsAt, expiresAt, isWithdrawn: facts.isWithdrawn };
+  const isRejected = isClosedByRejections(facts.ballots, facts.claimId);
+  return {
+    status,
+    approvedAt,
+    delayEndsAt,
+    expiresAt,
+    isWithdrawn: facts.isWithdrawn,
+    ...(isRejected && { isRejected }),
+  };
 }
 
 /** A claim is approved once q guardians of one config approve it, unless its deadline has passed by then (promise 1). */

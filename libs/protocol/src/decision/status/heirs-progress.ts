@@ -1,5 +1,6 @@
 /** The heirs' progress towards one backup, as `BackupState` reports it. */
 import type { RuleRejection } from '../../verdict.js';
+import type { AppliedPause } from './claim-pause.js';
 
 /** The state of the same heir's earlier claim on one backup. Times are milliseconds since 1970. */
 export interface EarlierClaim {
@@ -16,6 +17,8 @@ export interface EarlierClaim {
   readonly toldAt?: number;
   /** Times at which this node accepted guardians' holds. */
   readonly holds: readonly number[];
+  /** Present if it was paused. */
+  readonly pause?: AppliedPause;
 }
 
 /** Reasons to double the waiting period. Each means that the evidence is weaker. */
@@ -34,6 +37,8 @@ export interface Waiting {
   readonly untilBeforeBounce?: number;
   /** Time at which the claim expires for this backup. */
   readonly expiresAt: number;
+  /** Present if a pause has moved these times. */
+  readonly pause?: AppliedPause;
   readonly isDoubled: boolean;
   /** Empty unless `isDoubled`. */
   readonly doubledBy: readonly DoublingReason[];

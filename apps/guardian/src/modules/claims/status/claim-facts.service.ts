@@ -12,6 +12,7 @@ const MAX_OTHERS = 1000;
 
 const readVote = memoizeAccepted('vote', voteOf, MAX_VOTES);
 const readVouch = memoizeAccepted('vouch', (vouch) => vouch, MAX_OTHERS);
+const readPause = memoizeAccepted('pause', (pause) => pause, MAX_OTHERS);
 const readAdmission = memoizeAccepted('admission', (admission) => admission, MAX_OTHERS);
 const readOverride = memoizeAccepted('override', overrideOf, MAX_OTHERS);
 const readDated = memoizeAccepted('dated-override', datedSignatureOf, MAX_OTHERS);
@@ -26,6 +27,7 @@ const TYPES = [
   'dated-override',
   'override-revocation',
   'withdraw',
+  'pause',
   ...RELEASE_TYPES,
 ] as const;
 
@@ -75,6 +77,7 @@ export class ClaimFactsService {
         knownAt: row.received_at,
       })),
       vetoes: ofType('veto'),
+      pauses: ofType('pause').map((row) => ({ pause: readPause(row), knownAt: row.received_at })),
       releases: RELEASE_TYPES.flatMap(ofType),
       isWithdrawn: ofType('withdraw').length > 0,
       kindStatements: rows.filter((row) => !TYPES.some((type) => type === row.type)),

@@ -2,6 +2,7 @@ import {
   type KnownVote,
   type KnownVouch,
   type Admission,
+  type GuardianStatement,
   Membership,
   type Approval,
   tallyBallot,
@@ -30,6 +31,7 @@ export interface KnownFacts extends OverrideStatements {
   readonly admittedAt: number | null;
   /** Includes vetoes that an override has voided. */
   readonly vetoes: readonly StatementRow[];
+  readonly pauses: readonly { readonly pause: GuardianStatement<'pause'>; readonly knownAt: number }[];
   /** Every guardian's releases, and the requests for them. */
   readonly releases: readonly StatementRow[];
   readonly isWithdrawn: boolean;

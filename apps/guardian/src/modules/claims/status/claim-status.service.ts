@@ -3,6 +3,7 @@ import { encodeBase64url } from '@wardkeep/crypto/internal';
 import {
   ballotsOf,
   deriveClaim,
+  earliest,
   isItemReleased,
   isOpenTo,
   lineageOf,
@@ -203,6 +204,7 @@ export class ClaimStatusService {
       votes: facts.votes,
       ballots,
       isWithdrawn: facts.isWithdrawn,
+      pausedAt: earliest(...facts.pauses.map(({ knownAt }) => knownAt)) ?? undefined,
       vetoes: await this.owners.placeVetoes(reader, facts.vetoes, rows),
       releases: facts.releases.map((row) => releaseRecordOf(row, self)),
       covers: new Set(rows.map((row) => row.manifest_id)),

@@ -9,11 +9,13 @@ import {
   isFinalClaimStatus,
   LIMITS,
   recoveryDeadline,
+  shownDelayEnd,
   visibleWills,
   willStatusOf,
   isPaused,
   memoryOf,
 } from '@wardkeep/protocol/internal';
+import { isPauseShown } from '../../claims/pause/objections.js';
 import { type BackupSnapshot, type ClaimSnapshot, visibleBackups } from '../../claims/status/claim-snapshot.js';
 import { heirsProgressOf } from '../../inheritance/claim-progress.js';
 import { inheritanceFactsOf } from '../../inheritance/inheritance-facts.js';
@@ -22,7 +24,8 @@ import { inheritanceFactsOf } from '../../inheritance/inheritance-facts.js';
 export function claimantFactsOf(snapshot: ClaimSnapshot, now: number): ClaimantFacts {
   const { claim, facts, state, tally, ballot } = snapshot;
   const isApproved = state.approvedAt !== null;
-  const status = isFinalClaimStatus(claim.status) ? claim.status : state.status;
+  const reached = isFinalClaimStatus(claim.status) ? claim.status : state.status;
+  const status = reached === 'released' && state.isRejected === true ? 'rejected' : reached;
   // A claim's details count only once they match its digests, and an erased claim has lost its record of sent mail.
   const isReal = claim.practice === 0 && claim.identity_status === 'matches' && claim.erased_at === null;
   const shown = isApproved ? shownBackups(snapshot, now) : [];
@@ -36,7 +39,8 @@ export function claimantFactsOf(snapshot: ClaimSnapshot, now: number): ClaimantF
     approvals: tally.approvals.size,
     approvalsNeeded: ballot.config.size.approvalThreshold,
     isApproved,
-    delayEndsAt: state.delayEndsAt,
+    delayEndsAt: shownDelayEnd(state, isPauseShown(snapshot, now), now),
+    wasPaused: facts.pauses.length > 0,
     expiresAt: state.expiresAt,
     holds: effectiveHolds(inheritanceFactsOf(facts).holds).length,
     wills: visibleWills(state, snapshot.wills, now).map((will) => ({

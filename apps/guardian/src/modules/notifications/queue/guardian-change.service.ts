@@ -43,15 +43,7 @@ export class GuardianChangeService {
 
   /** The current guardians with their latest announced contact details. */
   listAddresses(membership: Membership): Promise<(GuardianAddress & { readonly index: number })[]> {
-    const { current } = membership;
-    return Promise.all(
-      current.guardians.map(async (guardian) => {
-        const { index, name, contact } = guardian;
-        const keys = [...membership.keysOf(current, guardian), ...membership.keysOfMember(index)];
-        const announced = await this.announcements.findFirst(keys);
-        return { index, name, contact: announced?.body.contact ?? contact, urls: announced?.body.urls ?? [] };
-      }),
-    );
+    return this.announcements.listAddresses(membership);
   }
 
   /** After a fire, a device may know no address that responds, and so cannot learn the new ones by itself. */

@@ -43,7 +43,7 @@ export class CopyChangesService {
       return seq !== last.seq || contents !== last.contents || (isComplete && !last.isComplete);
     }
     if (age < PAUSE_MS.urgent) return false;
-    return (await this.statements.listLatestByType(this.db, last.seq, ['veto', 'deletion'])).length > 0;
+    return (await this.statements.listLatestByType(this.db, last.seq, ['veto', 'pause', 'deletion'])).length > 0;
   }
 
   async stage(): Promise<Stage> {

@@ -41,6 +41,10 @@ export const operatorEs: OperatorMessages = {
     subject: 'Sigue pendiente una tarea en la página Estado',
     text: 'Debe hacerla un administrador de este nodo. La página indica qué hacer.',
   },
+  objection: {
+    subject: 'Urgente: alguien se opone a una solicitud',
+    text: 'Verificar quién se opone a una solicitud y decidir',
+  },
   admit: { subject: 'Una nueva solicitud de herencia espera su admisión', text: 'Admitir una solicitud de herencia' },
   vote: { subject: 'Un caso necesita su voto', text: 'Votar una solicitud' },
   'check-death': {

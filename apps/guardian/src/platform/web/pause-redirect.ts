@@ -1,0 +1,15 @@
+import { PAUSE_PATH } from '@wardkeep/protocol/internal';
+import type { RequestHandler } from 'express';
+import { contextOf } from '../http/request-context.js';
+
+export const PAUSE_QUERY = 'pause';
+
+/**
+ * Leads from a warning's link to the node's own pause page. The link cannot name that page: a browser that keeps a copy of
+ * the portal shows nothing else of this origin, and opens the portal's pause page instead. Browsers keep the fragment.
+ */
+export const pauseRedirect: RequestHandler = (request, response, next) => {
+  const isLink = request.method === 'GET' && request.path === '/' && Object.hasOwn(request.query, PAUSE_QUERY);
+  if (isLink && contextOf(request).listener === 'public') response.redirect(`.${PAUSE_PATH}`);
+  else next();
+};
