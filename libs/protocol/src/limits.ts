@@ -47,7 +47,7 @@ export const LIMITS = Object.freeze({
    * Time until a looser inheritance policy, or the deletion of a backup with an inheritance path, applies, in seconds.
    */
   looserInheritanceSeconds: 30 * DAY,
-  /** Retention of a replaced or deleted version, in seconds. */
+  /** Retention of a replaced or deleted version, and of a replaced plan, in seconds. */
   withdrawnSeconds: 120 * DAY,
   /** Minimum waiting period on an inheritance path with a phrase, in seconds. Trial federations are exempt. */
   shortestWaitingSeconds: 7 * DAY,
@@ -78,7 +78,7 @@ export const LIMITS = Object.freeze({
   deathNoticeSeconds: 14 * DAY,
   /** Minimum interval between death notices for the same person, in seconds. */
   deathNoticeRestSeconds: 30 * DAY,
-  /** Retention of personal data after an unsuccessful claim, a replaced plan or a death notice, in seconds. */
+  /** Retention of personal data after an unsuccessful claim or a death notice, in seconds. */
   keptSeconds: 90 * DAY,
   /** Retention of a claim's personal data after a release, in seconds. */
   keptReleasedSeconds: 365 * DAY,
@@ -112,6 +112,10 @@ export const LIMITS = Object.freeze({
   backupsPerIdentity: 32,
   /** Maximum number of live versions per backup and owner key on a node. A replaced version counts for 7 days. */
   versionsPerBackup: 8,
+  /** Maximum number of versions per owner key and identity on a node, retained ones included, so that a claim can list them all. */
+  versionsPerIdentity: 448,
+  /** An owner key's allowance for versions replaced or deleted over 7 days ago, as a multiple of its quota. */
+  retainedQuotas: 4,
   /** Maximum number of backup versions that a node lists for one claim. */
   backupsPerClaim: 512,
   /** Block size to which identities and plans are padded before encryption, in bytes. */

@@ -20,6 +20,7 @@ import type { NewBackup } from '../storage/backup-content.service.js';
 import { backupProblem, upgradeNeeded } from '../storage/backup-problems.js';
 import { BackupRepository, type VersionRow } from '../storage/backup.repository.js';
 import { QuotaService } from '../storage/quota.service.js';
+import { RetainedVersionRepository } from '../storage/retained-version.repository.js';
 import { WindingDownService } from '../../federation/winding-down/winding-down.service.js';
 import { FederationService } from '../../membership/federation.service.js';
 import type { StatementOrigin } from '../../statements/statement-handler.js';
@@ -49,6 +50,7 @@ export class StagingAdmissionService {
     private readonly windingDown: WindingDownService,
     private readonly quotas: QuotaService,
     private readonly statements: StatementRepository,
+    private readonly retained: RetainedVersionRepository,
   ) {}
 
   /** Cheap checks before an unauthenticated caller's payload is read. The transaction repeats them on verified data. */
@@ -84,7 +86,7 @@ export class StagingAdmissionService {
   ): Promise<void> {
     const byOwner = rights.kind === 'owner';
     await together([
-      this.requireFewBackups(tx, backup),
+      this.requireFewBackups(tx, backup, now),
       this.requireSuccessor(tx, backup, versions, rights, now),
       this.quotas.reserve(tx, {
         ownerKey: backup.enrolment.manifest.body.header.ownerKey,
@@ -143,12 +145,28 @@ export class StagingAdmissionService {
    * Checked for every version, because a later one can change the identity. Only the caller's own backups count:
    * otherwise the remaining capacity would reveal whether a person is enrolled.
    */
-  private async requireFewBackups(tx: Tx, { lookupTag, enrolment }: NewBackup): Promise<void> {
-    const { ownerKey, backupId } = enrolment.manifest.body.header;
-    const others = await this.backups.countOthers(tx, { lookupTag, ownerKey, backupId });
-    if (others < LIMITS.backupsPerIdentity) return;
-    const max = String(LIMITS.backupsPerIdentity);
-    throw backupProblem('BACKUPS_TOO_MANY', `an owner key may have at most ${max} backups under one identity`);
+  private async requireFewBackups(tx: Tx, { lookupTag, enrolment }: NewBackup, now: number): Promise<void> {
+    const { header } = enrolment.manifest.body;
+    const held = await this.retained.listHeld(tx, lookupTag, header.ownerKey);
+    const counted = held.filter((row) => occupiesVersionSlot(row.delete_at, header, now));
+    const backupIds = new Set(counted.map((row) => row.backup_id));
+    // A take-over undoes deletions, so a key can hold more backups than it could enrol. It must be able to renew them.
+    if (!backupIds.has(header.backupId) && backupIds.size >= LIMITS.backupsPerIdentity) {
+      const max = String(LIMITS.backupsPerIdentity);
+      throw backupProblem('BACKUPS_TOO_MANY', `an owner key may have at most ${max} backups under one identity`);
+    }
+    // Without this limit, a thief's retained versions could push the owner's last one out of her claim.
+    if (held.length < LIMITS.versionsPerIdentity) return;
+    const rows = await this.retained.listManifests(tx, lookupTag, header.ownerKey);
+    const own = rows.filter(
+      ({ manifest }) => parseEnvelopeOf(manifest, 'manifest').body.header.ownerKey === header.ownerKey,
+    );
+    if (own.length < LIMITS.versionsPerIdentity) return;
+    const max = String(LIMITS.versionsPerIdentity);
+    throw backupProblem(
+      'VERSIONS_TOO_MANY',
+      `an owner key may have at most ${max} unerased versions under one identity`,
+    );
   }
 
   /** Counted per owner key, so that a stolen key cannot use up the capacity of the key that a recovery installs. */

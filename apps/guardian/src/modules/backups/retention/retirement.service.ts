@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import {
   isCommittedNowhere,
+  isReached,
   isSuccessorHeld,
   parseEnvelopeOf,
   stagingCutoffs,
@@ -11,6 +12,7 @@ import { FederationService } from '../../membership/federation.service.js';
 import { StatementRepository } from '../../statements/statement.repository.js';
 import { BackupContentService } from '../storage/backup-content.service.js';
 import { BackupRepository, type DueRow } from '../storage/backup.repository.js';
+import { VersionColumnsService } from '../storage/version-columns.service.js';
 import { DueVersionsRepository } from './due-versions.repository.js';
 import { DueVersionsService } from './due-versions.service.js';
 import { HoldingsService } from './holdings.service.js';
@@ -36,6 +38,7 @@ export class RetirementService {
     private readonly decisions: DueVersionsService,
     private readonly federation: FederationService,
     private readonly holdings: HoldingsService,
+    private readonly columns: VersionColumnsService,
   ) {}
 
   /** Erases a version's content and refunds its quota. Returns false if its status was not `from`. */
@@ -86,6 +89,7 @@ export class RetirementService {
     for (let [found, kept] = [BATCH, 0]; found === BATCH && signal?.aborted !== true;) {
       const rows = await list(this.db, kept);
       if (rows.length === 0) break;
+      if (await this.postponeEarly(rows, now)) continue;
       const dispensable = await this.selectDispensable(rows, now, signal);
       // It is decided again, because a claim or a commit may have arrived while the peers were asked.
       if (dispensable.size > 0)
@@ -103,6 +107,23 @@ export class RetirementService {
       kept += rows.length - dispensable.size;
     }
     return retired;
+  }
+
+  /**
+   * Corrects dates of erasure that are too early, such as the seven days that releases before 0.12 stored. Such a version
+   * would stay due, and cause a transfer of records every minute.
+   *
+   * @returns Whether any of these versions is no longer due.
+   */
+  private async postponeEarly(rows: readonly DueRow[], now: number): Promise<boolean> {
+    let isPostponed = false;
+    for (const { backup_id: backupId, manifest_id: id } of rows.filter(({ status }) => status !== 'staged')) {
+      const right = (await this.columns.findStale(this.db, backupId, now)).get(id);
+      if (right === undefined || isReached(right.delete_at, now)) continue;
+      await this.db.write((tx) => this.columns.refresh(tx, backupId, now));
+      isPostponed = true;
+    }
+    return isPostponed;
   }
 
   /** Keeps staged shares that an absent guardian may have committed, and a version whose successor cannot be opened. */

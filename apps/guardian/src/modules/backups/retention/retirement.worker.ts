@@ -5,6 +5,9 @@ import { TaskRegistry } from '../../../platform/tasks/task-registry.js';
 import { RetirementService } from './retirement.service.js';
 
 const RETRY_MS = 10 * 60_000;
+const DAY_MS = 86_400_000;
+
+type DailyTask = (now: number, signal: AbortSignal) => Promise<void>;
 
 /**
  * Retires due versions, but only as of a time at which this node was in sync with a quorum. A node that was offline or
@@ -13,7 +16,9 @@ const RETRY_MS = 10 * 60_000;
 @Injectable()
 export class RetirementWorker {
   readonly #task: RepeatingTask;
+  readonly #daily: DailyTask[] = [];
   #syncedAt = 0;
+  #dailyAt = 0;
 
   constructor(
     private readonly retirement: RetirementService,
@@ -28,6 +33,11 @@ export class RetirementWorker {
     });
   }
 
+  /** Adds a task that follows the first sweep after a start, and then one sweep a day. It gets that sweep's time. */
+  onDaily(task: DailyTask): void {
+    this.#daily.push(task);
+  }
+
   hasDue(now: number): Promise<boolean> {
     return this.retirement.hasDue(now);
   }
@@ -39,7 +49,11 @@ export class RetirementWorker {
   }
 
   private async sweep(signal: AbortSignal): Promise<void> {
-    const retired = await this.retirement.sweep(this.#syncedAt, signal);
+    const now = this.#syncedAt;
+    const retired = await this.retirement.sweep(now, signal);
     if (retired > 0) this.log.info({ retired }, 'backups retired');
+    if (Math.abs(now - this.#dailyAt) < DAY_MS) return;
+    for (const task of this.#daily) await task(now, signal);
+    this.#dailyAt = now;
   }
 }

@@ -18,15 +18,6 @@ export const queries = {
     selectRows('backups', VERSION).where('backup_id', '=', backupId).orderBy('backup_version', 'desc'),
   ),
   byManifest: precompile((manifestId: string) => selectRows('backups', BACKUP).where('manifest_id', '=', manifestId)),
-  countOthers: precompile((lookupTag: Uint8Array, ownerKey: string, backupId: string) =>
-    kysely
-      .selectFrom('backups')
-      .select(kysely.fn.count('backup_id').distinct().as('n'))
-      .where('lookup_tag', '=', lookupTag)
-      .where('owner_key', '=', ownerKey)
-      .where('backup_id', '<>', backupId)
-      .where('status', 'in', LIVE_STATUSES),
-  ),
   live: precompile((backupId: string) =>
     liveVersions(backupId).select(columnsOf(BACKUP)).orderBy('backup_version', 'desc'),
   ),
@@ -57,6 +48,7 @@ export const queries = {
       .selectFrom(ranked.as('ranked'))
       .select(columnsOf(BACKUP))
       .orderBy('turn')
+      .orderBy((eb) => eb.case().when('delete_at', 'is', null).then(0).else(1).end())
       .orderBy('backup_id')
       .limit(limit);
   }),

@@ -14,6 +14,7 @@ import { LostVersionRepository } from './lost-version.repository.js';
 import { PayloadRepository } from './payload.repository.js';
 import { PendingRecordService } from './pending-record.service.js';
 import { QuotaService } from './quota.service.js';
+import { RetainedVersionRepository } from './retained-version.repository.js';
 import { StoredVersionRepository } from './stored-version.repository.js';
 import { VersionColumnsService } from './version-columns.service.js';
 import { VersionIntegrityService } from './version-integrity.service.js';
@@ -32,6 +33,7 @@ const EXPORTED = [
   PayloadRepository,
   PendingRecordService,
   QuotaService,
+  RetainedVersionRepository,
   StoredVersionRepository,
   VersionColumnsService,
   VersionIntegrityService,

@@ -77,10 +77,6 @@ export class BackupRepository {
     return (await reader.all(query.orderBy('owner_key').limit(limit))).map((row) => row.owner_key);
   }
 
-  countOthers(reader: Reads, of: { lookupTag: Uint8Array; ownerKey: string; backupId: string }): Promise<number> {
-    return reader.scalar(queries.countOthers(of.lookupTag, of.ownerKey, of.backupId));
-  }
-
   /**
    * Committed versions under an identity, oldest first. If there are more than a claim can list, every owner key gets one
    * place before any gets a second: first keys that enrolled with an invite, then the oldest. An attacker who plants

@@ -9,8 +9,8 @@ const addUsage = (ownerKey: string, bytes: number) =>
     .updateTable('owners')
     .set((eb) => ({ used_bytes: eb('used_bytes', '+', bytes) }))
     .where('owner_key', '=', ownerKey);
-const addWithinQuota = precompile((ownerKey: string, bytes: number) =>
-  addUsage(ownerKey, bytes).where((eb) => eb(eb('used_bytes', '+', bytes), '<=', eb.ref('quota_bytes'))),
+const addWithinQuota = precompile((ownerKey: string, bytes: number, counted: number) =>
+  addUsage(ownerKey, bytes).where((eb) => eb(eb('used_bytes', '+', counted), '<=', eb.ref('quota_bytes'))),
 );
 
 /** Owner keys, each with its storage quota and usage on this node. */
@@ -42,9 +42,12 @@ export class OwnerRepository {
     else await this.insert(tx, { ...former, owner_key: to, used_bytes: 0 });
   }
 
-  /** @returns Whether the key is known and the bytes fit its quota. Otherwise nothing changes. */
-  async addBytes(tx: Tx, ownerKey: string, bytes: number): Promise<boolean> {
-    return (await tx.run(addWithinQuota(ownerKey, bytes))) === 1;
+  /**
+   * @param exempt - The part of the key's usage that does not count against its quota.
+   * @returns Whether the key is known and the bytes fit its quota. Otherwise nothing changes.
+   */
+  async addBytes(tx: Tx, ownerKey: string, bytes: number, exempt = 0): Promise<boolean> {
+    return (await tx.run(addWithinQuota(ownerKey, bytes, bytes - exempt))) === 1;
   }
 
   /** Counts bytes that must be stored even beyond the quota. Does nothing for an unknown key. */

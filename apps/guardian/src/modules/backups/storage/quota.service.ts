@@ -1,9 +1,11 @@
 import { Injectable } from '@nestjs/common';
-import type { FederationPolicies } from '@wardkeep/protocol/internal';
+import { type FederationPolicies, LIMITS } from '@wardkeep/protocol/internal';
+import { Clock } from '../../../platform/clock/clock.js';
 import type { Reads, Tx } from '../../../platform/database/index.js';
 import { type InviteRow, InvitesRepository } from '../../federation/invites/invites.repository.js';
 import { backupProblem } from './backup-problems.js';
 import { OwnerRepository } from './owner.repository.js';
+import { RetainedVersionRepository } from './retained-version.repository.js';
 
 /** Quota of an owner key without an invite, as a multiple of the maximum payload size. */
 const OPEN_QUOTA_PAYLOADS = 4;
@@ -27,6 +29,8 @@ export class QuotaService {
   constructor(
     private readonly owners: OwnerRepository,
     private readonly invites: InvitesRepository,
+    private readonly retained: RetainedVersionRepository,
+    private readonly clock: Clock,
   ) {}
 
   /**
@@ -40,14 +44,34 @@ export class QuotaService {
     const quota = owner === null ? await this.initialQuotaOf(reader, request) : owner.quota_bytes;
     // An oversized payload is left to verification, which has its own error code for it.
     const needed = (owner?.used_bytes ?? 0) + Math.min(bytes, policies.payloadBytes);
-    if (needed <= quota) return;
+    const fitsIn = (quotaBytes: number) => this.fits(reader, ownerKey, needed, quotaBytes);
+    if (await fitsIn(quota)) return;
     const invite = await this.findPresented(reader, request);
-    if (invite === null || needed > invite.quotaBytes) throw exceeded();
+    if (invite === null || !(await fitsIn(invite.quotaBytes))) throw exceeded();
     const problem = findLapse(invite, request.now);
     if (problem !== null) throw problem;
     if (invite.used < invite.uses) return;
     // A concurrent request from the same key may have just raised the quota with the last use.
-    if (needed > ((await this.owners.find(reader, ownerKey))?.quota_bytes ?? 0)) throw usedUp(invite);
+    if (!(await fitsIn((await this.owners.find(reader, ownerKey))?.quota_bytes ?? 0))) throw usedUp(invite);
+  }
+
+  /** Retained versions have their own allowance, which grows with the quota. Only what exceeds it uses the quota. */
+  private async findAllowanceUsed(reader: Reads, ownerKey: string, quota: number): Promise<number> {
+    return Math.min(
+      await this.retained.sumFreedBytes(reader, ownerKey, this.clock.now()),
+      LIMITS.retainedQuotas * quota,
+    );
+  }
+
+  private async fits(reader: Reads, ownerKey: string, needed: number, quota: number): Promise<boolean> {
+    return needed <= quota || needed <= quota + (await this.findAllowanceUsed(reader, ownerKey, quota));
+  }
+
+  /** @returns Whether the bytes fit. Otherwise nothing changes. */
+  private async addBytes(tx: Tx, ownerKey: string, bytes: number): Promise<boolean> {
+    if (await this.owners.addBytes(tx, ownerKey, bytes)) return true;
+    const quota = (await this.owners.find(tx, ownerKey))?.quota_bytes ?? 0;
+    return this.owners.addBytes(tx, ownerKey, bytes, await this.findAllowanceUsed(tx, ownerKey, quota));
   }
 
   private async initialQuotaOf(reader: Reads, request: QuotaRequest): Promise<number> {
@@ -71,7 +95,7 @@ export class QuotaService {
     if (owner !== null) {
       const quota = await this.raised(tx, request, owner.quota_bytes);
       if (quota > owner.quota_bytes) await this.owners.raiseQuota(tx, ownerKey, quota);
-      if (await this.owners.addBytes(tx, ownerKey, bytes)) return;
+      if (await this.addBytes(tx, ownerKey, bytes)) return;
       throw exceeded();
     }
     const granted = await this.admit(tx, request);
@@ -87,7 +111,7 @@ export class QuotaService {
    */
   async reserveForStatement(tx: Tx, ownerKey: string, bytes: number): Promise<void> {
     if (!(await this.owners.isKnown(tx, ownerKey))) return;
-    if (!(await this.owners.addBytes(tx, ownerKey, bytes)))
+    if (!(await this.addBytes(tx, ownerKey, bytes)))
       throw backupProblem('QUOTA_EXCEEDED', 'statement exceeds the quota of this owner key');
   }
 

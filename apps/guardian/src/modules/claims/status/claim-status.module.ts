@@ -21,6 +21,7 @@ const EXPORTED = [
   ClaimRepository,
   ClaimSettlementService,
   ClaimStatusService,
+  KeptVersionsService,
   OverrideRecordService,
   OwnerRecordService,
   RelatedItemsService,
@@ -30,7 +31,7 @@ const EXPORTED = [
 /** Derives a claim's status from its statements, and keeps the stored status up to date. */
 @Module({
   imports: [BackupsModule],
-  providers: [...EXPORTED, CheckUpClaimsService, KeptVersionsService, OverrideQuorumService],
+  providers: [...EXPORTED, CheckUpClaimsService, OverrideQuorumService],
   exports: EXPORTED,
 })
 export class ClaimStatusModule {}

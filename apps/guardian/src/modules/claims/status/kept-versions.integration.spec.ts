@@ -85,6 +85,28 @@ describeOnBothEngines('when a version is due for erasure', (databases) => {
     expect(await node.retirement.sweep(node.clock.now())).toBe(1);
   });
 
+  it('keeps a backup for 120 days although an earlier release stored seven', async () => {
+    await remove(first);
+    const onDay = (day: number) => node.clock.now() + day * DAY;
+    await node.db.write((tx) => node.backups.setDerived(tx, first.manifest.id, { delete_at: onDay(7) }));
+    expect(await node.retirement.sweep(onDay(8))).toBe(0);
+    expect(await node.retirement.hasDue(onDay(119))).toBe(false);
+    expect(await node.retirement.sweep(onDay(120))).toBe(1);
+  });
+
+  it('opens a thief’s deleted backup to a claim of day 100 only after an override that ends past its retention', async () => {
+    await remove(first);
+    node.clock.time += 100 * DAY;
+    const built = await ada.approvedClaim();
+    node.clock.time += 15 * DAY;
+    expect(await ada.release(built, first)).toBe('BACKUP_SUPERSEDED');
+    const fields = { claimId: built.claim.id, backupId: idOf(first), ownerKey: textOf(keyOf('ada')) };
+    for (const index of node.quorum) await node.takeAs(index, 'override', fields);
+    node.clock.time += 7 * DAY;
+    expect(await node.retirement.sweep(node.clock.now())).toBe(0);
+    expect(await ada.release(built, first)).toBe('ok');
+  });
+
   it('erases nothing because of a wrong column, and corrects the columns of versions and claims', async () => {
     const renewed = await node.enrol('ada', {}, RENEWAL);
     const checks = node.get(ColumnCheckService);
@@ -92,6 +114,8 @@ describeOnBothEngines('when a version is due for erasure', (databases) => {
     const right = await columns();
     await node.db.write((tx) => tx.execute('UPDATE backups SET delete_at = 1, policy_number = 77'));
     expect(await node.retirement.sweep(node.clock.now())).toBe(0);
+    expect(await columns()).toEqual(right);
+    await node.db.write((tx) => tx.execute('UPDATE backups SET delete_at = NULL, policy_number = 77'));
     expect([await checks.checkBackup(renewed.manifest.id), await checks.checkBackup(first.manifest.id)]).toEqual([
       true,
       false,

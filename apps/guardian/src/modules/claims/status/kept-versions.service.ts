@@ -17,10 +17,10 @@ export class KeptVersionsService {
     private readonly claimStatus: ClaimStatusService,
     private readonly owners: OwnerRecordService,
   ) {
-    due.keepWhile((reader, row, now) => this.#isKept(reader, row, now));
+    due.keepWhile((reader, row, now) => this.isKept(reader, row, now));
   }
 
-  async #isKept(reader: Reads, row: BackupRow, now: number): Promise<boolean> {
+  async isKept(reader: Reads, row: BackupRow, now: number): Promise<boolean> {
     for (const kind of ['recovery', 'inheritance'] as const) {
       const item = await this.owners.getItem(reader, row, kind);
       if (isKeptByOverride(item.record)) return true;
