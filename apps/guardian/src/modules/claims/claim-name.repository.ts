@@ -55,16 +55,6 @@ export class ClaimNameRepository {
     await tx.run(kysely.deleteFrom('claim_names').where('claim_id', '=', claimId));
   }
 
-  /** Whether heirs with an approved claim may still obtain a backup. */
-  async isAwaited(reader: Reads, backupId: string, now: number): Promise<boolean> {
-    const query = namedBackups(backupId)
-      .innerJoin('claims as c', 'c.claim_id', 'n.claim_id')
-      .where((eb) =>
-        eb.or([eb('c.status', '=', 'approved'), eb('c.status', '=', 'released').and('c.expires_at', '>=', now)]),
-      );
-    return reader.exists(query);
-  }
-
   /** Claims that name a person, with those that can still be released first. Each was admitted by a guardian. */
   async listClaims(reader: Reads, lookupTag: Uint8Array, limit: number): Promise<string[]> {
     return (await reader.all(selectClaims(lookupTag, limit), CLAIM)).map((row) => row.claim_id);

@@ -7,6 +7,7 @@ import type { Reads, Row, RowOf, Shape, Tx } from '../../../platform/database/in
 export type PlanKeyRow = Row<'plan_keys'>;
 
 const ATTACHED = { seq: 'integer', id: 'text', text: 'text', attachments: 'text?' } as const;
+const FOLLOWED = { seq: 'integer', followed_in: 'text?' } as const;
 
 const policiesOf = (backupId: string) =>
   kysely.selectFrom('statements').where('backup_id', '=', backupId).where('type', '=', 'policy');
@@ -54,17 +55,26 @@ export class PlanKeyRepository {
     await tx.run(kysely.updateTable('plan_keys').set(resealed).where('policy_id', '=', policyId));
   }
 
-  /** Ids of a backup's policies that are not in force and whose successor arrived before a time. */
-  async listReplaced(reader: Reads, backupId: string, before: number, inForce: readonly string[]): Promise<string[]> {
-    const successor = policiesOf(backupId)
-      .select((eb) => eb.fn.max('seq').as('seq'))
-      .where('received_at', '<', before);
-    // An empty list would match no row.
-    const query = policiesOf(backupId)
-      .select('id')
-      .where('id', 'not in', ['', ...inForce])
-      .where('seq', '<', successor);
-    return (await reader.all(query)).map((row) => row.id);
+  /**
+   * A page of all policies, so that the work per query is bounded. `followed_in` is the backup of a policy whose plan is
+   * still stored, although another policy had followed it by a time. It is null for the rest.
+   */
+  pageFollowed(reader: Reads, before: number, after: number, limit: number): Promise<RowOf<typeof FOLLOWED>[]> {
+    const query = kysely.selectFrom('statements as s').select((eb) => {
+      const key = eb.selectFrom('plan_keys as k').select('k.epoch').whereRef('k.policy_id', '=', 's.id');
+      const later = eb
+        .selectFrom('statements as later')
+        .select('later.seq')
+        .whereRef('later.backup_id', '=', 's.backup_id')
+        .where('later.type', '=', 'policy')
+        .whereRef('later.seq', '<>', 's.seq')
+        .whereRef('later.received_at', '>=', 's.received_at')
+        .where('later.received_at', '<=', before);
+      const isFollowed = eb.and([eb('s.attachments', 'is not', null).or(eb.exists(key)), eb.exists(later)]);
+      return ['s.seq', eb.case().when(isFollowed).then(eb.ref('s.backup_id')).end().as('followed_in')];
+    });
+    const policies = query.where('s.manifest_id', 'is', null).where('s.type', '=', 'policy');
+    return reader.all(policies.where('s.seq', '>', after).orderBy('s.seq').limit(limit), FOLLOWED);
   }
 
   /** A page of the policies that have attachments. The condition on `manifest_id` selects the index. */

@@ -9,7 +9,6 @@ import { ClaimNotifier } from '../claim-notifier.js';
 import { ClaimRepository } from '../claim.repository.js';
 import { EvidenceRepository } from '../evidence/evidence.repository.js';
 import { KeptDetailsRepository } from '../identity/kept-details.repository.js';
-import { PlanErasureService } from './plan-erasure.service.js';
 
 /** Claims erased per transaction. */
 const BATCH = 50;
@@ -28,7 +27,6 @@ export class ClaimErasureService {
     private readonly names: ClaimNameRepository,
     private readonly evidence: EvidenceRepository,
     private readonly kept: KeptDetailsRepository,
-    private readonly plans: PlanErasureService,
     private readonly kinds: ClaimKindRegistry,
     private readonly notifier: ClaimNotifier,
   ) {}
@@ -37,13 +35,11 @@ export class ClaimErasureService {
   async sweep(now: number): Promise<number> {
     const before = now - LIMITS.keptSeconds * 1000;
     const ended = { ended: before, released: now - LIMITS.keptReleasedSeconds * 1000, now };
-    const claims = await eraseInBatches(
+    return eraseInBatches(
       this.db,
       (limit) => this.claims.listErasable(this.db, ended, limit),
       (tx, claimId) => this.eraseClaim(tx, claimId, now),
     );
-    await this.plans.sweep(now);
-    return claims;
   }
 
   /** Erases names, evidence, contacts and notification records. The lookup tag stays, so an owner sees the claim. */
@@ -55,10 +51,7 @@ export class ClaimErasureService {
     await this.evidence.dropOf(tx, claimId);
     await this.parked.forget(tx, claimId);
     await this.notifier.forget(tx, claimId);
-    const tags = (await this.names.list(tx, claimId)).map((name) => name.lookup_tag);
     await this.names.drop(tx, claimId);
-    // Replaced plans were retained for as long as this claim was waiting.
-    for (const tag of tags) await this.plans.eraseUnder(tx, tag, now);
   }
 }
 

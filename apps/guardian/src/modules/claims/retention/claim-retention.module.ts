@@ -7,12 +7,11 @@ import { ClaimStatusModule } from '../status/claim-status.module.js';
 import { ClaimErasureService } from './claim-erasure.service.js';
 import { ClaimExpiryWorker } from './claim-expiry.worker.js';
 import { PlanErasureService } from './plan-erasure.service.js';
-import { StatementAgeRepository } from './statement-age.repository.js';
 
 /** Expiry of claims and erasure of personal data. */
 @Module({
   imports: [BackupsModule, ClaimIdentityModule, ClaimStatusModule, EvidenceModule, ReplicationModule],
-  providers: [ClaimErasureService, ClaimExpiryWorker, PlanErasureService, StatementAgeRepository],
+  providers: [ClaimErasureService, ClaimExpiryWorker, PlanErasureService],
   exports: [ClaimExpiryWorker],
 })
 export class ClaimRetentionModule {}

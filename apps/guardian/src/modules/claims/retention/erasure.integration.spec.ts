@@ -10,6 +10,7 @@ import { listRows } from '../../../testing/tables.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { MembershipRepository } from '../../membership/membership.repository.js';
 import { MemoryRepository } from '../../membership/memory.repository.js';
+import { PlanErasureService } from './plan-erasure.service.js';
 
 describeOnBothEngines('when personal data is no longer needed', (databases) => {
   describe.each(epochsOn(databases, EPOCHS))('in %s', (_, build) => {
@@ -24,6 +25,7 @@ describeOnBothEngines('when personal data is no longer needed', (databases) => {
     const later = async (ms: number) => {
       node.clock.time += ms;
       await node.sweeper.sweep();
+      await node.get(PlanErasureService).sweep(node.clock.now());
     };
     const withdraw = (built: BuiltClaim) => {
       const text = node.signAsClaimant(built, 'withdraw', { claimId: built.claim.id });
@@ -102,17 +104,18 @@ describeOnBothEngines('when personal data is no longer needed', (databases) => {
       expect([await countWithParcels('claim'), await node.count('claims', 'erased_at IS NULL')]).toEqual([0, 0]);
     });
 
-    it('erases a replaced plan after 90 days, unless a certified inheritance claim is waiting', async () => {
+    it('erases a replaced plan after 120 days, unless a claim is live', async () => {
       const sealed = await node.enrol('ada', undefined, { heirs: INHERITANCE_POLICY });
       const { backupId } = sealed.manifest.body.header;
       const again = { backupId, number: 2, paths: sealed.policy.body.paths, plan: null, parcelDigests: [] };
       await node.sayAs('ada', 'policy', again);
+      await later(110 * DAY);
       const built = await heirs.claim();
-      await heirs.certify(built, sealed);
-      await later(90 * DAY + 1);
+      await heirs.admitAs(node.others[0]!, built);
+      await later(10 * DAY);
       expect(await countWithParcels('policy')).toBe(1);
       await withdraw(built);
-      await later(90 * DAY + 1);
+      await later(1);
       expect(await countWithParcels('policy')).toBe(0);
     });
 

@@ -9,7 +9,7 @@ import { HEIR, INHERITANCE_POLICY, DAY, heirsOn, NOTARY } from '../../../testing
 import { deleteRows, updateRows } from '../../../testing/tables.js';
 import { PlanKeyService } from '../../backups/policies/plan-key.service.js';
 import { PlanService } from '../../backups/policies/plan.service.js';
-import { ClaimErasureService } from './claim-erasure.service.js';
+import { PlanErasureService } from './plan-erasure.service.js';
 
 const PLAN = {
   executors: [{ digest: NOTARY, nonce: NOTARY, identity: HEIR, contact: 'at the notary', mail: null, language: 'de' }],
@@ -64,13 +64,27 @@ describeOnBothEngines('when the epoch in which a plan was sealed ends', (databas
     expect([await factsOf(sealed), await factsOf(later)]).toEqual([PLAN.facts, 'born in Wil']);
   });
 
-  it('keeps a replaced plan readable until its erasure after 90 days', async () => {
+  it('keeps a replaced plan readable until its erasure after 120 days', async () => {
     await replace();
     await moveAndErase();
     expect(await factsOf(sealed)).toBe(PLAN.facts);
-    node.clock.time += 90 * DAY + 1;
-    await node.get(ClaimErasureService).sweep(node.clock.now());
+    node.clock.time += 120 * DAY;
+    await node.get(PlanErasureService).sweep(node.clock.now());
     expect([await factsOf(sealed), await node.count('plan_keys')]).toEqual([undefined, 0]);
+  });
+
+  it('erases a plan that a renewal replaced, but not before its version', async () => {
+    const renewed = await node.enrol('ada', undefined, { backupVersion: 2, number: 2, plan: { facts: 'new' } });
+    const sweep = async () => {
+      await node.get(PlanErasureService).sweep(node.clock.now());
+      return [await factsOf(sealed), await factsOf(renewed)];
+    };
+    node.clock.time += 960 * DAY;
+    expect(await sweep()).toEqual([PLAN.facts, 'new']);
+    await node.db.write((tx) =>
+      node.retirement.retire(tx, sealed.manifest.id, 'committed', 'superseded', node.clock.now()),
+    );
+    expect(await sweep()).toEqual([undefined, 'new']);
   });
 
   it('throws EPOCH_OVER for a client’s plan sealed to the old epoch, but accepts a peer’s', async () => {

@@ -1,69 +1,77 @@
 import { Injectable } from '@nestjs/common';
-import { LIMITS } from '@wardkeep/protocol/internal';
-import { Database, type Tx } from '../../../platform/database/index.js';
-import { SettingsRepository } from '../../../platform/settings/settings.repository.js';
+import { addSeconds, erasablePlans, isKeptAfterRestore, LIMITS, memoryOf } from '@wardkeep/protocol/internal';
+import { Database, type Reads } from '../../../platform/database/index.js';
 import { PlanKeyRepository } from '../../backups/policies/plan-key.repository.js';
-import { BackupRepository } from '../../backups/storage/backup.repository.js';
+import { RetirementWorker } from '../../backups/retention/retirement.worker.js';
+import { BackupRepository, type BackupRow } from '../../backups/storage/backup.repository.js';
+import { PendingRecordService } from '../../backups/storage/pending-record.service.js';
+import { FederationService } from '../../membership/federation.service.js';
 import { StatementRepository } from '../../statements/statement.repository.js';
-import { ClaimNameRepository } from '../claim-name.repository.js';
-import { StatementAgeRepository } from './statement-age.repository.js';
+import { ClaimRepository } from '../claim.repository.js';
+import { KeptVersionsService } from '../status/kept-versions.service.js';
+import { OwnerRecordService } from '../status/owner-record.service.js';
 
-/** Statements scanned per transaction. */
+/** Policies scanned per query. */
 const PAGE = 500;
-const KEPT_MS = LIMITS.keptSeconds * 1000;
+const KINDS = ['recovery', 'inheritance'] as const;
 
-/** Erases the plans of replaced policies after their retention period. */
+/** Erases replaced plans after their retention. It stores no position, so a plan that is kept today is considered again. */
 @Injectable()
 export class PlanErasureService {
   constructor(
     private readonly db: Database,
-    private readonly settings: SettingsRepository,
+    private readonly federation: FederationService,
     private readonly statements: StatementRepository,
-    private readonly ages: StatementAgeRepository,
     private readonly backups: BackupRepository,
     private readonly planKeys: PlanKeyRepository,
-    private readonly names: ClaimNameRepository,
-  ) {}
-
-  /** Erases the plans whose retention period has ended. */
-  async sweep(now: number): Promise<void> {
-    while (await this.erasePlans(now));
+    private readonly pending: PendingRecordService,
+    private readonly claims: ClaimRepository,
+    private readonly owners: OwnerRecordService,
+    private readonly kept: KeptVersionsService,
+    worker: RetirementWorker,
+  ) {
+    worker.onDaily((now, signal) => this.sweep(now, signal));
   }
 
-  /** Erases the replaced plans of all backups under an identity. */
-  async eraseUnder(tx: Tx, lookupTag: Uint8Array, now: number): Promise<void> {
-    for (const { backup_id: backupId } of await this.backups.listByIdentity(tx, lookupTag))
-      await this.erasePlansOf(tx, backupId, now);
+  /** @param now - A time at which this node's records were complete. */
+  async sweep(now: number, signal?: AbortSignal): Promise<void> {
+    const before = addSeconds(now, -LIMITS.withdrawnSeconds);
+    for (let after: number | undefined = 0; after !== undefined && signal?.aborted !== true;) {
+      const page = await this.planKeys.pageFollowed(this.db, before, after, PAGE);
+      for (const backupId of new Set(page.flatMap((row) => row.followed_in ?? []))) await this.#erase(backupId, now);
+      after = page.at(PAGE - 1)?.seq;
+    }
   }
 
-  /**
-   * Processes one page. A policy ends earlier plans once it is old enough itself, so a cursor visits each statement
-   * once, in order of arrival.
-   *
-   * @returns Whether there may be more.
-   */
-  private async erasePlans(now: number): Promise<boolean> {
-    const before = now - KEPT_MS;
-    const after = Number((await this.settings.find('erasure-cursor')) ?? 0);
-    const [next] = await this.ages.listAfter(this.db, after, 1);
-    if (next === undefined || next.received_at >= before) return false;
-    const page = await this.ages.listAfter(this.db, after, PAGE);
-    const young = page.findIndex((row) => row.received_at >= before);
-    const due = young < 0 ? page : page.slice(0, young);
-    const policies = due.filter(({ type }) => type === 'policy').flatMap((row) => row.backup_id ?? []);
-    await this.db.write(async (tx) => {
-      for (const backupId of new Set(policies)) await this.erasePlansOf(tx, backupId, now);
-      await this.settings.save(tx, 'erasure-cursor', String(due.at(-1)?.seq ?? after));
+  #erase(backupId: string, now: number): Promise<void> {
+    return this.db.write(async (tx) => {
+      const ids = await this.#listErasable(tx, backupId, now);
+      if (ids.length === 0) return;
+      await this.statements.dropAttachments(tx, { id: ids }, ['policy']);
+      await this.planKeys.drop(tx, ids);
     });
-    return young < 0 && page.length === PAGE;
   }
 
-  private async erasePlansOf(tx: Tx, backupId: string, now: number): Promise<void> {
-    // People listed in a plan when an approved claim arrived are notified until that claim ends.
-    if (await this.names.isAwaited(tx, backupId, now)) return;
-    const inForce = (await this.backups.listVersions(tx, backupId)).map((version) => version.policy_id);
-    const replaced = await this.planKeys.listReplaced(tx, backupId, now - KEPT_MS, [...new Set(inForce)]);
-    await this.statements.dropAttachments(tx, { id: replaced }, ['policy']);
-    await this.planKeys.drop(tx, replaced);
+  async #listErasable(reader: Reads, backupId: string, now: number): Promise<string[]> {
+    const live = await this.backups.listLive(reader, backupId);
+    const newest = live.find(({ status }) => status !== 'staged');
+    if (newest === undefined) return [];
+    if ((await this.pending.findLocked(reader, [{ kind: 'backup', id: backupId }])).size > 0) return [];
+    for (const row of live) if (await this.#isClaimed(reader, row, now)) return [];
+    const forOwner = await this.owners.getItem(reader, newest, 'recovery');
+    if (isKeptAfterRestore(memoryOf(await this.federation.current()), now, forOwner.versions[0])) return [];
+    // An override may void a policy for only one kind of claim.
+    const unusedByHeirs = new Set(erasablePlans(await this.owners.getItem(reader, newest, 'inheritance'), now));
+    return erasablePlans(forOwner, now).filter(
+      (id) => unusedByHeirs.has(id) && live.every((row) => row.policy_id !== id),
+    );
+  }
+
+  /** Even a claim that keeps no version is judged by the plans of the day on which it opened. */
+  async #isClaimed(reader: Reads, row: BackupRow, now: number): Promise<boolean> {
+    for (const kind of KINDS)
+      for (const claimId of await this.claims.listUnended(reader, row.lookup_tag, kind, now))
+        if ((await this.claims.find(reader, claimId))?.status !== 'withdrawn') return true;
+    return this.kept.isKept(reader, row, now);
   }
 }

@@ -1,0 +1,34 @@
+/** Which plans may be erased (docs/protocol/owner.md). Times are milliseconds since 1970. */
+import { LIMITS } from '../limits.js';
+import { applicablePolicies } from './conditions/applicable-policies.js';
+import type { ItemState } from './owner/owner-state.js';
+import type { ItemRecord } from './owner/records.js';
+import type { StandingPolicy } from './owner/standing-policies.js';
+import type { VersionState } from './owner/versions.js';
+
+/** A replaced plan is retained as long as a replaced version, whether its successor is looser or not. */
+const RETENTION = { seconds: LIMITS.withdrawnSeconds, isLooser: () => true };
+
+/**
+ * A plan may be erased once a later policy has stood for a whole retention, unless a version still needs the plan (promise 6).
+ * Until then an override can bring the plan back. Claims and overrides keep plans as they keep versions.
+ *
+ * @returns the ids of the plans' policies
+ */
+export function erasablePlans({ record, versions }: ItemState, now: number): string[] {
+  const retained = versions
+    .flatMap((version) => [version.policies, ...version.keptPolicies, policiesUntilRenewal(record, version)])
+    .map((policies) => applicablePolicies(policies, RETENTION, now));
+  const needed = new Set(retained.flat().map(({ id }) => id));
+  const oldestRetained = retained.flatMap((policies) => policies.slice(0, 1));
+  return record.policies
+    .filter(({ id, body }) => !needed.has(id) && oldestRetained.some((later) => later.body.number > body.number))
+    .map(({ id }) => id);
+}
+
+/** A replaced version comes back with the plan that it last had, if its renewal is voided or dropped (promise 1). */
+function policiesUntilRenewal(item: ItemRecord, { backupVersion, policies }: VersionState): StandingPolicy[] {
+  const renewals = item.commits.filter((each) => each.backupVersion > backupVersion);
+  const theirs = item.policies.filter(({ id }) => renewals.some(({ policyId }) => policyId === id));
+  return policies.filter(({ body }) => theirs.every((renewal) => body.number < renewal.body.number));
+}
