@@ -85,6 +85,7 @@ export * from './decision/dated-overrides.js';
 export * from './decision/derive-claim.js';
 export * from './decision/erasure.js';
 export * from './decision/plan-erasure.js';
+export * from './decision/renaming.js';
 export * from './decision/heirs/certificate-time.js';
 export * from './decision/heirs/death-checks.js';
 export * from './decision/heirs/earlier-claim.js';

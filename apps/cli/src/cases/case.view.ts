@@ -95,10 +95,13 @@ const UNCLAIMABLE = Object.freeze({
 });
 
 function historyLines(backup: CaseBackup): string[] {
-  const { deletedAt = null, isSuperseded } = backup;
+  const { deletedAt = null, renamedAt = null, isSuperseded } = backup;
   const effect = isSuperseded ? 'only an override can undo that' : 'this claim can still open it';
   return [
     ...enrolmentLines(backup).map((line) => `    ${line}`),
+    ...(renamedAt === null
+      ? []
+      : [`    RENAMED with the owner key ${formatTime(renamedAt)}; only an override dated earlier can undo that`]),
     ...(deletedAt === null ? [] : [`    DELETED with the owner key ${formatTime(deletedAt)}; ${effect}`]),
   ];
 }

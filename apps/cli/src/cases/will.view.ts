@@ -22,6 +22,8 @@ export function willLines(will: CaseWill): string[] {
   const details = [
     ...enrolmentLines(will),
     `needs ${String(will.approvalsNeeded)} guardians`,
+    typeof will.renamedAt === 'number' &&
+      `RENAMED with the owner key ${formatTime(will.renamedAt)}; only an override dated earlier can undo that`,
     deletedAt !== null &&
       `DELETED with the owner key ${formatTime(deletedAt)}; override only if the claimant did not delete it`,
     changedAt !== null && `its conditions were loosened ${formatTime(changedAt)}`,

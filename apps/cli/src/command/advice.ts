@@ -14,6 +14,8 @@ const REPAIR_ADVICE =
 /** By the reason that a claim cannot open a backup. */
 export const UNAVAILABLE_ADVICE: Readonly<Record<UnavailableBackup['reason'], string>> = Object.freeze({
   damaged: REPAIR_ADVICE,
+  renamed:
+    'If the owner changed the name, claim it under the new one. If not, call a guardian now: they can override the owner key.',
   'after-release': 'It is newer than a release to this claim. To get it, open a new claim now: wardkeep claim open',
   expired:
     'The time to open it with this claim is over, or the guardians lost its latest version and brought back an older one. To get it, open a new claim now: wardkeep claim open',

@@ -61,7 +61,8 @@ export async function eraseSessionKeys(context: ClientContext, claim: OpenedClai
 
 /**
  * Guardians list all backups only once the federation's delay is over, and a damaged one once it is repaired. One that
- * the lost device has renewed since, or that has expired, needs a new claim, which only this claim's status tells her.
+ * the lost device has renewed since, or that has expired, needs a new claim, which only this claim's status tells her. A
+ * renamed one needs this claim for an override.
  */
 async function mayOpenMore(context: ClientContext, claim: OpenedClaim): Promise<boolean> {
   const { size } = claim.federation.config;
@@ -75,7 +76,7 @@ async function mayOpenMore(context: ClientContext, claim: OpenedClaim): Promise<
       wills.every(({ backupId }) => claim.stored.wills?.stored.some((id) => id === backupId)) &&
       unavailable.every(
         ({ reason, backupId }) =>
-          reason !== 'damaged' && (!['after-release', 'expired'].includes(reason) || held.has(backupId)),
+          reason !== 'damaged' && (!['renamed', 'after-release', 'expired'].includes(reason) || held.has(backupId)),
       ) &&
       backups.every(({ manifest }) => taken.has(manifest.body.header.backupId)),
   );

@@ -67,6 +67,7 @@ export type RestoreStep =
         | 'not-found'
         | 'locked'
         | 'damaged'
+        | 'renamed'
         | 'after-release'
         | 'left-behind'
         | 'deleted';

@@ -247,7 +247,7 @@ export const claimQueryResponse = z.object({
   /** True while a pause holds an item back. The dates include it. */
   hasPause: z.boolean().optional(),
   backups: z.array(claimedBackup).max(LIMITS.backupsPerClaim),
-  /** Backups that this claim cannot open, if any. `reason` is `deleted`, `left-behind`, `damaged`, `expired` or `after-release`. */
+  /** Backups that this claim cannot open, if any. `reason` is `deleted`, `renamed`, `left-behind`, `damaged`, `expired` or `after-release`. */
   unavailable: z.array(unavailableBackup).max(LIMITS.backupsPerClaim).optional(),
   /** The wills that an approved recovery can take over. Absent from releases that take over none. */
   wills: z.array(claimedWill).max(LIMITS.backupsPerClaim).optional(),

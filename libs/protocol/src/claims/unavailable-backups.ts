@@ -8,7 +8,14 @@ import type { ManifestHeader } from '../statements/backups.js';
 import { isReached } from '../times.js';
 
 /** Most pressing first. `after-release`: the owner committed the current version after a release to this claim. */
-export const UNAVAILABLE_REASONS = ['damaged', 'after-release', 'expired', 'left-behind', 'deleted'] as const;
+export const UNAVAILABLE_REASONS = [
+  'damaged',
+  'renamed',
+  'after-release',
+  'expired',
+  'left-behind',
+  'deleted',
+] as const;
 
 /** A backup under the claimed identity that the claim cannot open. */
 export interface UnavailableBackup {
@@ -39,6 +46,7 @@ export function unavailableBackups(
   kind: ClaimKind,
   versions: readonly ClaimedVersion[],
   lost: readonly LostBackup[],
+  wills: readonly ClaimedWill[] = [],
 ): UnavailableBackup[] {
   const { isForHeirs } = claimRules(kind);
   const own = versions.filter(({ state }) => state.heirs?.refusal?.code !== 'EXECUTOR_NOT_NAMED');
@@ -49,11 +57,19 @@ export function unavailableBackups(
     return isOlder ? [{ backupId, reason: 'expired' }] : [];
   });
   const hidden = own.filter((each) => each.isHidden).map(({ backupId }) => ({ backupId, reason: 'damaged' }) as const);
+  const renamed = [...own, ...wills].flatMap(({ backupId, renamedAt, deletedAt }): UnavailableBackup[] =>
+    renamedAt === null ? [] : [{ backupId, reason: isForHeirs && deletedAt !== null ? 'deleted' : 'renamed' }],
+  );
   // The owner may have closed the recovery path to heirs.
   const path = isForHeirs ? 'inheritance' : 'recovery';
   // Heirs who get something need not know what the owner took back.
   const hidesDeleted = isForHeirs && own.some(({ isClaimable }) => isClaimable);
-  const reasons = [...hidden, ...refused, ...lost.filter(({ paths }) => paths === null || paths[path] !== undefined)]
+  const reasons = [
+    ...hidden,
+    ...refused,
+    ...renamed,
+    ...lost.filter(({ paths }) => paths === null || paths[path] !== undefined),
+  ]
     .filter(({ backupId }) => !versions.some((each) => each.backupId === backupId && each.isClaimable))
     .filter(({ reason }) => !hidesDeleted || reason !== 'deleted')
     .map(({ backupId, reason }) => [backupId, { backupId, reason }] as const);

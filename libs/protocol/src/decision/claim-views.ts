@@ -14,11 +14,11 @@ export function visibleVersions<V extends ClaimedVersion>(state: ClaimState, ver
   );
 }
 
-/** The wills that a claimant may see: all, after approval and either the federation's delay or a release. */
+/** The wills that a claimant may see: all but renamed ones, after approval and either the federation's delay or a release. */
 export function visibleWills<W extends ClaimedWill>(state: ClaimState, wills: readonly W[], now: number): W[] {
   const isLive = state.approvedAt !== null && !['rejected', 'withdrawn', 'expired'].includes(state.status);
   const isShown = isLive && (state.status === 'released' || isReached(state.delayEndsAt, now));
-  return wills.filter(({ takenBy }) => isShown || takenBy !== null);
+  return wills.filter(({ takenBy, renamedAt }) => (isShown && renamedAt === null) || takenBy !== null);
 }
 
 /**

@@ -13,6 +13,7 @@ import { findUnblockedAt } from './owner/standing-policies.js';
 import { isDeletionEffective } from './owner/version-rules.js';
 import { type VersionState, isOpenedBeforeFallback } from './owner/versions.js';
 import { recoveryVersionState } from './recovery-version.js';
+import { findRenaming } from './renaming.js';
 import { enoughApprovalsAt, type BackupState } from './status/backup-state.js';
 import { keysInstalledBy, overrideFor, type Target, type Viewpoint } from './target.js';
 import { claimedPath, claimRules, type ClaimKind } from './votes/claim-rules.js';
@@ -29,6 +30,8 @@ export interface ClaimedVersion extends VersionSummary, Pick<Target, 'on' | 'pat
   readonly isClaimable: boolean;
   /** `after-release`: the owner committed it after a release to this claim, or to one that it continues. */
   readonly unclaimable: null | 'replaced' | 'deleted' | 'after-release';
+  /** On an item's last version under the claimed name: when a renewal moved the item to another name. Otherwise null. */
+  readonly renamedAt: number | null;
   /** Whether it is current only because guardians dropped a renewal. To earlier claims it stays `replaced`. */
   readonly isOlder: boolean;
   /** The paths that a dropped renewal had removed. */
@@ -123,11 +126,13 @@ function deriveClaimedVersion(
   const claimedSince = blocksDeletionSince(claim, vetoedBy.length > 0);
   const isDeleted = isDeletionEffective({ deletedAt: version.deletedAt, claimedSince, now: viewpoint.now }, version);
   const unclaimable = supersession ?? (isDeleted ? 'deleted' : null);
+  const renaming = findRenaming(item, claim);
   return {
     on,
     path,
     vetoedBy,
     unclaimable,
+    renamedAt: renaming?.version === version ? renaming.at : null,
     state: derived.state,
     terms: derived.terms,
     overriddenAt: overrideFor(item, claim),

@@ -2,7 +2,7 @@
 import { LIMITS } from '../limits.js';
 import type { Membership } from '../membership/membership.js';
 import type { PathHeader } from '../statements/backups.js';
-import { addSeconds, compareTimes, earliest, latest } from '../times.js';
+import { addSeconds, compareTimes, earliest, isReached, latest } from '../times.js';
 import type { HeirsTerms } from './conditions/heirs-terms.js';
 import { termsForHeirs } from './heirs-version.js';
 import { approvalsForHeirs } from './heirs/heirs-certificate.js';
@@ -13,6 +13,7 @@ import type { ClaimRecord, OwnerAct, TakeOverAct } from './owner/records.js';
 import { findUnblockedAt } from './owner/standing-policies.js';
 import { type VersionState, isOpenedBeforeFallback } from './owner/versions.js';
 import { restartedState } from './recovery-version.js';
+import { findRenaming } from './renaming.js';
 import type { BackupFacts, BackupState } from './status/backup-state.js';
 import { afterPause } from './status/claim-pause.js';
 import { keysInstalledBy, overrideFor, pauseOn, type Viewpoint } from './target.js';
@@ -24,7 +25,7 @@ export interface ClaimedWill extends VersionSummary, Pick<WillLink, 'hasBackup' 
   readonly state: BackupState;
   /** The evidence that it is the claimant's: a backup that the claim took over, or at least one guardian's match. */
   readonly link: WillLink['kind'];
-  /** The owner keys that have vetoed the claim, or renewed the will since it was linked. */
+  /** The owner keys that have vetoed the claim, renamed the will, or renewed it since it was linked. */
   readonly vetoedBy: readonly string[];
   /** When this node accepted the first standing veto, renewal or deletion; null without one. */
   readonly objectedAt: number | null;
@@ -33,13 +34,15 @@ export interface ClaimedWill extends VersionSummary, Pick<WillLink, 'hasBackup' 
   readonly readyAt: number | null;
   /** The owner key that this claim installed, or null. */
   readonly takenBy: string | null;
+  /** When a renewal moved it from the claimed name to another, or null. */
+  readonly renamedAt: number | null;
 }
 
 /** The path of a version that only heirs can open. */
 export const willPathOf = ({ paths }: Pick<VersionState, 'paths'>): PathHeader | undefined =>
   paths.recovery === undefined ? paths.inheritance : undefined;
 
-interface Will {
+interface Will extends Pick<ClaimedWill, 'renamedAt'> {
   readonly item: ItemState;
   readonly version: VersionState;
   readonly terms: HeirsTerms;
@@ -58,9 +61,13 @@ export function willsUnder(claim: ClaimRecord, owner: OwnerState, viewpoint: Vie
 
 /** An item is a will to take over if it is under the claimed name, and none of its current versions can be recovered. */
 function findWill(item: ItemState, owner: OwnerState, claim: ClaimRecord, membership: Membership): Will | null {
-  const current = item.versions.filter(({ isCurrent }) => isCurrent).sort((a, b) => b.backupVersion - a.backupVersion);
+  const current = item.versions
+    .filter(({ isCurrent, manifestId }) => isCurrent && claim.covers.has(manifestId))
+    .sort((a, b) => b.backupVersion - a.backupVersion);
   const taken = takeOversOf(item.record).find(({ claimId }) => claimId === claim.claimId);
-  const version = item.versions.find(({ manifestId }) => manifestId === taken?.manifestId) ?? current[0];
+  const renaming = taken === undefined ? findRenaming(item, claim) : null;
+  const version =
+    item.versions.find(({ manifestId }) => manifestId === taken?.manifestId) ?? current[0] ?? renaming?.version;
   if (version === undefined || !claim.covers.has(version.manifestId)) return null;
   const path = willPathOf(version);
   if (path === undefined) return null;
@@ -72,7 +79,7 @@ function findWill(item: ItemState, owner: OwnerState, claim: ClaimRecord, member
   // After an override, the conditions of a thief's version must not delay her (promise 7).
   const oldest = current.findLast((each) => willPathOf(each) !== undefined) ?? version;
   const terms = termsForHeirs({ version: oldest, on: 'inheritance', path }, claim.openedAt, membership);
-  return terms === null ? null : { item, version, terms, taken };
+  return terms === null ? null : { item, version, terms, taken, renamedAt: renaming?.at ?? null };
 }
 
 function deriveClaimedWill(
@@ -81,7 +88,7 @@ function deriveClaimedWill(
   claim: ClaimRecord,
   { membership, now }: Viewpoint,
 ): ClaimedWill {
-  const { item, version, taken } = will;
+  const { item, version, taken, renamedAt } = will;
   const objections = objectionsToTakeOver(will, link, claim);
   const wait = takeOverWait(
     will,
@@ -94,7 +101,9 @@ function deriveClaimedWill(
     // The claim outlasts a take-over, so that a device that missed the responses can still fetch the plan.
     state: taken === undefined ? wait : { ...wait, releasableAt: taken.receivedAt },
     takenBy: taken?.by ?? null,
-    link: link.kind,
+    renamedAt,
+    // A will that had left the name before the claim opened neither prolongs the claim nor alarms its holder.
+    link: isReached(renamedAt, claim.openedAt) ? null : link.kind,
     hasBackup: link.hasBackup,
     matchedBy: link.matchedBy,
     vetoedBy: [...new Set(objections.map(({ by }) => by))].sort(),
@@ -108,13 +117,14 @@ function deriveClaimedWill(
   };
 }
 
-/** A veto stops a take-over (promise 3). So does a renewal of the will after the link, which shows that its key is in use. */
+/** A veto stops a take-over (promise 3). So does a renaming, or a renewal after the link, which shows that its key is in use. */
 function objectionsToTakeOver(
-  { item, version }: Will,
+  { item, version, renamedAt }: Will,
   { linkedAt }: WillLink,
   claim: ClaimRecord,
 ): readonly Pick<OwnerAct, 'by' | 'receivedAt'>[] {
   const vetoes = item.filterEffective(claim.vetoes);
+  if (renamedAt !== null) return [...vetoes, { by: item.record.ownerKey, receivedAt: renamedAt }];
   const isRenewed = linkedAt !== null && version.committedAt > linkedAt && !version.isVoid;
   return isRenewed ? [...vetoes, { by: item.record.ownerKey, receivedAt: version.committedAt }] : vetoes;
 }
@@ -166,5 +176,8 @@ function takeOverNoticeEnd({ item, terms }: Will, claim: ClaimRecord, now: numbe
 }
 
 /** Whether a will bears on the claim's status and expiry, and its owner is warned. Anyone can plant the others. */
-export const isWillAtStake = ({ link, takenBy, deletedAt, overriddenAt }: ClaimedWill): boolean =>
-  takenBy !== null || (link !== null && (deletedAt === null || overriddenAt !== null));
+export function isWillAtStake({ link, takenBy, deletedAt, renamedAt, overriddenAt }: ClaimedWill): boolean {
+  if (takenBy !== null) return true;
+  if (overriddenAt !== null) return link !== null || renamedAt !== null;
+  return link !== null && deletedAt === null;
+}

@@ -3,7 +3,7 @@ import type { CaseBackup, CaseView } from '@wardkeep/protocol/internal';
 import { Hint, Icon, SectionCard, useFormat, useNow } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Fact } from '../../shell/facts.js';
-import { hasReleaseDate, isGuessed, isUnderWay, noBackupMessage, noonOf } from './case-state.js';
+import { hasReleaseDate, isGuessed, isInReach, isUnderWay, noBackupMessage, noonOf } from './case-state.js';
 import { EnrolmentDates } from './enrolment-dates.js';
 import { OwnerChanges } from './owner-changes.js';
 import { ScreenLink } from './screen-link.js';
@@ -90,10 +90,10 @@ function BackupRow({ one, backup }: Props): React.JSX.Element {
           </Group>
         </Group>
         <HeirsMissing one={one} backup={backup} />
-        {backup.isSuperseded && why !== 'deleted' ? (
+        {!isInReach(backup) ? (
           <Text size="sm">{t(why === 'replaced' ? 'backup.supersededText' : 'backup.afterReleaseText')}</Text>
         ) : null}
-        {backup.isSuperseded && why === 'replaced' ? null : <OwnerChanges backup={backup} />}
+        {backup.isSuperseded && why === 'replaced' && !isInReach(backup) ? null : <OwnerChanges backup={backup} />}
         <dl className="admin-facts">
           {isGuessed(backup) ? (
             <Fact

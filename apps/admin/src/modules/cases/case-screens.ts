@@ -1,5 +1,5 @@
 import { type CaseTaskKind, type CaseView, LIMITS, progressOfCase } from '@wardkeep/protocol/internal';
-import { backupsWithTask, isUnderWay } from './case-state.js';
+import { backupsWithTask, isInReach, isUnderWay } from './case-state.js';
 
 /** A screen of one case, as the `show` parameter of its address names it. A flow about one item ends with that item's id. */
 export type CaseScreen =
@@ -39,7 +39,7 @@ function approverFlows(one: CaseView, self: number | null): CaseScreen[] {
     ...when(omitsName, 'confirm-name'),
     ...when(sawOnlyCopy, 'confirm-death'),
     ...one.backups
-      .filter(({ isSuperseded, unclaimable }) => !isSuperseded || unclaimable === 'deleted')
+      .filter(isInReach)
       .flatMap(({ manifestId, status, toOverride }) =>
         when(status !== 'released' && toOverride !== null, `override.${manifestId}`),
       ),

@@ -18,7 +18,7 @@ export function isUnderWay(
 ): boolean {
   if (one.status !== 'released') return isDecidable(one);
   if (one.heirs?.names.some(({ isSearched }) => isSearched === false) === true) return now <= one.expiresAt;
-  const hasBackup = one.backups.some(({ isSuperseded, status }) => !isSuperseded && status !== 'released');
+  const hasBackup = one.backups.some((each) => isInReach(each) && each.status !== 'released');
   const hasWill = (one.wills ?? []).some(({ status }) => status !== 'taken-over' && status !== 'expired');
   return now <= one.expiresAt && (hasBackup || hasWill);
 }
@@ -33,10 +33,15 @@ export const hasReleaseDate = (one: CaseView, backup: CaseBackup, now: number): 
 /** A path that guardians alone unlock has nothing to guess, and a nominal limit above the maximum. */
 export const isGuessed = ({ guesses }: CaseBackup): boolean => guesses.limit <= LIMITS.guessLimitMaximum;
 
+/** Whether the claim can open a version, or could once an override has undone its deletion or renaming. */
+export function isInReach({ isSuperseded, unclaimable, renamedAt = null }: CaseBackup): boolean {
+  return !isSuperseded || unclaimable === 'deleted' || renamedAt !== null;
+}
+
 /** The current versions of the backups on which a task of this kind waits. */
 export function backupsWithTask(one: CaseView, kind: 'unlock' | 'override'): readonly CaseBackup[] {
   const ids = progressOfCase(one).tasks.find((task) => task.kind === kind)?.backupIds ?? [];
-  return ids.flatMap((id) => one.backups.findLast((each) => each.backupId === id && !each.isSuperseded) ?? []);
+  return ids.flatMap((id) => one.backups.findLast((each) => each.backupId === id && isInReach(each)) ?? []);
 }
 
 const outranks = (a: CaseBackup, b: CaseBackup): boolean =>

@@ -4,6 +4,7 @@ import { Icon, SectionCard, useFormat, useNow } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Fact } from '../../shell/facts.js';
 import { EnrolmentDates } from './enrolment-dates.js';
+import { RenamedNotice } from './renamed-notice.js';
 import { ScreenLink } from './screen-link.js';
 
 interface Props {
@@ -27,6 +28,7 @@ function WillFacts({ one, will }: { readonly one: CaseView; readonly will: CaseW
   ] as const;
   return (
     <>
+      <RenamedNotice renamedAt={will.renamedAt} />
       {deletedAt === null ? null : (
         <Alert color="red" icon={<Icon name="warning" />}>
           {t('changes.deleted', { time: format.time(deletedAt) })}

@@ -2,6 +2,7 @@ import { Alert, List, Text } from '@mantine/core';
 import type { CaseBackup } from '@wardkeep/protocol/internal';
 import { Icon, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
+import { RenamedNotice } from './renamed-notice.js';
 
 /** Shows the named people, a deletion and a pending change, which guardians need before matching or overriding. */
 export function OwnerChanges({ backup }: { readonly backup: CaseBackup }): React.JSX.Element {
@@ -11,6 +12,7 @@ export function OwnerChanges({ backup }: { readonly backup: CaseBackup }): React
   const { change, named = [] } = heirs ?? {};
   return (
     <>
+      <RenamedNotice renamedAt={backup.renamedAt} />
       {deletedAt === null ? null : (
         <Alert
           color="red"

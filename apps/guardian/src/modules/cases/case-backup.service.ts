@@ -57,6 +57,7 @@ export class CaseBackupService {
       enrolledAt: backup.enrolledAt,
       firstEnrolledAt: backup.firstEnrolledAt,
       deletedAt: backup.deletedAt,
+      renamedAt: backup.renamedAt,
       unclaimable: backup.unclaimable,
       ...(backup.isOlder && { isOlder: true }),
       contact: await this.contactOf(backup, snapshot),

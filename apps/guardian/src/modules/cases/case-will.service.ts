@@ -42,6 +42,7 @@ export class CaseWillService {
     const guardians = membership.chain.flatMap(({ config }) => config.guardians);
     return {
       ...{ backupId, backupVersion, enrolledAt, deletedAt, readyAt, overriddenAt, status },
+      renamedAt: will.renamedAt,
       firstEnrolledAt: will.firstEnrolledAt,
       committedAt: will.row.committed_at,
       approvalsNeeded: will.state.approvalsNeeded,

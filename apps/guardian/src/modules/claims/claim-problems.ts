@@ -108,6 +108,8 @@ export const claimProblem = defineProblems({
   PRACTICE_REFUSED: 403,
   /** The override's `since` date is not valid for this claim. */
   SINCE_INVALID: 422,
+  /** The backup had left the claimed name by the override's date, so the override cannot reach it. */
+  SINCE_AFTER_RENAMING: 422,
   /** This guardian has rejected the claim, and a rejection is final. */
   VOTE_AFTER_REJECT: 409,
   /** The vouch refers to an unknown vote. */

@@ -37,7 +37,7 @@ export class UnavailableBackupsService {
     const unreadable = await together(damaged.map((manifestId) => this.backups.find(this.db, manifestId)));
     const ended = await together(tags.map((tag) => this.backups.listEnded(this.db, tag)));
     const rows = [...unreadable, ...ended.flat()].filter((row) => row !== null);
-    return unavailableBackups(claim.kind, backups, rows.map(lostBackupOf));
+    return unavailableBackups(claim.kind, backups, rows.map(lostBackupOf), snapshot.wills);
   }
 }
 

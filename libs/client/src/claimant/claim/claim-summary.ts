@@ -51,11 +51,12 @@ export interface ClaimSummary {
   /**
    * Backups that this claim cannot open, most pressing first; absent if there are none. `left-behind`: a reshare did not
    * transfer it. `after-release`: it was committed after a release to this claim, and needs a new claim. So does
-   * `expired`: the time to open it is over, although `backups` still lists it.
+   * `expired`: the time to open it is over, although `backups` still lists it. `renamed`: its owner key has moved this
+   * backup or will to another name, which guardians can undo with an override.
    */
   readonly unavailable?: readonly {
     readonly backupId: string;
-    readonly reason: 'damaged' | 'after-release' | 'expired' | 'left-behind' | 'deleted';
+    readonly reason: 'damaged' | 'renamed' | 'after-release' | 'expired' | 'left-behind' | 'deleted';
   }[];
   /**
    * The names of the deceased that are not searched although the claim is approved, because too few guardians have seen

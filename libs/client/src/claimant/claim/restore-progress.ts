@@ -214,7 +214,7 @@ export function restoreProgress(
     // A deletion after the claim opened comes from the lost device.
     ...items.filter(({ isOfOtherKey, deletedAt = Infinity }) => !isOfOtherKey && deletedAt > claim.openedAt),
     ...wills.filter(({ status }) => !uncounted.includes(status)),
-    ...unavailable.filter(({ reason }) => reason === 'damaged' || reason === 'after-release'),
+    ...unavailable.filter(({ reason }) => ['damaged', 'renamed', 'after-release'].includes(reason)),
     // Once the whole claim has expired, guardians list her backups only here.
     ...(items.length === 0 ? unavailable.filter(({ reason }) => reason === 'expired') : []),
   ].filter(isLeft);

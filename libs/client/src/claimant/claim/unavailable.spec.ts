@@ -36,6 +36,7 @@ const lost = (reason: string) => ({ backups: [], unavailable: [{ backupId, reaso
 describe('when guardians cannot offer a backup', () => {
   it.each([
     ['deleted', 'BACKUP_NOT_FOUND'],
+    ['renamed', 'BACKUP_NOT_FOUND'],
     ['left-behind', 'BACKUP_NOT_FOUND'],
     ['after-release', 'BACKUP_NOT_FOUND'],
     ['damaged', 'BACKUP_DAMAGED'],

@@ -33,6 +33,7 @@ export function unavailableIn(
 
 const MESSAGES: Readonly<Record<Reason, string>> = Object.freeze({
   damaged: 'too few guardians have an intact copy of the backup',
+  renamed: 'the backup was moved to another name with its owner key',
   'after-release': 'the backup was made or renewed after a release to this claim, so it needs a new claim',
   expired: 'the claim has expired for the backup, so it needs a new claim',
   'left-behind': 'the backup was left behind when the guardians changed their keys',

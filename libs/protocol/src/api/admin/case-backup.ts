@@ -16,6 +16,8 @@ export const caseBackup = z.object({
   enrolledAt: timestampField.optional(),
   /** Earlier than `enrolledAt` if it was first enrolled under another name. */
   firstEnrolledAt: timestampField.optional(),
+  /** When the owner key moved the item from the claimed name to another; null if no such renewal stands. */
+  renamedAt: timestampField.nullable().optional(),
   /** When the owner key deleted this version; null if no deletion stands. */
   deletedAt: timestampField.nullable().optional(),
   /** Why `isSuperseded` is set. `after-release`: the version was committed after a release to this claim. */

@@ -9,6 +9,8 @@ export const caseWill = z.object({
   backupId: idText,
   backupVersion: z.int(),
   committedAt: timestampField.nullable(),
+  /** When the owner key moved the item from the claimed name to another; null if no such renewal stands. */
+  renamedAt: timestampField.nullable().optional(),
   /** When the owner key deleted it; null if no deletion stands. */
   deletedAt: timestampField.nullable(),
   /** The owner's contact details. Untrusted: written by the will's creator. */

@@ -110,6 +110,8 @@ export interface ClaimRecord {
   readonly releases: readonly ReleaseRecord[];
   /** Manifest ids of the versions under the claimed identity. */
   readonly covers: ReadonlySet<string>;
+  /** Those that `covers` omits because they are damaged on this node. */
+  readonly damaged?: readonly string[];
   /** Present for an inheritance claim that covers a version. */
   readonly heirs?: HeirsRecord | undefined;
   /** Present for a recovery that covers a will. */

@@ -262,7 +262,7 @@ function snapshotFrom(context: ClaimContext, { record, rows, self, identity }: R
   const { versions, wills, state, ballot, tally } = deriveClaim(
     damaged.length === 0
       ? record
-      : { ...record, covers: new Set([...record.covers].filter((id) => !damaged.includes(id))) },
+      : { ...record, damaged, covers: new Set([...record.covers].filter((id) => !damaged.includes(id))) },
     identity,
     { membership, self, now },
   );

@@ -29,7 +29,7 @@ import { findApproval, type ClaimSnapshot, requireDecidable, type ItemSnapshot }
 import { ClaimStatusService } from '../status/claim-status.service.js';
 import { DecisionService } from './decision.service.js';
 import { OverrideRevocationService } from './override-revocation.service.js';
-import { mayOverrideKey, planOverride, requireRoom, requireUpgraded } from './own-overrides.js';
+import { mayOverrideKey, planOverride, requireRoom, requireUpgraded, withinReach } from './own-overrides.js';
 
 /** Fills in the key and the date from the recovery that a request adopts. */
 function withAdopted({ adopts, ownerKey, since }: OverrideRequest, { overrides }: ItemSnapshot) {
@@ -64,7 +64,7 @@ export class OverrideService {
    *
    * @param request - The backup, and the identity typed anew from the claimant's documents.
    * @throws ProblemError NOT_APPROVED_HERE, NOTHING_TO_OVERRIDE, BACKUP_NOT_FOUND, SINCE_INVALID,
-   *   OVERRIDE_DATES_UNSUPPORTED, and as `VoteService.vote`
+   *   SINCE_AFTER_RENAMING, OVERRIDE_DATES_UNSUPPORTED, and as `VoteService.vote`
    */
   async override(claimId: StatementId, request: OverrideRequest, operator: OperatorCaller): Promise<void> {
     await this.readiness.ensure();
@@ -101,7 +101,8 @@ export class OverrideService {
           ? isDated && isReached(dateOf(each), since)
           : !isDated && each.statement.body.since === since,
       );
-      const missing = scope.backupIds.filter((id) => earlier.every(({ backupId }) => backupId !== id));
+      const unsigned = scope.backupIds.filter((id) => earlier.every(({ backupId }) => backupId !== id));
+      const missing = withinReach(snapshot, unsigned, chosen.backupId, since);
       requireRoom(facts.overrides.filter(({ guardian }) => guardian === index).length + missing.length);
       const ownerKey = signingKeyField.parse(scope.ownerKey);
       for (const backupId of missing.map((id) => backupIdField.parse(id))) {

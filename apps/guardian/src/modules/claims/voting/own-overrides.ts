@@ -1,6 +1,7 @@
 import { encodeBase64url } from '@wardkeep/crypto/internal';
 import {
   currentSignatures,
+  isBeyondOverride,
   type OverrideSignature,
   overrideScope,
   type OverrideScope,
@@ -69,4 +70,21 @@ export function findUnsignedOverride(snapshot: ClaimSnapshot, item: ItemSnapshot
 export function mayOverrideKey({ facts }: ClaimSnapshot, item: ItemSnapshot, key: string): boolean {
   const begun = [...item.overrides, ...facts.overrides.filter(({ backupId }) => backupId === item.backupId)];
   return [item.row.owner_key, ...item.vetoedBy, ...begun.map(({ ownerKey }) => ownerKey)].includes(key);
+}
+
+/**
+ * Leaves out the items that had left the claimed name by an override's date.
+ *
+ * @throws ProblemError SINCE_AFTER_RENAMING if the chosen item is among those
+ */
+export function withinReach(
+  { backups, wills }: ClaimSnapshot,
+  backupIds: readonly string[],
+  chosenId: string,
+  since: number | undefined,
+): string[] {
+  const beyond = [...backups, ...wills].filter((item) => isBeyondOverride(item, since)).map(({ backupId }) => backupId);
+  if (backupIds.includes(chosenId) && beyond.includes(chosenId))
+    throw claimProblem('SINCE_AFTER_RENAMING', 'since must be before the backup was moved to another name');
+  return backupIds.filter((id) => !beyond.includes(id));
 }
