@@ -111,7 +111,7 @@ export function addOwnBackupCommands(program: Command, session: Session): void {
   defineCommand(program, session, {
     usage: 'delete',
     summary: `delete a backup after ${formatDuration(LIMITS.ownerChangeSeconds)} (${formatDuration(LIMITS.looserInheritanceSeconds)} if heirs can open it), unless it is claimed first`,
-    help: 'An enrolment that was never finished is discarded at once.',
+    help: `In case a thief deleted it, guardians keep it for up to ${formatDuration(LIMITS.withdrawnSeconds)}, and while a claim is open. An enrolment that was never finished is discarded at once.`,
     options: { ...STATE_OPTION, ...OWN_BACKUP_OPTION },
     schema: z.strictObject({ state: stateField, backup: z.string().optional() }),
     async run(call) {
@@ -136,7 +136,7 @@ export function addOwnBackupCommands(program: Command, session: Session): void {
         const { effectiveAt, outcomes } = await deleteBackup(context, backupId, federationId);
         return {
           json: { backupId, effectiveAt, guardians: outcomes },
-          text: [`The guardians will delete backup ${backupId} after ${formatTime(effectiveAt)}.`],
+          text: [`Deleted backup ${backupId}. After ${formatTime(effectiveAt)}, no new claim opens it.`],
         };
       });
     },
