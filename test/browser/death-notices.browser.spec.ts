@@ -15,6 +15,7 @@ import {
   findUntranslated,
   hold,
   launchChromium,
+  nextStep,
   Person,
   Reviewer,
   showSigned,
@@ -142,16 +143,17 @@ describe("when a claim is vetoed with the deceased's owner key", () => {
     const backups = page.getByRole('main');
     await expect(backups.getByText(/ 90 days after enough guardians/)).toBeVisible();
     await expectText('The owner may be alive');
-    await fillSecondMeeting(page, HEIR);
-    const since = backups.getByLabel('Key compromised since');
+    await fillSecondMeeting(page, HEIR, { nextTitle: 'Since when?' });
+    const since = backups.getByLabel('First day in other hands');
     expect(await since.inputValue()).toBe(DIED);
     await reviewer.look(page, 'heirs-override');
     await since.fill('2026-11-05');
+    await nextStep(page, 'Your signature');
     await hold(backups, 'Hold to sign override');
     await showSigned(page);
-    await expectText(/^Guardian 1 signed an override .* Compromised since Nov 5, 2026\.$/);
+    await expectText(/^Guardian 1 signed: in other hands since Nov 5, 2026/);
     const { overrides } = await caseOn(federation, 1, claim.claimId);
-    expect(overrides).toMatchObject([{ since: Date.parse('2026-11-05') }]);
+    expect(overrides).toMatchObject([{ since: Date.parse('2026-11-05T00:00') }]);
   });
 
   it('asks the other approver to sign too, beginning with the evidence', async () => {

@@ -22,7 +22,7 @@ import { RunningFederation, waitFor } from '../e2e/harness/index.js';
 import {
   addOperator,
   fillApproval,
-  fillSecondMeeting,
+  fillOverride,
   followLink,
   hold,
   launchChromium,
@@ -272,11 +272,11 @@ describe('when guardians disagree with a claim', () => {
     await expectText('You approved this claim.');
     await showSigned(page);
     await page.getByRole('link', { name: 'Override the owner key' }).click();
-    await fillSecondMeeting(page, person.identity);
+    await fillOverride(page, person.identity, 'Vetoed this claim');
     await reviewer.look(page, 'case-override');
     await hold(page, 'Hold to sign');
     await showSigned(page);
-    await expectText(/Guardian 1 signed an override of the owner key on/);
+    await expectText(/Guardian 1 signed: in other hands since/);
     await reviewer.look(page, 'case-overridden');
   });
 

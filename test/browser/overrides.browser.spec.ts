@@ -14,6 +14,7 @@ import {
   hold,
   importDeviceState,
   launchChromium,
+  nextStep,
   Person,
   Reviewer,
   showSigned,
@@ -27,6 +28,7 @@ let federation: RunningFederation;
 let time: BrowserTime;
 let replaced: Owner;
 let claim: TestClaim;
+let stolenAt: number;
 let page: Page;
 
 const expectText = (text: string): Promise<void> => expect(page.getByText(text).first()).toBeVisible();
@@ -47,6 +49,8 @@ beforeAll(async () => {
   replaced = await enrolPerson(federation, first);
   const { device, identity, memorable, backupId } = replaced;
   const secrets = [{ label: 'wallet', kind: 'bip39', bytes: SecretBytes.from(utf8('legal winner')) }];
+  stolenAt = time.clock.now() + 30_000;
+  await time.pass(60_000);
   await rotate(device, { backupId, identity, memorable, secrets, contact: 'thief@example.org' });
   claim = await claimAs(federation, identity, { device: await time.device(), approvedBy: [1, 2] });
   await untilApproved(federation, claim, [1, 2, 3], 2);
@@ -63,14 +67,16 @@ afterAll(async () => {
 
 it('offers a second guardian one form for both backups, under a new name too, and none once it has signed', async () => {
   const { identity, backupId } = replaced;
-  const body = { backupId, identity, method: 'in-person', documents: ['passport'] };
+  const body = { backupId, since: stolenAt, identity, method: 'in-person', documents: ['passport'] };
   await federation.at(2).post(`/admin/v1/cases/${claim.claimId}/override`, body);
   await addOperator(federation.at(1), 'paul', 'case-officer');
   page = await signIn(await newPerson(), federation.at(1), `/cases/${claim.claimId}`, 'paul');
   await expectText('This also overrides the key on backup');
   await expectText('First enrolled');
   await reviewer.look(page, 'override-evidence');
-  await fillSecondMeeting(page, { ...identity, surname: 'Okafor' }, identity);
+  await fillSecondMeeting(page, { ...identity, surname: 'Okafor' }, { former: identity, nextTitle: 'Since when?' });
+  await page.getByRole('radio', { name: 'Guardian 2' }).check();
+  await nextStep(page, 'Your signature');
   await reviewer.look(page, 'override-former-name');
   await hold(page, 'Hold to sign override');
   await stepUp(page);

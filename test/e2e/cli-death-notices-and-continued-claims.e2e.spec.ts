@@ -95,13 +95,16 @@ describe('when an heir has lost the device that opened the claim', () => {
     expect(done).toMatchObject({ code: 0, json: { case: { overrides: [{ since: Date.parse('2026-03-05') }] } } });
   });
 
-  it('exits 2 for an override with --since on a recovery claim', async () => {
+  it('exits 2 for an override on a claim that has no backup', async () => {
     const { claimId } = await mustSucceed(
       ...['claim', 'open', federation.plainInvite(), '--identity-file', file('lars'), ...state('owner')],
     );
     await untilKnown(federation, claimId, [1]);
     const met = ['--identity-file', file('lars'), '--method', 'in-person', '--document', 'passport'];
     const refused = await wardkeep(['case', 'override', claimId, ...met, '--since', DIED, ...dir(1)]);
-    expect(refused).toMatchObject({ code: 2, json: { code: 'USAGE', message: expect.stringMatching('--since') } });
+    expect(refused).toMatchObject({
+      code: 2,
+      json: { code: 'USAGE', message: expect.stringMatching('no such backup') },
+    });
   });
 });

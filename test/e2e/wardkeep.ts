@@ -70,6 +70,16 @@ export async function wardkeepPrompts(args: readonly string[]): Promise<string> 
   return output.stderr;
 }
 
+/** Runs `wardkeep` for a person who gives these answers, in order. */
+export async function wardkeepAnswering(args: readonly string[], answers: readonly string[]): Promise<CommandResult> {
+  const { runCli } = await import(PROGRAM);
+  const { terminal, output } = recordingTerminal();
+  const left = [...answers];
+  const ask = async () => left.shift() ?? terminal.ask();
+  const code = await runCli(args, { ...terminal, isInteractive: true, ask }, new AbortController().signal);
+  return { code, ...output, json: null };
+}
+
 /** A non-interactive terminal for `runCli`, with `input` on standard input. */
 export function recordingTerminal(input = '') {
   const output = { stdout: '', stderr: '' };

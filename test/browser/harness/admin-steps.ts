@@ -89,12 +89,25 @@ export async function fillApproval(page: Page, identity: IdentityInput, nextTitl
   await nextStep(page, nextTitle);
 }
 
-/** Goes from the evidence for an override or a will's match to its signature. */
-export async function fillSecondMeeting(page: Page, identity: IdentityInput, former?: IdentityInput): Promise<void> {
+/** Goes from the evidence for an override or a will's match to the step after the meeting. */
+export async function fillSecondMeeting(
+  page: Page,
+  identity: IdentityInput,
+  { former, nextTitle = 'Your signature' }: { readonly former?: IdentityInput; readonly nextTitle?: string } = {},
+): Promise<void> {
   await nextStep(page, 'Meet the claimant again');
   await page.getByLabel('Met in person').check();
   await fillPassport(page, identity);
   if (former !== undefined) await fillFormerName(page, former);
+  await nextStep(page, nextTitle);
+}
+
+/** Goes from the evidence for an override to its signature, for a theft of today that began with the named act. */
+export async function fillOverride(page: Page, identity: IdentityInput, firstVoid: string): Promise<void> {
+  await fillSecondMeeting(page, identity, { nextTitle: 'Since when?' });
+  const today = await page.evaluate(() => new Date(Date.now()).toISOString().slice(0, 10));
+  await page.getByLabel('First day in other hands').fill(today);
+  await page.getByRole('radio', { name: firstVoid }).first().check();
   await nextStep(page, 'Your signature');
 }
 

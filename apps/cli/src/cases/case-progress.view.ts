@@ -10,6 +10,7 @@ import {
 import { table } from '../terminal/table.js';
 import { formatTime } from '../terminal/time.js';
 import { objectionSteps } from './objection.view.js';
+import { overrideSteps, revocationSteps } from './override.view.js';
 
 /** The stages that the claim's status does not already name. */
 const STAGES: Readonly<Partial<Record<CaseStage, string>>> = {
@@ -27,6 +28,7 @@ const TASKS: Readonly<Record<CaseTaskKind, string>> = {
   vote: 'vote',
   'check-death': 'verify the death from more than a copy',
   'confirm-name': 'ask for proof of a name of the deceased that is not searched yet',
+  'revoke-override': "decide on another guardian's request to revoke an override, or to move its date",
   override: 'decide on an override that another guardian has signed',
   match: 'match the backups',
   'match-will': 'decide on a will that another guardian has matched to the claimant',
@@ -118,11 +120,9 @@ function stepsOf(kind: CaseTaskKind, backupIds: readonly string[], view: CaseVie
         ],
       ];
     case 'override':
-      if (view.ownDecision === null) return [approve];
-      return backupIds.map((id) => [
-        'Meet the claimant again. If the owner key is compromised:',
-        `wardkeep case override ${named} --backup=${id} ${MET}`,
-      ]);
+      return view.ownDecision === null ? [approve] : overrideSteps(view, backupIds, `${named} ${MET}`);
+    case 'revoke-override':
+      return revocationSteps(view, named);
     case 'match-will':
       return backupIds.map((id) => [
         'Meet the claimant again. If the will is theirs:',

@@ -1,19 +1,18 @@
 import { join } from 'node:path';
 import { makeFolder } from '@wardkeep/client/node';
 import { decodeBase64url } from '@wardkeep/crypto/internal';
-import { CASE_FILTERS, LIMITS, VOTE_REASONS } from '@wardkeep/protocol/internal';
+import { CASE_FILTERS, VOTE_REASONS } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
-import { CliError } from '../command/cli-error.js';
 import { defineCommand, oneOf, wholeNumber, type Session, type CommandOutcome } from '../command/define-command.js';
 import { defineDeathCommands } from '../inheritance/death-notice.command.js';
-import { dateField, DEATH_OPTIONS, deathFields, defineHeirsCommands, readDeath } from '../inheritance/match.command.js';
+import { DEATH_OPTIONS, deathFields, defineHeirsCommands, readDeath } from '../inheritance/match.command.js';
 import { defineBounceCommand } from '../inheritance/bounce.command.js';
 import { toFileError } from '../input/file-error.js';
 import { IDENTITY_HELP, readIdentity } from '../input/identity.js';
 import { NewFiles } from '../input/out-file.js';
 import { type NodeConsole, DIR_OPTION, dirField, consoleOf } from '../node/node-console.js';
-import { formatDuration, formatTime } from '../terminal/time.js';
+import { formatTime } from '../terminal/time.js';
 import {
   confirmOmittedNames,
   defineConfirmName,
@@ -26,11 +25,8 @@ import { caseOutcome, chooseBackup, CLAIM_ARGUMENT, findCase, getCase, listCases
 import { BACKUP_OPTION, documentsField, IDENTITY_OPTION, METHOD_OPTION, methodField } from './meeting-options.js';
 import { defineMatchWillCommand } from './match-will.command.js';
 import { defineObjectionCommands } from './objection.command.js';
-
-const OVERRIDE_HELP = `The override takes effect ${formatDuration(LIMITS.overrideSeconds)} after an approval quorum has signed it, or ${formatDuration(LIMITS.overrideForHeirsSeconds)} after for an inheritance claim.
-From then on, only statements that the key signed before --since can delay the heirs.
-It also covers the owner's other backups in the case that the same key holds or has vetoed.
-It covers a deleted will only if --backup names it.`;
+import { defineOverrideCommand } from './override.command.js';
+import { defineRevokeOverrideCommand } from './revoke-override.command.js';
 
 /** `case …`: the operators' view of claims. */
 export function addCaseCommands(program: Command, session: Session): void {
@@ -164,62 +160,8 @@ export function addCaseCommands(program: Command, session: Session): void {
     },
   });
 
-  defineCommand(group, session, {
-    usage: 'override <claim>',
-    args: [CLAIM_ARGUMENT],
-    summary: 'vote to revoke an owner key that vetoed the claim, after meeting the claimant again',
-    help: `${OVERRIDE_HELP}\n${IDENTITY_HELP}`,
-    options: {
-      ...DIR_OPTION,
-      ...BACKUP_OPTION,
-      ...IDENTITY_OPTION,
-      ...FORMER_NAME_OPTIONS,
-      ...METHOD_OPTION,
-      '--since <date>':
-        'inheritance: date since which the key has been compromised, YYYY-MM-DD (default: the date of death)',
-    },
-    schema: z.strictObject({
-      dir: dirField,
-      backup: z.string().optional(),
-      identityFile: z.string().optional(),
-      method: methodField,
-      document: documentsField,
-      since: dateField.optional(),
-      ...formerNameFields,
-    }),
-    async run({
-      options: { dir, backup, identityFile, method, document, since, ...names },
-      args: [claim = ''],
-      terminal,
-    }) {
-      const node = consoleOf(dir);
-      const claimId = await findCase(node, claim);
-      const view = await getCase(node, claimId);
-      if (since !== undefined && view.heirs === null)
-        throw new CliError(
-          'USAGE',
-          '--since applies only to inheritance claims: a recovery override revokes the key entirely',
-        );
-      const wills = backup === undefined && view.backups.length > 0 ? [] : (view.wills ?? []);
-      const { backupId } = chooseBackup({ backups: [...view.backups, ...wills] }, backup);
-      const { input: identity } = await readIdentity(identityFile, terminal);
-      const formerName = await readFormerName(names, terminal);
-      const dated = since === undefined ? {} : { since: Date.parse(since) };
-      return caseOutcome(
-        await node.send('override', {
-          params: { claimId },
-          body: {
-            backupId,
-            identity,
-            formerName,
-            method,
-            documents: document,
-            ...dated,
-          },
-        }),
-      );
-    },
-  });
+  defineOverrideCommand(group, session);
+  defineRevokeOverrideCommand(group, session);
 
   defineCommand(group, session, {
     usage: 'unlock <claim>',

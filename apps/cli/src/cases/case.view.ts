@@ -12,6 +12,7 @@ import { heirsBackupLines, heirsCaseLines, contradictionLines } from '../inherit
 import { formatTime } from '../terminal/time.js';
 import { nextStepLines, noBackupText, stageLines, statusOf } from './case-progress.view.js';
 import { enrolmentLines } from './enrolment.view.js';
+import { overrideLines } from './override.view.js';
 import { willLines } from './will.view.js';
 import { pauseLines } from './objection.view.js';
 
@@ -47,7 +48,7 @@ export function caseLines(view: CaseView): string[] {
       : ['  A guardian signed conflicting statements on this claim; the evidence is stored']),
     ...votes.map(voteLine),
     ...(view.heirs?.laterChecks ?? []).map(({ name, check }) => `  ${name}: death checked by ${check} after the vote`),
-    ...view.overrides.map(overrideLine),
+    ...overrideLines(view),
     ...backups.flatMap((backup) => [...backupLines(backup, isOver), ...heirsBackupLines(backup, named, isOver)]),
     ...(view.wills ?? []).flatMap(willLines),
     ...(view.holdsBackup ? [] : [`  ${noBackupText(view)}.`]),
@@ -75,11 +76,6 @@ function voteLine(vote: CaseView['votes'][number]): string {
   const died = death === null ? [] : [`death of ${death.date} checked by ${death.check}`];
   const how = [...why, ...(method === null ? [] : [method]), ...documents, ...died].join(', ');
   return `  ${name} (guardian ${String(guardian)}): ${decision}${how === '' ? '' : `, ${how}`}${counts ? '' : ' (does not count)'}`;
-}
-
-function overrideLine({ name, guardian, since, issuedAt }: CaseView['overrides'][number]): string {
-  const when = since === undefined ? '' : ` since ${formatTime(since)}`;
-  return `  ${name} (guardian ${String(guardian)}): the owner key is compromised${when}; signed ${formatTime(issuedAt)}`;
 }
 
 function waitOf({ releasableAt, collectableAt, approvalsNeeded }: CaseBackup): string {

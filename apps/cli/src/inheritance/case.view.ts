@@ -73,6 +73,7 @@ export function heirsBackupLines(
     numbers.length === 0
       ? 'for anyone with the phrase'
       : `for ${numbers.join(', ')}; ${String(together)} must take part; a stand-in ${standIn ? 'may' : 'may not'} replace one`,
+    ...namingLines(heirs.named),
     ...(change === undefined
       ? []
       : [
@@ -88,6 +89,15 @@ export function heirsBackupLines(
       : `enrolled with the invite “${invite}”`,
   ].map((line) => `    ${line}`);
 }
+
+const namingLines = (named: NonNullable<CaseBackup['heirs']>['named']): string[] =>
+  named.flatMap(({ identity, namedAt, isSuspect = false }) =>
+    namedAt === undefined
+      ? []
+      : [
+          `${displayOf(identity)} was named ${formatTime(namedAt)}${isSuspect ? ', WITH A STOLEN KEY according to an override' : ''}`,
+        ],
+  );
 
 const displayOf = (identity: Identity): string => identity?.display ?? '(not readable)';
 const contactOf = (identity: Identity): string =>

@@ -18,7 +18,7 @@ import { DIR_OPTION, dirField, consoleOf } from '../node/node-console.js';
 import type { Terminal } from '../terminal/terminal.js';
 import { participantsOf, executorsOf } from './case-people.js';
 
-export const dateField = z.iso.date('must be a date such as 2026-03-01');
+const dateField = z.iso.date('must be a date such as 2026-03-01');
 
 /** Options of `case approve` that state how the guardian verified a death. */
 export const DEATH_OPTIONS = {

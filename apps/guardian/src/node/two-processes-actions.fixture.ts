@@ -30,6 +30,7 @@ export const COVERED = {
     'vote',
     'unlock',
     'override',
+    'revokeOverride',
     'confirmName',
     'confirmDeath',
     'otherPerson',

@@ -62,6 +62,10 @@ export async function decideCases(guardians: Guardians): Promise<void> {
     unlocks: [{ limit: 20 }],
     overrides: [{ backupId }],
   });
+  await ada.act('revokeOverride', {}, { params: [claimId] });
+  expect((await ada.read(`/cases/${claimId}`)).timeline).toContainEqual(
+    expect.objectContaining({ type: 'override-revocation' }),
+  );
 
   const maiden = { ...HEIR, givenNames: 'Ada' };
   const heirs = await openClaim(guardians, { heir: { identity: HEIR, otherNames: [maiden] } });

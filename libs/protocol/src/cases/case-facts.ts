@@ -7,7 +7,7 @@ import type { BackupState } from '../decision/status/backup-state.js';
 import type { ClaimState } from '../decision/status/claim-state.js';
 import type { ClaimKind } from '../decision/votes/claim-rules.js';
 import type { Ballot, KnownVote } from '../decision/votes/vote.js';
-import type { ObjectionKind } from './case-task.js';
+import type { CaseTask, ObjectionKind } from './case-task.js';
 
 /** A claimable version of a backup, or a will under a recovery. */
 export interface CaseBackupFacts {
@@ -55,5 +55,7 @@ export interface CaseFacts extends Pick<
   readonly backups: readonly CaseBackupFacts[];
   /** How many backups owners have vetoed before the votes that let heirs' backups be evaluated. */
   readonly earlyVetoes: 'none' | 'some' | 'all';
+  /** From `findDateTask` and `findRevocationTask`. An override outlives its claim, and so can these. */
+  readonly keyTasks?: readonly CaseTask[];
   readonly now: number;
 }

@@ -12,15 +12,15 @@ type Task = Omit<CaseTask, 'backupIds'>;
 const BY_PROGRESS = ['ready', 'locked', 'waiting', 'matching', 'voting', 'vetoed'] as const;
 
 export function caseProgress(facts: CaseFacts): CaseProgress {
-  const { status, backups, earlyVetoes, now } = facts;
+  const { status, backups, earlyVetoes, keyTasks = [], now } = facts;
   const isOver = status === 'released' && (now > facts.expiresAt || facts.isRejected === true);
   if (status === 'rejected' || status === 'withdrawn' || status === 'expired' || isOver)
-    return { stage: status, tasks: [], waitEndsAt: null, hasVeto: false };
+    return { stage: status, tasks: mergeTasks(keyTasks), waitEndsAt: null, hasVeto: false };
   const hasVeto = earlyVetoes !== 'none' || backups.some(({ state }) => state.status === 'vetoed');
   const stage = stageOf(facts);
   const ends = backups.flatMap((each) => (backupStage(each) === 'waiting' ? (each.state.releasableAt ?? []) : []));
   const waitEndsAt = ends.length > 0 ? Math.min(...ends) : stage === 'waiting' ? facts.delayEndsAt : null;
-  return { stage, tasks: tasksOf(facts, stage), waitEndsAt, hasVeto };
+  return { stage, tasks: mergeTasks([...tasksOf(facts, stage), ...keyTasks]), waitEndsAt, hasVeto };
 }
 
 /**
@@ -70,11 +70,11 @@ function tasksOf(facts: CaseFacts, stage: CaseStage): readonly CaseTask[] {
     ),
   );
   const isEarly = facts.approvedAt === null && stage !== 'released';
-  const all = [
-    ...objectionTasks(facts, stage),
-    ...(isEarly ? beforeQuorum(facts).tasks : nameTasks(facts)),
-    ...ofBackups,
-  ];
+  return [...objectionTasks(facts, stage), ...(isEarly ? beforeQuorum(facts).tasks : nameTasks(facts)), ...ofBackups];
+}
+
+/** One task of each kind, in the order in which to do them. */
+function mergeTasks(all: readonly CaseTask[]): readonly CaseTask[] {
   return CASE_TASKS.flatMap((kind) => {
     const same = all.filter((task) => task.kind === kind);
     const backupIds = [...new Set(same.flatMap((task) => task.backupIds))];

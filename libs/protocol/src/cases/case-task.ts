@@ -7,6 +7,7 @@ export const CASE_TASKS = [
   'vote',
   'check-death',
   'confirm-name',
+  'revoke-override',
   'override',
   'match',
   'rematch',

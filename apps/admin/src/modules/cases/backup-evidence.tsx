@@ -118,7 +118,7 @@ export function AtStake({ one }: { readonly one: CaseView }): React.JSX.Element 
           <BackupEvidence backup={backup} />
         </Fieldset>
       ))}
-      <WillsEvidence one={one} wills={one.wills ?? []} />
+      <WillsEvidence wills={one.wills ?? []} />
     </>
   );
 }

@@ -3,7 +3,7 @@ import type { CaseBackup, CaseView } from '@wardkeep/protocol/internal';
 import { Hint, Icon, SectionCard, useFormat, useNow } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Fact } from '../../shell/facts.js';
-import { hasReleaseDate, isGuessed, isInReach, isUnderWay, noBackupMessage, noonOf } from './case-state.js';
+import { hasReleaseDate, isGuessed, isInReach, isUnderWay, noBackupMessage } from './case-state.js';
 import { EnrolmentDates } from './enrolment-dates.js';
 import { OwnerChanges } from './owner-changes.js';
 import { ScreenLink } from './screen-link.js';
@@ -46,21 +46,12 @@ export function Decisions({ one, backup }: Props): React.JSX.Element | null {
   const { t } = useTranslation();
   const format = useFormat();
   const unlocks = one.unlocks.filter((unlock) => unlock.manifestId === backup.manifestId);
-  const overrides = one.overrides.filter((override) => override.backupId === backup.backupId);
-  if (unlocks.length + overrides.length === 0) return null;
+  if (unlocks.length === 0) return null;
   return (
     <ul>
       {unlocks.map((unlock) => (
         <li key={unlock.id}>
           {t('backup.unlocked', { name: unlock.name, limit: unlock.limit, time: format.time(unlock.issuedAt) })}
-        </li>
-      ))}
-      {overrides.map((override) => (
-        <li key={override.id}>
-          {t('backup.overridden', { name: override.name, time: format.time(override.issuedAt) })}
-          {override.since === undefined
-            ? null
-            : ` ${t('backup.overriddenSince', { date: format.date(noonOf(new Date(override.since).toISOString().slice(0, 10))) })}`}
         </li>
       ))}
     </ul>

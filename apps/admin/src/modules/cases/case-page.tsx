@@ -1,22 +1,24 @@
-import type { CaseView } from '@wardkeep/protocol/internal';
+import { type CaseView, findRevocable } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Page, UnsavedInputGuard, useNow } from '@wardkeep/ui';
 import { startTransition, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useNavigate, useParams, useSearchParams } from 'react-router';
 import { useCase, useFederation, useMe } from '../../api/queries.js';
 import { Loading } from '../../shell/loading.js';
-import { type CaseScreen, openFlows, taskFlows } from './case-screens.js';
+import { type CaseScreen, keyScreen, openFlows, taskFlows } from './case-screens.js';
 import { isUnderWay } from './case-state.js';
 import { CaseDetails, CaseOverview, InboxLink } from './case-views.js';
 import { AdmitFlow } from './flows/admit-flow.js';
 import { ConfirmDeathFlow, ConfirmNameFlow } from './flows/confirm-flows.js';
 import { MatchFlow } from './flows/match-flow.js';
 import { ObjectionFlow, PauseFlow } from './flows/objection-flows.js';
+import { OverrideFlow } from './flows/override-flow.js';
 import { RejectFlow } from './flows/reject-flow.js';
-import { SecondMeetingFlow } from './flows/second-meeting-flow.js';
+import { RevokeFlow } from './flows/revoke-flow.js';
 import { FlowContext } from './flows/steps.js';
 import { UnlockFlow } from './flows/unlock-flow.js';
 import { VoteFlow } from './flows/vote-flow.js';
+import { WillMatchFlow } from './flows/will-match-flow.js';
 import { OpenScreens } from './screen-link.js';
 import { useFreshAt } from './use-fresh-at.js';
 
@@ -34,12 +36,19 @@ const FLOWS: Readonly<Partial<Record<CaseScreen, typeof VoteFlow>>> = {
 function Flow({ one, screen }: { readonly one: CaseView; readonly screen: CaseScreen }): React.JSX.Element | null {
   const OfClaim = FLOWS[screen];
   if (OfClaim !== undefined) return <OfClaim one={one} />;
-  const [name, id] = screen.split('.');
+  const [name, id = ''] = screen.split('.');
   const backup = one.backups.find(({ manifestId }) => manifestId === id);
   if (name === 'unlock' && backup !== undefined) return <UnlockFlow one={one} backup={backup} />;
-  const item = backup ?? one.wills?.find(({ backupId }) => backupId === id);
-  if (item === undefined) return null;
-  return <SecondMeetingFlow one={one} item={item} action={name === 'will-match' ? 'matchWill' : 'override'} />;
+  if (name === 'will-match') return <WillMatchFlow one={one} backupId={id} />;
+  const { wills = [], overriddenKeys = [], otherOverrides = [] } = one;
+  // The flow must outlast the signature that ends its override.
+  const revocable = findRevocable(overriddenKeys, id) ?? overriddenKeys.find(({ ownerKey }) => ownerKey === id) ?? null;
+  if (name === 'revoke') return revocable && <RevokeFlow one={one} overridden={revocable} />;
+  const key = [...overriddenKeys, ...otherOverrides].find(
+    (each) => keyScreen(each) === screen && each.toOverride !== null,
+  );
+  const scope = (key ?? backup ?? wills.find(({ backupId }) => backupId === id))?.toOverride ?? null;
+  return <OverrideFlow one={one} scope={scope} />;
 }
 
 /** Shows the screen that the address names, or else the first task, or else the overview. */

@@ -1,4 +1,4 @@
-import { type CaseTaskKind, type CaseView, LIMITS, progressOfCase } from '@wardkeep/protocol/internal';
+import { type CaseKey, type CaseTaskKind, type CaseView, LIMITS, progressOfCase } from '@wardkeep/protocol/internal';
 import { backupsWithTask, isInReach, isUnderWay } from './case-state.js';
 
 /** A screen of one case, as the `show` parameter of its address names it. A flow about one item ends with that item's id. */
@@ -15,7 +15,7 @@ export type CaseScreen =
   | 'match'
   | 'confirm-name'
   | 'confirm-death'
-  | `${'override' | 'unlock' | 'will-match' | 'will-override'}.${string}`;
+  | `${'override' | 'unlock' | 'will-match' | 'will-override' | 'key' | 'revoke'}.${string}`;
 
 export const linkTo = (screen: CaseScreen, step = 1): { readonly search: string } => ({
   search: `?show=${screen}${step === 1 ? '' : `&step=${String(step)}`}`,
@@ -61,11 +61,24 @@ function objectionFlows(one: CaseView, now: number): CaseScreen[] {
   ];
 }
 
+/** The flow that signs a date for a key which guardians have already overridden, under this claim or another. */
+export const keyScreen = ({ ownerKey, backupIds: [first = ''] }: Pick<CaseKey, 'ownerKey' | 'backupIds'>): CaseScreen =>
+  `key.${ownerKey}.${first}`;
+
+/** An override outlives its claim, so the node says which of these are open. */
+function keyFlows({ overriddenKeys = [], otherOverrides = [] }: CaseView): CaseScreen[] {
+  return [
+    ...[...overriddenKeys, ...otherOverrides].flatMap((key) => when(key.toOverride !== null, keyScreen(key))),
+    ...overriddenKeys.flatMap(({ ownerKey, mayRevoke }) => when(mayRevoke, `revoke.${ownerKey}`)),
+  ];
+}
+
 /** The flows that this guardian could sign now, whether or not a task asks for them. */
 export function openFlows(one: CaseView, self: number | null, now: number): CaseScreen[] {
-  if (!isUnderWay(one, now)) return objectionFlows(one, now);
+  const lasting = [...objectionFlows(one, now), ...keyFlows(one)];
+  if (!isUnderWay(one, now)) return lasting;
   return [
-    ...objectionFlows(one, now),
+    ...lasting,
     ...when(progressOfCase(one).stage === 'unadmitted', 'admit'),
     ...when(one.ownDecision === null, 'vote'),
     ...(one.ownDecision === 'approve' ? approverFlows(one, self) : []),
@@ -84,11 +97,13 @@ function flowsOfTask(one: CaseView, kind: CaseTaskKind, backupIds: readonly stri
   if (kind === 'check-death') return ['vote', 'confirm-death'];
   if (kind === 'rematch' || kind === 'documents') return ['match'];
   if (kind === 'match-will') return backupIds.map((id) => `will-match.${id}` as const);
+  const keys = (one.overriddenKeys ?? []).filter(({ tasks }) => tasks.includes(kind));
+  if (kind === 'revoke-override') return keys.map(({ ownerKey }) => `revoke.${ownerKey}` as const);
   if (kind !== 'override' && kind !== 'unlock') return [kind];
   const ofBackups = backupsWithTask(one, kind).map(({ manifestId }) => `${kind}.${manifestId}` as const);
   return kind === 'unlock'
     ? ofBackups
-    : ['vote', ...ofBackups, ...backupIds.map((id) => `will-override.${id}` as const)];
+    : ['vote', ...keys.map(keyScreen), ...ofBackups, ...backupIds.map((id) => `will-override.${id}` as const)];
 }
 
 /** Each waiting task with the flow that does it, in the order in which to do them. */

@@ -25,6 +25,7 @@ import { HoldPanel } from './inheritance/hold-panel.js';
 import { MatchPanel } from './inheritance/match-panel.js';
 import { NamesPanel } from './inheritance/names-panel.js';
 import { RivalClaims } from './inheritance/rival-claims.js';
+import { CaseOverrides } from './overrides/case-overrides.js';
 import { ScreenLink } from './screen-link.js';
 
 interface Props {
@@ -62,6 +63,7 @@ export function CaseOverview({ one, mayAct }: Props): React.JSX.Element {
         ) : null}
         {one.isDateEstimated === true ? <Hint>{t('case.estimated')}</Hint> : null}
         <CaseWarnings one={one} />
+        <CaseOverrides one={one} />
         <Fold label={t('screens.more')} isOpen={one.ownDecision === null}>
           <ScreenLink to="backups" label={t('backup.title')} />
           <ScreenLink to="hold" label={t(hasBounces(one) ? 'screens.hold' : 'hold.title')} />
@@ -77,7 +79,7 @@ export function CaseOverview({ one, mayAct }: Props): React.JSX.Element {
 }
 
 const PRINTED = ['persons', 'status', 'steps', 'rivals', 'votes', 'timeline'];
-const EXCERPTS = { backups: ['wills', 'backups'], hold: ['hold', 'bounce'] };
+const EXCERPTS = { backups: ['overrides', 'wills', 'backups'], hold: ['hold', 'bounce'] };
 
 /** Everything that the node knows about a case, or an excerpt. */
 export function CaseDetails({
@@ -112,6 +114,7 @@ export function CaseDetails({
     desk: <CaseDesk one={one} mayChange={mayContinue} />,
     appointment: mayContinue && <CaseAppointment one={one} />,
     votes: <CaseVotes one={one} />,
+    overrides: <CaseOverrides one={one} />,
     wills: <CaseWills one={one} />,
     backups: (one.backups.length > 0 || one.wills === undefined) && <CaseBackups one={one} />,
     timeline: <CaseTimeline one={one} />,

@@ -4,6 +4,7 @@ import { Icon, useFormat, useNow } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { useVoteVerdicts } from './case-votes.js';
+import { OtherOverrides } from './overrides/case-overrides.js';
 import { VerdictBadge } from './verdict-badge.js';
 import { VoteReasonText } from './vote-reason.js';
 import { Contradictions } from './contradictions.js';
@@ -70,6 +71,7 @@ export function CaseWarnings({ one }: { readonly one: CaseView }): React.JSX.Ele
           {t('case.vetoedText', { time: format.time(vetoedAt) })}
         </Alert>
       ) : null}
+      <OtherOverrides one={one} />
       {one.equivocations.map((found) => (
         <Alert key={found.firstId} color="red" icon={<Icon name="warning" />} title={t('case.equivocation')}>
           {t('case.equivocationText', { guardian: found.guardian ?? '?' })}

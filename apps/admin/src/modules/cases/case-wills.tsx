@@ -11,20 +11,22 @@ interface Props {
   readonly one: CaseView;
 }
 
-function WillFacts({ one, will }: { readonly one: CaseView; readonly will: CaseWill }): React.JSX.Element {
+function WillFacts({ will }: { readonly will: CaseWill }): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
   const now = useNow(60_000);
   const { deletedAt, changedAt, overriddenAt } = will;
-  const overriders = one.overrides.filter(({ backupId }) => backupId === will.backupId).map(({ name }) => name);
+  const named = will.named.map((name, at) => {
+    const namedAt = will.namedAt?.[at] ?? null;
+    return namedAt === null ? name : `${name}, ${t('changes.namedAt', { date: format.date(namedAt) })}`;
+  });
   const facts = [
     [t('backup.approvals'), String(will.approvalsNeeded)],
-    [t('changes.named'), will.named.join('; ')],
+    [t('changes.named'), named.join('; ')],
     [t('wills.facts'), will.facts ?? ''],
     [t('wills.instruction'), will.instruction ?? ''],
     [t('backup.contact'), will.contact ?? ''],
     [t('wills.matchedBy'), will.matchedBy.join(', ')],
-    [t('wills.overriddenBy'), overriders.join(', ')],
   ] as const;
   return (
     <>
@@ -55,10 +57,7 @@ function WillFacts({ one, will }: { readonly one: CaseView; readonly will: CaseW
 }
 
 /** All that a guardian must see of some wills before signing anything about them. */
-export function WillsEvidence({
-  one,
-  wills,
-}: Props & { readonly wills: readonly CaseWill[] }): React.JSX.Element | null {
+export function WillsEvidence({ wills }: { readonly wills: readonly CaseWill[] }): React.JSX.Element | null {
   const { t } = useTranslation();
   if (wills.length === 0) return null;
   return (
@@ -70,7 +69,7 @@ export function WillsEvidence({
           legend={t('wills.version', { id: will.backupId.slice(0, 8), version: will.backupVersion })}
         >
           <Stack gap="sm">
-            <WillFacts one={one} will={will} />
+            <WillFacts will={will} />
           </Stack>
         </Fieldset>
       ))}
@@ -78,7 +77,7 @@ export function WillsEvidence({
   );
 }
 
-function WillRow({ one, will }: Props & { readonly will: CaseWill }): React.JSX.Element {
+function WillRow({ will }: { readonly will: CaseWill }): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
   return (
@@ -88,7 +87,7 @@ function WillRow({ one, will }: Props & { readonly will: CaseWill }): React.JSX.
         <Text size="sm">
           {t(`wills.status.${will.status}`, { time: will.readyAt === null ? '' : format.time(will.readyAt) })}
         </Text>
-        <WillFacts one={one} will={will} />
+        <WillFacts will={will} />
         <Group gap="sm">
           <ScreenLink to={`will-match.${will.backupId}`} label={t('wills.match')} />
           <ScreenLink to={`will-override.${will.backupId}`} label={t('override.open')} />
@@ -106,7 +105,7 @@ export function CaseWills({ one }: Props): React.JSX.Element | null {
     <SectionCard title={t('wills.title')} text={t('wills.text')}>
       <ul className="admin-list">
         {one.wills.map((will) => (
-          <WillRow key={will.backupId} one={one} will={will} />
+          <WillRow key={will.backupId} will={will} />
         ))}
       </ul>
     </SectionCard>

@@ -8,6 +8,7 @@ import type { BackupSnapshot, ClaimSnapshot } from '../claims/status/claim-snaps
 import { findUnsignedOverride } from '../claims/voting/own-overrides.js';
 import { FederationService } from '../membership/federation.service.js';
 import { GuessCounterService } from '../release/attempts/guess-counter.service.js';
+import { CaseOverridesService } from './case-overrides.service.js';
 import { contactOf } from './identity-view.js';
 import { InheritanceCaseService, type People } from './inheritance-case.service.js';
 import { CaseWillService } from './case-will.service.js';
@@ -24,16 +25,22 @@ export class CaseBackupService {
     private readonly plans: PlanService,
     private readonly heirs: InheritanceCaseService,
     private readonly wills: CaseWillService,
+    private readonly overrides: CaseOverridesService,
     private readonly dates: ReleaseDatesService,
   ) {}
 
   async describeAll(
     snapshot: ClaimSnapshot,
     people: People,
-  ): Promise<Pick<CaseView, 'holdsBackup' | 'backups' | 'wills'>> {
+  ): Promise<Pick<CaseView, 'holdsBackup' | 'backups' | 'wills' | 'overriddenKeys' | 'otherOverrides'>> {
     const backups = await Promise.all(snapshot.backups.map((backup) => this.describe(backup, snapshot, people)));
     const wills = await this.wills.list(snapshot);
-    return { holdsBackup: backups.length + snapshot.wills.length > 0, backups, ...(wills.length > 0 && { wills }) };
+    return {
+      holdsBackup: backups.length + snapshot.wills.length > 0,
+      backups,
+      ...(wills.length > 0 && { wills }),
+      ...(await this.overrides.describe(snapshot, this.federation.findSelf(snapshot.membership.current)?.index)),
+    };
   }
 
   private async describe(

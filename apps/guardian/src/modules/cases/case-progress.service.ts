@@ -4,6 +4,7 @@ import {
   type CaseProgress,
   caseProgress,
   claimRules,
+  currentSignatures,
   guessesLeft,
   unlockOf,
   keyToOverride,
@@ -18,6 +19,7 @@ import { inheritanceFactsOf, laterChecksOf } from '../inheritance/inheritance-fa
 import { InheritanceIdentityService } from '../inheritance/inheritance-identity.service.js';
 import { GuessCounterService } from '../release/attempts/guess-counter.service.js';
 import { acceptedOf } from '../statements/accepted-statements.js';
+import { CaseOverridesService } from './case-overrides.service.js';
 import { CaseRecordsService } from './case-records.service.js';
 import { decisionOf, shownStatusOf } from './decision-views.js';
 import { ReleaseDatesService } from './release-dates.service.js';
@@ -34,6 +36,7 @@ export class CaseProgressService {
     private readonly dismissals: DismissalService,
     private readonly counters: GuessCounterService,
     private readonly records: CaseRecordsService,
+    private readonly overrides: CaseOverridesService,
     private readonly people: InheritanceIdentityService,
     private readonly dates: ReleaseDatesService,
   ) {}
@@ -64,6 +67,7 @@ export class CaseProgressService {
         ...(await Promise.all(claimable.map((backup) => this.backupFactsOf(backup, snapshot)))),
         ...willFactsOf(snapshot),
       ],
+      keyTasks: await this.overrides.listTasks(snapshot, self),
       earlyVetoes: await this.earlyVetoesOf(snapshot),
       now: this.clock.now(),
     });
@@ -122,9 +126,8 @@ export class CaseProgressService {
 }
 
 function overridersOf({ row, vetoedBy }: ItemSnapshot, { facts, membership }: ClaimSnapshot): number[] {
-  const overrides = facts.overrides.filter(
-    ({ by, backupId, ownerKey }) =>
-      membership.countsNow(by) && backupId === row.backup_id && ownerKey === keyToOverride(row.owner_key, vetoedBy),
+  const overrides = currentSignatures(facts, membership).filter(
+    ({ backupId, ownerKey }) => backupId === row.backup_id && ownerKey === keyToOverride(row.owner_key, vetoedBy),
   );
   return overrides.map(({ guardian }) => guardian);
 }

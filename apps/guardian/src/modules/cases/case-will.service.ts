@@ -1,5 +1,13 @@
 import { Injectable } from '@nestjs/common';
-import { type CaseWill, findPendingChange, policiesForHeirs, willStatusOf } from '@wardkeep/protocol/internal';
+import {
+  type CaseWill,
+  earliest,
+  findNamingPolicy,
+  findPendingChange,
+  type Plan,
+  policiesForHeirs,
+  willStatusOf,
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { PlanService } from '../backups/policies/plan.service.js';
 import { type ClaimSnapshot, findApproval, type WillSnapshot } from '../claims/status/claim-snapshot.js';
@@ -50,10 +58,24 @@ export class CaseWillService {
       mayMatch: isUnmatched && will.link !== 'backup' && MATCHABLE.includes(status),
       toOverride: self === undefined || will.takenBy !== null ? null : findUnsignedOverride(snapshot, will, self),
       contact: joined(plans.map(({ owner }) => contactOf(owner))),
-      named: distinct(plans.flatMap(({ executors }) => executors.map((each) => identityView(each, now).display ?? ''))),
+      ...namedIn(plans, will, now),
       facts: joined(plans.map(({ facts }) => facts)),
       instruction: joined(plans.map(({ instruction }) => instruction)),
       changedAt: findPendingChange(policies, claim.opened_at)?.changedAt ?? null,
     };
   }
+}
+
+function namedIn(plans: readonly Plan[], { policies }: WillSnapshot, now: number): Pick<CaseWill, 'named' | 'namedAt'> {
+  const dates = new Map<string, number | null>();
+  const nameOfDigest = new Map<string, string>();
+  for (const person of plans.flatMap(({ executors }) => executors)) {
+    const { display } = identityView(person, now);
+    if (display === null) continue;
+    // A thief's plan can give his own name to an old digest, and must not lend him its date.
+    if (!nameOfDigest.has(person.digest)) nameOfDigest.set(person.digest, display);
+    const policy = nameOfDigest.get(person.digest) === display ? findNamingPolicy(policies, person.digest) : null;
+    dates.set(display, earliest(dates.get(display), policy?.receivedAt));
+  }
+  return { named: [...dates.keys()], namedAt: [...dates.values()] };
 }

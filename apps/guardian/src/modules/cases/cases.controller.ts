@@ -8,7 +8,6 @@ import {
   type CaseView,
   type HoldRequest,
   type MatchRequest,
-  type OverrideRequest,
   type PracticeRequest,
   type PracticeResponse,
   type StatementId,
@@ -20,7 +19,6 @@ import { EvidenceService } from '../claims/evidence/evidence.service.js';
 import { ClaimAdmissionService } from '../claims/intake/claim-admission.service.js';
 import { IntakeLimitService } from '../claims/intake/intake-limit.service.js';
 import { PracticeService } from '../claims/intake/practice.service.js';
-import { OverrideService } from '../claims/voting/override.service.js';
 import { BounceService } from '../inheritance/bounce.service.js';
 import { MatchService } from '../inheritance/match.service.js';
 import { UnlockService } from '../release/attempts/unlock.service.js';
@@ -38,7 +36,6 @@ export class CasesController {
     private readonly admission: IntakeLimitService,
     private readonly admissions: ClaimAdmissionService,
     private readonly practice: PracticeService,
-    private readonly overrides: OverrideService,
     private readonly bounces: BounceService,
     private readonly dates: ReleaseDatesService,
   ) {}
@@ -113,16 +110,6 @@ export class CasesController {
     @Operator() operator: OperatorCaller,
   ): Promise<CaseView> {
     await this.bounces.record(claimId, body, operator);
-    return this.cases.get(claimId);
-  }
-
-  @Route(ADMIN_API.override)
-  async override(
-    @Param('claimId') claimId: StatementId,
-    @Body() body: OverrideRequest,
-    @Operator() operator: OperatorCaller,
-  ): Promise<CaseView> {
-    await this.overrides.override(claimId, body, operator);
     return this.cases.get(claimId);
   }
 

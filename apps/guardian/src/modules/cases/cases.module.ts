@@ -12,6 +12,7 @@ import { CaseBackupService } from './case-backup.service.js';
 import { CaseNoteRepository } from './case-note.repository.js';
 import { CaseNotesController } from './case-notes.controller.js';
 import { CaseNotesService } from './case-notes.service.js';
+import { CaseOverridesService } from './case-overrides.service.js';
 import { CaseProgressService } from './case-progress.service.js';
 import { CaseRecordsService } from './case-records.service.js';
 import { CaseTasksService } from './case-tasks.service.js';
@@ -25,6 +26,8 @@ import { DeathNoticesController } from './death-notices.controller.js';
 import { ExecutorNameService } from './executor-name.service.js';
 import { InheritanceCaseService } from './inheritance-case.service.js';
 import { ObjectionsController } from './objections.controller.js';
+import { KeyHistoryService } from './key-history.service.js';
+import { OverridesController } from './overrides.controller.js';
 import { VotesController } from './votes.controller.js';
 import { CaseWillService } from './case-will.service.js';
 import { WillsController } from './wills.controller.js';
@@ -39,6 +42,7 @@ import { ReleaseDatesService } from './release-dates.service.js';
     CasesController,
     ObjectionsController,
     VotesController,
+    OverridesController,
     WillsController,
     ChecklistsController,
     DeathNoticesController,
@@ -48,6 +52,7 @@ import { ReleaseDatesService } from './release-dates.service.js';
     CaseBackupService,
     CaseNoteRepository,
     CaseNotesService,
+    CaseOverridesService,
     CaseProgressService,
     CaseRecordsService,
     CaseTasksService,
@@ -57,6 +62,7 @@ import { ReleaseDatesService } from './release-dates.service.js';
     ClaimCountsRepository,
     DeathNoticeViewService,
     ExecutorNameService,
+    KeyHistoryService,
     InheritanceCaseService,
     ReleaseDatesService,
   ],

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { CLAIM_STATUSES, type ClaimStatus } from '@wardkeep/protocol/internal';
+import { CLAIM_STATUSES, type ClaimStatus, REVOCATION_TASK_MS } from '@wardkeep/protocol/internal';
 import type { ExpressionBuilder } from 'kysely';
 import { assertRows, kysely } from '../../platform/database/index.js';
 import type { Database, Reads, RowOf, Tables } from '../../platform/database/index.js';
@@ -40,11 +40,18 @@ export class ClaimCountsRepository {
   }
 
   /**
-   * Lists the claims that can still change, with enough facts to tell which of them need a full evaluation.
+   * Lists the claims that can still change or whose override is contested, with enough facts to tell which of them need a full evaluation.
    *
    * @param signingKeys - The guardian's keys of all generations in the current epoch.
    */
   listActive(reader: Reads, signingKeys: readonly string[], now: number): Promise<ActiveClaim[]> {
+    // `type` has no index of its own. A revocation names no backup, which selects one.
+    const contested = kysely
+      .selectFrom('statements')
+      .select('statements.claim_id')
+      .where('backup_id', 'is', null)
+      .where('type', '=', 'override-revocation')
+      .where('received_at', '>', now - REVOCATION_TASK_MS);
     const query = kysely
       .selectFrom('claims')
       .select(['claim_id', 'kind', 'status', 'opened_at', 'admitted_at', 'expires_at'])
@@ -52,12 +59,18 @@ export class ClaimCountsRepository {
         countStatements(eb, ['vote']).as('votes'),
         countStatements(eb, ['pause']).as('pauses'),
         countStatements(eb, ['veto']).as('vetoes'),
-        countStatements(eb, ['override']).as('overrides'),
+        countStatements(eb, ['override', 'dated-override']).as('overrides'),
         countStatements(eb, ['vote', 'vouch'])
           .where('s.signer_key', 'in', ['', ...signingKeys])
           .as('own_votes'),
       ])
-      .where((eb) => eb.or([eb('status', 'in', LIVE), eb('status', '=', 'released').and('expires_at', '>=', now)]));
+      .where((eb) =>
+        eb.or([
+          eb('status', 'in', LIVE),
+          eb('status', '=', 'released').and('expires_at', '>=', now),
+          eb('claim_id', 'in', contested),
+        ]),
+      );
     return reader.all(query, ACTIVE);
   }
 }

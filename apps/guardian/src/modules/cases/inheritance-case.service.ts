@@ -9,6 +9,7 @@ import {
   type CaseView,
   type ClaimantDetails,
   type Plan,
+  findNamingPolicy,
   findPendingChange,
   namedSince,
   policiesForHeirs,
@@ -33,6 +34,11 @@ type HeirsView = NonNullable<CaseView['heirs']>;
 type Identity = ClaimantDetails['identity'];
 /** The claimant and the heirs who joined, keyed by the person id that a match uses. */
 export type People = ReadonlyMap<string, Pick<ClaimantDetails, 'identity' | 'contact'>>;
+
+function namingOf({ policies }: BackupSnapshot, digest: string) {
+  const policy = findNamingPolicy(policies, digest);
+  return policy && { namedAt: policy.receivedAt, ...(policy.isSuspect === true && { isSuspect: true }) };
+}
 
 /** Builds a case's inheritance sections (the deceased, the heirs, the owner's conditions); null for other claims. */
 @Injectable()
@@ -115,6 +121,7 @@ export class InheritanceCaseService {
     const named = await Promise.all(
       namedSince(backup, claim.opened_at).map(async (each) => ({
         ...each,
+        ...namingOf(backup, each.digest),
         ...this.named(await this.executors.find(each.digest, plans, backup, snapshot), people),
       })),
     );

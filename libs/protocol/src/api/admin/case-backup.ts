@@ -64,6 +64,10 @@ export const caseBackup = z.object({
           identity: identityView.nullable(),
           /** Id of the claim or join whose person has this identity, if any. Names may have changed since. */
           sameAs: z.string().nullable(),
+          /** When the owner key last added this person. Absent before 0.12.0. */
+          namedAt: timestampField.optional(),
+          /** Set if an override says that the key was in the wrong hands by then. */
+          isSuspect: z.boolean().optional(),
           /** Set if the owner named this person too late for this claim, or no longer does. Neither counts in it. */
           change: z.enum(['added', 'removed']).optional(),
         }),

@@ -30,6 +30,8 @@ export const caseWill = z.object({
   mayMatch: z.boolean(),
   /** The beneficiaries of all plans that apply. One of them is the likeliest impostor. */
   named: z.array(z.string()),
+  /** When the owner key last added each of `named`, in the same order. Absent before 0.12.0. */
+  namedAt: z.array(timestampField.nullable()).optional(),
   facts: z.string().nullable(),
   instruction: z.string().nullable(),
   /** When a looser policy was signed that has not taken effect; null without one. */

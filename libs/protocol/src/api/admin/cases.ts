@@ -7,6 +7,7 @@ import { CLAIM_STATUSES } from '../../decision/status/claim-state.js';
 import { caseBackup } from './case-backup.js';
 import { identityView, nameView } from './case-names.js';
 import { objectionView } from './case-objections.js';
+import { caseKey, otherOverride } from './case-overrides.js';
 import { idText, type ReadonlyView } from './view.js';
 import { caseWill } from './case-will.js';
 import { OTHER_PERSON_FINDINGS } from '../../statements/inheritance.js';
@@ -183,10 +184,13 @@ export const caseView = caseSummary.extend({
     decision.extend({
       backupId: idText,
       ownerKey: z.string(),
-      /** Inheritance claims only: the time from which the key is declared compromised. */
+      /** The time from which the key is declared compromised; absent if the guardian gave none. */
       since: timestampField.optional(),
     }),
   ),
+  /** Where the overrides under this claim stand; absent if there are none. */
+  overriddenKeys: z.array(caseKey).optional(),
+  otherOverrides: z.array(otherOverride).optional(),
   vetoes: z.array(z.object({ id: idText, backupId: idText, issuedAt: timestampField })),
   equivocations: z.array(
     z.object({

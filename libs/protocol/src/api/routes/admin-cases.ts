@@ -1,5 +1,5 @@
 /** Admin routes for reviewing and deciding claims. */
-import { digestField, statementIdField } from '../../statements/fields.js';
+import { digestField, signingKeyField, statementIdField } from '../../statements/fields.js';
 import {
   admissionCodeResponse,
   bounceRequest,
@@ -10,6 +10,7 @@ import {
   nameConfirmationRequest,
   noteIdParam,
   overrideRequest,
+  overrideRevocationRequest,
   practiceRequest,
   practiceResponse,
   unlockRequest,
@@ -18,6 +19,7 @@ import {
   willMatchRequest,
   otherPersonRequest,
 } from '../admin/case-actions.js';
+import { keyHistory } from '../admin/case-overrides.js';
 import { casesQuery, casesResponse, caseView, openedEvidence } from '../admin/cases.js';
 import { checklistsResponse } from '../admin/checklists.js';
 import { deathNoticeRequest, deathNoticeResponse, deathNoticesResponse } from '../admin/death-notices.js';
@@ -186,6 +188,24 @@ export const ADMIN_CASES_API = {
     params: { claimId: statementIdField },
     body: overrideRequest,
     response: caseView,
+  },
+  revokeOverride: {
+    method: 'POST',
+    path: '/admin/v1/cases/:claimId/override-revocation',
+    summary: 'Vote to revoke an override',
+    access: CASE_OFFICER,
+    stepUp: true,
+    params: { claimId: statementIdField },
+    body: overrideRevocationRequest,
+    response: caseView,
+  },
+  keyHistory: {
+    method: 'GET',
+    path: '/admin/v1/cases/:claimId/keys/:ownerKey',
+    summary: 'List what an owner key has done',
+    access: VIEWER,
+    params: { claimId: statementIdField, ownerKey: signingKeyField },
+    response: keyHistory,
   },
   matchWill: {
     method: 'POST',

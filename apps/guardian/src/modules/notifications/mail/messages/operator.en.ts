@@ -45,6 +45,10 @@ export const operatorEn = {
   vote: { subject: 'A case needs your vote', text: 'Vote on a claim' },
   'check-death': { subject: 'A death needs verifying', text: 'Verify a death from more than a copy' },
   'confirm-name': { subject: 'A name needs confirming', text: 'Confirm a further name of a deceased' },
+  'revoke-override': {
+    subject: 'An override may be wrong',
+    text: 'Decide whether to revoke an override, or to move its date',
+  },
   override: { subject: 'An override needs your decision', text: 'Decide on an override of an owner key' },
   match: { subject: 'An inheritance needs your match', text: 'Sign the match, so that the waiting period can start' },
   'match-will': {

@@ -52,6 +52,10 @@ export const operatorEs: OperatorMessages = {
     text: 'Verificar un fallecimiento con algo más que una copia',
   },
   'confirm-name': { subject: 'Hay que confirmar un nombre', text: 'Confirmar otro nombre de una persona fallecida' },
+  'revoke-override': {
+    subject: 'Una anulación puede ser errónea',
+    text: 'Decidir si se revoca una anulación o se cambia su fecha',
+  },
   override: { subject: 'Una anulación necesita su decisión', text: 'Decidir si se anula la clave de un titular' },
   match: { subject: 'Una herencia necesita su cotejo', text: 'Firmar el cotejo para que empiece el plazo de espera' },
   'match-will': {

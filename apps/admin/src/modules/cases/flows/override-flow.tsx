@@ -1,0 +1,139 @@
+import { Alert, Text } from '@mantine/core';
+import { type CaseView, type KeyHistory, LIMITS } from '@wardkeep/protocol/internal';
+import { ErrorNotice, useFormat } from '@wardkeep/ui';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { KeyStatus } from '../overrides/case-overrides.js';
+import { type KeyScope, useDateQuestion, useKeyHistory } from '../overrides/date-question.js';
+import { ActList, DateDoubts, DateEffects } from '../overrides/key-acts.js';
+import { useSecondMeeting } from './second-meeting.js';
+import { Signature, type Step, Steps, useSigning } from './steps.js';
+
+interface Props {
+  readonly one: CaseView;
+  /** The chosen item comes first. */
+  readonly scope: KeyScope;
+}
+
+const isAbout = (override: KeyScope, { ownerKey, backupIds: [chosen] }: KeyScope): boolean =>
+  override.ownerKey === ownerKey && override.backupIds.some((id) => id === chosen);
+
+function OverrideEffect({ one, scope, isDated }: Props & { readonly isDated: boolean }): React.JSX.Element {
+  const { t } = useTranslation();
+  const seconds = one.heirs === null ? LIMITS.overrideSeconds : LIMITS.overrideForHeirsSeconds;
+  const time = useFormat().duration(seconds * 1000);
+  return (
+    <>
+      <Text>
+        {t('override.text', { time })} {isDated ? t('override.restricts') : null}
+      </Text>
+      {scope.backupIds.slice(1).map((id) => (
+        <Text key={id} fw={600}>
+          {t('override.also', { id: id.slice(0, 8) })}
+        </Text>
+      ))}
+    </>
+  );
+}
+
+/** The step that dates the override, and its part of the request. */
+function useOverrideDate({ one, scope }: Props, history: KeyHistory | undefined) {
+  const { t } = useTranslation();
+  const { overriddenKeys = [], otherOverrides = [] } = one;
+  const adoptable = otherOverrides.filter((each) => each.isAdoptable && isAbout(each, scope));
+  const { since, fields } = useDateQuestion({
+    history,
+    likelyDay: history?.diedOn ?? '',
+    offers: [
+      ...adoptable.map((each) => ({ name: t('override.ofRecovery'), since: each.since })),
+      ...overriddenKeys.flatMap((each) => (each.ownerKey === scope.ownerKey ? each.signatures : [])),
+    ],
+  });
+  if (history === undefined) return { since: null, body: {}, isAnswered: false, content: null };
+  const { acts, isDated } = history;
+  if (one.heirs === null && !isDated) {
+    const content = (
+      <>
+        <Alert color="yellow">{t('override.oldRule')}</Alert>
+        <DateEffects acts={acts} since={null} />
+      </>
+    );
+    return { since: null, body: {}, isAnswered: true, content };
+  }
+  const content = (
+    <>
+      <Text>{t(one.heirs === null ? 'override.ask' : 'override.askHeirs')}</Text>
+      {fields}
+      {since === null ? (
+        <ActList title={t('override.history')} acts={acts} />
+      ) : (
+        <DateEffects acts={acts} since={since} />
+      )}
+    </>
+  );
+  const adopts = adoptable.find((each) => each.since === since)?.claimId;
+  return { since, body: adopts === undefined ? { since } : { adopts }, isAnswered: since !== null, content };
+}
+
+function OverrideSteps(props: Props): React.JSX.Element {
+  const { t } = useTranslation();
+  const format = useFormat();
+  const { one, scope } = props;
+  const { ownerKey, backupIds } = scope;
+  const signing = useSigning('override', one, t('override.done'));
+  const { history, error } = useKeyHistory(one.claimId, scope);
+  const date = useOverrideDate(props, history);
+  const overridden = one.overriddenKeys?.find((each) => isAbout(each, scope));
+  const effect = <OverrideEffect {...props} isDated={history?.isDated === true} />;
+  const meeting = useSecondMeeting(one, backupIds, {
+    title: t('override.open'),
+    content: (
+      <>
+        {effect}
+        {overridden === undefined ? null : <KeyStatus overridden={overridden} />}
+      </>
+    ),
+  });
+  const when: Step = {
+    title: t('override.when'),
+    parts: { since: date.isAnswered },
+    content: (
+      <>
+        <ErrorNotice error={error} />
+        {date.content}
+      </>
+    ),
+  };
+  const content = (
+    <>
+      {effect}
+      <Text fw={600}>
+        {date.since === null ? t('override.undated') : t('override.dated', { time: format.time(date.since) })}
+      </Text>
+      {(overridden?.standing ?? null) === null ? null : <Text>{t('override.moveText')}</Text>}
+      <DateDoubts acts={history?.acts ?? []} since={date.since} />
+      <Signature
+        signing={signing}
+        label={t('override.submit')}
+        body={{ backupId: backupIds[0], ownerKey, ...meeting.body, ...date.body }}
+        isGrave
+      />
+    </>
+  );
+  return <Steps one={one} steps={[...meeting.steps, when, { title: t('steps.sign'), content }]} />;
+}
+
+/**
+ * Overrides an owner key from a date, or signs another date for it. The flow stays with the key that it began with, even if
+ * the owner's new key takes over meanwhile, or the signature leaves nothing to override.
+ */
+export function OverrideFlow({
+  one,
+  scope,
+}: {
+  readonly one: CaseView;
+  readonly scope: KeyScope | null;
+}): React.JSX.Element | null {
+  const [first] = useState(scope);
+  return first && <OverrideSteps one={one} scope={scope?.ownerKey === first.ownerKey ? scope : first} />;
+}

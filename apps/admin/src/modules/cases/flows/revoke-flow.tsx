@@ -1,0 +1,64 @@
+import { Radio, Stack, Text } from '@mantine/core';
+import { type CaseKey, type CaseView, freedActs } from '@wardkeep/protocol/internal';
+import { ErrorNotice, useFormat } from '@wardkeep/ui';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { KeyStatus } from '../overrides/case-overrides.js';
+import { useDateQuestion, useKeyHistory } from '../overrides/date-question.js';
+import { ActList } from '../overrides/key-acts.js';
+import { Signature, type Step, Steps, useSigning } from './steps.js';
+
+interface Props {
+  readonly one: CaseView;
+  readonly overridden: CaseKey;
+}
+
+/** Revokes an override or moves its date later. The claim may have ended, and its claimant may be an impostor, so there is no meeting. */
+export function RevokeFlow({ one, overridden }: Props): React.JSX.Element {
+  const { t } = useTranslation();
+  const format = useFormat();
+  const [aim, setAim] = useState('');
+  const signing = useSigning('revokeOverride', one, t('revoke.done'));
+  const { history, error } = useKeyHistory(one.claimId, overridden);
+  const present = overridden.standing?.since ?? null;
+  const date = useDateQuestion({
+    history: history && { ...history, earliestSince: present === null ? null : present + 1 },
+    offers: overridden.revocations,
+  });
+  const since = aim === 'later' ? date.since : null;
+  const freed = freedActs(history?.acts ?? [], present, since);
+  const choose: Step = {
+    title: t('revoke.open'),
+    parts: { aim: aim !== '' && history !== undefined, since: aim !== 'later' || since !== null },
+    content: (
+      <>
+        <ErrorNotice error={error} />
+        <KeyStatus overridden={overridden} />
+        <Text>{t('revoke.text')}</Text>
+        <Radio.Group label={t('revoke.aim')} value={aim} onChange={setAim}>
+          <Stack gap="xs" mt="xs">
+            <Radio value="revoke" label={t('revoke.whole')} />
+            {overridden.standing?.isOldRule === true ? null : <Radio value="later" label={t('revoke.later')} />}
+          </Stack>
+        </Radio.Group>
+        {aim === 'later' ? date.fields : null}
+      </>
+    ),
+  };
+  const content = (
+    <>
+      <Text fw={600}>
+        {since === null ? t('revoke.wholeText') : t('revoke.laterText', { time: format.time(since) })}
+      </Text>
+      <ActList title={t('revoke.freed')} acts={freed} />
+      <Text>{t('revoke.effect')}</Text>
+      <Signature
+        signing={signing}
+        label={t(since === null ? 'revoke.submit' : 'revoke.submitLater')}
+        body={{ ownerKey: overridden.ownerKey, ...(since !== null && { since }) }}
+        isGrave
+      />
+    </>
+  );
+  return <Steps one={one} steps={[choose, { title: t('steps.sign'), content }]} />;
+}

@@ -1,0 +1,53 @@
+import { Fieldset } from '@mantine/core';
+import type { CaseView } from '@wardkeep/protocol/internal';
+import { useTranslation } from 'react-i18next';
+import { AskTheOwner, BackupEvidence, ownerActsOn } from '../backup-evidence.js';
+import { currentVersions } from '../case-state.js';
+import { WillsEvidence } from '../case-wills.js';
+import { ClaimantCard, useMeeting } from './meeting.js';
+import type { Step } from './steps.js';
+
+/** The steps that an override and a will's match share: the evidence on some items, then a second meeting with the claimant. */
+export function useSecondMeeting(one: CaseView, backupIds: readonly string[], intro: Pick<Step, 'title' | 'content'>) {
+  const { t } = useTranslation();
+  const { method, papers, body } = useMeeting();
+  const backups = one.backups
+    .filter(({ backupId }) => backupIds.includes(backupId))
+    .filter((each) => each.unclaimable !== 'replaced' || currentVersions(one).includes(each));
+  const wills = (one.wills ?? []).filter(({ backupId }) => backupIds.includes(backupId));
+  const review: Step = {
+    title: intro.title,
+    evidence: [
+      backups.map(ownerActsOn),
+      wills.map((will) => [will.backupVersion, will.named, will.changedAt, will.deletedAt]),
+    ],
+    content: (
+      <>
+        {intro.content}
+        {backups.length === 0 ? null : <AskTheOwner one={one} />}
+        {backups.map((backup) => (
+          <Fieldset
+            key={backup.manifestId}
+            legend={t('backup.version', { id: backup.backupId.slice(0, 8), version: backup.backupVersion })}
+          >
+            <BackupEvidence backup={backup} />
+          </Fieldset>
+        ))}
+        <WillsEvidence wills={wills} />
+      </>
+    ),
+  };
+  const meet: Step = {
+    title: t('steps.meetAgain'),
+    hidesName: true,
+    parts: { ...method.parts, ...papers.parts },
+    content: (
+      <>
+        <ClaimantCard one={one} />
+        {method.fields}
+        {papers.fields}
+      </>
+    ),
+  };
+  return { steps: [review, meet], body };
+}

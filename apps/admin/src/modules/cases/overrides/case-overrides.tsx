@@ -1,0 +1,93 @@
+import { Alert, Group, List, Stack, Text } from '@mantine/core';
+import type { CaseKey, CaseView } from '@wardkeep/protocol/internal';
+import { Icon, SectionCard, useFormat, useNow } from '@wardkeep/ui';
+import { useTranslation } from 'react-i18next';
+import { Link } from 'react-router';
+import { keyScreen } from '../case-screens.js';
+import { ScreenLink } from '../screen-link.js';
+
+interface Props {
+  readonly one: CaseView;
+}
+
+const shortIds = (ids: readonly string[]): string => ids.map((id) => id.slice(0, 8)).join(', ');
+
+/** Where the override of one key stands, and the date of each guardian. */
+export function KeyStatus({ overridden }: { readonly overridden: CaseKey }): React.JSX.Element {
+  const { t } = useTranslation();
+  const format = useFormat();
+  const now = useNow(60_000);
+  const { standing, isEnded, signatures, revocations } = overridden;
+  const dateOf = (since: number | null): string =>
+    since === null ? t('override.undated') : t('override.dated', { time: format.time(since) });
+  return (
+    <>
+      <Text fw={600}>
+        {standing === null
+          ? t(isEnded ? 'override.ended' : 'override.incomplete')
+          : `${t(now < standing.effectiveAt ? 'backup.overridePending' : 'backup.overrideInForce', { time: format.time(standing.effectiveAt) })} ${dateOf(standing.since)}`}
+      </Text>
+      <List size="sm">
+        {signatures.map(({ guardian, name, since }) => (
+          <List.Item key={guardian}>
+            {since === null
+              ? t('override.signedUndated', { name })
+              : t('override.signed', { name, time: format.time(since) })}
+          </List.Item>
+        ))}
+        {revocations.map(({ guardian, name, since }) => (
+          <List.Item key={-guardian} fw={600}>
+            {since === null ? t('revoke.asks', { name }) : t('revoke.asksLater', { name, time: format.time(since) })}
+          </List.Item>
+        ))}
+      </List>
+    </>
+  );
+}
+
+/** The overrides under this claim. They outlive it. */
+export function CaseOverrides({ one }: Props): React.JSX.Element | null {
+  const { t } = useTranslation();
+  if (one.overriddenKeys === undefined) return null;
+  return (
+    <SectionCard title={t('override.title')}>
+      {one.overriddenKeys.map((each) => (
+        <Stack key={keyScreen(each)} gap="sm">
+          <Text size="sm">{t('override.covers', { ids: shortIds(each.backupIds) })}</Text>
+          <KeyStatus overridden={each} />
+          <Group gap="sm">
+            <ScreenLink to={keyScreen(each)} label={t('override.redate')} />
+            <ScreenLink to={`revoke.${each.ownerKey}`} label={t('revoke.open')} />
+          </Group>
+        </Stack>
+      ))}
+    </SectionCard>
+  );
+}
+
+/** Warns that another claim's override restricts this one, and leads to adopting or revoking it. */
+export function OtherOverrides({ one }: Props): React.JSX.Element {
+  const { t } = useTranslation();
+  const format = useFormat();
+  return (
+    <>
+      {one.otherOverrides?.map(({ claimId, ownerKey, backupIds, since, isAdoptable }) => (
+        <Alert
+          key={[claimId, ownerKey, ...backupIds].join()}
+          color="red"
+          icon={<Icon name="warning" />}
+          title={t('override.other')}
+        >
+          <Stack gap="xs" align="flex-start">
+            <span>
+              {t('override.otherText', { ids: shortIds(backupIds), time: format.time(since) })}{' '}
+              <Link to={`/cases/${claimId}`}>{t('override.otherCase')}</Link>
+            </span>
+            {isAdoptable ? <span>{t('override.adoptText')}</span> : null}
+            {isAdoptable ? <ScreenLink to={keyScreen({ ownerKey, backupIds })} label={t('override.adopt')} /> : null}
+          </Stack>
+        </Alert>
+      ))}
+    </>
+  );
+}

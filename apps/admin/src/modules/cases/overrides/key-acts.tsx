@@ -1,0 +1,83 @@
+import { Alert, List, Text } from '@mantine/core';
+import { doubtsAboutDate, effectOfDate, type KeyAct } from '@wardkeep/protocol/internal';
+import { Icon, useFormat } from '@wardkeep/ui';
+import { useTranslation } from 'react-i18next';
+import { Fold } from '../fold.js';
+
+/** One thing that an owner key did, with the conditions that it set. */
+export function ActText({ act }: { readonly act: KeyAct }): React.JSX.Element {
+  const { t } = useTranslation();
+  const format = useFormat();
+  const { named = [], contact = null, delaySeconds = null } = act.conditions ?? {};
+  const names = named.map((name, at) => name ?? t('match.namedUnknown', { number: at + 1 }));
+  const sentences = [
+    t(`override.acts.${act.kind}`, { id: act.backupId.slice(0, 8) }),
+    names.length > 0 && t('override.named', { names: names.join('; ') }),
+    delaySeconds !== null && t('override.delay', { time: format.duration(delaySeconds * 1000) }),
+    contact !== null && t('override.contact', { contact }),
+  ];
+  return (
+    <span style={{ overflowWrap: 'anywhere' }}>
+      <strong>{format.time(act.at)}:</strong> {sentences.filter((each) => each !== false).join(' ')}
+    </span>
+  );
+}
+
+export function ActList(props: { readonly title: string; readonly acts: readonly KeyAct[] }): React.JSX.Element | null {
+  const { t } = useTranslation();
+  if (props.acts.length === 0) return null;
+  const listOf = (acts: readonly KeyAct[]) => (
+    <List size="sm" spacing={4}>
+      {acts.map((act) => (
+        <List.Item key={act.id}>
+          <ActText act={act} />
+        </List.Item>
+      ))}
+    </List>
+  );
+  // Years of check-ins would bury the changes. The first and the last tell their story.
+  const routine = new Set(props.acts.filter(({ kind }) => kind === 'check-in').slice(1, -1));
+  return (
+    <div role="group" aria-label={props.title}>
+      <Text fw={600}>{props.title}</Text>
+      {listOf(props.acts.filter((act) => !routine.has(act)))}
+      {routine.size === 0 ? null : <Fold label={t('override.checkIns')}>{listOf([...routine])}</Fold>}
+    </div>
+  );
+}
+
+interface Props {
+  readonly acts: readonly KeyAct[];
+  /** Null for an override without a date. */
+  readonly since: number | null;
+}
+
+export function DateDoubts({ acts, since }: Props): React.JSX.Element {
+  const { t } = useTranslation();
+  return (
+    <>
+      {(since === null ? [] : doubtsAboutDate(acts, since)).map((doubt) => (
+        <Alert key={doubt} color="yellow" icon={<Icon name="warning" />}>
+          {t(`override.doubts.${doubt}`)}
+        </Alert>
+      ))}
+    </>
+  );
+}
+
+/** What a date voids, and what it leaves standing. */
+export function DateEffects({ acts, since }: Props): React.JSX.Element {
+  const { t } = useTranslation();
+  return (
+    <>
+      {(['stands', 'unsure', 'void'] as const).map((effect) => (
+        <ActList
+          key={effect}
+          title={t(`override.effects.${effect}`)}
+          acts={acts.filter((act) => effectOfDate(act, since) === effect)}
+        />
+      ))}
+      <DateDoubts acts={acts} since={since} />
+    </>
+  );
+}

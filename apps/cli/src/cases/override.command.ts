@@ -1,0 +1,182 @@
+import {
+  actsOnItems,
+  backupIdField,
+  type CaseKey,
+  type CaseView,
+  type KeyHistory,
+  LIMITS,
+} from '@wardkeep/protocol/internal';
+import type { Command } from 'commander';
+import { z } from 'zod';
+import { CliError, NodeError } from '../command/cli-error.js';
+import { defineCommand, type Session } from '../command/define-command.js';
+import { IDENTITY_HELP, readIdentity } from '../input/identity.js';
+import { consoleOf, DIR_OPTION, dirField, type NodeConsole } from '../node/node-console.js';
+import { confirmSigning } from '../terminal/confirm.js';
+import { joinLines } from '../terminal/safe-terminal.js';
+import type { Terminal } from '../terminal/terminal.js';
+import { formatDuration } from '../terminal/time.js';
+import { FORMER_NAME_OPTIONS, formerNameFields, readFormerName } from './case-names.js';
+import { caseOutcome, chooseBackup, CLAIM_ARGUMENT, findCase, getCase } from './find-case.js';
+import { BACKUP_OPTION, documentsField, IDENTITY_OPTION, METHOD_OPTION, methodField } from './meeting-options.js';
+import { askSince, resolveSince, SINCE_HELP, sinceField } from './override-date.js';
+import { effectLines, overrideLines } from './override.view.js';
+
+const HELP = `Ask when someone else could first have used the owner's device. What the key did before then stands.
+Its later acts give nobody anything once an approval quorum has signed. They stop blocking the claim ${formatDuration(LIMITS.overrideSeconds)} later, or ${formatDuration(LIMITS.overrideForHeirsSeconds)} for heirs.
+${SINCE_HELP} Run the command again to sign another date.
+Without a terminal, heirs' days start at midnight UTC and default to the death, and a recovery without --since voids all that the key ever did.
+The override also covers the owner's other backups in the case that the same key holds or has vetoed.
+It covers a deleted will only if --backup names it.`;
+
+const schema = z.strictObject({
+  dir: dirField,
+  backup: z.string().optional(),
+  identityFile: z.string().optional(),
+  method: methodField,
+  document: documentsField,
+  since: sinceField.optional(),
+  adopt: z.string().optional(),
+  key: z.string().optional(),
+  preview: z.boolean().default(false),
+  ...formerNameFields,
+});
+type Options = z.output<typeof schema>;
+
+interface Target {
+  readonly backupId: string;
+  /** Null if the case does not say what a signature would cover. The node then selects the key, or refuses. */
+  readonly scope: CaseKey['toOverride'];
+  readonly adopted?: { readonly claimId: string; readonly since: number };
+}
+
+/** `case override`. */
+export function defineOverrideCommand(group: Command, session: Session): void {
+  defineCommand(group, session, {
+    usage: 'override <claim>',
+    args: [CLAIM_ARGUMENT],
+    summary: 'vote that an owner key has been in the wrong hands since a date, after meeting the claimant again',
+    help: `${HELP}\n${IDENTITY_HELP}`,
+    options: {
+      ...DIR_OPTION,
+      ...BACKUP_OPTION,
+      ...IDENTITY_OPTION,
+      ...FORMER_NAME_OPTIONS,
+      ...METHOD_OPTION,
+      '--since <date>': 'when someone else could first have used the key (prompts if omitted)',
+      '--adopt <claim>': "inheritance: take the key and the date from this recovery's override",
+      '--key <key>': 'the owner key, as case show prints it; required if several are overridden',
+      '--preview': 'show what the date would void, and sign nothing',
+    },
+    schema,
+    async run({ options, args: [claim = ''], terminal }) {
+      const node = consoleOf(options.dir);
+      const claimId = await findCase(node, claim);
+      const view = await getCase(node, claimId);
+      const { backupId, scope, adopted }: Target =
+        options.adopt === undefined
+          ? targetOf(view, options)
+          : adoptionOf(view, await findCase(node, options.adopt), options);
+      const history = scope && (await findHistory(node, claimId, scope));
+      const since = adopted?.since ?? (await readSince(options.since, view, history, terminal));
+      const effects = history === null ? [] : effectLines(history.acts, since ?? deathOf(history));
+      if (options.preview) {
+        if (history === null)
+          throw new CliError('USAGE', 'this node cannot show a preview: approve the claim, or upgrade the node');
+        return {
+          json: { claimId, since: since ?? deathOf(history), acts: history.acts },
+          text: [...effects, 'Nothing was signed.'],
+        };
+      }
+      const { input: identity } = await readIdentity(options.identityFile, terminal);
+      const formerName = await readFormerName(options, terminal);
+      terminal.err(joinLines(effects));
+      await confirmSigning(!terminal.isInteractive, [], terminal);
+      const met = { identity, formerName, method: options.method, documents: options.document };
+      const ownerKey = history === null ? undefined : scope?.ownerKey;
+      const body = { backupId, ownerKey, since, adopts: adopted?.claimId, ...met };
+      return caseOutcome(await node.send('override', { params: { claimId }, body }));
+    },
+  });
+}
+
+/** Selects the key that blocks the claim, or the one that guardians have begun to override. */
+function targetOf(view: CaseView, { backup, key, since }: Options): Target {
+  const { backups, wills = [] } = view;
+  const items = backup === undefined && backups.length > 0 ? backups : [...backups, ...wills];
+  const { backupId, status, toOverride = null } = chooseBackup({ backups: items }, backup);
+  const begun = (view.overriddenKeys ?? [])
+    .filter(({ backupIds }) => backupIds.includes(backupId))
+    .map((each) => each.toOverride ?? each);
+  // After a recovery, the key in force is the owner's new one.
+  const isRecovered =
+    begun.length > 0 && backups.some((each) => each.backupId === backupId && each.status === 'released');
+  const blocking = toOverride === null || isRecovered ? [] : [toOverride];
+  // Only a recovery's date is new in 0.12, so other calls keep their key.
+  const isPlain = key === undefined && (status === 'vetoed' || since === undefined || view.heirs !== null);
+  return { backupId, scope: chooseKey(isPlain && blocking.length > 0 ? blocking : [...begun, ...blocking], key) };
+}
+
+function chooseKey(scopes: readonly NonNullable<Target['scope']>[], key: string | undefined): Target['scope'] {
+  const keys = [...new Set(scopes.map(({ ownerKey }) => ownerKey))];
+  if (key === undefined && keys.length > 1)
+    throw new CliError('AMBIGUOUS', `select the owner key with --key: ${keys.join(', ')}`);
+  if (key !== undefined && !keys.includes(key))
+    throw new CliError('USAGE', 'this backup has no such key to override: see wardkeep case show');
+  return scopes.find(({ ownerKey }) => ownerKey === (key ?? ownerKey)) ?? null;
+}
+
+function adoptionOf({ otherOverrides = [] }: CaseView, recovery: string, { since, key, backup }: Options): Target {
+  if (since !== undefined) throw new CliError('USAGE', '--adopt takes the date of the recovery, so omit --since');
+  const [adopted, ...others] = otherOverrides
+    .filter(
+      ({ claimId, isAdoptable, ownerKey }) => isAdoptable && claimId === recovery && ownerKey === (key ?? ownerKey),
+    )
+    .filter(({ backupIds }) => backup === undefined || backupIds.includes(backup));
+  if (adopted === undefined)
+    throw new CliError('USAGE', 'that claim has no override that this one could still adopt: see wardkeep case show');
+  if (others.length > 0)
+    throw new CliError('AMBIGUOUS', 'that claim has several overrides: select one with --key or --backup');
+  return { backupId: backupIdField.parse(backup ?? adopted.backupIds[0]), scope: adopted.toOverride, adopted };
+}
+
+/** Null for a node from before 0.12. */
+async function findHistory(
+  node: NodeConsole,
+  claimId: string,
+  { ownerKey, backupIds }: NonNullable<Target['scope']>,
+): Promise<KeyHistory | null> {
+  try {
+    const history = await node.send('keyHistory', { params: { claimId, ownerKey } });
+    return { ...history, acts: actsOnItems(history.acts, backupIds) };
+  } catch (error) {
+    if (error instanceof NodeError && error.code === 'NOT_FOUND') return null;
+    throw error;
+  }
+}
+
+/** The date that a node signs for heirs if it is given none. */
+const deathOf = ({ diedOn }: KeyHistory): number | null => (diedOn === null ? null : Date.parse(diedOn));
+
+/** Scripts from before 0.12 give no date, or a day in UTC for heirs, and cannot answer questions. */
+async function readSince(
+  given: string | undefined,
+  view: CaseView,
+  history: KeyHistory | null,
+  terminal: Terminal,
+): Promise<number | undefined> {
+  const isOfHeirs = view.heirs !== null;
+  if (!isOfHeirs && history?.isDated !== true) {
+    if (given === undefined) return undefined;
+    throw new CliError(
+      'USAGE',
+      "--since needs release 0.12 on every node: until then a recovery's override has no date",
+    );
+  }
+  if (history === null || (isOfHeirs && !terminal.isInteractive))
+    return given === undefined ? undefined : Date.parse(given);
+  if (given !== undefined) return resolveSince(given, history, terminal);
+  if (!terminal.isInteractive) return undefined;
+  terminal.err(joinLines(overrideLines(view)));
+  return resolveSince(await askSince(history, terminal), history, terminal);
+}

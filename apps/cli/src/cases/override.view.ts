@@ -1,0 +1,110 @@
+import { type CaseKey, type CaseView, doubtsAboutDate, effectOfDate, type KeyAct } from '@wardkeep/protocol/internal';
+import { formatDuration, formatTime } from '../terminal/time.js';
+
+const ACTS: Readonly<Record<KeyAct['kind'], (backupId: string) => string>> = {
+  enrolment: (id) => `enrolled backup ${id}`,
+  renewal: (id) => `replaced backup ${id} with a new version`,
+  policy: (id) => `set the conditions of backup ${id}`,
+  deletion: (id) => `deleted backup ${id}`,
+  veto: () => 'vetoed this claim',
+  'other-veto': () => 'vetoed another claim',
+  'check-in': () => 'checked in',
+};
+
+const EFFECTS = [
+  ['stands', "Stands as the owner's own:"],
+  ['unsure', 'Reached this node too late to tell; ask another guardian:'],
+  ['void', 'Becomes void:'],
+] as const;
+
+const DOUBTS = Object.freeze({
+  vetoStands: 'A veto of this claim stands with this date, and keeps blocking it.',
+  voidsNothing: 'This date voids nothing that is listed here.',
+  voidsEnrolment: 'This date is before a backup was first made. If the owner made it, the date is too early.',
+});
+
+/** The option that names an instant alike in every time zone. */
+export const sinceOption = (since: number): string => `--since ${new Date(since).toISOString()}`;
+const dateOf = (since: number): string => `${formatTime(since)} (${sinceOption(since)})`;
+
+export function describeAct({ at, kind, backupId, conditions }: KeyAct): string {
+  const { named = [], contact = null, delaySeconds = null } = conditions ?? {};
+  return [
+    `${formatTime(at)}: ${ACTS[kind](backupId.slice(0, 8))}`,
+    ...named.map((name) => `beneficiary ${name ?? '(not readable)'}`),
+    ...(delaySeconds === null ? [] : [`a recovery waits ${formatDuration(delaySeconds)}`]),
+    ...(contact === null ? [] : [`contact ${contact}`]),
+  ].join('; ');
+}
+
+export const actLines = (title: string, acts: readonly KeyAct[]): string[] =>
+  acts.length === 0 ? [] : [title, ...acts.map((act) => `  ${describeAct(act)}`)];
+
+/** What a date voids, and what it leaves standing. */
+export function effectLines(acts: readonly KeyAct[], since: number | null): string[] {
+  return [
+    since === null
+      ? "Without a date, the override voids all that the key ever did, the owner's own changes included."
+      : `The override voids what the key did after ${dateOf(since)}.`,
+    ...EFFECTS.flatMap(([effect, title]) =>
+      actLines(
+        title,
+        acts.filter((act) => effectOfDate(act, since) === effect),
+      ),
+    ),
+    ...(since === null ? [] : doubtsAboutDate(acts, since).map((doubt) => DOUBTS[doubt])),
+  ];
+}
+
+function keyLines({ ownerKey, backupIds, standing, isEnded, signatures, revocations }: CaseKey): string[] {
+  const title = `  Override of key ${ownerKey} on ${backupIds.join(', ')}`;
+  const without = isEnded ? 'revoked or lapsed' : 'signed by too few guardians';
+  const from = (since: number | null): string => (since === null ? 'without a date' : `since ${dateOf(since)}`);
+  return [
+    `${title}: ${standing === null ? without : `${from(standing.since)}, in effect from ${formatTime(standing.effectiveAt)}`}`,
+    ...signatures.map(({ name, since }) => `    ${name}: the owner key is compromised, ${from(since)}`),
+    ...revocations.map(
+      ({ name, since }) => `    ${name} asks to ${since === null ? 'revoke it' : `move its date to ${dateOf(since)}`}`,
+    ),
+  ];
+}
+
+/** A node of an earlier release lists only signatures. */
+function signatureLine({ name, guardian, since, issuedAt }: CaseView['overrides'][number]): string {
+  const when = since === undefined ? '' : ` since ${formatTime(since)}`;
+  return `  ${name} (guardian ${String(guardian)}): the owner key is compromised${when}; signed ${formatTime(issuedAt)}`;
+}
+
+/** The overrides under a claim, and those of other claims that restrict it. */
+export function overrideLines({ overrides, overriddenKeys, otherOverrides = [] }: CaseView): string[] {
+  return [
+    ...(overriddenKeys?.flatMap(keyLines) ?? overrides.map(signatureLine)),
+    ...otherOverrides.flatMap(({ claimId, ownerKey, backupIds, since, isAdoptable }) => [
+      `  STOLEN KEY: case ${claimId} overrides key ${ownerKey} on ${backupIds.join(', ')} since ${formatTime(since)}`,
+      ...(isAdoptable ? [`    if that blocks the rightful heirs, run: wardkeep case override --adopt=${claimId}`] : []),
+    ]),
+  ];
+}
+
+const keysWithTask = ({ overriddenKeys = [] }: CaseView, kind: string): readonly CaseKey[] =>
+  overriddenKeys.filter(({ tasks }) => tasks.includes(kind));
+
+/** For each step, a sentence and its command. The date is left to the guardian, who answers for it. */
+export function overrideSteps(view: CaseView, backupIds: readonly string[], args: string): string[][] {
+  return backupIds.map((id) => {
+    const key = keysWithTask(view, 'override').find((each) => each.backupIds.includes(id));
+    return [
+      'Meet the claimant again. If the owner key is compromised, ask since when:',
+      `wardkeep case override ${args} --backup=${id}${key === undefined ? '' : ` --key=${key.ownerKey} --since DATE`}`,
+    ];
+  });
+}
+
+export function revocationSteps(view: CaseView, claim: string): string[][] {
+  return keysWithTask(view, 'revoke-override').flatMap(({ ownerKey, revocations }) =>
+    revocations.map(({ name, since }) => [
+      `Verify for yourself who held the owner's device. If you agree with ${name}:`,
+      `wardkeep case revoke-override ${claim} --key=${ownerKey}${since === null ? '' : ` ${sinceOption(since)}`}`,
+    ]),
+  );
+}

@@ -1,0 +1,209 @@
+// @tier full
+import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
+import { type BuiltClaim, digestField, overrideRequest, type SealedBackup } from '@wardkeep/protocol/internal';
+import { IDENTITY, keyOf, OPERATOR, START, textOf } from '../../testing/claimants.fixture.js';
+import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';
+import { describeOnBothEngines } from '../../testing/databases.js';
+import { APPROVE, DAY, DEATH, HEIR, heirsOn, INHERITANCE_POLICY, NOTARY } from '../../testing/heirs.fixture.js';
+import { ClaimSettlementService } from '../claims/status/claim-settlement.service.js';
+import { OverrideRevocationService } from '../claims/voting/override-revocation.service.js';
+import { FeatureService } from '../peers/feature.service.js';
+import { CaseTasksService } from './case-tasks.service.js';
+import { KeyHistoryService } from './key-history.service.js';
+
+const MET = { identity: IDENTITY, method: 'in-person' as const, documents: ['passport'] };
+const THIEF = { surname: 'Crook', givenNames: 'Tom', dateOfBirth: '1970-01-02' };
+const [NAMED, STOLEN, MISUSED] = [START + DAY, START + 50 * DAY, START + 51 * DAY];
+const ownerKey = textOf(keyOf('ada'));
+const leftTo = (digest: typeof NOTARY, identity: typeof HEIR) => ({
+  heirs: { ...INHERITANCE_POLICY, executors: [{ digest }] },
+  plan: { executors: [{ digest, nonce: digest, identity, contact: '', mail: null, language: 'en' }] },
+});
+
+describeOnBothEngines('a case about a stolen key', (databases) => {
+  let node: RecoveryNode;
+  let sealed: SealedBackup;
+  let built: BuiltClaim;
+  let backupId: string;
+  let lacking: number[];
+  beforeEach(async () => {
+    node = await buildRecoveryNode(await databases.open());
+    lacking = [];
+    jest.spyOn(node.get(FeatureService), 'listLacking').mockImplementation(async () => lacking);
+    const versions = [
+      [NAMED, leftTo(NOTARY, HEIR)],
+      [NAMED + DAY, leftTo(NOTARY, HEIR)],
+      [MISUSED, leftTo(digestField.parse(textOf(keyOf('thief'))), THIEF)],
+    ] as const;
+    for (const [at, [time, conditions]] of versions.entries()) {
+      node.clock.time = time;
+      sealed = await node.enrol('ada', undefined, { ...conditions, number: at + 1, backupVersion: at + 1 });
+    }
+    ({ backupId } = sealed.manifest.body.header);
+    node.clock.time += DAY;
+    built = await node.openClaim();
+    await node.sayAs('ada', 'veto', { backupId, claimId: built.claim.id });
+  });
+  afterEach(() => node.stop());
+
+  const shown = ({ claim } = built) => node.cases.get(claim.id);
+  const history = ({ claim } = built) => node.get(KeyHistoryService).get(claim.id, ownerKey);
+  const waiting = async () => (await node.get(CaseTasksService).listWaiting()).map(({ kind }) => kind);
+  const signAs = (index: number, since: number, { claim } = built) => {
+    node.clock.time += 1;
+    return node.takeAs(index, 'dated-override', { claimId: claim.id, backupId, ownerKey, since });
+  };
+  const revokeAs = (index: number, later = {}) => {
+    node.clock.time += 1;
+    return node.takeAs(index, 'override-revocation', { claimId: built.claim.id, ownerKey, ...later });
+  };
+  const sign = (fields: object, { claim } = built) =>
+    node.overrides.override(claim.id, overrideRequest.parse({ backupId, ...MET, ...fields }), OPERATOR);
+  const revoke = (later = {}) => node.get(OverrideRevocationService).revoke(built.claim.id, later, OPERATOR);
+  async function approve(): Promise<void> {
+    await node.approve(built.claim.id, 0);
+    await node.votes.vote(built.claim.id, { decision: 'approve', ...MET }, OPERATOR);
+  }
+  async function overrideByOthers(): Promise<void> {
+    await approve();
+    for (const [at, index] of node.quorum.entries()) await signAs(index, STOLEN - at);
+  }
+
+  it('lists the acts of the key after one approval, and whom they name after q', async () => {
+    await node.enrol('namesake');
+    expect((await history()).acts).toEqual([]);
+    for (const index of node.fewer) await node.voteAs(index, built.claim.id);
+    expect((await history()).acts.map(({ conditions }) => conditions)).toEqual([null, null, null, null]);
+    await node.voteAs(node.quorum[0]!, built.claim.id);
+    expect((await history()).acts).toMatchObject([
+      { kind: 'enrolment', at: NAMED, conditions: { named: [expect.stringContaining('BRUNO')] } },
+      { kind: 'renewal' },
+      { kind: 'renewal', at: MISUSED, conditions: { named: [expect.stringContaining('CROOK')] } },
+      { kind: 'veto', at: MISUSED + DAY },
+    ]);
+  });
+
+  it('offers no date and no revocation until every guardian has upgraded', async () => {
+    await approve();
+    for (const index of node.quorum)
+      await node.takeAs(index, 'override', { claimId: built.claim.id, backupId, ownerKey });
+    lacking = [2];
+    expect((await history()).isDated).toBe(false);
+    const standing = { since: null, isOldRule: true };
+    expect((await shown()).overriddenKeys).toMatchObject([{ standing, mayRevoke: false, toOverride: null }]);
+    lacking = [];
+    expect((await shown()).overriddenKeys).toMatchObject([{ standing, mayRevoke: true }]);
+  });
+
+  it('asks a guardian who gave no date again once a colleague has signed one', async () => {
+    await approve();
+    await sign({});
+    expect(await waiting()).toEqual([]);
+    await signAs(node.quorum[0]!, STOLEN);
+    expect(await waiting()).toEqual(['override']);
+    await sign({ since: STOLEN + 1 });
+    expect(await waiting()).toEqual([]);
+    expect((await shown()).overriddenKeys).toMatchObject([
+      { standing: null, signatures: [{ since: STOLEN + 1 }, { since: STOLEN }] },
+    ]);
+  });
+
+  it.each([
+    ['it has signed one', () => sign({ since: NAMED, ownerKey })],
+    [
+      'a quorum has',
+      async () => {
+        for (const index of node.fewer) await signAs(index, NAMED + index);
+      },
+    ],
+  ])('asks about a colleague’s date that voids more, until %s', async (_, answer) => {
+    await overrideByOthers();
+    expect(await waiting()).toEqual([]);
+    await signAs(node.quorum[0]!, NAMED);
+    expect(await waiting()).toEqual(['override']);
+    await answer();
+    expect(await waiting()).toEqual([]);
+  });
+
+  describe('after its claim has expired', () => {
+    beforeEach(async () => {
+      await overrideByOthers();
+      node.clock.time += 400 * DAY;
+      await node.db.write((tx) => node.get(ClaimSettlementService).settle(tx, built.claim.id));
+    });
+
+    it('asks about a revocation until this guardian signs, and shows the override until q have', async () => {
+      expect(await waiting()).toEqual([]);
+      for (const index of node.fewer) await revokeAs(index);
+      expect((await node.cases.list({ status: 'todo', limit: 9 })).cases).toMatchObject([
+        { status: 'expired', progress: { tasks: [{ kind: 'revoke-override', backupIds: [backupId] }] } },
+      ]);
+      expect((await shown()).overriddenKeys).toMatchObject([{ standing: { since: STOLEN }, toOverride: null }]);
+      await revoke();
+      expect(await waiting()).toEqual([]);
+      expect((await shown()).overriddenKeys).toMatchObject([{ standing: null, isEnded: true, mayRevoke: false }]);
+    });
+
+    it('stops asking about a lone request after 30 days, and still shows it', async () => {
+      await revokeAs(node.quorum[0]!);
+      node.clock.time += 30 * DAY - 1;
+      expect(await waiting()).toEqual(['revoke-override']);
+      node.clock.time += 1;
+      expect(await waiting()).toEqual([]);
+      expect((await shown()).overriddenKeys).toMatchObject([{ tasks: [], revocations: [{ since: null }] }]);
+    });
+
+    it('asks nothing more once q have moved the date, each to another instant', async () => {
+      for (const index of node.fewer) await revokeAs(index, { since: MISUSED + index });
+      expect(await waiting()).toEqual(['revoke-override']);
+      await revoke({ since: MISUSED });
+      expect(await waiting()).toEqual([]);
+      expect((await shown()).overriddenKeys).toMatchObject([{ standing: { since: MISUSED }, revocations: [] }]);
+    });
+
+    it('asks a guardian who wants a later date about a full revocation', async () => {
+      await revoke({ since: MISUSED });
+      expect(await waiting()).toEqual([]);
+      await revokeAs(node.quorum[0]!);
+      expect(await waiting()).toEqual(['revoke-override']);
+    });
+
+    it('counts only the requests of current guardians', async () => {
+      await revokeAs(node.quorum[0]!);
+      await node.moveOn(sealed);
+      expect((await shown()).overriddenKeys).toMatchObject([{ mayRevoke: true, revocations: [] }]);
+      await revokeAs(node.others.at(-1)!);
+      expect(await waiting()).toEqual(['revoke-override']);
+    });
+
+    async function claimAsHeir(): Promise<BuiltClaim> {
+      const heirs = heirsOn(node);
+      const [claim, date] = [await heirs.claim(), new Date(node.clock.now()).toISOString().slice(0, 10)];
+      for (const index of node.quorum) await heirs.approveAs(index, claim, { date });
+      await node.identityChecked(claim.claim.id);
+      await node.votes.vote(claim.claim.id, { ...APPROVE, death: { ...DEATH, date } }, OPERATOR);
+      return claim;
+    }
+
+    it('shows heirs’ guardians when each beneficiary was named, and with which key', async () => {
+      const named = (await shown(await claimAsHeir())).backups.at(-1)?.heirs?.named ?? [];
+      expect(named.map(({ identity, namedAt, isSuspect }) => [identity?.surname, namedAt, isSuspect])).toEqual([
+        [THIEF.surname, MISUSED, true],
+        [HEIR.surname, NAMED, undefined],
+      ]);
+    });
+
+    it('offers heirs’ guardians its date until q have adopted it', async () => {
+      const claim = await claimAsHeir();
+      const other = { claimId: built.claim.id, since: STOLEN, backupIds: [backupId] };
+      expect((await shown(claim)).otherOverrides).toMatchObject([{ ...other, toOverride: { ownerKey } }]);
+      for (const index of node.fewer) await signAs(index, STOLEN, claim);
+      expect(await waiting()).toContain('override');
+      await sign({ identity: HEIR, adopts: built.claim.id }, claim);
+      expect(await shown(claim)).toMatchObject({
+        overriddenKeys: [{ standing: { since: STOLEN } }],
+        otherOverrides: [{ ...other, isAdoptable: false, toOverride: null }],
+      });
+    });
+  });
+});

@@ -1,0 +1,143 @@
+import { Injectable } from '@nestjs/common';
+import {
+  actsOnItems,
+  adoptableOverrides,
+  type CaseKey,
+  type CaseTask,
+  type CaseView,
+  compareTimes,
+  findDateTask,
+  findRevocationTask,
+  isDatedSignature,
+  isFinalClaimStatus,
+  isReached,
+  keyFactsOf,
+  type KeyFacts,
+  type OtherOverride,
+} from '@wardkeep/protocol/internal';
+import { Clock } from '../../platform/clock/clock.js';
+import { Database } from '../../platform/database/index.js';
+import type { ClaimSnapshot, ItemSnapshot } from '../claims/status/claim-snapshot.js';
+import { OverrideRecordService } from '../claims/status/override-record.service.js';
+import { planOverride } from '../claims/voting/own-overrides.js';
+import { FeatureService } from '../peers/feature.service.js';
+import { decisionOf, shownStatusOf } from './decision-views.js';
+import { KeyHistoryService } from './key-history.service.js';
+
+type Key = KeyFacts & { readonly actTimes: readonly number[] };
+
+/** Builds the operators' view of the overrides that bear on a claim, and their tasks. `self` is undefined for a former guardian. */
+@Injectable()
+export class CaseOverridesService {
+  constructor(
+    private readonly db: Database,
+    private readonly clock: Clock,
+    private readonly features: FeatureService,
+    private readonly histories: KeyHistoryService,
+    private readonly records: OverrideRecordService,
+  ) {}
+
+  async listTasks(snapshot: ClaimSnapshot, self: number | undefined): Promise<CaseTask[]> {
+    return (await this.listKeys(snapshot)).flatMap((key) => this.tasksOf(key, snapshot, self));
+  }
+
+  async describe(
+    snapshot: ClaimSnapshot,
+    self: number | undefined,
+  ): Promise<Pick<CaseView, 'overriddenKeys' | 'otherOverrides'>> {
+    const keys = await this.listKeys(snapshot);
+    const isSupported =
+      keys.length > 0 && self !== undefined && (await this.features.listLacking('datedOverrides')).length === 0;
+    const named = ({ guardian, since }: Omit<CaseKey['signatures'][number], 'name'>) => {
+      const name = snapshot.membership.current.guardians.find(({ index }) => index === guardian)?.name ?? '';
+      return { guardian, name, since };
+    };
+    const overriddenKeys = keys.map((key): CaseKey => {
+      const { ownerKey, backupId, standing, isEnded, signatures, revocations } = key;
+      const hasRevoked = revocations.some(({ guardian, since }) => guardian === self && since === null);
+      return {
+        ...{ ownerKey, standing, isEnded },
+        backupIds: [backupId],
+        signatures: signatures.map(named),
+        revocations: revocations.map(named),
+        mayRevoke: isSupported && standing !== null && !hasRevoked,
+        toOverride: isSupported ? this.findScope(key, snapshot, self) : null,
+        tasks: this.tasksOf(key, snapshot, self).map(({ kind }) => kind),
+      };
+    });
+    const others = [...snapshot.backups, ...snapshot.wills].flatMap((item) => this.othersOn(item, snapshot, self));
+    return {
+      ...(keys.length > 0 && { overriddenKeys: mergeItems(overriddenKeys) }),
+      ...(others.length > 0 && { otherOverrides: mergeItems(others) }),
+    };
+  }
+
+  private async listKeys(snapshot: ClaimSnapshot): Promise<Key[]> {
+    const { claim, facts, membership } = snapshot;
+    const periods = facts.overrides.some(isDatedSignature) ? await this.records.ofClaim(this.db, claim.claim_id) : [];
+    const found = await this.records.describe(this.db, snapshot);
+    const ownerKeys = [...new Set(periods.map(({ ownerKey }) => ownerKey))];
+    const acts = new Map(
+      await Promise.all(ownerKeys.map(async (key) => [key, await this.histories.listActs(snapshot, key)] as const)),
+    );
+    return found.map((progress) => ({
+      ...keyFactsOf(progress, { ...facts, periods }, membership),
+      actTimes: actsOnItems(acts.get(progress.ownerKey) ?? [], [progress.backupId]).map(({ at }) => at),
+    }));
+  }
+
+  private tasksOf(key: Key, snapshot: ClaimSnapshot, self: number | undefined): CaseTask[] {
+    if (self === undefined) return [];
+    const toDate = this.findScope(key, snapshot, self) === null ? null : findDateTask(key, self, key.actTimes);
+    return [toDate, findRevocationTask(key, self, this.clock.now())].filter((task) => task !== null);
+  }
+
+  /** What this guardian's signature for a key would cover; null unless it approves a claim that can still be decided. */
+  private findScope(
+    { backupId, ownerKey }: Pick<KeyFacts, 'backupId' | 'ownerKey'>,
+    snapshot: ClaimSnapshot,
+    self: number | undefined,
+  ): CaseKey['toOverride'] {
+    const status = shownStatusOf(snapshot);
+    const { expiresAt, isRejected = false } = snapshot.state;
+    const isOver = status === 'released' ? this.clock.now() > expiresAt || isRejected : isFinalClaimStatus(status);
+    const item = [...snapshot.backups, ...snapshot.wills].find((each) => each.backupId === backupId);
+    if (isOver || item === undefined || self === undefined || decisionOf(snapshot, self) !== 'approve') return null;
+    return { ownerKey, backupIds: planOverride(snapshot, item, self, ownerKey).backupIds };
+  }
+
+  /** The earliest date of each other claim's override on an item. */
+  private othersOn(
+    { backupId, overrides }: ItemSnapshot,
+    snapshot: ClaimSnapshot,
+    self: number | undefined,
+  ): OtherOverride[] {
+    const { claim } = snapshot;
+    const adoptable = claim.kind === 'inheritance' ? adoptableOverrides(overrides) : [];
+    return overrides.flatMap((override) => {
+      const { claimId, ownerKey, since } = override;
+      const ofKey = overrides.filter((each) => each.ownerKey === ownerKey);
+      if (claimId === null || since === null || claimId === claim.claim_id) return [];
+      if (ofKey.some((each) => each.claimId === claimId && compareTimes(each.since, since) < 0)) return [];
+      const isAdopted = ofKey.some((each) => each.kind === 'inheritance' && isReached(each.since, since));
+      const isAdoptable = adoptable.includes(override) && !isAdopted;
+      const toOverride = isAdoptable ? this.findScope({ backupId, ownerKey }, snapshot, self) : null;
+      return [{ claimId, ownerKey, since, backupIds: [backupId], isAdoptable, toOverride }];
+    });
+  }
+}
+
+/** Shows items together if their override is in the same state, as it usually is. */
+function mergeItems<View extends Pick<CaseKey, 'backupIds' | 'toOverride'>>(views: readonly View[]): View[] {
+  const merged = new Map<string, View>();
+  for (const view of views) {
+    // The signatures for an owner's items arrive moments apart.
+    const state = JSON.stringify(
+      { ...view, backupIds: null, toOverride: view.toOverride?.backupIds.toSorted() },
+      (name, value: unknown) => (name === 'effectiveAt' ? Math.floor(Number(value) / 60_000) : value),
+    );
+    const first = merged.get(state) ?? view;
+    merged.set(state, { ...first, backupIds: [...new Set([...first.backupIds, ...view.backupIds])] });
+  }
+  return [...merged.values()];
+}

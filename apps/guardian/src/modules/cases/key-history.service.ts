@@ -1,0 +1,106 @@
+import { Injectable } from '@nestjs/common';
+import { DAY_ANYWHERE, type KeyAct, type KeyHistory } from '@wardkeep/protocol/internal';
+import { Clock } from '../../platform/clock/clock.js';
+import { Database } from '../../platform/database/index.js';
+import { PlanService } from '../backups/policies/plan.service.js';
+import { commitFactsOf } from '../backups/storage/commit-facts.js';
+import { isUnreadable, ownerActOf } from '../backups/storage/item-records.js';
+import { findBody } from '../backups/storage/stored-backup.js';
+import { type ClaimSnapshot, findApproval } from '../claims/status/claim-snapshot.js';
+import { ClaimStatusService } from '../claims/status/claim-status.service.js';
+import { FederationService } from '../membership/federation.service.js';
+import { FeatureService } from '../peers/feature.service.js';
+import { StatementRepository, type StatementRow } from '../statements/statement.repository.js';
+import { contactOf, identityView } from './identity-view.js';
+
+const TYPES = ['commit', 'policy', 'deletion', 'veto', 'check-in'] as const;
+/** Each plan costs a decryption, and a thief can sign many. Older acts are listed without their conditions. */
+const MAX_PLANS = 64;
+
+type Act = Omit<KeyAct, 'conditions'> & { readonly policy?: StatementRow | undefined };
+
+/** Lists what an owner key has done, so that a guardian sees what a date voids before signing it (promise 10). */
+@Injectable()
+export class KeyHistoryService {
+  constructor(
+    private readonly db: Database,
+    private readonly clock: Clock,
+    private readonly federation: FederationService,
+    private readonly features: FeatureService,
+    private readonly claimStatus: ClaimStatusService,
+    private readonly statements: StatementRepository,
+    private readonly plans: PlanService,
+  ) {}
+
+  /** @throws ProblemError CLAIM_NOT_FOUND */
+  async get(claimId: string, ownerKey: string): Promise<KeyHistory> {
+    const snapshot = await this.claimStatus.get(this.db, claimId);
+    const self = this.federation.findSelf(snapshot.membership.current);
+    const isDated = self !== null && (await this.features.listLacking('datedOverrides')).length === 0;
+    const death = self === null ? undefined : findApproval(snapshot, self.index)?.statement.body.death;
+    return {
+      acts: await this.describeActs(snapshot, ownerKey),
+      isDated,
+      earliestSince: death === undefined ? null : Date.parse(death.date) + (isDated ? DAY_ANYWHERE.from : 0),
+      diedOn: death?.date ?? null,
+      now: this.clock.now(),
+    };
+  }
+
+  /** Oldest first. */
+  async listActs({ claim, facts, backups, wills }: ClaimSnapshot, ownerKey: string): Promise<Act[]> {
+    if (facts.votes.every(({ vote }) => vote.decision !== 'approve')) return [];
+    const ids = new Set<string | null>([...backups, ...wills, ...facts.overrides].map(({ backupId }) => backupId));
+    const rows = (await this.statements.list(this.db, { signer_key: ownerKey }, TYPES)).filter(
+      (row) => (ids.has(row.backup_id) || row.claim_id === claim.claim_id) && !isUnreadable(row),
+    );
+    const byId = new Map(rows.map((row) => [row.id, row]));
+    return rows.flatMap((row) => findAct(row, claim.claim_id, byId) ?? []).sort((a, b) => a.at - b.at);
+  }
+
+  private async describeActs(snapshot: ClaimSnapshot, ownerKey: string): Promise<KeyAct[]> {
+    const acts = await this.listActs(snapshot, ownerKey);
+    // Anyone can open a claim, and a plan names other people.
+    const shown =
+      snapshot.state.approvedAt === null ? [] : acts.flatMap(({ policy }) => policy ?? []).slice(-MAX_PLANS);
+    return Promise.all(
+      acts.map(async ({ policy, ...act }) => ({
+        ...act,
+        conditions: policy !== undefined && shown.includes(policy) ? await this.findConditions(policy) : null,
+      })),
+    );
+  }
+
+  private async findConditions({ id, text }: StatementRow): Promise<KeyAct['conditions']> {
+    const body = findBody(text);
+    if (body?.type !== 'policy') return null;
+    const plan = await this.plans.find(id);
+    const named = (body.paths.inheritance?.executors ?? []).map(({ digest }) => {
+      const person = plan?.executors.find((each) => each.digest === digest);
+      return person === undefined ? null : identityView(person, this.clock.now()).display;
+    });
+    const contact = plan === null ? '' : contactOf(plan.owner);
+    return { named, contact: contact === '' ? null : contact, delaySeconds: body.paths.recovery?.delaySeconds ?? null };
+  }
+}
+
+/** Dates each statement as the rules do. A policy that came with a version is part of that version's commit. */
+function findAct(row: StatementRow, claimId: string, byId: ReadonlyMap<string, StatementRow>): Act | null {
+  const { backupId, issuedAt, notBefore, receivedAt: notAfter } = ownerActOf(row);
+  const act = { id: row.id, backupId, notBefore, notAfter, at: Math.min(Math.max(issuedAt, notBefore), notAfter) };
+  if (row.type === 'deletion' || row.type === 'check-in') return { ...act, kind: row.type };
+  if (row.type === 'veto') return { ...act, kind: row.claim_id === claimId ? 'veto' : 'other-veto' };
+  if (row.type === 'policy') return row.shared === 1 ? { ...act, kind: 'policy', policy: row } : null;
+  const body = findBody(row.text);
+  if (body?.type !== 'commit') return null;
+  const { policyId, committedAt } = commitFactsOf(row.text);
+  const at = Math.min(committedAt, notAfter);
+  return {
+    ...act,
+    kind: body.backupVersion === 1 ? 'enrolment' : 'renewal',
+    policy: byId.get(policyId),
+    at,
+    notBefore: at,
+    notAfter: at,
+  };
+}

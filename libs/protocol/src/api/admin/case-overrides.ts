@@ -1,0 +1,93 @@
+/** Admin API schemas for what guardians see before they date, adopt or revoke an override. */
+import * as z from 'zod';
+import { indexField, timestampField } from '../../statements/fields.js';
+import { compareTimes } from '../../times.js';
+import { idText, type ReadonlyView } from './view.js';
+
+const signed = z.object({ guardian: indexField, name: z.string(), since: timestampField.nullable() });
+
+/** The key and items that this guardian's signature would cover; null if it cannot sign. */
+const toOverride = z.object({ ownerKey: z.string(), backupIds: z.array(idText) }).nullable();
+
+/** An owner key that a guardian has overridden under this claim, with the items on which that is in the same state. */
+export const caseKey = z.object({
+  ownerKey: z.string(),
+  backupIds: z.array(idText),
+  /** The date of each guardian whose signature counts now; `since` is null if it gave none. */
+  signatures: z.array(signed),
+  /** Requests that lack a quorum: to move the date later, or with a null `since` to revoke the override. */
+  revocations: z.array(signed),
+  /** The earliest date that a quorum has signed, and the end of its delay; null without a quorum, or once it has ended. */
+  standing: z
+    .object({
+      since: timestampField.nullable(),
+      effectiveAt: timestampField,
+      /** Whether it was signed as before 0.12. It can then be revoked, but not moved. */
+      isOldRule: z.boolean(),
+    })
+    .nullable(),
+  /** Whether the override has lapsed or been revoked. */
+  isEnded: z.boolean(),
+  /** Whether this guardian can still ask to revoke it. That needs 0.12 on every node. */
+  mayRevoke: z.boolean(),
+  toOverride,
+  /** The kinds of this guardian's tasks that concern the key. */
+  tasks: z.array(z.string()),
+});
+export type CaseKey = ReadonlyView<z.infer<typeof caseKey>>;
+
+/** A revocation covers all items of a key, so this returns its override with the earliest date, on all of them. */
+export function findRevocable(keys: readonly CaseKey[], ownerKey: string | undefined): CaseKey | null {
+  const standing = keys.filter((each) => each.ownerKey === ownerKey && each.standing !== null);
+  const [first] = standing.toSorted((a, b) => compareTimes(a.standing?.since ?? 0, b.standing?.since ?? 0));
+  return first === undefined ? null : { ...first, backupIds: standing.flatMap(({ backupIds }) => backupIds) };
+}
+
+/** An override under another claim that restricts items of this one. */
+export const otherOverride = z.object({
+  claimId: idText,
+  ownerKey: z.string(),
+  backupIds: z.array(idText),
+  since: timestampField,
+  /** Whether it is a recovery's upheld override, whose key and date these heirs' override could still adopt. */
+  isAdoptable: z.boolean(),
+  toOverride,
+});
+export type OtherOverride = ReadonlyView<z.infer<typeof otherOverride>>;
+
+const keyAct = z.object({
+  id: idText,
+  /** `veto` is a veto of this claim. */
+  kind: z.enum(['enrolment', 'renewal', 'policy', 'deletion', 'veto', 'other-veto', 'check-in']),
+  backupId: idText,
+  /** Guardians accepted it between `notBefore` and `notAfter`. `at` is its signed time, kept within those bounds. */
+  at: timestampField,
+  notBefore: timestampField,
+  notAfter: timestampField,
+  /** The conditions that it set, shown after q approvals. Untrusted: written by whoever held the key. */
+  conditions: z
+    .object({
+      /** Null for a beneficiary whose name this node cannot read, or has erased. */
+      named: z.array(z.string().nullable()),
+      contact: z.string().nullable(),
+      /** A recovery's wait; null for the federation's default. */
+      delaySeconds: z.int().nullable(),
+    })
+    .nullable(),
+});
+export type KeyAct = ReadonlyView<z.infer<typeof keyAct>>;
+
+/** GET /admin/v1/cases/:claimId/keys/:ownerKey: what an owner key has done to the items of a case. */
+export const keyHistory = z.object({
+  /** Oldest first. Empty until a guardian has approved the claim. */
+  acts: z.array(keyAct),
+  /** Whether every guardian supports dated overrides. Until then a recovery's has no date, and none restricts at once. */
+  isDated: z.boolean(),
+  /** Inheritance claims only: the day of death in this guardian's approval. */
+  diedOn: z.string().nullable(),
+  /** Inheritance claims only: the earliest date, unless one is adopted. */
+  earliestSince: timestampField.nullable(),
+  /** This node's time, which a date must not exceed. */
+  now: timestampField,
+});
+export type KeyHistory = ReadonlyView<z.infer<typeof keyHistory>>;
