@@ -97,6 +97,13 @@ describe.each(EPOCHS)('when a claimant queries the claim status in %s', (_name, 
     ]);
   });
 
+  it('reports a pause once t guardians do', async () => {
+    change([1, 2], () => ({ hasPause: true }));
+    expect(await ask()).not.toHaveProperty('hasPause');
+    change([3], () => ({ hasPause: true }));
+    expect((await ask()).hasPause).toBe(true);
+  });
+
   it('reports and stores the status that most guardians give', async () => {
     change([1, 2], () => ({ status: 'rejected' }));
     expect((await ask()).status).toBe('approved');

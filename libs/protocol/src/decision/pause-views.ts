@@ -4,15 +4,15 @@ import { addSeconds, earliest, isReached } from '../times.js';
 import type { ClaimedVersion } from './claimed-versions.js';
 import { hasExpiredFor, type ClaimState } from './status/claim-state.js';
 
-type Item = Pick<ClaimedVersion, 'state' | 'overriddenAt'>;
+type Item = Pick<ClaimedVersion, 'state'>;
 
 /**
  * The time before which a paused claim opens nothing more. It is never more than a week ahead, because an item that still
- * lacks approvals may have a shorter wait than the others. An opened item counts only if no other is left.
+ * lacks approvals, or whose veto is overridden, can open a week later. An opened item counts only if no other is left.
  */
 export function pauseLastsUntil(claim: ClaimState, items: readonly Item[], now: number): number {
   const threatened = items
-    .filter(({ state, overriddenAt }) => state.status !== 'vetoed' || overriddenAt !== null)
+    .filter(({ state }) => state.status !== 'vetoed')
     .map(({ state }) => state)
     .filter((state) => !hasExpiredFor(claim, state, now));
   const unopened = threatened.filter(({ status }) => status !== 'released');
@@ -23,7 +23,7 @@ export function pauseLastsUntil(claim: ClaimState, items: readonly Item[], now: 
 }
 
 /** Whether a pause is holding an item back. Never before q approvals, when it would tell a claimant that a backup exists. */
-export const isDelayedByPause = (items: readonly Pick<Item, 'state'>[], now: number): boolean =>
+export const isDelayedByPause = (items: readonly Item[], now: number): boolean =>
   items.some(
     ({ state }) => state.pause !== undefined && state.status !== 'vetoed' && !isReached(state.releasableAt, now),
   );

@@ -53,5 +53,6 @@ export function keysInstalledBy({ claimId }: ClaimRecord, { items }: OwnerState)
 /** A pause applies to every item under its claim, whoever asked for it (promise 2). */
 export function pauseOn(item: ItemState, claim: ClaimRecord): ClaimPause | undefined {
   if (claim.pausedAt === undefined) return undefined;
-  return { at: claim.pausedAt, vetoLiftedAt: claim.vetoes.length === 0 ? null : overrideFor(item, claim) };
+  const lifted = claim.vetoes.map(({ by, notBefore }) => voidFrom(item.record, by, notBefore));
+  return { at: claim.pausedAt, vetoLiftedAt: latest(...lifted) };
 }
