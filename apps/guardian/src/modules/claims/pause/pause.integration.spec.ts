@@ -1,7 +1,13 @@
 // @tier full
 import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
 import { encodeBase64url, systemRng } from '@wardkeep/crypto/internal';
-import { buildOwnerKey, buildReleaseRequest, type BuiltClaim, findClaimantStep, type SealedBackup } from '@wardkeep/protocol/internal';
+import {
+  buildOwnerKey,
+  buildReleaseRequest,
+  type BuiltClaim,
+  findClaimantStep,
+  type SealedBackup,
+} from '@wardkeep/protocol/internal';
 import { codeOf, DELAY, keyOf, OPERATOR, START, textOf } from '../../../testing/claimants.fixture.js';
 import { startClaimed, type RecoveryNode } from '../../../testing/claims-node.fixture.js';
 import { describeOnBothEngines } from '../../../testing/databases.js';
@@ -28,7 +34,9 @@ describeOnBothEngines('pausing a claim', (databases) => {
     [claimId, lacking, holding] = [built.claim.id, [], node.others];
     jest.spyOn(node.get(FeatureService), 'listLacking').mockImplementation(async () => lacking);
     node.peers.answer = async (index, path, content) =>
-      path === '/peer/v1/push' ? { results: [{ id: claimId, accepted: holding.includes(index) }] } : emptyPeers(index, path, content);
+      path === '/peer/v1/push'
+        ? { results: [{ id: claimId, accepted: holding.includes(index) }] }
+        : emptyPeers(index, path, content);
   });
   afterEach(() => node.stop());
 
@@ -38,11 +46,16 @@ describeOnBothEngines('pausing a claim', (databases) => {
   const tap = async (recipient?: string) => node.get(OwnerPauseService).pause(await tokenOf(recipient));
   const pauseAsOperator = () => codeOf(() => node.get(ObjectionsController).pause(claimId, OPERATOR));
   const signed = () => node.count('statements', "type = 'pause'");
-  const task = async () => (await node.get(CaseTasksService).listWaiting()).find(({ kind }) => kind === 'objection')?.key;
+  const task = async () =>
+    (await node.get(CaseTasksService).listWaiting()).find(({ kind }) => kind === 'objection')?.key;
   const objections = async () => (await node.cases.get(claimId)).objections!.map(({ id }) => id);
   const dismiss = (ids: string[]) => node.get(DismissalService).dismiss(claimId, ids, OPERATOR);
-  const query = () => node.queries.query(node.signAsClaimant(built, 'claim-query', { claimId, nonce: encodeBase64url(systemRng.bytes(32)) }));
-  const step = async () => findClaimantStep(claimantFactsOf(await node.standing.get(node.db, claimId), node.clock.now()), node.clock.now());
+  const query = () =>
+    node.queries.query(
+      node.signAsClaimant(built, 'claim-query', { claimId, nonce: encodeBase64url(systemRng.bytes(32)) }),
+    );
+  const step = async () =>
+    findClaimantStep(claimantFactsOf(await node.standing.get(node.db, claimId), node.clock.now()), node.clock.now());
   const wanted = () => ({ claimId, manifestId: sealed.manifest.id, path: 'recovery' as const });
   const keys = async () => ({ session: built.session.signing, claimKey: await node.claimKeyOf(sealed) });
   const release = async () => {
@@ -54,10 +67,19 @@ describeOnBothEngines('pausing a claim', (databases) => {
     await node.approve(claimId);
     await release();
     for (const index of node.others)
-      await node.takeAs(index, 'release', { ...wanted(), requestId: claimId, certificate: [claimId], sealedDigest: claimId });
+      await node.takeAs(index, 'release', {
+        ...wanted(),
+        requestId: claimId,
+        certificate: [claimId],
+        sealedDigest: claimId,
+      });
   };
   const takeOver = async (origin: 'client' | 'peer/2' = 'client') => {
-    const fields = { ...wanted(), backupId: sealed.manifest.body.header.backupId, newOwnerKey: textOf(keyOf('new')) as never };
+    const fields = {
+      ...wanted(),
+      backupId: sealed.manifest.body.header.backupId,
+      newOwnerKey: textOf(keyOf('new')) as never,
+    };
     const { text } = buildOwnerKey(fields, node.config, await keys(), node.clock.now());
     return codeOf(() => node.statements.accept({ text }, origin));
   };
@@ -84,7 +106,13 @@ describeOnBothEngines('pausing a claim', (databases) => {
 
   it('throws PAUSE_LINK_INVALID for a cut or altered token', async () => {
     const token = await tokenOf();
-    for (const bad of ['', '\ud800', token.slice(0, -5), token.replace(claimId, node.config.id), token.replace(/\..{8}/, '.AAAAAAAA')])
+    for (const bad of [
+      '',
+      '\ud800',
+      token.slice(0, -5),
+      token.replace(claimId, node.config.id),
+      token.replace(/\..{8}/, '.AAAAAAAA'),
+    ])
       expect(await codeOf(() => node.get(OwnerPauseService).pause(bad))).toBe('PAUSE_LINK_INVALID');
   });
 
@@ -103,6 +131,7 @@ describeOnBothEngines('pausing a claim', (databases) => {
     const second = await task();
     await dismiss(await objections());
     expect([await task(), (await show()).page.button]).toEqual([undefined, 'Alert my guardians']);
+    node.clock.time += 1;
     await tap();
     expect(new Set([undefined, first, second, await task()]).size).toBe(4);
     expect(await codeOf(() => dismiss([claimId]))).toBe('OBJECTION_NOT_FOUND');
@@ -184,7 +213,11 @@ describeOnBothEngines('pausing a claim', (databases) => {
   it.each(['approved', 'released'])('ends a claim that is %s with n − q + 1 rejections', async (status) => {
     await (status === 'released' ? releaseEverywhere() : node.approve(claimId));
     for (const index of node.closing) await node.voteAs(index, claimId, 'reject');
-    expect([await release(), await takeOver(), await pauseAsOperator()]).toEqual(['CLAIM_REJECTED', 'CLAIM_REJECTED', 'CLAIM_CLOSED']);
+    expect([await release(), await takeOver(), await pauseAsOperator()]).toEqual([
+      'CLAIM_REJECTED',
+      'CLAIM_REJECTED',
+      'CLAIM_CLOSED',
+    ]);
     expect([(await tap()).status, (await query()).status, await task()]).toEqual(['ended', 'rejected', undefined]);
   });
 });

@@ -3,7 +3,7 @@ import { readdir, writeFile } from 'node:fs/promises';
 import { Readable } from 'node:stream';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { encodeBase64url, systemRng } from '@wardkeep/crypto/internal';
-import { type CopiesResponse, openShareFile, type RescueSheet } from '@wardkeep/protocol/internal';
+import { buildClaim, type CopiesResponse, openShareFile, type RescueSheet } from '@wardkeep/protocol/internal';
 import { MEMORY_STORAGE_FORM, type MemoryStorage, signAsOwner } from '@wardkeep/testing';
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import { restoreNode } from '../../../node/restore-node.js';
@@ -11,6 +11,7 @@ import { AuditRepository } from '../../../platform/audit/audit.repository.js';
 import { NodeConfig } from '../../../platform/config/node-config.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
 import { SettingsRepository } from '../../../platform/settings/settings.repository.js';
+import { IDENTITY } from '../../../testing/claimants.fixture.js';
 import { setUpCopies } from '../../../testing/copies.fixture.js';
 import {
   eventually,
@@ -131,6 +132,17 @@ describe('a node with a rescue sheet and storage', () => {
       await say('deletion', at);
       expect([await copiesAfter(0.4), await copiesAfter(0.2)]).toEqual([false, true]);
     }
+  });
+
+  it('copies a pause within an hour, but not the claim alone', async () => {
+    const { current: config } = await ada.get(FederationService).current();
+    const identity = { ...IDENTITY, surname: 'Nobody' };
+    const { claim, parcels } = await buildClaim({ config, identity, contact: '', now: clock.now() }, systemRng);
+    for (const node of federation.nodes)
+      await node.call('public', 'POST', '/v1/claims', { body: { claim: claim.text, parcels: [...parcels] } });
+    expect(await copiesAfter(0.6)).toBe(false);
+    await ada.admin('POST', `/cases/${claim.id}/pause`);
+    expect(await copiesAfter(0)).toBe(true);
   });
 
   it.each(['STORAGE_FULL', 'STORAGE_ALTERED'] as const)(
