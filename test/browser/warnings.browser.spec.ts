@@ -107,7 +107,7 @@ describe('when an owner types an e-mail address while protecting a secret', () =
     await press('Send me a code');
     await expectText(/^Sent by Guardian 2/);
     await reviewer.look(page, 'mail-unconfirmed');
-    const mail = inbox.mails.find(({ to }) => to === 'new@example.org');
+    const mail = inbox.mails.find(({ to, subject }) => to === 'new@example.org' && subject.includes('code'));
     await page.getByLabel('Code from the email').fill(/\d{6}/.exec(mail?.subject ?? '')?.[0] ?? '');
     await press('Confirm');
     await expectText('Email warnings are on');
@@ -117,6 +117,36 @@ describe('when an owner types an e-mail address while protecting a secret', () =
     await reviewer.look(page, 'warnings-change');
     await page.getByLabel('Language', { exact: true }).selectOption('es');
     expect(await findUntranslated(page)).toEqual([]);
+    expect(reviewer.faults).toEqual([]);
+  });
+
+  it('offers to confirm the address right after an enrolment', async () => {
+    page = await (await Person.with(browser)).open(federation.at(1).url);
+    await follow(/Protect a secret/);
+    await page.getByLabel(/^Invite code/).fill(federation.plainInvite());
+    await clickContinue(page);
+    await page.getByRole('checkbox').check();
+    await clickContinue(page);
+    await typeNote(page, 'another note');
+    await typeIdentity(page, newIdentity());
+    await page.getByLabel('Email for warnings').fill('bea@example.org');
+    await typeMemorable(page, 'the red boat at Arosa');
+    await press('Protect it now');
+    await press('Send me a code');
+    await expectText(/^Sent by Guardian 2/);
+    await reviewer.look(page, 'mail-offer');
+    const mail = inbox.mails.find(({ to }) => to === 'bea@example.org');
+    await page.getByLabel('Code from the email').fill(/\d{6}/.exec(mail?.subject ?? '')?.[0] ?? '');
+    await press('Confirm');
+    await expectText('Email warnings are on');
+    expect(reviewer.faults).toEqual([]);
+  });
+
+  it('explains a broken link from the yearly email, in a browser without keys', async () => {
+    page = await (await Person.with(browser)).open(`${federation.at(2).url}/#/yearly-mail/cut-off`);
+    await press('Turn off the yearly email');
+    await expectText('This link is incomplete or out of date.');
+    await reviewer.look(page, 'yearly-mail');
     expect(reviewer.faults).toEqual([]);
   });
 });

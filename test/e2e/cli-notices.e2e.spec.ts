@@ -5,7 +5,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { SMTPServer } from 'smtp-server';
 import { callConsole, RunningFederation, waitFor } from './harness/index.js';
-import { mustSucceed, wardkeep, wardkeepText } from './wardkeep.js';
+import { mustSucceed, wardkeep, wardkeepPrompts, wardkeepText } from './wardkeep.js';
 
 const ANNA = { surname: 'Eriksson', givenNames: 'Anna', dateOfBirth: '1944-08-12' };
 const mails: string[] = [];
@@ -85,4 +85,24 @@ it('warns the owner of a death notice by mail and in the check-up, until she che
   expect((await checkUp()).stdout).not.toContain('YOUR DEATH');
   const { events } = await mustSucceed('activity', ...state());
   expect(events).toContainEqual(expect.objectContaining({ what: 'death-notice' }));
+});
+
+it('offers to confirm an address at enrolment, until it is confirmed for one item', async () => {
+  const enrol = (name: string, answer: (question: string) => Promise<string>) => {
+    const files = [
+      '--identity-file',
+      file('anna'),
+      '--secret-file',
+      write(name, name),
+      '--memorable-file',
+      file('memorable'),
+    ];
+    return wardkeepPrompts(['enrol', ...files, '--mail', 'new@example.org', ...state()], answer);
+  };
+  const mistakes = ['wrong'];
+  const confirm = async (question: string) =>
+    question.startsWith('Code') ? (mistakes.pop() ?? /Wardkeep: (\d{6})/.exec(mails.join())?.[1] ?? '') : 'yes';
+  expect(await enrol('declined', async () => '')).toContain('Send a code');
+  expect(await enrol('confirmed', confirm)).toMatch(/not the most recent code.*Confirmed/s);
+  expect(await enrol('later', confirm)).not.toContain('Send a code');
 });

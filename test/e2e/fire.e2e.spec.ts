@@ -92,11 +92,12 @@ describeWith(['rclone'], 'when all nodes are destroyed after a year', () => {
   }
 
   const refresh = async () => untilStage(guardians, await agreeAll(guardians, { reason: 'routine' }), 'done');
-  const untilWarned = (at: number) =>
+  const APPROVED = 'Your guardians have approved a recovery';
+  const untilWarned = (at: number, subjects = ['Someone is trying to recover', APPROVED]) =>
     waitFor('the warnings', () =>
       guardians.every((node) =>
-        inbox
-          .textsTo(mailOf(at), 'Your guardians have approved a recovery')
+        subjects
+          .flatMap((subject) => inbox.textsTo(mailOf(at), subject))
           .some((text) => text.includes(`${node.url}/#/backups`)),
       ),
     );
@@ -179,7 +180,7 @@ describeWith(['rclone'], 'when all nodes are destroyed after a year', () => {
     expect(await failureOf(recover(impostor.device, owners[1]!))).toBe('NotApprovedError NOT_APPROVED');
     for (const { folder } of guardians) await mustSucceed('guardian', 'start-afresh', '--dir', folder);
     expect(await failureOf(recover(impostor.device, owners[1]!))).toBe('NotApprovedError NOT_APPROVED');
-    await untilWarned(1);
+    await untilWarned(1, [APPROVED]);
   });
 
   it('ends the declarations with a reshare', async () => {

@@ -58,13 +58,16 @@ export async function wardkeepText(
   return { code, ...output, json: null };
 }
 
-/** Runs `wardkeep` for a person who leaves every question unanswered. Returns standard error, with the questions. */
-export async function wardkeepPrompts(args: readonly string[]): Promise<string> {
+/** Runs `wardkeep` for a person who by default leaves every question unanswered. Returns standard error, with the questions. */
+export async function wardkeepPrompts(
+  args: readonly string[],
+  answer?: (question: string) => Promise<string>,
+): Promise<string> {
   const { runCli } = await import(PROGRAM);
   const { terminal, output } = recordingTerminal();
   const ask = (question: string) => {
     terminal.err(question);
-    return terminal.ask();
+    return answer?.(question) ?? terminal.ask();
   };
   await runCli(args, { ...terminal, isInteractive: true, ask, askHidden: ask }, new AbortController().signal);
   return output.stderr;

@@ -20,6 +20,7 @@ const ChangePage = lazy(() => import('./backups/change-page.js'));
 const NamePage = lazy(() => import('./backups/name-page.js'));
 const DeletePage = lazy(() => import('./backups/delete-page.js'));
 const WarningsPage = lazy(() => import('./backups/warnings-page.js'));
+const YearlyMailPage = lazy(() => import('./backups/yearly-mail-page.js'));
 const InheritancePage = lazy(() => import('./inheritance/plan/inheritance-page.js'));
 const AddItemPage = lazy(() => import('./inheritance/plan/add-item-page.js'));
 const TestPhrasePage = lazy(() => import('./inheritance/plan/test-phrase-page.js'));
@@ -108,6 +109,7 @@ export function App(): React.JSX.Element {
             <Route path="/claims/:claimId/correct" element={<CorrectPage />} />
             <Route path="/heirs/*" element={<HeirsPages />} />
           </Route>
+          <Route path="/yearly-mail/:token" element={<YearlyMailPage />} />
           <Route path="*" element={<Navigate replace to="/" />} />
         </Routes>
       </Suspense>

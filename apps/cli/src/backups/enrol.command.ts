@@ -100,7 +100,9 @@ export function addEnrolCommands(program: Command, session: Session): void {
             ...(await ownerDefaults(context, { ...given, label: given.secrets[0]?.label ?? '' })),
           };
           const shares = await inspectVaultShares(context, request);
-          return outcome(await withMail(context, await enrol(context, request)), 'Enrolled.', input, shares);
+          const result = await enrol(context, request);
+          const mail = await enrolledMailLines(context, result.backupId, call.isJson ? undefined : call.terminal);
+          return outcome({ ...result, mail }, 'Enrolled.', input, shares);
         });
       } finally {
         wipeBackup(input);

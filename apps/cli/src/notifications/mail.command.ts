@@ -24,7 +24,9 @@ import { LANGUAGE_OPTION, languageField, mailField } from '../backups/enrol-opti
 import { CliError } from '../command/cli-error.js';
 import { defineCommand, type Session, type CommandOutcome } from '../command/define-command.js';
 import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js';
+import type { Terminal } from '../terminal/terminal.js';
 import { formatDuration } from '../terminal/time.js';
+import { offerConfirmation } from './offer-confirmation.js';
 
 const NO_SENDER =
   'No guardian has confirmed that it can email you about a claim. Ask them to set up a mail server, and run wardkeep check-up often until they do.';
@@ -165,14 +167,25 @@ export async function mailLines(context: ClientContext, backupId: BackupId): Pro
   return backup === undefined ? [] : ownMailLines(backupId, await mailOf(state, backup));
 }
 
-/** As {@link mailLines}, but it first asks the guardians whether any of them can write to the address. */
-export async function enrolledMailLines(context: ClientContext, backupId: BackupId): Promise<string[]> {
+/**
+ * As {@link mailLines}, but it first asks the guardians whether any of them can write to the address.
+ *
+ * @param terminal - If it is interactive, the owner can confirm a new address there first.
+ */
+export async function enrolledMailLines(
+  context: ClientContext,
+  backupId: BackupId,
+  terminal?: Terminal,
+): Promise<string[]> {
   const state = await readState(context);
   const backup = state.backups.find((each) => each.backupId === backupId);
   if (backup === undefined) return [];
   const mail = await mailOf(state, backup);
   const isUnwarned = mail !== null && lacksMailSender(await fetchMailSenders(context, backupId, backup.federationId));
-  return isUnwarned ? [NO_SENDER] : ownMailLines(backupId, mail);
+  if (isUnwarned) return [NO_SENDER];
+  if (terminal?.isInteractive === true && mail?.isConfirmed === false)
+    await offerConfirmation(context, backup, terminal);
+  return mailLines(context, backupId);
 }
 
 /** Tells the owner of the backups in a check-up for which no warning would arrive. */

@@ -54,6 +54,7 @@ export const emptyPeers: PeerAnswers = async (_, path, content) => {
     return { committed: manifestIds, intact: manifestIds };
   }
   if (path === '/peer/v1/bearing') return { statements: [], next: 0, end: true };
+  if (path === '/peer/v1/sent-mail') return { canSend: false, sentAt: null };
   throw new Error('peer is down');
 };
 

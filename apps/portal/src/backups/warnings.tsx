@@ -14,7 +14,7 @@ interface ConfirmMailProps {
 }
 
 /** Confirms with a code that the guardians' mail reaches the owner. */
-function ConfirmMail({ backup, federation }: ConfirmMailProps): React.JSX.Element {
+export function ConfirmMail({ backup, federation }: ConfirmMailProps): React.JSX.Element {
   const { t } = useTranslation('later');
   const task = useTask();
   const [sender, setSender] = useState<string | null>(null);

@@ -1,6 +1,7 @@
 import { Alert } from '@mantine/core';
 import { Icon } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
+import { ConfirmMailOffer } from '../backups/confirm-mail-offer.js';
 import { NoSenderNotice } from '../backups/no-sender-notice.js';
 import { useOverview } from '../device/use-overview.js';
 import { StorageWarning } from '../shell/storage-warning.js';
@@ -30,6 +31,7 @@ export function EnrolledNotices({ arrival }: { readonly arrival: Arrival }): Rea
         </Alert>
       ) : null}
       {addressed === undefined ? null : <NoSenderNotice federationId={addressed.federationId} backups={[addressed]} />}
+      {addressed === undefined ? null : <ConfirmMailOffer backup={addressed} />}
       <StorageWarning />
     </>
   );

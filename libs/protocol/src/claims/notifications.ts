@@ -20,7 +20,7 @@ export const CLAIM_NOTIFICATION_EVENTS = [
   'released',
   /** The claim was rejected, withdrawn or vetoed, or has expired. */
   'ended',
-  /** The guardians have overridden the owner's veto. */
+  /** The guardians have overridden the owner's key, and with it any veto. */
   'overruled',
 ] as const;
 export type ClaimNotificationEvent = (typeof CLAIM_NOTIFICATION_EVENTS)[number];
@@ -37,7 +37,7 @@ export interface ClaimNotification {
   readonly event: ClaimNotificationEvent;
   /** Null if it concerns every backup under the claim. */
   readonly backupId: string | null;
-  /** Null for the first notification, which every guardian sends. */
+  /** Null for the first notification, which every guardian queues. */
   readonly reminder: Reminder | null;
 }
 
@@ -48,6 +48,10 @@ interface BackupFacts {
   readonly overriddenAt: number | null;
   /** Whether the claim has ended for this backup, although it may have opened another. */
   readonly hasEnded?: boolean;
+  /** Whether q guardians have signed an override under this claim, and its delay is running. */
+  readonly hasPendingOverride?: boolean;
+  /** For a will: `backup` if the claimant has opened and taken over a backup of the same owner. */
+  readonly link?: string | null;
   /** Equal for the items of one owner. */
   readonly ownerId?: string;
 }
@@ -80,7 +84,7 @@ export function dueClaimNotifications(facts: NotificationFacts): readonly ClaimN
   if (!(claimRules(kind).isForHeirs ? admittedAt !== null : isHeard)) return [];
   if (ENDS.includes(status)) return [{ ...once('ended'), backupId: null }];
   const own = backups.flatMap((backup) =>
-    eventsOf(backup, facts).map((event) => ({ ...event, backupId: backup.backupId })),
+    withOverride(eventsOf(backup, facts), backup).map((event) => ({ ...event, backupId: backup.backupId })),
   );
   const isOvertaken = own.length > 0 || (status !== 'open' && status !== 'approved');
   return isOvertaken ? withoutFalseEnds(own, backups) : [{ ...once('opened'), backupId: null }];
@@ -102,8 +106,14 @@ function withoutFalseEnds(due: readonly ClaimNotification[], backups: readonly B
 type EventOfBackup = Omit<ClaimNotification, 'backupId'>;
 const once = (event: ClaimNotificationEvent): EventOfBackup => ({ event, reminder: null });
 
+/** An owner must hear of an override even if she has not vetoed, because it takes her veto away. */
+function withOverride(events: readonly EventOfBackup[], { hasPendingOverride, hasEnded }: BackupFacts) {
+  if (hasPendingOverride !== true || hasEnded === true) return events;
+  return [...events.filter(({ event }) => event !== 'ended' && event !== 'overruled'), once('overruled')];
+}
+
 function eventsOf(
-  { state, overriddenAt, hasEnded }: BackupFacts,
+  { state, overriddenAt, hasEnded, link }: BackupFacts,
   { approvedAt, now }: NotificationFacts,
 ): EventOfBackup[] {
   if (state.status === 'released') return [once('released')];
@@ -115,6 +125,12 @@ function eventsOf(
   if (state.certificate === null || since === null || releasableAt === null) return [];
   if (state.heirs?.refusal?.code === 'CLAIM_EXPIRED') return [once('ended')];
   if (state.heldSince !== undefined) return [once('certified')];
+  // She has heard of this recovery from every guardian twice, and of its release. It is nearly always her own.
+  if (link === 'backup' && now < releasableAt) return [once('certified')];
+  return eventsOfWait(since, releasableAt, now);
+}
+
+function eventsOfWait(since: number, releasableAt: number, now: number): EventOfBackup[] {
   const lastWeek = releasableAt - LIMITS.lastNoticeSeconds * 1000;
   if (now < releasableAt && now >= lastWeek && lastWeek > since) return [once('certified'), once('soon')];
   const reminder = now < releasableAt ? whileWaiting(now, since) : toFinish(now, releasableAt);

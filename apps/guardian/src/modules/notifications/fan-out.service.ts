@@ -9,17 +9,17 @@ import type { BackupRow } from '../backups/storage/backup.repository.js';
 import { ClaimIdentityService } from '../claims/identity/claim-identity.service.js';
 import { PushSubscriptionRepository } from './push/push-subscription.repository.js';
 import { type NotificationEvent, NotificationRepository, type Notification } from './queue/notification.repository.js';
-import { parseNotification, PUSH_PREFIX } from './queue/payloads.js';
+import { NOTIFICATION_LIFETIME_MS, parseNotification, PUSH_PREFIX } from './queue/payloads.js';
 import { RecipientsService, type PlanPosition, type Recipient } from './queue/recipients.service.js';
-import { TopicService, type Topic } from './queue/topic.service.js';
+import { SAME_STEP_MS, type Topic, wasCopiedAfter } from './queue/topic.js';
+import { TopicService } from './queue/topic.service.js';
 import { WebhookSettingsRepository } from './webhooks/webhook-settings.repository.js';
 
-const LIFETIME_MS = 60 * 86_400_000;
 /** Daily limit per recipient on `opened`, which one guardian can trigger. Events that need several have no limit. */
 const MAX_OPENED_PER_DAY = 8;
 
-/** A claim opens items one after another. Within this time, people are told of the first only. */
-const SAME_RELEASE_MS = 3_600_000;
+/** A release or an end that this node learns of later than this is history. */
+const NEWS_MS = 7 * 86_400_000;
 
 const WEBHOOK = 'webhook';
 
@@ -48,7 +48,8 @@ export class FanOutService {
     const { subjectId, event, reminder } = notification;
     const topic = await this.topics.find(notification);
     if (topic === null) return;
-    const { kind, since, backups } = topic;
+    const { kind, since } = topic;
+    const backups = topic.backups.filter((row) => isNews(topic, row, this.clock.now()));
     const notified = await this.notifications.listRecipients(this.database, subjectId);
     const isClaim = kind === 'recovery' || kind === 'inheritance';
     const asked = { kind: isClaim ? kind : 'inheritance', opened_at: since } as const;
@@ -62,7 +63,7 @@ export class FanOutService {
     const reached = event === 'opened' ? await this.withinDailyLimit(concerned) : concerned;
     if (reached.length === 0 && browsers.length === 0 && !hasWebhook) return;
     await this.database.write(async (tx) => {
-      const recently = this.clock.now() - SAME_RELEASE_MS;
+      const recently = this.clock.now() - SAME_STEP_MS;
       const told = event === 'released' ? await this.notifications.listRecent(tx, notification, recently) : [];
       const isUntold = ({ recipient }: { readonly recipient: string }) => !told.includes(recipient);
       for (const { executors: _, ...person } of reached.filter(isUntold))
@@ -125,10 +126,14 @@ export class FanOutService {
       // A reminder has the same key, so it is not queued while the first message is undelivered.
       dedupeKey: [kind, subjectId, event, recipient, ...backupIds, message.restartedAt ?? []].flat().join('/'),
       payload: utf8(JSON.stringify(message)),
-      expiresAt: now + LIFETIME_MS,
+      expiresAt: now + NOTIFICATION_LIFETIME_MS,
     });
   }
 }
+
+/** A guardian that joins or returns still warns of running waits, but does not announce what is over. */
+const isNews = ({ finishedAt }: Topic, row: BackupRow, now: number): boolean =>
+  finishedAt === undefined || (now - finishedAt <= NEWS_MS && !wasCopiedAfter(row, finishedAt));
 
 const TO_OWNERS: readonly NotificationEvent[] = [
   'opened',

@@ -93,7 +93,7 @@ export class RehearsalMailService {
     const reports = await Promise.all(others.map(({ index }) => this.#hasSent(index, digest, signal)));
     const mail = {
       to: address.mail,
-      ...renderRehearsal(address.language, name),
+      ...renderRehearsal(address.language, name, at),
       hidden: { [address.mail]: '[recipient]' },
     };
     if (reports.includes(true) || (await this.queues.send('notices', mail, signal)) === null)

@@ -65,6 +65,7 @@ export const SHARED_SETTINGS: Readonly<Record<SettingKind, Place>> = Object.free
   'afresh-notified': 'in the file',
   allowed: 'in the file',
   'announced-url': 'not needed: the machine announces its own',
+  announcements: 'not needed: a restored node announces only what follows',
   'automatic-repair': 'in the file',
   'backups-of': 'not needed: peers report it again',
   bounced: 'in the file',
@@ -117,6 +118,7 @@ export const SHARED_SETTINGS: Readonly<Record<SettingKind, Place>> = Object.free
   vapid: 'in the file',
   webhook: 'in the file',
   'winding-down': 'in the file',
+  'yearly-mail': 'not needed: peers say whether the mail was sent',
 });
 
 /** Tables whose rows can be megabytes in size, and are read one at a time. */

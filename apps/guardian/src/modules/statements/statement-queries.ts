@@ -97,6 +97,13 @@ export const queries = {
       .orderBy('seq'),
   ),
   lastSeq: precompile(() => kysely.selectFrom('statements').select((eb) => eb.fn.max('seq').as('n'))),
+  after: (types: Types, after: number, limit: number) =>
+    selectRows('statements', STATEMENT)
+      .select('seq')
+      .where('seq', '>', after)
+      .where('type', 'in', types)
+      .orderBy('seq')
+      .limit(limit),
   latestByType: (after: number, types: Types) =>
     kysely
       .selectFrom('statements')

@@ -115,6 +115,10 @@ export class StatementRepository {
     return reader.all(queries.onFederationAfter(types, after));
   }
 
+  listAfter(reader: Reads, types: Types, after: number, limit: number): Promise<(StatementRow & PlacedRow)[]> {
+    return reader.all(queries.after(types, after, limit));
+  }
+
   /** @returns 0 if there is no statement. */
   async lastSeq(reader: Reads): Promise<number> {
     return reader.scalar(queries.lastSeq());

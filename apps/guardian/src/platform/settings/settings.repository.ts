@@ -10,6 +10,8 @@ export type SettingName =
   | `afresh-notified/${string}`
   /** The `publicUrl` that was announced last because `node.json` named it. */
   | 'announced-url'
+  /** The last statement that was checked for changes to announce to owners. */
+  | 'announcements'
   /** Set while this guardian agrees to repair refreshes by itself. */
   | 'automatic-repair'
   /** How many backups another guardian holds, by its index. */
@@ -114,7 +116,9 @@ export type SettingName =
   | 'webhook'
   /** The last owner who was notified that the federation is winding down, or whose heirs were. */
   | 'winding-down/closing'
-  | 'winding-down/unheard';
+  | 'winding-down/unheard'
+  /** The progress of the search for owners whose yearly mail is due. */
+  | 'yearly-mail';
 
 const selectValue = precompile((key: string) => kysely.selectFrom('settings').select('value').where('key', '=', key));
 const selectEach = precompile((keys: readonly string[]) => selectRows('settings').where('key', 'in', keys));

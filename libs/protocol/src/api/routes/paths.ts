@@ -1,6 +1,7 @@
-/** Paths of `NODE_API` and `PAUSE_API` that browsers request. They are separate so that a page's first load does not include those tables. */
+/** Paths that browsers request without the client library. They are separate so that a page's first load does not include their route tables. */
 export const LIVENESS_PATH = '/health/live';
 export const PORTAL_PATH = '/v1/portal';
 export const PUSH_KEY_PATH = '/v1/push-key';
 export const PAUSE_PATH = '/v1/pause';
 export const PAUSE_STATUS_PATH = '/v1/pause/status';
+export const YEARLY_OFF_PATH = '/v1/yearly-mail/off';

@@ -1,4 +1,5 @@
 /** Peer routes with which guardians avoid sending the same mail twice. */
+import { peerYearlyOffBody, sentMailBody, sentMailResponse, yearlyOffResponse } from '../owner-mail.js';
 import { changeNotificationsBody, changeNotificationsResponse, claimMailBody, claimMailResponse } from '../peer.js';
 import { rehearsalMailBody, rehearsalMailResponse } from '../rehearsal.js';
 import { PEER } from './access.js';
@@ -28,5 +29,21 @@ export const PEER_MAIL_API = {
     access: PEER,
     body: rehearsalMailBody,
     response: rehearsalMailResponse,
+  },
+  sentMail: {
+    method: 'POST',
+    path: '/peer/v1/sent-mail',
+    summary: 'Ask if a notification was mailed',
+    access: PEER,
+    body: sentMailBody,
+    response: sentMailResponse,
+  },
+  shareYearlyOff: {
+    method: 'POST',
+    path: '/peer/v1/yearly-mail/off',
+    summary: 'Report that an owner wants no yearly mail',
+    access: PEER,
+    body: peerYearlyOffBody,
+    response: yearlyOffResponse,
   },
 } as const satisfies RouteTable;

@@ -85,7 +85,13 @@ export class GuardianChangeMailService {
     const membership = await this.federation.current();
     const { language, mail: to } = address;
     const guardians = await this.changes.listAddresses(membership);
-    const written = renderGuardianChange({ role: place.role, language, federation: membership.name, guardians });
+    const written = renderGuardianChange({
+      role: place.role,
+      language,
+      federation: membership.name,
+      guardians,
+      since: change.since,
+    });
     const messageId = `<${encodeBase64url(sha256(payload))}@wardkeep.invalid>`;
     const mail = { to, messageId, ...written, hidden: { [to]: '[recipient]' } };
     const rejection = await this.queues.send('notices', mail, signal);

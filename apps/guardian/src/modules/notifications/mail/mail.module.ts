@@ -28,6 +28,15 @@ import { MailService } from './mail.service.js';
 import { NotificationMailService } from './notification-mail.service.js';
 import { OperatorMailDeliveryService } from './operator-mail-delivery.service.js';
 import { OperatorMailService } from './operator-mail.service.js';
+import { AnnouncementMailService } from './announcements/announcement-mail.service.js';
+import { OwnerChangeScanService } from './announcements/owner-change-scan.service.js';
+import { OwnerChangeService } from './announcements/owner-change.service.js';
+import { MailContextService } from './mail-context.service.js';
+import { SentMailController } from './single/sent-mail.controller.js';
+import { SingleMailService } from './single/single-mail.service.js';
+import { YearlyMailService } from './yearly/yearly-mail.service.js';
+import { YearlyOffController } from './yearly/yearly-off.controller.js';
+import { YearlyOffService } from './yearly/yearly-off.service.js';
 import { SmtpClient } from './smtp.client.js';
 
 /** Mail to owners, the people they named, and operators, who can get the same messages through ntfy. */
@@ -39,6 +48,8 @@ import { SmtpClient } from './smtp.client.js';
     GuardianChangeController,
     NtfyController,
     OperatorLanguageController,
+    SentMailController,
+    YearlyOffController,
   ],
   providers: [
     ClaimantMailService,
@@ -61,6 +72,13 @@ import { SmtpClient } from './smtp.client.js';
     OperatorMailDeliveryService,
     OperatorMailService,
     SmtpClient,
+    AnnouncementMailService,
+    OwnerChangeScanService,
+    OwnerChangeService,
+    MailContextService,
+    SingleMailService,
+    YearlyMailService,
+    YearlyOffService,
   ],
   exports: [
     GuardianChangeMailService,

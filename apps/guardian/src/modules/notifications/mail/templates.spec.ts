@@ -12,6 +12,7 @@ const ABOUT: MailContext = {
   language: 'en',
   federation: 'Harbour',
   date: Date.UTC(2031, 1, 3, 14, 5),
+  since: Date.UTC(2031, 0, 3),
   portal: 'https://c.example/ward/',
   guardians: [{ name: 'Anna', contact: '+41 44 111' }],
 };
@@ -71,7 +72,7 @@ describe('when a notification is rendered', () => {
 describe.each(['en', 'es'])('when a change of guardians is rendered in %s', (language) => {
   const guardians = [{ name: 'Anna', contact: '+41 44 111', urls: ['https://a.example', 'https://b.example'] }];
   const write = (role: MailContext['role']) =>
-    renderGuardianChange({ role, language, federation: 'Harbour', guardians });
+    renderGuardianChange({ role, language, federation: 'Harbour', guardians, since: 0 });
 
   it.each(['owner', 'executors'] as const)('gives the %s every address', (role) => {
     const { subject, text } = write(role);

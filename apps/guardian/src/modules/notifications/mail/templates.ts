@@ -1,4 +1,4 @@
-// Mail to owners, the people they named, and claimants. Mail is not confidential, so it names only guardians and has no secret.
+// Mail to owners, the people they named, and claimants. Mail is not confidential, so it names only guardians, and no link in it releases anything.
 import type { ClaimantStep, ClaimKind } from '@wardkeep/protocol/internal';
 import { claimantEn, type ClaimantMessages } from './messages/claimant.en.js';
 import { claimantEs } from './messages/claimant.es.js';
@@ -7,7 +7,7 @@ import { es } from './messages/es.js';
 import type { GuardianAddress } from '../queue/guardian-change.service.js';
 import type { NotificationEvent } from '../queue/notification.repository.js';
 import type { PlanPosition } from '../queue/recipients.service.js';
-import type { Topic } from '../queue/topic.service.js';
+import type { Topic } from '../queue/topic.js';
 
 interface Language {
   readonly locale: string;
@@ -28,15 +28,24 @@ export interface MailContext {
   readonly federation: string;
   /** Value of `{date}`, in milliseconds since 1970. */
   readonly date: number | null;
+  /** When the claim was opened, or the event happened if it concerns no claim. */
+  readonly since: number;
+  readonly finishedAt?: Topic['finishedAt'];
+  /** For a release or an end: whether the claim can still reach another item under this address, or has. */
+  readonly rest?: 'threatened' | 'released' | undefined;
+  readonly isVetoed?: boolean;
+  /** Whether a mail about backups covers wills too. */
+  readonly hasWills?: boolean;
+  readonly pauseLink?: string | undefined;
   /** URL of this guardian's portal. */
   readonly portal: string;
   readonly guardians: readonly { readonly name: string; readonly contact: string }[];
 }
 
-const messagesIn = (language: string): Language => (language === 'es' ? SPANISH : ENGLISH);
+export const messagesIn = (language: string): Language => (language === 'es' ? SPANISH : ENGLISH);
 
 /** Times are in UTC, because a node does not know the reader's time zone. */
-function formatTime(locale: string, time: number | null): string {
+export function formatTime(locale: string, time: number | null): string {
   const format = new Intl.DateTimeFormat(locale, { dateStyle: 'long', timeStyle: 'short', timeZone: 'UTC' });
   return time === null ? '' : `${format.format(time)} UTC`;
 }
@@ -52,37 +61,46 @@ export function renderCode(
 }
 
 export function renderNotification(about: MailContext): { readonly subject: string; readonly text: string } {
-  const { kind, event, role, federation, guardians } = about;
+  const { role, federation, finishedAt = null } = about;
   const { locale, messages } = messagesIn(about.language);
   const isOwner = role === 'owner';
-  const values = { federation, date: formatTime(locale, about.date) };
+  const values = {
+    federation,
+    date: formatTime(locale, about.date),
+    since: formatTime(locale, about.since),
+    finished: formatTime(locale, finishedAt),
+  };
   const translate = (key: string): string => {
     if (!Object.hasOwn(messages, key)) throw new Error(`missing mail text ${key}`);
     return fill(messages[key as keyof Messages], values);
   };
-  // Only owners have a list of backups to link to.
-  const link = `${about.portal.replace(/\/+$/, '')}/#/${isOwner ? 'backups' : ''}`;
+  const text = textOf(about);
   const paragraphs = [
-    translate(isOwner ? `${kind}.${event}` : `others.${event}`),
-    `${translate(`act.${actOf(about)}`)}\n${link}`,
-    [translate('guardians'), ...guardians.map(({ name, contact }) => `${name}: ${contact}`)].join('\n'),
-    translate('foot'),
+    translate(text),
+    ...detailsOf(about).map(translate),
+    // Only owners have a list of backups to link to.
+    `${translate(`act.${actOf(about)}`)}\n${portalLink(about.portal, isOwner ? 'backups' : '')}`,
+    ...(about.pauseLink === undefined ? [] : [`${messages['act.pause']}\n${about.pauseLink}`]),
+    ...closingOf(about),
   ];
-  const subject = translate(`subject.${isOwner ? kind : 'others'}.${event}`);
+  const subject = translate(`subject.${text}`);
   const title = about.isReminder ? fill(messages.reminder, { subject }) : subject;
   return { subject: `Wardkeep: ${title}`, text: `${paragraphs.join('\n\n')}\n` };
 }
 
 /** An executor may not know of the plan, so their version mentions neither the owner nor a death. */
 export function renderGuardianChange(
-  about: Pick<MailContext, 'role' | 'language' | 'federation'> & { readonly guardians: readonly GuardianAddress[] },
+  about: Pick<MailContext, 'role' | 'language' | 'federation' | 'since'> & {
+    readonly guardians: readonly GuardianAddress[];
+  },
 ): { readonly subject: string; readonly text: string } {
-  const { messages } = messagesIn(about.language);
+  const { locale, messages } = messagesIn(about.language);
   const reader = about.role === 'owner' ? 'owner' : 'others';
   const values = { federation: about.federation };
   const paragraphs = [
     fill(messages[`changed.${reader}`], values),
     ...about.guardians.map(addressLines),
+    fill(messages['when.changed'], { since: formatTime(locale, about.since) }),
     messages[`act.changed.${reader}`],
     messages.foot,
   ];
@@ -92,9 +110,14 @@ export function renderGuardianChange(
 export function renderRehearsal(
   language: string,
   federation: string,
+  at: number,
 ): { readonly subject: string; readonly text: string } {
-  const { messages } = messagesIn(language);
-  const paragraphs = [fill(messages.rehearsal, { federation }), messages['act.rehearsal'], messages.foot];
+  const { locale, messages } = messagesIn(language);
+  const paragraphs = [
+    fill(messages.rehearsal, { federation, date: formatTime(locale, at) }),
+    messages['act.rehearsal'],
+    messages.foot,
+  ];
   return { subject: `Wardkeep: ${messages['subject.rehearsal']}`, text: `${paragraphs.join('\n\n')}\n` };
 }
 
@@ -136,13 +159,45 @@ export function renderClaimantStep(about: ClaimantContext): { readonly subject: 
 
 const addressLines = ({ name, contact, urls }: GuardianAddress): string => [`${name}: ${contact}`, ...urls].join('\n');
 
-function actOf({ kind, event, role }: MailContext): string {
-  const isOver = event === 'ended' || event === 'released' || event === 'answered';
-  if (role !== 'owner') return isOver ? 'others.ended' : 'others.open';
+export const portalLink = (portal: string, page: string): string => `${portal.replace(/\/+$/, '')}/#/${page}`;
+
+/** The last paragraphs of a mail: the guardians' contacts, and what they never ask. */
+export function closingOf({ language, guardians }: Pick<MailContext, 'language' | 'guardians'>): string[] {
+  const { messages } = messagesIn(language);
+  return [
+    [messages.guardians, ...guardians.map(({ name, contact }) => `${name}: ${contact}`)].join('\n'),
+    messages.foot,
+  ];
+}
+
+/** The key of the first paragraph and of the subject. */
+function textOf({ kind, event, role, rest, isVetoed }: MailContext): string {
+  if (role !== 'owner') return `others.${event}`;
+  if (event === 'ended' && rest !== undefined) return `stopped.${rest}`;
+  if (event === 'overruled' && isVetoed === false) return 'overridden';
+  return `${kind}.${event}`;
+}
+
+/** The keys of the paragraphs that name further items and date the event. */
+function detailsOf({ kind, event, role, rest, hasWills, finishedAt }: MailContext): string[] {
+  if (kind === 'loss' || kind === 'reshare') return ['when.checked'];
+  if (!['recovery', 'inheritance', 'will'].includes(kind)) return [`when.${kind}`];
+  return [
+    ...(hasWills === true && event !== 'ended' ? ['also.wills'] : []),
+    ...(event === 'released' && role === 'owner' && rest === 'threatened' ? ['also.threatened'] : []),
+    finishedAt === undefined ? 'when.claim' : 'when.finished',
+  ];
+}
+
+function actOf(about: MailContext): string {
+  const { kind, event, role, rest } = about;
+  const isOver = ['ended', 'released', 'answered'].includes(event);
+  if (role !== 'owner') return isOver && rest !== 'threatened' ? 'others.ended' : 'others.open';
+  if (textOf(about) !== `${kind}.${event}`) return textOf(about);
   if (event === 'ended' || event === 'overruled') return event;
-  if (event === 'ready' && (kind === 'recovery' || kind === 'will')) return `${kind}.ready`;
+  if (event === 'ready' && kind !== 'inheritance') return `${kind}.ready`;
   return `${kind}.${isOver ? 'released' : 'open'}`;
 }
 
-const fill = (text: string, values: Readonly<Record<string, string>>): string =>
+export const fill = (text: string, values: Readonly<Record<string, string>>): string =>
   text.replaceAll(/\{(\w+)\}/g, (_, name: string) => values[name] ?? '');

@@ -5,6 +5,7 @@ import { ClaimsModule } from '../../claims/claims.module.js';
 import { DeathNotifier } from '../../inheritance/death-notices/death-question.service.js';
 import { InheritanceModule } from '../../inheritance/inheritance.module.js';
 import { AfreshNotificationService } from './afresh-notification.service.js';
+import { ClaimTopicService } from './claim-topic.service.js';
 import { ClaimantQueueService } from './claimant-queue.service.js';
 import { DeliveryResultService } from './delivery-result.service.js';
 import { GuardianChangeRepository } from './guardian-change.repository.js';
@@ -38,6 +39,7 @@ const EXPORTED = [
   providers: [
     ...EXPORTED,
     AfreshNotificationService,
+    ClaimTopicService,
     WindingDownNotificationService,
     { provide: ClaimNotifier, useExisting: NotificationQueueService },
     { provide: DeathNotifier, useExisting: NotificationQueueService },

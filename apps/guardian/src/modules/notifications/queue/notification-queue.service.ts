@@ -12,15 +12,20 @@ import { Clock } from '../../../platform/clock/clock.js';
 import type { Tx } from '../../../platform/database/index.js';
 import { OutboxService } from '../../../platform/outbox/outbox.service.js';
 import { ClaimNotifier } from '../../claims/claim-notifier.js';
-import { type ClaimSnapshot, itemsOf } from '../../claims/status/claim-snapshot.js';
+import { type ClaimSnapshot, type ItemSnapshot, itemsOf } from '../../claims/status/claim-snapshot.js';
 import { DeathNotifier } from '../../inheritance/death-notices/death-question.service.js';
 import { OwnerNotificationRepository } from '../../inheritance/owner-notification.repository.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { ClaimantQueueService } from './claimant-queue.service.js';
 import { NotificationRepository, type Notification } from './notification.repository.js';
+import { NOTIFICATION_LIFETIME_MS } from './payloads.js';
 
-/** Longer than any mail outage. Obsolete notifications are dropped earlier, at delivery. */
-const LIFETIME_MS = 60 * 86_400_000;
+/** The claim's latest override of one of an item's keys, while its delay runs. Overrides of earlier releases name no claim. */
+export const findPendingOverride = ({ overrides }: ItemSnapshot, { claim }: ClaimSnapshot, now: number) =>
+  overrides
+    .filter(({ claimId, effectiveAt }) => (claimId ?? claim.claim_id) === claim.claim_id && effectiveAt > now)
+    .sort((a, b) => a.signedAt - b.signedAt)
+    .at(-1);
 
 /** The notifications that currently apply to a claim. */
 export function dueNotificationsOf(snapshot: ClaimSnapshot, now: number): readonly ClaimNotification[] {
@@ -37,6 +42,7 @@ export function dueNotificationsOf(snapshot: ClaimSnapshot, now: number): readon
     approvedAt: state.approvedAt,
     backups: itemsOf(snapshot).map((item) => ({
       ...item,
+      hasPendingOverride: findPendingOverride(item, snapshot, now) !== undefined,
       hasEnded: itemStatusOf(snapshot, item, now) !== item.state.status,
     })),
     now,
@@ -47,23 +53,29 @@ export function dueNotificationsOf(snapshot: ClaimSnapshot, now: number): readon
 function groupUnsent(
   due: readonly ClaimNotification[],
   known: Awaited<ReturnType<NotificationRepository['listEvents']>>,
-  { claim, backups, wills }: ClaimSnapshot,
+  snapshot: ClaimSnapshot,
   now: number,
 ): Iterable<Notification> {
-  const states = new Map(itemsOf({ backups, wills }).map(({ backupId, state }) => [backupId, state]));
+  const items = new Map(itemsOf(snapshot).map((item) => [item.backupId, item]));
   const grouped = new Map<string, Notification>();
   const add = (backupId: string, fields: Omit<Notification, 'subjectId' | 'backupIds'>): void => {
     const key = [fields.event, fields.reminder?.number, fields.restartedAt].join('/');
     const backupIds = new Set([...(grouped.get(key)?.backupIds ?? []), backupId]);
-    grouped.set(key, { subjectId: claim.claim_id, backupIds: [...backupIds], ...fields });
+    grouped.set(key, { subjectId: snapshot.claim.claim_id, backupIds: [...backupIds], ...fields });
+  };
+  const findRepeat = (event: ClaimNotification['event'], item: ItemSnapshot, sentAt: number): number | null => {
+    if (event !== 'overruled') return findRestart(item.state, sentAt, now);
+    // Another key, or an earlier date, is another override.
+    const { signedAt = sentAt } = findPendingOverride(item, snapshot, now) ?? {};
+    return sentAt < signedAt && signedAt <= now ? signedAt : null;
   };
   for (const { event, backupId: about, reminder } of due) {
     const backupId = about ?? '';
     const sentAt = known.find((row) => row.event === event && row.backup_id === backupId)?.created_at;
-    const state = states.get(backupId);
+    const item = items.get(backupId);
     if (sentAt === undefined || sentAt < (reminder?.dueAt ?? 0)) add(backupId, { event, reminder });
-    else if (state !== undefined && event !== 'ended') {
-      const restartedAt = findRestart(state, sentAt, now);
+    else if (item !== undefined && event !== 'ended') {
+      const restartedAt = findRepeat(event, item, sentAt);
       if (restartedAt !== null) add(backupId, { event, reminder, restartedAt });
     }
   }
@@ -115,7 +127,7 @@ export class NotificationQueueService implements ClaimNotifier, DeathNotifier {
       .join('/');
     const payload = utf8(JSON.stringify(notification));
     const message = { kind: 'news', destination: notification.subjectId, dedupeKey: `news/${key}`, payload };
-    await this.outbox.enqueue(tx, { ...message, expiresAt: now + LIFETIME_MS });
+    await this.outbox.enqueue(tx, { ...message, expiresAt: now + NOTIFICATION_LIFETIME_MS });
   }
 
   forget(tx: Tx, subjectId: string): Promise<void> {

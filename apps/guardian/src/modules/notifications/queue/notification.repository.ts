@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { CLAIM_NOTIFICATION_EVENTS, DEATH_NOTICE_STATUSES, type Reminder } from '@wardkeep/protocol/internal';
 import type { ExpressionBuilder } from 'kysely';
-import { insertIfAbsent, kysely, precompile, selectRows } from '../../../platform/database/index.js';
+import { insertIfAbsent, kysely, precompile, selectRows, upsert } from '../../../platform/database/index.js';
 import type { NewRow, Reads, RowOf, Tables, Tx } from '../../../platform/database/index.js';
 import { LIVE } from '../../claims/claim-queries.js';
 
@@ -57,6 +57,9 @@ const updateNotices = (subjectId: string, event: string, recipient: string) =>
 
 /** The recipient in the rows of a claimant's steps, whose `event` is the step's key. */
 const CLAIMANT = 'claimant';
+
+/** The event in the rows that mark a mail as sent by some guardian, whose `recipient` is the mark. */
+const MARK = 'mark';
 
 /** One row per event, with an empty recipient, and one more for each recipient who was notified of it. */
 @Injectable()
@@ -123,6 +126,33 @@ export class NotificationRepository {
     const query = kysely.selectFrom('notices').select('event').where('subject_id', '=', claimId);
     const rows = await reader.all(query.where('recipient', '=', CLAIMANT).where('sent_at', 'is not', null));
     return rows.map(({ event }) => event);
+  }
+
+  /** By backup id: when a channel accepted this node's message to a recipient about one of these events. */
+  async listSent(
+    reader: Reads,
+    { subjectId, recipient }: { readonly subjectId: string; readonly recipient: string },
+    events: readonly NotificationEvent[],
+  ): Promise<ReadonlyMap<string, number>> {
+    const query = selectRows('notices', RESULT).where('subject_id', '=', subjectId).where('event', 'in', events);
+    const rows = await reader.all(query.where('recipient', '=', recipient), RESULT);
+    return new Map(rows.flatMap((row) => (row.sent_at === null ? [] : [[row.backup_id, row.sent_at] as const])));
+  }
+
+  async saveMarks(tx: Tx, subjectId: string, marks: readonly string[], at: number): Promise<void> {
+    const row = { subject_id: subjectId, event: MARK, backup_id: '', created_at: at, sent_at: at };
+    for (const recipient of marks) await tx.run(upsert('notices', { ...row, recipient }));
+  }
+
+  /** The time of the latest of these marks; null if none is set. */
+  async findMark(reader: Reads, subjectId: string, marks: readonly string[]): Promise<number | null> {
+    const query = kysely.selectFrom('notices').select('created_at').where('subject_id', '=', subjectId);
+    const marked = query.where('event', '=', MARK).where('backup_id', '=', '').where('recipient', 'in', marks);
+    return (await reader.first(marked.orderBy('created_at', 'desc')))?.created_at ?? null;
+  }
+
+  async dropBefore(tx: Tx, subjectId: string, time: number): Promise<void> {
+    await tx.run(kysely.deleteFrom('notices').where('subject_id', '=', subjectId).where('created_at', '<', time));
   }
 
   /** The claims that have not ended, and about which a message was permanently rejected. */

@@ -4,6 +4,9 @@ import { z } from 'zod';
 import { NOTIFICATION_EVENTS } from './notification.repository.js';
 import { ROLES } from './recipients.service.js';
 
+/** Longer than any mail outage. Obsolete notifications are dropped earlier, at delivery. */
+export const NOTIFICATION_LIFETIME_MS = 60 * 86_400_000;
+
 const parserOf =
   <Message>(schema: z.ZodType<Message>) =>
   (payload: Uint8Array): Message =>
@@ -20,7 +23,11 @@ const addressedSchema = notificationSchema.extend({ recipient: z.string() });
 export const parseNotification = parserOf(notificationSchema);
 /** Refers to the recipient's position in a plan, so that the outbox holds no address. */
 export const parseMailMessage = parserOf(
-  addressedSchema.extend({ place: z.object({ policyId: z.string(), role: z.enum(ROLES), at: z.int() }) }),
+  addressedSchema.extend({
+    place: z.object({ policyId: z.string(), role: z.enum(ROLES), at: z.int() }),
+    /** Set once the guardians before this one have had their turns to send it. */
+    hasWaited: z.boolean().optional(),
+  }),
 );
 export type MailMessage = ReturnType<typeof parseMailMessage>;
 export const parsePushMessage = parserOf(addressedSchema.extend({ ownerKey: z.string() }));

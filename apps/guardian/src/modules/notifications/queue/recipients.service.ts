@@ -91,6 +91,10 @@ export class RecipientsService {
     return encodeBase64url(this.keystore.lookupHmac(utf8(`notice/${role}/${mail.toLowerCase()}`)));
   }
 
+  findOwnerAddress(policyId: string): Promise<Address | null> {
+    return this.findAddress({ policyId, role: 'owner', at: 0 });
+  }
+
   /** @returns Null if the plan can no longer be decrypted. */
   async findAddress({ policyId, role, at }: PlanPosition): Promise<Address | null> {
     const plan = await this.plans.find(policyId);

@@ -8,7 +8,7 @@ import { dueNotificationsOf } from './notification-queue.service.js';
 import { type NotificationEvent, NotificationRepository } from './notification.repository.js';
 import { PUSH_PREFIX } from './payloads.js';
 import { RecipientsService } from './recipients.service.js';
-import { TopicService } from './topic.service.js';
+import { ClaimTopicService } from './claim-topic.service.js';
 
 /** While one of these describes a claim, its owner can still object. */
 const WARNINGS: readonly NotificationEvent[] = ['opened', 'certified', 'overruled'];
@@ -24,7 +24,7 @@ export class RejectedWarningsService {
     private readonly clock: Clock,
     private readonly notifications: NotificationRepository,
     private readonly claims: ClaimStatusService,
-    private readonly topics: TopicService,
+    private readonly topics: ClaimTopicService,
     private readonly people: RecipientsService,
   ) {}
 

@@ -1,37 +1,18 @@
 import { Injectable } from '@nestjs/common';
-import { type ClaimKind, LIMITS, type Membership, isWillAtStake } from '@wardkeep/protocol/internal';
+import { LIMITS } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
 import { BackupRepository, type BackupRow } from '../../backups/storage/backup.repository.js';
 import { LostVersionRepository } from '../../backups/storage/lost-version.repository.js';
-import { type ClaimSnapshot, itemsOf } from '../../claims/status/claim-snapshot.js';
-import { ClaimStatusService } from '../../claims/status/claim-status.service.js';
 import { OwnerRecordService } from '../../claims/status/owner-record.service.js';
 import { WindingDownService } from '../../federation/winding-down/winding-down.service.js';
 import { DeathQuestionService } from '../../inheritance/death-notices/death-question.service.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { MemoryRepository } from '../../membership/memory.repository.js';
-import { AgreedClockService } from '../../peers/agreed-clock.service.js';
-import { dueNotificationsOf } from './notification-queue.service.js';
+import { ReadinessGuardService } from '../../peers/readiness-guard.service.js';
+import { ClaimTopicService } from './claim-topic.service.js';
 import type { Notification } from './notification.repository.js';
-
-/** The current facts behind a notification. */
-export interface Topic {
-  readonly kind: ClaimKind | 'death' | 'restore' | 'winding-down' | 'reshare' | 'loss';
-  /** Milliseconds since 1970. */
-  readonly since: number;
-  /** The backups whose owners and named people are notified. */
-  readonly backups: readonly BackupRow[];
-  /** Absent unless the notification is about a claim. */
-  readonly claim?: ClaimSnapshot['claim'];
-  /** Whether it concerns only wills, which a recovery takes over without a release. */
-  readonly isAboutWills?: boolean;
-  /** Versions that were derived on the way. */
-  readonly derived?: ClaimSnapshot['backups'];
-  /** The release time or the owner's deadline, in milliseconds since 1970; null if not yet known. */
-  readonly date: number | null;
-  readonly membership: Membership;
-}
+import { isAbout, type Topic } from './topic.js';
 
 /** Re-evaluates a notification at delivery time, so that a delayed message is never out of date. */
 @Injectable()
@@ -40,13 +21,13 @@ export class TopicService {
     private readonly database: Database,
     private readonly clock: Clock,
     private readonly federation: FederationService,
-    private readonly standing: ClaimStatusService,
+    private readonly claims: ClaimTopicService,
     private readonly deaths: DeathQuestionService,
     private readonly backups: BackupRepository,
     private readonly lost: LostVersionRepository,
     private readonly owners: OwnerRecordService,
     private readonly windingDown: WindingDownService,
-    private readonly agreedClock: AgreedClockService,
+    private readonly readiness: ReadinessGuardService,
     private readonly memories: MemoryRepository,
   ) {}
 
@@ -59,56 +40,12 @@ export class TopicService {
     if (event === 'left-behind') return this.findLeftBehind(notification);
     if (event === 'lost') return this.findLoss(notification);
     const isOfDeath = event === 'asked' || event === 'silent' || event === 'answered';
-    return isOfDeath ? this.findDeath(notification) : this.findClaim(notification);
-  }
-
-  private async findClaim(notification: Notification): Promise<Topic | null> {
-    const standing = await this.standing.get(this.database, notification.subjectId);
-    const { claim, membership } = standing;
-    const isCurrent = dueNotificationsOf(standing, this.clock.now()).some(
-      ({ event, backupId, reminder }) =>
-        event === notification.event &&
-        reminder?.number === notification.reminder?.number &&
-        (backupId === null || notification.backupIds.includes(backupId)),
-    );
-    if (!isCurrent) {
-      // A wrong clock must not make a warning obsolete.
-      await this.agreedClock.require();
-      return null;
-    }
-    const dates = itemsOf(standing)
-      .filter(({ row }) => notification.backupIds.includes(row.backup_id))
-      .map(({ state, overriddenAt }) =>
-        notification.event === 'overruled'
-          ? overriddenAt
-          : (state.heirs?.waiting?.untilIfTold ?? state.heldSince ?? state.releasableAt),
-      )
-      .filter((at) => at !== null);
-    const backups = (await this.listWarned(standing)).filter((row) => isAbout(notification, row.backup_id));
-    const wills = new Set(standing.wills.filter(isWillAtStake).map(({ backupId }) => backupId));
-    return {
-      kind: claim.kind,
-      claim,
-      since: claim.opened_at,
-      backups,
-      derived: standing.backups,
-      isAboutWills:
-        notification.event !== 'opened' && wills.size > 0 && backups.every((row) => wills.has(row.backup_id)),
-      date: dates.length === 0 ? null : Math.min(...dates),
-      membership,
-    };
-  }
-
-  /** A snapshot lacks damaged versions, and those under names that guardians have not confirmed. */
-  async listWarned(snapshot: ClaimSnapshot): Promise<BackupRow[]> {
-    const isWhole = snapshot.claim.kind === 'recovery' && snapshot.damaged.length === 0;
-    const named = isWhole ? snapshot.backups : await this.standing.listNamed(snapshot);
-    return [
-      ...new Map([...named, ...snapshot.wills.filter(isWillAtStake)].map(({ row }) => [row.backup_id, row])).values(),
-    ];
+    return isOfDeath ? this.findDeath(notification) : this.claims.find(notification);
   }
 
   private async findDeath(notification: Notification): Promise<Topic | null> {
+    // A node that is catching up may have the notice, but not yet the owner's answer.
+    if (!this.readiness.isReady) throw new Error('this node has not caught up with the other guardians');
     const asked = (await this.deaths.list({ notice_id: notification.subjectId }))
       .filter((row) => isAbout(notification, row.backup_id))
       // An owner whose mail was delayed is still asked.
@@ -190,6 +127,3 @@ export class TopicService {
     return found.filter((row) => row !== null);
   }
 }
-
-const isAbout = ({ backupIds }: Notification, backupId: string): boolean =>
-  backupIds.includes('') || backupIds.includes(backupId);

@@ -28,6 +28,14 @@ export const en = {
   'subject.reshare.left-behind': 'Your backup was lost: make a new one',
   'subject.changed.owner': 'Your guardians have changed',
   'subject.changed.others': 'New addresses to keep',
+  'subject.stopped.threatened': 'A claim is still running for another of your backups',
+  'subject.stopped.released': 'A claim was stopped, but too late for one of your backups',
+  'subject.overridden': 'Your guardians believe that someone else has your device',
+  'subject.change.deleted': 'A backup of yours was deleted',
+  'subject.change.replaced': 'A backup of yours was replaced',
+  'subject.change.loosened': 'The conditions of your backup were changed',
+  'subject.change.readdressed': 'Your address for warnings was changed',
+  'subject.yearly': 'Your yearly check of your backup',
   'subject.rehearsal': 'Your memorable information was tested',
   'subject.code': '{code} is your confirmation code',
   'subject.others.certified': 'An inheritance plan that names you has been claimed',
@@ -77,7 +85,7 @@ export const en = {
   'will.overruled':
     'The move of your inheritance plan at {federation} was stopped from one of your devices. Your guardians believe that someone else has that device. From {date}, it can no longer stop the move.',
   'restore.afresh':
-    'Your guardians at {federation} lost several of their machines, and restored them from files. They may have forgotten what you did since {date}. If another guardian names an earlier date, use that one.\n\nPlease repeat today whatever you did since then: stopping a claim, checking in, changing your conditions or beneficiaries, and saving, recovering or deleting a backup. Every waiting period has started again, and lasts at least seven days from that restart.',
+    'Your guardians at {federation} lost several of their machines, and restored them from files. They may have forgotten what you did since {date}. If another guardian names an earlier date, use that one.\n\nPlease repeat today whatever you did since then: stopping or pausing a claim, checking in, changing your conditions or beneficiaries, and saving, recovering or deleting a backup. Every waiting period has started again, and lasts at least seven days from that restart.',
   'restore.older':
     'Your guardians at {federation} lost the latest version of one of your backups, and have brought back the version of {date}. It holds what you saved then, and opens with the memorable information or secret phrase of that time. It needs a new claim, which must meet the conditions of both versions.\n\nSave this backup again today, above all if someone else may know your earlier words.',
   'death.asked':
@@ -89,7 +97,7 @@ export const en = {
   'reshare.left-behind':
     'Your guardians at {federation} have renewed their keys, but could not keep the latest version of your backup: too few of them still had an undamaged part. Neither you nor your beneficiaries can open it any more. Nobody else has gained access to it. If you had renewed it, ask them whether an older version remains.',
   rehearsal:
-    'A device with your key asked the guardians of {federation} to test your memorable information. Nothing was released.',
+    'On {date}, a device with your key asked the guardians of {federation} to test your memorable information. Nothing was released.',
   'act.rehearsal':
     'If this was you, there is nothing to do. If not, someone has your device or your key file. Contact your guardians, and recover your backup on a new device.',
   'changed.owner': 'Your guardians at {federation}, or their addresses, have changed. These are your guardians now:',
@@ -112,6 +120,47 @@ export const en = {
   'others.unheard':
     'Someone named you in their inheritance plan. Their guardians at {federation} are closing, and have not heard from them for two months. If you can, ask this person to make a backup with other guardians soon.',
 
+  'stopped.threatened':
+    'A claim at {federation} was stopped from one of your devices. It can still reach another backup that has this email address, because each device stops a claim only for its own backups.',
+  'stopped.released':
+    'A claim at {federation} was stopped from one of your devices. However, another backup that has this email address was handed over to the claimant.',
+  overridden:
+    'Someone has claimed your backup at {federation}, and your guardians believe that the device that holds it is in the wrong hands. From {date}, that device can no longer stop the claim or change the backup, and changes made with it can be undone.',
+  'also.wills':
+    'This also concerns control of what you left only to your beneficiaries. The claimant cannot read that, but with control can replace or delete it.',
+  'also.threatened':
+    'The claim has not yet reached everything that you keep with these guardians. If it is not yours, stop it now.',
+  'change.deleted':
+    'On {date}, a device with your key deleted one or more of your backups at {federation}. For {kept} days from then, your guardians can still help you to get them back.',
+  'change.replaced':
+    'On {date}, a device with your key saved a new version of one or more of your backups at {federation}. For {kept} days from then, your guardians can still help you to get the earlier version back.',
+  'change.loosened':
+    'On {date}, a device with your key changed the beneficiaries or eased the conditions of one or more of your backups at {federation}. Easier conditions apply after {recovery} days for a recovery, and after {heirs} days for an inheritance.',
+  'change.readdressed':
+    'On {date}, a device with your key removed this email address from one or more of your backups at {federation}. Warnings about them stop coming here {heirs} days after that.',
+  'change.more':
+    'This is in addition to the change in the previous email. More changes of this kind may have followed on the same day, so please check each backup.',
+  yearly:
+    'You saved a backup with the guardians of {federation} over a year ago. Please take two minutes, and open this page or your wallet on the device that holds it:',
+  'yearly.off': 'To turn off this yearly email, open the link below. You will still get every warning.',
+  'when.claim': 'The claim was opened on {since}.',
+  'when.finished': 'This happened on {finished}. The claim was opened on {since}.',
+  'when.death': 'This guardian received the report on {since}.',
+  'when.restore': 'The guardians took this step on {since}.',
+  'when.winding-down': 'The guardians decided to close on {since}.',
+  'when.checked': 'This was the situation on {since}.',
+  'when.changed': 'The change was recorded on {since}.',
+
+  'act.pause': 'No such device at hand? Pause the claim for a week from any browser, then call your guardians:',
+  'act.stopped.threatened': 'Open this page on each of your other devices, and stop the claim there too:',
+  'act.stopped.released':
+    'If the claim was not yours, move those funds or change that secret now. To see which backup it is, open this page on each of your devices:',
+  'act.overridden':
+    'If you did not ask for this, call your guardians today and meet them. Only they can correct it. For details, open this page on a device that holds your backup:',
+  'act.change':
+    'If this was you, there is nothing to do. If not, someone has your device or your key file: call your guardians today, tell them since when, and recover your backup on a new device. Your backups are listed here:',
+  'act.yearly':
+    '1. Check in. If your guardians do not hear from you for much over a year, your beneficiaries would have to wait twice as long.\n2. Test your memorable information or secret phrase, while you can still choose a new one.\n\nIf you no longer have that device, recover your backup on a new one.',
   'act.will.open':
     'If this was you, open Wardkeep on the new device within 30 days after that date. If not, open this page on the device that holds your plan, and stop the claim:',
   'act.will.ready':

@@ -30,6 +30,14 @@ export const es: Messages = {
   'subject.reshare.left-behind': 'Su copia de seguridad se ha perdido: cree otra',
   'subject.changed.owner': 'Sus guardianes han cambiado',
   'subject.changed.others': 'Nuevas direcciones que conviene guardar',
+  'subject.stopped.threatened': 'Una solicitud sigue en curso para otra de sus copias',
+  'subject.stopped.released': 'Se detuvo una solicitud, pero tarde para una de sus copias',
+  'subject.overridden': 'Sus guardianes creen que otra persona tiene su dispositivo',
+  'subject.change.deleted': 'Se ha eliminado una de sus copias',
+  'subject.change.replaced': 'Se ha sustituido una de sus copias',
+  'subject.change.loosened': 'Han cambiado las condiciones de su copia',
+  'subject.change.readdressed': 'Ha cambiado su dirección de avisos',
+  'subject.yearly': 'La revisión anual de su copia',
   'subject.rehearsal': 'Se ha puesto a prueba su información memorable',
   'subject.code': '{code} es su código de confirmación',
   'subject.others.certified': 'Se ha solicitado una herencia en cuyo plan figura usted',
@@ -81,7 +89,7 @@ export const es: Messages = {
   'will.overruled':
     'El traslado de su plan de herencia en {federation} se detuvo desde uno de sus dispositivos. Sus guardianes creen que lo tiene otra persona. A partir del {date}, ya no podrá detener el traslado.',
   'restore.afresh':
-    'Sus guardianes de {federation} perdieron varias de sus máquinas y las han restaurado desde archivos. Pueden haber olvidado lo que usted hizo desde el {date}. Si otro guardián indica una fecha anterior, use esa.\n\nRepita hoy lo que haya hecho desde entonces: detener una solicitud, dar señales de vida, cambiar sus condiciones o beneficiarios, y guardar, recuperar o eliminar una copia. Todos los plazos de espera han vuelto a empezar y duran al menos siete días desde ese momento.',
+    'Sus guardianes de {federation} perdieron varias de sus máquinas y las han restaurado desde archivos. Pueden haber olvidado lo que usted hizo desde el {date}. Si otro guardián indica una fecha anterior, use esa.\n\nRepita hoy lo que haya hecho desde entonces: detener o pausar una solicitud, dar señales de vida, cambiar sus condiciones o beneficiarios, y guardar, recuperar o eliminar una copia. Todos los plazos de espera han vuelto a empezar y duran al menos siete días desde ese momento.',
   'restore.older':
     'Sus guardianes de {federation} perdieron la última versión de una de sus copias y han restablecido la versión del {date}. Contiene lo que guardó entonces y se abre con la información memorable o la frase secreta de aquel momento. Necesita una solicitud nueva, que debe cumplir las condiciones de ambas versiones.\n\nVuelva a guardar hoy esta copia, sobre todo si otra persona puede conocer sus palabras anteriores.',
   'death.asked':
@@ -93,7 +101,7 @@ export const es: Messages = {
   'reshare.left-behind':
     'Sus guardianes de {federation} han renovado sus claves, pero no han podido conservar la última versión de su copia: muy pocos tenían aún una parte intacta. Ni usted ni sus beneficiarios pueden abrirla ya. Nadie más ha obtenido acceso a ella. Si la había renovado, pregúnteles si queda una versión anterior.',
   rehearsal:
-    'Un dispositivo con su clave pidió a los guardianes de {federation} que comprobaran su información memorable. No se ha entregado nada.',
+    'El {date}, un dispositivo con su clave pidió a los guardianes de {federation} que comprobaran su información memorable. No se ha entregado nada.',
   'act.rehearsal':
     'Si fue usted, no tiene que hacer nada. Si no, alguien tiene su dispositivo o su archivo de claves. Hable con sus guardianes y recupere su copia en un dispositivo nuevo.',
   'changed.owner': 'Sus guardianes de {federation}, o sus direcciones, han cambiado. Ahora son estos:',
@@ -116,6 +124,49 @@ export const es: Messages = {
   'others.unheard':
     'Una persona le incluyó en su plan de herencia. Sus guardianes de {federation} cesan su actividad y llevan dos meses sin noticias suyas. Si puede, pídale que cree pronto una copia con otros guardianes.',
 
+  'stopped.threatened':
+    'Se detuvo una solicitud en {federation} desde uno de sus dispositivos. Aún puede alcanzar otra copia que tiene esta dirección de correo, porque cada dispositivo solo la detiene para sus propias copias.',
+  'stopped.released':
+    'Se detuvo una solicitud en {federation} desde uno de sus dispositivos. Sin embargo, otra copia que tiene esta dirección de correo se entregó al solicitante.',
+  overridden:
+    'Alguien ha solicitado su copia en {federation}, y sus guardianes creen que el dispositivo que la tiene está en manos ajenas. A partir del {date}, ese dispositivo ya no podrá detener la solicitud ni modificar la copia, y los cambios hechos con él podrán anularse.',
+  'also.wills':
+    'Esto también afecta al control de lo que dejó solo a sus beneficiarios. El solicitante no puede leerlo, pero con el control puede sustituirlo o eliminarlo.',
+  'also.threatened':
+    'La solicitud aún no ha alcanzado todo lo que guarda con estos guardianes. Si no es suya, deténgala ahora.',
+  'change.deleted':
+    'El {date}, un dispositivo con su clave eliminó una o varias de sus copias en {federation}. Durante {kept} días desde entonces, sus guardianes aún pueden ayudarle a recuperarlas.',
+  'change.replaced':
+    'El {date}, un dispositivo con su clave guardó una nueva versión de una o varias de sus copias en {federation}. Durante {kept} días desde entonces, sus guardianes aún pueden ayudarle a recuperar la versión anterior.',
+  'change.loosened':
+    'El {date}, un dispositivo con su clave cambió los beneficiarios o relajó las condiciones de una o varias de sus copias en {federation}. Las condiciones menos estrictas se aplican tras {recovery} días para una recuperación, y tras {heirs} días para una herencia.',
+  'change.readdressed':
+    'El {date}, un dispositivo con su clave quitó esta dirección de correo de una o varias de sus copias en {federation}. Sus avisos dejarán de llegar aquí {heirs} días después.',
+  'change.more':
+    'Esto se suma al cambio del correo anterior. Puede haber habido más cambios de este tipo ese mismo día, así que revise cada copia.',
+  yearly:
+    'Hace más de un año guardó una copia con los guardianes de {federation}. Dedique dos minutos a abrir esta página, o su monedero, en el dispositivo que la tiene:',
+  'yearly.off': 'Para desactivar este correo anual, abra el enlace siguiente. Seguirá recibiendo todos los avisos.',
+  'when.claim': 'La solicitud se abrió el {since}.',
+  'when.finished': 'Esto ocurrió el {finished}. La solicitud se abrió el {since}.',
+  'when.death': 'Este guardián recibió la noticia el {since}.',
+  'when.restore': 'Los guardianes dieron este paso el {since}.',
+  'when.winding-down': 'Los guardianes decidieron cesar su actividad el {since}.',
+  'when.checked': 'Esta era la situación el {since}.',
+  'when.changed': 'El cambio se registró el {since}.',
+
+  'act.pause':
+    '¿No tiene ese dispositivo a mano? Pause la solicitud una semana desde cualquier navegador y llame a sus guardianes:',
+  'act.stopped.threatened':
+    'Abra esta página en cada uno de sus otros dispositivos y detenga también allí la solicitud:',
+  'act.stopped.released':
+    'Si la solicitud no era suya, mueva esos fondos o cambie ese secreto de inmediato. Para ver de qué copia se trata, abra esta página en cada uno de sus dispositivos:',
+  'act.overridden':
+    'Si usted no lo ha pedido, llame hoy a sus guardianes y reúnase con ellos. Solo ellos pueden corregirlo. Para ver los detalles, abra esta página en un dispositivo que tenga su copia:',
+  'act.change':
+    'Si fue usted, no tiene que hacer nada. Si no, alguien tiene su dispositivo o su archivo de claves: llame hoy a sus guardianes, dígales desde cuándo y recupere su copia en un dispositivo nuevo. Sus copias aparecen aquí:',
+  'act.yearly':
+    '1. Confirme que sigue aquí. Si sus guardianes pasan bastante más de un año sin noticias suyas, sus beneficiarios tendrían que esperar el doble.\n2. Ponga a prueba su información memorable o su frase secreta, mientras aún puede elegir otra.\n\nSi ya no tiene ese dispositivo, recupere su copia en uno nuevo.',
   'act.will.open':
     'Si fue usted, abra Wardkeep en el nuevo dispositivo en los 30 días siguientes a esa fecha. Si no, abra esta página en el dispositivo que tiene su plan y detenga la solicitud:',
   'act.will.ready':

@@ -1,0 +1,66 @@
+import { Injectable } from '@nestjs/common';
+import { NodeConfig } from '../../../platform/config/node-config.js';
+import type { BackupRow } from '../../backups/storage/backup.repository.js';
+import { PauseLinkService } from '../../claims/pause/pause-link.service.js';
+import { GuardianChangeService } from '../queue/guardian-change.service.js';
+import type { MailMessage } from '../queue/payloads.js';
+import { RecipientsService } from '../queue/recipients.service.js';
+import type { Topic } from '../queue/topic.js';
+import type { MailContext } from './templates.js';
+
+/** Decides what a notification says to one address, judged by all items that name the address (promise 10). */
+@Injectable()
+export class MailContextService {
+  constructor(
+    private readonly config: NodeConfig,
+    private readonly changes: GuardianChangeService,
+    private readonly people: RecipientsService,
+    private readonly pauseLinks: PauseLinkService,
+  ) {}
+
+  /** @returns Null if the notification would mislead this reader. */
+  async find(message: MailMessage, topic: Topic, language: string): Promise<MailContext | null> {
+    const { event, reminder, place } = message;
+    const { since, date, finishedAt, membership, items } = topic;
+    const rest = await this.#findRest(message, topic);
+    const isVetoed = items?.isVetoed === true;
+    // The claim has not simply ended for this reader. Only an owner who believes that she has stopped it needs to hear more.
+    if (event === 'ended' && rest !== undefined && !(isVetoed && place.role === 'owner')) return null;
+    const isOver = event === 'ended' && rest !== 'threatened';
+    return {
+      ...kindOf(message, topic),
+      event,
+      since,
+      date,
+      finishedAt,
+      rest,
+      isVetoed,
+      language,
+      isReminder: reminder !== null,
+      role: place.role,
+      federation: membership.name,
+      portal: this.config.file.publicUrl,
+      pauseLink: isOver ? undefined : await this.#findPauseLink(message, topic, language),
+      guardians: await this.changes.listAddresses(membership),
+    };
+  }
+
+  /** One person's phone and laptop are separate owners, so only the address shows which other items are the reader's. */
+  async #findRest({ event, recipient }: MailMessage, { claim, items, derived }: Topic): Promise<MailContext['rest']> {
+    if (claim === undefined || items === undefined || (event !== 'ended' && event !== 'released')) return undefined;
+    const namesReader = async (rows: readonly BackupRow[]) =>
+      (await this.people.list(claim, rows, derived)).some((each) => each.recipient === recipient);
+    if (await namesReader(items.threatened)) return 'threatened';
+    return (await namesReader(items.released)) ? 'released' : undefined;
+  }
+
+  async #findPauseLink({ place, recipient }: MailMessage, { claim }: Topic, language: string) {
+    if (claim === undefined || place.role !== 'owner') return undefined;
+    return (await this.pauseLinks.find(claim.claim_id, recipient, language)) ?? undefined;
+  }
+}
+
+function kindOf({ event }: MailMessage, { kind, backups, items }: Topic): Pick<MailContext, 'kind' | 'hasWills'> {
+  const wills = backups.filter((row) => items?.wills.includes(row.backup_id) === true).length;
+  return event !== 'opened' && wills > 0 && wills === backups.length ? { kind: 'will' } : { kind, hasWills: wills > 0 };
+}

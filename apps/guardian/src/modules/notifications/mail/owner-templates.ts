@@ -1,0 +1,51 @@
+// Mail to owners that concerns no claim: changes made with her key, and the yearly reminder.
+import { LIMITS } from '@wardkeep/protocol/internal';
+import { closingOf, fill, formatTime, type MailContext, messagesIn, portalLink } from './templates.js';
+
+/** The most serious first, since it gives a mail its subject. */
+export const OWNER_CHANGES = ['deleted', 'replaced', 'loosened', 'readdressed'] as const;
+export type OwnerChange = (typeof OWNER_CHANGES)[number];
+
+type Sender = Pick<MailContext, 'language' | 'federation' | 'portal' | 'guardians'>;
+
+interface AnnouncementContext extends Sender {
+  readonly changes: readonly { readonly change: OwnerChange; readonly at: number }[];
+  /** Whether it also stands for the later changes of that day. */
+  readonly isSummary: boolean;
+}
+
+const daysOf = (seconds: number): string => String(seconds / 86_400);
+
+export function renderAnnouncement(about: AnnouncementContext): { readonly subject: string; readonly text: string } {
+  const { locale, messages } = messagesIn(about.language);
+  const changes = OWNER_CHANGES.flatMap((kind) => about.changes.filter(({ change }) => change === kind));
+  const [first] = changes;
+  if (first === undefined) throw new Error('an announcement needs a change');
+  const values = {
+    federation: about.federation,
+    kept: daysOf(LIMITS.withdrawnSeconds),
+    recovery: daysOf(LIMITS.ownerChangeSeconds),
+    heirs: daysOf(LIMITS.looserInheritanceSeconds),
+  };
+  const paragraphs = [
+    ...changes.map(({ change, at }) => fill(messages[`change.${change}`], { ...values, date: formatTime(locale, at) })),
+    ...(about.isSummary ? [messages['change.more']] : []),
+    `${messages['act.change']}\n${portalLink(about.portal, 'backups')}`,
+    ...closingOf(about),
+  ];
+  return { subject: `Wardkeep: ${messages[`subject.change.${first.change}`]}`, text: `${paragraphs.join('\n\n')}\n` };
+}
+
+export function renderYearly(about: Sender & { readonly offLink: string }): {
+  readonly subject: string;
+  readonly text: string;
+} {
+  const { messages } = messagesIn(about.language);
+  const paragraphs = [
+    `${fill(messages.yearly, { federation: about.federation })}\n${portalLink(about.portal, 'backups')}`,
+    messages['act.yearly'],
+    `${messages['yearly.off']}\n${about.offLink}`,
+    ...closingOf(about),
+  ];
+  return { subject: `Wardkeep: ${messages['subject.yearly']}`, text: `${paragraphs.join('\n\n')}\n` };
+}

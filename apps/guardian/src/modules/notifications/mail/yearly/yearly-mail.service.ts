@@ -1,0 +1,147 @@
+import { Injectable } from '@nestjs/common';
+import { fromUtf8, utf8 } from '@wardkeep/crypto/internal';
+import { isReached } from '@wardkeep/protocol/internal';
+import { z } from 'zod';
+import { Clock } from '../../../../platform/clock/clock.js';
+import { NodeConfig } from '../../../../platform/config/node-config.js';
+import { Database } from '../../../../platform/database/index.js';
+import { type Delivery, OutboxService } from '../../../../platform/outbox/outbox.service.js';
+import { SettingsRepository } from '../../../../platform/settings/settings.repository.js';
+import { BackupRepository, type BackupRow } from '../../../backups/storage/backup.repository.js';
+import { ClaimExpiryWorker } from '../../../claims/retention/claim-expiry.worker.js';
+import { WindingDownService } from '../../../federation/winding-down/winding-down.service.js';
+import { FederationService } from '../../../membership/federation.service.js';
+import { AgreedClockService } from '../../../peers/agreed-clock.service.js';
+import { ReadinessGuardService } from '../../../peers/readiness-guard.service.js';
+import { GuardianChangeService } from '../../queue/guardian-change.service.js';
+import { NotificationRepository } from '../../queue/notification.repository.js';
+import { RecipientsService } from '../../queue/recipients.service.js';
+import { MailQueueService } from '../mail-queue.service.js';
+import { renderYearly } from '../owner-templates.js';
+import { type SingleMail, SingleMailService } from '../single/single-mail.service.js';
+import { YearlyOffService } from './yearly-off.service.js';
+
+const YEAR_MS = 365 * 86_400_000;
+/** Owners are searched this often, so the mail comes four weeks before their silence would double the heirs' wait. */
+const ROUND_MS = 7 * 86_400_000;
+/** Owners per sweep. */
+const BATCH = 100;
+const SUBJECT = 'yearly';
+
+/** `after` is the last owner key searched, or null once the round is complete. */
+const Round = z.object({ startedAt: z.number(), after: z.string().nullable() });
+const Message = z.object({ manifestId: z.string(), hasWaited: z.boolean() });
+
+const yearlyMail = (to: string): SingleMail => ({ subjectId: SUBJECT, to, topics: [''] });
+
+/** Asks each address once a year to check in and rehearse, whatever the number of its items. One guardian sends the mail. */
+@Injectable()
+export class YearlyMailService {
+  constructor(
+    private readonly config: NodeConfig,
+    private readonly database: Database,
+    private readonly clock: Clock,
+    private readonly outbox: OutboxService,
+    private readonly settings: SettingsRepository,
+    private readonly federation: FederationService,
+    private readonly readiness: ReadinessGuardService,
+    private readonly windingDown: WindingDownService,
+    private readonly backups: BackupRepository,
+    private readonly people: RecipientsService,
+    private readonly guardians: GuardianChangeService,
+    private readonly notifications: NotificationRepository,
+    private readonly single: SingleMailService,
+    private readonly off: YearlyOffService,
+    private readonly queues: MailQueueService,
+    agreedClock: AgreedClockService,
+    expiry: ClaimExpiryWorker,
+  ) {
+    expiry.onSweep(() => this.#searchNext());
+    agreedClock.register('yearly-check', (delivery) => this.#check(delivery));
+    agreedClock.register('yearly-mail', (delivery) => this.#deliver(delivery), { lane: 'bulk-mail' });
+  }
+
+  async #searchNext(): Promise<void> {
+    if (!this.readiness.isReady || !(await this.queues.hasServer())) return;
+    const now = this.clock.now();
+    const { startedAt, after } = await this.#findRound(now);
+    if (after === null || (await this.windingDown.findStart(await this.federation.current())) !== null) return;
+    const owners = await this.backups.listOwners(this.database, after, BATCH);
+    const rows: BackupRow[] = [];
+    for (const owner of owners) rows.push(...(await this.backups.listOwned(this.database, owner)));
+    const ids = rows.filter((row) => isYearOld(row, now)).map((row) => row.manifest_id);
+    const check = { kind: 'yearly-check', destination: SUBJECT, payload: utf8(JSON.stringify(ids)) };
+    await this.database.write(async (tx) => {
+      if (after === '') await this.notifications.dropBefore(tx, SUBJECT, now - YEAR_MS);
+      if (ids.length > 0) await this.outbox.enqueue(tx, { ...check, expiresAt: now + ROUND_MS });
+      await this.settings.save(tx, 'yearly-mail', JSON.stringify({ startedAt, after: owners[BATCH - 1] ?? null }));
+    });
+  }
+
+  async #findRound(now: number): Promise<z.infer<typeof Round>> {
+    const text = await this.settings.find('yearly-mail');
+    const round = text === null ? null : Round.parse(JSON.parse(text));
+    const isCurrent = round !== null && (round.after !== null || Math.abs(now - round.startedAt) < ROUND_MS);
+    return isCurrent ? round : { startedAt: now, after: '' };
+  }
+
+  async #check({ payload }: Delivery): Promise<void> {
+    for (const manifestId of z.array(z.string()).parse(JSON.parse(fromUtf8(payload)))) {
+      const due = await this.#findDue(manifestId);
+      if (due !== null) await this.#queue(manifestId, due.mail, 0);
+    }
+  }
+
+  /** The address of a version's owner, unless this node already knows that it needs no mail. */
+  async #findDue(manifestId: string) {
+    const row = await this.backups.find(this.database, manifestId);
+    if (row === null || !isYearOld(row, this.clock.now())) return null;
+    const address = await this.people.findOwnerAddress(row.policy_id);
+    if (address === null || this.#isRecent(await this.single.findSentAt(yearlyMail(address.mail)))) return null;
+    return (await this.off.isOff(address.mail)) ? null : { ...address, policyId: row.policy_id };
+  }
+
+  #isRecent(sentAt: number | null): boolean {
+    return sentAt !== null && this.clock.now() - sentAt < YEAR_MS;
+  }
+
+  #queue(manifestId: string, to: string, waitMs: number): Promise<void> {
+    const [destination, hasWaited] = [this.people.recipientOf('owner', to), waitMs > 0];
+    const message = {
+      kind: 'yearly-mail',
+      destination,
+      dedupeKey: `yearly-mail/${destination}/${String(hasWaited)}`,
+      payload: utf8(JSON.stringify({ manifestId, hasWaited })),
+      notBefore: this.clock.now() + waitMs,
+      expiresAt: this.clock.now() + ROUND_MS,
+    };
+    return this.database.write((tx) => this.outbox.enqueue(tx, message));
+  }
+
+  async #deliver({ payload, signal }: Delivery): Promise<void> {
+    const { manifestId, hasWaited } = Message.parse(JSON.parse(fromUtf8(payload)));
+    const due = await this.#findDue(manifestId);
+    if (due === null || (await this.off.collect(due.mail, signal))) return;
+    const { mail: to, language, policyId } = due;
+    const saveSent = (at: number) => this.database.write((tx) => this.single.saveSent(tx, yearlyMail(to), at));
+    const { sentAt, waitMs } = await this.single.collect(yearlyMail(to), signal);
+    if (sentAt !== null && this.#isRecent(sentAt)) return saveSent(sentAt);
+    if (waitMs > 0 && !hasWaited) return this.#queue(manifestId, to, waitMs);
+    const membership = await this.federation.current();
+    const [guardians, offLink] = [await this.guardians.listAddresses(membership), this.off.linkOf(policyId)];
+    const written = renderYearly({
+      language,
+      federation: membership.name,
+      portal: this.config.file.publicUrl,
+      guardians,
+      offLink,
+    });
+    // A mailbox that does not exist is tried again next year, not next week.
+    await this.queues.send('notices', { to, ...written, hidden: { [to]: '[recipient]', [offLink]: '[link]' } }, signal);
+    await saveSent(this.clock.now());
+  }
+}
+
+/** A renewal is a check-in and a rehearsal in one, so the year runs from the newest version. */
+const isYearOld = (row: BackupRow, now: number): boolean =>
+  row.status === 'committed' && row.delete_at === null && isReached(row.committed_at, now - YEAR_MS);
