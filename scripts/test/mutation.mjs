@@ -19,7 +19,7 @@ const LEFT_OUT = ['dist', '/docs', '/deploy', '/apps/admin', '/apps/portal', '/a
 const isFile = (path) => /\.ts(:[\d:-]+)?$/.test(path);
 
 /** The short histories cover nearly every line of the decision code, so they would add minutes to each survivor. */
-const SPECS = listSpecs().filter((spec) => !/\/decision\/(long-)?histories\.spec/.test(spec));
+const SPECS = listSpecs().filter((spec) => !/\/decision\/(long-|theft-)?histories\.spec/.test(spec));
 
 const isDecisionCode = (path) => DECISION_CODE.some((each) => path.startsWith(each));
 

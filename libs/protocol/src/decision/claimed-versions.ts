@@ -5,6 +5,7 @@ import type { Path } from '../statements/fields.js';
 import { earliest, latest } from '../times.js';
 import type { HeirsTerms } from './conditions/heirs-terms.js';
 import { heirsVersionState, termsForHeirs } from './heirs-version.js';
+import { withExclusionAsVeto } from './late-exclusion.js';
 import { findRevivedAt } from './owner/deletions.js';
 import { isCommittedAfter, versionNumberOf, type Opening } from './owner/fresh-start.js';
 import { summaryOf, type ItemState, type OwnerState, type VersionSummary } from './owner/owner-state.js';
@@ -110,15 +111,15 @@ function deriveClaimedVersion(
   viewpoint: Viewpoint,
 ): ClaimedVersion | null {
   const { item, version } = subject;
-  const { claim } = history;
-  const found = findPath(claim.kind, version);
+  const found = findPath(history.claim.kind, version);
   if (found === null) return null;
   const { on, path } = found;
   const supersession = findSupersession(subject, history);
   const released = supersession === null ? isReleasedTo(history, version) : isAnyVersionReleasedTo(history, item);
   const unblockedAt = released || supersession !== null ? null : findUnblockedAt(item.record);
   const waitsFrom = latest(earliestWaitStart(subject, history), unblockedAt);
-  const target = { item, version, on, path, released, waitsFrom };
+  const asked = { item, version, on, path, released, waitsFrom };
+  const { target, claim } = withExclusionAsVeto(asked, history.claim, viewpoint.membership);
   const { isForHeirs } = claimRules(claim.kind);
   const derived = (isForHeirs ? heirsVersionState : recoveryVersionState)(target, claim, viewpoint);
   if (derived === null) return null;

@@ -5,7 +5,7 @@ import { rejection, type Verdict } from '../verdict.js';
 import type { KeyOverride } from './owner/overrides.js';
 
 /** A day of death has no time zone, and can begin this long before it does in UTC. */
-const EARLIEST_ZONE_MS = 14 * 3_600_000;
+export const EARLIEST_ZONE_MS = 14 * 3_600_000;
 
 /** The standing overrides whose key and date heirs may adopt, earliest date first. */
 export const adoptableOverrides = (overrides: readonly KeyOverride[]): KeyOverride[] =>

@@ -12,6 +12,7 @@ import {
   sealEvidence,
 } from '@wardkeep/protocol/internal';
 import { Database } from '../../platform/database/index.js';
+import { OPERATOR } from '../../testing/claimants.fixture.js';
 import { heldPayload } from '../../testing/held-payload.js';
 import { eventually, type FederationNode } from '../../testing/test-federation.js';
 import { PendingRecordService } from '../backups/storage/pending-record.service.js';
@@ -20,6 +21,7 @@ import { EvidenceService } from '../claims/evidence/evidence.service.js';
 import { ClaimIntakeService } from '../claims/intake/claim-intake.service.js';
 import { ClaimExpiryWorker } from '../claims/retention/claim-expiry.worker.js';
 import { ClaimStatusService } from '../claims/status/claim-status.service.js';
+import { OverrideRevocationService } from '../claims/voting/override-revocation.service.js';
 import { FederationService } from '../membership/federation.service.js';
 import { PeerClient } from '../peers/peer.client.js';
 import { EvaluationService } from '../release/attempts/evaluation.service.js';
@@ -249,6 +251,15 @@ describe('when the founders are replaced in two reshares', () => {
 
   it('keeps the owner’s own policy after an override', async () => {
     expect(await claims.locked.release()).toEqual(all('DELAY_NOT_OVER'));
+  });
+
+  it('lets the newcomers revoke the founders’ override', async () => {
+    const claimId = claims.locked.built.claim.id;
+    const countOn = async (node: FederationNode) =>
+      (await standingOn(node, claimId)).backups[0]!.overrides.filter((each) => each.claimId === claimId).length;
+    expect(await Promise.all(life.guardians.map(countOn))).toEqual(all(1));
+    for (const node of life.guardians.slice(1)) await node.get(OverrideRevocationService).revoke(claimId, {}, OPERATOR);
+    for (const node of life.guardians) await eventually(async () => (await countOn(node)) === 0);
   });
 
   it('does not revive a claim that had expired', async () => {

@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import {
   adoptableOverrides,
+  currentSignatures,
   type DatedSignature,
   isDatedSignature,
   isReached,
@@ -90,6 +91,14 @@ export class OverrideService {
         claimProblem,
       );
       if (needsDatedType) requireUpgraded(lacking);
+      const hasDate = currentSignatures(facts, membership).some(
+        (each) => isDatedSignature(each) && each.ownerKey === scope.ownerKey,
+      );
+      if (since === undefined && hasDate && lacking.length === 0)
+        throw claimProblem(
+          'SINCE_INVALID',
+          'a guardian has dated this override, so a signature without a date would not count',
+        );
       requireAllowed(overrideDecision(await this.actsOf(tx, snapshot, scope, since)), claimProblem);
       // Heirs' `override` statements that already have a quorum are redated by more of their type.
       const isBegun =

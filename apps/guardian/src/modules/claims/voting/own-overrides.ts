@@ -66,10 +66,11 @@ export function findUnsignedOverride(snapshot: ClaimSnapshot, item: ItemSnapshot
   return signed.some(({ backupId }) => backupId === item.backupId) ? null : scope;
 }
 
-/** An operator can name the key in force, one that has vetoed, or a former one that guardians have begun to override. */
+/** An operator can name the key in force, one that has vetoed or set conditions, or one that guardians have begun to override. */
 export function mayOverrideKey({ facts }: ClaimSnapshot, item: ItemSnapshot, key: string): boolean {
   const begun = [...item.overrides, ...facts.overrides.filter(({ backupId }) => backupId === item.backupId)];
-  return [item.row.owner_key, ...item.vetoedBy, ...begun.map(({ ownerKey }) => ownerKey)].includes(key);
+  const signers = item.policies.map(({ body }) => body.signer.key);
+  return [item.row.owner_key, ...item.vetoedBy, ...signers, ...begun.map(({ ownerKey }) => ownerKey)].includes(key);
 }
 
 /**

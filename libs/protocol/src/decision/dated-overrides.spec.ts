@@ -1,0 +1,166 @@
+import { describe, expect, it } from '@jest/globals';
+import type { OverridingClaim } from './dated-overrides.js';
+import { adoptableOverrides, overrideDate } from './override-date.js';
+import { DAY, START, Story, type Claim, type Unsigned } from './story.fixture.js';
+import { currentSignatures, datedSignatureOf } from './votes/override-signatures.js';
+
+const day = (days: number) => START + days * DAY;
+/** A recovery on day 20. */
+const opened = () => new Story().enrol('a').enrol('b').wait(20).claim().approve();
+const sign = (claim: Claim, since: number, ...guardians: number[]) =>
+  claim.override('phone', day(since), ['a'], guardians);
+const signed = () => later(sign(opened(), 5, 1, 2, 3));
+const later = (claim: Claim) => claim.story.wait(1) && claim;
+/** For each date: the days of the theft, of the effect and of the end. */
+const periods = (claim: Claim, times?: Partial<OverridingClaim>) =>
+  claim
+    .settle(times)
+    .story.item('a')
+    .overrides.map(({ since, effectiveAt, endedAt }) =>
+      [since, effectiveAt, endedAt].map((at) => at && (at - START) / DAY),
+    );
+const STANDING = [[5, 27, null]];
+const ENDED = [[5, 27, 21]];
+
+describe('the quorum of a dated override', () => {
+  it('needs q distinct guardians of one config, on one key and item', () => {
+    const claim = sign(opened(), 5, 1, 2, 2)
+      .override('laptop', day(5), ['a'], [3])
+      .override('phone', day(5), ['b'], [3]);
+    expect(periods(claim)).toEqual([]);
+    claim.story.reshare();
+    expect(periods(sign(claim, 5, 3))).toEqual([]);
+    expect(periods(sign(later(claim), 5, 1, 6))).toEqual([[5, 28, null]]);
+    expect(claim.story.item('b').overrides).toEqual([]);
+  });
+
+  it('ignores an `override`, even one with a date', () => {
+    const claim = sign(sign(opened(), 5, 1), 5, 2, 3);
+    claim.overrides[0].statement.body.type = 'override';
+    expect(periods(claim)).toEqual([]);
+  });
+
+  it('has the q-th earliest date, and gives an earlier one its own delay', () => {
+    const claim = sign(sign(sign(opened(), 19, 3), 0, 1), 5, 2);
+    expect(periods(claim)).toEqual([[19, 27, null]]);
+    sign(later(claim), 4, 4).overrides.reverse();
+    expect(periods(claim)).toEqual([
+      [19, 27, null],
+      [5, 28, null],
+    ]);
+  });
+
+  it('is unchanged by later dates, and by a rejection that leaves q signers', () => {
+    expect(periods(sign(signed(), 9, 1, 2, 3, 4))).toEqual(STANDING);
+    expect(periods(later(sign(signed(), 5, 4)).reject(1))).toEqual(STANDING);
+  });
+});
+
+describe('a dated override', () => {
+  it.each<[string, (claim: Claim) => unknown, Partial<OverridingClaim>]>([
+    ['a signer’s rejection', (claim) => claim.reject(1), {}],
+    ['a withdrawal', () => null, { calledOffAt: day(21) }],
+    ['a reshare for theft', ({ story }) => story.reshare({ afterTheft: true }), {}],
+  ])('lapses with %s, unless its claim had ended or opened an item', (_, act, times) => {
+    const claim = signed();
+    act(claim);
+    for (const more of [{}, { usedAt: day(21) + 1 }, { endedAt: day(21) }])
+      expect(periods(claim, { ...times, ...more })).toEqual(ENDED);
+    for (const more of [{ usedAt: day(21) }, { endedAt: day(21) - 1 }])
+      expect(periods(claim, { ...times, ...more })).toEqual(STANDING);
+  });
+
+  it('is upheld once its claim has ended or opened an item', () => {
+    const isUpheld = (times: object) => signed().settle(times).story.item('a').overrides[0]!.isUpheld;
+    expect([{}, { usedAt: day(21) }, { endedAt: day(21) }].map(isUpheld)).toEqual([false, true, true]);
+  });
+
+  it('survives a reshare, and can be signed again after one for theft', () => {
+    const claim = signed();
+    claim.story.reshare();
+    expect(periods(claim)).toEqual(STANDING);
+    claim.story.reshare({ afterTheft: true });
+    expect(periods(sign(later(claim), 5, 1, 2, 6))).toEqual([...ENDED, [5, 29, null]]);
+  });
+
+  it('survives a backdated rejection that arrives over ten minutes after the end', () => {
+    const claim = signed().reject(1);
+    (claim.votes.at(-1) as Unsigned).vote.statement.body.issuedAt = day(20);
+    expect(periods(claim, { endedAt: day(21) - 600_000 })).toEqual(ENDED);
+    expect(periods(claim, { endedAt: day(21) - 600_001 })).toEqual(STANDING);
+  });
+
+  it('is not completed with the signature of a guardian who has rejected since', () => {
+    const claim = later(later(sign(opened(), 5, 1, 2)).reject(1));
+    expect(periods(sign(claim, 5, 3), { usedAt: day(20) })).toEqual([]);
+  });
+
+  it('is revoked by q distinct guardians of one config, who need not have signed it', () => {
+    const claim = signed().revoke('laptop').revoke('phone', undefined, [4, 5, 5]);
+    claim.story.reshare();
+    expect(periods(claim.revoke('phone', undefined, [6, 1]))).toEqual(STANDING);
+    expect(periods(claim.revoke('phone', undefined, [4]), { usedAt: day(20) })).toEqual(ENDED);
+  });
+
+  it('needs q new signatures and a new delay after a revocation', () => {
+    const claim = sign(later(sign(signed(), 5, 4).revoke()), 5, 1, 2);
+    expect(periods(claim)).toEqual(ENDED);
+    expect(periods(sign(claim, 5, 3))).toEqual([...ENDED, [5, 29, null]]);
+  });
+
+  it('moves to the latest date that q guardians reach, and keeps its delay', () => {
+    const claim = signed().revoke('phone', undefined, [1]).revoke('phone', day(12), [2]).revoke('phone', day(1), [3]);
+    expect(periods(claim)).toEqual(STANDING);
+    expect(periods(claim.revoke('phone', day(9), [4]))).toEqual([...ENDED, [9, 27, null]]);
+    expect(periods(later(claim).reject(1), { usedAt: day(21) })).toEqual([...ENDED, [9, 27, null]]);
+  });
+});
+
+it('lists the signatures that are current, unrevoked and of the type in use for their key', () => {
+  const claim = sign(sign(later(signed().revoke()), 5, 1), 5, 2, 5).override('laptop', day(5), ['a'], [4]);
+  for (const at of [3, 6]) claim.overrides[at].statement.body.type = 'override';
+  const { membership } = claim.story;
+  const view: Unsigned = {
+    byConfig: membership.byConfig.bind(membership),
+    countsNow: ({ index }: Unsigned) => index !== 5,
+  };
+  expect(currentSignatures(claim, view).map(({ guardian }) => guardian)).toEqual([2, 4]);
+});
+
+it('reads a signature’s guardian and subject from its statement', () => {
+  const statement: Unsigned = { by: { index: 2 }, body: { claimId: 'c', backupId: 'a', ownerKey: 'phone' } };
+  expect(datedSignatureOf(statement)).toEqual({ ...statement.body, guardian: 2, by: statement.by, statement });
+});
+
+describe('the date that a guardian may sign', () => {
+  const death = { date: '2030-01-01' };
+  const DIED = Date.parse(death.date);
+  const NOW = DIED + DAY;
+  const hers: Unsigned = { ownerKey: 'phone', kind: 'recovery', isUpheld: true, since: 1000 };
+
+  it.each<[string, number | undefined, typeof death | undefined, object | null, unknown]>([
+    ['none for an older program', undefined, undefined, null, [undefined, false]],
+    ['any past time for the owner', 1, undefined, hers, [1, true]],
+    ['the present', NOW, undefined, null, [NOW, true]],
+    ['not the future', NOW + 1, undefined, null, 'SINCE_INVALID'],
+    ['the death by default', undefined, death, hers, [DIED, false]],
+    ['the day of death in any time zone', DIED - 14 * 3_600_000, death, null, [DIED - 14 * 3_600_000, true]],
+    ['not in her lifetime', DIED - 14 * 3_600_000 - 1, death, null, 'SINCE_INVALID'],
+    ['her own date', 1000, death, hers, [1000, true]],
+    ['not before her own date', 999, death, hers, 'SINCE_INVALID'],
+    ['not her date until it is upheld', 1000, death, { ...hers, isUpheld: false }, 'SINCE_INVALID'],
+    ['not her date for another key', 1000, death, { ...hers, ownerKey: 'laptop' }, 'SINCE_INVALID'],
+    ['not other heirs’ date', 1000, death, { ...hers, kind: 'inheritance' }, 'SINCE_INVALID'],
+  ])('is %s', (_, asked, proof, override: Unsigned, expected) => {
+    const verdict = overrideDate(
+      asked,
+      { ownerKey: 'phone', death: proof, overrides: override ? [override] : [] },
+      NOW,
+    );
+    expect(verdict.allowed ? [verdict.since, verdict.needsDatedType] : verdict.code).toEqual(expected);
+  });
+
+  it('is adopted from her earliest date', () => {
+    expect(adoptableOverrides([hers, { ...hers, since: 5 }]).map(({ since }) => since)).toEqual([5, 1000]);
+  });
+});

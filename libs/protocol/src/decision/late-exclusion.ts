@@ -1,0 +1,45 @@
+/** A policy that excludes heirs, and that the owner may not have signed. Times are milliseconds since 1970. */
+import type { Membership } from '../membership/membership.js';
+import { earliest, isReached } from '../times.js';
+import { termsForHeirs } from './heirs-version.js';
+import { isSuspect } from './owner/overrides.js';
+import type { ClaimRecord } from './owner/records.js';
+import type { Target } from './target.js';
+import { tallyBallot } from './votes/vote.js';
+
+/** The date by which q approvers say that the owner had died; null in a recovery. */
+function findDiedAt({ ballots, claimId }: ClaimRecord): number | null {
+  const times = ballots.map((ballot) => {
+    const deaths = [...tallyBallot(ballot, claimId).approvals.values()].flatMap(
+      ({ statement }) => statement.body.death ?? [],
+    );
+    return ballot.config.size.quorumReachedAt(deaths.map(({ date }) => Date.parse(date)));
+  });
+  return earliest(...times);
+}
+
+/**
+ * A backup that excludes heirs is hidden from their claim, where guardians could never override its key. An exclusion that was
+ * added after the death, or after a theft, therefore counts as a veto instead (promise 7).
+ */
+export function withExclusionAsVeto(
+  target: Target,
+  claim: ClaimRecord,
+  membership: Membership,
+): { readonly target: Target; readonly claim: ClaimRecord } {
+  const { item, version } = target;
+  const unchanged = { target, claim };
+  if (claim.heirs === undefined || termsForHeirs(target, claim.openedAt, membership) !== null) return unchanged;
+  const diedAt = findDiedAt(claim);
+  const late = item.record.policies
+    .filter((act) => item.filterEffective([act]).length > 0)
+    .filter(({ by, notBefore }) => isReached(diedAt, notBefore) || isSuspect(item.record, by, notBefore));
+  const policies = version.policies.filter(({ id }) => late.every((act) => act.id !== id));
+  if (policies.length === 0) return unchanged;
+  const exclusions = late.filter(({ body }) => body.paths.recovery?.heirs === false);
+  if (exclusions.length === 0) return unchanged;
+  return {
+    target: { ...target, version: { ...version, policies } },
+    claim: { ...claim, vetoes: [...claim.vetoes, ...exclusions] },
+  };
+}
