@@ -157,6 +157,13 @@ describe('several claims’ overrides of one key', () => {
     expect([carried(own), heir(alone, 'thief').outlook()]).toEqual([HERS, UNNAMED]);
   });
 
+  it('do not undo the restart after a revocation', () => {
+    const claim = override(changed());
+    claim.story.wait(15);
+    override(claim.revoke().story.wait(1));
+    expect(claim.outlook()).toEqual({ a1: 85 });
+  });
+
   it('restart no wait if the revoked one frees nothing', () => {
     const story = changed();
     const [hers, other] = [override(story), override(story, 'inheritance')];
@@ -178,6 +185,20 @@ describe('a pending override', () => {
     expect([claim.outlook(), other.outlook().a1]).toEqual([{ a1: 2, b1: 'CLAIM_EXPIRED' }, 'CLAIM_EXPIRED']);
     story.now++;
     expect(claim.derive().state.status).toBe('expired');
+  });
+
+  it('prolongs a pause only if it lifts a veto on that item', () => {
+    const claim = new Story()
+      .enrol('a')
+      .enrol('b', 'laptop')
+      .wait(1)
+      .claim()
+      .approve()
+      .veto('b')
+      .override('phone', day(0), ['a']);
+    claim.changes = { pausedAt: day(1) };
+    expect(claim.outlook().a1).toBe(9);
+    expect(claim.veto('a').version('a1').state.releasableAt).toBe(day(15));
   });
 
   it('lets a fresh start restart the wait during the extension', () => {

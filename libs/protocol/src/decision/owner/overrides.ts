@@ -4,7 +4,7 @@
  * it permits nothing. After the override's delay the act is *void* for that kind of claim, and no longer restricts either.
  * Times are milliseconds since 1970.
  */
-import { addSeconds, earliest, latest } from '../../times.js';
+import { addSeconds, earliest, isReached, latest } from '../../times.js';
 import { claimRules, type ClaimKind } from '../votes/claim-rules.js';
 import type { OverriddenKey } from '../votes/veto.js';
 
@@ -53,11 +53,14 @@ const suspicionsOf = ({ overrides }: Overridden, key: string, acceptedAt: number
 export const isSuspect = (item: Overridden, key: string, acceptedAt: number): boolean =>
   suspicionsOf(item, key, acceptedAt).some(({ endedAt }) => endedAt === null);
 
-/** When an act stopped being suspect; null if it never was, or still is. */
+/** When an act last stopped being suspect, even if a new override has followed; null if it never did. */
 export function clearedAt(item: Overridden, key: string, acceptedAt: number): number | null {
-  if (isSuspect(item, key, acceptedAt)) return null;
-  const endedAt = latest(...suspicionsOf(item, key, acceptedAt).map((each) => each.endedAt));
-  return endedAt !== null && endedAt >= acceptedAt ? endedAt : null;
+  const suspicions = suspicionsOf(item, key, acceptedAt);
+  const isClearAt = (time: number): boolean =>
+    suspicions.every(({ signedAt, endedAt }) => signedAt > time || isReached(endedAt, time));
+  return latest(
+    ...suspicions.flatMap(({ endedAt }) => endedAt ?? []).filter((time) => time >= acceptedAt && isClearAt(time)),
+  );
 }
 
 /** A claim outlasts the delay of its own override by the usual time for a release (promise 7). Null without one. */
