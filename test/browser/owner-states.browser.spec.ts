@@ -247,7 +247,7 @@ describe('when an owner deletes a backup', () => {
   it('schedules the deletion, and shows the backup as deleted afterwards', async () => {
     await openBackups(await newOwner());
     await page.getByRole('link', { name: 'Delete backup' }).click();
-    await expectText('After that, nobody can recover it');
+    await expectText('Once it takes effect, no new claim opens this backup');
     await look('give-up');
     await hold(page, 'Delete this backup');
     await heading('Deletion scheduled');
@@ -280,7 +280,7 @@ describe('when an owner deletes a backup', () => {
     await page.getByRole('link', { name: 'Delete backup' }).click();
     await pressBriefly(page, 'Delete this backup', 700);
     await sleep(1500);
-    await expectText('After that, nobody can recover it');
+    await expectText('Once it takes effect, no new claim opens this backup');
     expect(await page.getByRole('heading', { name: 'Deletion scheduled' }).count()).toBe(0);
   });
 });
