@@ -81,6 +81,12 @@ export { dropEnrolment } from './owner/drop-enrolment.js';
 export { enrol, type EnrolRequest } from './owner/enrol.js';
 export type { InheritanceToEnrol, VersionToEnrol } from './owner/enrolment/seal-version.js';
 export type { EnrolmentResult } from './owner/enrolment/stage-and-commit.js';
+export {
+  chooseConditions,
+  fetchConditions,
+  type ConditionsChoice,
+  type OfferedConditions,
+} from './owner/choose-conditions.js';
 export { fetchPolicy, type FetchedPolicy } from './owner/fetch-policy.js';
 export {
   inspectVaultShares,

@@ -45,6 +45,7 @@ export * from './api/peer-versions.js';
 export * from './api/peer.js';
 export * from './api/public-routes.js';
 export * from './api/public.js';
+export * from './api/recovered-items.js';
 export * from './api/rehearsal.js';
 export * from './api/routes/yearly-mail.js';
 export * from './api/signed-response.js';

@@ -6,6 +6,8 @@ const DAY = 24 * 3600;
 export const LIMITS = Object.freeze({
   /** Maximum size of a statement's canonical envelope, in bytes. */
   statementBytes: 64 * 1024,
+  /** Policies among which the owner of a recovered item is asked to choose. */
+  offeredPolicies: 32,
   /** Maximum size of a backup's encrypted payload, in bytes. A federation may set a lower limit. */
   payloadBytes: 16 * 1024 * 1024,
   /** Maximum size of one evidence file's ciphertext, in bytes. */

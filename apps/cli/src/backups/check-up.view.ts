@@ -159,6 +159,16 @@ function backupLines(backup: CheckUpView['backups'][number]): string[] {
           '  Repeat it today: your deletion, or your change of conditions, heirs or mail address.',
         ]
       : []),
+    ...(backup.hasConditionsToChoose === true
+      ? [
+          `  CHOOSE: someone else may have changed its conditions. Run: wardkeep policy choose --backup=${backup.backupId}`,
+        ]
+      : []),
+    ...(backup.areHeirsBlocked === true
+      ? [
+          `  HEIRS BLOCKED: changes from your old device can stop your heirs until you run: wardkeep renew --backup=${backup.backupId}`,
+        ]
+      : []),
     ...shortageLines(backup),
     ...postQuantumLines(backup),
   ];

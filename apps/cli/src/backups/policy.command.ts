@@ -14,6 +14,7 @@ import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js
 import { mailLines } from '../notifications/mail.command.js';
 import { formatDuration } from '../terminal/time.js';
 import { chooseOwnBackup, OWN_BACKUP_OPTION, pathsOf, warnIfDeleted } from './choose-backup.js';
+import { defineChooseConditions } from './choose-conditions.command.js';
 import { askConsent, lossRuleOf, REFUSE_LOSS_OPTION } from './consent.js';
 import type { KnownPaths } from './enrol-options.js';
 import { policyFileOf, resolvePolicy } from './policy-conversion.js';
@@ -112,6 +113,8 @@ export function addPolicyCommands(program: Command, session: Session): void {
       };
     },
   });
+
+  defineChooseConditions(group, session);
 }
 
 /** Paths and the unlock method are fixed by the backup's keys, so only a new version can change them. */

@@ -1,6 +1,7 @@
 import { withdrawClaim } from '@wardkeep/client/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
+import { CONDITIONS_OPTION } from '../backups/choose-conditions.command.js';
 import { CliError } from '../command/cli-error.js';
 import { defineCommand, type Session } from '../command/define-command.js';
 import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js';
@@ -56,7 +57,7 @@ export function addClaimCommands(program: Command, session: Session): void {
       'Several secrets are written to FILE, FILE.2 and so on. If --out is a folder, each file is named after its label.',
       'Heirs enter the phrase that the owner gave them. No phrase is needed if the guardians alone can unlock the backup.',
       'After a recovery, this device becomes the owner of each opened backup, the lost device loses its rights over it and every guardian gets new keys. Heirs do not become the owner.',
-      'The conditions are printed before they are signed again. On a terminal you confirm those for heirs.',
+      'The conditions are printed before they are signed again. On a terminal you confirm those for heirs. Overridden or recently changed ones are signed only once you choose.',
       'Your wills are not opened. After their waiting period, claim status takes them over.',
     ].join('\n'),
     options: {
@@ -68,6 +69,7 @@ export function addClaimCommands(program: Command, session: Session): void {
       '--out <file>': 'new file or existing folder for the secrets; nothing is overwritten',
       '--all': 'open all your backups, or all that you inherit, into the folder --out, until the text fails on one',
       '--own-version': 'after an override: confirm that you made this version, and keep its conditions',
+      ...CONDITIONS_OPTION,
       '--keep-keys': "do not replace the owner key and the guardians' keys now",
     },
     schema: z.strictObject({
@@ -76,6 +78,7 @@ export function addClaimCommands(program: Command, session: Session): void {
       backup: z.string().optional(),
       memorableFile: z.string().optional(),
       out: z.string(),
+      conditions: z.string().optional(),
       ownVersion: z.boolean().default(false),
       keepKeys: z.boolean().default(false),
       all: z.boolean().default(false),

@@ -118,7 +118,7 @@ function versionLines(backups: readonly ClaimedBackupStatus[]): string[] {
   if (versions.length === 0) return [];
   return [
     'The guardians have restored versions that were replaced using a compromised owner key:',
-    ...versions.map((version) => `  ${versionLine(version)}${version.isMeant ? ' (default)' : ''}`),
+    ...versions.map((version) => `  ${versionLine(version)}`),
   ];
 }
 

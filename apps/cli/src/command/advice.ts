@@ -95,6 +95,7 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   OWN_KEYS_OUTDATED:
     'Restore a share file of the current epoch. If there is none, wardkeep guardian status shows how to replace this node.',
   SCRIPT_NOT_SUPPORTED: 'Type the names as they appear in Latin letters in the passport.',
+  CONDITIONS_UNCONFIRMED: 'Nothing was changed. To see the conditions, run: wardkeep policy choose',
   BACKUP_AMBIGUOUS:
     'No guess was used. Select the backup from before the device was lost: wardkeep claim recover --backup ID',
   NOT_JOINED: 'Join a federation first: wardkeep join INVITE',
@@ -243,8 +244,9 @@ export function adviceOn(
 }
 
 /** Describes a backup version so that a claimant can tell it from the others. */
-export function versionLine({ manifestId, backupVersion, committedAt, device }: ClaimableVersion): string {
-  return `${manifestId}: version ${String(backupVersion)} of ${formatTime(committedAt)}, made by device ${String(device)}`;
+export function versionLine({ manifestId, backupVersion, committedAt, device, isVoid }: ClaimableVersion): string {
+  const mark = isVoid === true ? ', when someone else may have had it' : '';
+  return `${manifestId}: version ${String(backupVersion)} of ${formatTime(committedAt)}, made by device ${String(device)}${mark}`;
 }
 
 /** Describes a version that too few share files contain. */

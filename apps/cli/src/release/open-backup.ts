@@ -5,6 +5,7 @@ import {
   type Recovered,
   type RecoverInput,
 } from '@wardkeep/client/internal';
+import { choiceLines, offerLines } from '../backups/choose-conditions.command.js';
 import { policyLines } from '../backups/policy.view.js';
 import type { Call } from '../command/define-command.js';
 import { withDevice } from '../command/device-state.js';
@@ -22,6 +23,7 @@ export interface RecoverOptions {
   readonly out: string;
   readonly keepKeys: boolean;
   readonly ownVersion?: boolean;
+  readonly conditions?: string | undefined;
   readonly all: boolean;
 }
 
@@ -46,12 +48,13 @@ export async function openBackup(
   outputs: SecretFiles,
   call: Call<RecoverOptions>,
 ): Promise<BackupOutcome> {
-  const { state, claim, backup, keepKeys, ownVersion = false } = call.options;
+  const { state, claim, backup, keepKeys, conditions, ownVersion = false } = call.options;
   let written: readonly WrittenSecret[] = [];
   const input: RecoverInput = {
     ...(memorable === null ? {} : { memorable }),
     afterwards: keepKeys ? 'nothing' : 'rotate',
     isOwnVersion: ownVersion,
+    conditions,
     onSecrets: async (secrets) => {
       written = await writeSecrets(secrets, outputs);
     },
@@ -69,14 +72,24 @@ function outcome(
   { backupId, backupVersion, createdAt, deletedAt, culprits, ownership }: Recovered,
   secrets: readonly WrittenSecret[],
 ) {
-  const { status, error } = ownership;
+  const { status, error, conditions } = ownership;
   const code = error === undefined ? null : failureOf(error).code;
   return {
-    json: { backupId, backupVersion, createdAt, deletedAt, secrets, ownership: status, ownershipError: code, culprits },
+    json: {
+      backupId,
+      backupVersion,
+      createdAt,
+      deletedAt,
+      secrets,
+      ownership: status,
+      ownershipError: code,
+      conditions,
+      culprits,
+    },
     text: [
       ...writtenLines(secrets),
       ...culprits.map(({ index, reason }) => `Guardian ${String(index)} sent an invalid response: ${reason}.`),
-      ...ownershipLines(status, code),
+      ...ownershipLines(backupId, ownership, code),
       ...(deletedAt === undefined || status === 'unchanged'
         ? []
         : [
@@ -86,17 +99,25 @@ function outcome(
   };
 }
 
-function ownershipLines(status: Ownership['status'], code: string | null): string[] {
+function ownershipLines(backupId: string, { status, conditions = [] }: Ownership, code: string | null): string[] {
   const owner = 'This device is now the owner of this backup; the lost device has no rights over it.';
   const later =
     code === null
       ? 'It is not renewed, and its conditions still apply. Correct them with "wardkeep policy set", then run: wardkeep renew'
       : `Some guardians do not have new keys yet (${code}). When all are online, run: wardkeep renew --resume`;
   if (status === 'rotated') return [owner, 'Every guardian has new keys for it.'];
+  if (status === 'installed' && conditions.length > 0)
+    return [
+      owner,
+      'It is NOT renewed, because someone else may have changed its conditions.',
+      ...choiceLines(backupId, conditions),
+      'To choose and renew in one step, recover it again with --conditions=ID.',
+    ];
   if (status === 'installed') return [owner, later];
   if (code === 'CONDITIONS_UNCONFIRMED')
     return [
       'The backup was not renewed, because a thief may have made this version and set its conditions.',
+      ...offerLines(backupId, conditions),
       'Recover the version from before the theft (--backup), or this one with --own-version if you made it.',
     ];
   return code === null ? [] : [`The lost device's key is still valid (${code}): recover again, into another file.`];

@@ -17,6 +17,7 @@ import { GuardianProgress } from '../device/guardian-progress.js';
 import { NO_PROGRESS } from '../device/progress.js';
 import { HandedNotice } from '../inheritance/plan/handed-notice.js';
 import { WindingDownNotice } from '../shell/winding-down-notice.js';
+import { AfterRecovery } from './after-recovery.js';
 import { areAllHeld } from './all-held.js';
 import { BackupHealthList } from './backup-health.js';
 import { CheckIns } from './check-ins.js';
@@ -223,6 +224,7 @@ export function FederationBackups({ federation, overview }: FederationBackupsPro
                 {t(backup.endsAt === null ? 'health.forgottenChange' : 'health.forgottenDeletion')}
               </Alert>
             ) : null}
+            <AfterRecovery backup={backup} health={health} />
             {hasLaterRound ? <NewerVaultShareNotice /> : null}
             {heirsSince === null ? null : <HandedNotice since={heirsSince} federation={federation} />}
             {takenOver === null && recovered.includes(backupId) ? (

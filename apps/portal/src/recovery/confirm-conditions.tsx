@@ -6,14 +6,32 @@ import { ErrorNotice, Hint, SectionCard } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { portalClient } from '../device/client.js';
 import { useTask } from '../device/use-task.js';
+import { ConditionsChoice } from './conditions-choice.js';
 import { Conditions } from './kept-conditions.js';
-import type { OpenedBackup } from './open-backups.js';
+import { renewOpened, type OpenedBackup } from './open-backups.js';
 
 interface ConfirmConditionsProps {
   readonly claim: ClaimOverview;
   /** Taken over, but not renewed. */
   readonly backups: readonly OpenedBackup[];
   readonly onRenewed: (backup: OpenedBackup) => void;
+}
+
+/** Renews one backup with the conditions that the owner picks. */
+export function ChooseConditions(
+  props: Omit<ConfirmConditionsProps, 'backups'> & { readonly backup: OpenedBackup },
+): React.JSX.Element {
+  const task = useTask();
+  const { claim, backup, onRenewed } = props;
+  const renew = (conditions: string): void =>
+    void task.run(async (client, options) => {
+      onRenewed(await renewOpened(client, { claimId: claim.claimId, backup, conditions }, options));
+    });
+  return (
+    <SectionCard title={backup.label ?? ''}>
+      <ConditionsChoice offered={backup.ownership.conditions ?? []} task={task} onChoose={renew} />
+    </SectionCard>
+  );
 }
 
 /** Shows beneficiaries and conditions, and signs them again once the owner agrees. */
@@ -30,15 +48,7 @@ export function ConfirmConditions({ claim, backups, onRenewed }: ConfirmConditio
   });
   const renew = (): void =>
     void task.run(async (client, options) => {
-      for (const backup of backups) {
-        const { memorable, manifestId } = backup;
-        if (memorable === null) continue;
-        // The renewal needs the heirs' phrase from the bundle, which is kept nowhere.
-        const { secrets, ownership } = await client.recover({ claimId, memorable, backup: manifestId }, options);
-        for (const { bytes } of secrets) bytes.wipe();
-        if (ownership.status !== 'rotated') throw ownership.error;
-        onRenewed({ ...backup, ownership, memorable: null });
-      }
+      for (const backup of backups) onRenewed(await renewOpened(client, { claimId, backup }, options));
     });
   return (
     <SectionCard title={t('restoring.confirm.title')} text={t('restoring.confirm.text')}>

@@ -6,8 +6,12 @@ import { dayOf, startOf } from '../inheritance/plan/days.js';
 import { fullName } from '../inheritance/plan/family-draft.js';
 import { Facts } from '../shell/facts.js';
 
-/** Every condition that the owner has set, and what her plan tells guardians. */
-export function Conditions({ paths, plan }: Pick<OwnPolicy, 'paths' | 'plan'>): React.JSX.Element {
+/** Every condition that the owner has set, and what her plan tells guardians. A comparison also needs defaults and others' addresses. */
+export function Conditions({
+  paths,
+  plan,
+  isCompared = false,
+}: Pick<OwnPolicy, 'paths' | 'plan'> & { readonly isCompared?: boolean }): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
   const { recovery, inheritance: heirs } = paths;
@@ -17,6 +21,8 @@ export function Conditions({ paths, plan }: Pick<OwnPolicy, 'paths' | 'plan'>): 
     const identity = plan?.executors.find((each) => each.digest === digest)?.identity;
     return identity === undefined ? t('restoring.unreadable') : `${fullName(identity)} (${identity.dateOfBirth})`;
   });
+  const people = [...(plan?.executors ?? []), ...(plan?.informed ?? [])];
+  const addresses = people.flatMap(({ mail, contact }) => [mail ?? '', contact]).filter((each) => each !== '');
   const values = {
     ...(heirs && {
       named: names.length === 0 ? t('restoring.anyone') : format.list(names),
@@ -28,13 +34,14 @@ export function Conditions({ paths, plan }: Pick<OwnPolicy, 'paths' | 'plan'>): 
       notBefore: heirs.notBefore === null ? undefined : format.date(startOf(dayOf(heirs.notBefore))),
       silence: heirs.silenceSeconds === 0 ? undefined : period(heirs.silenceSeconds),
     }),
-    delay: period(recovery?.delaySeconds),
+    delay: period(recovery?.delaySeconds) ?? (isCompared && recovery ? t('restoring.usual') : undefined),
     approvals: recovery?.approvals,
     heirs: heirs === undefined ? yesOrNo(recovery?.heirs) : undefined,
     ...(plan && {
       mail: plan.owner.mail,
       contact: plan.owner.contact,
       informed: format.list(plan.informed.map(({ name }) => name)),
+      addresses: isCompared ? format.list(addresses) : undefined,
       facts: plan.facts,
       instruction: plan.instruction,
     }),

@@ -56,11 +56,32 @@ export async function openWithText(client: BrowserClient, guess: Guess, options:
     const afterwards = !guess.renews || wasRenewed ? 'nothing' : isShown ? 'rotate' : 'install';
     const isOwnVersion = isChosen && guess.isOwnVersion;
     const recovered = await client.recover({ claimId, memorable, backup: id, isOwnVersion, afterwards }, options);
-    const { status } = recovered.ownership;
-    backups.push({ ...recovered, wasRenewed, memorable: status === 'installed' && !isShown ? memorable : null });
+    const { status, conditions } = recovered.ownership;
+    const isAsked = status === 'installed' && (!isShown || conditions !== undefined);
+    backups.push({ ...recovered, wasRenewed, memorable: isAsked ? memorable : null });
     return recovered;
   };
   const status = () => client.claimStatus(claimId, options);
   const { report, stopped } = await restoreBackups({ backup: backup.manifestId, open, status, except });
   return { backups, report, stoppedBy: stopped?.error ?? null };
+}
+
+/** Renews a backup whose conditions the owner has confirmed or chosen. It comes back unrenewed if there is a new choice. */
+export async function renewOpened(
+  client: BrowserClient,
+  {
+    claimId,
+    backup,
+    conditions,
+  }: { readonly claimId: string; readonly backup: OpenedBackup; readonly conditions?: string },
+  options: CallOptions,
+): Promise<OpenedBackup> {
+  const { memorable, manifestId } = backup;
+  if (memorable === null) return backup;
+  // The renewal needs the heirs' phrase from the bundle, which is kept nowhere.
+  const { secrets, ownership } = await client.recover({ claimId, memorable, backup: manifestId, conditions }, options);
+  for (const { bytes } of secrets) bytes.wipe();
+  if (ownership.conditions !== undefined) return { ...backup, ownership };
+  if (ownership.status !== 'rotated') throw ownership.error;
+  return { ...backup, ownership, memorable: null };
 }

@@ -7,7 +7,8 @@ import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { portalClient } from '../device/client.js';
 import { StorageWarning } from '../shell/storage-warning.js';
-import { ConfirmConditions } from './confirm-conditions.js';
+import { OfferList } from './conditions-choice.js';
+import { ChooseConditions, ConfirmConditions } from './confirm-conditions.js';
 import { NextGuess } from './guess-form.js';
 import type { Opened, OpenedBackup } from './open-backups.js';
 import { RestoreList } from './restore-list.js';
@@ -48,7 +49,15 @@ function OwnershipNotice({ backups }: { readonly backups: readonly OpenedBackup[
   const [least] = ['unchanged', 'installed', 'rotated'].flatMap((each) =>
     changes.filter(({ status }) => status === each),
   );
-  if (errorCode(least?.error) === 'CONDITIONS_UNCONFIRMED') return <ErrorNotice error={least?.error} />;
+  if (least?.conditions !== undefined)
+    return (
+      <div>
+        <Alert color="yellow" variant="light" icon={<Icon name="warning" />} title={t('choice.version.title')}>
+          {t('choice.version.next')}
+        </Alert>
+        <OfferList offered={least.conditions} />
+      </div>
+    );
   const status = least?.status ?? 'owned';
   const isSettled = status === 'rotated' || status === 'owned';
   if (isSettled && backups.some(({ memorable }) => memorable !== null)) return null;
@@ -115,7 +124,9 @@ export function RecoveredPage(props: {
       ...before,
       backups: before.backups.map((each) => (each.backupId === renewed.backupId ? renewed : each)),
     }));
-  const unconfirmed = backups.filter(({ memorable }) => memorable !== null);
+  const unrenewed = backups.filter(({ memorable }) => memorable !== null);
+  const unconfirmed = unrenewed.filter(({ ownership }) => ownership.conditions === undefined);
+  const unchosen = unrenewed.filter(({ ownership }) => ownership.conditions !== undefined);
   const ownsNone = backups.every(({ wasRenewed, ownership }) => !wasRenewed && ownership.status === 'unchanged');
   return (
     <Page title={t('recovered.title')} text={t('recovered.text')}>
@@ -127,6 +138,9 @@ export function RecoveredPage(props: {
           onTaken={(key) => setTaken((before) => new Set(before).add(key))}
           onKept={(key) => setKept((before) => new Set(before).add(key))}
         />
+      ))}
+      {unchosen.map((backup) => (
+        <ChooseConditions key={backup.backupId} claim={claim} backup={backup} onRenewed={replace} />
       ))}
       {unconfirmed.length === 0 ? null : <ConfirmConditions claim={claim} backups={unconfirmed} onRenewed={replace} />}
       <OwnershipNotice backups={backups} />

@@ -10,6 +10,8 @@ export type BackupAlert =
   | 'deleted'
   | 'replaced'
   | 'forgotten'
+  | 'choose'
+  | 'heirsBlocked'
   | 'atRisk';
 
 /**
@@ -45,6 +47,8 @@ export function backupAlerts(
     ['deleted', kept.length < wanted.length],
     ['replaced', current.length < kept.length],
     ['forgotten', found.backups.some(({ hasForgottenChange }) => hasForgottenChange)],
+    ['choose', current.some(({ hasConditionsToChoose }) => hasConditionsToChoose)],
+    ['heirsBlocked', current.some(({ areHeirsBlocked }) => areHeirsBlocked)],
     // Silence from too many guardians says nothing about what they hold.
     ['atRisk', found.isHeard && current.some(({ isRecoverable, takenOver }) => !isRecoverable && takenOver === null)],
   ];

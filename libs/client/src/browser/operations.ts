@@ -65,6 +65,8 @@ export const OPERATIONS = {
   endNameChange: shared(1),
   readPolicy: shared(2),
   fetchPolicy: shared(2),
+  fetchConditions: shared(2),
+  chooseConditions: exclusive(1),
   rehearse: shared(1),
   testSecretPhrase: shared(1),
   changePolicy: shared(1),

@@ -49,6 +49,7 @@ export { confirmMail } from '../owner/confirm-mail.js';
 export { deleteBackup } from '../owner/delete-backup.js';
 export { dropEnrolment } from '../owner/drop-enrolment.js';
 export { enrol } from '../owner/enrol.js';
+export { chooseConditions, fetchConditions } from '../owner/choose-conditions.js';
 export { fetchPolicy } from '../owner/fetch-policy.js';
 export { finishEnrolments } from '../owner/finish-enrolments.js';
 export { inspectVaultShares, inspectVaultShares as lookAtVaultShares } from '../owner/inspect-vault-shares.js';

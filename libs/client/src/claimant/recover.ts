@@ -51,17 +51,18 @@ export interface RecoverInput {
   /**
    * A manifest id or backup id. Defaults to the newest backup of the identity that is not vetoed, and once the claim
    * has opened one, of the same owner key. Anyone can enrol under a name, so let the user choose if the `items` of
-   * `claimStatus` were made by several keys. If an override has
-   * reinstated older versions, the genuine one is chosen where that is unambiguous.
+   * `claimStatus` were made by several keys. She must also choose among the versions that an override brings back.
    */
   readonly backup?: string;
   /** The step after recovery; see {@link Ownership}. Defaults to `rotate`. */
   readonly afterwards?: 'rotate' | 'install' | 'nothing';
   /**
    * The user confirms that she made this version. Without it, a version with which an overridden key changed the
-   * conditions is opened but not taken over, and `ownership.error` is `CONDITIONS_UNCONFIRMED`.
+   * conditions is opened but not renewed, and `ownership.error` is `CONDITIONS_UNCONFIRMED`.
    */
   readonly isOwnVersion?: boolean;
+  /** The `id` that the user has picked from `ownership.conditions`. Void or recently changed conditions need it. */
+  readonly conditions?: string | undefined;
   /** Called as soon as the secrets are decrypted, so that the caller can save them before the take-over starts. */
   readonly onSecrets?: (secrets: readonly BackupSecret[]) => void | Promise<void>;
 }
@@ -152,6 +153,7 @@ export async function recoverReviewed(
       label,
       review,
       isOwnVersion: input.isOwnVersion === true,
+      conditions: input.conditions,
       releases: opened.releases,
       listed,
       secrets,

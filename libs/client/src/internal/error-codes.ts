@@ -77,7 +77,7 @@ export const CLIENT_ERROR_CODES = [
   'ENROLMENT_OUTDATED',
   /** Guardians report that the backup is deleted, perhaps by another device. A renewal undoes that. */
   'BACKUP_DELETED',
-  /** A thief may have set the conditions of the recovered version. Confirm that it is your own, or recover an older one. */
+  /** A thief may have set the conditions of a recovered backup or will. Choose your own conditions, or your own version. */
   'CONDITIONS_UNCONFIRMED',
   // Invalid arguments.
   /** An argument is invalid. */

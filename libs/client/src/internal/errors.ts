@@ -105,6 +105,8 @@ export interface ClaimableVersion {
   readonly committedAt: number;
   /** Ordinal of the device that made this version, starting at 1 for the oldest version's device. */
   readonly device: number;
+  /** Set if an override covers it, so that a thief may have made it. Tell the user, and let her choose. */
+  readonly isVoid?: true;
 }
 
 /** Guardians reinstated older versions, and only the owner can tell which is genuine. Pass one as `backup`. */

@@ -21,6 +21,7 @@ import {
 } from '../internal/index.js';
 import { submitToQuorum } from '../internal/submit.js';
 import { findContentKey } from './bundle-plan-key.js';
+import { requireChosen } from './check-up/open-choice.js';
 import { requireStillOwn } from './check-up/standing.js';
 import { fetchBackupReport, withNewest } from './enrolment/latest-version.js';
 import { prepareForHeirs } from './enrolment/policy-for-heirs.js';
@@ -56,7 +57,7 @@ export interface PolicyChange {
  * @throws RefusedError such as POLICY_INVALID or OWNER_KEY_REPLACED; TooFewGuardiansError
  */
 export function changePolicy(context: ClientContext, change: PolicyChange): Promise<readonly GuardianOutcome[]> {
-  return amendPolicy(context, change, () => change);
+  return amendPolicy(context, change, () => change, { isChoice: true });
 }
 
 /**
@@ -65,11 +66,13 @@ export function changePolicy(context: ClientContext, change: PolicyChange): Prom
  *
  * @param amend - receives the newest policy and its plan, which is null if there is none or this device cannot decrypt
  *   it
+ * @throws InputError CONDITIONS_UNCONFIRMED as `requireChosen`, unless the change `isChoice`
  */
 export async function amendPolicy(
   context: ClientContext,
   { backupId, federationId }: Pick<PolicyChange, 'backupId' | 'federationId'>,
   amend: (newest: Body<'policy'>, plan: Plan | null) => Omit<PolicyToSign, 'number'>,
+  { isChoice = false } = {},
 ): Promise<readonly GuardianOutcome[]> {
   await cryptoReady();
   const { federation: joined, key, owner, stored } = await openOwnBackup(context, backupId, federationId);
@@ -94,6 +97,7 @@ export async function amendPolicy(
     const signed = [newest, ...backups].map(({ policy }) => policy);
     const inheritance = asked.inheritance && prepareForHeirs(asked.inheritance, signed, config, { issuedAt, unlock });
     const paths = { ...asked, ...(inheritance && { inheritance }) };
+    if (!isChoice) requireChosen(latest?.choice, newest, paths);
     // After another device's renewal, the recovered bundle must not open the plan.
     const contentKey = newest.manifest === stored.manifest ? await findContentKey(stored, owner, number) : undefined;
     const input = { membership, ownerKey: key, backupId, suite, policy: { number, paths, plan }, issuedAt, contentKey };

@@ -56,6 +56,8 @@ async function isOutranked(
   const { latest } = report;
   // Without the guardians' view, signing could undo a change by another device of the owner.
   if (latest === null) return false;
+  // The standing policy may be one that the owner herself had replaced.
+  if (latest.choice !== null) return false;
   const standing = withNewest(stored, latest);
   const { plan, number } = parseEnvelopeOf(standing.policy, 'policy').body;
   // Signing would erase the executors' details.

@@ -2,6 +2,7 @@
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import { parseEnvelopeOf, withOwnerContact, type BackupId, type Plan } from '@wardkeep/protocol/internal';
 import { InputError, openFederation, readState, type ClientContext, type StoredBackup } from '../internal/index.js';
+import { requireChosen } from './check-up/open-choice.js';
 import { requireNotTakenOver } from './check-up/standing.js';
 import { enrolVersion, type EnrolRequest } from './enrol.js';
 import { fetchBackupReport, fetchLatestVersion, withNewest } from './enrolment/latest-version.js';
@@ -23,7 +24,7 @@ export interface RotateRequest extends EnrolRequest {
  *   it
  * @throws InputError NOT_ENROLLED unless this device or t guardians know the backup under one of this device's owner
  *   keys
- * @throws InputError VAULT_SHARE_REPLACED
+ * @throws InputError VAULT_SHARE_REPLACED, CONDITIONS_UNCONFIRMED
  * @throws as `enrol`
  */
 export function rotate(context: ClientContext, request: RotateRequest): Promise<EnrolmentResult> {
@@ -52,6 +53,8 @@ export async function rotateFrom(
     const newest = known && withNewest(known, latest);
     const kept = newest === undefined ? {} : await inheritedSettings(newest, key, request);
     const filled = { ...request, ...kept, label: request.label ?? known?.label };
+    const paths = { recovery: filled.policy, inheritance: filled.inheritance?.policy };
+    if (newest !== undefined) requireChosen(latest?.choice, newest, paths);
     return enrolVersion(context, filled, { ...numbers, replacedPolicy: newest?.policy });
   }
   const owner = findOwnerKey(state, federationId);

@@ -27,6 +27,10 @@ type BackupNotice =
   | { type: 'replaced' }
   /** A restore made the guardians forget her deletion, or her last change of conditions. She must repeat it. */
   | { type: 'forgotten' }
+  /** A thief may have changed the conditions of a restored item. Show `fetchConditions`, then call `chooseConditions`. */
+  | { type: 'choose-conditions' }
+  /** What the lost device did can keep her heirs from a restored item until she renews it. */
+  | { type: 'heirs-blocked' }
   /** Only `healthy` of the `guardians` proved that they hold their parts. */
   | { type: 'unhealthy'; healthy: number; guardians: number; isRecoverable: boolean; isLost?: true; wallet?: number }
   /** No mail would warn her of a claim. */
@@ -65,6 +69,8 @@ const URGENCY: Readonly<Record<WalletNotice['type'], number>> = {
     deleted: 4,
     replaced: 5,
     forgotten: 5,
+    'choose-conditions': 5,
+    'heirs-blocked': 5,
     'restore-unfinished': 6,
   },
   ...{ invalid: 7, unprotected: 7, outdated: 8, pending: 9, unhealthy: 10, 'winding-down': 11, 'clock-wrong': 12 },
@@ -115,6 +121,8 @@ function healthNotices(health: BackupHealth, { endsAt }: StoredBackup, isHeard: 
   if (health.replacedBy !== undefined) return [{ type: 'replaced' }];
   const notices: BackupNotice[] = health.hasForgottenChange ? [{ type: 'forgotten' }] : [];
   if (endsAt !== undefined) return notices;
+  if (health.hasConditionsToChoose) notices.push({ type: 'choose-conditions' });
+  if (health.areHeirsBlocked) notices.push({ type: 'heirs-blocked' });
   if (isLost ?? (isHeard && health.isUnderHeld))
     notices.push({ type: 'unhealthy', healthy, guardians: guardians.size, isRecoverable, ...(isLost && { isLost }) });
   if (isHeard && lacksMailSender(health.mail)) notices.push({ type: 'no-warning', reason: 'no-sender' });

@@ -17,6 +17,10 @@ export const claimedBackup = z.object({
   deletedAt: timestampField.optional(),
   /** Set if guardians lost a newer version, and brought this one back. */
   isOlder: z.boolean().optional(),
+  /** Set if an override covers this version, also during its delay. */
+  isVoid: z.boolean().optional(),
+  /** For a recovery: set if the new owner must ask in a check-up whether she has conditions to choose. */
+  hasOtherPolicies: z.boolean().optional(),
   /** Highest attempt number counted here and the limit in force (successful attempts already added). */
   lastAttempt: z.int().min(0),
   limit: z.int().min(0),

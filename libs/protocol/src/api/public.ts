@@ -19,6 +19,7 @@ import {
   timestampField,
 } from '../statements/fields.js';
 import { claimedBackup, claimedWill, unavailableBackup } from './claimed-items.js';
+import { policiesRequest, recoveredItem } from './recovered-items.js';
 
 /** A message sealed by HPKE, base64url. X-Wing adds 1,088 bytes more than X25519. */
 export const sealedField = base64urlUpTo(4096 + 1088);
@@ -90,6 +91,7 @@ export const checkUpBody = z.strictObject({
   withSuite2: z.literal(true).optional(),
   /** Backups that an earlier response omitted, for `takeOvers`. Nodes before 0.12 reject it. */
   missing: z.array(base64urlOf(16)).max(MAX_MISSING_BACKUPS).optional(),
+  policiesOf: policiesRequest.optional(),
 });
 export const checkUpResponse = z.object({
   health: envelopeTextField,
@@ -145,6 +147,7 @@ export const checkUpResponse = z.object({
     .array(z.object({ manifestId: statementIdField, from: timestampField }))
     .max(64)
     .optional(),
+  recovered: z.array(recoveredItem).max(64).optional(),
   /** Policies that `statements` omits because they do not stand. The next policy needs a higher number. */
   voidPolicies: z
     .array(z.object({ backupId: base64urlOf(16), number: z.int().min(0) }))

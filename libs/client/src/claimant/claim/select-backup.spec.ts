@@ -31,13 +31,20 @@ describe('when guardians list several backups', () => {
 });
 
 describe('when an override has made older versions claimable again', () => {
-  it('selects the previous version if a different owner key signed only the newest', () => {
-    expect(selectedIds(listed('b2/thief b1/owner'))).toBe('b1/owner');
-    expect(selectedIds(listed('b2/thief b1/owner'), 'b')).toBe('b1/owner');
+  it.each([
+    [2, undefined],
+    [3, true],
+  ])('marks a version that %i of five guardians call void: %s', (count, isVoid) => {
+    const views = new Map([1, 2, 3, 4, 5].map((index) => [index, { isVoid: index <= count }]));
+    const backup = { ...listed('b2/stolen')[0], views } as unknown as AgreedBackup;
+    expect(describeVersion(backup, [backup]).isVoid).toBe(isVoid);
+  });
+
+  it('selects the version that the owner names', () => {
     expect(selectedIds(listed('b2/thief b1/owner'), 'b2/thief')).toBe('b2/thief');
   });
 
-  it.each(['b2/stolen b1/stolen', 'b3/stolen b2/stolen b1/first', 'b3/thief b2/second b1/first'])(
+  it.each(['b2/second b1/first', 'b2/stolen b1/stolen', 'b3/stolen b2/stolen b1/first', 'b3/thief b2/second b1/first'])(
     'returns all versions for the owner to choose among %s',
     (names) => {
       expect(selectedIds(listed(names))).toBe(names);

@@ -19,8 +19,13 @@ export function describeVersion(backup: AgreedBackup, backups: readonly AgreedBa
   const { backupVersion, ownerKey } = headerOf(backup);
   const makers = versionsOf(backup, backups).map((each) => headerOf(each).ownerKey);
   const device = [...new Set(makers.reverse())].indexOf(ownerKey) + 1;
-  return { manifestId: backup.manifest.id, backupVersion, committedAt: backup.committedAt, device };
+  const { manifest, committedAt } = backup;
+  return { manifestId: manifest.id, backupVersion, committedAt, device, ...(isVoid(backup) && { isVoid: true }) };
 }
+
+/** Whether most of its holders say that it was made after the date of an override. */
+export const isVoid = ({ views }: AgreedBackup): boolean =>
+  2 * [...views.values()].filter((view) => view.isVoid).length > views.size;
 
 /** Whether most of its holders say that they lost a newer version. */
 export const isOlder = ({ views }: Pick<AgreedBackup, 'views'>): boolean =>
@@ -63,19 +68,8 @@ export function selectBackup(
   const found = backups.filter((each) => wanted === undefined || headerOf(each).backupId === wanted);
   // An attacker must not hide the genuine backup by planting a newer one and vetoing the claim on it.
   const chosen = found.find((backup) => !isVetoed(backup, size)) ?? found[0];
-  return chosen === undefined ? [] : plausibleVersions(versionsOf(chosen, backups));
-}
-
-/**
- * Several versions are claimable only after guardians override the owner key of the newer ones
- * (docs/protocol/recovery.md). A key that made just one version was installed by a claim and rotated at once. If a
- * thief held that key, the previous version is genuine; if not, both have the same content. In every other case only
- * the owner can choose, by date.
- */
-function plausibleVersions(versions: readonly AgreedBackup[]): readonly AgreedBackup[] {
-  const [newest, before, ...older] = versions;
-  if (newest === undefined || before === undefined || older.length > 0) return versions;
-  return headerOf(newest).ownerKey === headerOf(before).ownerKey ? versions : [before];
+  // An override's date can be too early, so only the claimant knows which version is hers.
+  return chosen === undefined ? [] : versionsOf(chosen, backups);
 }
 
 /** True if so many guardians report a veto that the rest cannot form a ticket quorum. */

@@ -24,6 +24,8 @@ import {
   type GuardianOutcome,
 } from '../../internal/index.js';
 import { contentsOf } from '../../owner/changes/contents.js';
+import { conditionsUnconfirmed } from '../../owner/check-up/open-choice.js';
+import type { OfferedConditions } from '../../owner/choose-conditions.js';
 import { isSealedFor, type EnrolmentResult } from '../../owner/enrolment/stage-and-commit.js';
 import { openOwnBackup } from '../../owner/owner-statement.js';
 import { readPolicy, type OwnPolicy } from '../../owner/read-policy.js';
@@ -37,7 +39,7 @@ import { isOlder } from '../claim/select-backup.js';
 import type { CorrectGuess } from './evaluate-guess.js';
 import { findOtherGuesses } from './guess.js';
 import { storeTakeOver } from './store-take-over.js';
-import { hasSuspectConditions } from './suspect-conditions.js';
+import { listVersionConditions, settleConditions, type OwnChoice } from './own-conditions.js';
 import { rotateFrom, type RotateRequest } from '../../owner/rotate.js';
 
 /**
@@ -54,6 +56,11 @@ export interface Ownership {
   readonly rotation?: EnrolmentResult;
   /** The error that stopped the take-over. The secrets were still recovered. */
   readonly error?: unknown;
+  /**
+   * The conditions to show with the error `CONDITIONS_UNCONFIRMED`, oldest first. If the status is `installed`, recover again with the
+   * `conditions` that the user picks. If it is `unchanged`, they belong to different versions: recover hers with `isOwnVersion`.
+   */
+  readonly conditions?: readonly OfferedConditions[];
 }
 
 /** The owner key that a released claim has installed. */
@@ -66,11 +73,9 @@ interface InstalledOwnerKey {
 /** Shows the conditions that a rotation is about to sign again. If it returns false, the backup stays `installed`. */
 export type ReviewConditions = (backupId: BackupId, policy: OwnPolicy) => Promise<boolean>;
 
-interface TakeOverInput {
+interface TakeOverInput extends OwnChoice {
   readonly label: string;
   readonly review: ReviewConditions | undefined;
-  readonly afterwards: 'rotate' | 'install' | 'nothing';
-  readonly isOwnVersion: boolean;
   /** Release statements, as proof for guardians that did not release. */
   readonly releases: readonly string[];
   /** All backups that guardians list for the claim. */
@@ -97,11 +102,15 @@ export async function settleOwnership(
     if (claim.stored.takeOvers.some(({ backupId }) => backupId === backup.manifest.body.header.backupId))
       await changeState(context, await blindEraser(context, correct, wanted));
     if (wanted.afterwards === 'nothing') return { status: 'unchanged' };
-    await requireOwnConditions(correct, wanted);
+    const ofVersions = await listUnconfirmed(correct, wanted);
+    if (ofVersions.length > 0) return { status: 'unchanged', conditions: ofVersions, error: conditionsUnconfirmed() };
     installed = await installOwnerKey(context, correct, wanted);
-    const { stored } = await openOwnBackup(context, installed.backupId, claim.federation.federationId);
+    const taken = await openOwnBackup(context, installed.backupId, claim.federation.federationId);
     // Rotating again would replace what the owner has stored since with the secrets of the released version.
-    if (isRenewed(stored)) return { status: 'rotated', installed };
+    if (isRenewed(taken.stored)) return { status: 'rotated', installed };
+    const conditions = await settleConditions(context, backup, wanted);
+    if (conditions.length > 0) return { status: 'installed', installed, conditions, error: conditionsUnconfirmed() };
+    const { stored } = await openOwnBackup(context, installed.backupId, claim.federation.federationId);
     if (wanted.afterwards === 'rotate' && (await isAccepted(context, stored, wanted)))
       return { status: 'rotated', installed, rotation: await renew(context, correct, stored, wanted) };
     await reaffirmPolicy(context, stored);
@@ -126,12 +135,10 @@ async function freeLabel(context: ClientContext, backupId: BackupId, label: stri
   );
 }
 
-/** @throws InputError CONDITIONS_UNCONFIRMED, unless this version's take-over has already begun */
-async function requireOwnConditions({ guess: { claim, backup } }: CorrectGuess, wanted: TakeOverInput): Promise<void> {
-  if (wanted.isOwnVersion || takeOversOf(claim.stored).some(({ manifestId }) => manifestId === backup.manifest.id))
-    return;
-  if (await hasSuspectConditions(backup, wanted.listed, wanted.planKey))
-    throw new InputError('CONDITIONS_UNCONFIRMED', 'an overridden key made this version and changed its conditions');
+/** A take-over binds the device to one version, so she must first confirm one that may be a thief's. */
+async function listUnconfirmed({ guess: { claim, backup } }: CorrectGuess, wanted: TakeOverInput) {
+  const hasBegun = takeOversOf(claim.stored).some(({ manifestId }) => manifestId === backup.manifest.id);
+  return wanted.isOwnVersion || hasBegun ? [] : listVersionConditions(backup, wanted.listed, wanted.planKey);
 }
 
 /** Returns a state change that erases every blind that may be of the correct text, also where it was a wrong guess. */

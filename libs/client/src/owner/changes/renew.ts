@@ -2,6 +2,7 @@
 import { cryptoReady, fromUtf8, type SigningKey } from '@wardkeep/crypto/internal';
 import { DEFAULT_INHERITANCE, parseEnvelopeOf } from '@wardkeep/protocol/internal';
 import { readState, RefusedError, TooFewGuardiansError, type ClientContext } from '../../internal/index.js';
+import { requireChosen } from '../check-up/open-choice.js';
 import { isDeletedElsewhere, requireNotTakenOver } from '../check-up/standing.js';
 import { fetchBackupReport, withNewest } from '../enrolment/latest-version.js';
 import { lookupIdOf, policyOf } from '../enrolment/seal-version.js';
@@ -99,6 +100,7 @@ async function prepareRenewal(context: ClientContext, asked: RenewRequest) {
   const label = asked.label ?? renewedLabel(state, stored, [...asked.secrets, ...secrets]);
   const request = { ...asked, ...kept, inheritance, label };
   const policy = policyOf(request, inheritance?.policy, old.policy.number + 1);
+  requireChosen(latest?.choice, newest, policy.paths);
   const replaces = [newest.manifest, newest.policy, old.isDeleted];
   const consent = consentTo(context, { replaces, identity, memorable, secrets, phrase: heirs?.phrase, policy });
   return { federation, old, request, secrets, policy, consent };

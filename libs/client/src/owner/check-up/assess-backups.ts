@@ -18,6 +18,7 @@ import {
 import { UnreachableError, type StoredBackup, type JoinedFederation, type Outcome } from '../../internal/index.js';
 import { mailSendersOf, takeOverOf } from './findings.js';
 import { hasForgottenChange } from './forgotten-change.js';
+import { recoveryFindingsOf } from './open-choice.js';
 import { findReplacement } from './replacement.js';
 import type { BackupHealth, HoldingStatus } from './result.js';
 import { findDeletion } from './standing.js';
@@ -85,6 +86,7 @@ export function assessBackups(
       ...(replacedBy > 0 && { replacedBy }),
       ...(isLost && { isLost }),
       ...(isBehind && { hasForgottenChange: isBehind }),
+      ...(isKept && recoveryFindingsOf(backupId, [...responses.values()], size)),
     };
     const mail = mailSendersOf(stored, responses);
     const health = { ...version, guardians, healthy: healthy.length, isUnderHeld, isRecoverable, takenOver, mail };

@@ -1,7 +1,9 @@
 /** Signs and sends check-up requests. */
-import { encodeBase64url } from '@wardkeep/crypto/internal';
 import {
+  requestNonce,
   signStatement,
+  type KemOffer,
+  type PoliciesRequest,
   verifyGuardianStatement,
   MAX_MISSING_BACKUPS,
   type BackupId,
@@ -18,8 +20,6 @@ import {
 } from '../../internal/index.js';
 import type { DeviceOwnerKey } from '../owner-key.js';
 
-const NONCE_BYTES = 32;
-
 /** Signs a check-up request for one guardian, so it cannot be replayed. `more` is a push endpoint or mail code. */
 export function signCheckUp(
   context: ClientContext,
@@ -27,8 +27,9 @@ export function signCheckUp(
   owner: DeviceOwnerKey,
   guardianIndex: number,
   more: Pick<Body<'check-up-request'>, 'push' | 'mailCode'> = {},
+  kem?: KemOffer,
 ): { readonly request: string; readonly nonce: string } {
-  const nonce = encodeBase64url(context.rng.bytes(NONCE_BYTES));
+  const nonce = requestNonce(kem, context.rng);
   const { text } = signStatement<'check-up-request'>(
     {
       type: 'check-up-request',
@@ -53,12 +54,19 @@ export async function requestHealth(
   owner: DeviceOwnerKey,
   guardian: GuardianApi,
   options: RequestOptions,
-  { missing, ...more }: Pick<Body<'check-up-request'>, 'push'> & { readonly missing?: BackupId[] } = {},
+  {
+    missing,
+    policiesOf,
+    ...more
+  }: Pick<Body<'check-up-request'>, 'push'> & {
+    readonly missing?: BackupId[];
+    readonly policiesOf?: PoliciesRequest;
+  } = {},
 ) {
-  const { request, nonce } = signCheckUp(context, config, owner, guardian.index, more);
+  const { request, nonce } = signCheckUp(context, config, owner, guardian.index, more, policiesOf?.kem);
   const withSuite2 = suiteOf(config) === 'wardkeep-2';
   const response = await guardian.checkUp(
-    { request, ...(withSuite2 && { withSuite2 }), ...(missing && { missing }) },
+    { request, ...(withSuite2 && { withSuite2 }), ...(missing && { missing }), ...(policiesOf && { policiesOf }) },
     options,
   );
   const expected = { index: guardian.index, configId: config.id };

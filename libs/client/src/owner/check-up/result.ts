@@ -37,6 +37,10 @@ export interface BackupHealth {
   readonly isLost?: true;
   /** Set if a restore made the guardians forget this device's deletion, or its last change of conditions. Repeat it. */
   readonly hasForgottenChange?: true;
+  /** Set if it was recovered with void or recently changed conditions. Show `fetchConditions`, and let the user choose. */
+  readonly hasConditionsToChoose?: true;
+  /** Set if what the former owner key did can keep her heirs from it until she renews it. */
+  readonly areHeirsBlocked?: true;
   /** The newer version that another device has committed with this owner key. The other members describe this device's version. */
   readonly replacedBy?: number;
   /** When a deletion takes effect, in milliseconds since 1970, whichever device signed it. A renewal undoes it. */

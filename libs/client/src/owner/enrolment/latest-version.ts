@@ -7,6 +7,7 @@ import {
   type BackupId,
   type BackupOrigin,
   type Body,
+  type CheckUpResponse,
 } from '@wardkeep/protocol/internal';
 import { acrossEpochs } from '../../internal/across-epochs.js';
 import {
@@ -18,6 +19,7 @@ import {
   type Outcome,
   type StoredBackup,
 } from '../../internal/index.js';
+import { openChoiceOf, type OpenChoice } from '../check-up/open-choice.js';
 import { requestHealthOf } from '../check-up/request.js';
 import { standingOf, type Standing, type StandingReport } from '../check-up/standing.js';
 import type { DeviceOwnerKey } from '../owner-key.js';
@@ -42,9 +44,11 @@ interface LatestVersion {
   readonly committedPolicyNumber: number;
   /** Every guardian's newest committed version, unverified. */
   readonly reported: readonly CommittedVersion[];
+  readonly choice: OpenChoice;
 }
 
-interface VersionReport extends Omit<LatestVersion, 'numbers' | 'reported'>, VersionNumbers {
+interface VersionReport
+  extends Omit<LatestVersion, 'numbers' | 'reported' | 'choice'>, VersionNumbers, Pick<CheckUpResponse, 'recovered'> {
   readonly origin: BackupOrigin;
 }
 
@@ -76,10 +80,14 @@ export async function fetchBackupReport(
     (current) => askAll(context, current, owner, own.backupId),
     ({ outcomes }) => hasEpochMismatch(outcomes),
   );
-  return { latest: latestIn(asked), standing: standingOf(own, asked.fresh, asked.size), outcomes: asked.outcomes };
+  return {
+    latest: latestIn(asked, own.backupId),
+    standing: standingOf(own, asked.fresh, asked.size),
+    outcomes: asked.outcomes,
+  };
 }
 
-function latestIn({ ok, size }: Awaited<ReturnType<typeof askAll>>): LatestVersion | null {
+function latestIn({ ok, size }: Awaited<ReturnType<typeof askAll>>, backupId: BackupId): LatestVersion | null {
   const reports = ok.flatMap(({ index, value }): { index: number; value: VersionReport }[] =>
     value === null ? [] : [{ index, value }],
   );
@@ -100,6 +108,11 @@ function latestIn({ ok, size }: Awaited<ReturnType<typeof askAll>>): LatestVersi
     policy: agreedOn((value) => value.policy ?? '')?.policy ?? null,
     committed: agreedOn((value) => JSON.stringify(value.committed))?.committed ?? null,
     reported: reports.flatMap(({ value }) => value.committed ?? []),
+    choice: openChoiceOf(
+      backupId,
+      reports.map(({ value }) => value),
+      size,
+    ),
   };
 }
 
@@ -170,6 +183,7 @@ async function askAll(context: ClientContext, federation: JoinedFederation, owne
         committedPolicyNumber: Math.max(committed === null ? 0 : policyNumberOf(committed), ...voided),
         policy: committed?.policy ?? newest.text,
         committed,
+        recovered: response.recovered,
       };
     },
     { step: 'check-up' },
