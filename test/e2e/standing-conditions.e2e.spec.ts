@@ -14,6 +14,7 @@ import {
   resumeEnrolment,
   rotate,
   type ClientContext,
+  type RecoverInput,
   claimStatus,
   deleteBackup,
 } from '@wardkeep/client/internal';
@@ -83,32 +84,40 @@ describe("when guardians have overridden a thief's policy", () => {
     return { ...owner, device: claim.device };
   }
 
+  /** She picks the oldest conditions, which are hers. */
+  async function recoverHers(device: ClientContext, input: RecoverInput) {
+    const { conditions } = (await recover(device, { memorable, ...input })).ownership;
+    return (await recover(device, { memorable, ...input, conditions: conditions![0]!.id })).ownership;
+  }
+
   it.each([
-    ['rotate', 'rotated'],
-    ['install', 'installed'],
-  ] as const)("signs the owner's conditions above it in a recovery with %s", async (afterwards, status) => {
+    ['rotate', 'rotated', 4],
+    ['install', 'installed', 3],
+  ] as const)("signs the owner's conditions above it in a recovery with %s", async (afterwards, status, number) => {
     const { device, backupId, hers } = await overridden();
-    const { ownership } = await recover(device, { memorable, afterwards });
+    const ownership = await recoverHers(device, { afterwards });
     expect([ownership.status, ownership.error]).toEqual([status, undefined]);
-    expect(await fetchPolicy(device, backupId)).toMatchObject({ ...hers, number: 3 });
+    expect(await fetchPolicy(device, backupId)).toMatchObject({ ...hers, number });
   });
 
-  async function open(device: ClientContext, version: number, isOwnVersion = false) {
+  async function open(device: ClientContext, version: number, isOwnVersion = false, conditions?: string) {
     const { manifestId } = (await claimStatus(device)).backups.find(({ backupVersion }) => backupVersion === version)!;
-    return (await recover(device, { memorable, backup: manifestId, isOwnVersion })).ownership;
+    return (await recover(device, { memorable, backup: manifestId, isOwnVersion, conditions })).ownership;
   }
 
   it("opens the thief's version without taking it over, and then renews hers", async () => {
     const { device, backupId, hers } = await overridden('version');
-    expect(await open(device, 2)).toMatchObject({ status: 'unchanged', error: { code: 'CONDITIONS_UNCONFIRMED' } });
-    expect(await open(device, 1)).toMatchObject({ status: 'rotated' });
+    const his = await open(device, 2);
+    expect(his.conditions).toMatchObject([{ ...hers, isVoid: false }, { isVoid: true }]);
+    expect(his).toMatchObject({ status: 'unchanged', error: { code: 'CONDITIONS_UNCONFIRMED' } });
+    expect(await open(device, 1, false, his.conditions![0]!.id)).toMatchObject({ status: 'rotated' });
     expect(await fetchPolicy(device, backupId)).toMatchObject(hers);
   });
 
   it("signs her conditions for the version that she took over, although the thief's has other paths", async () => {
     const { device, backupId, hers } = await overridden('no heirs');
     const { manifestId } = (await claimStatus(device)).backups.find(({ backupVersion }) => backupVersion === 1)!;
-    await recover(device, { memorable, backup: manifestId, afterwards: 'install' });
+    await recoverHers(device, { backup: manifestId, afterwards: 'install' });
     expect(await fetchPolicy(device, backupId)).toMatchObject({ ...hers, number: 3 });
   });
 
@@ -143,6 +152,7 @@ describe("when guardians have overridden a thief's policy", () => {
     });
     expect(await fetchPolicy(faulty(device, watch), backupId)).toMatchObject({ ...hers, number: 1 });
     expect(reported.map((text) => parseEnvelopeOf(text, 'policy').body.number)).toEqual([1, 1, 1]);
+    await recoverHers(device, { afterwards: 'install' });
     await changeOwnerContact(device, { backupId, contact: '+41 44' });
     await rotate(device, renewal);
     const plan = withOwnerContact(hers.plan, { contact: '+41 44' });

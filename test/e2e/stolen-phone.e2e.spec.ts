@@ -116,7 +116,9 @@ describe('when a thief has the owner key', () => {
     expect(await holdingOf(person.device, 1)).toBe('healthy');
 
     await untilReleasable(claim);
-    const { secrets, ownership } = await recover(device, person);
+    const { conditions = [] } = (await recover(device, person)).ownership;
+    expect(conditions.map(({ isVoid }) => isVoid)).toEqual([false, true]);
+    const { secrets, ownership } = await recover(device, { ...person, conditions: conditions[0]!.id });
     expect(textOf(secrets)).toBe(person.seed);
     if (ownership.status !== 'rotated') throw new Error('not rotated', { cause: ownership.error });
     expect(await raw.carry(2, key.veto(claimId), key.deletion(), key.policy({}, 2))).not.toContain('ok');

@@ -118,6 +118,7 @@ export * from './decision/owner/records.js';
 export * from './decision/owner/standing-policies.js';
 export * from './decision/owner/version-rules.js';
 export * from './decision/owner/versions.js';
+export * from './decision/policy-choice.js';
 export * from './decision/release-decision.js';
 export * from './decision/pause-views.js';
 export * from './decision/status/backup-state.js';

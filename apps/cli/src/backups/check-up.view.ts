@@ -33,6 +33,7 @@ export function checkUpLines(
   const notices = new Map(deaths.filter(({ isAnswered }) => !isAnswered).map((death) => [death.heardAt, death]));
   const needsNothing =
     checked.length > 0 &&
+    !checked.some(({ hasConditionsToChoose, areHeirsBlocked }) => hasConditionsToChoose ?? areHeirsBlocked) &&
     checked.every(
       ({ underHeld, postQuantum, replacedBy }) => !underHeld && replacedBy === undefined && postQuantum !== 'renewable',
     );

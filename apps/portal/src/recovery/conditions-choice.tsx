@@ -34,7 +34,7 @@ export function OfferList(props: {
   );
 }
 
-/** Asks which conditions are the owner's. None is preselected, because the date of an override can be too early. */
+/** Asks which conditions are the owner's. Of several, none is preselected, because the date of an override can be too early. */
 export function ConditionsChoice(props: {
   readonly offered: readonly OfferedConditions[];
   readonly task: { readonly isRunning: boolean; readonly error: unknown };
@@ -42,7 +42,7 @@ export function ConditionsChoice(props: {
 }): React.JSX.Element {
   const { t } = useTranslation();
   const { offered, task, onChoose } = props;
-  const [chosen, setChosen] = useState('');
+  const [chosen, setChosen] = useState(offered.length === 1 ? (offered[0]?.id ?? '') : '');
   return (
     <>
       <Radio.Group

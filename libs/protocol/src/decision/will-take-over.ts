@@ -5,6 +5,7 @@ import type { AnyBody, Body } from '../statements/registry.js';
 import { isReached } from '../times.js';
 import { findCarriedPolicy, fitToGuardians } from './conditions/carried-policy.js';
 import { looserForHeirs } from './conditions/heirs-terms.js';
+import type { ItemRecord } from './owner/records.js';
 import type { VersionState } from './owner/versions.js';
 import { isLatePause } from './status/claim-pause.js';
 import { hasExpiredFor, type ClaimState } from './status/claim-state.js';
@@ -58,4 +59,24 @@ export function looserThanKept(
 ): readonly string[] {
   const kept = keptPolicies.flatMap((policies) => findCarriedPolicy(policies, paths)?.body.paths.inheritance ?? []);
   return [...new Set(kept.flatMap((each) => looserForHeirs(asked, fitToGuardians(each, [each], config))))];
+}
+
+/**
+ * Whether a will's new owner may sign conditions although they are looser than the kept ones, which may be a thief's. Her first
+ * policy may return to any that the will had, and later ones may keep that choice. The kept ones apply too until she renews.
+ */
+export function isChoosable(
+  asked: InheritancePolicy,
+  item: ItemRecord,
+  version: VersionState,
+  config: SealedConfig,
+): boolean {
+  const own = item.policies.findLast(({ by, isChange }) => isChange && by === item.ownerKey);
+  return (own === undefined ? version.policies : [own])
+    .flatMap(({ body }) => body.paths.inheritance ?? [])
+    .map((each) => fitToGuardians(each, [each], config))
+    .some(
+      (each) =>
+        looserForHeirs(asked, each).length === 0 && (own !== undefined || looserForHeirs(each, asked).length === 0),
+    );
 }

@@ -35,8 +35,15 @@ export class ClaimedItemsService {
   ) {}
 
   /** Omits a backup whose epoch part has not reached this node, since the client could not use it. */
-  async describeBackup(backup: BackupSnapshot, { membership, claim }: ClaimSnapshot): Promise<ClaimedBackup[]> {
-    const { row, on, state, deletedAt } = backup;
+  async describeBackup(
+    backup: BackupSnapshot,
+    { membership, claim, backups }: ClaimSnapshot,
+  ): Promise<ClaimedBackup[]> {
+    const { row, on, state, deletedAt, policies, disputedPolicies } = backup;
+    // An undated override voids even the oldest version, which is the likeliest to be hers.
+    const hasOlder = backups.some(
+      (each) => each.backupId === backup.backupId && each.backupVersion < backup.backupVersion,
+    );
     const contents = await this.commitments.find(this.db, row, on, membership);
     if (contents === null) return [];
     const counter = await this.counters.readOf(this.db, backup);
@@ -51,6 +58,8 @@ export class ClaimedItemsService {
         committedAt: row.committed_at ?? 0,
         ...(claim.kind === 'recovery' && deletedAt !== null && { deletedAt }),
         ...(backup.isOlder && { isOlder: true }),
+        ...((backup.isSuspect || (backup.isVoid && hasOlder)) && { isVoid: true }),
+        ...(claim.kind === 'recovery' && policies.length + disputedPolicies.length > 1 && { hasOtherPolicies: true }),
         lastAttempt: counter.last,
         limit: highestAttempt(counter),
       },

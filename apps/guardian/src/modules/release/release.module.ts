@@ -19,6 +19,7 @@ import { ClaimQueryService } from './claim-query.service.js';
 import { ClaimedItemsService } from './claimed-items.service.js';
 import { HeldPartsService } from './held-parts.service.js';
 import { PathCommitmentsService } from './path-commitments.service.js';
+import { RecoveredItemsService } from './recovered-items.service.js';
 import { ReleaseGateService } from './release-gate.service.js';
 import { ReleaseRequestHandler } from './shares/release-request.handler.js';
 import { ReleaseHandler } from './shares/release.handler.js';
@@ -36,6 +37,7 @@ import { UnavailableBackupsService } from './unavailable-backups.service.js';
     UnlockService,
     AttemptCheckService,
     CarriedPolicyService,
+    RecoveredItemsService,
     ClaimQueryService,
     ClaimedItemsService,
     EvaluationService,

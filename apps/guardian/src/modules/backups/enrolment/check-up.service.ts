@@ -4,7 +4,9 @@ import {
   LIMITS,
   parseEnvelopeOf,
   ProtocolError,
+  verifyKemOffer,
   verifyParsed,
+  type PoliciesRequest,
   type Body,
   type CheckUpResponse,
   type Membership,
@@ -55,9 +57,15 @@ export class CheckUpService {
    * @throws ProblemError with a code of `verifyParsed`, WRONG_SUBJECT, CLOCK_SKEW, CHECK_UP_EXPIRED, NONCE_USED,
    *   NOT_SEALED, FEDERATION_MOVED.
    */
-  async respond(text: string, withSuite2 = false, missing: readonly string[] = []): Promise<CheckUpResponse> {
+  async respond(
+    text: string,
+    withSuite2 = false,
+    missing: readonly string[] = [],
+    policiesOf?: PoliciesRequest,
+  ): Promise<CheckUpResponse> {
     const membership = await this.federation.current();
     const request = await fromInput(() => this.verify(text, membership));
+    const kemKey = await fromInput(() => verifyKemOffer(policiesOf?.kem, request.nonce));
     const rows = await this.backups.listOwned(this.db, request.signer.key);
     if (rows.length > 0) {
       await this.useNonce(request);
@@ -83,6 +91,10 @@ export class CheckUpService {
       this.channels.listReachable(rows),
     ]);
     const deleted = await this.listDeleted(rows);
+    const recovered = await this.claims.findRecovered(
+      rows,
+      policiesOf ? { backupId: policiesOf.backupId, kemKey } : null,
+    );
     const response = {
       health: health.text,
       statements,
@@ -91,6 +103,7 @@ export class CheckUpService {
       takeOvers,
       warnsByMail,
       ...(deleted.length > 0 && { deleted }),
+      ...(recovered.length > 0 && { recovered }),
       ...(standing.size > 0 && { voidPolicies }),
     };
     const { mailCode: code } = request;

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { CheckUpResponse } from '@wardkeep/protocol/internal';
+import type { CheckUpResponse, RecoveredItem } from '@wardkeep/protocol/internal';
 import type { BackupRow } from '../storage/backup.repository.js';
 
 /** A claim as shown to the owner in a check-up. */
@@ -11,7 +11,15 @@ export type OwnerTakeOver = CheckUpResponse['takeOvers'][number];
 /** A report to the guardians that the owner has died. */
 export type OwnerDeath = CheckUpResponse['deaths'][number];
 
+/** The item whose policies the owner asks for, and the X-Wing key to seal their plans' keys to. */
+export interface WantedPolicies {
+  readonly backupId: string;
+  readonly kemKey: string | null;
+}
+
 interface ClaimSource {
+  /** The items that their key has taken over, and that still need her choice or a renewal. */
+  findRecovered(rows: readonly BackupRow[], wanted: WantedPolicies | null): Promise<RecoveredItem[]>;
   /** The claims on these backups. */
   findOn(rows: readonly BackupRow[]): Promise<OwnerClaims>;
   /** The death notices that concern these backups. */
@@ -46,6 +54,10 @@ export class OwnerClaimsRegistry {
 
   async findPolicies(rows: readonly BackupRow[]): Promise<ReadonlyMap<string, string>> {
     return this.#sourceOf('findPolicies').findPolicies?.(rows) ?? new Map();
+  }
+
+  async findRecovered(rows: readonly BackupRow[], wanted: WantedPolicies | null): Promise<RecoveredItem[]> {
+    return this.#sourceOf('findRecovered').findRecovered?.(rows, wanted) ?? [];
   }
 
   #sourceOf(method: keyof ClaimSource): Partial<ClaimSource> {

@@ -5,6 +5,7 @@ import {
   verifyPolicy,
   type ParsedStatement,
   type VerifiedStatement,
+  isChoosable,
   looserThanKept,
   TAKE_OVER_TYPES,
   versionsOf,
@@ -106,8 +107,9 @@ export class PolicyHandler implements StatementHandler<'policy'> {
       ({ manifestId }) => manifestId === newest.manifest_id,
     );
     if (version === undefined || paths.inheritance === undefined) return;
-    const fields = looserThanKept(paths.inheritance, version, (await this.federation.current()).current);
-    if (fields.length > 0)
+    const { current } = await this.federation.current();
+    const fields = looserThanKept(paths.inheritance, version, current);
+    if (fields.length > 0 && !isChoosable(paths.inheritance, item, version, current))
       throw backupProblem('WILL_NOT_RENEWED', `renew this recovered will to loosen ${fields.join(', ')}`);
   }
 

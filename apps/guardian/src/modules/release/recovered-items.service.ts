@@ -1,0 +1,89 @@
+import { Injectable } from '@nestjs/common';
+import {
+  areHeirsBlocked,
+  candidatePolicies,
+  EMPTY_PLAN,
+  enrolledPolicyId,
+  findPolicyChoice,
+  readPlan,
+  type CandidatePolicy,
+  type RecoveredItem,
+} from '@wardkeep/protocol/internal';
+import { Clock } from '../../platform/clock/clock.js';
+import { Database } from '../../platform/database/index.js';
+import { OwnerClaimsRegistry, type WantedPolicies } from '../backups/enrolment/owner-claims.registry.js';
+import { PlanKeyService } from '../backups/policies/plan-key.service.js';
+import type { BackupRow } from '../backups/storage/backup-rows.js';
+import { findHeader, groupByBackup } from '../backups/storage/stored-backup.js';
+import { ClaimRepository } from '../claims/claim.repository.js';
+import { OwnerRecordService } from '../claims/status/owner-record.service.js';
+import { FederationService } from '../membership/federation.service.js';
+import { StatementRepository } from '../statements/statement.repository.js';
+
+/** Tells an owner what is left to do for the items that she has taken over and not renewed. */
+@Injectable()
+export class RecoveredItemsService {
+  constructor(
+    owners: OwnerClaimsRegistry,
+    private readonly db: Database,
+    private readonly clock: Clock,
+    private readonly federation: FederationService,
+    private readonly records: OwnerRecordService,
+    private readonly claims: ClaimRepository,
+    private readonly statements: StatementRepository,
+    private readonly planKeys: PlanKeyService,
+  ) {
+    owners.register(this);
+  }
+
+  async findRecovered(rows: readonly BackupRow[], wanted: WantedPolicies | null): Promise<RecoveredItem[]> {
+    const found: RecoveredItem[] = [];
+    for (const [backupId, versions] of groupByBackup(rows.filter(({ status }) => status === 'committed'))) {
+      if (backupId === null || versions.some((row) => findHeader(row)?.ownerKey === row.owner_key)) continue;
+      const item = await this.#describe(backupId, versions, wanted?.backupId === backupId ? wanted.kemKey : null);
+      if (item !== null && (item.choice !== null || item.areHeirsBlocked)) found.push(item);
+    }
+    return found;
+  }
+
+  async #describe(backupId: string, rows: readonly BackupRow[], kemKey: string | null): Promise<RecoveredItem | null> {
+    const item = (await this.records.derive(this.db, rows, 'recovery')).get(backupId);
+    const heirsItem = (await this.records.derive(this.db, rows, 'inheritance')).get(backupId);
+    const takeOver = item?.record.takeOvers.findLast(({ by }) => by === item.record.ownerKey);
+    const [version, forHeirs] = [item, heirsItem].map((each) =>
+      each?.versions.find(({ manifestId }) => manifestId === takeOver?.manifestId),
+    );
+    if (item === undefined || takeOver === undefined || version === undefined || forHeirs === undefined) return null;
+    // A guardian that joined later may not have the claim.
+    const openedAt = (await this.claims.find(this.db, takeOver.claimId))?.opened_at ?? takeOver.notBefore;
+    const candidates = [];
+    for (const policy of candidatePolicies(item, version, openedAt))
+      candidates.push({ ...policy, content: await this.#contentOf(policy) });
+    const choice = findPolicyChoice(candidates, version);
+    const summary = {
+      backupId,
+      choice: choice?.reason ?? null,
+      areHeirsBlocked: areHeirsBlocked(version, forHeirs, await this.federation.current(), this.clock.now()),
+    };
+    if (choice === null || kemKey === null) return summary;
+    return { ...summary, policies: await this.#offer(choice.offered, enrolledPolicyId(item.record, version), kemKey) };
+  }
+
+  /** Each signing encrypts the plan anew. One that this node cannot read equals no other. */
+  async #contentOf({ id, body }: CandidatePolicy): Promise<string> {
+    const opened = await this.planKeys.find(id);
+    const plan = body.plan === null ? EMPTY_PLAN : opened && readPlan(body, opened.key);
+    opened?.key.wipe();
+    return JSON.stringify([body.paths, plan ?? id]);
+  }
+
+  async #offer(offered: readonly CandidatePolicy[], enrolledId: string | undefined, kemKey: string) {
+    const policies: NonNullable<RecoveredItem['policies']> = [];
+    for (const { id, isVoid, receivedAt: acceptedAt } of offered) {
+      const sealedKey = await this.planKeys.sealFor(id, kemKey);
+      for (const { text: policy } of await this.statements.list(this.db, { id: [id] }))
+        policies.push({ policy, acceptedAt, isVoid, isOfVersion: id === enrolledId, sealedKey });
+    }
+    return policies;
+  }
+}

@@ -1,0 +1,105 @@
+/**
+ * What an owner must still do for an item that she has taken over (docs/protocol/recovery.md). Guardians cannot tell which of a
+ * stolen key's policies are hers, because the date of an override can be too early. Times are milliseconds since 1970.
+ */
+import { LIMITS } from '../limits.js';
+import type { Membership } from '../membership/membership.js';
+import { samePaths } from '../statements/fields.js';
+import { addSeconds } from '../times.js';
+import { findCarriedPolicy } from './conditions/carried-policy.js';
+import { strictest } from './conditions/heirs-terms.js';
+import { termsForHeirs } from './heirs-version.js';
+import { voidFrom } from './owner/overrides.js';
+import type { ItemState } from './owner/owner-state.js';
+import { enrolledPolicyId, type StandingPolicy } from './owner/standing-policies.js';
+import type { VersionState } from './owner/versions.js';
+
+/** One of the policies that may be the owner's last. */
+export interface CandidatePolicy extends StandingPolicy {
+  /** Whether an override covers it, in effect or not. */
+  readonly isVoid: boolean;
+}
+
+/** A candidate with a text that is equal for equal conditions and plans. */
+type ComparedPolicy = CandidatePolicy & { readonly content: string };
+
+/** Her own changes precede a thief's, so a list that is too long keeps its beginning and only this many of its newest. */
+const NEWEST_KEPT = 8;
+
+/**
+ * The last policy that stands, the void ones after it, and those that were replaced since 30 days before the claim opened
+ * (promise 1). Oldest first; empty once her new key has signed a policy.
+ *
+ * @param item - as a recovery sees it
+ * @param version - the one that she took over
+ */
+export function candidatePolicies(item: ItemState, version: VersionState, claimOpenedAt: number): CandidatePolicy[] {
+  const { policies, ownerKey } = item.record;
+  if (policies.some(({ by, isChange }) => isChange && by === ownerKey)) return [];
+  const all = markedPolicies(item, version);
+  const standing = all.filter(({ isVoid }) => !isVoid);
+  const isSettled = ({ receivedAt }: StandingPolicy): boolean =>
+    addSeconds(receivedAt, LIMITS.looserInheritanceSeconds) <= claimOpenedAt;
+  const recent = standing.slice(Math.max(0, standing.findLastIndex(isSettled)));
+  const found = [...recent, ...all.slice(all.findLastIndex(({ isVoid }) => !isVoid) + 1)];
+  return found.filter((_, at) => at < LIMITS.offeredPolicies - NEWEST_KEPT || at >= found.length - NEWEST_KEPT);
+}
+
+/** An undated override covers all that a key ever signed, but leaves the oldest version its own policy. */
+function markedPolicies({ record, versions }: ItemState, version: VersionState): CandidatePolicy[] {
+  const [oldest = version] = versions.toSorted((a, b) => a.backupVersion - b.backupVersion);
+  const known = [...version.policies, ...version.disputedPolicies];
+  const marked = record.policies.flatMap(({ id, by, notBefore }) => {
+    const policy = known.find((each) => each.id === id);
+    if (policy === undefined) return [];
+    const isVoided = voidFrom(record, by, notBefore) !== null && id !== enrolledPolicyId(record, oldest);
+    return [{ ...policy, isVoid: isVoided || policy.isSuspect === true }];
+  });
+  return marked.sort((a, b) => a.body.number - b.body.number);
+}
+
+/**
+ * The owner must choose if the candidates differ, or if all are void. Equal ones are offered once, as standing if one is.
+ * Only a policy with the version's paths can be signed for it.
+ *
+ * @returns null if her device may sign the standing policy again unasked
+ */
+export function findPolicyChoice<P extends ComparedPolicy>(
+  candidates: readonly P[],
+  { paths, fallback }: Pick<VersionState, 'paths' | 'fallback'>,
+): { readonly reason: 'void' | 'changed'; readonly offered: readonly P[] } | null {
+  const distinct = candidates.filter((policy) => {
+    const equal = candidates.filter(({ content }) => content === policy.content);
+    return policy === (equal.findLast(({ isVoid }) => !isVoid) ?? equal.at(-1));
+  });
+  const offered = distinct.filter(({ body }) => samePaths(body.paths, paths));
+  // Conditions for a path that a lost renewal had removed must not come back.
+  if (offered.length === 0 || (fallback?.closedPaths.length ?? 0) > 0) return null;
+  if (distinct.some(({ isVoid }) => isVoid)) return { reason: 'void', offered };
+  return distinct.length > 1 ? { reason: 'changed', offered } : null;
+}
+
+/**
+ * Whether a former key's version or conditions would still stand in her heirs' way once every pending change has taken effect.
+ * A renewal ends that, and her device must say so (promise 10).
+ *
+ * @param own - the version that she took over, as a recovery sees it
+ * @param forHeirs - the same version, as heirs see it
+ */
+export function areHeirsBlocked(
+  own: VersionState,
+  forHeirs: VersionState,
+  membership: Membership,
+  now: number,
+): boolean {
+  const on = own.paths.inheritance === undefined ? 'recovery' : 'inheritance';
+  const [path, hers] = [own.paths[on], findCarriedPolicy(own.policies, own.paths)];
+  if (path === undefined || hers === null) return false;
+  const termsOf = (version: VersionState) =>
+    termsForHeirs({ version, on, path }, addSeconds(now, LIMITS.looserInheritanceSeconds), membership);
+  const wanted = termsOf({ ...own, policies: [hers], keptPolicies: [] });
+  if (wanted === null) return false;
+  const actual = termsOf(forHeirs);
+  if (actual === null || !forHeirs.isCurrent || forHeirs.isSuspect) return true;
+  return JSON.stringify(strictest(wanted, actual)) !== JSON.stringify(strictest(wanted, wanted));
+}

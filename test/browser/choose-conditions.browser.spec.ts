@@ -1,0 +1,68 @@
+// @tier full
+/** After an override whose date is too early, the owner picks her own beneficiary, for a backup and for a will. */
+import { afterAll, beforeAll, expect, it } from '@jest/globals';
+import type { Browser, Page } from 'playwright-core';
+import { MEMORABLE, stealPhone } from '../e2e/claims/stolen-phone.js';
+import { RunningFederation } from '../e2e/harness/index.js';
+import { BrowserTime, goToPath, importDeviceState, launchChromium, Person, Reviewer } from './harness/index.js';
+
+const reviewer = new Reviewer();
+let browser: Browser;
+let federation: RunningFederation;
+let time: BrowserTime;
+
+beforeAll(async () => {
+  [browser, federation] = await Promise.all([
+    launchChromium(),
+    RunningFederation.found({ inProcess: true, guardians: 3 }),
+  ]);
+  time = new BrowserTime(federation);
+});
+afterAll(async () => {
+  await browser?.close();
+  await federation?.close();
+}, 30_000);
+
+async function afterTheft(isWill: boolean) {
+  const { device, claimId, backupId } = await stealPhone(federation, time, { override: 'too early', isWill });
+  const person = await Person.with(browser);
+  await time.follow(person);
+  return { claimId, backupId, page: await importDeviceState(person, federation.at(1).url, device) };
+}
+
+async function chooseCara(page: Page, screen: string): Promise<void> {
+  const keep = page.getByRole('button', { name: 'Keep these conditions' });
+  for (const name of [/^Ben /, /^Cara /, /^Thief /]) await expect(page.getByText(name)).toBeVisible();
+  expect(await keep.isDisabled()).toBe(true);
+  await reviewer.look(page, screen);
+  await page.getByRole('radio', { name: /^Set / }).nth(1).check();
+  await keep.click();
+  await keep.waitFor({ state: 'detached' });
+}
+
+it('shows the secret and every policy, and renews the backup with the one that she picks', async () => {
+  const { page, claimId, backupId } = await afterTheft(false);
+  await goToPath(page, `/claims/${claimId}`);
+  await page.getByLabel('Memorable information', { exact: true }).fill(MEMORABLE);
+  await page.getByRole('button', { name: 'Open backup' }).click();
+  await page.getByRole('button', { name: 'Show', exact: true }).click();
+  await chooseCara(page, 'claim-choose-conditions');
+  await expect(page.getByText('Backup renewed')).toBeVisible();
+  await page.getByRole('link', { name: 'Finish' }).click();
+  await goToPath(page, `/backups/${backupId}/family`);
+  await expect(page.getByText(/Cara /).first()).toBeVisible();
+  await page.close();
+});
+
+it('leads from the start page to the choice for a will, and then still asks for a renewal', async () => {
+  const { page } = await afterTheft(true);
+  await goToPath(page, '/');
+  await expect(page.getByText('Your beneficiaries may be blocked')).toBeVisible();
+  await page.getByText('Choose your conditions').click();
+  await chooseCara(page, 'will-choose-conditions');
+  await expect(page.getByText('can block your beneficiaries until you renew')).toBeVisible();
+});
+
+it('found no overflow and no serious axe violation', () => {
+  expect(reviewer.faults).toEqual([]);
+});
