@@ -118,6 +118,7 @@ const OWNER: readonly Row[] = [
     (device, backupId) => client.testSecretPhrase(device, { backupId, phrase: MEMORABLE }),
     [],
   ],
+  ['fetchConditions', 'checkUp', (device, backupId) => client.fetchConditions(device, backupId), []],
   ['fetchPolicy', 'checkUp', (device, backupId) => client.fetchPolicy(device, backupId), []],
   [
     'changePolicy',
