@@ -14,7 +14,7 @@ let time: BrowserTime;
 beforeAll(async () => {
   [browser, federation] = await Promise.all([
     launchChromium(),
-    RunningFederation.found({ inProcess: true, guardians: 3 }),
+    RunningFederation.found({ inProcess: true, guardians: 3, policies: { trial: true, recoveryDelaySeconds: 0 } }),
   ]);
   time = new BrowserTime(federation);
 });

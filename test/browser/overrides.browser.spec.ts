@@ -110,6 +110,7 @@ it('renews the newer version only once the claimant says that she made it', asyn
     .check();
   await page.getByLabel('I made this version myself').check();
   await open();
+  await page.getByRole('radio', { name: /^Set / }).last().check();
   await page.getByRole('button', { name: 'Keep these conditions' }).click();
   await expectText('Backup renewed');
 });

@@ -157,6 +157,10 @@ it('marries, loses her phone, and recovers both seeds with one claim and her new
   await expectText('Ben Keller (1998-06-07)');
   await expectText('Eva Keller (2004-08-09)');
   await look('recovered');
+  // She replaced her brother only days ago, as a thief might have.
+  await page.getByRole('radio', { name: /^Set / }).last().check();
+  await page.getByRole('button', { name: 'Keep these conditions' }).first().click();
+  await page.getByText('Which conditions are yours?').waitFor({ state: 'detached' });
   await steps.keepConditions(page);
   await expectText('2 of 3 restored');
   expect(await page.getByText(LOCKED_OUT).count()).toBe(0);

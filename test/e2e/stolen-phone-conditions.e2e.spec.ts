@@ -15,7 +15,11 @@ const UNCONFIRMED = { code: 'CONDITIONS_UNCONFIRMED' };
 let federation: RunningFederation;
 let time: SharedTime;
 beforeAll(async () => {
-  federation = await RunningFederation.found({ inProcess: true, guardians: 3 });
+  federation = await RunningFederation.found({
+    inProcess: true,
+    guardians: 3,
+    policies: { trial: true, recoveryDelaySeconds: 0 },
+  });
   time = new SharedTime(federation);
 });
 afterAll(() => federation?.close());

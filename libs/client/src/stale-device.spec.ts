@@ -194,6 +194,8 @@ const EXEMPT: readonly OperationName[] = [
   'checkWallets',
   'protectWallet',
   'restoreWallet',
+  // Combines `fetchConditions` and `changePolicy`.
+  'chooseConditions',
   // Has a test of its own below.
   'listUnreachableGuardians',
   'confirmMail',

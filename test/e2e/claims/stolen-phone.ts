@@ -25,7 +25,7 @@ export interface Theft {
 
 const secretsOf = (text: string) => [{ label: 'wallet', kind: 'text', bytes: SecretBytes.from(utf8(text)) }];
 
-/** Needs a federation of three. */
+/** Needs a trial federation of three. */
 export async function stealPhone(
   federation: RunningFederation,
   time: Pick<SharedTime, 'device' | 'pass'>,
