@@ -69,6 +69,8 @@ describe('a recovered backup', () => {
     expect(ownership.error).toMatchObject(UNCONFIRMED);
     await time.pass(200 * DAY);
     await expect(client.rotate(device, renewal)).rejects.toMatchObject(UNCONFIRMED);
+    const unheard = client.rotate(faulty(device, drop(CHECK_UP)), renewal);
+    await expect(unheard).rejects.toMatchObject({ code: 'TOO_FEW_GUARDIANS' });
     await expect(client.previewRenewal(device, renewal)).rejects.toMatchObject(UNCONFIRMED);
     await expect(client.changeOwnerContact(device, { backupId, contact: '+41' })).rejects.toMatchObject(UNCONFIRMED);
     await expect(client.chooseConditions(device, { backupId, conditions: 'a typo' })).rejects.toMatchObject({

@@ -82,7 +82,8 @@ export async function amendPolicy(
   const { text, outcomes } = await acrossEpochs(context, joined, async (federation) => {
     const { config } = federation;
     // Another device of the owner may have set a newer policy.
-    const { latest, standing } = await fetchBackupReport(context, federation, owner, stored);
+    const report = await fetchBackupReport(context, federation, owner, stored);
+    const { latest, standing } = report;
     requireStillOwn(standing, stored);
     const number = Math.max(highestPolicyNumber(stored) + 1, latest?.numbers.policyNumber ?? 0);
     const newest = withNewest(stored, latest);
@@ -97,7 +98,7 @@ export async function amendPolicy(
     const signed = [newest, ...backups].map(({ policy }) => policy);
     const inheritance = asked.inheritance && prepareForHeirs(asked.inheritance, signed, config, { issuedAt, unlock });
     const paths = { ...asked, ...(inheritance && { inheritance }) };
-    if (!isChoice) requireChosen(latest?.choice, newest, paths);
+    if (!isChoice) requireChosen(report, newest, paths, config.size);
     // After another device's renewal, the recovered bundle must not open the plan.
     const contentKey = newest.manifest === stored.manifest ? await findContentKey(stored, owner, number) : undefined;
     const input = { membership, ownerKey: key, backupId, suite, policy: { number, paths, plan }, issuedAt, contentKey };

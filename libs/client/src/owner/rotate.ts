@@ -54,7 +54,7 @@ export async function rotateFrom(
     const kept = newest === undefined ? {} : await inheritedSettings(newest, key, request);
     const filled = { ...request, ...kept, label: request.label ?? known?.label };
     const paths = { recovery: filled.policy, inheritance: filled.inheritance?.policy };
-    if (newest !== undefined) requireChosen(latest?.choice, newest, paths);
+    if (report && newest) requireChosen(report, newest, paths, federation.config.size);
     return enrolVersion(context, filled, { ...numbers, replacedPolicy: newest?.policy });
   }
   const owner = findOwnerKey(state, federationId);

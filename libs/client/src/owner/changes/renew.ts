@@ -80,7 +80,8 @@ async function prepareRenewal(context: ClientContext, asked: RenewRequest) {
   const { federation, stored, owner } = await openOwnBackup(context, backupId, asked.federationId);
   const { federationId } = federation;
   const { secrets } = await nameVaultShares(context, asked.secrets, { federationId, backupId, despite });
-  const { latest, standing } = await fetchBackupReport(context, federation, owner, stored);
+  const report = await fetchBackupReport(context, federation, owner, stored);
+  const { latest, standing } = report;
   requireNotTakenOver(standing);
   const newest = withNewest(stored, latest);
   const state = await readState(context);
@@ -100,7 +101,7 @@ async function prepareRenewal(context: ClientContext, asked: RenewRequest) {
   const label = asked.label ?? renewedLabel(state, stored, [...asked.secrets, ...secrets]);
   const request = { ...asked, ...kept, inheritance, label };
   const policy = policyOf(request, inheritance?.policy, old.policy.number + 1);
-  requireChosen(latest?.choice, newest, policy.paths);
+  requireChosen(report, newest, policy.paths, federation.config.size);
   const replaces = [newest.manifest, newest.policy, old.isDeleted];
   const consent = consentTo(context, { replaces, identity, memorable, secrets, phrase: heirs?.phrase, policy });
   return { federation, old, request, secrets, policy, consent };

@@ -1,13 +1,20 @@
 /** Whether the owner of a recovered item has yet to choose its conditions (docs/protocol/recovery.md). */
 import { parseEnvelopeOf, type Body, type CheckUpResponse, type FederationSize } from '@wardkeep/protocol/internal';
-import { InputError, type StoredBackup } from '../../internal/index.js';
+import { InputError, quorumError, type Outcome, type StoredBackup } from '../../internal/index.js';
 import type { BackupHealth } from './result.js';
+import type { Standing } from './standing.js';
 
 type Report = Pick<CheckUpResponse, 'recovered'>;
 type Paths = Body<'policy'>['paths'];
 
 /** `void`: an override covers one of the policies. `changed`: they only changed shortly before the recovery. */
 export type OpenChoice = 'void' | 'changed' | null;
+
+interface BackupReport {
+  readonly latest: { readonly choice: OpenChoice } | null;
+  readonly standing: Standing;
+  readonly outcomes: readonly Outcome<unknown>[];
+}
 
 export const recoveredEntryOf = ({ recovered }: Report, backupId: string) =>
   recovered?.find((each) => each.backupId === backupId);
@@ -44,11 +51,18 @@ export const conditionsUnconfirmed = (): InputError =>
  * While a policy is void, no change may carry the stored beneficiaries over, or the stored conditions of a backup without heirs
  * (promise 1). An owner who sets other ones has made her choice.
  *
- * @throws InputError CONDITIONS_UNCONFIRMED
+ * @throws InputError CONDITIONS_UNCONFIRMED; TooFewGuardiansError if too few say whether a former key's policy may be kept
  */
-export function requireChosen(choice: OpenChoice | undefined, { policy }: StoredBackup, asked: Paths): void {
-  if (choice === 'void' && gistOf(asked) === gistOf(parseEnvelopeOf(policy, 'policy').body.paths))
-    throw conditionsUnconfirmed();
+export function requireChosen(
+  { latest, standing, outcomes }: BackupReport,
+  { policy, ownerKey }: StoredBackup,
+  asked: Paths,
+  size: FederationSize,
+): void {
+  const { paths, signer } = parseEnvelopeOf(policy, 'policy').body;
+  if (signer.key === ownerKey || gistOf(asked) !== gistOf(paths)) return;
+  if (latest?.choice === 'void') throw conditionsUnconfirmed();
+  if (latest === null && standing.status === 'unknown') throw quorumError('check-up', size.recoverThreshold, outcomes);
 }
 
 const gistOf = ({ recovery, inheritance }: Paths): string =>
