@@ -129,7 +129,9 @@ describe('a recovered backup', () => {
   });
 
   it("has the earlier policy for clients that cannot ask, from the override's last signature", async () => {
-    const { device, backupId } = await stolen({ override: 'exact', days: 0 });
+    const { staleCopy, device, backupId } = await stolen({ override: 'exact', days: 0 });
+    // The claimant may be the impostor, so the overridden key's own devices still get its newest policy.
+    expect(await client.fetchPolicy(staleCopy, backupId)).toMatchObject({ number: 3 });
     await client.recover(device, { memorable });
     expect(heirOf(await client.readPolicy(device, backupId))).toBe('Cara');
   });

@@ -105,15 +105,14 @@ describe('when a thief has the owner key', () => {
     expect(backup.overriddenAt - time.clock.now()).toBeGreaterThan(WEEK - 60_000);
     await untilOverridden(claimId);
 
-    // The thief's week began before, but what a claim needs is not deleted; what nobody claims is.
+    // The deletions take effect first, but guardians retain both backups, claimed or not.
     await time.pass(WEEK - HOUR);
     const fields = raw.attempt(person.manifestId, 1, RawClaimant.guess().alpha);
     for (const index of ALL) expect(await failureOf(raw.ticket(index, fields))).toBe('RefusedError CLAIM_VETOED');
     await time.pass(HOUR + 60_000);
     await federation.at(1).restart();
     await federation.at(1).untilReady();
-    await waitFor('the sweep', async () => (await holdingOf(forgotten.device, 1)) === 'missing');
-    expect(await holdingOf(person.device, 1)).toBe('healthy');
+    for (const { device } of [forgotten, person]) expect(await holdingOf(device, 1)).toBe('healthy');
 
     await untilReleasable(claim);
     const { conditions = [] } = (await recover(device, person)).ownership;

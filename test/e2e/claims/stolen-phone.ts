@@ -45,6 +45,7 @@ export async function stealPhone(
   };
   if (isWill) await client.enrol(phone, { ...content, memorable: MEMORABLE, label: 'seed' });
   const { backupId } = await client.enrol(phone, await versionFor('Ben'));
+  const staleCopy = { ...phone, store: client.memoryStore((await phone.store.load()) ?? undefined) };
   await time.pass(2 * DAY);
   await client.changePolicy(phone, { backupId, ...(await leaveTo('Cara')) });
   await time.pass(100 * DAY);
@@ -77,5 +78,5 @@ export async function stealPhone(
     await client.takeOverWills(device);
     await untilItem('the take-over to spread', ({ status }) => status === 'taken-over');
   }
-  return { device, claimId, backupId, leaveTo, renewal: { ...content, backupId } };
+  return { staleCopy, device, claimId, backupId, leaveTo, renewal: { ...content, backupId } };
 }

@@ -4,7 +4,7 @@ import { Database } from '../../platform/database/index.js';
 import { OwnerClaimsRegistry } from '../backups/enrolment/owner-claims.registry.js';
 import type { BackupRow } from '../backups/storage/backup-rows.js';
 import { OwnerRecordService } from '../claims/status/owner-record.service.js';
-import { findHeader, isRowIntact, isWill } from '../backups/storage/stored-backup.js';
+import { findHeader, groupByBackup, isRowIntact, isWill } from '../backups/storage/stored-backup.js';
 import { StatementRepository } from '../statements/statement.repository.js';
 
 /** Finds the policy that claimants and owners are given. They sign it again, and a version's row may hold a void one. */
@@ -31,23 +31,29 @@ export class CarriedPolicyService {
   }
 
   async findPolicies(rows: readonly BackupRow[]): Promise<ReadonlyMap<string, string>> {
-    // The policy that the receipt names always stands, so most check-ups read nothing more.
-    const changed = rows.filter(
-      (row) => row.status === 'committed' && row.receipt?.includes(row.policy_id) !== true && isRowIntact(row),
+    const committed = rows.filter(({ status }) => status === 'committed');
+    const ownMade = groupByBackup(committed.filter((row) => findHeader(row)?.ownerKey === row.owner_key));
+    // A key keeps the policy that it enrolled, so most check-ups read nothing more.
+    const changed = committed.filter(
+      (row) => (row.receipt?.includes(row.policy_id) !== true || !ownMade.has(row.backup_id)) && isRowIntact(row),
     );
     const backups = await this.records.derive(
       this.db,
       changed.filter((row) => !isWill(row)),
       'recovery',
     );
-    // A recovery's override changes nothing for a will's heirs, so its owner must see the conditions that bind them.
+    // A recovery's override voids nothing for a will's heirs, so its owner must see the conditions that bind them.
     const wills = await this.records.derive(this.db, changed.filter(isWill), 'inheritance');
     const found = new Map<string, string>();
     for (const row of changed) {
       const version = (isWill(row) ? wills : backups)
         .get(row.backup_id)
         ?.versions.find(({ manifestId }) => manifestId === row.manifest_id);
-      const policy = await this.get(row, version?.policies ?? [], version?.fallback?.closedPaths);
+      // An impostor's override must not make the owner's devices go back to conditions that she has replaced.
+      const standing = (version?.policies ?? []).map((each) =>
+        each.body.signer.key === row.owner_key ? { ...each, isSuspect: false } : each,
+      );
+      const policy = await this.get(row, standing, version?.fallback?.closedPaths);
       if (policy !== row.policy) found.set(row.manifest_id, policy);
     }
     return found;
