@@ -21,7 +21,7 @@ describe('what the owner did before an override’s date', () => {
     for (const days of [0, 7]) {
       claim.story.wait(days);
       expect([claim.outlook(), carried(claim)]).toEqual([{ a1: 70 }, HERS]);
-      expect(claim.version('a1').disputedPolicies.map(({ id }) => id)).toEqual(['a policy 3']);
+      expect(claim.version('a1').disputedPolicies).toMatchObject([{ id: 'a policy 3' }]);
     }
   });
 
@@ -36,6 +36,7 @@ describe('what the owner did before an override’s date', () => {
     });
     story.wait(7);
     expect(claim.outlook()).toEqual({ a1: 30 });
+    expect(claim.revoke().outlook()).toEqual({ a1: 'CLAIM_VETOED' });
   });
 
   it('is her first policy if the date precedes them all', () => {
@@ -114,6 +115,11 @@ describe('a thief’s version', () => {
     expect(claim.outlook()).toEqual({ a1: 21, a2: 27, b1: 21 });
     expect(['a1', 'a2'].map((name) => claim.version(name).isVoid)).toEqual([false, true]);
     expect(carried(claim, 'a2')).toEqual(willFor());
+  });
+
+  it('is not bound by a path that she had replaced', () => {
+    const story = new Story().enrol('a', 'phone', { recovery: {} }).renew('a', HERS).wait(40).renew('a', HERS);
+    expect(heir(override(story).story, 'cara').outlook().a3).toBe(70);
   });
 
   it('blocks her heir until the heirs’ own override takes effect', () => {
@@ -240,11 +246,33 @@ describe('an exclusion of heirs on day 20', () => {
     ['a theft that she reported', () => afterDeath(override(excluded()).story, 30)],
   ])('is a veto that heirs can have overridden, if it followed %s', (_, open) => {
     const claim = open();
+    expect(claim.outlook()).toEqual({ a1: 'CLAIM_VETOED' });
     expect(claim.override('phone', day(10)).outlook()).toEqual({ a1: 'CLAIM_VETOED' });
     expect(claim.version('a1')).toMatchObject({ vetoedBy: ['phone'], overriddenAt: day(130) });
     expect(claim.story.claim().approve().version('a1').vetoedBy).toEqual([]);
     claim.story.wait(90);
     expect(claim.outlook()).toEqual({ a1: 100 });
+  });
+
+  it('is no veto once a later policy has replaced it', () => {
+    const story = excluded().change('a', { recovery: {} }).stage('a', { inheritance: HIS.inheritance });
+    expect(afterDeath(story, 10).outlook()).toEqual({ a1: 'CLAIM_VETOED' });
+    expect(afterDeath(story.wait(7), 10).outlook()).toEqual({ a1: 107 });
+  });
+
+  it('is a veto only by the key that signed it', () => {
+    const story = excluded().recover('a', 'new').change('a', { recovery: {} });
+    expect(afterDeath(story, 10).version('a1').vetoedBy).toEqual(['phone']);
+  });
+
+  it('stays on a void version that was enrolled with it', () => {
+    const story = new Story()
+      .enrol('a', 'phone', { recovery: {} })
+      .wait(20)
+      .renew('a', { recovery: { heirs: false } });
+    const claim = afterDeath(story, 10).override('phone', day(10));
+    story.wait(90);
+    expect(claim.outlook()).toEqual({ a1: 80 });
   });
 
   it('hides the backup if it was hers, or fewer than q date the death before it', () => {
