@@ -19,7 +19,8 @@ import {
   timestampField,
 } from '../statements/fields.js';
 import { claimedBackup, claimedWill, unavailableBackup } from './claimed-items.js';
-import { policiesRequest, recoveredItem } from './recovered-items.js';
+
+export * from './check-up.js';
 
 /** A message sealed by HPKE, base64url. X-Wing adds 1,088 bytes more than X25519. */
 export const sealedField = base64urlUpTo(4096 + 1088);
@@ -73,88 +74,6 @@ export const commitResponse = z.object({ status: z.literal('committed') });
 /** GET /v1/push-key: the node's VAPID public key (RFC 8292), base64url, with which a browser subscribes to web push. */
 export const pushKeyResponse = z.object({ key: z.string().max(200) });
 export type PushKeyResponse = z.infer<typeof pushKeyResponse>;
-
-/**
- * The result of mailing a test code. `off`: no mail server or no address. `too-many`: the daily limit is reached.
- * `refused`: the mail server rejected it.
- */
-const MAIL_CODE_RESULTS = ['sent', 'off', 'too-many', 'refused'] as const;
-export type MailCodeResult = (typeof MAIL_CODE_RESULTS)[number];
-
-/** Maximum number of backups that one check-up asks about by id. */
-export const MAX_MISSING_BACKUPS = 16;
-
-/** POST /v1/owner/check-up */
-export const checkUpBody = z.strictObject({
-  request: envelopeTextField,
-  /** Asks for suite 2 versions too, which released clients cannot parse. */
-  withSuite2: z.literal(true).optional(),
-  /** Backups that an earlier response omitted, for `takeOvers`. Nodes before 0.12 reject it. */
-  missing: z.array(base64urlOf(16)).max(MAX_MISSING_BACKUPS).optional(),
-  policiesOf: policiesRequest.optional(),
-});
-export const checkUpResponse = z.object({
-  health: envelopeTextField,
-  /** Manifests, epoch parts and standing policies of the owner's backups. */
-  statements: z.array(envelopeTextField).max(256),
-  /** Claims on the owner's backups. */
-  claims: z
-    .array(
-      z.object({
-        claim: envelopeTextField,
-        backupId: base64urlOf(16),
-        status: z.string(),
-        openedAt: timestampField,
-        approvals: z.int().min(0),
-        releasableAt: timestampField.nullable(),
-        /** The status and date are those of an item that a former key holds. A veto that names `backupId` stops the claim. */
-        isForOtherItem: z.boolean().optional(),
-        /** The most urgent item that a former key holds and the claim can still reach, even if it is over for `backupId`. */
-        otherItem: z.object({ status: z.string(), releasableAt: timestampField.nullable() }).optional(),
-      }),
-    )
-    .max(256),
-  /** Her items that this key does not hold, and that a claim has opened or taken over. Absent if there are none. */
-  otherReleases: z
-    .array(z.object({ claimId: statementIdField, backupId: base64urlOf(16) }))
-    .max(256)
-    .optional(),
-  /** Death notices that match the owner's backups. Older nodes omit it. */
-  deaths: z
-    .array(
-      z.object({
-        /** Id of the `death-notice` statement. */
-        noticeId: statementIdField,
-        backupId: base64urlOf(16),
-        heardAt: timestampField,
-        /** Whether the owner has signed anything since. */
-        isAnswered: z.boolean(),
-      }),
-    )
-    .max(64)
-    .default([]),
-  /** Backups that a released claim has transferred from this owner key to another. */
-  takeOvers: z
-    .array(z.object({ backupId: base64urlOf(16), at: timestampField, approvals: z.int().min(0) }))
-    .max(64)
-    .default([]),
-  /** Present if the request asked for a code. */
-  mailCode: z.enum(MAIL_CODE_RESULTS).optional(),
-  /** Backups for which this node has the owner's address and a mail server. Older nodes leave it out. */
-  warnsByMail: z.array(base64urlOf(16)).max(64).optional(),
-  /** Deleted versions, each with the time from which a new claim cannot open it. Older nodes leave it out. */
-  deleted: z
-    .array(z.object({ manifestId: statementIdField, from: timestampField }))
-    .max(64)
-    .optional(),
-  recovered: z.array(recoveredItem).max(64).optional(),
-  /** Policies that `statements` omits because they do not stand. The next policy needs a higher number. */
-  voidPolicies: z
-    .array(z.object({ backupId: base64urlOf(16), number: z.int().min(0) }))
-    .max(64)
-    .optional(),
-});
-export type CheckUpResponse = z.infer<typeof checkUpResponse>;
 
 /**
  * POST /v1/statements: submits signed statements, such as votes, vetoes, policies, check-ins, deletions, owner keys,
