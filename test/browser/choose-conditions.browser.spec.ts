@@ -24,10 +24,10 @@ afterAll(async () => {
 }, 30_000);
 
 async function afterTheft(isWill: boolean) {
-  const { device, claimId, backupId } = await stealPhone(federation, time, { override: 'too early', isWill });
+  const { device, claimId } = await stealPhone(federation, time, { override: 'too early', isWill });
   const person = await Person.with(browser);
   await time.follow(person);
-  return { claimId, backupId, page: await importDeviceState(person, federation.at(1).url, device) };
+  return { claimId, page: await importDeviceState(person, federation.at(1).url, device) };
 }
 
 async function chooseCara(page: Page, screen: string): Promise<void> {
@@ -41,7 +41,7 @@ async function chooseCara(page: Page, screen: string): Promise<void> {
 }
 
 it('shows the secret and every policy, and renews the backup with the one that she picks', async () => {
-  const { page, claimId, backupId } = await afterTheft(false);
+  const { page, claimId } = await afterTheft(false);
   await goToPath(page, `/claims/${claimId}`);
   await page.getByLabel('Memorable information', { exact: true }).fill(MEMORABLE);
   await page.getByRole('button', { name: 'Open backup' }).click();
@@ -49,7 +49,7 @@ it('shows the secret and every policy, and renews the backup with the one that s
   await chooseCara(page, 'claim-choose-conditions');
   await expect(page.getByText('Backup renewed')).toBeVisible();
   await page.getByRole('link', { name: 'Finish' }).click();
-  await goToPath(page, `/backups/${backupId}/family`);
+  await goToPath(page, '/inheritance');
   await expect(page.getByText(/Cara /).first()).toBeVisible();
   await page.close();
 });

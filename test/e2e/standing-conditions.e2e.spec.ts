@@ -123,7 +123,7 @@ describe("when guardians have overridden a thief's policy", () => {
 
   it.each([
     ['she confirms that it is hers', 'version', true],
-    ['its conditions are unchanged', 'same conditions', false],
+    ['she confirms it, and its conditions are unchanged', 'same conditions', true],
   ] as const)('takes over the newer version if %s', async (_name, act, isOwnVersion) => {
     expect(await open((await overridden(act)).device, 2, isOwnVersion)).toMatchObject({ status: 'rotated' });
   });

@@ -114,12 +114,14 @@ describe('a recovered backup', () => {
     expect(await findingsOn(invented, backupId)).toEqual([]);
   });
 
-  it("offers a thief's version, marked, and still renews hers after she has looked at his", async () => {
+  it("offers a thief's version, marked, and still renews hers after she has mistaken his for it", async () => {
     const { device, backupId } = await stolen({ override: 'exact', renews: true });
     const [his, hers] = (await client.claimStatus(device)).backups;
     expect([his!.isVoid, hers!.isVoid]).toEqual([true, undefined]);
     await expect(client.recover(device, { memorable })).rejects.toMatchObject({ code: 'BACKUP_AMBIGUOUS' });
-    const first = await client.recover(device, { memorable, backup: his!.manifestId });
+    const opened = await client.recover(device, { memorable, backup: his!.manifestId });
+    expect(opened.ownership).toMatchObject({ status: 'unchanged', error: UNCONFIRMED });
+    const first = await client.recover(device, { memorable, backup: his!.manifestId, isOwnVersion: true });
     expect(namesOf(first.ownership.conditions)).toBe('Cara Thief?');
     const input = { memorable, backup: hers!.manifestId, isOwnVersion: true };
     const conditions = hersIn((await client.recover(device, input)).ownership.conditions);

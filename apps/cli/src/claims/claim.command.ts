@@ -68,7 +68,7 @@ export function addClaimCommands(program: Command, session: Session): void {
         "the owner's memorable information, or the heirs' phrase (- for stdin; prompts if omitted)",
       '--out <file>': 'new file or existing folder for the secrets; nothing is overwritten',
       '--all': 'open all your backups, or all that you inherit, into the folder --out, until the text fails on one',
-      '--own-version': 'after an override: confirm that you made this version, and keep its conditions',
+      '--own-version': 'after an override: confirm that you made this version',
       ...CONDITIONS_OPTION,
       '--keep-keys': "do not replace the owner key and the guardians' keys now",
     },

@@ -56,10 +56,7 @@ export interface RecoverInput {
   readonly backup?: string;
   /** The step after recovery; see {@link Ownership}. Defaults to `rotate`. */
   readonly afterwards?: 'rotate' | 'install' | 'nothing';
-  /**
-   * The user confirms that she made this version. Without it, a version with which an overridden key changed the
-   * conditions is opened but not renewed, and `ownership.error` is `CONDITIONS_UNCONFIRMED`.
-   */
+  /** The user confirms that she made this version. Without it, a void one that replaced another is only opened. */
   readonly isOwnVersion?: boolean;
   /** The `id` that the user has picked from `ownership.conditions`. Void or recently changed conditions need it. */
   readonly conditions?: string | undefined;

@@ -16,19 +16,21 @@ export interface OwnChoice {
 }
 
 /**
- * The conditions of the older claimable versions and of the opened one, oldest first; empty if they are all the same. Guardians
- * list an older version only if they have overridden the key that replaced it.
+ * Guardians list an older version only if they have overridden the key that replaced it. Renewing a thief's version would
+ * replace her secret for good. Nodes before 0.12 do not mark his version, so other conditions count as a sign too.
+ *
+ * @returns null if the opened version needs no confirmation; otherwise the versions' conditions if they differ, oldest first
  */
 export async function listVersionConditions(
   opened: AgreedBackup,
   listed: readonly AgreedBackup[],
   planKey: SecretBytes,
-): Promise<OfferedConditions[]> {
+): Promise<OfferedConditions[] | null> {
   const { backupId, backupVersion } = opened.manifest.body.header;
   const older = listed.filter(
     ({ manifest: { body } }) => body.header.backupId === backupId && body.header.backupVersion < backupVersion,
   );
-  if (older.length === 0) return [];
+  if (older.length === 0) return null;
   const distinct = new Map<string, OfferedConditions>();
   for (const version of [...older.reverse(), opened]) {
     const { policy } = version;
@@ -38,7 +40,8 @@ export async function listVersionConditions(
     const content = JSON.stringify([policy.body.paths, policy.body.plan && (plan ?? policy.id)]);
     distinct.set(content, offerOf(policy, plan, version === opened || isVoid(version)));
   }
-  return distinct.size > 1 || older.some(({ policy }) => policy === null) ? [...distinct.values()] : [];
+  if (distinct.size > 1) return [...distinct.values()];
+  return isVoid(opened) || older.some(({ policy }) => policy === null) ? [] : null;
 }
 
 /**
@@ -59,10 +62,11 @@ export async function settleConditions(
   if (policy?.body.signer.key === stored.ownerKey && policy.body.number > policyNumberOf(stored))
     await changeBackup(context, stored, { policy: policy.text });
   const offered = await fetchConditions(context, backupId, federationId);
-  // Renewing a version as her own confirms the conditions that were enrolled with it, unless others followed.
+  // Renewing a version as her own confirms the conditions that were enrolled with it, if they were listed with it and none followed.
   const last = offered.at(-1);
   const isConfirmed = isOwnVersion && afterwards === 'rotate' && stored.manifest === manifest.text;
-  const chosen = conditions ?? (isConfirmed && last?.isOfVersion === true ? last.id : undefined);
+  const chosen =
+    conditions ?? (isConfirmed && last?.isOfVersion === true && last.id === policy?.id ? last.id : undefined);
   if (chosen === undefined || offered.every(({ id }) => id !== chosen)) return offered;
   await signChoice(context, { backupId, federationId, conditions: chosen }, offered);
   return [];

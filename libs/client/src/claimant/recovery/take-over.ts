@@ -58,7 +58,8 @@ export interface Ownership {
   readonly error?: unknown;
   /**
    * The conditions to show with the error `CONDITIONS_UNCONFIRMED`, oldest first. If the status is `installed`, recover again with the
-   * `conditions` that the user picks. If it is `unchanged`, they belong to different versions: recover hers with `isOwnVersion`.
+   * `conditions` that the user picks. If it is `unchanged`, a thief may have made this version: recover hers with
+   * `isOwnVersion`. They are then the versions' conditions, if those are known to differ.
    */
   readonly conditions?: readonly OfferedConditions[];
 }
@@ -103,7 +104,7 @@ export async function settleOwnership(
       await changeState(context, await blindEraser(context, correct, wanted));
     if (wanted.afterwards === 'nothing') return { status: 'unchanged' };
     const ofVersions = await listUnconfirmed(correct, wanted);
-    if (ofVersions.length > 0) return { status: 'unchanged', conditions: ofVersions, error: conditionsUnconfirmed() };
+    if (ofVersions !== null) return { status: 'unchanged', conditions: ofVersions, error: conditionsUnconfirmed() };
     installed = await installOwnerKey(context, correct, wanted);
     const taken = await openOwnBackup(context, installed.backupId, claim.federation.federationId);
     // Rotating again would replace what the owner has stored since with the secrets of the released version.
@@ -138,7 +139,7 @@ async function freeLabel(context: ClientContext, backupId: BackupId, label: stri
 /** A take-over binds the device to one version, so she must first confirm one that may be a thief's. */
 async function listUnconfirmed({ guess: { claim, backup } }: CorrectGuess, wanted: TakeOverInput) {
   const hasBegun = takeOversOf(claim.stored).some(({ manifestId }) => manifestId === backup.manifest.id);
-  return wanted.isOwnVersion || hasBegun ? [] : listVersionConditions(backup, wanted.listed, wanted.planKey);
+  return wanted.isOwnVersion || hasBegun ? null : listVersionConditions(backup, wanted.listed, wanted.planKey);
 }
 
 /** Returns a state change that erases every blind that may be of the correct text, also where it was a wrong guess. */
