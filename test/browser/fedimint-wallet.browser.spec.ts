@@ -7,11 +7,11 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/glo
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { claimStatus, protectWallet } from '@wardkeep/client';
+import { claimStatus, protectWallet, recover } from '@wardkeep/client';
 import { verificationWords, type IdentityInput } from '@wardkeep/protocol/internal';
 import type { Browser, Page } from 'playwright-core';
 import encodeQR from 'qr';
-import { approve, claimAs, newIdentity, untilKnown, untilReplicated } from '../e2e/claims/index.js';
+import { approve, claimAs, newIdentity, untilKnown, untilReleasable, untilReplicated } from '../e2e/claims/index.js';
 import { RunningFederation, waitFor, type Answer } from '../e2e/harness/index.js';
 import { FEDIMINT_WALLETS } from '../vectors/fedimint-wallets.js';
 import { ROOT, runTool } from '#scripts/processes.mjs';
@@ -224,6 +224,17 @@ describe('when a wallet is created, backed up, lost and restored', () => {
     expect([firstKey, lastKey(further)]).toEqual(keys);
     await expectText('No email would warn you');
     expect(await page.getByRole('list', { name: 'Notices' }).getByRole('listitem').count()).toBe(1);
+  });
+
+  it('makes a new backup after a trial recovery elsewhere', async () => {
+    const trial = await claimAs(federation, identity, { approvedBy: [1, 2] });
+    await untilReleasable(trial);
+    await recover(trial.device, { memorable: MEMORABLE });
+    await page.reload();
+    await expectText('Another device has restored this wallet.');
+    await submit('New backup', { memorable: MEMORABLE, again: MEMORABLE });
+    await expectText('Your wallet is backed up.');
+    await expect(page.getByText('Another device has restored')).toBeDetached();
   });
 
   it('logs no error and no call of the SDK, and asks no other host', () => {

@@ -225,7 +225,7 @@ describe("when a wallet maker runs the README's examples", () => {
     await impostor.start().check();
     await next.start().restore({ invite: meta, identity, contact });
     await approve(next, identity);
-    for (const app of [next, next, phone]) await app.start().check();
+    for (const app of [next, next, phone, phone]) await app.start().check();
     expect(phone.shown).toEqual(['unprotected', 'claim', 'outdated', 'taken-over']);
     expect(impostor.shown).toEqual(['waiting', 'restore-unfinished', 'stopped']);
     expect(next).toMatchObject({ shown: ['waiting', 'restore-unfinished', 'restored'], wallets: [wallet] });

@@ -37,10 +37,10 @@ export const element = (tag, textContent, more = {}) =>
 
 const NOTICES = {
   'taken-over':
-    'Another device has restored this wallet. If it is yours, stop using this one. If not, move your money.',
+    'Another device has restored this wallet. If it is yours, use only one of the two. If not, move your money.',
   released: 'Someone has opened your backup. Unless that was you, move your money.',
   'death-notice': 'Someone has reported your death.',
-  deleted: 'Another device has deleted your backup.',
+  deleted: 'Another device has deleted your backup. Unless that was you, move your money.',
   replaced: 'Another device has changed your backup.',
   'restore-unfinished': 'A restore is not finished.',
   unprotected: 'This wallet has no backup. If no guardians are shown below, scan an invite that names some.',

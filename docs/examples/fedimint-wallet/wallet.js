@@ -35,6 +35,9 @@ async function refresh() {
   part('claim').hidden = wallet !== null || scanned.guardians === null;
   part('protect').hidden = !has('unprotected') || scanned.guardians === null;
   part('update').hidden = needsGuardians || !(has('outdated') || has('pending'));
+  const gone = notices.find((each) => each.wallet === 0 && ['taken-over', 'deleted', 'unhealthy'].includes(each.type));
+  part('anew').hidden = gone === undefined;
+  part('anew').elements.insteadOf.value = gone?.backupId ?? '';
   part('restore').hidden = !isRestoring;
   if (isRestoring) showRestore(await wardkeep.restoreWallet({ app: APP }));
 }
@@ -106,6 +109,13 @@ onSubmit('update', async ({ memorable }) => {
   return 'Your backup is up to date.';
 });
 
+onSubmit('anew', async ({ memorable, again, insteadOf }) => {
+  if (memorable !== again) throw new Error('The two entries of your memorable information differ.');
+  await wardkeep.protectWallet({ wallet: await findWallet(), memorable, insteadOf });
+  await refresh();
+  return 'Your wallet is backed up.';
+});
+
 onSubmit('claim', async (identity) => {
   await wardkeep.restoreWallet({ app: APP, invite: scanned.guardians, identity, startsAgain: true });
   scanned = { fedimint: null, guardians: null };
@@ -116,8 +126,12 @@ onSubmit('open', async ({ memorable, backup }) => {
   const step = await wardkeep.restoreWallet({ app: APP, memorable, backup });
   if (step.status !== 'restored') return showRestore(step);
   for (const { bytes } of step.others.flatMap(({ secrets }) => secrets)) bytes.wipe();
+  // Other apps keep their backups.
+  for (const { isOfOtherApp, claimId, backupId, manifestId } of [...step.wallets, ...step.others])
+    if (isOfOtherApp) await wardkeep.finishRecovery({ claimId, backupId, manifestId });
   const wallet = step.wallets.find(({ isSameApp, walletNumber }) => isSameApp && walletNumber === WALLET_NUMBER);
   if (wallet === undefined) {
+    await refresh();
     const [other] = step.wallets;
     return other?.app
       ? `Restore this backup in ${other.app}, with wallet number ${other.walletNumber}. Here it could look empty.`
