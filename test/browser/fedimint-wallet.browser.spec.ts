@@ -7,7 +7,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/glo
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { claimStatus, protectWallet, recover } from '@wardkeep/client';
+import { changeOwnerContact, claimStatus, protectWallet, recover } from '@wardkeep/client';
 import { verificationWords, type IdentityInput } from '@wardkeep/protocol/internal';
 import type { Browser, Page } from 'playwright-core';
 import encodeQR from 'qr';
@@ -253,6 +253,28 @@ it("names the app of another wallet's backup, and does not import it", async () 
   await submit('Restore', { memorable: MEMORABLE });
   await expectText('Restore this backup in Harbour Wallet, with wallet number 0.');
   expect(joins).toEqual([]);
+});
+
+it('asks which conditions are hers if the lost phone has changed them', async () => {
+  const [identity, phone] = [newIdentity(), federation.device()];
+  const wallet = { ...FEDIMINT_WALLETS[0].wallet, invites: [], app: 'Wardkeep example wallet', walletNumber: 0 };
+  const { backupId } = await protectWallet(phone, {
+    wallet,
+    invite: code,
+    identity,
+    memorable: MEMORABLE,
+    mail: 'ada@example.org',
+  });
+  await changeOwnerContact(phone, { backupId, mail: 'thief@example.org' });
+  await newDevice();
+  await paste(code);
+  await claimInPage(identity);
+  await submit('Restore', { memorable: MEMORABLE });
+  await expectText('thief@example.org');
+  await press('ada@example.org');
+  await expectText('Your conditions are saved.');
+  await submit('Update', { memorable: MEMORABLE });
+  await expectText('Your backup is up to date.');
 });
 
 describe('when the camera is missing or denied', () => {

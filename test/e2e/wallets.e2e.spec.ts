@@ -141,7 +141,9 @@ describe('protectWallet', () => {
       expect(await protectWallet(device, update)).toMatchObject({ status });
 
     const next = await approvedDevice(identity);
-    const { wallets, others } = await restored(next);
+    // She has only just named her heir, so she is asked.
+    const conditions = (await restored(next)).wallets[0]!.conditions!.at(-1)!.id;
+    const { wallets, others } = await restored(next, { conditions });
     expect([wallets, textOf(others[0]!.secrets)]).toMatchObject([[TWO], '1234']);
     expect(await noticesOf(next, TWO)).toMatchObject([{ type: 'restore-unfinished' }]);
     await finishRecovery(next, others[0]!);

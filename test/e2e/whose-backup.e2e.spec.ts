@@ -3,7 +3,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import * as client from '@wardkeep/client/internal';
 import { protectWallet, readState, restoreWallet, type ClientContext } from '@wardkeep/client/internal';
-import { EMPTY_PLAN, PUBLIC_ROUTES } from '@wardkeep/protocol/internal';
+import { backupIdField, EMPTY_PLAN, PUBLIC_ROUTES } from '@wardkeep/protocol/internal';
 import { drop, dropResponse } from '@wardkeep/testing';
 import { SharedTime } from './claims/index.js';
 import {
@@ -132,6 +132,20 @@ describe('when another device has deleted a backup', () => {
     expect(await noticesOf(device, ONE)).toEqual([]);
   });
 
+  it('shows what that device has changed before a renewal brings it back', async () => {
+    const { device, identity, backupId } = await protect({ mail: 'ada@example.org' });
+    const thief = await copyOf(device);
+    await client.changeOwnerContact(thief, { backupId, mail: 'thief@example.org' });
+    await client.deleteBackup(thief, backupId);
+    const { differences } = await client.previewRenewal(device, {
+      backupId,
+      identity,
+      memorable,
+      secrets: secretsOf(ONE),
+    });
+    expect(differences).toMatchObject([{ subject: 'deletion' }, { values: ['ada@example.org', 'thief@example.org'] }]);
+  });
+
   it('resumes a renewal on request, unless the deletion covers that too', async () => {
     const [staged, committed] = [await protect(), await protect()];
     await interruptUpdate(staged, drop(COMMIT));
@@ -209,6 +223,32 @@ describe('when she has two apps', () => {
     expect([others.map(({ isOfOtherApp }) => isOfOtherApp), remaining]).toEqual([[undefined, undefined], 0]);
     expect(await noticesOf(device)).toMatchObject(Array(3).fill({ type: 'taken-over' }));
   });
+});
+
+it('returns wallets whose conditions have just changed, and signs those of each only once she has chosen', async () => {
+  const [mail, wallet] = ['ada@example.org', { ...ONE, walletNumber: 1 }];
+  const { device, identity } = await protect({ mail });
+  await protect({ mail, identity, wallet }, device);
+  for (const { backupId } of (await readState(device)).backups)
+    await client.changeOwnerContact(device, { backupId, mail: 'thief@example.org' });
+  const next = await approvedDevice(identity);
+  const { wallets } = await restored(next);
+  const conditions = [mail, 'thief@example.org'].map((each) => ({ plan: { owner: { mail: each } } }));
+  expect(wallets).toMatchObject([wallet, ONE].map((each) => ({ ...each, conditions })));
+  const [second, first] = wallets.map(({ backupId, conditions: offered }) => ({
+    backupId,
+    conditions: offered![0]!.id,
+  }));
+
+  await restored(next, { backup: second!.backupId, conditions: second!.conditions });
+  const [notice] = await noticesOf(next, ONE, wallet);
+  expect(notice).toMatchObject({ type: 'choose-conditions', backupId: first!.backupId });
+  await fails(protectWallet(next, { wallet: ONE, memorable }), 'CONDITIONS_UNCONFIRMED');
+  await client.chooseConditions(next, { ...first!, backupId: backupIdField.parse(first!.backupId) });
+  expect(await protectWallet(next, { wallet: ONE, memorable })).toMatchObject({ status: 'updated' });
+  expect(await noticesOf(next, ONE, wallet)).toEqual([]);
+  for (const { backupId } of (await readState(next)).backups)
+    expect(await client.fetchPolicy(next, backupId)).toMatchObject(conditions[0]!);
 });
 
 describe('when the device learns late', () => {

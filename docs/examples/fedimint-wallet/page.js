@@ -42,6 +42,8 @@ const NOTICES = {
   'death-notice': 'Someone has reported your death.',
   deleted: 'Another device has deleted your backup. Unless that was you, move your money.',
   replaced: 'Another device has changed your backup.',
+  'choose-conditions': 'Someone may have changed the conditions of your backup. Which are yours?',
+  'heirs-blocked': 'Your heirs may be unable to open your backup until you update it.',
   'restore-unfinished': 'A restore is not finished.',
   unprotected: 'This wallet has no backup. If no guardians are shown below, scan an invite that names some.',
   outdated: 'Your backup is out of date.',
@@ -58,6 +60,11 @@ export function describeNotice({ type, words }) {
   if (type === 'claim') return `Someone is claiming your backup, with the words “${words.join(' ')}”.`;
   // Later releases may add types.
   return NOTICES[type] ?? `Ask a guardian about your backup (${type}).`;
+}
+
+export function describeConditions({ issuedAt, plan }) {
+  const heirs = plan?.executors.map(({ identity }) => `${identity.givenNames} ${identity.surname}`).join(', ');
+  return `Set ${dateOf(issuedAt)}. Warnings to: ${plan?.owner.mail ?? 'nobody'}. Named heirs: ${heirs || 'none'}.`;
 }
 
 export function describeRestore({ status, reason, words, approvals, approvalsNeeded, releasableAt }) {

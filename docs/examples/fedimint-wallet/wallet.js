@@ -11,7 +11,17 @@ import {
   saveWallet,
   WALLET_NUMBER,
 } from './fedimint.js';
-import { dateOf, describeError, describeNotice, describeRestore, element, onSubmit, part, report } from './page.js';
+import {
+  dateOf,
+  describeConditions,
+  describeError,
+  describeNotice,
+  describeRestore,
+  element,
+  onSubmit,
+  part,
+  report,
+} from './page.js';
 import { film, readPicture } from './scanner.js';
 
 const wardkeep = startClient();
@@ -63,6 +73,18 @@ function noticeItem(notice) {
   if (notice.type === 'claim') offer('That is not me: stop it', () => wardkeep.veto(notice), 'The claim is stopped.');
   if (notice.type === 'death-notice')
     offer('I am alive', () => wardkeep.checkIn(notice.backupId, notice.federationId), 'Your guardians were told.');
+  if (notice.type === 'choose-conditions')
+    wardkeep.fetchConditions(notice.backupId, notice.federationId).then(
+      (offered) => {
+        for (const each of offered)
+          offer(
+            describeConditions(each),
+            () => wardkeep.chooseConditions({ ...notice, conditions: each.id }),
+            'Your conditions are saved.',
+          );
+      },
+      (error) => item.append(describeError(error)),
+    );
   return item;
 }
 

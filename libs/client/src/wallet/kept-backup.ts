@@ -1,5 +1,5 @@
 /** Asks the guardians which of a wallet's backups is still this device's. */
-import { findOwnerMail, type BackupId, type FedimintWallet } from '@wardkeep/protocol/internal';
+import { findOwnerMail, parseEnvelopeOf, type BackupId, type FedimintWallet } from '@wardkeep/protocol/internal';
 import { InputError, quorumError, readState, type ClientContext, type StoredBackup } from '../internal/index.js';
 import { requireStillOwn, type Standing } from '../owner/check-up/standing.js';
 import { fetchBackupReport, withNewest } from '../owner/enrolment/latest-version.js';
@@ -16,7 +16,7 @@ export interface GoneBackup {
 
 type WalletBackup =
   /** `isReplaced`: another device has renewed it. */
-  | { readonly held: HeldWallet; readonly isReplaced: boolean }
+  | { readonly held: HeldWallet; readonly isReplaced: boolean; readonly hasConditionsToChoose: boolean }
   /** `gone` is the wallet's last backup, if it had one. */
   | { readonly held: null; readonly gone: GoneBackup | null };
 
@@ -30,7 +30,12 @@ export async function fetchWalletBackup(
   if (held === null) return { held, gone: null };
   const { federation, owner, stored } = await openOwnBackup(context, held.version.backupId, held.version.federationId);
   const { latest, standing, outcomes } = await fetchBackupReport(context, federation, owner, stored);
-  if (standing.status === 'kept') return { held, isReplaced: withNewest(stored, latest).manifest !== stored.manifest };
+  if (standing.status === 'kept')
+    return {
+      held,
+      isReplaced: withNewest(stored, latest).manifest !== stored.manifest,
+      hasConditionsToChoose: Boolean(latest?.choice),
+    };
   // An earlier backup, whose guardians may have closed since, must not keep her from making a new one.
   if (standing.status === 'unknown' && except.length === 0) {
     const { recoverThreshold, guardians } = federation.config.size;
@@ -54,9 +59,11 @@ export function requireConsent({ stored, standing }: GoneBackup, { insteadOf }: 
 /** Her recovery conditions and warning address as this device last set them. The guardians' may be a thief's. */
 export async function formerSettings(
   context: ClientContext,
-  { backupId, federationId }: StoredBackup,
+  { backupId, federationId, ownerKey, policy: signed }: StoredBackup,
   request: ProtectWalletRequest,
 ): Promise<Pick<ProtectWalletRequest, 'policy' | 'mail' | 'language'>> {
+  // She has not confirmed the conditions of a restore.
+  if (parseEnvelopeOf(signed, 'policy').body.signer.key !== ownerKey) return {};
   const { paths, plan } = await readPolicy(context, backupId, federationId);
   const policy = request.policy ?? paths.recovery;
   const mail = request.mail ?? (request.plan && findOwnerMail(request.plan)) ?? (plan && findOwnerMail(plan));

@@ -24,7 +24,7 @@ export async function openWallets(
   first: string,
   before: ClaimStatusReport,
 ): Promise<RestoredStep> {
-  const { claimId, memorable } = request;
+  const { claimId, memorable, conditions } = request;
   const app = request.app.trim();
   const claim = await getStoredClaim(context, claimId);
   const ownKeys = new Set(before.items?.flatMap(({ status, madeBy }) => (status === 'restored' ? madeBy : [])));
@@ -38,6 +38,8 @@ export async function openWallets(
     recoverReviewed(context, {
       ...{ claimId, memorable, backup },
       ...(backup === first && { isOwnVersion: request.isOwnVersion === true }),
+      // The id is that of one backup's policy, and the others ignore it.
+      ...(conditions !== undefined && { conditions }),
       mayTakeOver(secrets, { backupId, ownerKey }) {
         if (appsIn(secrets).includes(app)) ownKeys.add(ownerKey);
         const isAgreed = request.takesOver === true && backup === request.backup;
@@ -84,6 +86,7 @@ function itemOf(claimId: string, recovered: Recovered): OpenedItem {
   return {
     ...{ claimId, backupId, manifestId, label },
     ...(ownership.error !== undefined && { takeOverError: ownership.error }),
+    ...(ownership.conditions && { conditions: ownership.conditions }),
     ...(isLeft(recovered) && { isOfOtherApp: true }),
   };
 }

@@ -18,6 +18,7 @@ import {
   type DeviceState,
   type StoredEnrolment,
 } from '../internal/index.js';
+import { conditionsUnconfirmed } from '../owner/check-up/open-choice.js';
 import { enrol } from '../owner/enrol.js';
 import { findCommitted } from '../owner/enrolment/find-committed.js';
 import { isSameBackup } from '../owner/enrolment/seal-version.js';
@@ -47,7 +48,7 @@ import { renewedElsewhere, updateWallet } from './update-wallet.js';
  * await protectWallet(context, { wallet, invite: consensusMeta, identity, memorable, mail: 'anna@example.org' });
  * ```
  * @throws WrongMemorableError with the rehearsals left; InputError MEMORABLE_MISSING, MEMORABLE_UNCONFIRMED,
- *   PHRASE_UNCONFIRMED
+ *   PHRASE_UNCONFIRMED; CONDITIONS_UNCONFIRMED after a restore, until `chooseConditions`
  * @throws InputError INVITES_DROPPED; CHANGE_NOT_CONFIRMED if the backup could lose anything else; INPUT_INVALID
  * @throws RefusedError OWNER_KEY_REPLACED; InputError BACKUP_DELETED, BACKUP_NOT_FOUND: see `insteadOf`
  * @throws ProtocolError FEDIMINT_WALLET_INVALID; as `joinAndEnrol` and `rehearse`
@@ -80,6 +81,7 @@ async function protect(
   const found = pending === undefined ? first : await fetchWalletBackup(context, request.wallet);
   if (found.held === null) return enrolWallet(context, request, secret, found.gone);
   if (found.isReplaced) throw renewedElsewhere();
+  if (found.hasConditionsToChoose) throw conditionsUnconfirmed();
   const { held } = found;
   const { backupId, backupVersion } = (await updateWallet(context, held, request, secret)) ?? held.version;
   const status = before === undefined ? 'enrolled' : backupVersion === before.backupVersion ? 'unchanged' : 'updated';

@@ -4,10 +4,13 @@ import type { ClaimedBackupStatus } from '../claimant/claim-status.js';
 import type { OpenClaimInput } from '../claimant/open-claim.js';
 import type { RecoverInput } from '../claimant/recover.js';
 import type { FedimintMeta } from '../fedimint-invite.js';
+import type { OfferedConditions } from '../owner/choose-conditions.js';
 
 /** Input to `restoreWallet`. Only the first call needs `invite` and `identity`. */
 export interface RestoreWalletRequest
-  extends Pick<OpenClaimInput, 'contact' | 'admissionCode'>, Pick<RecoverInput, 'claimId' | 'backup' | 'isOwnVersion'> {
+  extends
+    Pick<OpenClaimInput, 'contact' | 'admissionCode'>,
+    Pick<RecoverInput, 'claimId' | 'backup' | 'isOwnVersion' | 'conditions'> {
   /** This app's name, as it gives it to `protectWallet`. */
   readonly app: string;
   /** A Wardkeep invite, or Fedimint consensus meta that contains one. */
@@ -29,6 +32,11 @@ export interface OpenedItem {
   readonly label: string;
   /** Set if the take-over or renewal failed, so that the lost device may still have its rights. Restoring again retries it. */
   readonly takeOverError?: unknown;
+  /**
+   * Void or recently changed conditions, none of which was signed again. Show them, and restore this `backup` again with the `id`
+   * of hers as `conditions`. If it has several versions, restore hers with `isOwnVersion` first.
+   */
+  readonly conditions?: readonly OfferedConditions[];
   /**
    * Set if it was not taken over, because another app may manage it. Ask the user, and then call `restoreWallet` with
    * `takesOver`, or `finishRecovery` to leave it. If she leaves it, a lost device keeps its rights until that app restores it.

@@ -85,11 +85,15 @@ async function prepareRenewal(context: ClientContext, asked: RenewRequest) {
   requireNotTakenOver(standing);
   const newest = withNewest(stored, latest);
   const state = await readState(context);
+  const isDeleted = isDeletedElsewhere(standing, stored);
+  // Whoever deleted it may have changed its conditions too, and she must see that before she brings them back.
+  const known = isDeleted ? stored : newest;
   const old = {
-    isDeleted: isDeletedElsewhere(standing, stored),
+    isDeleted,
+    knownPolicy: parseEnvelopeOf(known.policy, 'policy').body,
     paths: parseEnvelopeOf(newest.manifest, 'manifest').body.header.paths,
     policy: parseEnvelopeOf(newest.policy, 'policy').body,
-    plan: await readPlan(newest, owner),
+    knownPlan: await readPlan(known, owner),
     // Guardians may have committed a renewal whose response was lost.
     contents: [stored, ...state.enrolments].find(({ manifest }) => manifest === newest.manifest)?.contents,
   };
@@ -123,7 +127,7 @@ async function compareRenewal(context: ClientContext, renewal: Renewal): Promise
     ...identity,
     ...(request.memorable === null ? [] : compareMemorable(reason)),
     ...phrase,
-    ...comparePolicies(old.policy, old.plan, policy, federation),
+    ...comparePolicies(old.knownPolicy, old.knownPlan, policy, federation),
   ];
 }
 
