@@ -35,7 +35,7 @@ const expectText = (text: string | RegExp): Promise<void> => expect(page.getByTe
 const listed = (name: string): Promise<string> => page.getByRole('group', { name }).innerText();
 
 async function openAs(index: number, path = `/cases/${claimId}`): Promise<void> {
-  await page?.context().close();
+  await page?.close();
   const person = await Person.with(browser, { timezoneId: ZONES[index - 1]! });
   await time.follow(person);
   page = await signIn(person, federation.at(index), path, 'paul');
@@ -110,7 +110,7 @@ it('moves the date after the claim has ended, with a task for a guardian who nev
   await sign('Hold to move the date', 'override-move');
   const [{ since }] = (await caseOn(federation, 2, claimId)).overriddenKeys[0].revocations;
   await openAs(3, '/cases');
-  await page.getByText('override in doubt').click();
+  await page.getByRole('row').filter({ hasText: 'override in doubt' }).getByRole('link').click();
   await page.getByLabel('Its date is too early').check();
   await page.getByRole('radio', { name: 'Guardian 2' }).check();
   await reviewer.look(page, 'override-doubt');

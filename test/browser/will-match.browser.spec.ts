@@ -45,6 +45,7 @@ it('shows whom the will names and that it was renamed, and starts its wait with 
   await expect(panel.getByText('Bruno')).toBeVisible();
   await expect(panel.getByText('First enrolled, under another name')).toBeVisible();
   await expect(panel.getByText('Under this name since')).toBeVisible();
+  await expect(admin.getByText(/, named on \w+ \d/)).toBeVisible();
   await fillSecondMeeting(admin, ADA);
   await reviewer.look(admin, 'wills-match');
   await hold(admin, 'Hold to sign match');

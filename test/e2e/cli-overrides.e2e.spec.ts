@@ -127,3 +127,18 @@ it('revokes only with a confirmation', async () => {
   await untilDate(undefined);
   expect(await show(2)).toContain('revoked or lapsed');
 });
+
+it('overrides the key that a recovery has already replaced, and never her new one unasked', async () => {
+  owner = await enrolPerson(federation, { device: await time.device() });
+  const date = ['--since', iso(time.clock.now() + HOUR)];
+  await time.pass(2 * HOUR);
+  await checkIn(owner.device, owner.backupId);
+  claim = await claimAs(federation, owner.identity, { device: await time.device(), approvedBy: [1, 2] });
+  await untilReleasable(claim);
+  await recover(claim.device, owner);
+  expect((await wardkeep(override(1, ...date))).json.code).toBe('AMBIGUOUS');
+  const [, ownerKey = ''] = /Former key (\S+)/.exec(await show(1)) ?? [];
+  expect((await mustSucceed(...override(1, ...date, `--key=${ownerKey}`))).case.overrides).toMatchObject([
+    { ownerKey },
+  ]);
+});

@@ -65,7 +65,7 @@ export function defineOverrideCommand(group: Command, session: Session): void {
       ...METHOD_OPTION,
       '--since <date>': 'when someone else could first have used the key (prompts if omitted)',
       '--adopt <claim>': "inheritance: take the key and the date from this recovery's override",
-      '--key <key>': 'the owner key, as case show prints it; required if several are overridden',
+      '--key <key>': 'the owner key, as case show prints it; required for a former key, or if several are overridden',
       '--preview': 'show what the date would void, and sign nothing',
     },
     schema,
@@ -102,16 +102,19 @@ export function defineOverrideCommand(group: Command, session: Session): void {
 
 /** Selects the key that blocks the claim, or the one that guardians have begun to override. */
 function targetOf(view: CaseView, { backup, key, since }: Options): Target {
-  const { backups, wills = [] } = view;
+  const { backups, wills = [], overriddenKeys = [], formerKeys = [] } = view;
   const items = backup === undefined && backups.length > 0 ? backups : [...backups, ...wills];
   const { backupId, status, toOverride = null } = chooseBackup({ backups: items }, backup);
-  const begun = (view.overriddenKeys ?? [])
+  const begun = [...overriddenKeys, ...formerKeys.filter(({ ownerKey }) => ownerKey === key)]
     .filter(({ backupIds }) => backupIds.includes(backupId))
     .map((each) => each.toOverride ?? each);
   // After a recovery, the key in force is the owner's new one.
   const isRecovered =
-    begun.length > 0 && backups.some((each) => each.backupId === backupId && each.status === 'released');
-  const blocking = toOverride === null || isRecovered ? [] : [toOverride];
+    view.heirs === null &&
+    items.some((each) => each.backupId === backupId && ['released', 'taken-over'].includes(each.status));
+  if (isRecovered && begun.length === 0 && formerKeys.some(({ backupIds }) => backupIds.includes(backupId)))
+    throw new CliError('AMBIGUOUS', 'the claimant has taken this backup over: select a former key with --key');
+  const blocking = toOverride === null || (isRecovered && begun.length > 0) ? [] : [toOverride];
   // Only a recovery's date is new in 0.12, so other calls keep their key.
   const isPlain = key === undefined && (status === 'vetoed' || since === undefined || view.heirs !== null);
   return { backupId, scope: chooseKey(isPlain && blocking.length > 0 ? blocking : [...begun, ...blocking], key) };

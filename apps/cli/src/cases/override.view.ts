@@ -4,6 +4,7 @@ import { formatDuration, formatTime } from '../terminal/time.js';
 const ACTS: Readonly<Record<KeyAct['kind'], (backupId: string) => string>> = {
   enrolment: (id) => `enrolled backup ${id}`,
   renewal: (id) => `replaced backup ${id} with a new version`,
+  renaming: (id) => `moved backup ${id} to another name`,
   policy: (id) => `set the conditions of backup ${id}`,
   deletion: (id) => `deleted backup ${id}`,
   veto: () => 'vetoed this claim',
@@ -19,6 +20,7 @@ const EFFECTS = [
 
 const DOUBTS = Object.freeze({
   vetoStands: 'A veto of this claim stands with this date, and keeps blocking it.',
+  renamingStands: 'With this date, a backup stays under its other name, and the override leaves it out.',
   voidsNothing: 'This date voids nothing that is listed here.',
   voidsEnrolment: 'This date is before a backup was first made. If the owner made it, the date is too early.',
 });
@@ -76,9 +78,13 @@ function signatureLine({ name, guardian, since, issuedAt }: CaseView['overrides'
 }
 
 /** The overrides under a claim, and those of other claims that restrict it. */
-export function overrideLines({ overrides, overriddenKeys, otherOverrides = [] }: CaseView): string[] {
+export function overrideLines({ overrides, overriddenKeys, formerKeys = [], otherOverrides = [] }: CaseView): string[] {
   return [
     ...(overriddenKeys?.flatMap(keyLines) ?? overrides.map(signatureLine)),
+    ...formerKeys.map(
+      ({ ownerKey, backupIds, lastUsedAt }) =>
+        `  Former key ${ownerKey} of ${backupIds.join(', ')} last set conditions ${formatTime(lastUsedAt)}`,
+    ),
     ...otherOverrides.flatMap(({ claimId, ownerKey, backupIds, since, isAdoptable }) => [
       `  STOLEN KEY: case ${claimId} overrides key ${ownerKey} on ${backupIds.join(', ')} since ${formatTime(since)}`,
       ...(isAdoptable ? [`    if that blocks the rightful heirs, run: wardkeep case override --adopt=${claimId}`] : []),

@@ -3,11 +3,12 @@
  * changed her beneficiary in the morning and lost her phone at night, in another time zone than her guardians'.
  * Times are milliseconds since 1970.
  */
+import { EARLIEST_ZONE_MS } from '../decision/override-date.js';
 import { earliest, latest } from '../times.js';
 
 const HOUR = 3_600_000;
 /** A calendar day starts 14 hours before UTC in the easternmost time zone, and ends 12 hours after it in the westernmost. */
-export const DAY_ANYWHERE = { from: -14 * HOUR, to: 36 * HOUR } as const;
+const DAY_ANYWHERE = { from: -EARLIEST_ZONE_MS, to: 36 * HOUR } as const;
 /** Each guardian compares the date with its own time of acceptance, so the date keeps this distance from acts where it can. */
 const MARGIN = HOUR;
 
@@ -71,11 +72,12 @@ export const actsOnItems = <Act extends { readonly kind: string; readonly backup
     ({ kind, backupId }) => ['veto', 'other-veto', 'check-in'].includes(kind) || backupIds.includes(backupId),
   );
 
-/** Signs that a date is wrong: it leaves the claim vetoed, changes nothing, or voids even an enrolment. */
+/** Signs that a date is wrong: it leaves the claim vetoed or an item renamed, changes nothing, or voids even an enrolment. */
 export function doubtsAboutDate(acts: readonly (TimedAct & { readonly kind: string })[], since: number) {
   const voided = acts.filter((act) => effectOfDate(act, since) === 'void');
   return [
     ...(acts.some((act) => act.kind === 'veto' && !voided.includes(act)) ? (['vetoStands'] as const) : []),
+    ...(acts.some((act) => act.kind === 'renaming' && !voided.includes(act)) ? (['renamingStands'] as const) : []),
     ...(voided.length === 0 ? (['voidsNothing'] as const) : []),
     ...(voided.some(({ kind }) => kind === 'enrolment') ? (['voidsEnrolment'] as const) : []),
   ];

@@ -40,11 +40,11 @@ function Flow({ one, screen }: { readonly one: CaseView; readonly screen: CaseSc
   const backup = one.backups.find(({ manifestId }) => manifestId === id);
   if (name === 'unlock' && backup !== undefined) return <UnlockFlow one={one} backup={backup} />;
   if (name === 'will-match') return <WillMatchFlow one={one} backupId={id} />;
-  const { wills = [], overriddenKeys = [], otherOverrides = [] } = one;
+  const { wills = [], overriddenKeys = [], otherOverrides = [], formerKeys = [] } = one;
   // The flow must outlast the signature that ends its override.
   const revocable = findRevocable(overriddenKeys, id) ?? overriddenKeys.find(({ ownerKey }) => ownerKey === id) ?? null;
   if (name === 'revoke') return revocable && <RevokeFlow one={one} overridden={revocable} />;
-  const key = [...overriddenKeys, ...otherOverrides].find(
+  const key = [...overriddenKeys, ...otherOverrides, ...formerKeys].find(
     (each) => keyScreen(each) === screen && each.toOverride !== null,
   );
   const scope = (key ?? backup ?? wills.find(({ backupId }) => backupId === id))?.toOverride ?? null;

@@ -66,9 +66,11 @@ export const keyScreen = ({ ownerKey, backupIds: [first = ''] }: Pick<CaseKey, '
   `key.${ownerKey}.${first}`;
 
 /** An override outlives its claim, so the node says which of these are open. */
-function keyFlows({ overriddenKeys = [], otherOverrides = [] }: CaseView): CaseScreen[] {
+function keyFlows({ overriddenKeys = [], otherOverrides = [], formerKeys = [] }: CaseView): CaseScreen[] {
   return [
-    ...[...overriddenKeys, ...otherOverrides].flatMap((key) => when(key.toOverride !== null, keyScreen(key))),
+    ...[...overriddenKeys, ...otherOverrides, ...formerKeys].flatMap((key) =>
+      when(key.toOverride !== null, keyScreen(key)),
+    ),
     ...overriddenKeys.flatMap(({ ownerKey, mayRevoke }) => when(mayRevoke, `revoke.${ownerKey}`)),
   ];
 }

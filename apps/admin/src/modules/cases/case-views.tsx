@@ -25,7 +25,7 @@ import { HoldPanel } from './inheritance/hold-panel.js';
 import { MatchPanel } from './inheritance/match-panel.js';
 import { NamesPanel } from './inheritance/names-panel.js';
 import { RivalClaims } from './inheritance/rival-claims.js';
-import { CaseOverrides } from './overrides/case-overrides.js';
+import { CaseOverrides, FormerKeys } from './overrides/case-overrides.js';
 import { ScreenLink } from './screen-link.js';
 
 interface Props {
@@ -79,7 +79,7 @@ export function CaseOverview({ one, mayAct }: Props): React.JSX.Element {
 }
 
 const PRINTED = ['persons', 'status', 'steps', 'rivals', 'votes', 'timeline'];
-const EXCERPTS = { backups: ['overrides', 'wills', 'backups'], hold: ['hold', 'bounce'] };
+const EXCERPTS = { backups: ['overrides', 'wills', 'backups', 'formerKeys'], hold: ['hold', 'bounce'] };
 
 /** Everything that the node knows about a case, or an excerpt. */
 export function CaseDetails({
@@ -117,6 +117,7 @@ export function CaseDetails({
     overrides: <CaseOverrides one={one} />,
     wills: <CaseWills one={one} />,
     backups: (one.backups.length > 0 || one.wills === undefined) && <CaseBackups one={one} />,
+    formerKeys: <FormerKeys one={one} />,
     timeline: <CaseTimeline one={one} />,
   };
   const links =

@@ -32,7 +32,7 @@ export class CaseBackupService {
   async describeAll(
     snapshot: ClaimSnapshot,
     people: People,
-  ): Promise<Pick<CaseView, 'holdsBackup' | 'backups' | 'wills' | 'overriddenKeys' | 'otherOverrides'>> {
+  ): Promise<Pick<CaseView, 'holdsBackup' | 'backups' | 'wills' | 'overriddenKeys' | 'otherOverrides' | 'formerKeys'>> {
     const backups = await Promise.all(snapshot.backups.map((backup) => this.describe(backup, snapshot, people)));
     const wills = await this.wills.list(snapshot);
     return {

@@ -1,6 +1,12 @@
 // @tier full
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
-import { type BuiltClaim, digestField, overrideRequest, type SealedBackup } from '@wardkeep/protocol/internal';
+import {
+  type BuiltClaim,
+  digestField,
+  doubtsAboutDate,
+  overrideRequest,
+  type SealedBackup,
+} from '@wardkeep/protocol/internal';
 import { IDENTITY, keyOf, OPERATOR, START, textOf } from '../../testing/claimants.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 import { describeOnBothEngines } from '../../testing/databases.js';
@@ -81,6 +87,44 @@ describeOnBothEngines('a case about a stolen key', (databases) => {
       { kind: 'renewal', at: MISUSED, conditions: { named: [expect.stringContaining('CROOK')] } },
       { kind: 'veto', at: MISUSED + DAY },
     ]);
+  });
+
+  it('marks a renaming, and shows nothing that the key set under the new name', async () => {
+    for (const number of [4, 5]) {
+      node.clock.time += DAY;
+      await node.enrol('ada', undefined, {
+        ...leftTo(NOTARY, HEIR),
+        number,
+        backupVersion: number,
+        lookup: 'new name',
+      });
+    }
+    await approve();
+    const acts = (await history()).acts.slice(4);
+    expect(acts).toMatchObject([{ kind: 'renaming', conditions: null }]);
+    expect(doubtsAboutDate(acts, STOLEN)).toEqual([]);
+    expect(doubtsAboutDate(acts, node.clock.now())).toContain('renamingStands');
+  });
+
+  it('asks about a colleague’s override of a backup that is too long deleted to be claimed', async () => {
+    await node.sayAs('ada', 'deletion', { backupId, nonce: NOTARY });
+    node.clock.time += 40 * DAY;
+    built = await node.openClaim();
+    await approve();
+    await signAs(node.quorum[0]!, STOLEN);
+    expect((await shown()).backups.at(-1)?.unclaimable).toBe('deleted');
+    expect((await shown()).progress?.tasks).toEqual([{ kind: 'override', backupIds: [backupId] }]);
+  });
+
+  it('offers heirs exactly the earliest date that it signs', async () => {
+    const heirs = heirsOn(node);
+    const claim = await heirs.claim();
+    await heirs.certify(claim);
+    await node.votes.vote(claim.claim.id, APPROVE, OPERATOR);
+    const since = Date.parse(`${DEATH.date}T00:00+14:00`);
+    expect(await history(claim)).toMatchObject({ diedOn: DEATH.date, earliestSince: since });
+    await expect(sign({ identity: HEIR, since: since - 1 }, claim)).rejects.toMatchObject({ code: 'SINCE_INVALID' });
+    await sign({ identity: HEIR, since }, claim);
   });
 
   it('offers no date and no revocation until every guardian has upgraded', async () => {

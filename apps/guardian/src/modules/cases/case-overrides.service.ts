@@ -19,7 +19,7 @@ import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';
 import type { ClaimSnapshot, ItemSnapshot } from '../claims/status/claim-snapshot.js';
 import { OverrideRecordService } from '../claims/status/override-record.service.js';
-import { planOverride } from '../claims/voting/own-overrides.js';
+import { mayOverrideKey, planOverride } from '../claims/voting/own-overrides.js';
 import { FeatureService } from '../peers/feature.service.js';
 import { decisionOf, shownStatusOf } from './decision-views.js';
 import { KeyHistoryService } from './key-history.service.js';
@@ -44,7 +44,7 @@ export class CaseOverridesService {
   async describe(
     snapshot: ClaimSnapshot,
     self: number | undefined,
-  ): Promise<Pick<CaseView, 'overriddenKeys' | 'otherOverrides'>> {
+  ): Promise<Pick<CaseView, 'overriddenKeys' | 'otherOverrides' | 'formerKeys'>> {
     const keys = await this.listKeys(snapshot);
     const isSupported =
       keys.length > 0 && self !== undefined && (await this.features.listLacking('datedOverrides')).length === 0;
@@ -66,7 +66,9 @@ export class CaseOverridesService {
       };
     });
     const others = [...snapshot.backups, ...snapshot.wills].flatMap((item) => this.othersOn(item, snapshot, self));
+    const formerKeys = await this.listFormerKeys(snapshot, self);
     return {
+      ...(formerKeys.length > 0 && { formerKeys }),
       ...(keys.length > 0 && { overriddenKeys: mergeItems(overriddenKeys) }),
       ...(others.length > 0 && { otherOverrides: mergeItems(others) }),
     };
@@ -104,6 +106,28 @@ export class CaseOverridesService {
     const item = [...snapshot.backups, ...snapshot.wills].find((each) => each.backupId === backupId);
     if (isOver || item === undefined || self === undefined || decisionOf(snapshot, self) !== 'approve') return null;
     return { ownerKey, backupIds: planOverride(snapshot, item, self, ownerKey).backupIds };
+  }
+
+  /** The owner may notice a thief's changes only after her new key has taken over. */
+  private async listFormerKeys(
+    snapshot: ClaimSnapshot,
+    self: number | undefined,
+  ): Promise<NonNullable<CaseView['formerKeys']>> {
+    const items = new Map([...snapshot.backups, ...snapshot.wills].map((item) => [item.backupId, item]));
+    const found = [...items].flatMap(([backupId, item]) => {
+      const begun = snapshot.facts.overrides.filter((each) => each.backupId === backupId);
+      const shown = [item.row.owner_key, ...item.vetoedBy, ...begun.map(({ ownerKey }) => ownerKey)];
+      return [...new Map(item.policies.map(({ body, receivedAt }) => [body.signer.key, receivedAt]))]
+        .filter(([ownerKey]) => !shown.includes(ownerKey) && mayOverrideKey(snapshot, item, ownerKey))
+        .map(([ownerKey, lastUsedAt]) => ({
+          ownerKey,
+          lastUsedAt,
+          backupIds: [backupId],
+          toOverride: this.findScope({ backupId, ownerKey }, snapshot, self),
+        }))
+        .filter(({ toOverride }) => toOverride !== null);
+    });
+    return found.length > 0 && (await this.features.listLacking('datedOverrides')).length === 0 ? found : [];
   }
 
   /** The earliest date of each other claim's override on an item. */

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { DAY_ANYWHERE, type KeyAct, type KeyHistory } from '@wardkeep/protocol/internal';
+import { EARLIEST_ZONE_MS, type KeyAct, type KeyHistory } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';
 import { PlanService } from '../backups/policies/plan.service.js';
@@ -41,7 +41,7 @@ export class KeyHistoryService {
     return {
       acts: await this.describeActs(snapshot, ownerKey),
       isDated,
-      earliestSince: death === undefined ? null : Date.parse(death.date) + (isDated ? DAY_ANYWHERE.from : 0),
+      earliestSince: death === undefined ? null : Date.parse(death.date) - (isDated ? EARLIEST_ZONE_MS : 0),
       diedOn: death?.date ?? null,
       now: this.clock.now(),
     };
@@ -55,7 +55,13 @@ export class KeyHistoryService {
       (row) => (ids.has(row.backup_id) || row.claim_id === claim.claim_id) && !isUnreadable(row),
     );
     const byId = new Map(rows.map((row) => [row.id, row]));
-    return rows.flatMap((row) => findAct(row, claim.claim_id, byId) ?? []).sort((a, b) => a.at - b.at);
+    const renamed = new Map(
+      [...backups, ...wills].flatMap(({ backupId, renamedAt }) => (renamedAt === null ? [] : [[backupId, renamedAt]])),
+    );
+    return rows
+      .flatMap((row) => findAct(row, claim.claim_id, byId) ?? [])
+      .flatMap((act) => upToRenaming(act, renamed.get(act.backupId)))
+      .sort((a, b) => a.at - b.at);
   }
 
   private async describeActs(snapshot: ClaimSnapshot, ownerKey: string): Promise<KeyAct[]> {
@@ -82,6 +88,13 @@ export class KeyHistoryService {
     const contact = plan === null ? '' : contactOf(plan.owner);
     return { named, contact: contact === '' ? null : contact, delaySeconds: body.paths.recovery?.delaySeconds ?? null };
   }
+}
+
+/** What followed a renaming stands or falls with it, and its contact details could reveal the new name. */
+function upToRenaming(act: Act, renamedAt: number | undefined): Act[] {
+  if (renamedAt === undefined || act.at < renamedAt || !['renewal', 'policy', 'deletion'].includes(act.kind))
+    return [act];
+  return act.kind === 'renewal' && act.at === renamedAt ? [{ ...act, kind: 'renaming', policy: undefined }] : [];
 }
 
 /** Dates each statement as the rules do. A policy that came with a version is part of that version's commit. */

@@ -55,10 +55,19 @@ export const otherOverride = z.object({
 });
 export type OtherOverride = ReadonlyView<z.infer<typeof otherOverride>>;
 
+/** A key that a recovery has replaced on one item, and that is not overridden for this claim. Conditions that it signed can still bind. */
+export const formerKey = z.object({
+  ownerKey: z.string(),
+  backupIds: z.array(idText),
+  /** When it last set conditions. */
+  lastUsedAt: timestampField,
+  toOverride,
+});
+
 const keyAct = z.object({
   id: idText,
   /** `veto` is a veto of this claim. */
-  kind: z.enum(['enrolment', 'renewal', 'policy', 'deletion', 'veto', 'other-veto', 'check-in']),
+  kind: z.enum(['enrolment', 'renewal', 'renaming', 'policy', 'deletion', 'veto', 'other-veto', 'check-in']),
   backupId: idText,
   /** Guardians accepted it between `notBefore` and `notAfter`. `at` is its signed time, kept within those bounds. */
   at: timestampField,

@@ -7,7 +7,7 @@ import { CLAIM_STATUSES } from '../../decision/status/claim-state.js';
 import { caseBackup } from './case-backup.js';
 import { identityView, nameView } from './case-names.js';
 import { objectionView } from './case-objections.js';
-import { caseKey, otherOverride } from './case-overrides.js';
+import { caseKey, formerKey, otherOverride } from './case-overrides.js';
 import { idText, type ReadonlyView } from './view.js';
 import { caseWill } from './case-will.js';
 import { OTHER_PERSON_FINDINGS } from '../../statements/inheritance.js';
@@ -191,6 +191,7 @@ export const caseView = caseSummary.extend({
   /** Where the overrides under this claim stand; absent if there are none. */
   overriddenKeys: z.array(caseKey).optional(),
   otherOverrides: z.array(otherOverride).optional(),
+  formerKeys: z.array(formerKey).optional(),
   vetoes: z.array(z.object({ id: idText, backupId: idText, issuedAt: timestampField })),
   equivocations: z.array(
     z.object({

@@ -1,5 +1,5 @@
 import { Alert, Text } from '@mantine/core';
-import { type CaseView, type KeyHistory, LIMITS } from '@wardkeep/protocol/internal';
+import { type CaseView, isBeyondOverride, type KeyHistory, LIMITS } from '@wardkeep/protocol/internal';
 import { ErrorNotice, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -18,16 +18,25 @@ interface Props {
 const isAbout = (override: KeyScope, { ownerKey, backupIds: [chosen] }: KeyScope): boolean =>
   override.ownerKey === ownerKey && override.backupIds.some((id) => id === chosen);
 
-function OverrideEffect({ one, scope, isDated }: Props & { readonly isDated: boolean }): React.JSX.Element {
+function OverrideEffect({
+  one,
+  scope,
+  isDated,
+  since,
+}: Props & { readonly isDated: boolean; readonly since: number | null }): React.JSX.Element {
   const { t } = useTranslation();
   const seconds = one.heirs === null ? LIMITS.overrideSeconds : LIMITS.overrideForHeirsSeconds;
   const time = useFormat().duration(seconds * 1000);
+  const beyond = [...one.backups, ...(one.wills ?? [])].filter(({ renamedAt = null }) =>
+    isBeyondOverride({ renamedAt }, since ?? undefined),
+  );
+  const others = scope.backupIds.slice(1).filter((id) => beyond.every(({ backupId }) => backupId !== id));
   return (
     <>
       <Text>
         {t('override.text', { time })} {isDated ? t('override.restricts') : null}
       </Text>
-      {scope.backupIds.slice(1).map((id) => (
+      {others.map((id) => (
         <Text key={id} fw={600}>
           {t('override.also', { id: id.slice(0, 8) })}
         </Text>
@@ -84,7 +93,7 @@ function OverrideSteps(props: Props): React.JSX.Element {
   const { history, error } = useKeyHistory(one.claimId, scope);
   const date = useOverrideDate(props, history);
   const overridden = one.overriddenKeys?.find((each) => isAbout(each, scope));
-  const effect = <OverrideEffect {...props} isDated={history?.isDated === true} />;
+  const effect = <OverrideEffect {...props} isDated={history?.isDated === true} since={date.since} />;
   const meeting = useSecondMeeting(one, backupIds, {
     title: t('override.open'),
     content: (

@@ -91,3 +91,22 @@ export function OtherOverrides({ one }: Props): React.JSX.Element {
     </>
   );
 }
+
+/** Leads to the override of a key that a recovery has already replaced. */
+export function FormerKeys({ one: { formerKeys } }: Props): React.JSX.Element | null {
+  const { t } = useTranslation();
+  const format = useFormat();
+  if (formerKeys === undefined) return null;
+  return (
+    <SectionCard title={t('override.former')} text={t('override.formerText')}>
+      {formerKeys.map((each) => (
+        <Group key={keyScreen(each)} justify="space-between">
+          <Text size="sm">
+            {t('override.formerKey', { id: shortIds(each.backupIds), date: format.date(each.lastUsedAt) })}
+          </Text>
+          <ScreenLink to={keyScreen(each)} label={t('override.formerOpen')} />
+        </Group>
+      ))}
+    </SectionCard>
+  );
+}
