@@ -97,16 +97,8 @@ export {
 } from './owner/inspect-vault-shares.js';
 export { joinAndEnrol } from './owner/join-and-enrol.js';
 export type { BeneficiaryEffects } from './owner/life-events/beneficiary-effects.js';
-export {
-  previewBeneficiaryChange,
-  type BeneficiaryChange,
-  type BeneficiaryPreview,
-} from './owner/life-events/change-beneficiaries.js';
-export {
-  prepareInheritance,
-  type InheritanceRequest,
-  type PreparedInheritance,
-} from './owner/life-events/leave-backup.js';
+export type { BeneficiaryChange, BeneficiaryPreview } from './owner/life-events/change-beneficiaries.js';
+export type { InheritanceRequest, PreparedInheritance } from './owner/life-events/leave-backup.js';
 export {
   endNameChange,
   listNameChanges,
@@ -115,6 +107,7 @@ export {
 } from './owner/life-events/name-change.js';
 export { ownerDefaults, type OwnerDefaults, type OwnerDefaultsRequest } from './owner/life-events/owner-defaults.js';
 export type { NameChange } from './owner/life-events/same-person.js';
+export { prepareInheritance, previewBeneficiaryChange } from './on-demand.js';
 export { nameExecutors, type ExecutorInput, type NamedExecutors } from './owner/name-executors.js';
 export { rehearse, type RehearsalRequest, type RehearsalResult } from './owner/rehearse.js';
 export { testSecretPhrase, type SecretPhraseMatch, type SecretPhraseTest } from './owner/test-secret-phrase.js';
@@ -159,9 +152,7 @@ export { joinClaim, type ClaimJoined, type JoinClaimInput } from './executor/joi
 export { joinStatus, type JoinStatusReport } from './executor/join-status.js';
 
 // Fedimint wallets
-export { checkWallets } from './wallet/check-wallets.js';
+export { checkWallets, protectWallet, restoreWallet } from './on-demand.js';
 export type { WalletNotice } from './wallet/notices.js';
-export { protectWallet } from './wallet/protect-wallet.js';
 export type { ProtectedWallet, ProtectWalletRequest } from './wallet/protection.js';
 export type { RestoredWallet, RestoreWalletRequest, WalletRestore } from './wallet/restoration.js';
-export { restoreWallet } from './wallet/restore-wallet.js';

@@ -11,11 +11,7 @@ import { InputError, openFederation, type ClientContext } from '../internal/inde
 import { join as joinFederation } from '../join.js';
 import type { EnrolRequest } from '../owner/enrol.js';
 import { joinAndEnrol as joinAndEnrolSecret } from '../owner/join-and-enrol.js';
-import type { BeneficiaryChange } from '../owner/life-events/change-beneficiaries.js';
-import type { InheritanceRequest } from '../owner/life-events/leave-backup.js';
 import { refreshFederation as refreshMembership } from '../refresh-federation.js';
-import type { ProtectWalletRequest } from '../wallet/protection.js';
-import type { RestoreWalletRequest } from '../wallet/restoration.js';
 import { federationView, membershipView, type FoundFederationView } from './federation-view.js';
 import type { BrowserStore } from './store/browser-store.js';
 import { deviceOverview } from './views.js';
@@ -42,6 +38,7 @@ export {
   previewRenewal as previewRotation,
   renew as rotateChecked,
 } from '../owner/changes/renew.js';
+import { onDemand } from '../on-demand.js';
 export { checkInForOwner } from '../owner/check-in-for-owner.js';
 export { checkIn } from '../owner/check-in.js';
 export { checkUp } from '../owner/check-up.js';
@@ -117,19 +114,7 @@ export async function recover(context: WorkerContext, input: RecoverInput): Prom
   return { ...recovered, secrets: [] };
 }
 
-const onDemand = () => import('./on-demand.js');
-
-export const previewBeneficiaryChange = async (context: WorkerContext, request: BeneficiaryChange) =>
-  (await onDemand()).previewBeneficiaryChange(context, request);
-
-export const prepareInheritance = async (context: WorkerContext, request: InheritanceRequest) =>
-  (await onDemand()).prepareInheritance(context, request);
-
-export const protectWallet = async (context: WorkerContext, request: ProtectWalletRequest) =>
-  (await onDemand()).protectWallet(context, request);
-
-export const restoreWallet = async (context: WorkerContext, request: RestoreWalletRequest) =>
-  (await onDemand()).restoreWallet(context, request);
+export { prepareInheritance, previewBeneficiaryChange, protectWallet, restoreWallet } from '../on-demand.js';
 
 export const checkWallets = async (context: WorkerContext, wallets: readonly FedimintWallet[]) =>
   (await onDemand()).checkWalletsWith(context, wallets, context.withLock);

@@ -1,3 +1,4 @@
+/** The rejection that follows a meeting with the supposed deceased (docs/protocol/inheritance.md). */
 import type { VoteReason } from '../statements/claims.js';
 
 /**

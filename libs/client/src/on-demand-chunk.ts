@@ -1,0 +1,6 @@
+/** The code behind `on-demand.ts`. It is one module, because with several, bundlers split the rest into chunks that compress worse. */
+export { previewBeneficiaryChange } from './owner/life-events/change-beneficiaries.js';
+export { prepareInheritance } from './owner/life-events/leave-backup.js';
+export { checkWallets, checkWalletsWith } from './wallet/check-wallets.js';
+export { protectWallet } from './wallet/protect-wallet.js';
+export { restoreWallet } from './wallet/restore-wallet.js';
