@@ -139,8 +139,8 @@ describe('when the founders are replaced in two reshares', () => {
     await life.pass(10);
     await robbed.change(willFor('thief', 365), diedAt - DAY);
     claims = {
-      locked: await locked.claim('heir'),
-      robbed: await robbed.claim('heir'),
+      locked: await locked.claim('heir', diedAt),
+      robbed: await robbed.claim('heir', diedAt),
       certified: waiting,
       lapsed: early,
     };

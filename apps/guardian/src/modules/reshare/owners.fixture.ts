@@ -220,7 +220,7 @@ export class Owner {
    *
    * @param executor - The claimant's identity; when left out, the owner recovers.
    */
-  async claim(executor?: string): Promise<Claim> {
+  async claim(executor?: string, diedAt = this.life.clock.now()): Promise<Claim> {
     const { life, sealed, backupId } = this;
     const { current: config } = await this.#membership();
     const identity = this.#identity;
@@ -230,7 +230,7 @@ export class Owner {
     await this.#onEach((node) => node.get(ClaimIntakeService).open({ claim: text, parcels: [...built.parcels] }));
     const approvers = life.guardians.slice(1);
     const { death: _death, ...approval } = APPROVE;
-    const death = { ...DEATH, names: [identity], date: '2020-01-01' };
+    const death = { ...DEATH, names: [identity], date: new Date(diedAt).toISOString().slice(0, 10) };
     const vote = executor === undefined ? { ...approval, identity } : { ...approval, death };
     for (const node of approvers) await node.get(VoteService).vote(claimId, vote, OPERATOR);
     const standingOn = (node: FederationNode) => node.get(ClaimStatusService).get(node.get(Database), claimId);
