@@ -4,7 +4,15 @@ import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';
 import { MEMORABLE, stealPhone } from '../e2e/claims/stolen-phone.js';
 import { RunningFederation } from '../e2e/harness/index.js';
-import { BrowserTime, goToPath, importDeviceState, launchChromium, Person, Reviewer } from './harness/index.js';
+import {
+  BrowserTime,
+  finishRestoring,
+  goToPath,
+  importDeviceState,
+  launchChromium,
+  Person,
+  Reviewer,
+} from './harness/index.js';
 
 const reviewer = new Reviewer();
 let browser: Browser;
@@ -45,10 +53,10 @@ it('shows the secret and every policy, and renews the backup with the one that s
   await goToPath(page, `/claims/${claimId}`);
   await page.getByLabel('Memorable information', { exact: true }).fill(MEMORABLE);
   await page.getByRole('button', { name: 'Open backup' }).click();
-  await page.getByRole('button', { name: 'Show', exact: true }).click();
+  await expect(page.getByRole('button', { name: 'Save as file' })).toBeVisible();
   await chooseCara(page, 'claim-choose-conditions');
   await expect(page.getByText('Backup renewed')).toBeVisible();
-  await page.getByRole('link', { name: 'Finish' }).click();
+  await finishRestoring(page);
   await goToPath(page, '/inheritance');
   await expect(page.getByText(/Cara /).first()).toBeVisible();
   await page.close();

@@ -43,10 +43,12 @@ describe('when a claim is shown', () => {
     expect(linesOf(version(1, 1, true))).toMatch(/claim recover --memorable-file F --out F$/);
   });
 
-  it('lists several versions by date and device, and marks the default', () => {
-    const lines = linesOf(version(2, 2, false), version(1, 1, true));
-    expect(lines).toMatch(/manifest-2: version 2 of 2 Jan 2031.*, made by device 2\n/);
-    expect(lines).toMatch(/manifest-1: version 1 of 1 Jan 2031.*, made by device 1 \(default\)\n/);
+  it('lists several versions by date and device, and marks void ones', () => {
+    const lines = linesOf({ ...version(2, 2, false), isVoid: true }, version(1, 1, false));
+    expect(lines).toMatch(
+      /manifest-2: version 2 of 2 Jan 2031.*, made by device 2, when someone else may have had it\n/,
+    );
+    expect(lines).toMatch(/manifest-1: version 1 of 1 Jan 2031.*, made by device 1\n/);
     expect(linesOf(version(2, 1, false), version(1, 1, false))).toMatch(/claim recover --backup ID --memorable-file/);
   });
 });

@@ -285,12 +285,12 @@ describe.each(EPOCHS)('when a claimant recovers in %s', (_name, build) => {
     expect(requestsTo('/v1/attempts/ticket')).toBe(0);
     expect((await runRecover(MEMORABLE, { backup: first.manifest.id })).backupVersion).toBe(1);
 
-    // A thief installed a new owner key through a claim and renewed the backup with it: the choice is unambiguous.
+    // Another key made the newer version. It may be a thief's, or hers from before the theft.
     list(await sealFor(federation, 'of a thief', generateSigningKeyPair(systemRng), first));
-    expect((await runRecover()).manifestId).toBe(first.manifest.id);
+    await expect(runRecover()).rejects.toMatchObject({ code: 'BACKUP_AMBIGUOUS' });
     expect((await claimStatus(device())).backups.map(({ isMeant, device: by }) => [isMeant, by])).toEqual([
       [false, 2],
-      [true, 1],
+      [false, 1],
     ]);
   });
 

@@ -1,9 +1,17 @@
 // @tier ci
 import { beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { cryptoReady, fromUtf8, generateSigningKeyPair, systemRng, type SigningKey } from '@wardkeep/crypto/internal';
-import { openOwnPlan, parseEnvelopeOf, planKeyOf, signStatement, verifyOwnerKey } from '@wardkeep/protocol/internal';
+import {
+  EMPTY_PLAN,
+  openOwnPlan,
+  parseEnvelopeOf,
+  planKeyOf,
+  signStatement,
+  verifyOwnerKey,
+  withOwnerContact,
+} from '@wardkeep/protocol/internal';
 import { drop, EPOCHS, problem, type Fault } from '@wardkeep/testing';
-import { changeOwnerContact } from '../../owner/change-owner-contact.js';
+import { changePolicy } from '../../owner/change-policy.js';
 import { checkIn } from '../../owner/check-in.js';
 import { changeState, readState, type DeviceStore } from '../../internal/index.js';
 import { deviceOf } from '../../epoch-transition.fixture.js';
@@ -70,7 +78,8 @@ describe.each(EPOCHS)('when a recovered backup is taken over in %s', (_name, bui
     const words = [...stored!.words!, ...Array.from({ length: 64 }, () => old.text)];
     await changeState(device, (state) => ({ ...state, backups: [{ ...stored!, words }] }));
     await checkIn(device, backupId);
-    await changeOwnerContact(device, { backupId, mail: 'anna@example.org' });
+    const plan = withOwnerContact(EMPTY_PLAN, { mail: 'anna@example.org' });
+    await changePolicy(device, { backupId, paths: { recovery: {} }, plan });
 
     const policy = parseEnvelopeOf((await readState({ store })).backups[0]!.policy, 'policy').body;
     const bundlePlanKey = planKeyOf(formerKey, backupId);
