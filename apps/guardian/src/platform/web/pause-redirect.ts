@@ -1,4 +1,4 @@
-import { PAUSE_PATH } from '@wardkeep/protocol/internal';
+import { PAUSE_PAGE_PATH } from '@wardkeep/protocol/internal';
 import type { RequestHandler } from 'express';
 import { contextOf } from '../http/request-context.js';
 
@@ -10,6 +10,6 @@ export const PAUSE_QUERY = 'pause';
  */
 export const pauseRedirect: RequestHandler = (request, response, next) => {
   const isLink = request.method === 'GET' && request.path === '/' && Object.hasOwn(request.query, PAUSE_QUERY);
-  if (isLink && contextOf(request).listener === 'public') response.redirect(`.${PAUSE_PATH}`);
+  if (isLink && contextOf(request).listener === 'public') response.redirect(`.${PAUSE_PAGE_PATH}`);
   else next();
 };

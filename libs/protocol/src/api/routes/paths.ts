@@ -3,5 +3,6 @@ export const LIVENESS_PATH = '/health/live';
 export const PORTAL_PATH = '/v1/portal';
 export const PUSH_KEY_PATH = '/v1/push-key';
 export const PAUSE_PATH = '/v1/pause';
+export const PAUSE_PAGE_PATH = '/v1/pause-page';
 export const PAUSE_STATUS_PATH = '/v1/pause/status';
 export const YEARLY_OFF_PATH = '/v1/yearly-mail/off';

@@ -3,7 +3,7 @@ import * as z from 'zod';
 import { timestampField } from '../../statements/fields.js';
 import { ANYONE } from './access.js';
 import type { RouteTable } from './declaration.js';
-import { PAUSE_PATH, PAUSE_STATUS_PATH } from './paths.js';
+import { PAUSE_PAGE_PATH, PAUSE_PATH, PAUSE_STATUS_PATH } from './paths.js';
 
 const pauseRequest = z.strictObject({ token: z.string().max(256) });
 export type PauseRequest = z.infer<typeof pauseRequest>;
@@ -32,7 +32,7 @@ export type PauseResponse = z.infer<typeof pauseResponse>;
 export const PAUSE_API = {
   pausePage: {
     method: 'GET',
-    path: PAUSE_PATH,
+    path: PAUSE_PAGE_PATH,
     summary: 'Get the page on which an owner pauses a claim',
     access: ANYONE,
     mediaTypes: ['text/html'],
