@@ -33,7 +33,8 @@ const en = {
   buttons: { open: 'Pause the claim', unconfirmed: 'Try again', again: 'Alert my guardians' },
   opened:
     'This claim has already opened a backup under your name. If that was not you, move your funds or change the secret now.',
-  words: (words: string): string => `Your guardians know this claim by these words: ${words}.`,
+  words: (words: string): string =>
+    `If the claim is not yours, say that first when you call. Guardians can find it by these words: ${words}.`,
   device: 'If a device still holds your backup, open Wardkeep there and stop the claim yourself.',
   call: (needed: number, total: number, rejected: number): string =>
     `Otherwise, ${needed} of your ${total} guardians must reject it. Rejections so far: ${rejected}. Call them, and have your ID ready:`,
@@ -75,7 +76,8 @@ const es: typeof en = {
   buttons: { open: 'Pausar la solicitud', unconfirmed: 'Intentar de nuevo', again: 'Avisar a mis guardianes' },
   opened:
     'Esta solicitud ya ha abierto una copia de seguridad a su nombre. Si no fue usted, mueva sus fondos o cambie el secreto ahora.',
-  words: (words) => `Sus guardianes conocen esta solicitud por estas palabras: ${words}.`,
+  words: (words) =>
+    `Si la solicitud no es suya, dígalo nada más llamar. Los guardianes pueden encontrarla por estas palabras: ${words}.`,
   device: 'Si aún tiene un dispositivo con su copia de seguridad, abra Wardkeep en él y detenga la solicitud.',
   call: (needed, total, rejected) =>
     `Si no, hace falta el rechazo de ${needed} de sus ${total} guardianes. Rechazos hasta ahora: ${rejected}. Llámelos con su documento de identidad a mano:`,
