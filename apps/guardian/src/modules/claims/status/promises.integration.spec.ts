@@ -13,6 +13,8 @@ import { idOf, RENEWAL, startOwnerNode, type OwnerNode } from './owner-node.fixt
 
 const PAPERS = { identity: IDENTITY, method: 'in-person' as const, documents: ['passport'] };
 
+const REPLACED = 'ada@example.org: Wardkeep: A backup of yours was replaced';
+
 describeOnBothEngines('when a node derives an owner’s state from its records', (databases) => {
   let mail: MailingNode;
   let node: RecoveryNode;
@@ -213,7 +215,7 @@ describeOnBothEngines('when a node derives an owner’s state from its records',
         await node.approve(claim.id, 0);
       },
     ],
-  ])('warns the owner once more when %s starts a recovery’s wait again', async (_name, restart) => {
+  ])('warns the owner once more when %s starts a recovery’s wait again', async (name, restart) => {
     const warning = 'ada@example.org: Wardkeep: Your guardians have approved a recovery';
     await mail.start();
     const built = await node.openClaim();
@@ -221,7 +223,7 @@ describeOnBothEngines('when a node derives an owner’s state from its records',
     expect(await mail.later(1000)).toContain(warning);
     node.clock.time += 1000;
     await restart(built);
-    expect(await mail.later(1000)).toEqual([warning]);
+    expect(await mail.later(1000)).toEqual(name === 'a fresh start' ? [REPLACED, warning] : [warning]);
     expect(await mail.later(1000)).toEqual([]);
   });
 
@@ -236,7 +238,7 @@ describeOnBothEngines('when a node derives an owner’s state from its records',
     await mail.later(1000);
     node.clock.time += 1000;
     await node.enrol('ada', {}, { ...choices, ...RENEWAL });
-    expect(await mail.later(1000)).toEqual([]);
+    expect(await mail.later(1000)).toEqual([REPLACED]);
     await node.sayAs('ada', 'deletion', { backupId: idOf(first), nonce: 'A'.repeat(43) });
     await mail.later(31 * DAY);
     const revived = await node.enrol('ada', {}, { ...choices, backupVersion: 3, number: 3 });
@@ -244,7 +246,9 @@ describeOnBothEngines('when a node derives an owner’s state from its records',
     await node.sweeper.sweep();
     await mail.settle();
     const day = new Date(node.clock.now() + 14 * DAY).getUTCDate();
-    const hers = server.mails.filter((each) => headerOf(each, 'To') === 'ada@example.org');
+    const hers = server.mails.filter(
+      (each) => headerOf(each, 'To') === 'ada@example.org' && !each.includes('was replaced'),
+    );
     expect(hers.map((each) => each.replaceAll(/=\r?\n/g, ''))).toEqual([
       expect.stringMatching(`claimant from \\D*${day}\\b`),
     ]);
@@ -308,7 +312,7 @@ describeOnBothEngines('when a node derives an owner’s state from its records',
       await node.takeAs(index, 'release', { ...wanted, requestId: id, certificate: [id], sealedDigest: id });
     }
     expect(await ada.statusesShown()).toEqual(['released']);
-    expect(await mail.later(0)).toEqual(['ada@example.org: Wardkeep: Your backup was released']);
+    expect(await mail.later(0)).toEqual([REPLACED, 'ada@example.org: Wardkeep: Your backup was released']);
     expect((await node.standing.getClaim(built.claim.id)).status).toBe('released');
     for (let week = 0; week < 5; week++) expect(await mail.later(6 * DAY)).toEqual([]);
   });
