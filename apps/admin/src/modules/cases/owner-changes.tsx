@@ -42,11 +42,11 @@ export function OwnerChanges({ backup }: { readonly backup: CaseBackup }): React
             {named.map((each, at) => (
               <List.Item key={each.digest}>
                 {each.identity?.display ?? t('match.namedUnknown', { number: at + 1 })}
-                {each.namedAt === undefined ? null : `, ${t('changes.namedAt', { date: format.date(each.namedAt) })}`}
-                {each.isSuspect === true ? <strong> ({t('changes.suspect')})</strong> : null}
                 {each.change === undefined || each.isSuspect === true ? null : (
                   <strong> ({t(`changes.people.${each.change}`)})</strong>
                 )}
+                {each.namedAt === undefined ? null : `, ${t('changes.namedAt', { date: format.date(each.namedAt) })}`}
+                {each.isSuspect === true ? <strong> ({t('changes.suspect')})</strong> : null}
               </List.Item>
             ))}
           </List>
