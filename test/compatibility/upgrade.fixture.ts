@@ -128,6 +128,19 @@ function testUpgradeFrom(name: string, commit: string): void {
       );
     });
 
+    if (upgraded === 1)
+      it('lets the upgraded guardian pause a claim, and the others go on replicating', async () => {
+        const owner = await enrol(clients.old);
+        const state = await claim(clients.old, owner);
+        const { claimId } = await clients.old.run('claim', 'status', '--wait', '--state', state);
+        await federation.at(1).post(`/admin/v1/cases/${claimId}/pause`, {});
+        const guess = ['--memorable-file', clients.old.file(owner.memorable), '--out', clients.old.newPath()];
+        expect(await clients.old.attempt('claim', 'recover', '--state', state, ...guess)).toMatchObject({
+          code: 'DELAY_NOT_OVER',
+        });
+        expect(await clients.old.recover(await claim(clients.old, owner), owner.memorable)).toEqual(owner.secrets);
+      });
+
     if (formats?.fedimintWallet !== undefined)
       it('lets the new library update a wallet of the old one, which then recognises and restores it', async () => {
         const { wallet, memorable } = WALLETS.updating;

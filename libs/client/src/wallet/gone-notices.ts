@@ -4,7 +4,7 @@ import { median, type DeviceState, type StoredBackup } from '../internal/index.j
 import { findHeld, findWalletBackup } from './held-wallet.js';
 import type { WalletNotice } from './notices.js';
 
-type GoneNotice = Extract<WalletNotice, { type: 'taken-over' | 'deleted' | 'unhealthy' }>;
+type GoneNotice = WalletNotice & { type: 'taken-over' | 'deleted' | 'unhealthy' };
 
 export const isGone = (notice: WalletNotice): notice is GoneNotice =>
   notice.type === 'taken-over' || notice.type === 'deleted' || (notice.type === 'unhealthy' && notice.isLost === true);

@@ -18,13 +18,11 @@ type BackupNotice =
       releasableAt: number | null;
     }
   /** Another device now owns the backup, or has opened it. Unless that was the user, she should move her funds. */
-  | { type: 'taken-over'; at?: number; wallet?: number }
-  | { type: 'released' }
+  | { type: 'taken-over' | 'released'; at?: number; wallet?: number }
   /** Someone has reported her death. `checkIn` refutes it. */
   | { type: 'death-notice'; answerBy: number }
   /** Another device with the same owner key has deleted or renewed the backup. */
-  | { type: 'deleted'; wallet?: number }
-  | { type: 'replaced' }
+  | { type: 'deleted' | 'replaced'; wallet?: number }
   /** A restore made the guardians forget her deletion, or her last change of conditions. She must repeat it. */
   | { type: 'forgotten' }
   /** A thief may have changed the conditions of a restored item. Show `fetchConditions`, then call `chooseConditions`. */

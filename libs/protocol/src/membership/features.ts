@@ -1,4 +1,4 @@
-/** Features that need every guardian, because earlier releases reject their statements (docs/protocol/statements.md). */
+/** Features that wait for other guardians to upgrade, because earlier releases reject their statements (docs/protocol/statements.md). */
 
 /** The first release with each feature, as major and minor version. */
 const FIRST_RELEASES = {

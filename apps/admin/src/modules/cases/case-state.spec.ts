@@ -43,6 +43,6 @@ describe('when a case is shown', () => {
     expect(Object.keys(conditions)).toHaveLength(10);
     for (const texts of [en.status, en.case.meaning])
       expect(Object.keys(texts)).toEqual(expect.arrayContaining([...CASE_STAGES]));
-    for (const texts of [en.task.badge, en.task.text]) expect(Object.keys(texts)).toEqual([...CASE_TASKS]);
+    for (const texts of [en.task.badge, en.task.text]) expect(new Set(Object.keys(texts))).toEqual(new Set(CASE_TASKS));
   });
 });

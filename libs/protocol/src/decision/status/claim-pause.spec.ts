@@ -148,7 +148,8 @@ describe('rejections of a claim that has opened an item', () => {
 });
 
 describe('pauseLastsUntil', () => {
-  const until = (claim: Claim) => dayOf(pauseLastsUntil(claim.derive().state, claim.derive().versions, claim.story.now));
+  const until = (claim: Claim) =>
+    dayOf(pauseLastsUntil(claim.derive().state, claim.derive().versions, claim.story.now));
 
   it('is the first date of an unexpired item, and at most a week ahead', () => {
     const claim = pause(0, recovery());
@@ -183,7 +184,11 @@ describe('what the claimant is told', () => {
 
   it('adds the week to the federation’s delay only while that runs', () => {
     const state = { ...recovery().derive().state, delayEndsAt: DAY };
-    const shown = [shownDelayEnd(state, true, DAY - 1), shownDelayEnd(state, true, DAY), shownDelayEnd(state, false, 0)];
+    const shown = [
+      shownDelayEnd(state, true, DAY - 1),
+      shownDelayEnd(state, true, DAY),
+      shownDelayEnd(state, false, 0),
+    ];
     expect(shown).toEqual([8 * DAY, DAY, DAY]);
   });
 });

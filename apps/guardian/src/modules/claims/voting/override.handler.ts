@@ -13,18 +13,15 @@ import { OVERRIDES_PER_CLAIM } from './own-overrides.js';
 
 type OverrideType = 'override' | 'dated-override';
 
-const TRAITS = {
-  ...URGENT_CLAIM_TRAITS,
-  backupScope: 'to every claim',
-  bounds: [
-    { per: 'claim', max: OVERRIDES_PER_CLAIM },
-    { per: 'backup', max: 64 },
-  ],
-} as const;
+const TRAITS = { ...URGENT_CLAIM_TRAITS, backupScope: 'to every claim' } as const;
+const BOUNDS = [
+  { per: 'claim', max: OVERRIDES_PER_CLAIM },
+  { per: 'backup', max: 64 },
+] as const;
 
 /** Accepts overrides. Once q guardians re-verify the claimant and sign, an owner key loses its rights after a delay. */
 @Injectable()
-@HandlesStatement({ type: 'override', ...TRAITS })
+@HandlesStatement({ type: 'override', ...TRAITS, bounds: BOUNDS })
 export class OverrideHandler implements StatementHandler<'override'> {
   constructor(
     private readonly db: Database,
@@ -61,7 +58,7 @@ export class OverrideHandler implements StatementHandler<'override'> {
 
 /** Accepts dated overrides. A signer checks its own date, and no date counts unless q guardians reach it. */
 @Injectable()
-@HandlesStatement({ type: 'dated-override', ...TRAITS })
+@HandlesStatement({ type: 'dated-override', ...TRAITS, bounds: BOUNDS })
 export class DatedOverrideHandler implements StatementHandler<'dated-override'> {
   constructor(private readonly overrides: OverrideHandler) {}
 
