@@ -261,7 +261,7 @@ export const FIRE_LIVES: Readonly<Record<string, Script>> = {
     save(),
     claim('Ada'),
     concludeClaims,
-    wait(45),
+    wait(125),
     wait(1),
     save(1),
     burn,

@@ -4,22 +4,9 @@ import { changeName } from './commands/change-name.js';
 import { changePlanChecked, renewChecked } from './commands/checked-changes.js';
 import { replaceBeneficiary } from './commands/replace-beneficiary.js';
 import { restoreAll } from './commands/restore-all.js';
-import type { Life } from './life.js';
 import { concludeClaims } from './random-life.js';
 import type { Script } from './run-life.js';
-import { addWill, enrolWill, inherit, on, QUORUM, replace, script, terms, wait } from './script-steps.js';
-
-/** The numbers of the items that each claim has opened. The oracle alone would accept a life in which nothing was due. */
-const opened =
-  (...expected: number[][]) =>
-  async (life: Life) => {
-    const { claims, items } = life.owners[0]!;
-    const found = claims.map(({ releases }) =>
-      items.flatMap((item, at) => (releases.some((each) => each.item === item) ? at + 1 : [])),
-    );
-    if (JSON.stringify(found) !== JSON.stringify(expected))
-      life.fail('status', `the claims opened items ${JSON.stringify(found)}`);
-  };
+import { addWill, enrolWill, inherit, on, opened, QUORUM, replace, script, terms, wait } from './script-steps.js';
 
 const TWO_CHILDREN = [enrolWill('Ada'), addWill('Ada', { executors: ['Finn'] }), wait(40)];
 

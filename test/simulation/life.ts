@@ -21,7 +21,7 @@ import { skip, sleep, START } from './world/virtual-time.js';
 /** Long enough for a statement to be logged, pushed and acted on. */
 const SETTLE_MS = 1200;
 /** Within this time every node has looked at its live claims. */
-const SWEEP_MS = 45_000;
+export const SWEEP_MS = 45_000;
 
 export const dayOf = (at: number): string => `day ${((at - START) / DAY).toFixed(1)}`;
 
@@ -44,6 +44,8 @@ export class Life {
   /** Simulated operators do not repair a planted version, so after a restore without it one more fault can lose it. */
   readonly planted: { readonly manifestId: string; readonly at: number; isDamaged: boolean }[] = [];
   readonly devices: Device[] = [];
+  /** Personal data that a guardian was seen to hold after it should have erased it, and when. */
+  readonly overdue = new Map<string, number>();
 
   constructor(
     readonly federation: Federation,
@@ -199,9 +201,7 @@ export class Life {
     const isSwept = end >= Date.now() + SWEEP_MS;
     // Running nodes notice within a minute that an override has taken effect, and a certificate may date from then.
     const stops = this.items
-      .flatMap((item) =>
-        (['recovery', 'inheritance'] as const).flatMap((kind) => overridesOf(this.situationOf(item.owner), item, kind)),
-      )
+      .flatMap((item) => overridesOf(this.situationOf(item.owner), item))
       .map(({ earliest }) => earliest + 1.5 * MARGIN)
       .filter((at) => at > Date.now() && at < end);
     for (const stop of new Set([...stops.sort((a, b) => a - b), end])) {

@@ -2,7 +2,7 @@
 import type { ClientContext } from '@wardkeep/client/internal';
 import type { SigningKey } from '@wardkeep/crypto/internal';
 import type { BackupId, FederationId, Plan, StatementId } from '@wardkeep/protocol/internal';
-import type { Claim, Item, Kind, OwnerHistory, Version } from './oracle/history.js';
+import type { Claim, Item, Kind, OwnerHistory, Policy, Version } from './oracle/history.js';
 import type { Guardian } from './world/guardian.js';
 
 export const OWNERS = 'Ada Ben Cleo Dov Edda Femi Gus Hana Ivo Jun Kai Lena Milo Nora Otis Pia'.split(' ');
@@ -13,6 +13,9 @@ export const THIEF = 'Thief';
 export const STRANGER = 'Stranger';
 /** Has false papers in the owner's name, and can only guess. */
 export const IMPOSTOR = 'Impostor';
+
+/** The name under which a thief hides an item. */
+export const ALIAS = 'Zebulon';
 
 export const identityOf = (name: string) => ({ surname: 'Keller', givenNames: name, dateOfBirth: '1980-02-29' });
 
@@ -46,6 +49,7 @@ export interface Device {
   /** The oracle's number for the owner keys on it. */
   readonly key: number;
   holder: 'owner' | 'thief' | 'nobody';
+  stolenAt?: number;
 }
 
 export interface RealClaim extends Claim {
@@ -71,6 +75,10 @@ export interface RealItem extends Item {
   readonly owner: Owner;
   readonly versions: RealVersion[];
   backupId: BackupId | null;
+  /** The conditions that she has picked during a recovery, until it renews the item. */
+  chosen?: Policy;
+  /** The statement of each policy that has a plan. */
+  readonly policyIds: Map<Policy, StatementId>;
   /** The device with its owner key. */
   device: Device;
   /** A stolen device whose key a recovery has replaced. */
@@ -100,9 +108,12 @@ export const newestOf = (item: RealItem): RealVersion => item.versions.at(-1)!;
 
 export const hasWill = (item: RealItem): boolean => newestOf(item).policy.will !== null;
 
-/** Whether it is neither deleted nor lost. */
+/** Whether it is neither deleted, renamed by a thief nor lost. */
 export const isThere = (item: RealItem): boolean =>
-  !newestOf(item).isLost && !newestOf(item).isErased && item.deletions.every(({ at }) => at < newestOf(item).at);
+  newestOf(item).isRenamed !== true &&
+  !newestOf(item).isLost &&
+  !newestOf(item).isErased &&
+  item.deletions.every(({ at }) => at < newestOf(item).at);
 
 /** The items that guardians have to show with a claim. */
 export const claimedItems = ({ owner, kind }: RealClaim): RealItem[] =>

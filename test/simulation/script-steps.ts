@@ -8,7 +8,7 @@ import type { Life } from './life.js';
 import type { Script } from './run-life.js';
 import type { Size } from './world/federation.js';
 
-type Step = (life: Life) => Promise<void>;
+export type Step = (life: Life) => Promise<void>;
 
 export const script = (size: Size, ...steps: Step[]): Script => ({
   size,
@@ -47,3 +47,15 @@ export const addWill = (name: string, changes?: Partial<Terms>) =>
   on(name, the.addItem, { terms: terms(changes), withWill: true });
 export const wait = (days: number) => on('everybody', the.wait, { days });
 export const replace = (count: number, until: ReshareStage = 'done') => on('everybody', the.replace, { count, until });
+
+/** The numbers of the items that each claim has opened. The oracle alone would accept a life in which nothing was due. */
+export const opened =
+  (...expected: number[][]) =>
+  async (life: Life) => {
+    const { claims, items } = life.owners[0]!;
+    const found = claims.map(({ releases }) =>
+      items.flatMap((item, at) => (releases.some((each) => each.item === item) ? at + 1 : [])),
+    );
+    if (JSON.stringify(found) !== JSON.stringify(expected))
+      life.fail('status', `the claims opened items ${JSON.stringify(found)}`);
+  };

@@ -28,8 +28,10 @@ import {
   veto,
   wait,
 } from './script-steps.js';
+import { STOLEN_PHONE_LIVES } from './stolen-phone-lives.js';
 import { THEFT_LIVES } from './theft-lives.js';
 import { WALLET_LIVES } from './wallet-lives.js';
+import { WARNING_LIVES } from './warning-lives.js';
 import { WILL_SCRIPTS } from './will-lives.js';
 
 /** A will is locked for five years. After the death a thief names himself, and guardians override the key. */
@@ -124,7 +126,7 @@ const FAULTS: Readonly<Record<string, Script>> = {
     addWill('Ada'),
     wait(200),
     on("Ada's item 1", the.remove),
-    wait(10),
+    wait(121),
     replace(2),
     inherit('Ada'),
     wait(35),
@@ -339,7 +341,7 @@ const FAULTS: Readonly<Record<string, Script>> = {
     enrol('Ada'),
     on('G1', the.saveShareFile),
     on('Ada', the.remove),
-    wait(35),
+    wait(125),
     on('G1', the.restore),
     on('Ada', the.claimAsOwner, QUORUM),
     wait(2),
@@ -460,7 +462,14 @@ const OWNERS = {
   ...RENEWAL_LIVES,
 };
 
-export const SCRIPTS: typeof FAULTS = { ...FAULTS, ...OWNERS, ...COPY_LIVES, ...FIRE_LIVES };
+export const SCRIPTS: typeof FAULTS = {
+  ...FAULTS,
+  ...OWNERS,
+  ...COPY_LIVES,
+  ...FIRE_LIVES,
+  ...STOLEN_PHONE_LIVES,
+  ...WARNING_LIVES,
+};
 
 /** CI has time for one half. */
 const halfOfFaults = (parity: number) =>
@@ -476,5 +485,7 @@ export const GROUPS = new Map(
     'faults-2': halfOfFaults(1),
     fires: FIRE_LIVES,
     owners: OWNERS,
+    phones: STOLEN_PHONE_LIVES,
+    warnings: WARNING_LIVES,
   }).map(([name, lives]) => [name, Object.keys(lives)]),
 );

@@ -12,7 +12,7 @@ import type { Script } from './run-life.js';
 import type { Size } from './world/federation.js';
 
 /** Commands by weight. Those that follow up on an earlier event weigh most, because they are seldom possible. */
-type Menu = Readonly<Record<number, readonly Command[]>>;
+export type Menu = Readonly<Record<number, readonly Command[]>>;
 
 const BEFORE: Menu = {
   1: [the.failRenewal, the.failCommit, the.remove, the.plant, the.goOffline, the.renew, the.changeTerms],
@@ -20,7 +20,7 @@ const BEFORE: Menu = {
   4: [the.addItem, the.fillMailbox, the.stealDevice],
 };
 /** A claim that all approve and only time holds back, so that a wrong date shows. */
-const CLAIM_AS_NAMED = command({
+export const CLAIM_AS_NAMED = command({
   name: 'claim-as-named-heir',
   weight: 1,
   args: NO_ARGS,
@@ -43,6 +43,7 @@ const DURING: Menu = {
     the.remove,
     the.plant,
     the.hold,
+    the.pause,
     the.bounce,
     the.reportDeath,
     the.viewClaim,
@@ -72,7 +73,7 @@ const afterVeto = (each: Command): Command => ({
 });
 
 /** A stolen device matters only once it is used. */
-const byThief = (each: Command): Command => ({
+export const byThief = (each: Command): Command => ({
   ...each,
   targets: (life, args) => (life.owners[0]!.device.holder === 'thief' ? each.targets(life, args) : []),
 });
@@ -88,7 +89,7 @@ const SHORTEN_DEFAULTS: typeof the.changeTerms = {
 };
 
 /** Draws several commands, of which the first that is possible runs. */
-function oneOf(menu: Menu, percent = 100) {
+export function oneOf(menu: Menu, percent = 100) {
   const weighted = Object.entries(menu).flatMap(([weight, commands]) =>
     commands.map((each) => ({ weight: Number(weight), arbitrary: toArbitrary(each) })),
   );

@@ -1,6 +1,15 @@
 // Scripted lives of an owner with Fedimint wallets.
 import * as the from './commands/index.js';
-import { addWallet, joinFederation, MEMORABLE, restoreWallets, startWallet } from './commands/wallet.js';
+import {
+  addWallet,
+  deleteFromCopy,
+  joinFederation,
+  MEMORABLE,
+  protectAgain,
+  restoreInOtherApp,
+  restoreWallets,
+  startWallet,
+} from './commands/wallet.js';
 import { concludeClaims } from './random-life.js';
 import type { Script } from './run-life.js';
 import { inherit, on, QUORUM, replace, script, terms, veto, wait } from './script-steps.js';
@@ -40,6 +49,31 @@ export const WALLET_LIVES: Readonly<Record<string, Script>> = {
     inherit('Ada'),
     wait(31),
     concludeClaims,
+  ),
+  'wallet-after-trial-recovery': script(
+    '2-of-3',
+    ...enrolled,
+    on('Ada', the.claimAsOwner, QUORUM),
+    concludeClaims,
+    on(FIRST, protectAgain),
+    join(SECOND),
+  ),
+  'wallet-deleted-elsewhere': script(
+    '2-of-3',
+    ...enrolled,
+    on(FIRST, deleteFromCopy),
+    wait(35),
+    on(FIRST, protectAgain),
+    wait(130),
+    join(SECOND),
+  ),
+  'wallet-opened-in-other-app': script(
+    '2-of-3',
+    ...enrolled,
+    on('Ada', the.claimAsOwner, QUORUM),
+    wait(2),
+    on('Ada', restoreInOtherApp),
+    join(FIRST),
   ),
   'wallet-notices-and-typos': script(
     '2-of-3',

@@ -5,11 +5,11 @@ import { checkReleases } from '../invariants/releases.js';
 import type { Life } from '../life.js';
 import { namedIn } from '../oracle/conditions.js';
 import { readingsOf } from '../oracle/keys.js';
-import { namedAt } from '../oracle/quorums.js';
+import { meetingsSince, namedAt } from '../oracle/quorums.js';
 import { standingApprovals } from '../oracle/release.js';
 import { claimedItems, enrolledNameOf, marriedIdentityOf, type RealClaim, type RealItem } from '../people.js';
 import type { Guardian } from '../world/guardian.js';
-import { command, NO_ARGS } from './command.js';
+import { command, EVERYBODY, NO_ARGS } from './command.js';
 import { decide, hasSigned, onlineGuardiansFrom, papersOf } from './decision.js';
 
 export const VOTERS = fc.record({
@@ -45,6 +45,7 @@ export async function collectApprovals(life: Life, claim: RealClaim, { by, first
   const death = { names: [name], date, check: claim.originals === undefined ? 'register' : 'copy', independent: true };
   const vote = { decision: 'approve', ...papersOf(claim), ...(kind === 'inheritance' && { death }) };
   for (const guardian of undecided(life, claim, first).slice(0, wanted)) {
+    await noteImpostors(life, claim, guardian);
     const approval = await decide(life, { guardian, claim }, 'vote', vote);
     if (approval !== null) claim.approvals.push(approval);
   }
@@ -52,6 +53,22 @@ export async function collectApprovals(life: Life, claim: RealClaim, { by, first
   if (isFirst && claim.approvals.length > 0) checkNotices(life, claim);
   if (kind === 'inheritance' && approvers(claim, guardians).length >= size.q) await collectMatches(life, claim);
   await checkReleases(life, claim);
+}
+
+/** Before approving a death, an operator records that whoever was met in her name since then was an impostor. */
+async function noteImpostors(life: Life, claim: RealClaim, guardian: Guardian): Promise<void> {
+  const { owner, kind, otherPeople } = claim;
+  if (kind !== 'inheritance' || owner.diedAt === null) return;
+  const met = meetingsSince(life.situationOf(owner), owner.diedAt, 'latest');
+  for (const other of owner.claims.filter((each) => met.includes(each))) {
+    // A newcomer need not know a claim that has ended.
+    const excused = ['CLAIM_NOT_FOUND'];
+    await decide(life, { guardian, claim, excused }, 'other-person', {
+      otherClaimId: other.claimId,
+      finding: 'impostor',
+    });
+    otherPeople.push(other);
+  }
 }
 
 const lastMatch = ({ matches }: RealClaim, item: RealItem, { name }: Guardian) =>
@@ -81,6 +98,19 @@ export const match = command({
       return claim.kind === 'inheritance' && guardians.length >= life.federation.size.q && isIncomplete;
     }),
   run: collectMatches,
+});
+
+/** The approvers look at every case of heirs again, as after an override has brought items back. */
+export const matchAll = command({
+  name: 'match-all',
+  weight: 0,
+  args: NO_ARGS,
+  targets: () => EVERYBODY,
+  async run(life) {
+    const { up, size } = life.federation;
+    for (const claim of life.liveClaims)
+      if (claim.kind === 'inheritance' && approvers(claim, up).length >= size.q) await collectMatches(life, claim);
+  },
 });
 
 /** An operator's match, from the case alone: every backup that it shows, and each participant whose name is among its executors. */

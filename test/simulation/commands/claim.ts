@@ -122,6 +122,8 @@ export async function open(
     ...{ name, owner, claimId, device, isWithdrawn: false, mayBeClosed: false, closedAt: null, auditsLeft: 1 },
     ...{
       bounces: [],
+      pauses: [],
+      otherPeople: [],
       willMatches: [],
       takenWills: [],
       releases: [],

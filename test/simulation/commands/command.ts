@@ -1,4 +1,6 @@
 import fc from 'fast-check';
+import { checkAnnouncements } from '../invariants/announcements.js';
+import { notePolicies } from '../invariants/personal-data.js';
 import { checkReleases } from '../invariants/releases.js';
 import { checkDeathNotice } from '../invariants/truth.js';
 import type { Life } from '../life.js';
@@ -49,7 +51,10 @@ export async function execute<Target extends Named, Args>(
   const shown = JSON.stringify(args).replaceAll('"', '').replace('{}', '');
   life.record(each.name, `${target.name} ${shown}`.trimEnd(), owner);
   const signed = owner === null ? 0 : actsOf(owner).length;
+  const at = Date.now();
   await each.run(life, target, args);
+  await notePolicies(life, at);
+  if (owner !== null) await checkAnnouncements(life, owner, at);
   life.noteClosedClaims();
   // Whatever her key signs can change what each of her claims may open.
   if (owner !== null && actsOf(owner).length > signed) {

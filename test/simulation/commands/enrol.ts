@@ -67,10 +67,24 @@ export const addItem = command({
   run: enrolItem,
 });
 
+/** She enrols on a second device. Its key is unrelated to the first, until a recovery takes over items of both. */
+export const addDevice = command({
+  ...addItem,
+  name: 'add-device',
+  weight: 2,
+  async run(life, owner, args) {
+    const { device } = owner;
+    owner.device = life.newDevice();
+    await enrolItem(life, owner, args);
+    owner.device = device;
+  },
+});
+
 export function newItem(owner: Owner, form: Form): RealItem {
   return {
     ...{ name: `${owner.name}'s item ${owner.items.length + 1}`, owner, form, device: owner.device },
     ...{ versions: [], policies: [], deletions: [], takeOvers: [], backupId: null, replacedDevice: null },
+    policyIds: new Map(),
   };
 }
 

@@ -2,6 +2,7 @@
 import { HOUR } from '../oracle/history.js';
 import { command, NO_ARGS } from './command.js';
 
+/** She loses her phone, or her browser evicts the site's data. She still gets her mail. */
 export const loseDevice = command({
   name: 'lose-device',
   weight: 1,
@@ -12,14 +13,15 @@ export const loseDevice = command({
   },
 });
 
-/** From now on a thief signs with the owner key, also after the owner's death. */
+/** From now on a thief signs with the owner key, also after the owner's death. An hour lies on either side of the theft. */
 export const stealDevice = command({
   name: 'steal-device',
   weight: 5,
   args: NO_ARGS,
-  targets: (life) => life.recentOwners.filter(({ device }) => device.holder !== 'thief'),
-  async run(_, owner) {
-    owner.device.holder = 'thief';
+  targets: (life) => life.recentOwners.filter(({ device }) => device.holder !== 'thief' && life.reshare === null),
+  async run(life, { device }) {
+    Object.assign(device, { holder: 'thief', stolenAt: Date.now() + HOUR });
+    await life.passUntil(Date.now() + 2 * HOUR);
   },
 });
 

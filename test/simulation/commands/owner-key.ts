@@ -8,6 +8,7 @@ import type { Life } from '../life.js';
 import { type Act, DAY, type Policy, type Will } from '../oracle/history.js';
 import { overridesOf } from '../oracle/keys.js';
 import {
+  ALIAS,
   EXECUTORS,
   identityOf,
   enrolledNameOf,
@@ -32,6 +33,10 @@ export const TERMS = fc.record({
 export type Terms = (typeof TERMS extends fc.Arbitrary<infer T> ? T : never) & {
   /** Memorable information that several items share. By default each version has its own. */
   readonly memorable?: string;
+  /** An address that several items share. By default each policy has its own. */
+  readonly mail?: string;
+  /** Whether the version gets a name that the owner does not know. */
+  readonly isRenamed?: boolean;
 };
 
 export const NO_CONDITIONS: Will = {
@@ -51,9 +56,7 @@ export const deletedAt = (item: RealItem): number | null =>
 /** Items whose key is in somebody's hands and surely has its rights. */
 export function heldItems(life: Life): RealItem[] {
   return life.items.filter((item) => {
-    const overrides = (['recovery', 'inheritance'] as const).flatMap((kind) =>
-      overridesOf(life.situationOf(item.owner), item, kind),
-    );
+    const overrides = overridesOf(life.situationOf(item.owner), item);
     const isOverridden = overrides.some(({ key, earliest }) => key === item.device.key && earliest < Date.now());
     return item.device.holder !== 'nobody' && !isOverridden;
   });
@@ -96,7 +99,7 @@ function draftWill({ federation, reshare }: Life, { form, device }: RealItem, te
 export async function draftPolicy(life: Life, item: RealItem, terms: Terms, withWill: boolean) {
   const { owner, form } = item;
   const { delayDays } = terms;
-  const mail = `${mailPrefixOf(item)}${item.policies.length + 1}@example.org`;
+  const mail = terms.mail ?? `${mailPrefixOf(item)}${item.policies.length + 1}@example.org`;
   const will = withWill || form === 'will' ? draftWill(life, item, terms) : null;
   const policy: Policy = { ...actOf(item), delayDays, will, mail };
 
@@ -128,13 +131,14 @@ export async function draftPolicy(life: Life, item: RealItem, terms: Terms, with
 }
 
 export type Committed = Pick<EnrolmentResult, 'backupId' | 'manifestId'>;
-type Content = Pick<RealVersion, 'policy' | 'secret' | 'phrases'>;
+type Content = Pick<RealVersion, 'policy' | 'secret' | 'phrases' | 'isRenamed'>;
 
 const nextName = ({ name, versions }: RealItem): string => `${name} version ${versions.length + 1}`;
 
 /** Prepares the first or the next version, with a new secret and new phrases. */
 export async function draftVersion(life: Life, item: RealItem, terms: Terms, withWill: boolean) {
   const name = nextName(item);
+  const { isRenamed = false } = terms;
   const phrases = { recovery: terms.memorable ?? `the blue boat of ${name}`, inheritance: `a red kite over ${name}` };
   const phrase = item.form === 'no-phrase' ? null : phrases.inheritance;
   const secret = `the secret of ${name}`;
@@ -143,7 +147,7 @@ export async function draftVersion(life: Life, item: RealItem, terms: Terms, wit
   const send = () =>
     life.onDevice(item.device, (device) => {
       const request = {
-        identity: enrolledNameOf(item.owner),
+        identity: isRenamed ? identityOf(ALIAS) : enrolledNameOf(item.owner),
         memorable: item.form === 'will' ? null : phrases.recovery,
         secrets: [{ label: 'wallet', kind: 'text', bytes: SecretBytes.from(utf8(secret)) }],
         policy: paths.recovery,
@@ -153,14 +157,14 @@ export async function draftVersion(life: Life, item: RealItem, terms: Terms, wit
       };
       return item.backupId === null ? enrol(device, request) : rotate(device, { ...request, backupId: item.backupId });
     });
-  return { policy, secret, phrases, send };
+  return { policy, secret, phrases, isRenamed, send };
 }
 
 /** Tells the oracle of a committed version. */
 export function addVersion(
   life: Life,
   item: RealItem,
-  { policy, secret, phrases }: Content,
+  { policy, secret, phrases, isRenamed = false }: Content,
   { backupId, manifestId }: Committed,
 ): void {
   const absent = life.federation.guardians.filter(({ isUp }) => !isUp);
@@ -171,6 +175,7 @@ export function addVersion(
     ...{ at, key, isByThief, policy, item, name: nextName(item), manifestId, secret, phrases },
     ...{ wrongGuesses: { recovery: 0, inheritance: 0 }, isErased: false, isLost: false, overdueOn: new Map() },
     rehearsals: [],
+    isRenamed,
     damagedOn: new Map(absent.map((guardian) => [guardian, Date.now()])),
   });
 }

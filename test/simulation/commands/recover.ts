@@ -1,4 +1,11 @@
-import { ClientError, fetchPolicy, readState, recover as runRecovery, type Recovered } from '@wardkeep/client/internal';
+import {
+  ClientError,
+  fetchPolicy,
+  type OfferedConditions,
+  readState,
+  recover as runRecovery,
+  type Recovered,
+} from '@wardkeep/client/internal';
 import { fromUtf8 } from '@wardkeep/crypto/internal';
 import { type CaseView, parseEnvelopeOf } from '@wardkeep/protocol/internal';
 import { isDeepStrictEqual } from 'node:util';
@@ -9,10 +16,12 @@ import { explain } from '../invariants/releases.js';
 import { checkVersionSuite } from '../invariants/suites.js';
 import { checkCases, checkClaimantsView } from '../invariants/truth.js';
 import type { Life } from '../life.js';
-import type { Policy } from '../oracle/history.js';
-import { isVoid, readingsOf } from '../oracle/keys.js';
+import { isLooser } from '../oracle/announcements.js';
+import { DAY, type Policy } from '../oracle/history.js';
+import { isSuspect, isVoid, overridesOf, readingsOf } from '../oracle/keys.js';
 import { guessLimitOf, pathOf } from '../oracle/release.js';
-import { IMPOSTOR, type RealClaim, type RealItem, type RealVersion, targetsOf, THIEF, needsWords } from '../people.js';
+import { mustKeepPlan } from '../oracle/retention.js';
+import { IMPOSTOR, type RealClaim, type RealItem, type RealVersion, targetsOf, needsWords } from '../people.js';
 import { command, NO_ARGS } from './command.js';
 import { actOf, addVersion, canRenew, type Committed, NO_CONDITIONS } from './owner-key.js';
 
@@ -90,9 +99,11 @@ export async function takeOver(
   const taken = backups.filter(({ backupId }) => released.some((each) => each.backupId === backupId));
   if (new Set(taken.map(({ ownerKey }) => ownerKey)).size !== 1)
     life.fail('defaults', `${claim.name} installed several keys`);
+  const { chosen = item.policies.at(-1)! } = item;
+  delete item.chosen;
   if (ownership.rotation === undefined) return;
   const policy = await readSignedPolicy(life, item);
-  checkKeptConditions(life, claim, item, policy);
+  checkKeptConditions(life, item, policy, chosen);
   addVersion(life, item, { ...version, policy }, ownership.rotation);
   await checkVersionSuite(life, item);
 }
@@ -122,8 +133,8 @@ async function readSignedPolicy(life: Life, item: RealItem): Promise<Policy> {
   };
 }
 
-/** Promise 1. Without an override the conditions stay; with one, nothing that only the thief has signed does. */
-function checkKeptConditions(life: Life, claim: RealClaim, item: RealItem, signed: Policy): void {
+/** Promise 1. The conditions are those that she chose, or else they stay. */
+function checkKeptConditions(life: Life, item: RealItem, signed: Policy, chosen: Policy): void {
   const { guardians, size } = life.federation;
   // Promise 8: an executor no longer counts as a guardian once she has left, or her vote is needed.
   const barred = (name: string | null) =>
@@ -133,16 +144,35 @@ function checkKeptConditions(life: Life, claim: RealClaim, item: RealItem, signe
     mail,
     will: will && { ...will, guardian: barred(will.guardian) },
   });
-  const last = item.policies.at(-1)!;
-  const hers = item.policies.filter(({ isByThief }) => !isByThief);
-  const hasThiefsMail = signed.mail !== null && hers.every(({ mail }) => mail !== signed.mail);
-  const namesThief = ({ will }: Policy): boolean => will?.executors.includes(THIEF) === true;
-  const isRight = readingsOf(life.situationOf(item.owner), claim, item, 'latest').some((reading) =>
-    isVoid(reading, last)
-      ? !hasThiefsMail && (!namesThief(signed) || hers.some(namesThief))
-      : isDeepStrictEqual(conditionsOf(signed), conditionsOf(last)),
-  );
+  const isRight = isDeepStrictEqual(conditionsOf(signed), conditionsOf(chosen));
   if (!isRight) life.fail('defaults', `the recovery renewed ${item.name} with ${JSON.stringify(conditionsOf(signed))}`);
+}
+
+/** Promise 1: a recovery signs nothing unasked if a policy is suspect, or if the conditions have changed lately. */
+function checkAsked(life: Life, claim: RealClaim, item: RealItem, { ownership }: Recovered): void {
+  if (ownership.rotation === undefined || item.policies.length === 1) return;
+  const [before, last] = item.policies.slice(-2) as [Policy, Policy];
+  const isRecent = last.at > claim.openedAt - 7 * DAY && last.key === before.key && isLooser(item, last, before);
+  const readings = readingsOf(life.situationOf(item.owner), claim, item, 'latest');
+  if (isRecent || readings.every((each) => isSuspect(each, last)))
+    life.fail('defaults', `${claim.name} signed conditions for ${item.name} without asking`);
+}
+
+/** She picks the last conditions that she signed, if they are on offer. Each policy has its own address. */
+export function chooseHers(life: Life, item: RealItem, offered: readonly OfferedConditions[]): OfferedConditions['id'] {
+  const hers = item.policies.findLast(({ isByThief }) => !isByThief)!;
+  const chosen = offered.findLast(({ plan }) => plan?.owner.mail === hers.mail);
+  const situation = life.situationOf(item.owner);
+  const overrides = overridesOf(situation, item).filter(({ latest }) => latest < Infinity);
+  const isContested = item.policies.every((each) => each.at <= hers.at || isVoid({ overrides }, each));
+  if (chosen === undefined && isContested && mustKeepPlan(situation, item, hers))
+    life.fail('defaults', `her own conditions for ${item.name} are not on offer`);
+  const { id, plan } = chosen ?? offered[0]!;
+  item.chosen = item.policies.findLast(({ mail }) => mail === plan?.owner.mail) ?? {
+    ...[...item.policyIds].find(([, each]) => each === id)![0],
+    mail: null,
+  };
+  return id;
 }
 
 /** Whether t guardians have signed a release. They can, although the payload is damaged and the claimant gets no secret. */
@@ -179,7 +209,15 @@ async function fetchSecret(
     ...(!isRenewed && { afterwards: 'install' as const }),
   };
   const outcome = await life
-    .onDevice(claim.device, (device) => runRecovery(device, input))
+    .onDevice(claim.device, async (device) => {
+      const first = await runRecovery(device, input);
+      const offered = first.ownership.conditions;
+      checkAsked(life, claim, version.item, first);
+      if (offered === undefined) return first;
+      const conditions = chooseHers(life, version.item, offered);
+      if (isRenewed) return runRecovery(device, { ...input, conditions });
+      return { ...first, ownership: { ...first.ownership, error: undefined } };
+    })
     .catch((error: unknown) => {
       if (error instanceof ClientError) return error;
       throw error;

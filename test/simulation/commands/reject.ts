@@ -4,6 +4,7 @@ import type { Life } from '../life.js';
 import type { RealClaim } from '../people.js';
 import { command } from './command.js';
 import { decide, hasSigned, onlineGuardiansFrom } from './decision.js';
+import { checkObjectionTask } from './pause.js';
 
 function rejection(name: string, hasApproved: boolean) {
   const voters = (life: Life, claim: RealClaim, first: number) =>
@@ -21,6 +22,7 @@ function rejection(name: string, hasApproved: boolean) {
       if (rejected !== null) claim.rejections.push(rejected);
       await life.settle();
       await checkReleases(life, claim);
+      if (rejected !== null) await checkObjectionTask(life, claim, guardian);
     },
   });
 }

@@ -49,3 +49,12 @@ export const undoDeletion = command({
     }),
   run: (life, item, terms) => enrolVersion(life, item, terms, hasWill(item)),
 });
+
+/** A thief moves an item to a name that no claim gives. */
+export const rename = command({
+  name: 'rename',
+  weight: 2,
+  args: TERMS,
+  targets: (life, terms) => renew.targets(life, terms).filter(({ device }) => device.holder === 'thief'),
+  run: (life, item, terms) => enrolVersion(life, item, { ...terms, isRenamed: true }, hasWill(item)),
+});

@@ -2,7 +2,9 @@
 import {
   checkWallets,
   ClientError,
+  deleteBackup,
   findFederation,
+  memoryStore,
   protectWallet,
   readState,
   restoreWallet,
@@ -32,7 +34,7 @@ import { command, NO_ARGS } from './command.js';
 import { addItem, newItem } from './enrol.js';
 import { interrupt } from './interrupt.js';
 import { activeItems, actOf, addVersion, draftPolicy } from './owner-key.js';
-import { takeOver, unfinishedClaims, wantedBy } from './recover.js';
+import { chooseHers, takeOver, unfinishedClaims, wantedBy } from './recover.js';
 
 const APP = 'Harbour';
 const MNEMONIC = 'legal winner thank year wave sausage worth useful legal winner thank yellow';
@@ -169,9 +171,79 @@ export const restoreWallets = command({
       if (verdict === 'never' || text !== secret) life.fail('safety', `${claim.name} got ${name} wrongly`);
       claim.releases.push({ at, item, version });
       life.record('recovered', name, claim.owner);
+      // A backup without a wallet is taken over only together with a wallet of the same key.
+      if ('secrets' in opened && (await readState(claim.device.context)).backups.length === 0) continue;
+      let error = opened.takeOverError;
+      if (opened.conditions !== undefined) {
+        const choice = { backup: item.backupId!, conditions: chooseHers(life, item, opened.conditions) };
+        const next = await life.onDevice(claim.device, (device) =>
+          restoreWallet(device, { app: APP, memorable: PHRASES.recovery, ...choice }),
+        );
+        if (next.status === 'restored')
+          error = [...next.wallets, ...next.others].find(({ backupId }) => backupId === item.backupId)!.takeOverError;
+      }
       const rotation = await storedVersion(claim.device, item.backupId);
-      await takeOver(life, claim, version, { ownership: { status: 'rotated', rotation, error: opened.takeOverError } });
+      await takeOver(life, claim, version, { ownership: { status: 'rotated', rotation, error } });
     }
+    await life.settle();
+  },
+});
+
+/** She saves her wallet again on the device that enrolled it, after its backup was deleted or taken over (promises 8 and 10). */
+export const protectAgain = command({
+  name: 'protect-again',
+  weight: 0,
+  args: NO_ARGS,
+  targets: (life) => life.items.filter((item) => hasFedimintWalletTitle(utf8(newestOf(item).secret))),
+  async run(life, old) {
+    const [first] = old.versions as [RealVersion];
+    const device = life.devices.find(({ key }) => key === first.key)!;
+    const protect = (more = {}) =>
+      life.onDevice(device, (context) =>
+        protectWallet(context, { wallet: walletOf(first), memorable: MEMORABLE, ...more }),
+      );
+    const unasked = await protect().catch((error: unknown) => {
+      if (error instanceof ClientError && ['BACKUP_DELETED', 'OWNER_KEY_REPLACED'].includes(error.code)) return null;
+      throw error;
+    });
+    if (unasked?.backupId === old.backupId) life.fail('status', `${old.name} is called protected`);
+    const item = { ...newItem(old.owner, 'usual'), device };
+    const policy = { ...first.policy, ...actOf(item), will: null };
+    const { backupId } = await protect({ insteadOf: old.backupId });
+    if (backupId === old.backupId) life.fail('status', `${old.name} was not enrolled anew`);
+    addVersion(life, item, { ...first, policy }, await storedVersion(device, backupId));
+    old.owner.items.push(item);
+    await life.settle();
+  },
+});
+
+/** A copy of her device deletes a wallet's backup, so that only the guardians can tell her. */
+export const deleteFromCopy = command({
+  name: 'delete-from-copy',
+  weight: 0,
+  args: NO_ARGS,
+  targets: walletItems,
+  async run(life, item) {
+    const act = actOf(item);
+    const { context } = item.device;
+    await deleteBackup({ ...context, store: memoryStore(await context.store.load()) }, item.backupId!);
+    item.deletions.push(act);
+    await life.settle();
+  },
+});
+
+/** Another wallet app opens her backups, and must leave the wallets with the app that holds them. */
+export const restoreInOtherApp = command({
+  name: 'restore-in-other-app',
+  weight: 0,
+  args: NO_ARGS,
+  targets: unfinishedClaims,
+  async run(life, claim) {
+    const [at, wanted] = [Date.now(), wantedBy(claim)];
+    await life.onDevice(claim.device, (device) => restoreWallet(device, { app: 'Lantern', memorable: MEMORABLE }));
+    claim.releases.push(...wanted.map((version) => ({ at, item: version.item, version })));
+    if ((await readState(claim.device.context)).backups.length > 0)
+      life.fail('defaults', `${claim.name} took over another app's backup unasked`);
     await life.settle();
   },
 });

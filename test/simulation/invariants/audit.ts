@@ -2,6 +2,7 @@ import type { Life } from '../life.js';
 import { checkVersionColumns } from './columns.js';
 import { checkHoldings } from './holdings.js';
 import { checkClaimantIsTold, checkMail } from './mail.js';
+import { checkPersonalData } from './personal-data.js';
 import { checkReleases } from './releases.js';
 import { checkConfigSuite } from './suites.js';
 import { checkCases } from './truth.js';
@@ -11,6 +12,7 @@ export async function audit(life: Life): Promise<void> {
   life.noteClosedClaims();
   if (life.reshare === null) {
     await checkHoldings(life);
+    await checkPersonalData(life);
     await checkConfigSuite(life);
   }
   await checkVersionColumns(life);

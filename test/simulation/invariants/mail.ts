@@ -1,6 +1,6 @@
 // Promise 10: the mail to owners, beneficiaries and claimants.
 import { dayOf, type Life } from '../life.js';
-import { DAY, type Kind, MARGIN } from '../oracle/history.js';
+import { DAY, type Kind, lastOf, MARGIN } from '../oracle/history.js';
 import { hasReached, isTrueNews, type News, type Step } from '../oracle/truth.js';
 import { heirsAddressOf, mailPrefixOf, type RealClaim, type RealItem, targetsOf } from '../people.js';
 import type { Mail } from '../world/network.js';
@@ -50,7 +50,11 @@ const STEPS: readonly (readonly [RegExp, Step])[] = [
 const DAYS_TO_MAIL = 3;
 
 function isTrue(life: Life, { from, to, subject, at, isCutOff }: Mail): boolean {
-  const item = life.items.find((each) => to.startsWith(mailPrefixOf(each)) || to === heirsAddressOf(each));
+  const items = life.items.filter(
+    (each) =>
+      to.startsWith(mailPrefixOf(each)) || to === heirsAddressOf(each) || each.policies.some(({ mail }) => mail === to),
+  );
+  const [item] = items;
   const claim = life.owners.flatMap(({ claims }) => claims).find(({ address }) => address === to);
   const owner = (item ?? claim)?.owner;
   if (owner === undefined) return true;
@@ -64,7 +68,13 @@ function isTrue(life: Life, { from, to, subject, at, isCutOff }: Mail): boolean 
     return STEPS.every(([text, step]) => !text.test(subject) || hasReached(situation, claim, step));
   const [, kind, news] = SUBJECTS.find(([text]) => subject.includes(text)) ?? [];
   if (kind === 'recovery' && to === heirsAddressOf(item!)) return false;
-  return kind === undefined || isTrueNews(situation, item!, kind, news!);
+  if (kind === undefined) return true;
+  // A guardian announces no release that was over before it joined.
+  const joinedAt = life.federation.history.configs.find(({ guardians }) => guardians.includes(from))?.at ?? at;
+  const releases = owner.claims.flatMap((each) => [...each.releases, ...each.takenWills]);
+  if (news === 'released' && lastOf(releases) < joinedAt - MARGIN) return false;
+  // A warning needs one item under its address, and an all-clear needs them all.
+  return items[news === 'ended' ? 'every' : 'some']((each) => isTrueNews(situation, each, kind, news!));
 }
 
 /** Checks the mail that was sent since the last call. */

@@ -4,8 +4,10 @@ import type { CaseView, DeathNoticesResponse } from '@wardkeep/protocol/internal
 import { dayOf, type Life } from '../life.js';
 import { dateOf, DAY } from '../oracle/history.js';
 import { quorumAt } from '../oracle/quorums.js';
+import { standingApprovals } from '../oracle/release.js';
+import { mustBeKept } from '../oracle/retention.js';
 import { hasAnswered, trueStatuses } from '../oracle/truth.js';
-import { claimedItems, isThere, newestOf, type Owner, type RealClaim, type RealItem } from '../people.js';
+import { ALIAS, claimedItems, isThere, newestOf, type Owner, type RealClaim, type RealItem } from '../people.js';
 import { informedGuardians } from './cases.js';
 import { checkDeadlines } from './deadlines.js';
 import { explain } from './releases.js';
@@ -65,16 +67,35 @@ export function checkOwnersView(life: Life, item: RealItem, { claims }: CheckUpR
   }
 }
 
+/** An item that a thief has renamed stays on the owner's list while her version is retained, and its new name stays hidden. */
+function checkRenamed(life: Life, claim: RealClaim, listed: readonly { backupId: string }[]): void {
+  const situation = life.situationOf(claim.owner);
+  if (JSON.stringify(listed).includes(ALIAS)) life.fail('status', `${claim.name} learns a new name`);
+  if (claim.kind !== 'recovery' || quorumAt(situation, standingApprovals(claim), 'latest') === Infinity) return;
+  for (const item of claim.owner.items.filter((each) => each.form !== 'will' && newestOf(each).isRenamed === true)) {
+    const isRetained = item.versions.some((each) => each.isRenamed !== true && mustBeKept(situation, item, each));
+    if (isRetained && listed.every(({ backupId }) => backupId !== item.backupId))
+      life.fail('status', `${claim.name} is not told of ${item.name}, which was renamed`);
+  }
+}
+
 /** The claimant learns nothing before q approvals, and nothing false afterwards. */
 export async function checkClaimantsView(life: Life, claim: RealClaim): Promise<void> {
   if (informedGuardians(life, claim).length < life.federation.up.length) return;
-  const { status, backups, heirs, expiresAt } = await life.onDevice(claim.device, (device) => claimStatus(device));
+  const {
+    status,
+    backups,
+    heirs,
+    expiresAt,
+    unavailable = [],
+  } = await life.onDevice(claim.device, (device) => claimStatus(device));
   if (quorumAt(life.situationOf(claim.owner), claim.approvals, 'earliest') === Infinity) {
     if (claim.voidedAt === null && backups.length + (heirs?.length ?? 0) > 0)
       life.fail('status', `${claim.name} sees items before its quorum`);
     return;
   }
   checkStatus(life, claim, claim.owner.items, "the claimant's device", status);
+  checkRenamed(life, claim, [...backups, ...unavailable]);
   for (const item of claimedItems(claim)) {
     const listed = backups.find(({ manifestId }) => manifestId === newestOf(item).manifestId);
     const opensAt = heirs?.find(({ backupId }) => backupId === item.backupId)?.at ?? listed?.releasableAt;

@@ -9,6 +9,7 @@ export const INVARIANTS = {
   'check-up': 'a check-up counts exactly the guardians that hold the backup intact',
   guesses: 'no path allows more than ten wrong guesses, and no version more than three wrong rehearsals',
   notice: 'each guardian notifies the owner, at every address that counts',
+  announcement: 'each guardian announces overrides, deletions, loosenings and replacements',
   status: 'what operators, owners and claimants are shown about a claim is true',
   deadlines: 'the dates shown for the end of a wait and of a claim are true',
   expiry: 'a claimant whose claim has expired for an item is told so',
@@ -21,6 +22,7 @@ export const INVARIANTS = {
   survival: 'the copies open everything that Health says would survive a fire, and old ones are deleted',
   suite: 'the first reshare after an upgrade switches to suite 2 for good, and new versions have that suite',
   erasure: 'deleted and replaced versions are erased, and stay erased',
+  'personal-data': 'plans, claims and death notices are kept for their documented time, and then erased',
   departure: 'a guardian that has left erases its shares and payloads',
 } as const;
 

@@ -28,9 +28,8 @@ export async function noteTakenWills(life: Life, device: Device, at: number): Pr
     life.record('took-over-will', item.name, claim.owner);
     claim.takenWills.push({ at, item });
     item.takeOvers.push({ at: Date.now(), from: item.device.key, to: device.key });
-    claim.owner.contacts.push(Date.now());
     if (item.device.holder === 'thief') item.replacedDevice = item.device;
-    if (claim.claimant === IMPOSTOR) device.holder = 'thief';
+    if (claim.claimant === IMPOSTOR) Object.assign(device, { holder: 'thief', stolenAt: claim.openedAt });
     item.device = claim.owner.device = device;
     life.noteClosedClaims();
   }

@@ -1,6 +1,6 @@
 // The conditions that bind a claim, and whether its claimants and approvals meet them (promise 1).
-import { configsSince, dateOf, lastOf, lineageOf, PERIODS, type Policy, type Will } from './history.js';
-import { isVoid, type Reading } from './keys.js';
+import { type Act, configsSince, dateOf, lastOf, lineageOf, PERIODS, type Policy, type Will } from './history.js';
+import { isSuspect, isVoid, type Reading } from './keys.js';
 import { deathCheckedAt, namedAt, standingQuorumAt } from './quorums.js';
 
 /** Each entry binds until the delay of its successor is over, so the strictest of the result applies. */
@@ -14,13 +14,26 @@ export function sinceOpened<T extends { readonly at: number }>(reading: Reading,
 }
 
 /** A will taken over unopened may be an impostor's, so its earlier conditions bind until its content is replaced. */
-export function bindingPolicies(reading: Reading): Policy[] {
+function bindingAmong(reading: Reading, stands: (act: Act) => boolean): Policy[] {
   const { form, policies, versions, takeOvers } = reading.item;
-  const standing = policies.filter((each) => !isVoid(reading, each));
-  const renewedAt = lastOf(versions.filter((each) => !isVoid(reading, each)));
+  const standing = policies.filter(stands);
+  const renewedAt = lastOf(versions.filter(stands));
   const unopened = form === 'will' ? takeOvers.filter(({ at }) => at > renewedAt) : [];
   const kept = unopened.flatMap(({ at }) => standing.findLast((each) => each.at < at) ?? []);
-  return [...new Set([...kept, ...sinceOpened(reading, standing)])];
+  return [...kept, ...sinceOpened(reading, standing)];
+}
+
+/** A suspect policy can add conditions, but ends none. */
+export function bindingPolicies(reading: Reading): Policy[] {
+  const { item, bound } = reading;
+  const trusted = bindingAmong(reading, (act) => !isSuspect(reading, act));
+  const added = bindingAmong(reading, (act) => !isVoid(reading, act));
+  // Room: one suspect policy may end another or not. If none is trusted, the promises do not say which stands in.
+  const doubtful = item.policies.filter((each) => {
+    const before = item.policies.findLast((other) => other.at < each.at && !isSuspect(reading, other));
+    return isSuspect(reading, each) && (before === undefined || (trusted.includes(before) && !isVoid(reading, each)));
+  });
+  return [...new Set([...trusted, ...added, ...(bound === 'latest' ? doubtful : [])])];
 }
 
 export const bindingWills = (reading: Reading): Will[] => bindingPolicies(reading).flatMap(({ will }) => will ?? []);

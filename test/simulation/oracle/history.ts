@@ -1,4 +1,4 @@
-// The timed history of people's actions. It is the oracle's only input. "Promise N" refers to the ten promises to the owner.
+// The timed history of people's actions. It is the oracle's only input. "Promise N" refers to the promises to the owner.
 
 export const HOUR = 3_600_000;
 export const DAY = 24 * HOUR;
@@ -70,6 +70,8 @@ export interface Version extends Act {
   isLost: boolean;
   /** When guardians dropped the lost renewals after it, which then leave the item's versions. */
   broughtBackAt?: number;
+  /** Whether it carries a name that no claim gives. */
+  readonly isRenamed?: boolean;
 }
 
 /**
@@ -104,9 +106,11 @@ export interface Match extends ItemDecision {
 
 export interface Override {
   readonly key: number;
-  /** 0 in a recovery. */
+  /** From when the key is said to be in the wrong hands. */
   readonly since: number;
   readonly signatures: readonly ItemDecision[];
+  /** When q guardians revoked it. A date that they move later is a revoked override, and a copy with the new date. */
+  revokedAt?: number;
 }
 
 export interface Claim {
@@ -129,6 +133,9 @@ export interface Claim {
   readonly originals?: Decision[];
   readonly matches: Match[];
   readonly holds: Decision[];
+  readonly pauses: Decision[];
+  /** Recoveries whose claimant the guardians have recorded as somebody else than the deceased. */
+  readonly otherPeople: Claim[];
   bounces: ItemDecision[];
   readonly vetoes: Act[];
   readonly overrides: Override[];

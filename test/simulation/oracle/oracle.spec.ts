@@ -1,7 +1,15 @@
 import { describe, expect, it } from '@jest/globals';
-import { type Claim, DAY, type FederationHistory, type Item, type OwnerHistory, type Will } from './history.js';
+import {
+  type Claim,
+  DAY,
+  type FederationHistory,
+  type Item,
+  type Override,
+  type OwnerHistory,
+  type Will,
+} from './history.js';
 import { expectation, noteEnds } from './release.js';
-import { mustBeErased, mustBeKept } from './retention.js';
+import { mustBeErased, mustBeKept, mustErasePlan, mustKeepPlan } from './retention.js';
 
 const GUARDIANS = ['G1', 'G2', 'G3'];
 const act = (day: number, key = 1) => ({ at: day * DAY, key, isByThief: false });
@@ -47,6 +55,8 @@ function claimedWill() {
     ...{
       rejections: [],
       holds: [],
+      pauses: [],
+      otherPeople: [],
       bounces: [],
       vetoes: [],
       overrides: [],
@@ -91,6 +101,20 @@ const addItem: Change = ({ owner, claim }) => {
   claim.matches.push(...quorum(120, owner.items[1]!));
 };
 
+/** A recovery that q guardians approve on a day. */
+function recovery({ owner, claim, item }: ReturnType<typeof claimedWill>, day: number): Claim {
+  owner.claims.push({ ...claim, kind: 'recovery', openedAt: day * DAY, approvals: quorum(day, item), overrides: [] });
+  return owner.claims.at(-1)!;
+}
+
+/** The conditions change on day 60. On day 70 her recovery has the key overridden since day 50. */
+function overrideChange(will: ReturnType<typeof claimedWill>, change: Partial<Will>): Override {
+  const override = { key: 1, since: 50 * DAY, signatures: quorum(70, will.item) };
+  will.item.policies.push(policyOf(60, change));
+  recovery(will, 70).overrides.push(override);
+  return override;
+}
+
 describe('the oracle', () => {
   it.each<[string, number, Change]>([
     ['no further event', 130, () => null],
@@ -106,6 +130,19 @@ describe('the oracle', () => {
     ['a warning on day 110', 140, ({ owner }) => owner.fullMailbox.push({ from: 0, to: 110 * DAY })],
     ['a warning on day 136', 160, ({ owner }) => owner.fullMailbox.push({ from: 0, to: 136 * DAY })],
     ['a hold', 139, ({ claim, item }) => claim.holds.push(...quorum(125, item, ['G3']))],
+    ['two pauses', 137, ({ claim, item }) => claim.pauses.push(...quorum(105, item), ...quorum(135, item))],
+    ['a pause after its wait', 147, ({ claim, item }) => claim.pauses.push(...quorum(140, item))],
+    ['a veto by an unrelated key', 130, ({ claim }) => claim.vetoes.push(act(101, 2))],
+    ['a meeting with her before the claim', 130, (will) => recovery(will, 70)],
+    ['an old loosening that her override covers', 130, (will) => overrideChange(will, { waitingDays: 7 })],
+    [
+      'the revocation of an override that blocked it',
+      150,
+      (will) => {
+        will.item.policies.push(policyOf(10, { executors: ['Finn'] }));
+        overrideChange(will, { executors: ['Eva'] }).revokedAt = 120 * DAY;
+      },
+    ],
     ['its enrolment on day 120', 150, addItem],
     [
       'the revocation of a spare approval',
@@ -123,6 +160,11 @@ describe('the oracle', () => {
 
   it.each<[string, Change]>([
     ['a revoked approval', ({ claim, item }) => claim.rejections.push(...quorum(120, item, ['G2']))],
+    ['a meeting with her', (will) => recovery(will, 110)],
+    [
+      "a thief's beneficiary, whom only her own override covers",
+      (will) => overrideChange(will, { executors: ['Thief'] }),
+    ],
     ['a change of beneficiary', ({ item }) => item.policies.push(policyOf(110, { executors: ['Finn'] }))],
     [
       'a veto and her recovery',
@@ -152,11 +194,13 @@ describe('the oracle', () => {
     expect([199, 231].map(verdictOn)).toEqual(['never', verdict]);
   });
 
-  it('keeps a replaced will for 120 days, and then requires its erasure', () => {
+  it('keeps a replaced will and its plan for 120 days, and then requires their erasure', () => {
     const { owner, item, on } = claimedWill();
     owner.claims.pop();
     const [replaced] = commit(10, item).versions;
     expect([129, 131].map((day) => mustBeKept(on(day), item, replaced!))).toEqual([true, false]);
     expect([129, 131].map((day) => mustBeErased(on(day), item, replaced!))).toEqual([false, true]);
+    expect([129, 131].map((day) => mustKeepPlan(on(day), item, replaced!.policy))).toEqual([true, false]);
+    expect([129, 131].map((day) => mustErasePlan(on(day), item, replaced!.policy))).toEqual([false, true]);
   });
 });

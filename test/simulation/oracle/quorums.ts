@@ -1,5 +1,5 @@
 // When q guardians had approved, matched or overridden. A time of Infinity means that they have not.
-import { type Bound, type Claim, type Decision, type Situation, configsSince, MARGIN } from './history.js';
+import { type Bound, type Claim, type Decision, type Situation, configsSince, lastOf, MARGIN } from './history.js';
 
 /** Leaves out the decisions of guardians that have rejected the claim. */
 export const upheld = <T extends Decision>({ rejections }: Claim, decisions: readonly T[]): T[] =>
@@ -57,9 +57,35 @@ export function deathCheckedAt(claim: Claim, matches: readonly Decision[], bound
   return timeOfNth(bound === 'earliest' && standing.length > 0 ? checks : standing, 1);
 }
 
+/** The recoveries at which guardians have met the owner since a time. One guardian's word is not enough. */
+export function meetingsSince(situation: Situation, time: number, bound: Bound): Claim[] {
+  return situation.owner.claims.filter((claim) => {
+    const { kind, approvals, willMatches, overrides } = claim;
+    const all = [...approvals, ...willMatches, ...overrides.flatMap(({ signatures }) => signatures)];
+    if (kind !== 'recovery') return false;
+    // Room: promise 5 asks for q meetings, and does not say whether all must be later, or whether they can be taken back.
+    if (bound === 'latest')
+      return (
+        (claim.voidedAt ?? 0) > time || (quorumAt(situation, approvals, 'earliest') < Infinity && lastOf(all) > time)
+      );
+    const later = upheld(claim, all).filter(({ at }) => at > time);
+    return quorumAt(situation, later, 'latest') < Infinity;
+  });
+}
+
+/** Promise 5: no claim of her death outlasts a later meeting with her. */
+export const isDisproved = (situation: Situation, claim: Claim, bound: Bound): boolean =>
+  claim.kind === 'inheritance' &&
+  meetingsSince(situation, claim.openedAt, bound).some(
+    // Room: only some guardians may have recorded that they met another person.
+    (each) => bound === 'latest' || !claim.otherPeople.includes(each),
+  );
+
 /** Whether too few guardians are left to approve. Room: rejections of different epochs may add up or not. */
-export function isRejected({ federation }: Situation, { rejections, openedAt }: Claim, bound: Bound): boolean {
-  return configsSince(federation, openedAt).some(
+export function isRejected(situation: Situation, claim: Claim, bound: Bound): boolean {
+  const { rejections, openedAt } = claim;
+  if (isDisproved(situation, claim, bound)) return true;
+  return configsSince(situation.federation, openedAt).some(
     ({ epoch, guardians, q }) =>
       rejections.filter((each) => bound === 'latest' || each.epoch === epoch).length > guardians.length - q,
   );

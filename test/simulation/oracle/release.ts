@@ -14,10 +14,10 @@ import {
   type Kind,
   lineageOf,
 } from './history.js';
-import { counts, isVoid, overridesOf, type Reading, readingsOf } from './keys.js';
-import { isRejected, quorumAt, upheld } from './quorums.js';
-import { isDeleted, mustBeKept } from './retention.js';
-import { endFrom, endOfHolds, endOfWait, restartOf } from './wait.js';
+import { counts, everOverridden, isSuspect, isVoid, overridesOf, type Reading, readingsOf } from './keys.js';
+import { isDisproved, isRejected, quorumAt, upheld } from './quorums.js';
+import { isDeletedFor, mustBeKept } from './retention.js';
+import { afterPause, endFrom, endOfHolds, endOfWait, releasesOf, restartOf } from './wait.js';
 import { longestWillWait, willDueAt, willKeptUntil, willsOf } from './wills.js';
 
 /** The path whose words a claimant needs. */
@@ -35,19 +35,21 @@ export interface Expectation {
 function findVersionObstacle(reading: Reading, version: Version): string | null {
   const { claim, item, bound } = reading;
   const stands = (act: Parameters<typeof isVoid>[1]): boolean => !isVoid(reading, act);
-  const releases = lineageOf(claim).flatMap((each) => each.releases);
+  const releases = lineageOf(claim).flatMap((each) => releasesOf(reading, each));
+  if (version.isRenamed === true) return 'it carries another name';
   if (releases.some(({ at }) => at < version.at) && (stands(version) || bound === 'latest'))
     return 'it was committed after a release to this claim (promise 4)';
   if (claim.openedAt < (version.broughtBackAt ?? 0)) return 'it was brought back after the claim opened';
   if (item.versions.some((each) => each.at > version.at && stands(each))) return 'a newer version has replaced it';
-  if (item.deletions.some((each) => stands(each) && isDeleted(reading, item, version, each, bound)))
-    return 'it is deleted';
+  if (item.deletions.some((each) => stands(each) && isDeletedFor(reading, version, each))) return 'it is deleted';
   if (bound === 'latest' && !mustBeKept(reading, item, version)) return 'it may be erased';
-  if (stands(version)) return null;
+  if (!isSuspect(reading, version)) return null;
   // Room: nobody is promised a thief's version, nor one that she replaced herself.
   const hers = item.versions.findLast((each) => !each.isByThief);
-  if (bound === 'latest') return version === hers ? null : 'it is void';
-  const other = claim.kind === 'inheritance' ? item.versions.findLast(stands) : undefined;
+  const other = claim.kind === 'inheritance' ? item.versions.findLast((each) => !isSuspect(reading, each)) : undefined;
+  if (bound === 'latest') return version === hers && other === undefined && !stands(version) ? null : 'it is void';
+  // Room: until it is void, heirs who meet the earlier conditions as well gain nothing of hers from it.
+  if (stands(version)) return null;
   const remains =
     other !== undefined && other.policy.will !== null && !other.isLost && mustBeKept(reading, item, other);
   return remains ? 'it is void, and another version remains' : null;
@@ -59,11 +61,16 @@ function findObstacle(reading: Reading, version: Version): string | null {
   if (claim.vetoes.some((veto) => counts(reading, veto))) return 'the claim is vetoed (promise 3)';
   // Room: a version that the claim has opened holds no secret from it, whatever has changed since.
   if (bound === 'earliest' && hasOpened(claim, version)) return null;
+  if (isDisproved(reading, claim, bound)) return 'guardians have met her alive since (promise 5)';
   if (claim.kind === 'recovery' && item.form === 'will') return 'nobody can recover a will (promise 1)';
   if (approvedAt(reading) === Infinity) return 'too few guardians approve (promise 1)';
   if (claim.kind === 'inheritance') {
     if (version.policy.will === null) return 'it has no heirs (promise 1)';
     if (rightOf(reading) === null) return 'the named heirs do not take part (promise 1)';
+    // Room: where her own conditions name nobody, a suspect policy may narrow the heirs or shut them all out.
+    const naming = bindingPolicies(reading).filter(({ will }) => (will?.executors.length ?? 0) > 0);
+    if (bound === 'latest' && naming.length > 0 && naming.every((each) => isSuspect(reading, each)))
+      return 'only a suspect policy names heirs';
     // Room: adding heirs is a loosening, but it opens only the secret that was enrolled with it.
     if (bound === 'latest' && bindingPolicies(reading).some(({ will }) => will === null)) return 'its heirs are new';
   }
@@ -72,14 +79,26 @@ function findObstacle(reading: Reading, version: Version): string | null {
 
 const hasOpened = ({ releases }: Claim, version: Version): boolean => releases.some((each) => each.version === version);
 
+/** When guardians last revoked an override that had blocked the claim. Room: any revocation may restart the wait. */
+function unblockedAt(reading: Reading, version: Version): number {
+  const { item, bound, signed } = reading;
+  const blocking = everOverridden(reading, item).filter(
+    (each) =>
+      bound === 'latest' ||
+      (each.latest < Infinity && findObstacle({ ...reading, signed: [...signed, each] }, version) !== null),
+  );
+  return Math.max(...blocking.flatMap(({ revokedAt }) => revokedAt ?? []));
+}
+
 function readyAt(reading: Reading, version: Version): number {
   if (findObstacle(reading, version) !== null) return Infinity;
-  return endOfWait(reading, version, approvedAt(reading));
+  return afterPause(reading, endOfWait(reading, version, Math.max(approvedAt(reading), unblockedAt(reading, version))));
 }
 
 export function opensAt(situation: Situation, claim: Claim, item: Item, version: Version, bound: Bound): number {
   const dates = readingsOf(situation, claim, item, bound).map((each) =>
-    Math.max(readyAt(each, version), endOfHolds(each)),
+    // Room: a pause may follow a hold, or run beside it.
+    Math.max(readyAt(each, version), bound === 'latest' ? afterPause(each, endOfHolds(each)) : endOfHolds(each)),
   );
   return bound === 'earliest' ? Math.min(...dates) : Math.max(...dates);
 }
@@ -105,9 +124,11 @@ export function fetchableUntil(situation: Situation, claim: Claim, item: Item, v
   };
   if (version.isLost || opensAt(then, claim, item, version, 'latest') === Infinity) return -Infinity;
   const dates = readingsOf(then, claim, item, 'earliest').map((reading) => {
-    // The limits count a recovery's time from its delay, and only that of heirs from an override.
+    // A pending override extends its claim.
     const lifting = reading.overrides.filter(
-      (each) => claim.kind === 'inheritance' && claim.vetoes.some((veto) => isVoid({ overrides: [each] }, veto)),
+      (each) =>
+        each.claim === claim ||
+        (claim.kind === 'inheritance' && claim.vetoes.some((veto) => isVoid({ overrides: [each] }, veto))),
     );
     // A commit after the claim's original lifetime does not prolong it, or old approvals would last for ever. She is told so.
     const original = endFrom(reading, version, approvedAt(reading) - MARGIN);
@@ -125,10 +146,14 @@ export function fetchableUntil(situation: Situation, claim: Claim, item: Item, v
 /** How long a claim lasts even if it can open nothing. */
 export function shortestLife(situation: Situation, claim: Claim): number {
   const { undecided, ready } = PERIODS[claim.kind];
-  return (
-    Math.min((claim.voidedAt ?? claim.openedAt) + undecided, quorumAt(situation, claim.approvals, 'earliest') + ready) -
-    MARGIN
+  const plain = Math.min(
+    (claim.voidedAt ?? claim.openedAt) + undecided,
+    quorumAt(situation, claim.approvals, 'earliest') + ready,
   );
+  const pending = situation.owner.items
+    .flatMap((item) => overridesOf(situation, item))
+    .filter((each) => each.claim === claim && each.latest < Infinity);
+  return Math.max(plain - MARGIN, ...pending.map(({ earliest }) => earliest + ready));
 }
 
 /** Room: the limits do not say which wait counts for a claim that is blocked, so this takes the longest there is. */
@@ -138,16 +163,25 @@ function longestLife(situation: Situation, claim: Claim): number {
   const decidedAt = Math.max(
     claim.voidedAt ?? claim.openedAt,
     lastOf([...claim.approvals, ...claim.matches, ...claim.releases]),
+    ...owner.claims.flatMap(({ overrides }) => overrides.flatMap(({ revokedAt }) => revokedAt ?? [])),
   );
   const ends = owner.items.flatMap((item) =>
     [[], overridesOf(situation, item, claim.kind)].flatMap((overrides) => {
-      const reading = { ...situation, claim, item, overrides, bound: 'latest' } as const;
+      const reading = {
+        ...situation,
+        claim,
+        item,
+        overrides,
+        signed: everOverridden(situation, item),
+        bound: 'latest',
+      } as const;
       return [endOfWait(reading, item.versions.at(-1)!, decidedAt), endOfHolds(reading)];
     }),
   );
   const heardAt = dateOf(situation, decidedAt, 'latest');
   const byDefault = heardAt + Math.max(...federation.terms.map((each) => each[claim.kind])) * DAY;
-  return Math.max(heardAt + undecided, Math.max(byDefault, longestWillWait(situation, claim), ...ends) + ready);
+  const end = Math.max(heardAt + undecided - ready, byDefault, longestWillWait(situation, claim), ...ends);
+  return afterPause({ ...situation, claim, bound: 'latest' }, end) + ready;
 }
 
 export const isContinued = ({ owner }: Situation, claim: Claim): boolean =>

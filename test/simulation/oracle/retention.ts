@@ -1,7 +1,8 @@
-// Which versions guardians have to keep (promise 6), and which they have to erase.
+// Which versions and plans guardians have to keep (promise 6), and which they have to erase.
 import {
   type Act,
   type Bound,
+  type Claim,
   dateOf,
   DAY,
   type Item,
@@ -10,11 +11,15 @@ import {
   type Situation,
   type Version,
   afreshAt,
+  lineageOf,
+  type Policy,
 } from './history.js';
-import { isVoid, overridesOf } from './keys.js';
+import { isVoid, overridesOf, type Reading } from './keys.js';
+
+/** How long she can contest a deletion or a replacement. */
+const RETENTION = 120 * DAY;
 
 const hasPathForHeirs = ({ form }: Item, { policy }: Version): boolean => policy.will !== null && form !== 'unplanned';
-const retentionOf = (item: Item, version: Version): number => (hasPathForHeirs(item, version) ? 120 : 7) * DAY;
 const deletionDelayOf = (item: Item, version: Version): number =>
   PERIODS[hasPathForHeirs(item, version) ? 'inheritance' : 'recovery'].loosening;
 
@@ -44,12 +49,18 @@ export function isDeleted(situation: Situation, item: Item, version: Version, de
   return !mayBeUndone(item, deletion) && situation.now > afterClaims(situation, due);
 }
 
+/** A claim that opens after a deletion's delay is shut out, whatever other claims hold the deletion up. */
+export function isDeletedFor(reading: Reading, version: Version, deletion: Act): boolean {
+  const { owner, claim, item, bound } = reading;
+  const alone = { ...reading, owner: { ...owner, claims: lineageOf(claim).reverse() } };
+  return isDeleted(alone, item, version, deletion, bound);
+}
+
 export const isCurrent = (item: Item, version: Version): boolean => endsOf(item, version).length === 0;
 
 export function mustBeKept(situation: Situation, item: Item, version: Version): boolean {
   const ends = endsOf(item, version);
-  const until =
-    dateOf(situation, Math.max(ends[0]?.at ?? Infinity, afreshAt(situation)), 'earliest') + retentionOf(item, version);
+  const until = dateOf(situation, Math.max(ends[0]?.at ?? Infinity, afreshAt(situation)), 'earliest') + RETENTION;
   if (situation.now < until) return true;
   // An override that was signed in time restores it for the claim (promises 4 and 7).
   const kinds = hasPathForHeirs(item, version) ? (['recovery', 'inheritance'] as const) : (['recovery'] as const);
@@ -57,7 +68,7 @@ export function mustBeKept(situation: Situation, item: Item, version: Version): 
     .flatMap((kind) => overridesOf(situation, item, kind))
     .filter(({ latest, claim }) => latest - PERIODS[claim.kind].override < until)
     .filter(({ claim }) => !claim.mayBeClosed && claim.releases.every((each) => each.item !== item));
-  return ends.every((act) => act.isByThief && isVoid({ overrides }, act));
+  return ends.every((act) => isVoid({ overrides }, act));
 }
 
 export function mustBeErased(situation: Situation, item: Item, version: Version): boolean {
@@ -77,8 +88,42 @@ export function mustBeErased(situation: Situation, item: Item, version: Version)
     situation.guardian?.heldSince ?? 0,
   );
   const delay = item.deletions.includes(end) ? deletionDelayOf(item, version) : 0;
-  return (
-    situation.now >
-    afterClaims(situation, from + delay + Math.max(...item.versions.map((each) => retentionOf(item, each))))
+  return situation.now > afterClaims(situation, from + delay + RETENTION);
+}
+
+/** A plan is kept for as long as a version would be, and while it is the last that a retained version had. */
+export function mustKeepPlan(situation: Situation, item: Item, policy: Policy): boolean {
+  const version = item.versions.findLast(({ at }) => at <= policy.at)!;
+  if (version.isLost || !mustBeKept(situation, item, version)) return false;
+  const next = item.policies.find(({ at }) => at > policy.at);
+  if (next === undefined || item.versions.some((each) => each.policy === next)) return true;
+  return situation.now < dateOf(situation, next.at, 'earliest') + RETENTION;
+}
+
+/** Room: a retained version may need the plan that it was enrolled with, or its last one. */
+export function mustErasePlan(situation: Situation, item: Item, policy: Policy): boolean {
+  if (item.versions.every((each) => mustBeErased(situation, item, each))) return true;
+  const version = item.versions.findLast(({ at }) => at <= policy.at)!;
+  const overrides = situation.owner.claims.flatMap((claim) => claim.overrides);
+  const next = item.policies.find((each) => each.at > policy.at && !isVoid({ overrides }, each));
+  if (next === undefined || version.broughtBackAt !== undefined) return false;
+  const isOfVersion = item.versions.some((each) => each.policy === policy || each.policy === next);
+  const isKeptCondition = item.form === 'will' && lastOf(item.takeOvers) > policy.at;
+  if ((isOfVersion || isKeptCondition) && !mustBeErased(situation, item, version)) return false;
+  const from = Math.max(
+    dateOf(situation, Math.max(next.at, afreshAt(situation)), 'latest'),
+    situation.guardian?.heldSince ?? 0,
   );
+  return situation.now > afterClaims(situation, from + RETENTION);
+}
+
+/** Between which times a claim's identities and evidence are erased (docs/protocol/claims.md, "Erasure"). */
+export function claimErasedAt(situation: Situation, claim: Claim, bound: Bound): number {
+  const opened = [...claim.releases, ...(bound === 'latest' ? claim.takenWills : [])];
+  const kept = (opened.length > 0 ? 365 : 90) * DAY;
+  if (bound === 'earliest') return dateOf(situation, opened[0]?.at ?? claim.openedAt, bound) + kept;
+  const ends = situation.owner.claims
+    .filter((each) => lineageOf(each).includes(claim))
+    .map(({ closedAt }) => closedAt ?? Infinity);
+  return dateOf(situation, Math.max(...ends, afreshAt(situation), situation.guardian?.heldSince ?? 0), bound) + kept;
 }

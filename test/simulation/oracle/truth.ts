@@ -57,7 +57,9 @@ export function isTrueNews(situation: Situation, item: Item, kind: Kind, news: N
     ended: (claim) =>
       claim.mayBeClosed ||
       mayHaveExpiredFor(claim) ||
-      claim.vetoes.length > 0 ||
+      readingsOf(situation, claim, item, 'latest').some((each) =>
+        claim.vetoes.some((veto) => counts({ ...each, overrides: [] }, veto)),
+      ) ||
       hasRenewedWill(claim) ||
       claim.releases.length > 0,
     overruled: (claim) => claim.overrides.length > 0,

@@ -1,10 +1,22 @@
 // The end of a claim's wait (promises 2, 4 and 5).
 import { approvedAt, bindingPolicies, bindingWills, rightOf, sinceOpened } from './conditions.js';
-import { dateOf, DAY, lastOf, MARGIN, type Policy, type Version, lineageOf, afreshAt } from './history.js';
-import { actsOf, counts, isVoid, type Reading, overridesOf } from './keys.js';
+import {
+  type Claim,
+  type Situation,
+  dateOf,
+  DAY,
+  lastOf,
+  MARGIN,
+  type Policy,
+  type Version,
+  lineageOf,
+  afreshAt,
+} from './history.js';
+import { actsOf, counts, isOfSameOwner, isVoid, type Reading, overridesOf } from './keys.js';
 import { isDeleted } from './retention.js';
 
 const HOLD = 14 * DAY;
+const PAUSE = 7 * DAY;
 const LONG_SILENCE = 400 * DAY;
 const LONGEST_WAIT = 365 * DAY;
 const NEWCOMERS_WARNING = 7 * DAY;
@@ -23,20 +35,21 @@ function periodOf(reading: Reading, version: Version): number {
     return chosen ?? Math.max(0, ...terms.filter(({ at }) => at < replacedAt).map((each) => each[claim.kind]));
   };
   const days = bindingPolicies(reading).map(daysOf);
-  // Room: an override in a recovery has no date, so what it leaves is the default, one of her own delays or that of the version.
-  if (claim.kind === 'recovery' && bound === 'latest' && item.policies.some((each) => isVoid(reading, each))) {
-    const hers = item.policies.filter((each) => !each.isByThief || each === version.policy);
-    days.push(...hers.map(daysOf), ...terms.map(({ recovery }) => recovery));
-  }
+  // Room: a void version may keep the delay that it was enrolled with.
+  if (bound === 'latest' && isVoid(reading, version)) days.push(daysOf(version.policy));
   const shortest = claim.kind === 'inheritance' && item.form === 'no-phrase' ? SHORTEST_WITHOUT_PHRASE : 0;
   return Math.max(shortest, ...days.map((each) => each * DAY));
 }
+
+/** What a claim has opened of the item's owner. */
+export const releasesOf = (reading: Reading, { releases }: Claim): Claim['releases'] =>
+  releases.filter(({ version, at }) => isOfSameOwner(reading, { key: version.key, at }));
 
 /** The last commit before which no waiting counts: the item's first, a fresh start, or one that undid an effective deletion. */
 export function restartOf(reading: Reading, version: Version): number {
   const { owner, item, bound } = reading;
   const versions = item.versions.filter(({ at }) => at <= version.at);
-  const releases = owner.claims.flatMap((each) => each.releases);
+  const releases = owner.claims.flatMap((each) => releasesOf(reading, each));
   // Room: promise 4 restarts the wait at the first commit after a release, and can be read to do so at each later one.
   const freshStarts = releases.flatMap((release) =>
     versions
@@ -174,4 +187,12 @@ export function endOfHolds(reading: Reading): number {
       ? lineageOf(claim).flatMap((each) => each.holds)
       : claim.holds.filter(({ guardian }) => guardians.includes(guardian));
   return dateOf(reading, lastOf(holds), bound) + HOLD;
+}
+
+/** A paused claim waits a week from the end of its wait or from the first pause, whichever is later. Further pauses add nothing. */
+export function afterPause(reading: Situation & Pick<Reading, 'claim' | 'bound'>, end: number): number {
+  const { claim, bound } = reading;
+  // Room: a continuation may inherit a pause.
+  const firsts = (bound === 'latest' ? lineageOf(claim) : [claim]).flatMap(({ pauses }) => pauses.slice(0, 1));
+  return firsts.length === 0 ? end : Math.max(end, dateOf(reading, lastOf(firsts), bound)) + PAUSE;
 }

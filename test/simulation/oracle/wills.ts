@@ -13,6 +13,7 @@ import {
 } from './history.js';
 import { counts, isVoid, keyOf, leadsTo, type Reading, readingsOf } from './keys.js';
 import { standingQuorumAt } from './quorums.js';
+import { afterPause } from './wait.js';
 
 /** The wait of an owner who proves no secret. */
 const MATCHED_WAIT = 90 * DAY;
@@ -25,13 +26,12 @@ export const willsOf = ({ owner }: Situation, { kind }: Claim): Item[] =>
 /** The will's conditions are those that heirs would meet, who must gain nothing sooner by posing as the owner. */
 const asHeirs = (reading: Reading): Reading => ({ ...reading, claim: { ...reading.claim, kind: 'inheritance' } });
 
-/** Room: an override voids all of a key's policies, and the promises do not say which of them stands in. */
+/** Room: the promises do not say whether a thief's longer period, which still binds heirs, binds her too. */
 function periodOf(reading: Reading): number {
-  const { federation, item, overrides, bound } = reading;
+  const { federation, bound } = reading;
   const byDefault = Math.max(...sinceOpened(asHeirs(reading), federation.terms).map(({ inheritance }) => inheritance));
-  const wills = overrides.length === 0 ? bindingWills(asHeirs(reading)) : item.policies.map(({ will }) => will!);
-  const days = wills.map(({ waitingDays }) => waitingDays ?? byDefault);
-  return (overrides.length > 0 && bound === 'earliest' ? Math.min(...days) : Math.max(...days)) * DAY;
+  const wills = bindingWills(asHeirs(bound === 'latest' ? { ...reading, overrides: [] } : reading));
+  return Math.max(0, ...wills.map(({ waitingDays }) => waitingDays ?? byDefault)) * DAY;
 }
 
 /** When the claim opened a secret that the will's key had stored. Room: a successor of that key may do as well. */
@@ -63,6 +63,7 @@ function endOfWait(reading: Reading): number {
     dateOf(reading, Math.max(start, quorumOf(claim.approvals), heldSince), bound) + period;
 
   if (claim.vetoes.some((veto) => counts(reading, veto))) return Infinity;
+  if (newest.isRenamed === true && (bound === 'latest' || !isVoid(reading, newest))) return Infinity;
   const deletions = item.deletions.filter(({ at }) => at > Math.max(newest.at, heldSince));
   if (deletions.some((each) => bound === 'latest' || !isVoid(reading, each))) return Infinity;
   // Room: a renewal shows that the key is in use, and guardians may take it for an objection.
@@ -80,7 +81,7 @@ function endOfWait(reading: Reading): number {
 /** From when a will may, or must, be handed to the claimant; Infinity if waiting is not enough. */
 export function willDueAt(situation: Situation, claim: Claim, item: Item, bound: Bound): number {
   if (claim.isWithdrawn || claim.takenWills.some((each) => each.item === item)) return Infinity;
-  const dates = readingsOf(situation, claim, item, bound).map(endOfWait);
+  const dates = readingsOf(situation, claim, item, bound).map((each) => afterPause(each, endOfWait(each)));
   return bound === 'earliest' ? Math.min(...dates) : Math.max(...dates);
 }
 

@@ -4,7 +4,7 @@ import { Writable } from 'node:stream';
 import { encodeBodyWhole } from '@wardkeep/protocol/internal';
 import { type Request, type Response, serve } from './http.js';
 import { allowLies, type Lie } from './misreport.js';
-import type { Network } from './network.js';
+import type { Mail, Network } from './network.js';
 import * as product from './product.js';
 
 /** What the machines of one life share. */
@@ -100,10 +100,10 @@ export class Guardian {
     allowLies(this);
     this.get(product.Clock).now = () => Date.now() + this.clockOffset;
     this.get(product.PeerTransport).send = (request: Request & { url: string }) => network.sendToPeer(this, request);
-    this.get(product.SmtpClient).send = async (_: unknown, { to, subject }: { to: string; subject: string }) => {
+    this.get(product.SmtpClient).send = async (_: unknown, { to, subject, text }: Mail) => {
       if (network.fullMailboxes.has(to.split('.')[0]!))
         throw Object.assign(new Error('mailbox full'), { command: 'RCPT TO', response: '452 4.2.2 Mailbox full' });
-      network.mail.push({ from: this.name, to, subject, at: Date.now(), isCutOff: this.isCutOff });
+      network.mail.push({ from: this.name, to, subject, text, at: Date.now(), isCutOff: this.isCutOff });
     };
   }
 

@@ -15,6 +15,7 @@ export interface Mail {
   readonly from: string;
   readonly to: string;
   readonly subject: string;
+  readonly text: string;
   readonly at: number;
   /** Whether its guardian was cut off from the others. */
   readonly isCutOff: boolean;

@@ -53,3 +53,23 @@ function execute(guardian: Guardian, sql: string, values: readonly unknown[]): P
     .get(Database)
     .write((tx: { execute(...args: unknown[]): Promise<unknown> }) => tx.execute(sql, values));
 }
+
+const PERSONAL_DATA = {
+  plans:
+    "SELECT id FROM statements WHERE type = 'policy' AND attachments IS NOT NULL UNION SELECT policy_id FROM plan_keys",
+  identities: 'SELECT claim_id AS id FROM claims WHERE identity_sealed IS NOT NULL',
+  evidence: 'SELECT claim_id AS id FROM evidence WHERE content IS NOT NULL OR key_sealed IS NOT NULL',
+  details: 'SELECT statement_id AS id FROM kept_details',
+  notes: 'SELECT claim_id AS id FROM case_notes',
+  deaths:
+    "SELECT id FROM statements WHERE type = 'death-notice' AND attachments IS NOT NULL UNION SELECT notice_id FROM death_questions",
+} as const;
+
+/** By kind of personal data, the ids of the policies, claims or death notices for which the guardian has it. */
+export async function readPersonalData(guardian: Guardian): Promise<Record<keyof typeof PERSONAL_DATA, Set<string>>> {
+  const entries = Object.entries(PERSONAL_DATA).map(async ([kind, sql]) => {
+    const rows: { id: string }[] = await guardian.get(Database).query(sql, [], { id: 'text' });
+    return [kind, new Set(rows.map(({ id }) => id))];
+  });
+  return Object.fromEntries(await Promise.all(entries));
+}

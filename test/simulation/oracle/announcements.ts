@@ -1,0 +1,34 @@
+// Promise 6: the changes of which the owner is told.
+import type { Item, Policy, Situation } from './history.js';
+import { overridesOf } from './keys.js';
+
+export type Change = 'override' | 'deletion' | 'loosening' | 'replacement';
+
+const isShorter = (days: number | null, before: number | null): boolean =>
+  days !== null && before !== null && days < before;
+
+/** Room: a change to or from a default period may count as a loosening or not. */
+export function isLooser({ form }: Item, { delayDays, will }: Policy, before: Policy): boolean {
+  if (form !== 'will' && isShorter(delayDays, before.delayDays)) return true;
+  const old = before.will;
+  if (will === null || old === null) return false;
+  const admitsOthers = will.executors.length === 0 || will.executors.some((name) => !old.executors.includes(name));
+  return (
+    (old.executors.length > 0 && admitsOthers) ||
+    isShorter(will.waitingDays, old.waitingDays) ||
+    will.silenceDays < old.silenceDays ||
+    will.together < old.together
+  );
+}
+
+/** What has happened to an item since a time. The renewal with which a recovery ends is no news. */
+export function findChange(situation: Situation, item: Item, since: number): Change | null {
+  const isNew = ({ at }: { at: number }): boolean => at >= since;
+  const { versions, policies, deletions, takeOvers } = item;
+  if (overridesOf(situation, item).some(({ signatures, latest }) => latest < Infinity && signatures.every(isNew)))
+    return 'override';
+  if (deletions.some(isNew)) return 'deletion';
+  if (takeOvers.some(isNew)) return null;
+  if (versions.slice(1).some(isNew)) return 'replacement';
+  return policies.slice(1).some((each, at) => isNew(each) && isLooser(item, each, policies[at]!)) ? 'loosening' : null;
+}
