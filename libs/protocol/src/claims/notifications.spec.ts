@@ -114,3 +114,11 @@ describe('claim notifications', () => {
     expect(of({ refusal: rejection('CLAIM_EXPIRED', 'over') })).toEqual(['ended b']);
   });
 });
+
+it('announces the pending override of a withdrawn claim instead of its end', () => {
+  const backups = [true, false].map((hasPendingOverride, at) => ({ backupId: `item ${at}`, hasPendingOverride }));
+  const withdrawn = { kind: 'recovery', status: 'withdrawn', isHeard: true, backups };
+  expect(dueClaimNotifications(withdrawn as never)).toEqual([
+    { event: 'overruled', reminder: null, backupId: 'item 0' },
+  ]);
+});

@@ -82,12 +82,19 @@ const WEEK = LIMITS.reminderSeconds * 1000;
 export function dueClaimNotifications(facts: NotificationFacts): readonly ClaimNotification[] {
   const { kind, status, isHeard, admittedAt, backups } = facts;
   if (!(claimRules(kind).isForHeirs ? admittedAt !== null : isHeard)) return [];
-  if (ENDS.includes(status)) return [{ ...once('ended'), backupId: null }];
+  if (ENDS.includes(status)) return eventsOfEnd(backups);
   const own = backups.flatMap((backup) =>
     withOverride(eventsOf(backup, facts), backup).map((event) => ({ ...event, backupId: backup.backupId })),
   );
   const isOvertaken = own.length > 0 || (status !== 'open' && status !== 'approved');
   return isOvertaken ? withoutFalseEnds(own, backups) : [{ ...once('opened'), backupId: null }];
+}
+
+/** An override outlasts a withdrawn claim, so its owner is not told that she need do nothing (promise 10). */
+function eventsOfEnd(backups: readonly BackupFacts[]): ClaimNotification[] {
+  const overridden = backups.filter(({ hasPendingOverride }) => hasPendingOverride === true);
+  if (overridden.length === 0) return [{ ...once('ended'), backupId: null }];
+  return overridden.map(({ backupId }) => ({ ...once('overruled'), backupId }));
 }
 
 /** `ended` tells an owner that she need do nothing, so it must hold for all her items. Her veto is confirmed even after a release. */

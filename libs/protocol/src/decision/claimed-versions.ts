@@ -5,7 +5,7 @@ import type { Path } from '../statements/fields.js';
 import { earliest, latest } from '../times.js';
 import type { HeirsTerms } from './conditions/heirs-terms.js';
 import { heirsVersionState, termsForHeirs } from './heirs-version.js';
-import { withExclusionAsVeto } from './late-exclusion.js';
+import { withExclusionAsVeto, withRenewalAsVeto } from './implied-vetoes.js';
 import { findRevivedAt } from './owner/deletions.js';
 import { isCommittedAfter, versionNumberOf, type Opening } from './owner/fresh-start.js';
 import { summaryOf, type ItemState, type OwnerState, type VersionSummary } from './owner/owner-state.js';
@@ -119,7 +119,8 @@ function deriveClaimedVersion(
   const unblockedAt = released || supersession !== null ? null : findUnblockedAt(item.record);
   const waitsFrom = latest(earliestWaitStart(subject, history), unblockedAt);
   const asked = { item, version, on, path, released, waitsFrom };
-  const { target, claim } = withExclusionAsVeto(asked, history.claim, viewpoint.membership);
+  const opposed = supersession === null ? withRenewalAsVeto(asked, history.claim) : history.claim;
+  const { target, claim } = withExclusionAsVeto(asked, opposed, viewpoint.membership);
   const { isForHeirs } = claimRules(claim.kind);
   const derived = (isForHeirs ? heirsVersionState : recoveryVersionState)(target, claim, viewpoint);
   if (derived === null) return null;

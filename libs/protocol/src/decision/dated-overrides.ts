@@ -24,9 +24,9 @@ export interface OverridingClaim extends OverrideStatements {
   readonly claimId: string;
   readonly kind: ClaimKind;
   readonly votes: readonly KnownVote[];
-  /** When its claimant withdrew it, or rejections closed it. */
+  /** When rejections closed it. */
   readonly calledOffAt: number | null;
-  /** When it expired, or another claim continued it. */
+  /** When it expired, or was withdrawn or continued. An owner who withdraws must not hand the thief his changes back. */
   readonly endedAt: number | null;
   /** When it first opened or took over an item. */
   readonly usedAt: number | null;
@@ -91,7 +91,7 @@ function withDate(periods: readonly Period[], since: number | null, time: number
   return [...next, { since, signedAt, endedAt: null }];
 }
 
-/** A signature rests on its guardian's approval, and so falls with a rejection, the claim, or a reshare for theft. */
+/** A signature rests on its guardian's approval, and so falls with her rejection, the claim's rejection, or a reshare for theft. */
 function lapsesOf({ votes, calledOffAt }: OverridingClaim, { chain }: Membership): Lapse[] {
   const lapseAt = (time: number | null, cancels: Lapse['cancels']): Lapse[] =>
     time === null ? [] : [{ issuedAt: time, knownAt: time, cancels }];

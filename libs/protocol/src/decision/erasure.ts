@@ -68,8 +68,8 @@ export function isKeptByClaim(
   now: number,
 ): boolean {
   if (state.status === 'rejected' || state.expiresAt <= now) return false;
-  // A withdrawn claim that had overrides keeps the versions until it would have expired. The withdrawal revoked those
-  // overrides, so a thief's deletion could otherwise erase the versions before the owner can claim again.
+  // A withdrawn claim that had overrides keeps the versions until it would have expired. Incomplete and undated
+  // overrides end with it, so a thief's deletion could otherwise erase the versions before the owner can claim again.
   if (state.isWithdrawn && hasOverrides !== true) return false;
   if (kind === 'recovery') return true;
   const rejecters = votes.filter(({ vote }) => vote.decision === 'reject').map(({ vote }) => vote.by.index);

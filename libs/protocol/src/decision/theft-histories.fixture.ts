@@ -81,7 +81,11 @@ export class Theft {
   }
 
   end(kind: ClaimKind): void {
-    if (this.overrides.delete(kind) && this.overrides.size === 0 && this.namedAt < Infinity)
+    if (
+      this.overrides.delete(kind) &&
+      this.overrides.size === 0 &&
+      (this.namedAt < Infinity || this.makers.includes('thief'))
+    )
       this.unblockedAt = this.today;
   }
 
@@ -97,7 +101,7 @@ export class Theft {
     // Promises 4 and 6
     const [maker, ...later] = this.makers.slice(Number(name.slice(1)) - 1);
     if (later.some((each) => each === 'owner' || !isVoid)) return null;
-    if (maker === 'thief' && isVoid && claimant !== 'owner') return null;
+    if (maker === 'thief' && this.overrides.size > 0 && claimant !== 'owner') return null;
     // Promise 1
     const bindsHis = this.namedAt < Infinity && !isVoid && this.recoveredAt + loosening > openedAt;
     const bindsHers = this.overrides.size > 0 || this.recoveredAt < Infinity || this.namedAt + loosening > openedAt;
@@ -135,6 +139,10 @@ const THEFT_EVENTS: Record<string, { can(h: Theft): boolean; play(h: Theft): unk
   'he renews': {
     can: (h) => h.canThiefSign,
     play: (h) => [(h.namedAt = Math.min(h.namedAt, h.today)), h.makers.push('thief'), h.story.renew('a', HIS)],
+  },
+  'he renews for her heir': {
+    can: (h) => h.canThiefSign && h.namedAt === Infinity && h.makers.length === 1,
+    play: (h) => [h.makers.push('thief'), h.story.renew('a', HERS)],
   },
   'he vetoes': { can: (h) => h.canThiefSign && !h.vetoed.has('a'), play: veto('a') },
   'her laptop vetoes': { can: (h) => !h.vetoed.has('b'), play: veto('b') },

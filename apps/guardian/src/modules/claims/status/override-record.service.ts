@@ -64,17 +64,16 @@ export class OverrideRecordService {
     if (claim === null) throw new Error('an override is stored without its claim');
     const membership = await this.federation.current();
     const self = this.federation.findSelf(membership.current)?.index ?? null;
-    const { votes, overrides, revocations, releases, isWithdrawn } = await this.facts.of(reader, claimId);
+    const { votes, overrides, revocations, releases } = await this.facts.of(reader, claimId);
     const rows = await this.statements.list(reader, { claim_id: claimId }, ['withdraw', ...TAKE_OVER_TYPES]);
     const withdrawals = rows.filter(({ type }) => type === 'withdraw').map((row) => row.received_at);
     const takeOvers = rows.filter(({ type }) => type !== 'withdraw').map((row) => row.received_at);
     // A claimant must not get ahead of a rejection by backdating a request.
     const received = releases.map((row) => ({ ...releaseRecordOf(row, self), notBefore: row.received_at }));
     const { kind, status, closed_at: closedAt } = claim;
-    const isContinued = status === 'withdrawn' && !isWithdrawn;
     const times = {
-      calledOffAt: earliest(...withdrawals, status === 'rejected' ? closedAt : null),
-      endedAt: status === 'expired' || isContinued ? closedAt : null,
+      calledOffAt: status === 'rejected' ? closedAt : null,
+      endedAt: earliest(...withdrawals, status === 'expired' || status === 'withdrawn' ? closedAt : null),
       usedAt: earliest(...takeOvers, ...openingsOf(received, membership).map(({ at }) => at)),
     };
     return datedOverridesOf({ claimId, kind, votes, overrides, revocations, ...times }, membership);

@@ -74,24 +74,22 @@ describeOnBothEngines('a dated override', (databases) => {
       ]);
     });
 
+    it('lapses with a rejection, even one that ends the claim', async () => {
+      await complete();
+      await pass(35);
+      await node.voteAs(node.fewer[0]!, about.claimId, 'reject');
+      expect([(await progress())!.quorum, await checkIn()]).toEqual([null, 'ok']);
+    });
+
     it.each<[string, () => Promise<unknown>]>([
-      ['a rejection', () => node.voteAs(node.fewer[0]!, about.claimId, 'reject')],
       [
-        'a withdrawal',
+        'been withdrawn',
         () =>
           node.statements.accept(
             { text: node.signAsClaimant(built, 'withdraw', { claimId: about.claimId }) },
             'client',
           ),
       ],
-    ])('lapses with %s, even one that ends the claim', async (_, act) => {
-      await complete();
-      await pass(35);
-      await act();
-      expect([(await progress())!.quorum, await checkIn()]).toEqual([null, 'ok']);
-    });
-
-    it.each<[string, () => Promise<unknown>]>([
       ['expired', () => pass(400)],
       ['opened an item', () => node.markReleased(built, sealed)],
     ])('is revoked only by q guardians once its claim has %s', async (_, act) => {

@@ -1,4 +1,4 @@
-/** A policy that excludes heirs, and that the owner may not have signed. Times are milliseconds since 1970. */
+/** Acts that the owner may not have signed, and that stop heirs until guardians override the key. Times are milliseconds since 1970. */
 import type { Membership } from '../membership/membership.js';
 import { earliest, isReached } from '../times.js';
 import { termsForHeirs } from './heirs-version.js';
@@ -6,6 +6,7 @@ import { isSuspect } from './owner/overrides.js';
 import type { ClaimRecord } from './owner/records.js';
 import type { Target } from './target.js';
 import { tallyBallot } from './votes/vote.js';
+import { madeAt } from './owner/records.js';
 
 /** The date by which q approvers say that the owner had died; null in a recovery. */
 function findDiedAt({ ballots, claimId }: ClaimRecord): number | null {
@@ -42,4 +43,16 @@ export function withExclusionAsVeto(
     target: { ...target, version: { ...version, policies } },
     claim: { ...claim, vetoes: [...claim.vetoes, ...exclusions] },
   };
+}
+
+/**
+ * Heirs never get a thief's version while the owner's remains (promise 1). His renewal hides hers until their own override
+ * takes effect, so it stops them as a veto does.
+ */
+export function withRenewalAsVeto({ item, version }: Target, claim: ClaimRecord): ClaimRecord {
+  if (claim.heirs === undefined || !version.isSuspect) return claim;
+  if (item.versions.every((each) => each.isSuspect || each.backupVersion > version.backupVersion)) return claim;
+  const at = madeAt(item.record, version);
+  const renewal = { backupId: item.record.backupId, by: version.madeBy, issuedAt: at, notBefore: at, receivedAt: at };
+  return { ...claim, vetoes: [...claim.vetoes, renewal] };
 }
