@@ -62,6 +62,13 @@ describeOnBothEngines('a dated override', (databases) => {
       await node.sweeper.sweep();
     };
 
+    it('can be signed before the thief has done anything, unlike one without a date', async () => {
+      const { backupId } = (await node.enrol('laptop')).manifest.body.header;
+      node.clock.time += DAY;
+      expect(await override({ backupId })).toBe('NOTHING_TO_OVERRIDE');
+      expect(await override({ backupId, since: node.clock.now() })).toBe('ok');
+    });
+
     it('keeps its claim alive, then lifts the veto and ends the key’s rights', async () => {
       await pass(26);
       await complete();

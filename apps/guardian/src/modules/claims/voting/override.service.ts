@@ -99,11 +99,12 @@ export class OverrideService {
           'SINCE_INVALID',
           'a guardian has dated this override, so a signature without a date would not count',
         );
-      requireAllowed(overrideDecision(await this.actsOf(tx, snapshot, scope, since)), claimProblem);
       // Heirs' `override` statements that already have a quorum are redated by more of their type.
       const isBegun =
         signed.some((each) => !isDatedSignature(each)) && chosen.overrides.some((each) => each.claimId === null);
       const isDated = since !== undefined && (needsDatedType || (lacking.length === 0 && !isBegun));
+      // A date also covers what the thief has yet to do, so a theft can be reported before he acts.
+      if (!isDated) requireAllowed(overrideDecision(await this.actsOf(tx, snapshot, scope, since)), claimProblem);
       const dateOf = (each: DatedSignature) => signedDate(each, facts.revocations, membership);
       const earlier = signed.filter((each) =>
         isDatedSignature(each)
