@@ -53,7 +53,7 @@ export async function execute<Target extends Named, Args>(
   const signed = owner === null ? 0 : actsOf(owner).length;
   const at = Date.now();
   await each.run(life, target, args);
-  await notePolicies(life, at);
+  await notePolicies(life);
   if (owner !== null) await checkAnnouncements(life, owner, at);
   life.noteClosedClaims();
   // Whatever her key signs can change what each of her claims may open.

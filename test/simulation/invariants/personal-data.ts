@@ -11,13 +11,13 @@ import { readPersonalData } from '../world/storage.js';
 const DEATH_NOTICE_KEPT = 90 * DAY;
 const NOTES_KEPT = 30 * DAY;
 
-/** Call it after each command, to learn the ids of the policies that it has signed. */
-export async function notePolicies(life: Life, since: number): Promise<void> {
+/** Call it after each command, to learn the ids of the policies that it has signed. Dropping a renewal signs the last one again. */
+export async function notePolicies(life: Life): Promise<void> {
   for (const { policies, policyIds, device, backupId } of life.items) {
     const policy = policies.at(-1)!;
-    if (policy.at < since || policy.mail === null) continue;
-    const stored = (await readState(device.context)).backups.find((each) => each.backupId === backupId)!;
-    policyIds.set(policy, parseEnvelopeOf(stored.policy, 'policy').id);
+    if (policy.key !== device.key || policy.mail === null) continue;
+    const stored = (await readState(device.context)).backups.find((each) => each.backupId === backupId);
+    if (stored !== undefined) policyIds.set(policy, parseEnvelopeOf(stored.policy, 'policy').id);
   }
 }
 
