@@ -1,7 +1,6 @@
 // @tier ci
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import { encodeBase64url } from '@wardkeep/crypto/internal';
-import { backupIdField, parseEnvelopeOf, type BuiltClaim, type VoteRequest } from '@wardkeep/protocol/internal';
+import { parseEnvelopeOf, type BuiltClaim, type VoteRequest } from '@wardkeep/protocol/internal';
 import { codeOf, EPOCHS, IDENTITY, OPERATOR } from '../../testing/claimants.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 import { describeOnBothEngines, epochsOn } from '../../testing/databases.js';
@@ -50,10 +49,12 @@ describeOnBothEngines('when an operator votes on an inheritance claim', (databas
     });
 
     it('throws SINCE_INVALID for an override dated before the death or in the future', async () => {
+      const { backupId } = (await node.enrol('ada')).manifest.body.header;
       await vote();
+      for (const index of node.fewer) await heirsOn(node).approveAs(index, built);
       const { identity, method, documents, death } = APPROVE;
-      const about = { backupId: backupIdField.parse(encodeBase64url(new Uint8Array(16))), identity, method, documents };
-      for (const since of [Date.parse(death?.date ?? '') - 1, node.clock.now() + 1])
+      const about = { backupId, identity, method, documents };
+      for (const since of [Date.parse(death?.date ?? '') - 14 * 3_600_000 - 1, node.clock.now() + 1])
         expect(await codeOf(() => node.overrides.override(built.claim.id, { ...about, since }, OPERATOR))).toBe(
           'SINCE_INVALID',
         );

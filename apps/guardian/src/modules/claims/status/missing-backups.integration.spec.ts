@@ -21,7 +21,7 @@ async function pass(days: number): Promise<void> {
 
 it('keeps a claim whose backup it lacks while the others report it as live, and serves it once the backup is back', async () => {
   const owner = await new Owner(life, 'Ada').enrol(willFor('Eva', 360));
-  const [claim, lapsed] = [await owner.claim('Eva'), await owner.claim()];
+  const [lapsed, claim] = [await owner.claim(), await owner.claim('Eva')];
   const db = life.first.get(Database);
   const stored = ({ built }: typeof claim) => life.first.get(ClaimStatusService).getClaim(built.claim.id);
   const { lookup_tag: tag } = (await owner.rowOn(life.first))!;
