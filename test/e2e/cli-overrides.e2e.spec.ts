@@ -142,3 +142,17 @@ it('overrides the key that a recovery has already replaced, and never her new on
     { ownerKey },
   ]);
 });
+
+it('warns that a rejection ends an override', async () => {
+  owner = await enrolPerson(federation, { device: await time.device() });
+  await time.pass(HOUR);
+  since = time.clock.now() - 1000;
+  claim = await claimAs(federation, owner.identity, { device: await time.device(), approvedBy: [1, 2] });
+  await untilApproved(federation, claim, [1, 2, 3], 2);
+  for (const index of [1, 2]) await mustSucceed(...override(index, '--since', iso(since)));
+  await untilDate(since);
+  expect((await wardkeepText(['case', 'reject', claim.claimId, ...dir(1)])).stderr).toContain(
+    "end this claim's override",
+  );
+  await untilDate(undefined);
+});

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { makeFolder } from '@wardkeep/client/node';
 import { decodeBase64url } from '@wardkeep/crypto/internal';
-import { CASE_FILTERS, VOTE_REASONS } from '@wardkeep/protocol/internal';
+import { CASE_FILTERS, VOTE_REASONS, mayEndOverride } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { defineCommand, oneOf, wholeNumber, type Session, type CommandOutcome } from '../command/define-command.js';
@@ -147,9 +147,13 @@ export function addCaseCommands(program: Command, session: Session): void {
         document: documentsField.default([]),
       })
       .refine(({ reason, note }) => note === undefined || reason !== undefined, { path: ['reason'] }),
-    async run({ options: { dir, reason: kind, note = null, method, document }, args: [claim = ''] }) {
+    async run({ options: { dir, reason: kind, note = null, method, document }, args: [claim = ''], terminal }) {
       const node = consoleOf(dir);
       const claimId = await findCase(node, claim);
+      if (mayEndOverride(await getCase(node, claimId)))
+        terminal.err(
+          "Rejecting can end this claim's override. If the theft was real, override the key again in the person's new claim.\n",
+        );
       const reason = kind === undefined ? undefined : { kind, text: note };
       return caseOutcome(
         await node.send('vote', {

@@ -50,6 +50,17 @@ describe('the conditions on offer after a take-over', () => {
     expect(choiceOf(takeOver(stolen().override('a', 'phone', null, 7).wait(days)))).toBe('void 1 2? 3?');
   });
 
+  it('include the policy from before an override that has lapsed', () => {
+    const story = stolen();
+    const claim = story
+      .claim()
+      .approve()
+      .override('phone', START + 150 * DAY);
+    story.wait(9);
+    claim.reject(1).settle();
+    expect(choiceOf(takeOver(story.wait(60)))).toBe('changed 2 3');
+  });
+
   it('are none if an override covers no change', () => {
     expect(choiceOf(takeOver(overridden(changed(), 150)))).toBeNull();
     expect(choiceOf(takeOver(overridden(changed().change('a', willFor('cara')), 150)))).toBeNull();

@@ -9,7 +9,7 @@ import { addSeconds } from '../times.js';
 import { findCarriedPolicy } from './conditions/carried-policy.js';
 import { strictest } from './conditions/heirs-terms.js';
 import { termsForHeirs } from './heirs-version.js';
-import { voidFrom } from './owner/overrides.js';
+import { voidFrom, clearedAt } from './owner/overrides.js';
 import type { ItemState } from './owner/owner-state.js';
 import { enrolledPolicyId, type StandingPolicy } from './owner/standing-policies.js';
 import type { VersionState } from './owner/versions.js';
@@ -38,8 +38,10 @@ export function candidatePolicies(item: ItemState, version: VersionState, claimO
   if (policies.some(({ by, isChange }) => isChange && by === ownerKey)) return [];
   const all = markedPolicies(item, version);
   const standing = all.filter(({ isVoid }) => !isVoid);
-  const isSettled = ({ receivedAt }: StandingPolicy): boolean =>
-    addSeconds(receivedAt, LIMITS.looserInheritanceSeconds) <= claimOpenedAt;
+  // An override can lapse although the theft was real, so she is also asked about a policy that one used to cover.
+  const doubted = policies.filter(({ by, notBefore }) => clearedAt(item.record, by, notBefore) !== null);
+  const isSettled = ({ id, receivedAt }: StandingPolicy): boolean =>
+    doubted.every((each) => each.id !== id) && addSeconds(receivedAt, LIMITS.looserInheritanceSeconds) <= claimOpenedAt;
   const recent = standing.slice(Math.max(0, standing.findLastIndex(isSettled)));
   const found = [...recent, ...all.slice(all.findLastIndex(({ isVoid }) => !isVoid) + 1)];
   return found.filter((_, at) => at < LIMITS.offeredPolicies - NEWEST_KEPT || at >= found.length - NEWEST_KEPT);

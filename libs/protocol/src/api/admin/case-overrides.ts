@@ -36,6 +36,12 @@ export const caseKey = z.object({
 });
 export type CaseKey = ReadonlyView<z.infer<typeof caseKey>>;
 
+/** Whether rejecting a case can end its override. That is meant for an impostor, but would also help a real thief. */
+export const mayEndOverride = (one: {
+  readonly status: string;
+  readonly overriddenKeys?: readonly CaseKey[] | undefined;
+}): boolean => one.status !== 'released' && (one.overriddenKeys ?? []).some(({ standing }) => standing !== null);
+
 /** A revocation covers all items of a key, so this returns its override with the earliest date, on all of them. */
 export function findRevocable(keys: readonly CaseKey[], ownerKey: string | undefined): CaseKey | null {
   const standing = keys.filter((each) => each.ownerKey === ownerKey && each.standing !== null);

@@ -1,5 +1,11 @@
-import { Radio, Stack, Text, TextInput } from '@mantine/core';
-import { type CaseView, REASON_CHARACTERS, VOTE_REASONS, type VoteReason } from '@wardkeep/protocol/internal';
+import { Alert, Radio, Stack, Text, TextInput } from '@mantine/core';
+import {
+  type CaseView,
+  mayEndOverride,
+  REASON_CHARACTERS,
+  VOTE_REASONS,
+  type VoteReason,
+} from '@wardkeep/protocol/internal';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Signature, Steps, useSigning } from './steps.js';
@@ -35,7 +41,7 @@ export function RejectFlow({ one }: { readonly one: CaseView }): React.JSX.Eleme
         onChange={(event) => setNote(event.currentTarget.value)}
       />
       <Text size="sm">{t('vote.rejectFinal')}</Text>
-
+      {mayEndOverride(one) ? <Alert color="red">{t('vote.endsOverride')}</Alert> : null}
       <Signature
         signing={signing}
         label={t(isTakenBack ? 'vote.takeBackNow' : 'vote.rejectNow')}
