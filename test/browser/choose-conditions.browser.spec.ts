@@ -8,6 +8,7 @@ import {
   BrowserTime,
   finishRestoring,
   goToPath,
+  holdSpaceOn,
   importDeviceState,
   launchChromium,
   Person,
@@ -69,6 +70,19 @@ it('leads from the start page to the choice for a will, and then still asks for 
   await page.getByText('Choose your conditions').click();
   await chooseCara(page, 'will-choose-conditions');
   await expect(page.getByText('can block your beneficiaries until you renew')).toBeVisible();
+});
+
+it('tells the overridden device so, and that its veto has not stopped the claim', async () => {
+  const { staleCopy } = await stealPhone(federation, time, { override: 'exact', days: 0 });
+  const person = await Person.with(browser);
+  await time.follow(person);
+  const page = await importDeviceState(person, federation.at(1).url, staleCopy);
+  await goToPath(page, '/');
+  await page.getByText('If it is yours, call them now.').click();
+  await expect(page.getByText('they can lift the block')).toBeVisible();
+  await holdSpaceOn(page, 'Stop this claim');
+  await expect(page.getByText('The claim is not stopped')).toBeVisible();
+  await reviewer.look(page, 'backups-overridden');
 });
 
 it('found no overflow and no serious axe violation', () => {

@@ -38,6 +38,7 @@ export const element = (tag, textContent, more = {}) =>
 const NOTICES = {
   'taken-over':
     'Another device has restored this wallet. If it is yours, use only one of the two. If not, move your money.',
+  overridden: 'Your guardians have blocked this device. Call them today, and pause any claim from its warning email.',
   released: 'Someone has opened your backup. Unless that was you, move your money.',
   'death-notice': 'Someone has reported your death.',
   deleted: 'Another device has deleted your backup. Unless that was you, move your money.',

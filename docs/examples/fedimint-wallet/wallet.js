@@ -63,14 +63,22 @@ function noticeItem(notice) {
   const item = element('li', describeNotice(notice));
   const offer = (label, call, done) => {
     const onclick = () =>
-      report(() =>
-        call()
-          .then(refresh)
-          .then(() => done),
-      );
+      report(async () => {
+        const result = await call();
+        await refresh();
+        return typeof done === 'function' ? done(result) : done;
+      });
     item.append(element('button', label, { onclick }));
   };
-  if (notice.type === 'claim') offer('That is not me: stop it', () => wardkeep.veto(notice), 'The claim is stopped.');
+  if (notice.type === 'claim')
+    offer(
+      'That is not me: stop it',
+      () => wardkeep.veto(notice),
+      (outcomes) =>
+        outcomes.some(({ isVoid }) => isVoid)
+          ? 'The claim is not stopped. Call your guardians.'
+          : 'The claim is stopped.',
+    );
   if (notice.type === 'death-notice')
     offer('I am alive', () => wardkeep.checkIn(notice.backupId, notice.federationId), 'Your guardians were told.');
   if (notice.type === 'choose-conditions')

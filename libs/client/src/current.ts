@@ -125,7 +125,7 @@ export type { SecretWarning } from './secret-check/secret-warning.js';
 export { sendMailCode, type MailCodeSent } from './owner/send-mail-code.js';
 export { subscribeToPush, type PushInput } from './owner/subscribe-to-push.js';
 export type { VaultOfShare, VaultShare } from './owner/vault-share/read-vault-share.js';
-export { veto, type VetoInput } from './owner/veto.js';
+export { veto, type VetoInput, type VetoOutcome } from './owner/veto.js';
 
 // Claimants: an owner on a new device, or the executor who opens an inheritance claim
 export { addEvidence, type AddEvidenceInput } from './claimant/add-evidence.js';

@@ -3,6 +3,7 @@ import { isClosedStatus, verificationWords } from '@wardkeep/protocol/internal';
 import { CliError } from '../command/cli-error.js';
 import { formatTime } from '../terminal/time.js';
 import { shownLabel } from './choose-backup.js';
+import { overrideLines } from './overridden.view.js';
 import { postQuantumAdvice, postQuantumLines } from './post-quantum.view.js';
 
 /** Whether a veto would change nothing for this backup. */
@@ -33,6 +34,7 @@ export function checkUpLines(
   const notices = new Map(deaths.filter(({ isAnswered }) => !isAnswered).map((death) => [death.heardAt, death]));
   const needsNothing =
     checked.length > 0 &&
+    checked.every(({ overriddenFrom }) => overriddenFrom === undefined) &&
     !checked.some(({ hasConditionsToChoose, areHeirsBlocked }) => hasConditionsToChoose ?? areHeirsBlocked) &&
     checked.every(
       ({ underHeld, postQuantum, replacedBy }) => !underHeld && replacedBy === undefined && postQuantum !== 'renewable',
@@ -41,7 +43,10 @@ export function checkUpLines(
     ...(moved === null ? [] : moveLines(moved)),
     ...(moved !== null && needsNothing ? ['The current guardians hold your backup; you need not do anything.'] : []),
     ...(attended === null ? [] : attendedLines(attended)),
-    ...checked.flatMap((backup) => backupLines({ ...backup, label: shownLabel(backup, willIds) })),
+    ...checked.flatMap((backup) => [
+      ...backupLines({ ...backup, label: shownLabel(backup, willIds) }),
+      ...overrideLines(backup),
+    ]),
     ...postQuantumAdvice(checked),
     ...[...notices.values()].flatMap(deathLines),
     ...otherReleases.flatMap(({ claimId, backupId }) => [

@@ -98,8 +98,13 @@ export function addOwnBackupCommands(program: Command, session: Session): void {
         const only = backup === undefined ? undefined : await chooseOwnBackup(context, backup);
         const chosen = chooseClaim(claims, call.args[0], only?.backupId);
         const submit = (backupId: string) => veto(context, { claimId: chosen.claimId, backupId });
-        const [first = []] = await vetoEach(chosen.backupIds, submit, call.terminal);
-        return { ...chosen, guardians: first, text: vetoLines(claims, chosen) };
+        const results = await vetoEach(chosen.backupIds, submit, call.terminal);
+        const voided = results.find((outcomes) => outcomes.some(({ isVoid }) => isVoid));
+        return {
+          ...chosen,
+          guardians: voided ?? results[0] ?? [],
+          text: vetoLines(claims, chosen, voided !== undefined),
+        };
       });
       return {
         json: { claimId, backupId: backupIds[0], backupIds, words: verificationWords(claimId), guardians },

@@ -3,6 +3,7 @@ import { matchesWords } from '../terminal/confirm.js';
 import { joinLines } from '../terminal/safe-terminal.js';
 import type { Terminal } from '../terminal/terminal.js';
 import type { OwnerClaimView } from './check-up.view.js';
+import { OVERRIDE_ADVICE } from './overridden.view.js';
 
 export const MIN_ID_PREFIX = 6;
 
@@ -67,8 +68,17 @@ export async function vetoEach<T>(
 export function vetoLines(
   claims: readonly Pick<OwnerClaimView, 'claimId' | 'backupId' | 'words' | 'status' | 'otherItem'>[],
   { claimId, backupIds }: ReturnType<typeof chooseClaim>,
+  isVoid = false,
 ): string[] {
   const vetoed = claims.filter((claim) => claim.claimId === claimId && backupIds.includes(claim.backupId));
+  if (isVoid)
+    return [
+      'NOT STOPPED: your veto is stored, but guardians have overridden this key.',
+      OVERRIDE_ADVICE,
+      ...vetoed
+        .filter(({ status }) => status === 'released')
+        .map(({ backupId }) => `The claim has already opened backup ${backupId}: move your funds.`),
+    ];
   return [
     ...vetoed.map(({ words, backupId, status }) =>
       status === 'released'

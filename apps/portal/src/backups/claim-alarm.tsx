@@ -8,6 +8,7 @@ import { Link } from 'react-router';
 import { GuardianProgress } from '../device/guardian-progress.js';
 import { useTask } from '../device/use-task.js';
 import { GuardianContacts } from './enrolment/federation-check.js';
+import { OverriddenNotice } from './overridden-notice.js';
 import { TooFewNotice } from './too-few-notice.js';
 
 interface ClaimAlarmProps {
@@ -20,10 +21,11 @@ export function ClaimAlarm({ claim, federation }: ClaimAlarmProps): React.JSX.El
   const { t } = useTranslation('later');
   const format = useFormat();
   const task = useTask();
-  const [isStopped, setStopped] = useState(false);
+  const [effect, setEffect] = useState<'stopped' | 'void' | null>(null);
   const { claimId, backupIds, isOwn, approvals, releasableAt } = claim;
   const isOfHeirs = claim.kind === 'inheritance';
-  if (isStopped) {
+  if (effect === 'void') return <OverriddenNotice about="veto" federation={federation} />;
+  if (effect === 'stopped') {
     return (
       <Alert color="ward" role="status" icon={<Icon name="check" />} title={t('alarm.stoppedTitle')}>
         <Stack gap="sm">
@@ -42,7 +44,8 @@ export function ClaimAlarm({ claim, federation }: ClaimAlarmProps): React.JSX.El
         backupIds.map((backupId) => client.veto({ claimId, backupId, federationId }, options)),
       );
       for (const result of results) if (result.status === 'rejected') throw result.reason;
-      setStopped(true);
+      const outcomes = results.flatMap((result) => (result.status === 'fulfilled' ? result.value : []));
+      setEffect(outcomes.some(({ isVoid }) => isVoid) ? 'void' : 'stopped');
     });
   };
   const needed = federation.size.approvalThreshold;

@@ -24,6 +24,7 @@ import { CheckIns } from './check-ins.js';
 import { ClaimAlarm } from './claim-alarm.js';
 import { GuardianContacts } from './enrolment/federation-check.js';
 import { NameChanges } from './name-changes.js';
+import { OverriddenNotice } from './overridden-notice.js';
 import { PostQuantum } from './post-quantum.js';
 import { RehearsalLink } from './rehearsal/rehearsal-link.js';
 import { useCheckUp } from './use-check-up.js';
@@ -172,10 +173,12 @@ export function FederationBackups({ federation, overview }: FederationBackupsPro
   });
   const reported = checkUp.data?.claims ?? [];
   const claims = liveClaims(reported, overview.claims, federation.size);
+  const isOverridden = checkUp.data?.backups.some(({ overriddenFrom }) => overriddenFrom !== undefined) === true;
   const recovered = recoveredElsewhere(reported, overview, federation.size);
   const backups = overview.backups.filter((backup) => backup.federationId === federationId);
   return (
     <Stack gap="lg">
+      {isOverridden ? <OverriddenNotice about="device" federation={federation} /> : null}
       {claims.map((claim) => (
         <ClaimAlarm key={claim.claimId} claim={claim} federation={federation} />
       ))}

@@ -4,6 +4,7 @@ import type { DeviceOverview, FederationView } from '@wardkeep/client/browser';
 export type BackupAlert =
   | 'recovery'
   | 'inheritance'
+  | 'overridden'
   | 'death'
   | 'takenOver'
   | 'unchecked'
@@ -37,6 +38,7 @@ export function backupAlerts(
   const conditions: readonly (readonly [BackupAlert, boolean])[] = [
     ['recovery', others.some(({ kind }) => kind === 'recovery')],
     ['inheritance', others.some(({ kind }) => kind === 'inheritance')],
+    ['overridden', found.backups.some(({ overriddenFrom }) => overriddenFrom !== undefined)],
     ['death', found.deaths.some(({ isAnswered }) => !isAnswered)],
     [
       'takenOver',

@@ -26,7 +26,8 @@ const GRACE_MS = 1000;
  * valid in every epoch. Every response names the current epoch, even a rejection by a departed guardian.
  *
  * @param submitted - one statement with its parcels, or several in dependency order, of which the last must be accepted
- * @returns the statement id from each guardian that accepted, and the outcomes of the others
+ * @returns the statement id from each guardian that accepted, the outcomes of the others, and `isVoid` if t
+ *   guardians call the statement void or too few accepted it as valid
  * @throws RefusedError if guardians agree on a rejection; TooFewGuardiansError
  */
 export async function submitStatements(
@@ -34,13 +35,14 @@ export async function submitStatements(
   federation: JoinedFederation,
   submitted: SubmittedStatement | readonly SubmittedEntry[],
   options: SubmitOptions,
-): Promise<Collected<string>> {
+): Promise<Collected<string> & { readonly isVoid: boolean }> {
   const statements =
     'text' in submitted ? [submitted.parcels === undefined ? submitted.text : submitted] : [...submitted];
   let hasSeenLaterEpoch = false;
   const submitTo = async ({ guardians, config }: JoinedFederation) => {
     hasSeenLaterEpoch = false;
     const need = options.need(config.size);
+    const voiding = new Set<number>();
     const collected = await collect<string>(
       context,
       guardians,
@@ -48,6 +50,7 @@ export async function submitStatements(
         const { results, epoch } = await guardian.carry({ statements }, callOptions);
         if (epoch > config.epoch) hasSeenLaterEpoch = true;
         const last = results.at(-1);
+        if (last?.isVoid === true) voiding.add(guardian.index);
         if (last?.accepted === true) return last.id;
         const code = last?.code ?? 'STATEMENT_NOT_ACCEPTED';
         throw new RefusedError(guardian.index, code, 422, 'statement was not accepted');
@@ -55,7 +58,8 @@ export async function submitStatements(
       { step: 'carry', need, graceMs: options.graceMs ?? GRACE_MS },
     );
     if (!collected.enough) throw quorumError('carry', need, collected.outcomes);
-    return collected;
+    const valid = collected.ok.filter(({ index }) => !voiding.has(index));
+    return { ...collected, isVoid: voiding.size >= config.size.recoverThreshold || valid.length < need };
   };
   return acrossEpochs(
     context,
@@ -73,5 +77,6 @@ export async function submitToQuorum(
   statement: SubmittedStatement,
 ): Promise<readonly GuardianOutcome[]> {
   const submit = () => submitStatements(context, federation, statement, { need: (size) => size.approvalThreshold });
-  return summarizeOutcomes((await withProgress(context, 'carry', submit)).outcomes);
+  const { outcomes, isVoid } = await withProgress(context, 'carry', submit);
+  return summarizeOutcomes(outcomes).map((each) => (isVoid ? { ...each, isVoid } : each));
 }

@@ -12,6 +12,12 @@ export interface VetoInput {
   readonly federationId?: FederationId;
 }
 
+/** One guardian's outcome of a {@link veto}. */
+export interface VetoOutcome extends GuardianOutcome {
+  /** Set on every outcome if guardians have overridden this key. The veto is stored, but stops the claim only if they revoke that. */
+  readonly isVoid?: true;
+}
+
 /**
  * Stops a claim on all of this owner's backups, also after it has opened one. Succeeds once q guardians accept; the rest
  * are then too few to issue tickets. Send one for each listed backup: a device can hold unrelated keys, and guardians
@@ -24,11 +30,11 @@ export interface VetoInput {
  *   if (await ownerDisowns(claimId)) await veto(context, { claimId, backupId });
  * }
  * ```
- * @returns each guardian's outcome; those that were offline get the veto by replication
+ * @returns each guardian's outcome; those that were offline get the veto by replication. With `isVoid`, the claim is not stopped
  * @throws InputError NOT_ENROLLED if this device is not the owner; INPUT_INVALID
  * @throws RefusedError such as OWNER_KEY_REPLACED; TooFewGuardiansError if fewer than q accept
  */
-export async function veto(context: ClientContext, input: VetoInput): Promise<readonly GuardianOutcome[]> {
+export async function veto(context: ClientContext, input: VetoInput): Promise<readonly VetoOutcome[]> {
   await cryptoReady();
   const claimId = statementIdField.safeParse(input.claimId);
   const backupId = backupIdField.safeParse(input.backupId);

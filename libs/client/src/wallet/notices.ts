@@ -19,6 +19,8 @@ type BackupNotice =
     }
   /** Another device now owns the backup, or has opened it. Unless that was the user, she should move her funds. */
   | { type: 'taken-over' | 'released'; at?: number; wallet?: number }
+  /** Guardians believe that this device is stolen. She must call them, and can pause a claim from its warning mail. */
+  | { type: 'overridden'; from: number }
   /** Someone has reported her death. `checkIn` refutes it. */
   | { type: 'death-notice'; answerBy: number }
   /** Another device with the same owner key has deleted or renewed the backup. */
@@ -61,6 +63,7 @@ export type WalletNotice = Readonly<
 const URGENCY: Readonly<Record<WalletNotice['type'], number>> = {
   ...{
     claim: 0,
+    overridden: 1,
     'taken-over': 1,
     released: 2,
     'death-notice': 3,
@@ -100,6 +103,9 @@ export function checkUpNotices(
         ),
       ),
     ...[...released].map((id) => ({ type: 'released', ...about(id) }) as const),
+    ...result.backups.flatMap(({ backupId, overriddenFrom: from }) =>
+      from === undefined ? [] : [{ type: 'overridden', ...about(backupId), from } as const],
+    ),
     ...result.deaths
       .filter(({ isAnswered }) => !isAnswered)
       .map(({ backupId, answerBy }) => ({ type: 'death-notice', ...about(backupId), answerBy }) as const),

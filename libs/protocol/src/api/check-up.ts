@@ -76,6 +76,11 @@ export const checkUpResponse = z.object({
     .array(z.object({ manifestId: statementIdField, from: timestampField }))
     .max(64)
     .optional(),
+  /** Backups on which this key is overridden, each with the time from which that takes effect. Older nodes leave it out. */
+  overridden: z
+    .array(z.object({ backupId: base64urlOf(16), from: timestampField }))
+    .max(64)
+    .optional(),
   recovered: z.array(recoveredItem).max(64).optional(),
   /** Policies that `statements` omits because they do not stand. The next policy needs a higher number. */
   voidPolicies: z

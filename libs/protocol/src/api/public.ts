@@ -93,7 +93,15 @@ export const submitStatementsRequest = z.strictObject({
 });
 export type SubmitStatementsRequest = z.infer<typeof submitStatementsRequest>;
 export const submitStatementsResponse = z.object({
-  results: z.array(z.object({ id: z.string(), accepted: z.boolean(), code: z.string().optional() })),
+  results: z.array(
+    z.object({
+      id: z.string(),
+      accepted: z.boolean(),
+      code: z.string().optional(),
+      /** Set for an accepted veto that an override voids, now or after its delay. */
+      isVoid: z.boolean().optional(),
+    }),
+  ),
   /** The node's current epoch. If it is later than the client's, the client must also submit to the new guardians. */
   epoch: epochField,
 });

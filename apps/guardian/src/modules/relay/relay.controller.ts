@@ -1,6 +1,7 @@
 import { Body, Controller } from '@nestjs/common';
 import {
   parseEnvelope,
+  parseEnvelopeOf,
   type PeerStatement,
   PUBLIC_API,
   type submitStatementsRequest,
@@ -9,6 +10,7 @@ import type { z } from 'zod';
 import { Route, Subscriber } from '../../platform/http/index.js';
 import { fromInput, ProblemError } from '../../platform/problem/index.js';
 import { ClaimIntakeService } from '../claims/intake/claim-intake.service.js';
+import { OverriddenKeysService } from '../claims/status/overridden-keys.service.js';
 import { FederationService } from '../membership/federation.service.js';
 import { StatementService } from '../statements/statement.service.js';
 import type { IntakeResult } from '../replication/statement-intake.service.js';
@@ -22,6 +24,7 @@ export class RelayController {
     private readonly federation: FederationService,
     private readonly vetoes: EarlyVetoService,
     private readonly claims: ClaimIntakeService,
+    private readonly overridden: OverriddenKeysService,
   ) {}
 
   @Route(PUBLIC_API.carry)
@@ -36,7 +39,7 @@ export class RelayController {
     return { results, epoch: (await this.federation.current()).current.epoch };
   }
 
-  private async take(wire: PeerStatement, address: string | undefined): Promise<IntakeResult> {
+  private async take(wire: PeerStatement, address: string | undefined): Promise<IntakeResult & { isVoid?: true }> {
     const { text, parcels } = wire;
     let id = '';
     try {
@@ -47,7 +50,8 @@ export class RelayController {
       if (parsed.body.type === 'claim' && parcels !== undefined)
         await this.claims.open({ claim: text, parcels }, address);
       else await fromInput(() => this.statements.accept(wire, 'client'));
-      return { id, accepted: true };
+      const isVoid = parsed.body.type === 'veto' && (await this.overridden.isVetoVoid(parseEnvelopeOf(text, 'veto')));
+      return { id, accepted: true, ...(isVoid && { isVoid }) };
     } catch (error) {
       if (!(error instanceof ProblemError)) throw error;
       await this.vetoes.keep(text, error.code);

@@ -84,6 +84,7 @@ export function assessBackups(
       ...(holds && { holds }),
       ...(deletedFrom !== null && { deletedFrom }),
       ...(replacedBy > 0 && { replacedBy }),
+      ...overrideOf(backupId, reports, size.recoverThreshold),
       ...(isLost && { isLost }),
       ...(isBehind && { hasForgottenChange: isBehind }),
       ...(isKept && recoveryFindingsOf(backupId, [...responses.values()], size)),
@@ -93,6 +94,14 @@ export function assessBackups(
     return { health, stored, federation, manifest, before, part };
   });
   return Promise.all(assessed);
+}
+
+/** Takes the t-th earliest date, so that fewer than t guardians cannot invent an override. */
+function overrideOf(id: string, reports: readonly VerifiedHealth[], t: number): Pick<BackupHealth, 'overriddenFrom'> {
+  const overriddenFrom = reports
+    .flatMap(({ response }) => response.overridden?.find(({ backupId }) => backupId === id)?.from ?? [])
+    .sort((a, b) => a - b)[t - 1];
+  return overriddenFrom === undefined ? {} : { overriddenFrom };
 }
 
 /** Only a guardian's signed report counts against a backup: an invalid response may come from a hotel's login page. */

@@ -41,6 +41,8 @@ export interface BackupHealth {
   readonly hasConditionsToChoose?: true;
   /** Set if what the former owner key did can keep her heirs from it until she renews it. */
   readonly areHeirsBlocked?: true;
+  /** When an override of this device's key takes effect, or did, in milliseconds since 1970. Only guardians can revoke it. */
+  readonly overriddenFrom?: number;
   /** The newer version that another device has committed with this owner key. The other members describe this device's version. */
   readonly replacedBy?: number;
   /** When a deletion takes effect, in milliseconds since 1970, whichever device signed it. A renewal undoes it. */

@@ -84,11 +84,12 @@ export class CheckUpService {
     const voidPolicies = rows
       .filter((row) => standing.has(row.manifest_id))
       .map((row) => ({ backupId: row.backup_id, number: row.policy_number }));
-    const [takeOvers, claims, deaths, warnsByMail] = await together([
+    const [takeOvers, claims, deaths, warnsByMail, overridden] = await together([
       this.claims.findTakeOvers(request.signer.key, missing),
       this.claims.find(rows),
       this.claims.findDeaths(rows),
       this.channels.listReachable(rows),
+      this.claims.findOverridden(rows),
     ]);
     const deleted = await this.listDeleted(rows);
     const recovered = await this.claims.findRecovered(
@@ -102,6 +103,7 @@ export class CheckUpService {
       deaths,
       takeOvers,
       warnsByMail,
+      ...(overridden.length > 0 && { overridden }),
       ...(deleted.length > 0 && { deleted }),
       ...(recovered.length > 0 && { recovered }),
       ...(standing.size > 0 && { voidPolicies }),

@@ -8,6 +8,9 @@ export type OwnerClaims = Pick<CheckUpResponse, 'claims' | 'otherReleases'>;
 /** A backup that an owner key lost to a released claim. */
 export type OwnerTakeOver = CheckUpResponse['takeOvers'][number];
 
+/** A backup on which guardians have overridden the key that holds it. */
+export type OverriddenItem = NonNullable<CheckUpResponse['overridden']>[number];
+
 /** A report to the guardians that the owner has died. */
 export type OwnerDeath = CheckUpResponse['deaths'][number];
 
@@ -22,6 +25,8 @@ interface ClaimSource {
   findRecovered(rows: readonly BackupRow[], wanted: WantedPolicies | null): Promise<RecoveredItem[]>;
   /** The claims on these backups. */
   findOn(rows: readonly BackupRow[]): Promise<OwnerClaims>;
+  /** Includes overrides whose delay is running, or whose claim has ended. */
+  findOverridden(rows: readonly BackupRow[]): Promise<OverriddenItem[]>;
   /** The death notices that concern these backups. */
   findDeaths(rows: readonly BackupRow[]): Promise<OwnerDeath[]>;
   /** The backups that a key lost to a claim, each once. */
@@ -42,6 +47,10 @@ export class OwnerClaimsRegistry {
 
   async find(rows: readonly BackupRow[]): Promise<OwnerClaims> {
     return this.#sourceOf('findOn').findOn?.(rows) ?? { claims: [] };
+  }
+
+  async findOverridden(rows: readonly BackupRow[]): Promise<OverriddenItem[]> {
+    return this.#sourceOf('findOverridden').findOverridden?.(rows) ?? [];
   }
 
   async findDeaths(rows: readonly BackupRow[]): Promise<OwnerDeath[]> {

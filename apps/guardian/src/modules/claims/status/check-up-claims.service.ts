@@ -1,6 +1,6 @@
 import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { encodeBase64url } from '@wardkeep/crypto/internal';
-import { claimRules, isClosedStatus, itemStatusOf, statementIdField } from '@wardkeep/protocol/internal';
+import { claimRules, isClosedStatus, itemStatusOf, latest, statementIdField } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, MemoizedReads, type Reads, together } from '../../../platform/database/index.js';
 import {
@@ -51,6 +51,15 @@ function vetoDeadline({ state }: ItemSnapshot): number | null {
   return waiting && waiting.untilBeforeBounce === undefined
     ? waiting.untilIfTold
     : (state.heldSince ?? state.releasableAt);
+}
+
+/** A veto that a pending override will void only delays the claim, so the owner's alarm stays on (promise 10). */
+function entryOf(snapshot: ClaimSnapshot, item: ItemSnapshot, now: number): Item {
+  const { backupId, overriddenAt } = item;
+  const status = itemStatusOf(snapshot, item, now);
+  if (status === 'vetoed' && overriddenAt !== null && now < overriddenAt)
+    return { backupId, status: 'waiting', releasableAt: latest(overriddenAt, vetoDeadline(item)) };
+  return { backupId, status, releasableAt: vetoDeadline(item) };
 }
 
 /** Lists the claims on an owner's backups in a check-up, for a veto. */
@@ -138,11 +147,7 @@ export class CheckUpClaimsService implements OnModuleInit {
     const { isForHeirs } = claimRules(claim.kind);
     // Before an approval, even a revoked one, this would tell anyone who planted a backup that the person has asked for help.
     if (!isForHeirs && facts.votes.every(({ vote }) => vote.decision !== 'approve')) return [];
-    const covered = itemsOf(snapshot).map((item) => ({
-      backupId: item.backupId,
-      status: itemStatusOf(snapshot, item, this.clock.now()),
-      releasableAt: vetoDeadline(item),
-    }));
+    const covered = itemsOf(snapshot).map((item) => entryOf(snapshot, item, this.clock.now()));
     return isForHeirs ? [...covered, ...(await this.listUnconfirmed(snapshot, covered))] : covered;
   }
 

@@ -8,6 +8,7 @@ import { ClaimFactsService } from './claim-facts.service.js';
 import { ClaimSettlementService } from './claim-settlement.service.js';
 import { ClaimStatusService } from './claim-status.service.js';
 import { KeptVersionsService } from './kept-versions.service.js';
+import { OverriddenKeysService } from './overridden-keys.service.js';
 import { OverrideQuorumService } from './override-quorum.service.js';
 import { OverrideRecordService } from './override-record.service.js';
 import { OwnerRecordService } from './owner-record.service.js';
@@ -22,6 +23,7 @@ const EXPORTED = [
   ClaimSettlementService,
   ClaimStatusService,
   KeptVersionsService,
+  OverriddenKeysService,
   OverrideRecordService,
   OwnerRecordService,
   RelatedItemsService,

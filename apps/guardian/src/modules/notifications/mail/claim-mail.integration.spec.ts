@@ -129,6 +129,18 @@ describeOnBothEngines('mail to an owner about a claim', (databases) => {
     );
   });
 
+  it('tells her to call and pause if an earlier claim has overridden her key', async () => {
+    const { claim } = await warnedAndApproved();
+    expect(her.text()).not.toContain('blocked');
+    const about = { claimId: claim.id, backupId: idOf(her.first), ownerKey: textOf(keyOf('ada')) };
+    for (const index of node.quorum) await node.takeAs(index, 'dated-override', { ...about, since: node.clock.now() });
+    await her.after();
+    await her.after(180 * DAY);
+    await node.voteAs(node.quorum[0]!, (await node.openClaim()).claim.id);
+    expect(await her.after()).toEqual([OPENED]);
+    expect(her.text()).toMatch(/blocked your device.*call them today.*#\/pause\//s);
+  });
+
   it('announces an override without a veto to her former address, once for all items, and again for an earlier date', async () => {
     const items = [her.first, await her.add('ada', 'a')];
     for (const item of items) await her.change(item, 2, 'thief@example.org');

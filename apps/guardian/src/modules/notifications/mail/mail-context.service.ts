@@ -35,6 +35,7 @@ export class MailContextService {
       finishedAt,
       rest,
       isVetoed,
+      isOverridden: place.role === 'owner' && (await this.#namesReader(message, topic, items?.overridden)),
       language,
       isReminder: reminder !== null,
       role: place.role,
@@ -46,12 +47,15 @@ export class MailContextService {
   }
 
   /** One person's phone and laptop are separate owners, so only the address shows which other items are the reader's. */
-  async #findRest({ event, recipient }: MailMessage, { claim, items, derived }: Topic): Promise<MailContext['rest']> {
-    if (claim === undefined || items === undefined || (event !== 'ended' && event !== 'released')) return undefined;
-    const namesReader = async (rows: readonly BackupRow[]) =>
-      (await this.people.list(claim, rows, derived)).some((each) => each.recipient === recipient);
-    if (await namesReader(items.threatened)) return 'threatened';
-    return (await namesReader(items.released)) ? 'released' : undefined;
+  async #findRest(message: MailMessage, topic: Topic): Promise<MailContext['rest']> {
+    if (message.event !== 'ended' && message.event !== 'released') return undefined;
+    if (await this.#namesReader(message, topic, topic.items?.threatened)) return 'threatened';
+    return (await this.#namesReader(message, topic, topic.items?.released)) ? 'released' : undefined;
+  }
+
+  async #namesReader({ recipient }: MailMessage, { claim, derived }: Topic, rows: readonly BackupRow[] = []) {
+    if (claim === undefined || rows.length === 0) return false;
+    return (await this.people.list(claim, rows, derived)).some((each) => each.recipient === recipient);
   }
 
   async #findPauseLink({ place, recipient }: MailMessage, { claim }: Topic, language: string) {

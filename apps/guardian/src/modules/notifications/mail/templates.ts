@@ -34,6 +34,8 @@ export interface MailContext {
   /** For a release or an end: whether the claim can still reach another item under this address, or has. */
   readonly rest?: 'threatened' | 'released' | undefined;
   readonly isVetoed?: boolean;
+  /** Whether guardians have overridden a key with which the reader would veto. */
+  readonly isOverridden?: boolean;
   /** Whether a mail about backups covers wills too. */
   readonly hasWills?: boolean;
   readonly pauseLink?: string | undefined;
@@ -80,12 +82,22 @@ export function renderNotification(about: MailContext): { readonly subject: stri
     ...detailsOf(about).map(translate),
     // Only owners have a list of backups to link to.
     `${translate(`act.${actOf(about)}`)}\n${portalLink(about.portal, isOwner ? 'backups' : '')}`,
-    ...(about.pauseLink === undefined ? [] : [`${messages['act.pause']}\n${about.pauseLink}`]),
+    ...otherWaysOf(about, messages),
     ...closingOf(about),
   ];
   const subject = translate(`subject.${text}`);
   const title = about.isReminder ? fill(messages.reminder, { subject }) : subject;
   return { subject: `Wardkeep: ${title}`, text: `${paragraphs.join('\n\n')}\n` };
+}
+
+/** The paragraphs for an owner who cannot veto. */
+function otherWaysOf({ event, rest, isOverridden = false, pauseLink }: MailContext, messages: Messages): string[] {
+  const asksForVeto = rest === 'threatened' || !['ended', 'released', 'overruled'].includes(event);
+  const pause = messages[isOverridden ? 'act.blocked.pause' : 'act.pause'];
+  return [
+    ...(isOverridden && asksForVeto ? [messages['act.blocked']] : []),
+    ...(pauseLink === undefined ? [] : [`${pause}\n${pauseLink}`]),
+  ];
 }
 
 /** An executor may not know of the plan, so their version mentions neither the owner nor a death. */

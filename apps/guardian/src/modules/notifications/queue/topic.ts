@@ -10,6 +10,8 @@ export const SAME_STEP_MS = 3_600_000;
 interface ClaimItems {
   /** Whether a veto holds for one of the notification's items. */
   readonly isVetoed: boolean;
+  /** The items for which a veto by the key that holds them would be void, now or after a delay. */
+  readonly overridden: readonly BackupRow[];
   /** Ids of the wills, which a recovery takes over without a release. */
   readonly wills: readonly string[];
   /** Ids of the other items whose warning is also true of the notification's items. */

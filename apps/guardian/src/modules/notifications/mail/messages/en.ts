@@ -151,6 +151,9 @@ export const en = {
   'when.checked': 'This was the situation on {since}.',
   'when.changed': 'The change was recorded on {since}.',
 
+  'act.blocked':
+    'Stopping it there is not enough: your guardians have blocked your device, because they believe that someone else has it. If the claim is not yours, call them today. They can reject the claim and lift the block.',
+  'act.blocked.pause': 'Need time to reach your guardians? Pause the claim for a week from any browser:',
   'act.pause': 'No such device at hand? Pause the claim for a week from any browser, then call your guardians:',
   'act.stopped.threatened': 'Open this page on each of your other devices, and stop the claim there too:',
   'act.stopped.released':

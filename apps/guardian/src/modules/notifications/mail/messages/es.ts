@@ -155,6 +155,10 @@ export const es: Messages = {
   'when.checked': 'Esta era la situación el {since}.',
   'when.changed': 'El cambio se registró el {since}.',
 
+  'act.blocked':
+    'No basta con detenerla ahí: sus guardianes han bloqueado su dispositivo porque creen que lo tiene otra persona. Si la solicitud no es suya, llámelos hoy. Pueden rechazarla y levantar el bloqueo.',
+  'act.blocked.pause':
+    '¿Necesita tiempo para hablar con sus guardianes? Pause la solicitud una semana desde cualquier navegador:',
   'act.pause':
     '¿No tiene ese dispositivo a mano? Pause la solicitud una semana desde cualquier navegador y llame a sus guardianes:',
   'act.stopped.threatened':
