@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { matchAll } from './commands/approve.js';
 import * as the from './commands/index.js';
+import { choose } from './commands/recover.js';
 import { concludeClaims } from './random-life.js';
 import type { Script } from './run-life.js';
 import {
@@ -178,6 +179,37 @@ const RESTRICTIONS = {
     wait(65),
     concludeClaims,
     opened([], []),
+  ),
+  'recovered-will-renewed-for-her-heir': script(
+    '2-of-3',
+    onlyWill,
+    steal,
+    changePlan,
+    claim,
+    override,
+    on('Ada', the.matchWills),
+    on('Ada', the.takeOverWills, { when: 'after' }),
+    on('Ada', choose),
+    on('Ada', the.renew, terms()),
+    wait(40),
+    die,
+    inherit('Ada'),
+    concludeClaims,
+    opened([], [1]),
+  ),
+  'override-outlasts-withdrawal': script(
+    '2-of-3',
+    enrolWill('Ada'),
+    steal,
+    changePlan,
+    claim,
+    override,
+    on('Ada', the.withdrawClaim),
+    wait(40),
+    replace(2),
+    die,
+    inherit('Ada', 'Thief'),
+    wait(65),
   ),
   'recovered-during-override': script(
     '2-of-3',

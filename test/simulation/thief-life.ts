@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import { matchAll } from './commands/approve.js';
 import { type Command, perform } from './commands/command.js';
 import * as the from './commands/index.js';
+import { choose } from './commands/recover.js';
 import { audit } from './invariants/audit.js';
 import { THIEF } from './people.js';
 import { concludeClaims } from './random-life.js';
@@ -64,6 +65,7 @@ const THEFT = fc.tuple(
 );
 const ESTATE = fc.tuple(
   only(the.takeOverWills),
+  only(choose, 80),
   oneOf({ 1: [the.useReplacedKey, the.checkUp, the.renew, the.correctOverride] }, 50),
   only(waitFor(5, 40, 130)),
   only(the.die),

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { checkAttachments, checkMatchTask, checkNotices, informedGuardians } from '../invariants/cases.js';
 import { checkReleases } from '../invariants/releases.js';
 import type { Life } from '../life.js';
-import { namedIn } from '../oracle/conditions.js';
+import { hasOnlySuspectHeirs, namedIn } from '../oracle/conditions.js';
 import { readingsOf } from '../oracle/keys.js';
 import { meetingsSince, namedAt } from '../oracle/quorums.js';
 import { standingApprovals } from '../oracle/release.js';
@@ -78,7 +78,7 @@ const lastMatch = ({ matches }: RealClaim, item: RealItem, { name }: Guardian) =
 function hasMatched(life: Life, claim: RealClaim, item: RealItem, guardian: Guardian): boolean {
   const readings = readingsOf(life.situationOf(claim.owner), claim, item, 'latest');
   const named = [claim.claimant, ...claim.joined].filter((name) =>
-    readings.every((each) => namedIn(each)?.includes(name) === true),
+    readings.every((each) => namedIn(each)?.includes(name) === true && !hasOnlySuspectHeirs(each)),
   );
   const signed = lastMatch(claim, item, guardian);
   return signed !== undefined && named.every((name) => signed.identified.includes(name));

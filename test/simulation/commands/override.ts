@@ -14,7 +14,7 @@ import { decide, hasSigned, onlineGuardiansFrom, papersOf } from './decision.js'
 /** The stolen devices that have been used, and that no standing override covers for this kind of claim. */
 function misusedDevices(life: Life, { owner, kind }: RealClaim): Device[] {
   const overrides = owner.claims
-    .filter((each) => each.kind === kind && !each.isWithdrawn)
+    .filter((each) => each.kind === kind)
     .flatMap((each) => each.overrides)
     .filter(({ revokedAt }) => revokedAt === undefined);
   const acts = actsOf(owner).filter((act) => act.isByThief && !isVoid({ overrides }, act));
@@ -126,9 +126,7 @@ export const correctOverride = command({
   weight: 10,
   args: fc.record({ first: fc.nat(4) }),
   targets: (life) =>
-    life.recentOwners
-      .flatMap(({ claims }) => claims)
-      .filter((claim) => life.isQuiet && !claim.isWithdrawn && mistakesOf(claim).length > 0),
+    life.recentOwners.flatMap(({ claims }) => claims).filter((claim) => life.isQuiet && mistakesOf(claim).length > 0),
   async run(life, claim, { first }) {
     const { key } = mistakesOf(claim)[0]!;
     const since = life.devices.find((each) => each.key === key)!.stolenAt;

@@ -1,5 +1,7 @@
 import {
+  chooseConditions,
   ClientError,
+  fetchConditions,
   fetchPolicy,
   type OfferedConditions,
   readState,
@@ -23,7 +25,7 @@ import { guessLimitOf, pathOf } from '../oracle/release.js';
 import { mustKeepPlan } from '../oracle/retention.js';
 import { IMPOSTOR, type RealClaim, type RealItem, type RealVersion, targetsOf, needsWords } from '../people.js';
 import { command, NO_ARGS } from './command.js';
-import { actOf, addVersion, canRenew, type Committed, NO_CONDITIONS } from './owner-key.js';
+import { activeItems, actOf, addVersion, canRenew, type Committed, NO_CONDITIONS } from './owner-key.js';
 
 /** Heirs want whatever they have not opened. An owner wants what she has not recovered since she claimed. */
 export function wantedBy(claim: RealClaim): RealVersion[] {
@@ -107,6 +109,37 @@ export async function takeOver(
   addVersion(life, item, { ...version, policy }, ownership.rotation);
   await checkVersionSuite(life, item);
 }
+
+/** Her new device asks which conditions are hers, for an item that it has taken over without signing any. */
+export const choose = command({
+  name: 'choose-conditions',
+  weight: 10,
+  args: NO_ARGS,
+  targets: (life) =>
+    activeItems(life).filter(
+      ({ device, policies }) => life.isQuiet && device.holder === 'owner' && policies.at(-1)!.key !== device.key,
+    ),
+  async run(life, item) {
+    const backupId = item.backupId!;
+    item.owner.contacts.push(Date.now());
+    const offered = await life.onDevice(item.device, (device) => fetchConditions(device, backupId));
+    const overrides = overridesOf(life.situationOf(item.owner), item).filter(({ latest }) => latest < Infinity);
+    if (!isVoid({ overrides }, item.policies.at(-1)!) || item.policies.length === 1) return;
+    if (offered.length === 0) return life.fail('defaults', `she is offered no conditions for ${item.name}`);
+    const conditions = chooseHers(life, item, offered);
+    await life.onDevice(item.device, (device) => chooseConditions(device, { backupId, conditions }));
+    const policy = await readSignedPolicy(life, item);
+    checkKeptConditions(
+      life,
+      item,
+      { ...policy, delayDays: item.form === 'will' ? item.chosen!.delayDays : policy.delayDays },
+      item.chosen!,
+    );
+    delete item.chosen;
+    item.policies.push(policy);
+    await life.settle();
+  },
+});
 
 /** The conditions that the client has chosen by itself. */
 async function readSignedPolicy(life: Life, item: RealItem): Promise<Policy> {
@@ -205,17 +238,22 @@ async function fetchSecret(
   const input = {
     ...(needsWords(claim, version.item) && { memorable: version.phrases[path] }),
     backup: version.manifestId,
-    isOwnVersion: !version.isByThief,
     ...(!isRenewed && { afterwards: 'install' as const }),
   };
   const outcome = await life
     .onDevice(claim.device, async (device) => {
-      const first = await runRecovery(device, input);
-      const offered = first.ownership.conditions;
+      let first = await runRecovery(device, input);
       checkAsked(life, claim, version.item, first);
+      // She says that a version is hers only when asked, because that also confirms its conditions.
+      const isOwnVersion = first.ownership.status === 'unchanged' && first.ownership.conditions !== undefined;
+      if (isOwnVersion) {
+        version.item.chosen = version.item.policies.findLast(({ isByThief }) => !isByThief)!;
+        first = await runRecovery(device, { ...input, isOwnVersion });
+      }
+      const offered = first.ownership.conditions;
       if (offered === undefined) return first;
       const conditions = chooseHers(life, version.item, offered);
-      if (isRenewed) return runRecovery(device, { ...input, conditions });
+      if (isRenewed) return runRecovery(device, { ...input, isOwnVersion, conditions });
       return { ...first, ownership: { ...first.ownership, error: undefined } };
     })
     .catch((error: unknown) => {

@@ -9,7 +9,8 @@ import { skip } from '../world/virtual-time.js';
 const SUBJECTS: Record<Change, RegExp> = {
   override: /someone else has your device|that you stopped|although you stopped/,
   deletion: /deleted/,
-  loosening: /conditions/,
+  // The mail about a replacement also covers its conditions.
+  loosening: /conditions|replaced/,
   replacement: /replaced/,
 };
 

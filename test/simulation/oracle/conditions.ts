@@ -46,6 +46,12 @@ export function namedIn(reading: Reading): string[] | null {
   return lists[0]?.filter((name) => lists.every((each) => each.includes(name))) ?? null;
 }
 
+/** Room: where her own conditions name nobody, a suspect policy may narrow the heirs or shut them all out. */
+export function hasOnlySuspectHeirs(reading: Reading): boolean {
+  const naming = bindingPolicies(reading).filter(({ will }) => (will?.executors.length ?? 0) > 0);
+  return naming.length > 0 && naming.every((each) => isSuspect(reading, each));
+}
+
 /** By which right the heirs can claim; null if by none (docs/guides/executors.md, "Special cases"). */
 export function rightOf(reading: Reading): 'will' | 'appointment' | null {
   const { claim, item, bound } = reading;

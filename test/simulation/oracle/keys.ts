@@ -35,11 +35,9 @@ export function everOverridden(situation: Situation, item: Item): DatedOverride[
     const signatures = upheld(claim, override.signatures).filter((each) => each.item === item);
     const from = (bound: Bound): number =>
       dateOf(situation, quorumAt(situation, signatures, bound), bound) + PERIODS[claim.kind].override;
-    // Room: the promises do not say whether it outlasts a claim that was called off, or approvals that were voided.
+    // Room: the promises do not say whether it outlasts a claim that was rejected, or approvals that were voided.
     const isCalledOff =
-      claim.isWithdrawn ||
-      isRejected(situation, claim, 'latest') ||
-      signatures.some(({ at }) => at < (claim.voidedAt ?? 0));
+      isRejected(situation, claim, 'latest') || signatures.some(({ at }) => at < (claim.voidedAt ?? 0));
     return { ...override, claim, earliest: from('earliest'), latest: isCalledOff ? Infinity : from('latest') };
   };
   return situation.owner.claims

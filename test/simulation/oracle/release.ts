@@ -1,5 +1,5 @@
 // May this claimant get this version from this guardian today?
-import { approvedAt, bindingPolicies, rightOf } from './conditions.js';
+import { approvedAt, bindingPolicies, hasOnlySuspectHeirs, rightOf } from './conditions.js';
 import {
   type Bound,
   type Claim,
@@ -48,8 +48,6 @@ function findVersionObstacle(reading: Reading, version: Version): string | null 
   const hers = item.versions.findLast((each) => !each.isByThief);
   const other = claim.kind === 'inheritance' ? item.versions.findLast((each) => !isSuspect(reading, each)) : undefined;
   if (bound === 'latest') return version === hers && other === undefined && !stands(version) ? null : 'it is void';
-  // Room: until it is void, heirs who meet the earlier conditions as well gain nothing of hers from it.
-  if (stands(version)) return null;
   const remains =
     other !== undefined && other.policy.will !== null && !other.isLost && mustBeKept(reading, item, other);
   return remains ? 'it is void, and another version remains' : null;
@@ -67,10 +65,7 @@ function findObstacle(reading: Reading, version: Version): string | null {
   if (claim.kind === 'inheritance') {
     if (version.policy.will === null) return 'it has no heirs (promise 1)';
     if (rightOf(reading) === null) return 'the named heirs do not take part (promise 1)';
-    // Room: where her own conditions name nobody, a suspect policy may narrow the heirs or shut them all out.
-    const naming = bindingPolicies(reading).filter(({ will }) => (will?.executors.length ?? 0) > 0);
-    if (bound === 'latest' && naming.length > 0 && naming.every((each) => isSuspect(reading, each)))
-      return 'only a suspect policy names heirs';
+    if (bound === 'latest' && hasOnlySuspectHeirs(reading)) return 'only a suspect policy names heirs';
     // Room: adding heirs is a loosening, but it opens only the secret that was enrolled with it.
     if (bound === 'latest' && bindingPolicies(reading).some(({ will }) => will === null)) return 'its heirs are new';
   }

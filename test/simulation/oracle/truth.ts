@@ -1,6 +1,6 @@
 // The permitted statuses and mails (promise 10), and the required warnings.
 import { type Claim, DAY, type Item, type Kind, lastOf, MARGIN, type Situation } from './history.js';
-import { actsOf, counts, readingsOf } from './keys.js';
+import { actsOf, counts, everOverridden, isVoid, readingsOf } from './keys.js';
 import { isRejected, quorumAt, upheld } from './quorums.js';
 import { isContinued, fetchableUntil, shortestLife } from './release.js';
 
@@ -9,6 +9,13 @@ const OLD_ADDRESS = 30 * DAY;
 /** Guardians take the renewal of a matched will for a veto. */
 const hasRenewedWill = ({ willMatches }: Claim): boolean =>
   willMatches.some(({ item, at }) => lastOf(item.versions) > at);
+
+/** A suspect version or exclusion of heirs stops them as a veto does, until they override it too. */
+const isStoppedByThief = (situation: Situation, { kind }: Claim, item: Item): boolean =>
+  kind === 'inheritance' &&
+  [...item.versions, ...item.policies.filter(({ will }) => will === null)].some((act) =>
+    isVoid({ overrides: everOverridden(situation, item) }, act),
+  );
 
 /** The statuses that are true of a claim, with regard to some of the owner's items (docs/operations/cases.md). */
 export function trueStatuses(situation: Situation, claim: Claim, items: readonly Item[]): string[] {
@@ -26,7 +33,10 @@ export function trueStatuses(situation: Situation, claim: Claim, items: readonly
     open: isLive && (items.length === 0 || !isDisclosed || claim.kind === 'inheritance'),
     approved: isLive && quorumAt(situation, upheld(claim, claim.approvals), 'earliest') < Infinity,
     released: claim.releases.length + claim.takenWills.length > 0,
-    vetoed: claim.vetoes.length > 0 || hasRenewedWill(claim),
+    vetoed:
+      claim.vetoes.length > 0 ||
+      hasRenewedWill(claim) ||
+      situation.owner.items.some((item) => isStoppedByThief(situation, claim, item)),
     rejected: isRejected(situation, claim, 'latest'),
     withdrawn: claim.isWithdrawn || isContinued(situation, claim),
     expired: claim.mayBeClosed,
@@ -61,6 +71,7 @@ export function isTrueNews(situation: Situation, item: Item, kind: Kind, news: N
         claim.vetoes.some((veto) => counts({ ...each, overrides: [] }, veto)),
       ) ||
       hasRenewedWill(claim) ||
+      isStoppedByThief(situation, claim, item) ||
       claim.releases.length > 0,
     overruled: (claim) => claim.overrides.length > 0,
   };
