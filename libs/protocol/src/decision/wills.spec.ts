@@ -56,6 +56,16 @@ it('counts a backup’s take-over as a sign of life, but not a will’s', () => 
   expect(owner!.items.map((item) => Math.floor((item.signsOfLife().at(-1)! - START) / DAY))).toEqual([5, 5]);
 });
 
+it('lists a will again once a thief’s renewal of it as a backup is void', () => {
+  const { story, claim } = claimed();
+  story.wait(2).renew('will', { recovery: {} });
+  claim.override('phone', START + DAY);
+  const listed = () => claim.derive().wills.map(({ manifestId }) => manifestId);
+  expect(listed()).toEqual([]);
+  story.wait(7);
+  expect(listed()).toEqual(['will1']);
+});
+
 describe('a will of the key that made a recovered backup', () => {
   it('waits its own period from the take-over, is ready for 30 days, and never opens', () => {
     expect(outlook(claimed().claim)).toBe('needs-backup');

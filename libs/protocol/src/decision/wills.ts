@@ -59,11 +59,16 @@ export function willsUnder(claim: ClaimRecord, owner: OwnerState, viewpoint: Vie
   });
 }
 
+/** A thief who renewed her will under his own words must not keep it that way (promise 8). Newest first. */
+function versionsToTakeOver({ versions }: ItemState, { covers }: ClaimRecord): VersionState[] {
+  const current = versions.filter(({ isCurrent, manifestId }) => isCurrent && covers.has(manifestId));
+  const wills = current.filter((each) => willPathOf(each) !== undefined);
+  return (wills.some(({ isVoid }) => !isVoid) ? wills : current).sort((a, b) => b.backupVersion - a.backupVersion);
+}
+
 /** An item is a will to take over if it is under the claimed name, and none of its current versions can be recovered. */
 function findWill(item: ItemState, owner: OwnerState, claim: ClaimRecord, membership: Membership): Will | null {
-  const current = item.versions
-    .filter(({ isCurrent, manifestId }) => isCurrent && claim.covers.has(manifestId))
-    .sort((a, b) => b.backupVersion - a.backupVersion);
+  const current = versionsToTakeOver(item, claim);
   const taken = takeOversOf(item.record).find(({ claimId }) => claimId === claim.claimId);
   const renaming = taken === undefined ? findRenaming(item, claim) : null;
   const version =
