@@ -51,7 +51,12 @@ export const queries = {
     selectRows('claims')
       .where('claim_id', 'in', kysely.selectFrom('claim_names').select('claim_id').where('lookup_tag', '=', lookupTag))
       .where('status', '<>', 'rejected')
-      .where('expires_at', '>=', now)
+      .where((eb) =>
+        eb.or([
+          eb('expires_at', '>=', now),
+          eb.exists(statementsOnClaim(eb).select('s.id').where('s.type', '=', 'dated-override')),
+        ]),
+      )
       .orderBy('opened_at'),
   ),
 

@@ -74,7 +74,7 @@ export class ClaimRepository {
     return reader.all(queries.rivals(claimId).limit(MAX_RIVALS), CLAIM);
   }
 
-  /** Inheritance claims that name an identity, and are neither rejected nor expired. */
+  /** Inheritance claims that name an identity, except rejected ones, and expired ones that leave no override. */
   listDeathClaims(reader: Reads, lookupTag: Uint8Array, now: number): Promise<ClaimRow[]> {
     return reader.all(queries.deathClaims(lookupTag, now), CLAIM);
   }

@@ -70,6 +70,22 @@ describeOnBothEngines('when guardians meet a person who is reported dead', (data
     expect(await decisionOn(await admit(death))).toBe('reject');
   });
 
+  it.each(['withdrawn', 'expired'])('revokes the override of an earlier claim that is %s, once', async (end) => {
+    const death = await admit(await heirs.claim());
+    const { backupId, ownerKey } = sealed.manifest.body.header;
+    const claimId = death.claim.id;
+    for (const index of node.quorum) await heirs.approveAs(index, death);
+    for (const index of node.quorum)
+      await node.takeAs(index, 'dated-override', { claimId, backupId, ownerKey, since: node.clock.time });
+    if (end === 'withdrawn')
+      await node.statements.accept({ text: node.signAsClaimant(death, 'withdraw', { claimId }) }, 'client');
+    else node.clock.time += 400 * DAY;
+    await node.sweeper.sweep();
+    await recover();
+    await node.sweeper.sweep();
+    expect(await caseOf(death)).toMatchObject({ status: end, overriddenKeys: [{ revocations: [{ since: null }] }] });
+  });
+
   it('rejects only once it has caught up', async () => {
     const death = await admit(await heirs.claim());
     const ready = jest.spyOn(node.get(ReadinessGuardService), 'isReady', 'get').mockReturnValue(false);

@@ -12,6 +12,8 @@ import {
   type SeenAlive,
   statementIdField,
   tallyBallot,
+  isFinalClaimStatus,
+  type Membership,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database, type Reads, type Tx } from '../../platform/database/index.js';
@@ -25,6 +27,7 @@ import { ReadinessGuardService } from '../peers/readiness-guard.service.js';
 import { acceptedOf } from '../statements/accepted-statements.js';
 import { StatementService } from '../statements/statement.service.js';
 import { IdentityCheckWorker } from '../claims/identity/identity-check.worker.js';
+import { OverrideRecordService } from '../claims/status/override-record.service.js';
 
 type Contradiction = NonNullable<CaseView['contradictions']>[number];
 
@@ -40,6 +43,7 @@ export class MeetingService {
     private readonly claims: ClaimRepository,
     private readonly facts: ClaimFactsService,
     private readonly identities: IdentityCheckWorker,
+    private readonly overrides: OverrideRecordService,
     private readonly intake: StatementService,
   ) {}
 
@@ -51,24 +55,28 @@ export class MeetingService {
   /**
    * A node that is catching up signs nothing, because it may lack a finding. The next sweep or vote calls this again.
    *
-   * @returns Whether this node signed a rejection of the inheritance claim.
+   * @returns Whether this node signed a rejection of the inheritance claim, or a revocation of its override.
    */
-  async rejectIfRefuted(tx: Tx, { claim_id: claimId, opened_at: openedAt, expires_at }: ClaimRow): Promise<boolean> {
+  async rejectIfRefuted(tx: Tx, death: ClaimRow): Promise<boolean> {
+    const { claim_id: claimId, opened_at: openedAt } = death;
     const membership = await this.federation.current();
     const own = this.federation.findSelf(membership.current);
-    if (own === null || !this.readiness.isReady || expires_at < this.clock.now()) return false;
+    if (own === null || !this.readiness.isReady) return false;
     const recoveries = await this.#listSeen(tx, claimId);
     if (recoveries.length === 0) return false;
     const self = parseGuardianIndex(own.index);
     const facts = await this.facts.of(tx, claimId);
-    const ballots = ballotsOf(facts.votes, facts.vouches, membership);
-    const { rejecters } = tallyBallot(ballots.at(-1) ?? ballots[0], claimId);
-    if (rejecters.has(self) || isClosedByRejections(ballots, claimId)) return false;
     const isAlive = recoveries.some(({ recovery, seen }) => {
       const otherPersonBy = findingsOn(facts, recovery).map(({ by }) => by.index);
       return isRefuted({ openedAt, self, size: membership.size, otherPersonBy }, seen);
     });
     if (!isAlive) return false;
+    // Storing a statement settles its claim, which calls this again for whatever is left to sign.
+    if (isFinalClaimStatus(death.status) && (await this.#revokeNext(tx, death, facts, membership))) return true;
+    const ballots = ballotsOf(facts.votes, facts.vouches, membership);
+    const { rejecters } = tallyBallot(ballots.at(-1) ?? ballots[0], claimId);
+    if (death.expires_at < this.clock.now() || rejecters.has(self) || isClosedByRejections(ballots, claimId))
+      return false;
     const statement = await this.federation.sign('vote', {
       claimId: statementIdField.parse(claimId),
       configId: membership.current.id,
@@ -109,6 +117,27 @@ export class MeetingService {
     for (const { recovery, seen } of await this.#listSeen(reader, claim.claim_id))
       await add(recovery, claim, recovery, lastMeetingAt(seen));
     return found;
+  }
+
+  /** No rejection ends an upheld override, so a false heir could otherwise keep his by withdrawing the claim. */
+  async #revokeNext(
+    tx: Tx,
+    death: ClaimRow,
+    { overrides, revocations }: KnownFacts,
+    membership: Membership,
+  ): Promise<boolean> {
+    const { index } = this.federation.self(membership);
+    const own = revocations.filter(
+      ({ statement: { by, body } }) => by.index === index && membership.countsNow(by) && body.since === undefined,
+    );
+    const standing = (await this.overrides.ofClaim(tx, death.claim_id)).filter(({ endedAt }) => endedAt === null);
+    const next = standing.find(({ ownerKey }) => own.every(({ statement }) => statement.body.ownerKey !== ownerKey));
+    const signature = overrides.find(({ ownerKey }) => ownerKey === next?.ownerKey);
+    if (signature === undefined) return false;
+    const { claimId, ownerKey } = signature.statement.body;
+    const statement = await this.federation.sign('override-revocation', { claimId, ownerKey });
+    await this.intake.take(tx, { statement, origin: 'self' });
+    return true;
   }
 
   async #findOwn(reader: Reads, death: ClaimRow, recovery: ClaimRow): Promise<Contradiction['finding']> {
