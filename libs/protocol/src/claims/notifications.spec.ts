@@ -122,3 +122,9 @@ it('announces the pending override of a withdrawn claim instead of its end', () 
     { event: 'overruled', reminder: null, backupId: 'item 0' },
   ]);
 });
+
+it('warns of a claim that only a disputed change stops, and does not call it ended', () => {
+  const backups = [{ backupId: 'will', state: { status: 'vetoed' }, overriddenAt: null, isDisputed: true }];
+  const stopped = { kind: 'inheritance', status: 'vetoed', admittedAt: 0, backups };
+  expect(dueClaimNotifications(stopped as never)).toEqual([{ event: 'opened', reminder: null, backupId: 'will' }]);
+});

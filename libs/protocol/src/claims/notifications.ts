@@ -52,6 +52,8 @@ interface BackupFacts {
   readonly hasPendingOverride?: boolean;
   /** For a will: `backup` if the claimant has opened and taken over a backup of the same owner. */
   readonly link?: string | null;
+  /** Whether only a disputed change stops the heirs. Nobody has ended their claim, so the owner is still warned of it. */
+  readonly isDisputed?: boolean;
   /** Equal for the items of one owner. */
   readonly ownerId?: string;
 }
@@ -120,11 +122,12 @@ function withOverride(events: readonly EventOfBackup[], { hasPendingOverride, ha
 }
 
 function eventsOf(
-  { state, overriddenAt, hasEnded, link }: BackupFacts,
+  { state, overriddenAt, hasEnded, link, isDisputed }: BackupFacts,
   { approvedAt, now }: NotificationFacts,
 ): EventOfBackup[] {
   if (state.status === 'released') return [once('released')];
   if (hasEnded === true) return [once('ended')];
+  if (isDisputed === true) return [once('opened')];
   // An owner who vetoed and is alive must learn that the veto is being overridden.
   if (state.status === 'vetoed') return [once(overriddenAt === null ? 'ended' : 'overruled')];
   const since = waitStart(state, approvedAt);

@@ -43,6 +43,7 @@ export function dueNotificationsOf(snapshot: ClaimSnapshot, now: number): readon
     backups: itemsOf(snapshot).map((item) => ({
       ...item,
       hasPendingOverride: findPendingOverride(item, snapshot, now) !== undefined,
+      isDisputed: claim.kind === 'inheritance' && item.state.status === 'vetoed' && facts.vetoes.length === 0,
       hasEnded: itemStatusOf(snapshot, item, now) !== item.state.status,
     })),
     now,

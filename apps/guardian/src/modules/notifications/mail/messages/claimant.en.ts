@@ -89,7 +89,7 @@ export const claimantEn = {
   'will-stopped':
     'The device that holds your will has deleted it, replaced it or stopped your recovery. If that was not you, contact your guardians today: they can overrule it.',
   stopped:
-    'Your claim was stopped from a device that belongs to the owner. If the owner has died and someone else is using that device, contact the guardians: they can overrule it.',
+    'Your claim was stopped from a device that belongs to the owner, or by a disputed change that was made on it. If the owner has died and someone else has used that device, contact the guardians: they can overrule it.',
   'recovery.stopped':
     'Your recovery was stopped from a device that holds your backup. If that was not you, contact your guardians: they can overrule it.',
   rejected: 'The guardians have declined your claim. Ask them why before you open a new one.',

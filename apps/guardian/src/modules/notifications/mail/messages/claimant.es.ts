@@ -92,7 +92,7 @@ export const claimantEs: ClaimantMessages = {
   'will-stopped':
     'El dispositivo que tiene su testamento lo ha eliminado, lo ha sustituido o ha detenido su recuperación. Si no fue usted, contacte hoy con sus guardianes: pueden anularlo.',
   stopped:
-    'Su solicitud se ha detenido desde un dispositivo del titular. Si el titular ha fallecido y otra persona usa ese dispositivo, contacte con los guardianes: pueden dejar la detención sin efecto.',
+    'Su solicitud se ha detenido desde un dispositivo del titular, o por un cambio en disputa hecho en él. Si el titular ha fallecido y otra persona ha usado ese dispositivo, contacte con los guardianes: pueden dejar la detención sin efecto.',
   'recovery.stopped':
     'Su recuperación se ha detenido desde un dispositivo que tiene su copia. Si no fue usted, contacte con sus guardianes: pueden dejar la detención sin efecto.',
   rejected: 'Los guardianes han rechazado su solicitud. Pregúnteles el motivo antes de presentar otra.',
