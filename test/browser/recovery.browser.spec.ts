@@ -183,7 +183,7 @@ describe('when somebody loses a device and recovers on another, all in browsers'
   it('tells the old phone that its key was replaced, and to call the guardians if unexpected', async () => {
     const phone = await owner.open(`${federation.at(1).url}/#/backups`);
     await expect(phone.getByText(/with the approval of 2 guardians/)).toBeVisible();
-    await expect(phone.getByText('If that was not you, call your guardians now')).toBeVisible();
+    await expect(phone.getByText('move your funds to a new wallet and call your guardians now')).toBeVisible();
     expect(await phone.getByText('guardians confirmed').count()).toBe(0);
     expect(await phone.getByRole('link', { name: 'Change or renew' }).count()).toBe(0);
     await phone.close();

@@ -89,7 +89,7 @@ describe('when an owner has her backups at the address of guardian 1', () => {
     const robbed = await owner.open(`${federation.at(2).url}/#/backups`);
     await robbed.getByRole('button', { name: 'Find my keys' }).click();
     await robbed.waitForURL(`${federation.at(1).url}/#/backups?not-found`);
-    await expect(robbed.getByText('If that was not you, call your guardians now')).toBeVisible();
+    await expect(robbed.getByText('move your funds to a new wallet and call your guardians now')).toBeVisible();
     await importDeviceState(owner, federation.at(3).url, claim.device);
     const warning = await warningFrom(federation.at(1));
     const passing = await owner.open(`${federation.at(1).url}/#/backups?tried=${federation.at(2).url}`);
