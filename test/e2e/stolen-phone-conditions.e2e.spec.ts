@@ -4,9 +4,9 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import * as client from '@wardkeep/client/internal';
 import { fileStore } from '@wardkeep/client/node';
 import { drop, dropResponse, lie, withFaults, type Fault } from '@wardkeep/testing';
-import { SharedTime, textOf } from './claims/index.js';
+import { SharedTime, textOf, caseOn } from './claims/index.js';
 import { DAY, MEMORABLE as memorable, stealPhone, type Theft } from './claims/stolen-phone.js';
-import { RunningFederation, type Answer } from './harness/index.js';
+import { RunningFederation, type Answer, waitFor } from './harness/index.js';
 import { wardkeep } from './wardkeep.js';
 
 const CHECK_UP = '/v1/owner/check-up';
@@ -59,6 +59,24 @@ describe('a recovered backup', () => {
 
     const chosen = await client.recover(device, { memorable, conditions: hersIn(ownership.conditions) });
     expect([chosen.ownership.status, chosen.ownership.error]).toEqual(['rotated', undefined]);
+    expect(heirOf(await client.fetchPolicy(device, backupId))).toBe('Cara');
+    expect(await findingsOn(device, backupId)).toEqual([]);
+  });
+
+  it('asks again if guardians override the former key after she has kept the thief’s conditions', async () => {
+    const { device, claimId, backupId, renewal } = await stolen({ override: 'none', days: 0 });
+    const { conditions } = (await client.recover(device, { memorable })).ownership;
+    await client.recover(device, { memorable, conditions: conditions!.at(-1)!.id });
+    await time.pass(DAY);
+    const [{ ownerKey }] = (await caseOn(federation, 1, claimId)).formerKeys;
+    const met = { identity: renewal.identity, method: 'in-person', documents: ['passport'] };
+    const body = { backupId, ownerKey, since: device.clock.now() - 3 * DAY, ...met };
+    for (const index of [1, 2]) await federation.at(index).post(`/admin/v1/cases/${claimId}/override`, body);
+    await waitFor('the choice', async () => (await findingsOn(device, backupId)).includes('hasConditionsToChoose'));
+    await expect(client.previewRenewal(device, renewal)).rejects.toMatchObject(UNCONFIRMED);
+    const offered = await client.fetchConditions(device, backupId);
+    expect(namesOf(offered)).toBe('Cara Thief?');
+    await client.chooseConditions(device, { backupId, conditions: hersIn(offered) });
     expect(heirOf(await client.fetchPolicy(device, backupId))).toBe('Cara');
     expect(await findingsOn(device, backupId)).toEqual([]);
   });

@@ -61,6 +61,17 @@ describe('the conditions on offer after a take-over', () => {
     expect(choiceOf(takeOver(story.wait(60)))).toBe('changed 2 3');
   });
 
+  it.each([
+    ['thief', 'void 2 3?'],
+    ['dora', 'void 2 3? 4'],
+  ])('are offered again if an override follows her own policy for %s, until she signs another', (heir, expected) => {
+    const story = takeOver(stolen()).change('a', willFor(heir)).wait(5);
+    expect(choiceOf(story)).toBeNull();
+    expect(choiceOf(overridden(story, 220))).toBeNull();
+    expect(choiceOf(overridden(story, 150))).toBe(expected);
+    expect(choiceOf(story.change('a', willFor('cara')))).toBeNull();
+  });
+
   it('are none if an override covers no change', () => {
     expect(choiceOf(takeOver(overridden(changed(), 150)))).toBeNull();
     expect(choiceOf(takeOver(overridden(changed().change('a', willFor('cara')), 150)))).toBeNull();

@@ -9,7 +9,7 @@ import { addSeconds } from '../times.js';
 import { findCarriedPolicy } from './conditions/carried-policy.js';
 import { strictest } from './conditions/heirs-terms.js';
 import { termsForHeirs } from './heirs-version.js';
-import { voidFrom, clearedAt } from './owner/overrides.js';
+import { voidFrom, clearedAt, standingOverrides } from './owner/overrides.js';
 import type { ItemState } from './owner/owner-state.js';
 import { enrolledPolicyId, type StandingPolicy } from './owner/standing-policies.js';
 import type { VersionState } from './owner/versions.js';
@@ -18,6 +18,8 @@ import type { VersionState } from './owner/versions.js';
 export interface CandidatePolicy extends StandingPolicy {
   /** Whether an override covers it, in effect or not. */
   readonly isVoid: boolean;
+  /** Set on the policy that her new key signed before the theft was known. It may be a copy of the thief's. */
+  readonly isCarried?: boolean;
 }
 
 /** A candidate with a text that is equal for equal conditions and plans. */
@@ -28,23 +30,40 @@ const NEWEST_KEPT = 8;
 
 /**
  * The last policy that stands, the void ones after it, and those that were replaced since 30 days before the claim opened
- * (promise 1). Oldest first; empty once her new key has signed a policy.
+ * (promise 1). Oldest first; empty once her new key has signed a policy, unless an override followed.
  *
  * @param item - as a recovery sees it
- * @param version - the one that she took over
+ * @param version - the one that she took over, or her renewal of it
  */
 export function candidatePolicies(item: ItemState, version: VersionState, claimOpenedAt: number): CandidatePolicy[] {
   const { policies, ownerKey } = item.record;
-  if (policies.some(({ by, isChange }) => isChange && by === ownerKey)) return [];
-  const all = markedPolicies(item, version);
+  const marked = markedPolicies(item, version);
+  const isHers = ({ id }: CandidatePolicy): boolean => policies.some((act) => act.id === id && act.by === ownerKey);
+  const hers = marked.findLast(isHers);
+  const all = marked.filter((each) => !isHers(each));
+  if (hers !== undefined && !isOverriddenAfter(item, hers, all)) return [];
   const standing = all.filter(({ isVoid }) => !isVoid);
   // An override can lapse although the theft was real, so she is also asked about a policy that one used to cover.
   const doubted = policies.filter(({ by, notBefore }) => clearedAt(item.record, by, notBefore) !== null);
   const isSettled = ({ id, receivedAt }: StandingPolicy): boolean =>
     doubted.every((each) => each.id !== id) && addSeconds(receivedAt, LIMITS.looserInheritanceSeconds) <= claimOpenedAt;
   const recent = standing.slice(Math.max(0, standing.findLastIndex(isSettled)));
-  const found = [...recent, ...all.slice(all.findLastIndex(({ isVoid }) => !isVoid) + 1)];
+  const found = [
+    ...recent,
+    ...all.slice(all.findLastIndex(({ isVoid }) => !isVoid) + 1),
+    ...(hers === undefined ? [] : [{ ...hers, isCarried: true }]),
+  ];
   return found.filter((_, at) => at < LIMITS.offeredPolicies - NEWEST_KEPT || at >= found.length - NEWEST_KEPT);
+}
+
+/** She may notice the theft only after her recovery has carried the thief's conditions over. */
+function isOverriddenAfter({ record }: ItemState, hers: CandidatePolicy, former: readonly CandidatePolicy[]): boolean {
+  return (
+    former.at(-1)?.isVoid === true &&
+    standingOverrides(record).some(
+      ({ ownerKey, signedAt }) => ownerKey !== record.ownerKey && signedAt > hers.receivedAt,
+    )
+  );
 }
 
 /** An undated override covers all that a key ever signed, but leaves the oldest version its own policy. */
@@ -71,8 +90,8 @@ export function findPolicyChoice<P extends ComparedPolicy>(
   { paths, fallback }: Pick<VersionState, 'paths' | 'fallback'>,
 ): { readonly reason: 'void' | 'changed'; readonly offered: readonly P[] } | null {
   const distinct = candidates.filter((policy) => {
-    const equal = candidates.filter(({ content }) => content === policy.content);
-    return policy === (equal.findLast(({ isVoid }) => !isVoid) ?? equal.at(-1));
+    const equal = candidates.filter(({ content, isCarried }) => content === policy.content && isCarried !== true);
+    return policy === (equal.findLast(({ isVoid }) => !isVoid) ?? equal.at(-1) ?? policy);
   });
   const offered = distinct.filter(({ body }) => samePaths(body.paths, paths));
   // Conditions for a path that a lost renewal had removed must not come back.

@@ -20,7 +20,7 @@ import { OwnerRecordService } from '../claims/status/owner-record.service.js';
 import { FederationService } from '../membership/federation.service.js';
 import { StatementRepository } from '../statements/statement.repository.js';
 
-/** Tells an owner what is left to do for the items that she has taken over and not renewed. */
+/** Tells an owner what is left to do for the items that she has taken over. */
 @Injectable()
 export class RecoveredItemsService {
   constructor(
@@ -39,19 +39,28 @@ export class RecoveredItemsService {
   async findRecovered(rows: readonly BackupRow[], wanted: WantedPolicies | null): Promise<RecoveredItem[]> {
     const found: RecoveredItem[] = [];
     for (const [backupId, versions] of groupByBackup(rows.filter(({ status }) => status === 'committed'))) {
-      if (backupId === null || versions.some((row) => findHeader(row)?.ownerKey === row.owner_key)) continue;
+      if (backupId === null || (await this.#isSettled(backupId, versions))) continue;
       const item = await this.#describe(backupId, versions, wanted?.backupId === backupId ? wanted.kemKey : null);
       if (item !== null && (item.choice !== null || item.areHeirsBlocked)) found.push(item);
     }
     return found;
   }
 
+  /** A renewal leaves nothing to do, unless guardians override a former key afterwards. */
+  async #isSettled(backupId: string, rows: readonly BackupRow[]): Promise<boolean> {
+    const own = rows.find((row) => findHeader(row)?.ownerKey === row.owner_key);
+    if (own === undefined) return false;
+    if (findHeader(own)?.origin.ownerKey === own.owner_key) return true;
+    return (await this.statements.list(this.db, { backup_id: backupId }, 'dated-override', { limit: 1 })).length === 0;
+  }
+
   async #describe(backupId: string, rows: readonly BackupRow[], kemKey: string | null): Promise<RecoveredItem | null> {
     const item = (await this.records.derive(this.db, rows, 'recovery')).get(backupId);
     const heirsItem = (await this.records.derive(this.db, rows, 'inheritance')).get(backupId);
     const takeOver = item?.record.takeOvers.findLast(({ by }) => by === item.record.ownerKey);
+    const renewal = item?.versions.findLast(({ madeBy, isCurrent }) => isCurrent && madeBy === item.record.ownerKey);
     const [version, forHeirs] = [item, heirsItem].map((each) =>
-      each?.versions.find(({ manifestId }) => manifestId === takeOver?.manifestId),
+      each?.versions.find(({ manifestId }) => manifestId === (renewal ?? takeOver)?.manifestId),
     );
     if (item === undefined || takeOver === undefined || version === undefined || forHeirs === undefined) return null;
     // A guardian that joined later may not have the claim.
@@ -63,7 +72,8 @@ export class RecoveredItemsService {
     const summary = {
       backupId,
       choice: choice?.reason ?? null,
-      areHeirsBlocked: areHeirsBlocked(version, forHeirs, await this.federation.current(), this.clock.now()),
+      areHeirsBlocked:
+        renewal === undefined && areHeirsBlocked(version, forHeirs, await this.federation.current(), this.clock.now()),
     };
     if (choice === null || kemKey === null) return summary;
     return { ...summary, policies: await this.#offer(choice.offered, enrolledPolicyId(item.record, version), kemKey) };

@@ -60,8 +60,9 @@ export function requireChosen(
   size: FederationSize,
 ): void {
   const { paths, signer } = parseEnvelopeOf(policy, 'policy').body;
-  if (signer.key === ownerKey || gistOf(asked) !== gistOf(paths)) return;
+  if (gistOf(asked) !== gistOf(paths)) return;
   if (latest?.choice === 'void') throw conditionsUnconfirmed();
+  if (signer.key === ownerKey) return;
   if (latest === null && standing.status === 'unknown') throw quorumError('check-up', size.recoverThreshold, outcomes);
 }
 
