@@ -117,15 +117,18 @@ describe('a thief’s version', () => {
     expect(carried(claim, 'a2')).toEqual(willFor());
   });
 
-  it('is not bound by a path that she had replaced', () => {
+  it('opens to heirs only once hers are gone, and is not bound by a path that she had replaced', () => {
     const story = new Story().enrol('a', 'phone', { recovery: {} }).renew('a', HERS).wait(40).renew('a', HERS);
-    expect(heir(override(story).story, 'cara').outlook().a3).toBe(70);
+    const claim = heir(override(story).story, 'cara');
+    expect(claim.outlook().a3).toBe('CLAIM_VETOED');
+    story.item('a').versions.splice(0, 2);
+    expect(claim.outlook().a3).toBe(70);
   });
 
   it('blocks her heir until the heirs’ own override takes effect', () => {
     const story = override(stolen().renew('a', HIS).wait(40)).story.wait(10);
     const claim = heir(story, 'cara').override('phone', day(10));
-    expect(claim.outlook()).toEqual({ a1: 'BACKUP_SUPERSEDED', a2: 'EXECUTOR_NOT_NAMED' });
+    expect(claim.outlook()).toEqual({ a1: 'BACKUP_SUPERSEDED', a2: 'CLAIM_VETOED' });
     story.wait(90);
     expect(claim.settle().outlook()).toEqual({ a1: 190, a2: 'BACKUP_SUPERSEDED' });
   });
