@@ -136,7 +136,7 @@ function testUpgradeFrom(name: string, commit: string): void {
         await federation.at(1).post(`/admin/v1/cases/${claimId}/pause`, {});
         const guess = ['--memorable-file', clients.old.file(owner.memorable), '--out', clients.old.newPath()];
         expect(await clients.old.attempt('claim', 'recover', '--state', state, ...guess)).toMatchObject({
-          code: 'DELAY_NOT_OVER',
+          code: 'NOT_APPROVED',
         });
         expect(await clients.old.recover(await claim(clients.old, owner), owner.memorable)).toEqual(owner.secrets);
       });
