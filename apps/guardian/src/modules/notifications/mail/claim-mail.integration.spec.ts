@@ -119,6 +119,8 @@ describeOnBothEngines('mail to an owner about a claim', (databases) => {
     await node.identityChecked(built.claim.id);
     for (const index of node.quorum) await her.heirs.matchAs(index, built, [her.first, laptop]);
     await eventually(async () => (await node.count('notices', "event = 'certified' AND recipient <> ''")) === 4);
+    // The first attempt must have failed, or it reaches the server with what was true before the veto.
+    await eventually(async () => (await node.count('outbox', "kind = 'notice' AND last_error IS NULL")) === 0);
     await node.sayAs('laptop', 'veto', { claimId: built.claim.id, backupId: idOf(laptop) });
     const { mails } = await her.mail.start();
     await her.mail.settle();
