@@ -13,6 +13,7 @@ import {
   signedDate,
   type DatedSignature,
   type OverrideStatements,
+  overrideSubjects,
 } from './votes/override-signatures.js';
 import type { KnownVote } from './votes/vote.js';
 
@@ -52,9 +53,8 @@ interface Period extends Pick<KeyOverride, 'signedAt' | 'endedAt'> {
 export function datedOverridesOf(claim: OverridingClaim, membership: Membership): ClaimOverride[] {
   const { claimId, kind } = claim;
   const signatures = claim.overrides.filter(isDatedSignature);
-  const subjects = new Map(signatures.map((each) => [`${each.backupId}/${each.ownerKey}`, each]));
   const isUpheld = (claim.endedAt ?? claim.usedAt) !== null;
-  return [...subjects.values()].flatMap(({ backupId, ownerKey }) => {
+  return overrideSubjects(signatures).flatMap(({ backupId, ownerKey }) => {
     const own = signatures.filter((each) => each.backupId === backupId && each.ownerKey === ownerKey);
     return periodsOf(own, claim, membership).map((period) => {
       const effectiveAt = overrideEffectiveAt(period.signedAt, kind);

@@ -95,3 +95,10 @@ export function currentSignatures(
   const datedKeys = new Set(current.filter(isDatedSignature).map(({ ownerKey }) => ownerKey));
   return current.filter((each) => isDatedSignature(each) || !datedKeys.has(each.ownerKey));
 }
+
+/** The distinct pairs of an item and a key that some signatures are about. */
+export function overrideSubjects(
+  signatures: readonly OverrideSignature[],
+): Pick<OverrideSignature, 'backupId' | 'ownerKey'>[] {
+  return [...new Map(signatures.map((each) => [`${each.backupId}/${each.ownerKey}`, each])).values()];
+}

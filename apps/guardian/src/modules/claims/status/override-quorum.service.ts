@@ -10,6 +10,7 @@ import {
   type OverrideStatements,
   type OverriddenKey,
   type OverrideTarget,
+  overrideSubjects,
 } from '@wardkeep/protocol/internal';
 import type { Tx } from '../../../platform/database/index.js';
 import { OwnerKeyOverrideRepository } from '../../backups/policies/owner-key-override.repository.js';
@@ -42,8 +43,7 @@ export class OverrideQuorumService {
     if (signatures.length === 0) return;
     const about = { backup_id: [...new Set(signatures.map(({ backupId }) => backupId))] };
     const all = await this.records.ofItems(tx, await this.statements.list(tx, about, 'dated-override'));
-    const subjects = new Map(signatures.map((each) => [`${each.backupId}/${each.ownerKey}`, each]));
-    for (const { backupId, ownerKey } of subjects.values()) {
+    for (const { backupId, ownerKey } of overrideSubjects(signatures)) {
       const standing = all.filter(
         (each) => each.backupId === backupId && each.ownerKey === ownerKey && each.endedAt === null,
       );
@@ -71,11 +71,10 @@ export class OverrideQuorumService {
    */
   async settle(tx: Tx, { claim, facts, ballots, membership, state }: ClaimSnapshot): Promise<boolean> {
     const signatures = facts.overrides.filter((each) => !isDatedSignature(each));
-    const subjects = new Map(signatures.map((each) => [`${each.backupId}/${each.ownerKey}`, each] as const));
     const { kind } = claim;
     const isCalledOff = facts.isWithdrawn && state.status !== 'released' && claim.status !== 'released';
     let isChanged = false;
-    for (const { backupId, ownerKey } of subjects.values()) {
+    for (const { backupId, ownerKey } of overrideSubjects(signatures)) {
       const about = { claimId: claim.claim_id, kind, backupId, ownerKey };
       const here = isCalledOff ? null : findOverrideQuorum(ballots, unrevoked(facts, membership), about, membership);
       const stored = await this.overrides.find(tx, backupId, ownerKey, kind);

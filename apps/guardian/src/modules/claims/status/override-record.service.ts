@@ -10,6 +10,7 @@ import {
   TAKE_OVER_TYPES,
   type ClaimOverride,
   type OverriddenKey,
+  overrideSubjects,
 } from '@wardkeep/protocol/internal';
 import type { Reads } from '../../../platform/database/index.js';
 import { OwnerKeyOverrideRepository } from '../../backups/policies/owner-key-override.repository.js';
@@ -82,9 +83,8 @@ export class OverrideRecordService {
   /** One entry for each key and item that a guardian has overridden under a claim. */
   async describe(reader: Reads, { claim, facts, membership }: ClaimContext): Promise<OverrideProgress[]> {
     const dated = facts.overrides.some(isDatedSignature) ? await this.ofClaim(reader, claim.claim_id) : [];
-    const subjects = new Map(facts.overrides.map((each) => [`${each.backupId}/${each.ownerKey}`, each]));
     const found: OverrideProgress[] = [];
-    for (const { backupId, ownerKey } of subjects.values()) {
+    for (const { backupId, ownerKey } of overrideSubjects(facts.overrides)) {
       const isAbout = (each: Pick<ClaimOverride, 'backupId' | 'ownerKey'>) =>
         each.backupId === backupId && each.ownerKey === ownerKey;
       const signatures = facts.overrides.filter(isAbout);
