@@ -42,7 +42,7 @@ export function describeAct({ at, kind, backupId, conditions }: KeyAct): string 
 export const actLines = (title: string, acts: readonly KeyAct[]): string[] =>
   acts.length === 0 ? [] : [title, ...acts.map((act) => `  ${describeAct(act)}`)];
 
-/** What a date voids, and what it leaves standing. */
+/** Lists the acts that a date voids, and those that it leaves standing. */
 export function effectLines(acts: readonly KeyAct[], since: number | null): string[] {
   return [
     since === null

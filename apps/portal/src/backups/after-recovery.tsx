@@ -29,7 +29,7 @@ function OpenChoice({ backup: { backupId, federationId } }: BackupProps): React.
   return <ConditionsChoice offered={offered} task={task} onChoose={choose} />;
 }
 
-/** What is left to do for a recovered backup or will that the old device had changed. */
+/** The remaining steps for a recovered backup or will that the old device had changed. */
 export function AfterRecovery({
   backup,
   health,

@@ -39,7 +39,7 @@ const checkUpQuery = (queries: QueryClient, federationId: FederationView['federa
     refetchInterval: FRESH_MS,
   });
 
-/** What this page's check-ups have found of each backup. Makes no request of its own unless `asks`. */
+/** Each backup's health, from this page's check-ups. Makes no request of its own unless `asks`. */
 export function useHealths(federations: readonly FederationView[], { asks = false } = {}): CheckUpResult['backups'] {
   const queries = useQueryClient();
   const { pathname } = useLocation();

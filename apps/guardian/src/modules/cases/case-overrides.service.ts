@@ -94,7 +94,7 @@ export class CaseOverridesService {
     return [toDate, findRevocationTask(key, self, this.clock.now())].filter((task) => task !== null);
   }
 
-  /** What this guardian's signature for a key would cover; null unless it approves a claim that can still be decided. */
+  /** The scope of this guardian's override of a key; null unless it approves a claim that can still be decided. */
   private findScope(
     { backupId, ownerKey }: Pick<KeyFacts, 'backupId' | 'ownerKey'>,
     snapshot: ClaimSnapshot,

@@ -90,7 +90,7 @@ export class KeyHistoryService {
   }
 }
 
-/** What followed a renaming stands or falls with it, and its contact details could reveal the new name. */
+/** Acts after a renaming stand or fall with it, and their contact details could reveal the new name. */
 function upToRenaming(act: Act, renamedAt: number | undefined): Act[] {
   if (renamedAt === undefined || act.at < renamedAt || !['renewal', 'policy', 'deletion'].includes(act.kind))
     return [act];

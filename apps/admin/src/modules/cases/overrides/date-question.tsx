@@ -19,7 +19,7 @@ const OTHER_DAY = 'other';
 
 export type KeyScope = Pick<CaseKey, 'ownerKey' | 'backupIds'>;
 
-/** What a key has done to the items that its override covers. */
+/** Loads a key's acts on the items that its override covers. */
 export function useKeyHistory(claimId: string, { ownerKey, backupIds }: KeyScope) {
   const { data, error } = useAdminQuery('keyHistory', { params: { claimId, ownerKey }, everyMs: POLL_MS });
   return { history: data && { ...data, acts: actsOnItems(data.acts, backupIds) }, error };

@@ -65,7 +65,7 @@ export function DateDoubts({ acts, since }: Props): React.JSX.Element {
   );
 }
 
-/** What a date voids, and what it leaves standing. */
+/** Lists the acts that a date voids, and those that it leaves standing. */
 export function DateEffects({ acts, since }: Props): React.JSX.Element {
   const { t } = useTranslation();
   return (

@@ -43,7 +43,7 @@ export async function startOwnerMail(database: Parameters<typeof startOwnerNode>
     server,
     peers,
     subjectsTo,
-    /** What she read after the last step. */
+    /** The text of her mail after the last step. */
     text: () => mailsTo(ADA).join().replaceAll('=\r\n', ''),
     /** Lets time pass, and returns the subjects that she got. */
     async after(ms = 0): Promise<string[]> {
