@@ -75,12 +75,24 @@ describeOnBothEngines('announcements of what an owner key has changed', (databas
     expect(await her.after(DAY)).toEqual([]);
   });
 
+  const start = () => node.get(OwnerChangeScanService).onApplicationBootstrap();
+  const forgetCursor = () => node.db.write((tx) => tx.execute("DELETE FROM settings WHERE key = 'announcements'"));
+
+  it('announces what arrived between the first start and a restart before any sweep', async () => {
+    await forgetCursor();
+    await start();
+    node.clock.time += DAY;
+    await remove();
+    await start();
+    expect(await her.after()).toEqual([DELETED]);
+  });
+
   it('announces nothing from before an upgrade or a restore, stored or fetched later, but survives a restart', async () => {
     const [second, third] = [await her.add('ada', 'a'), await her.add('ada', 'b')];
-    const start = () => node.get(OwnerChangeScanService).onApplicationBootstrap();
     await remove();
     const text = node.signAsOwner('ada', 'deletion', { backupId: idOf(second), nonce: 'A'.repeat(43) });
     node.clock.time += DAY;
+    await forgetCursor();
     await start();
     await node.statements.accept({ text }, 'peer/2', 0);
     expect(await her.after()).toEqual([]);

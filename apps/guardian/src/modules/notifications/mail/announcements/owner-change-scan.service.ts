@@ -2,6 +2,7 @@ import { Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import { z } from 'zod';
 import { Clock } from '../../../../platform/clock/clock.js';
 import { Database, type Reads, type Tx } from '../../../../platform/database/index.js';
+import { ignoreStorageFault } from '../../../../platform/database/storage-fault.js';
 import { RollbackService } from '../../../../platform/rollback/rollback.service.js';
 import { SettingsRepository } from '../../../../platform/settings/settings.repository.js';
 import { ownerActOf } from '../../../backups/storage/item-records.js';
@@ -24,7 +25,7 @@ type Cursor = z.infer<typeof Cursor>;
  */
 @Injectable()
 export class OwnerChangeScanService implements OnApplicationBootstrap {
-  /** Stored by the first sweep, since a node must start on a full disk. */
+  /** Used until a cursor is stored, which a full disk can delay. */
   #start: Cursor = { seq: 0, since: 0 };
   #restoredAt = 0;
 
@@ -44,6 +45,9 @@ export class OwnerChangeScanService implements OnApplicationBootstrap {
   async onApplicationBootstrap(): Promise<void> {
     this.#start = { seq: await this.statements.lastSeq(this.database), since: this.clock.now() };
     if (this.rollback.isRolledBack) this.#restoredAt = this.clock.now();
+    // Without a stored start, a restart before the first sweep would skip what has arrived in between.
+    if ((await this.#findCursor(this.database)) === null)
+      await this.database.write((tx) => this.#queueNext(tx)).catch(ignoreStorageFault);
   }
 
   async #scan(): Promise<void> {
