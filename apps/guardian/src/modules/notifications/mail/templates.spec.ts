@@ -27,6 +27,14 @@ describe('when a notification is rendered', () => {
     expect(text).toContain('\nAnna: +41 44 111\n');
   });
 
+  it.each([
+    [false, 'You do not need to do anything'],
+    [true, 'Your device stays blocked'],
+  ])('says at the end of a claim, if an override stands (%s): %s', (isOverridden, advice) => {
+    const { text } = renderNotification({ ...ABOUT, event: 'ended', isOverridden });
+    expect(text.match(/You do not need to do anything|Your device stays blocked/g)).toEqual([advice]);
+  });
+
   it('uses the reader’s language, and falls back to English', () => {
     expect(renderNotification({ ...ABOUT, language: 'es' }).text).toContain('a partir del 3 de febrero de 2031');
     expect(renderNotification({ ...ABOUT, language: 'xx' })).toEqual(renderNotification(ABOUT));

@@ -206,6 +206,7 @@ function actOf(about: MailContext): string {
   const isOver = ['ended', 'released', 'answered'].includes(event);
   if (role !== 'owner') return isOver && rest !== 'threatened' ? 'others.ended' : 'others.open';
   if (textOf(about) !== `${kind}.${event}`) return textOf(about);
+  if (event === 'ended' && about.isOverridden === true) return 'ended.blocked';
   if (event === 'ended' || event === 'overruled') return event;
   if (event === 'ready' && kind !== 'inheritance') return `${kind}.ready`;
   return `${kind}.${isOver ? 'released' : 'open'}`;
