@@ -99,6 +99,12 @@ const keysWithTask = ({ overriddenKeys = [] }: CaseView, kind: string): readonly
 export function overrideSteps(view: CaseView, backupIds: readonly string[], args: string): string[][] {
   return backupIds.map((id) => {
     const key = keysWithTask(view, 'override').find((each) => each.backupIds.includes(id));
+    const reported = view.otherOverrides?.find((each) => each.isAdoptable && each.backupIds.includes(id));
+    if (key === undefined && reported !== undefined)
+      return [
+        'The owner reported this key as stolen. If its later acts block the rightful heirs, meet the claimant again:',
+        `wardkeep case override ${args} --backup=${id} --adopt=${reported.claimId}`,
+      ];
     return [
       'Meet the claimant again. If the owner key is compromised, ask since when:',
       `wardkeep case override ${args} --backup=${id}${key === undefined ? '' : ` --key=${key.ownerKey} --since DATE`}`,

@@ -103,9 +103,17 @@ function flowsOfTask(one: CaseView, kind: CaseTaskKind, backupIds: readonly stri
   if (kind === 'revoke-override') return keys.map(({ ownerKey }) => `revoke.${ownerKey}` as const);
   if (kind !== 'override' && kind !== 'unlock') return [kind];
   const ofBackups = backupsWithTask(one, kind).map(({ manifestId }) => `${kind}.${manifestId}` as const);
+  const adoptable = (one.otherOverrides ?? []).filter(
+    (each) => each.isAdoptable && each.backupIds.some((id) => backupIds.includes(id)),
+  );
   return kind === 'unlock'
     ? ofBackups
-    : ['vote', ...keys.map(keyScreen), ...ofBackups, ...backupIds.map((id) => `will-override.${id}` as const)];
+    : [
+        'vote',
+        ...[...keys, ...adoptable].map(keyScreen),
+        ...ofBackups,
+        ...backupIds.map((id) => `will-override.${id}` as const),
+      ];
 }
 
 /** Each waiting task with the flow that does it, in the order in which to do them. */

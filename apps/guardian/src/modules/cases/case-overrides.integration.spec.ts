@@ -237,6 +237,19 @@ describeOnBothEngines('a case about a stolen key', (databases) => {
       ]);
     });
 
+    it('asks an heirs’ approver to adopt it, until she has signed', async () => {
+      const claim = await claimAsHeir();
+      expect(await waiting()).toContain('override');
+      await sign({ identity: HEIR, adopts: built.claim.id }, claim);
+      expect(await waiting()).not.toContain('override');
+    });
+
+    it('asks nobody to adopt a date after which the key did nothing', async () => {
+      for (const index of node.quorum) await revokeAs(index, { since: MISUSED + 2 * DAY });
+      expect((await shown(await claimAsHeir())).otherOverrides).toMatchObject([{ isAdoptable: true }]);
+      expect(await waiting()).not.toContain('override');
+    });
+
     it('offers heirs’ guardians its date until q have adopted it', async () => {
       const claim = await claimAsHeir();
       const other = { claimId: built.claim.id, since: STOLEN, backupIds: [backupId] };

@@ -38,7 +38,8 @@ export class CaseOverridesService {
   ) {}
 
   async listTasks(snapshot: ClaimSnapshot, self: number | undefined): Promise<CaseTask[]> {
-    return (await this.listKeys(snapshot)).flatMap((key) => this.tasksOf(key, snapshot, self));
+    const ofKeys = (await this.listKeys(snapshot)).flatMap((key) => this.tasksOf(key, snapshot, self));
+    return [...ofKeys, ...(await this.listAdoptionTasks(snapshot, self))];
   }
 
   async describe(
@@ -92,6 +93,24 @@ export class CaseOverridesService {
     if (self === undefined) return [];
     const toDate = this.findScope(key, snapshot, self) === null ? null : findDateTask(key, self, key.actTimes);
     return [toDate, findRevocationTask(key, self, this.clock.now())].filter((task) => task !== null);
+  }
+
+  /** What a thief did blocks heirs until their claim adopts the owner's override. Once a guardian has begun, `tasksOf` asks the rest. */
+  private async listAdoptionTasks(snapshot: ClaimSnapshot, self: number | undefined): Promise<CaseTask[]> {
+    const tasks: CaseTask[] = [];
+    const blocked = snapshot.backups.filter(({ state }) => state.status === 'vetoed' || state.certificate === null);
+    for (const item of snapshot.state.approvedAt === null ? [] : blocked) {
+      const { backupId } = item;
+      const binding = [item.row.owner_key, ...item.vetoedBy, ...item.policies.map(({ body }) => body.signer.key)];
+      const begun = snapshot.facts.overrides.filter((each) => each.backupId === backupId).map((each) => each.ownerKey);
+      for (const { ownerKey, since, toOverride } of this.othersOn(item, snapshot, self)) {
+        if (toOverride === null || !binding.includes(ownerKey) || begun.includes(ownerKey)) continue;
+        const acts = actsOnItems(await this.histories.listActs(snapshot, ownerKey), [backupId]);
+        if (acts.some(({ at }) => at > since))
+          tasks.push({ kind: 'override', backupIds: [backupId], occasion: `${ownerKey}/` });
+      }
+    }
+    return tasks;
   }
 
   /** The scope of this guardian's override of a key; null unless it approves a claim that can still be decided. */
