@@ -100,6 +100,21 @@ it('offers the next guardian that date, without choosing it', async () => {
   await reviewer.look(page, 'override-standing');
 });
 
+it('keeps the override when a signer rejects the claim as given up', async () => {
+  await openAs(1);
+  await followLink(page, 'Revoke your approval');
+  await expectText('choose the first reason');
+  await reviewer.look(page, 'override-reject');
+  await page.getByLabel('The theft was real').check();
+  await hold(page, 'Hold to revoke');
+  await stepUp(page);
+  await page.waitForURL(({ hash }) => !hash.includes('?'));
+  expect(await caseOn(federation, 1, claimId)).toMatchObject({
+    ownDecision: 'reject',
+    overriddenKeys: [{ standing: { since: expect.any(Number) } }],
+  });
+});
+
 it('moves the date after the claim has ended, with a task for a guardian who never voted', async () => {
   await time.pass(100 * 24 * HOUR);
   await openAs(2);

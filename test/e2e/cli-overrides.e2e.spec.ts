@@ -143,7 +143,7 @@ it('overrides the key that a recovery has already replaced, and never her new on
   ]);
 });
 
-it('warns that a rejection ends an override', async () => {
+async function overrideAnotherKey(): Promise<void> {
   owner = await enrolPerson(federation, { device: await time.device() });
   await time.pass(HOUR);
   since = time.clock.now() - 1000;
@@ -151,6 +151,21 @@ it('warns that a rejection ends an override', async () => {
   await untilApproved(federation, claim, [1, 2, 3], 2);
   for (const index of [1, 2]) await mustSucceed(...override(index, '--since', iso(since)));
   await untilDate(since);
+}
+
+it('keeps the override of a claim that is rejected as given up', async () => {
+  await overrideAnotherKey();
+  const reject = (index: number) => ['case', 'reject', claim.claimId, '--reason', 'given-up', ...dir(index)];
+  expect((await wardkeep([...reject(1), '--note', 'lost'])).json.code).toBe('USAGE');
+  for (const index of [1, 2]) await mustSucceed(...reject(index));
+  for (const index of [1, 2, 3]) {
+    await waitFor('the end', async () => (await caseOn(federation, index, claim.claimId)).status === 'rejected');
+    expect((await caseOn(federation, index, claim.claimId)).overriddenKeys).toMatchObject([{ standing: { since } }]);
+  }
+});
+
+it('warns that any other rejection ends an override', async () => {
+  await overrideAnotherKey();
   expect((await wardkeepText(['case', 'reject', claim.claimId, ...dir(1)])).stderr).toContain(
     "end this claim's override",
   );

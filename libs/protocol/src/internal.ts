@@ -126,6 +126,7 @@ export * from './decision/status/claim-pause.js';
 export * from './decision/status/claim-state.js';
 export * from './decision/status/heirs-progress.js';
 export * from './decision/votes/certificate.js';
+export * from './decision/votes/claim-given-up.js';
 export * from './decision/votes/claim-rules.js';
 export * from './decision/votes/override-for-heirs.js';
 export * from './decision/votes/override-quorum.js';

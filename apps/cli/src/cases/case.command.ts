@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { makeFolder } from '@wardkeep/client/node';
 import { decodeBase64url } from '@wardkeep/crypto/internal';
-import { CASE_FILTERS, VOTE_REASONS, mayEndOverride } from '@wardkeep/protocol/internal';
+import { CASE_FILTERS, VOTE_REASONS, mayEndOverride, CLAIM_GIVEN_UP } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { defineCommand, oneOf, wholeNumber, type Session, type CommandOutcome } from '../command/define-command.js';
@@ -134,27 +134,28 @@ export function addCaseCommands(program: Command, session: Session): void {
     help: `A rejection is final: this guardian cannot approve the claim later. The claimant and all guardians can read the reason.`,
     options: {
       ...DIR_OPTION,
-      '--reason <reason>': `reason: ${VOTE_REASONS.join(', ')}`,
+      '--reason <reason>': `reason: ${VOTE_REASONS.join(', ')}, or given-up, which keeps the claim's override and takes no note`,
       '--note <text>': 'free-text explanation; requires --reason',
       ...METHOD_OPTION,
     },
     schema: z
       .strictObject({
         dir: dirField,
-        reason: oneOf(VOTE_REASONS).optional(),
+        reason: oneOf([...VOTE_REASONS, 'given-up']).optional(),
         note: z.string().optional(),
         method: methodField.optional(),
         document: documentsField.default([]),
       })
-      .refine(({ reason, note }) => note === undefined || reason !== undefined, { path: ['reason'] }),
+      .refine(({ reason, note }) => note === undefined || reason !== undefined, { path: ['reason'] })
+      .refine(({ reason, note }) => note === undefined || reason !== 'given-up', { path: ['note'] }),
     async run({ options: { dir, reason: kind, note = null, method, document }, args: [claim = ''], terminal }) {
       const node = consoleOf(dir);
       const claimId = await findCase(node, claim);
-      if (mayEndOverride(await getCase(node, claimId)))
+      if (kind !== 'given-up' && mayEndOverride(await getCase(node, claimId)))
         terminal.err(
-          "Rejecting can end this claim's override. If the theft was real, override the key again in the person's new claim.\n",
+          "Rejecting can end this claim's override. If the theft was real, override the key again in the person's new claim, and have the others reject with --reason given-up.\n",
         );
-      const reason = kind === undefined ? undefined : { kind, text: note };
+      const reason = kind === 'given-up' ? CLAIM_GIVEN_UP : kind && { kind, text: note };
       return caseOutcome(
         await node.send('vote', {
           params: { claimId },

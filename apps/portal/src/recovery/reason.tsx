@@ -1,7 +1,7 @@
 import { Text } from '@mantine/core';
 import type { GuardianDecision } from '@wardkeep/client/internal';
 import { useTranslation } from 'react-i18next';
-import { MET_ALIVE } from '@wardkeep/protocol/internal';
+import { MET_ALIVE, CLAIM_GIVEN_UP } from '@wardkeep/protocol/internal';
 
 /** A guardian's reason for rejecting a claim. */
 export function Reason({ reason }: Pick<GuardianDecision, 'reason'>): React.JSX.Element | null {
@@ -12,7 +12,7 @@ export function Reason({ reason }: Pick<GuardianDecision, 'reason'>): React.JSX.
   const said = text === null ? why : t('votes.inWords', { reason: why, text });
   return (
     <Text size="sm" w="100%">
-      {text === MET_ALIVE.text ? t('votes.metAlive') : said}
+      {text === MET_ALIVE.text ? t('votes.metAlive') : text === CLAIM_GIVEN_UP.text ? t('votes.givenUp') : said}
     </Text>
   );
 }

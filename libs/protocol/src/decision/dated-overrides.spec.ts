@@ -3,6 +3,7 @@ import type { OverridingClaim } from './dated-overrides.js';
 import { adoptableOverrides, overrideDate } from './override-date.js';
 import { DAY, START, Story, type Claim, type Unsigned } from './story.fixture.js';
 import { currentSignatures, datedSignatureOf } from './votes/override-signatures.js';
+import { CLAIM_GIVEN_UP } from './votes/claim-given-up.js';
 
 const day = (days: number) => START + days * DAY;
 /** A recovery on day 20. */
@@ -73,6 +74,35 @@ describe('a dated override', () => {
   it('is upheld once its claim has ended or opened an item', () => {
     const isUpheld = (times: object) => signed().settle(times).story.item('a').overrides[0]!.isUpheld;
     expect([{}, { usedAt: day(21) }, { endedAt: day(21) }].map(isUpheld)).toEqual([false, true, true]);
+  });
+
+  describe('whose claim is rejected as given up', () => {
+    const giveUp = (claim: Claim, guardian: number, reason: object = CLAIM_GIVEN_UP) => {
+      (claim.reject(guardian).votes.at(-1) as Unsigned).vote.statement.body.reason = reason;
+      return claim;
+    };
+
+    it('stands, and is upheld once the rejections close the claim', () => {
+      const claim = giveUp(giveUp(signed(), 1), 2).reject(4);
+      for (const calledOffAt of [null, day(21)]) {
+        expect(periods(claim, { calledOffAt })).toEqual(STANDING);
+        expect(claim.story.item('a').overrides[0]!.isUpheld).toBe(calledOffAt !== null);
+      }
+    });
+
+    it('still lapses if a signer rejects it for another reason', () => {
+      const claim = giveUp(giveUp(signed(), 1), 2, { ...CLAIM_GIVEN_UP, text: 'He lied.' });
+      expect(periods(claim, { calledOffAt: day(21) })).toEqual(ENDED);
+    });
+
+    it('is not revived after the claim has closed', () => {
+      expect(periods(giveUp(later(signed()), 1), { calledOffAt: day(21) })).toEqual(ENDED);
+    });
+
+    it('recognises the text that stored rejections carry', () => {
+      const text = 'The claimant no longer uses this claim. Its override stands.';
+      expect(CLAIM_GIVEN_UP).toEqual({ kind: 'not-convinced', text });
+    });
   });
 
   it('survives a reshare, and can be signed again after one for theft', () => {

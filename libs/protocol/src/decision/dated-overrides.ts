@@ -6,6 +6,7 @@ import type { Membership } from '../membership/membership.js';
 import { addSeconds, earliest, isReached } from '../times.js';
 import { startOf } from './owner/federation-history.js';
 import type { KeyOverride } from './owner/overrides.js';
+import { isGivingUp } from './votes/claim-given-up.js';
 import { overrideEffectiveAt, type ClaimKind } from './votes/claim-rules.js';
 import {
   isDatedSignature,
@@ -50,7 +51,8 @@ interface Period extends Pick<KeyOverride, 'signedAt' | 'endedAt'> {
 }
 
 /** Every date that q guardians have signed under a claim, for each key and item, including those that have ended. */
-export function datedOverridesOf(claim: OverridingClaim, membership: Membership): ClaimOverride[] {
+export function datedOverridesOf(stored: OverridingClaim, membership: Membership): ClaimOverride[] {
+  const claim = asWithdrawnIfGivenUp(stored);
   const { claimId, kind } = claim;
   const signatures = claim.overrides.filter(isDatedSignature);
   const isUpheld = (claim.endedAt ?? claim.usedAt) !== null;
@@ -61,6 +63,16 @@ export function datedOverridesOf(claim: OverridingClaim, membership: Membership)
       return { claimId, kind, backupId, ownerKey, isUpheld, effectiveAt, ...period };
     });
   });
+}
+
+/** Guardians who close a claim for its claimant still believe in the theft, so the thief gains nothing by it (promise 1). */
+function asWithdrawnIfGivenUp(claim: OverridingClaim): OverridingClaim {
+  const { votes, calledOffAt, endedAt } = claim;
+  // A rejection that follows the end must not revive an override that has lapsed.
+  const isGivenUp = votes.some((each) => isGivingUp(each) && each.knownAt <= (calledOffAt ?? Infinity));
+  if (!isGivenUp) return claim;
+  const doubts = votes.filter((each) => !isGivingUp(each));
+  return { ...claim, votes: doubts, calledOffAt: null, endedAt: earliest(endedAt, calledOffAt) };
 }
 
 /** The date is the q-th earliest of one config, so that q guardians doubt every act after it (promises 1 and 7). */

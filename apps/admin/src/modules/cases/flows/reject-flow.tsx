@@ -5,6 +5,7 @@ import {
   REASON_CHARACTERS,
   VOTE_REASONS,
   type VoteReason,
+  CLAIM_GIVEN_UP,
 } from '@wardkeep/protocol/internal';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -13,13 +14,17 @@ import { Signature, Steps, useSigning } from './steps.js';
 /** Rejects a claim or revokes an approval. The reason is signed with the vote. */
 export function RejectFlow({ one }: { readonly one: CaseView }): React.JSX.Element {
   const { t } = useTranslation();
-  const [kind, setKind] = useState<VoteReason['kind'] | ''>('');
+  const [kind, setKind] = useState<VoteReason['kind'] | 'given-up' | ''>('');
   const [note, setNote] = useState('');
   const signing = useSigning('vote', one, t('vote.sent'));
   const isTakenBack = one.ownDecision === 'approve';
-  const reasons = VOTE_REASONS.filter((each) => isTakenBack || each !== 'mistake');
+  const reasons = [
+    ...(mayEndOverride(one) ? (['given-up'] as const) : []),
+    ...VOTE_REASONS.filter((each) => isTakenBack || each !== 'mistake'),
+  ];
+  const isGivenUp = kind === 'given-up';
   const text = note.trim().normalize('NFC');
-  const reason = { kind, text: text === '' ? null : text };
+  const reason = isGivenUp ? CLAIM_GIVEN_UP : { kind, text: text === '' ? null : text };
   const content = (
     <>
       <Radio.Group
@@ -34,14 +39,16 @@ export function RejectFlow({ one }: { readonly one: CaseView }): React.JSX.Eleme
           ))}
         </Stack>
       </Radio.Group>
-      <TextInput
-        label={t('vote.reasonNote')}
-        maxLength={REASON_CHARACTERS}
-        value={note}
-        onChange={(event) => setNote(event.currentTarget.value)}
-      />
+      {isGivenUp ? null : (
+        <TextInput
+          label={t('vote.reasonNote')}
+          maxLength={REASON_CHARACTERS}
+          value={note}
+          onChange={(event) => setNote(event.currentTarget.value)}
+        />
+      )}
       <Text size="sm">{t('vote.rejectFinal')}</Text>
-      {mayEndOverride(one) ? <Alert color="red">{t('vote.endsOverride')}</Alert> : null}
+      {mayEndOverride(one) && !isGivenUp ? <Alert color="red">{t('vote.endsOverride')}</Alert> : null}
       <Signature
         signing={signing}
         label={t(isTakenBack ? 'vote.takeBackNow' : 'vote.rejectNow')}
