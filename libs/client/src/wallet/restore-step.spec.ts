@@ -17,6 +17,17 @@ it.each<[string, object, object]>([
   ['waits while only the device may have passed the delay', { delayEndsAt: NOW - 59_000 }, { status: 'waiting' }],
   ['waits for backups that are not listed yet', { items: [saved], delayEndsAt: NOW + 9 }, { releasableAt: NOW + 9 }],
   ['waits for a longer delay', { items: [saved, item('waiting')] }, { releasableAt: NOW + 5 }],
+  [
+    'waits for her will',
+    { items: [saved], wills: [{ status: 'waiting', readyAt: NOW + 7 }] },
+    { releasableAt: NOW + 7 },
+  ],
+  ['stops for a vetoed will', { items: [saved], wills: [{ status: 'vetoed' }] }, { reason: 'vetoed' }],
+  [
+    'finishes beside a stranger’s will',
+    { items: [saved], wills: [{ status: 'needs-meeting' }] },
+    { reason: 'finished' },
+  ],
   ['stops without guesses', { items: [item('locked')] }, { reason: 'locked' }],
   ['says why a backup is unavailable', { unavailable: [{ reason: 'damaged' }] }, { reason: 'damaged' }],
   ['leaves a deleted backup to the user', { items: [item('ready', { deletedAt: 1 })] }, { status: 'choose' }],

@@ -1,5 +1,5 @@
 /** Derives the next step of a wallet's restore from the status of its claim. */
-import { isClosedStatus, LIMITS } from '@wardkeep/protocol/internal';
+import { isClosedStatus, LIMITS, earliest } from '@wardkeep/protocol/internal';
 import type { ClaimStatusReport } from '../claimant/claim-status.js';
 import type { RestoreItem } from '../claimant/claim/restore-progress.js';
 import type { RestoreStep } from './restoration.js';
@@ -33,7 +33,18 @@ export function restoreStepOf(report: ClaimStatusReport, askedAt: number, left: 
     (progress?.unavailable ?? unavailable)[0]?.reason;
   if (reason !== undefined) return { status: 'stopped', reason };
   if ((delayEndsAt ?? 0) > askedAt) return { ...waiting, releasableAt: delayEndsAt };
-  return { status: 'stopped', reason: items.length > 0 ? 'finished' : 'not-found' };
+  return items.length === 0 ? { status: 'stopped', reason: 'not-found' } : stepOfWills(report, waiting);
+}
+
+/** A restore is not finished while one of her wills is with the lost phone. One that still needs proof is another key's. */
+function stepOfWills(
+  { wills = [] }: ClaimStatusReport,
+  waiting: Omit<Extract<RestoreStep, { status: 'waiting' }>, 'releasableAt'>,
+): RestoreStep {
+  const reason = (['vetoed', 'expired'] as const).find((each) => wills.some(({ status }) => status === each));
+  const moving = wills.filter(({ status }) => ['ready', 'waiting', 'needs-approvals', 'unsupported'].includes(status));
+  if (reason !== undefined || moving.length === 0) return { status: 'stopped', reason: reason ?? 'finished' };
+  return { ...waiting, releasableAt: earliest(...moving.map(({ readyAt }) => readyAt)) };
 }
 
 /** Anyone can enrol under a name, and a restore undoes a deletion, so only the user can pick in those cases. */
