@@ -45,6 +45,16 @@ describeOnBothEngines('mail to an owner about a claim', (databases) => {
     expect(her.text()).not.toContain('#/pause/');
   });
 
+  it('does not call a claim ended that another one continues', async () => {
+    await warnedAndApproved();
+    await her.after();
+    // A continuation closes the earlier claim without a statement.
+    await node.db.write((tx) =>
+      tx.execute("UPDATE claims SET status = 'withdrawn', closed_at = ?", [node.clock.now()]),
+    );
+    expect(await her.after(4 * DAY)).toEqual([]);
+  });
+
   it('does not reassure her of a veto that came after her laptop’s backup was released', async () => {
     const laptop = await her.add('laptop', 'a');
     const built = await warnedAndApproved();

@@ -34,6 +34,8 @@ export function dueNotificationsOf(snapshot: ClaimSnapshot, now: number): readon
   if (claim.practice === 1 || claim.identity_status !== 'matches') return [];
   // The record of past notifications is erased, so they would be repeated.
   if (claim.erased_at !== null) return [];
+  // A claim that another one continues has not ended for its reader.
+  if (claim.status === 'withdrawn' && !facts.isWithdrawn && facts.overrides.length === 0) return [];
   return dueClaimNotifications({
     kind: claim.kind,
     status: isFinalClaimStatus(claim.status) ? claim.status : state.status,

@@ -191,7 +191,8 @@ export const en = {
     'If you stopped the claim yourself, call your guardians today and meet them. Only they can correct this. For details, open this page on a device that holds your backup:',
   'act.ended.blocked':
     'Your device stays blocked, because your guardians believe that someone else has it. If that is so, start a new recovery. If not, call them today, so that they lift the block. For details, open this page:',
-  'act.ended': 'You do not need to do anything. For details, open this page on a device that holds your backup:',
+  'act.ended':
+    'You do not need to do anything about this claim. Warnings about any other still apply. For details, open this page on a device that holds your backup:',
   'act.changed.owner':
     'Open Wardkeep on the device that holds your backup, and check that these guardians have it. If the page that you use is not listed above, do it today: it will help you to move your keys before it closes. If the device cannot reach them, start a recovery, enter the code from your recovery kit, and give one of the addresses above when asked. If your page no longer opens, go to one of these addresses, and open your key file or recover your backup there. If your keys or your kit are refused, call a guardian.\n\nYour recovery kit and letters still work with these addresses, but print new ones when you can. Your beneficiaries also get the addresses, if you gave their email address. Their email does not name you.',
   'act.changed.others':

@@ -199,7 +199,8 @@ export const es: Messages = {
     'Si fue usted quien detuvo la solicitud, llame hoy a sus guardianes y reúnase con ellos. Solo ellos pueden corregirlo. Para ver los detalles, abra esta página en un dispositivo que tenga su copia:',
   'act.ended.blocked':
     'Su dispositivo sigue bloqueado, porque sus guardianes creen que lo tiene otra persona. Si es así, inicie una nueva recuperación. Si no, llámelos hoy para que levanten el bloqueo. Para ver los detalles, abra esta página:',
-  'act.ended': 'No tiene que hacer nada. Para ver los detalles, abra esta página en un dispositivo que tenga su copia:',
+  'act.ended':
+    'No tiene que hacer nada respecto a esta solicitud. Los avisos sobre cualquier otra siguen vigentes. Para ver los detalles, abra esta página en un dispositivo que tenga su copia:',
   'act.changed.owner':
     'Abra Wardkeep en el dispositivo que tiene su copia y compruebe que estos guardianes la conservan. Si la página que usa no aparece arriba, hágalo hoy: le ayudará a trasladar sus claves antes de cerrar. Si el dispositivo no logra conectar, inicie una recuperación, escriba el código de su kit de recuperación e indique una de estas direcciones cuando se le pida. Si su página ya no se abre, vaya a una de ellas y abra allí su archivo de claves o recupere su copia. Si se rechazan sus claves o su kit, llame a un guardián.\n\nSu kit y sus cartas siguen funcionando con estas direcciones, pero imprímalos de nuevo cuando pueda. Sus beneficiarios también reciben las direcciones, si usted indicó su correo. En su mensaje no aparece el nombre de usted.',
   'act.changed.others':
