@@ -250,6 +250,17 @@ describeOnBothEngines('a case about a stolen key', (databases) => {
       expect(await waiting()).not.toContain('override');
     });
 
+    it.each([null, MISUSED])('corrects the heirs’ copy together with it, to the date %s', async (since) => {
+      const [adopting, own] = [await claimAsHeir(), await claimAsHeir()];
+      for (const index of node.quorum) {
+        await signAs(index, STOLEN, adopting);
+        await signAs(index, node.clock.now() - 1000, own);
+      }
+      await revoke(since === null ? {} : { since });
+      expect((await shown(adopting)).overriddenKeys).toMatchObject([{ revocations: [{ since }] }]);
+      expect((await shown(own)).overriddenKeys).toMatchObject([{ revocations: [] }]);
+    });
+
     it('offers heirs’ guardians its date until q have adopted it', async () => {
       const claim = await claimAsHeir();
       const other = { claimId: built.claim.id, since: STOLEN, backupIds: [backupId] };

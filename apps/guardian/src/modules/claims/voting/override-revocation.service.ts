@@ -7,6 +7,9 @@ import {
   signingKeyField,
   statementIdField,
   type StatementId,
+  EARLIEST_ZONE_MS,
+  earliest,
+  type DatedSignature,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, type Tx } from '../../../platform/database/index.js';
@@ -19,6 +22,7 @@ import type { ClaimContext } from '../status/claim-snapshot.js';
 import { ClaimStatusService } from '../status/claim-status.service.js';
 import { DecisionService } from './decision.service.js';
 import { requireRoom, requireUpgraded } from './own-overrides.js';
+import { StatementRepository } from '../../statements/statement.repository.js';
 
 interface Revocation {
   readonly ownerKey: string;
@@ -37,6 +41,7 @@ export class OverrideRevocationService {
     private readonly readiness: ReadinessGuardService,
     private readonly claimStatus: ClaimStatusService,
     private readonly decisions: DecisionService,
+    private readonly statements: StatementRepository,
   ) {}
 
   /**
@@ -61,7 +66,37 @@ export class OverrideRevocationService {
   }
 
   /** Like {@link revoke}, in the transaction of a caller that has checked the guardians' releases. */
-  async sign(
+  async sign(tx: Tx, context: ClaimContext, revocation: Revocation, operator: OperatorCaller): Promise<void> {
+    await this.#signOne(tx, context, revocation, operator);
+    for (const adopter of await this.#listAdopters(tx, context, revocation))
+      await this.#signOne(tx, adopter, revocation, operator);
+  }
+
+  /** An heirs' date before the death rests only on the owner's report, so it is corrected together with that (promise 1). */
+  async #listAdopters(
+    tx: Tx,
+    { claim, facts }: ClaimContext,
+    { ownerKey, since }: Revocation,
+  ): Promise<ClaimContext[]> {
+    if (claim.kind !== 'recovery') return [];
+    const items = facts.overrides.filter((each) => each.ownerKey === ownerKey).map(({ backupId }) => backupId);
+    const rows = await this.statements.list(tx, { backup_id: [...new Set(items)] }, 'dated-override');
+    const found: ClaimContext[] = [];
+    for (const claimId of new Set(rows.flatMap((row) => row.claim_id ?? []))) {
+      const other = await this.claimStatus.get(tx, claimId);
+      const isAdopted = (signature: DatedSignature): boolean =>
+        other.facts.votes.some(({ vote: { guardian, statement } }) => {
+          const { death } = statement.body;
+          if (death === undefined || guardian !== signature.guardian) return false;
+          return signature.statement.body.since < earliest(Date.parse(death.date) - EARLIEST_ZONE_MS, since);
+        });
+      const signatures = other.facts.overrides.filter(isDatedSignature).filter((each) => each.ownerKey === ownerKey);
+      if (signatures.some(isAdopted)) found.push(other);
+    }
+    return found;
+  }
+
+  async #signOne(
     tx: Tx,
     { claim, facts, membership }: ClaimContext,
     { ownerKey, since }: Revocation,
