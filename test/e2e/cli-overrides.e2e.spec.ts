@@ -169,5 +169,6 @@ it('warns that any other rejection ends an override', async () => {
   expect((await wardkeepText(['case', 'reject', claim.claimId, ...dir(1)])).stderr).toContain(
     "end this claim's override",
   );
+  await mustSucceed('case', 'reject', claim.claimId, ...dir(2));
   await untilDate(undefined);
 });

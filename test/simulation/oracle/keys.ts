@@ -32,7 +32,10 @@ export interface DatedOverride extends Override, Readonly<Record<Bound, number>>
 /** The overrides that q guardians have signed for an item, including revoked ones. */
 export function everOverridden(situation: Situation, item: Item): DatedOverride[] {
   const date = (claim: Claim, override: Override): DatedOverride => {
-    const signatures = upheld(claim, override.signatures).filter((each) => each.item === item);
+    const all = override.signatures.filter((each) => each.item === item);
+    // Promises 1 and 6: one guardian cannot take back what q have signed.
+    const rejections = claim.rejections.filter(({ at }) => at <= quorumAt(situation, all, 'earliest'));
+    const signatures = upheld({ ...claim, rejections }, all);
     const from = (bound: Bound): number =>
       dateOf(situation, quorumAt(situation, signatures, bound), bound) + PERIODS[claim.kind].override;
     // Room: the promises do not say whether it outlasts a claim that was rejected, or approvals that were voided.

@@ -59,7 +59,6 @@ describe('the quorum of a dated override', () => {
 
 describe('a dated override', () => {
   it.each<[string, (claim: Claim) => unknown, Partial<OverridingClaim>]>([
-    ['a signer’s rejection', (claim) => claim.reject(1), {}],
     ['the claim’s rejection', () => null, { calledOffAt: day(21) }],
     ['a reshare for theft', ({ story }) => story.reshare({ afterTheft: true }), {}],
   ])('lapses with %s, unless its claim had ended or opened an item', (_, act, times) => {
@@ -90,8 +89,8 @@ describe('a dated override', () => {
       }
     });
 
-    it('still lapses if a signer rejects it for another reason', () => {
-      const claim = giveUp(giveUp(signed(), 1), 2, { ...CLAIM_GIVEN_UP, text: 'He lied.' });
+    it('lapses if the reason has another text', () => {
+      const claim = giveUp(signed().reject(1), 2, { ...CLAIM_GIVEN_UP, text: 'He lied.' });
       expect(periods(claim, { calledOffAt: day(21) })).toEqual(ENDED);
     });
 
@@ -113,11 +112,8 @@ describe('a dated override', () => {
     expect(periods(sign(later(claim), 5, 1, 2, 6))).toEqual([...ENDED, [5, 29, null]]);
   });
 
-  it('survives a backdated rejection that arrives over ten minutes after the end', () => {
-    const claim = signed().reject(1);
-    (claim.votes.at(-1) as Unsigned).vote.statement.body.issuedAt = day(20);
-    expect(periods(claim, { endedAt: day(21) - 600_000 })).toEqual(ENDED);
-    expect(periods(claim, { endedAt: day(21) - 600_001 })).toEqual(STANDING);
+  it('survives rejections by its signers that do not close the claim', () => {
+    expect(periods(signed().reject(1, 2))).toEqual(STANDING);
   });
 
   it('is not completed with the signature of a guardian who has rejected since', () => {

@@ -3,7 +3,7 @@
  * (docs/protocol/owner.md). Times are milliseconds since 1970.
  */
 import type { Membership } from '../membership/membership.js';
-import { addSeconds, earliest, isReached } from '../times.js';
+import { earliest, isReached } from '../times.js';
 import { startOf } from './owner/federation-history.js';
 import type { KeyOverride } from './owner/overrides.js';
 import { isGivingUp } from './votes/claim-given-up.js';
@@ -17,9 +17,6 @@ import {
   overrideSubjects,
 } from './votes/override-signatures.js';
 import type { KnownVote } from './votes/vote.js';
-
-/** A rejection can itself end a claim, and a node that learns of both from reports gets slightly different times for them. */
-const DELIVERY_SECONDS = 600;
 
 /** A claim, as far as its overrides depend on it. */
 export interface OverridingClaim extends OverrideStatements {
@@ -38,10 +35,11 @@ export interface ClaimOverride extends KeyOverride {
   readonly backupId: string;
 }
 
-/** An event that cancels signatures, unless their override is upheld by then. */
+/** An event that cancels signatures. */
 interface Lapse {
-  readonly issuedAt: number;
   readonly knownAt: number;
+  /** Whether it does so even while they form a quorum. */
+  readonly endsOverride: boolean;
   readonly cancels: (signature: DatedSignature) => boolean;
 }
 
@@ -69,10 +67,8 @@ export function datedOverridesOf(stored: OverridingClaim, membership: Membership
 function asWithdrawnIfGivenUp(claim: OverridingClaim): OverridingClaim {
   const { votes, calledOffAt, endedAt } = claim;
   // A rejection that follows the end must not revive an override that has lapsed.
-  const isGivenUp = votes.some((each) => isGivingUp(each) && each.knownAt <= (calledOffAt ?? Infinity));
-  if (!isGivenUp) return claim;
-  const doubts = votes.filter((each) => !isGivingUp(each));
-  return { ...claim, votes: doubts, calledOffAt: null, endedAt: earliest(endedAt, calledOffAt) };
+  const isGivenUp = votes.some((each) => isGivingUp(each) && calledOffAt !== null && each.knownAt <= calledOffAt);
+  return isGivenUp ? { ...claim, calledOffAt: null, endedAt: earliest(endedAt, calledOffAt) } : claim;
 }
 
 /** The date is the q-th earliest of one config, so that q guardians doubt every act after it (promises 1 and 7). */
@@ -83,7 +79,7 @@ function periodsOf(signatures: readonly DatedSignature[], claim: OverridingClaim
   let periods: Period[] = [];
   for (const time of [...times].sort((a, b) => a - b)) {
     const isStanding = periods.some(({ endedAt }) => endedAt === null);
-    const due = lapses.filter((each) => each.knownAt <= time && !(isStanding && isAfterUpholding(each, claim)));
+    const due = lapses.filter((each) => each.knownAt <= time && (each.endsOverride || !isStanding));
     remaining = remaining.filter((each) => !due.some(({ cancels }) => cancels(each)));
     const revocations = claim.revocations.filter(({ knownAt }) => knownAt <= time);
     const opinions = remaining
@@ -103,24 +99,24 @@ function withDate(periods: readonly Period[], since: number | null, time: number
   return [...next, { since, signedAt, endedAt: null }];
 }
 
-/** A signature rests on its guardian's approval, and so falls with her rejection, the claim's rejection, or a reshare for theft. */
-function lapsesOf({ votes, calledOffAt }: OverridingClaim, { chain }: Membership): Lapse[] {
-  const lapseAt = (time: number | null, cancels: Lapse['cancels']): Lapse[] =>
-    time === null ? [] : [{ issuedAt: time, knownAt: time, cancels }];
+/**
+ * A signature rests on its guardian's approval, and so falls with her rejection, the claim's rejection, or a reshare for theft.
+ * One guardian cannot end what q have signed, and only a revocation ends an upheld override (promises 1 and 6).
+ */
+function lapsesOf({ votes, calledOffAt, usedAt, endedAt }: OverridingClaim, { chain }: Membership): Lapse[] {
+  const lapseAt = (knownAt: number | null, cancels: Lapse['cancels']): Lapse[] =>
+    knownAt === null
+      ? []
+      : [{ knownAt, cancels, endsOverride: !isReached(usedAt, knownAt) && knownAt <= (endedAt ?? Infinity) }];
   const rejections = votes
     .filter(({ vote }) => vote.decision === 'reject')
-    .map(({ vote, knownAt }): Lapse => {
-      const issuedAt = earliest(vote.statement.body.issuedAt, knownAt);
-      return { issuedAt, knownAt, cancels: ({ guardian }) => guardian === vote.guardian };
-    });
+    .map(({ vote, knownAt }): Lapse => ({
+      knownAt,
+      endsOverride: false,
+      cancels: ({ guardian }) => guardian === vote.guardian,
+    }));
   const thefts = chain
     .filter(({ config }) => config.statement.body.afterTheft)
     .flatMap((theft) => lapseAt(startOf(theft), ({ by }) => by.epoch < theft.config.epoch));
   return [...rejections, ...thefts, ...lapseAt(calledOffAt, () => true)];
-}
-
-/** Once a claim has ended or opened an item, nobody watches it, so one guardian must not undo its override (promise 1). */
-function isAfterUpholding({ issuedAt, knownAt }: Lapse, { usedAt, endedAt }: OverridingClaim): boolean {
-  if (isReached(usedAt, knownAt)) return true;
-  return endedAt !== null && (issuedAt > endedAt || knownAt > addSeconds(endedAt, DELIVERY_SECONDS));
 }

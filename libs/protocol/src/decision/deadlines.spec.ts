@@ -259,3 +259,36 @@ it.each(['recovery', 'inheritance'] as const)(
     expect(claim.version('a2').state.waitingSince).toBe(story.now);
   },
 );
+
+describe('a claim whose approver rejects it after the deadline for approvals', () => {
+  const stateOf = (claim: Claim) => {
+    const { status, expiresAt } = claim.derive().state;
+    return [status, (expiresAt - START) / DAY];
+  };
+  const slow = (more = {}) =>
+    new Story().enrol('a', 'phone', { recovery: { delaySeconds: 20 * 86_400, ...more } }).claim();
+  const after = (days: number, claim: Claim) => claim.story.wait(days) && claim;
+
+  it('keeps its expiry each time, so that another guardian can step in', () => {
+    const claim = after(40, slow().approve());
+    expect(stateOf(claim.reject(1))).toEqual(['open', 50]);
+    expect(stateOf(after(5, claim).approve([4]))).toEqual(['approved', 95]);
+    expect(stateOf(after(45, claim).reject(2))).toEqual(['open', 95]);
+    expect(stateOf(after(6, claim).approve([5]))).toEqual(['expired', 95]);
+  });
+
+  it('keeps it for a stricter item, while a quorum remains', () => {
+    expect(stateOf(after(40, slow({ approvals: 4 }).approve([1, 2, 3, 4])).reject(1))).toEqual(['approved', 50]);
+  });
+
+  it('gains no time from approvals that never stood together, or once it is closed', () => {
+    expect(stateOf(after(1, slow().approve([1, 2]).reject(1)).approve([3]))).toEqual(['open', 30]);
+    expect(stateOf(slow().approve().reject(1, 2, 3))).toEqual(['rejected', 30]);
+  });
+
+  it('can be completed by another guardian for heirs too', () => {
+    const claim = new Story().enrol('a', 'phone', waitingFor(180)).claim('inheritance').approve().match();
+    expect(stateOf(after(200, claim).reject(1))[0]).toBe('open');
+    expect(claim.approve([4]).match([4]).outlook()).toEqual({ a1: expect.any(Number) });
+  });
+});

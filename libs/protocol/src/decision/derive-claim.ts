@@ -18,9 +18,10 @@ import { takeOversOf } from './owner/key-chain.js';
 import { deriveOwners, type OwnerState } from './owner/owner-state.js';
 import type { ClaimRecord, ItemRecord, ReleaseRecord } from './owner/records.js';
 import { whilePaused } from './paused.js';
-import { claimState, isFinalClaimStatus, type ClaimState } from './status/claim-state.js';
+import { claimState, isFinalClaimStatus, type ClaimState, isClosedByRejections } from './status/claim-state.js';
 import type { Viewpoint } from './target.js';
 import { claimRules } from './votes/claim-rules.js';
+import { beforeLastRevocation } from './votes/revoked-approvals.js';
 import { tallyBallot, type Ballot, type KnownVote, type Tally } from './votes/vote.js';
 import { isWillAtStake, willsUnder, type ClaimedWill } from './wills.js';
 
@@ -44,9 +45,10 @@ export interface IdentityRecord {
 }
 
 /** Derives everything that releases, claim queries, check-ups, cases and notifications say about a claim. */
-export function deriveClaim(claim: ClaimRecord, identity: IdentityRecord, viewpoint: Viewpoint): DerivedClaim {
+export function deriveClaim(record: ClaimRecord, identity: IdentityRecord, viewpoint: Viewpoint): DerivedClaim {
   const { membership, now } = viewpoint;
   const owners = identity.owners ?? deriveOwners(identity.items, now);
+  const claim = withEarlierExpiry(record, { ...identity, owners }, viewpoint);
   const openings = openingsOf(evidenceOfOpenings(claim, identity), membership);
   const unplaced = unplacedReleases(openings, owners);
   const versions = owners.flatMap((owner) => {
@@ -63,6 +65,7 @@ export function deriveClaim(claim: ClaimRecord, identity: IdentityRecord, viewpo
     admittedAt,
     ballots,
     decidedBy: deadlineOf(claim, membership),
+    lastsUntil: claim.lastsUntil,
     // A claim is also withdrawn, without a statement, when a later claim continues it.
     isWithdrawn: claim.isWithdrawn || claim.stored.status === 'withdrawn',
     backups: [...versions.filter(isAtStake), ...wills.filter(isWillAtStake)].map((each) => each.state),
@@ -77,6 +80,16 @@ export function deriveClaim(claim: ClaimRecord, identity: IdentityRecord, viewpo
     versions: isPaused(memory) ? versions.map((each) => whilePaused(each, state, now)) : versions,
     wills: isPaused(memory) ? wills.map((each) => whilePaused(each, state, now)) : wills,
   };
+}
+
+/**
+ * A revoked approval never shortens a claim, so another guardian can step in (promise 7). A long wait outlasts the deadline
+ * for approvals, and one guardian could otherwise make the claim expire at once.
+ */
+function withEarlierExpiry(claim: ClaimRecord, identity: IdentityRecord, viewpoint: Viewpoint): ClaimRecord {
+  const earlier = beforeLastRevocation(claim);
+  if (earlier === null || isClosedByRejections(claim.ballots, claim.claimId)) return claim;
+  return { ...claim, lastsUntil: deriveClaim(earlier, identity, viewpoint).state.expiresAt };
 }
 
 /** A backup's take-over shows that the claimant opened it, as a release does (promise 4). A will's take-over does not. */

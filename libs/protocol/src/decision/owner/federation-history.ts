@@ -6,6 +6,7 @@ import { parseEnvelope } from '../../statements/envelope.js';
 import { decisionDeadline, isFinalClaimStatus } from '../status/claim-state.js';
 import { claimRules } from '../votes/claim-rules.js';
 import type { ClaimRecord } from './records.js';
+import { latest } from '../../times.js';
 
 const starts = new WeakMap<ChainedConfig, number | null>();
 
@@ -86,7 +87,7 @@ export function approvalsVoidedAt({ votes, stored }: ClaimRecord, membership: Me
 
 /** The deadline for a claim's certificates. Its time starts again when its approvals are voided (promise 7). */
 export function deadlineOf(claim: ClaimRecord, membership: Membership): number {
-  const deadline = decisionDeadline(claim);
+  const deadline = latest(decisionDeadline(claim), claim.lastsUntil);
   const voidedAt = approvalsVoidedAt(claim, membership);
   if (voidedAt === null) return deadline;
   return Math.max(deadline, voidedAt + claimRules(claim.kind).undecidedSeconds * 1000);

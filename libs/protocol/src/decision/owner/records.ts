@@ -104,6 +104,8 @@ export interface ClaimRecord {
   readonly votes: readonly KnownVote[];
   readonly ballots: ClaimBallots;
   readonly isWithdrawn: boolean;
+  /** Set by `deriveClaim`: the expiry that the claim had before an approver rejected it. */
+  readonly lastsUntil?: number;
   /** When this node accepted the claim's first pause; absent without one. */
   readonly pausedAt?: number | undefined;
   readonly vetoes: readonly OwnerAct[];

@@ -43,6 +43,8 @@ interface ClaimFacts {
   readonly admittedAt: number | null;
   /** The deadline for its certificate, if it differs from {@link decisionDeadline}. */
   readonly decidedBy?: number;
+  /** As in `ClaimRecord`. */
+  readonly lastsUntil?: number | undefined;
   /** From `ballotsOf`. */
   readonly ballots: readonly [Ballot<KnownVote>, ...Ballot<KnownVote>[]];
   readonly isWithdrawn: boolean;
@@ -81,10 +83,9 @@ export function claimState(facts: ClaimFacts): ClaimState {
       ? null
       : defaultDelayEnd(approvedAt, facts.defaultDelaySeconds, facts.restarts ?? []);
   const expiresAt = approvedAt === null ? deadline : approvedClaimExpiry(facts, deadline, delayEndsAt);
-  const status = claimStatusOf(facts, approvedAt !== null, expiresAt);
   const isRejected = isClosedByRejections(facts.ballots, facts.claimId);
   return {
-    status,
+    status: claimStatusOf(facts, approvedAt !== null, isRejected, expiresAt),
     approvedAt,
     delayEndsAt,
     expiresAt,
@@ -108,21 +109,26 @@ function findApprovedAt({ claimId, ballots, backups }: ClaimFacts, deadline: num
  * An approved claim lasts until the claimant has had the time to open its slowest backup (promise 7). An inheritance claim
  * has no delay of its own. It lasts at least until its deadline, because another backup may still be certified.
  */
-function approvedClaimExpiry({ kind, backups }: ClaimFacts, deadline: number, delayEndsAt: number | null): number {
+function approvedClaimExpiry(
+  { kind, backups, lastsUntil }: ClaimFacts,
+  deadline: number,
+  delayEndsAt: number | null,
+): number {
   const { readySeconds } = claimRules(kind);
   return latest(
     addSeconds(delayEndsAt, readySeconds) ?? deadline,
+    lastsUntil,
     ...backups.flatMap(({ releasableAt, heirs }) => [addSeconds(releasableAt, readySeconds), heirs?.expiresAt]),
     ...backups.map(({ extendedUntil }) => extendedUntil),
   );
 }
 
 /** A claim shows as vetoed only if every backup is, because another owner may have the same name (promise 7). */
-function claimStatusOf(facts: ClaimFacts, isApproved: boolean, expiresAt: number): ClaimStatus {
-  const { claimId, ballots, backups, now } = facts;
+function claimStatusOf(facts: ClaimFacts, isApproved: boolean, isRejected: boolean, expiresAt: number): ClaimStatus {
+  const { backups, now } = facts;
   if (backups.some((backup) => backup.status === 'released')) return 'released';
   if (facts.isWithdrawn) return 'withdrawn';
-  if (isClosedByRejections(ballots, claimId)) return 'rejected';
+  if (isRejected) return 'rejected';
   if (now > expiresAt) return 'expired';
   if (backups.length > 0 && backups.every((backup) => backup.status === 'vetoed')) return 'vetoed';
   return isApproved ? 'approved' : 'open';

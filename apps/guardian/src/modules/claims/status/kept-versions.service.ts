@@ -23,7 +23,7 @@ export class KeptVersionsService {
   async isKept(reader: Reads, row: BackupRow, now: number): Promise<boolean> {
     for (const kind of ['recovery', 'inheritance'] as const) {
       const item = await this.owners.getItem(reader, row, kind);
-      if (isKeptByOverride(item.record)) return true;
+      if (isKeptByOverride(item.record, now)) return true;
       for (const claimId of await this.claims.listUnended(reader, row.lookup_tag, kind, now)) {
         const { facts, state } = await this.claimStatus.get(reader, claimId, row.manifest_id);
         const claim = {

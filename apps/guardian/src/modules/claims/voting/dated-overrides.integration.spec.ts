@@ -81,10 +81,13 @@ describeOnBothEngines('a dated override', (databases) => {
       ]);
     });
 
-    it('lapses with a rejection, even one that ends the claim', async () => {
+    it('survives one signer’s rejection, and lapses once rejections close the claim', async () => {
       await complete();
       await pass(35);
       await node.voteAs(node.fewer[0]!, about.claimId, 'reject');
+      expect([(await snapshot()).claim.status, await checkIn()]).toEqual(['open', 'OWNER_KEY_OVERRIDDEN']);
+      for (const index of node.quorum.filter((each) => each !== node.fewer[0]))
+        await node.voteAs(index, about.claimId, 'reject');
       expect([(await progress())!.quorum, await checkIn()]).toEqual([null, 'ok']);
     });
 
