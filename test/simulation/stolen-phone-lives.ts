@@ -72,9 +72,11 @@ const DATES = {
     override,
     wait(35),
     on('Ada', the.withdrawApproval, { first: 0 }),
-    on('Ada', the.approve, QUORUM),
+    wait(40),
+    die,
+    inherit('Ada', 'Thief'),
     concludeClaims,
-    opened([1]),
+    opened([], []),
   ),
   'override-keeps-her-delay': script(
     '2-of-3',

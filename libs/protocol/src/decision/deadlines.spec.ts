@@ -277,6 +277,12 @@ describe('a claim whose approver rejects it after the deadline for approvals', (
     expect(stateOf(after(6, claim).approve([5]))).toEqual(['expired', 95]);
   });
 
+  it('keeps the stored expiry while it covers no item', () => {
+    const claim = after(40, slow().approve()).reject(1);
+    claim.changes = { covers: new Set(), stored: { status: 'approved', expiresAt: START + 50 * DAY } };
+    expect(stateOf(claim)).toEqual(['open', 50]);
+  });
+
   it('keeps it for a stricter item, while a quorum remains', () => {
     expect(stateOf(after(40, slow({ approvals: 4 }).approve([1, 2, 3, 4])).reject(1))).toEqual(['approved', 50]);
   });

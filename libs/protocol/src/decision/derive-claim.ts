@@ -89,7 +89,10 @@ export function deriveClaim(record: ClaimRecord, identity: IdentityRecord, viewp
 function withEarlierExpiry(claim: ClaimRecord, identity: IdentityRecord, viewpoint: Viewpoint): ClaimRecord {
   const earlier = beforeLastRevocation(claim);
   if (earlier === null || isClosedByRejections(claim.ballots, claim.claimId)) return claim;
-  return { ...claim, lastsUntil: deriveClaim(earlier, identity, viewpoint).state.expiresAt };
+  // Without a quorum, a claim may cover no items from which to derive its expiry. A newcomer has not stored that expiry.
+  const lastsUntil =
+    claim.covers.size === 0 ? claim.stored.expiresAt : deriveClaim(earlier, identity, viewpoint).state.expiresAt;
+  return { ...claim, lastsUntil };
 }
 
 /** A backup's take-over shows that the claimant opened it, as a release does (promise 4). A will's take-over does not. */

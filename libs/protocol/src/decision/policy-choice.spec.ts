@@ -57,7 +57,7 @@ describe('the conditions on offer after a take-over', () => {
       .approve()
       .override('phone', START + 150 * DAY);
     story.wait(9);
-    claim.reject(1).settle();
+    claim.settle({ calledOffAt: story.now });
     expect(choiceOf(takeOver(story.wait(60)))).toBe('changed 2 3');
   });
 

@@ -106,7 +106,7 @@ export class CaseOverridesService {
       for (const { ownerKey, since, toOverride } of this.othersOn(item, snapshot, self)) {
         if (toOverride === null || !binding.includes(ownerKey) || begun.includes(ownerKey)) continue;
         const acts = actsOnItems(await this.histories.listActs(snapshot, ownerKey), [backupId]);
-        if (acts.some(({ at }) => at > since))
+        if (acts.some(({ at, kind }) => at > since && kind !== 'other-veto'))
           tasks.push({ kind: 'override', backupIds: [backupId], occasion: `${ownerKey}/` });
       }
     }

@@ -86,6 +86,7 @@ describeOnBothEngines('a dated override', (databases) => {
       await pass(35);
       await node.voteAs(node.fewer[0]!, about.claimId, 'reject');
       expect([(await snapshot()).claim.status, await checkIn()]).toEqual(['open', 'OWNER_KEY_OVERRIDDEN']);
+      expect((await node.standing.getForClaimant(about.claimId)).state.status).toBe('open');
       for (const index of node.quorum.filter((each) => each !== node.fewer[0]))
         await node.voteAs(index, about.claimId, 'reject');
       expect([(await progress())!.quorum, await checkIn()]).toEqual([null, 'ok']);
