@@ -28,12 +28,19 @@ const endsOf = (item: Item, version: Version): Act[] =>
   [...item.versions, ...item.deletions].filter(({ at }) => at > version.at).sort((a, b) => a.at - b.at);
 
 /** Room: a live claim may hold up a deletion or an erasure, since a thief may have asked for it. */
-const afterClaims = (situation: Situation, due: number): number =>
+const afterClaims = (
+  situation: Situation,
+  due: number,
+  endOf = ({ closedAt }: Claim) => closedAt ?? Infinity,
+): number =>
   situation.owner.claims.reduce(
-    (time, { openedAt, closedAt }) =>
-      openedAt < time ? Math.max(time, dateOf(situation, closedAt ?? Infinity, 'latest')) : time,
+    (time, claim) => (claim.openedAt < time ? Math.max(time, dateOf(situation, endOf(claim), 'latest')) : time),
     due,
   );
+
+/** Room: promise 6 lets a claim that has ended early keep a version while she opens another. */
+const keptUntil = ({ closedAt, kind }: Claim): number =>
+  (closedAt ?? Infinity) + PERIODS[kind].undecided + PERIODS[kind].ready;
 
 /** Room: a take-over preserves earlier statements, yet whoever recovers an item wants to keep it. */
 const mayBeUndone = (item: Item, act: Act): boolean => item.deletions.includes(act) && lastOf(item.takeOvers) > act.at;
@@ -88,7 +95,7 @@ export function mustBeErased(situation: Situation, item: Item, version: Version)
     situation.guardian?.heldSince ?? 0,
   );
   const delay = item.deletions.includes(end) ? deletionDelayOf(item, version) : 0;
-  return situation.now > afterClaims(situation, from + delay + RETENTION);
+  return situation.now > afterClaims(situation, from + delay + RETENTION, keptUntil);
 }
 
 /** A plan is kept for as long as a version would be, and while it is the last that a retained version had. */

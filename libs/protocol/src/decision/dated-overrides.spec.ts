@@ -114,6 +114,7 @@ describe('a dated override', () => {
 
   it('survives rejections by its signers that do not close the claim', () => {
     expect(periods(signed().reject(1, 2))).toEqual(STANDING);
+    expect(periods(sign(opened(), 5, 1, 2, 3).reject(1))).toEqual(STANDING);
   });
 
   it('is not completed with the signature of a guardian who has rejected since', () => {

@@ -111,7 +111,8 @@ function lapsesOf({ votes, calledOffAt, usedAt, endedAt }: OverridingClaim, { ch
   const rejections = votes
     .filter(({ vote }) => vote.decision === 'reject')
     .map(({ vote, knownAt }): Lapse => ({
-      knownAt,
+      // A node that catches up can accept the signatures and a later rejection in the same millisecond.
+      knownAt: knownAt + 1,
       endsOverride: false,
       cancels: ({ guardian }) => guardian === vote.guardian,
     }));

@@ -82,21 +82,19 @@ describe('an item’s versions', () => {
     ['a withdrawn approval', ['recovery'], (claim) => claim.approve([1]).reject(1)],
     ['her veto on another item', ['recovery'], (claim) => claim.approve().veto('b')],
     ['a stranger’s veto', ['recovery', 'inheritance'], (claim) => claim.approve().veto('z')],
-    ['closing rejections', [], (claim) => claim.approve([1]).reject(2, 3, 4)],
-    ['a withdrawal', [], (claim) => (claim.approve().changes = { isWithdrawn: true })],
+    ['closing rejections alone', [], (claim) => claim.reject(2, 3, 4)],
+    ['an approval and closing rejections', ['recovery'], (claim) => claim.approve([1]).reject(2, 3, 4)],
+    ['a withdrawal alone', [], (claim) => (claim.changes = { isWithdrawn: true })],
+    [
+      'approvals and a withdrawal',
+      ['recovery', 'inheritance'],
+      (claim) => (claim.approve().changes = { isWithdrawn: true }),
+    ],
   ])('are kept after %s by claims for %j', (_, kinds, act) => {
     const story = backup().enrol('b').enrol('z', 'stranger');
     const claims = [story.claim('recovery'), story.claim('inheritance')];
     for (const claim of claims) act(claim);
     expect(claims.filter((claim) => isKeptBy(claim)).map(({ kind }) => kind)).toEqual(kinds);
-  });
-
-  it('are kept by a withdrawn claim under which guardians signed overrides', () => {
-    const claim = backup().claim().approve();
-    claim.changes = { isWithdrawn: true };
-    const [owner] = deriveOwners([...claim.story.items.values()], claim.story.now);
-    const record = { ...claim.record, hasOverrides: true };
-    expect(isKeptByClaim(owner!.items[0]!, record, claim.derive().state, claim.story.now)).toBe(true);
   });
 
   it('are kept until a claim expires by the agreed time, even if this node’s clock is ahead', () => {

@@ -64,20 +64,15 @@ export const isKeptByOverride = (item: ItemRecord, now: number): boolean =>
  */
 export function isKeptByClaim(
   item: ItemState,
-  {
-    kind,
-    votes,
-    vetoes,
-    hasOverrides,
-  }: Pick<ClaimRecord, 'kind' | 'votes' | 'vetoes'> & { readonly hasOverrides?: boolean },
+  { kind, votes, vetoes }: Pick<ClaimRecord, 'kind' | 'votes' | 'vetoes'>,
   state: DerivedClaim['state'],
   now: number,
 ): boolean {
-  if (state.status === 'rejected' || state.expiresAt <= now) return false;
-  // A withdrawn claim that had overrides keeps the versions until it would have expired. Incomplete and undated
-  // overrides end with it, so a thief's deletion could otherwise erase the versions before the owner can claim again.
-  if (state.isWithdrawn && hasOverrides !== true) return false;
-  if (kind === 'recovery') return true;
+  if (state.expiresAt <= now) return false;
+  // Once a guardian has met the claimant, a claim that ends early leaves her its remaining time to open another.
+  const isMet = votes.some(({ vote }) => vote.decision === 'approve');
+  if (kind === 'recovery') return isMet || !(state.isWithdrawn || state.status === 'rejected');
+  if (state.status === 'rejected') return false;
   const rejecters = votes.filter(({ vote }) => vote.decision === 'reject').map(({ vote }) => vote.by.index);
   return votes.some(({ vote }) => !rejecters.includes(vote.by.index)) && item.filterEffective(vetoes).length === 0;
 }

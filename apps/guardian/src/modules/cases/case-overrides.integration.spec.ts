@@ -16,6 +16,7 @@ import { OverrideRevocationService } from '../claims/voting/override-revocation.
 import { FeatureService } from '../peers/feature.service.js';
 import { CaseTasksService } from './case-tasks.service.js';
 import { KeyHistoryService } from './key-history.service.js';
+import { CheckUpClaimsService } from '../claims/status/check-up-claims.service.js';
 
 const MET = { identity: IDENTITY, method: 'in-person' as const, documents: ['passport'] };
 const THIEF = { surname: 'Crook', givenNames: 'Tom', dateOfBirth: '1970-01-02' };
@@ -242,6 +243,14 @@ describeOnBothEngines('a case about a stolen key', (databases) => {
       expect(await waiting()).toContain('override');
       await sign({ identity: HEIR, adopts: built.claim.id }, claim);
       expect(await waiting()).not.toContain('override');
+    });
+
+    it('keeps her alarm on for heirs whom only the thief’s version stops', async () => {
+      const { claim } = await claimAsHeir();
+      const { backups } = await node.standing.get(node.db, claim.id);
+      const { claims } = await node.get(CheckUpClaimsService).findOn(backups.map(({ row }) => row));
+      expect(backups.map(({ state }) => state.status)).toContain('vetoed');
+      expect(claims.find((each) => each.claim === claim.text)).toMatchObject({ status: 'waiting', releasableAt: null });
     });
 
     it('asks nobody to adopt a date after which the key did nothing', async () => {

@@ -21,7 +21,11 @@ export const claimIds = kysely.selectFrom('claims').select('claim_id');
 
 const unended = (now: number) =>
   claimIds.where((eb) =>
-    eb.or([eb('status', 'in', LIVE), eb('status', 'in', ['released', 'withdrawn']).and('expires_at', '>', now)]),
+    eb.or([
+      eb('status', 'in', LIVE),
+      eb('status', 'in', ['released', 'withdrawn']).and('expires_at', '>', now),
+      eb('status', '=', 'rejected').and('kind', '=', 'recovery').and('expires_at', '>', now),
+    ]),
   );
 
 function othersOnPerson(claimId: string) {
@@ -50,10 +54,9 @@ export const queries = {
   deathClaims: precompile((lookupTag: Uint8Array, now: number) =>
     selectRows('claims')
       .where('claim_id', 'in', kysely.selectFrom('claim_names').select('claim_id').where('lookup_tag', '=', lookupTag))
-      .where('status', '<>', 'rejected')
       .where((eb) =>
         eb.or([
-          eb('expires_at', '>=', now),
+          eb('status', '<>', 'rejected').and('expires_at', '>=', now),
           eb.exists(statementsOnClaim(eb).select('s.id').where('s.type', '=', 'dated-override')),
         ]),
       )

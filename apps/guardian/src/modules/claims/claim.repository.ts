@@ -74,7 +74,7 @@ export class ClaimRepository {
     return reader.all(queries.rivals(claimId).limit(MAX_RIVALS), CLAIM);
   }
 
-  /** Inheritance claims that name an identity, except rejected ones, and expired ones that leave no override. */
+  /** Inheritance claims that name an identity, except rejected and expired ones without an override. */
   listDeathClaims(reader: Reads, lookupTag: Uint8Array, now: number): Promise<ClaimRow[]> {
     return reader.all(queries.deathClaims(lookupTag, now), CLAIM);
   }
@@ -133,7 +133,7 @@ export class ClaimRepository {
     return (await tx.run(updateClaim(claimId).set(changes).where('erased_at', 'is', null))) === 1;
   }
 
-  /** Claims on an identity that are neither rejected nor expired. One with an unchecked identity could be on any. */
+  /** Claims on an identity before their expiry, except rejected heirs' claims. One with an unchecked identity could be on any. */
   async listUnended(reader: Reads, lookupTag: Uint8Array, kind: ClaimRow['kind'], now: number): Promise<string[]> {
     const query = kind === 'recovery' ? queries.recoveries : queries.naming;
     return (await reader.all(query(lookupTag, now))).map((row) => row.claim_id);

@@ -1,6 +1,6 @@
 // @tier ci
 import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
-import { type BuiltClaim, MET_ALIVE, type SealedBackup } from '@wardkeep/protocol/internal';
+import { type BuiltClaim, MET_ALIVE, type SealedBackup, CLAIM_GIVEN_UP } from '@wardkeep/protocol/internal';
 import { codeOf, IDENTITY, OPERATOR } from '../../testing/claimants.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 import { describeOnBothEngines } from '../../testing/databases.js';
@@ -70,21 +70,28 @@ describeOnBothEngines('when guardians meet a person who is reported dead', (data
     expect(await decisionOn(await admit(death))).toBe('reject');
   });
 
-  it.each(['withdrawn', 'expired'])('revokes the override of an earlier claim that is %s, once', async (end) => {
-    const death = await admit(await heirs.claim());
-    const { backupId, ownerKey } = sealed.manifest.body.header;
-    const claimId = death.claim.id;
-    for (const index of node.quorum) await heirs.approveAs(index, death);
-    for (const index of node.quorum)
-      await node.takeAs(index, 'dated-override', { claimId, backupId, ownerKey, since: node.clock.time });
-    if (end === 'withdrawn')
-      await node.statements.accept({ text: node.signAsClaimant(death, 'withdraw', { claimId }) }, 'client');
-    else node.clock.time += 400 * DAY;
-    await node.sweeper.sweep();
-    await recover();
-    await node.sweeper.sweep();
-    expect(await caseOf(death)).toMatchObject({ status: end, overriddenKeys: [{ revocations: [{ since: null }] }] });
-  });
+  it.each(['withdrawn', 'expired', 'rejected'])(
+    'revokes the override of an earlier claim that is %s, once',
+    async (end) => {
+      const death = await admit(await heirs.claim());
+      const { backupId, ownerKey } = sealed.manifest.body.header;
+      const claimId = death.claim.id;
+      for (const index of node.quorum) await heirs.approveAs(index, death);
+      for (const index of node.quorum)
+        await node.takeAs(index, 'dated-override', { claimId, backupId, ownerKey, since: node.clock.time });
+      if (end === 'withdrawn')
+        await node.statements.accept({ text: node.signAsClaimant(death, 'withdraw', { claimId }) }, 'client');
+      else if (end === 'expired') node.clock.time += 400 * DAY;
+      else {
+        const vote = { claimId, configId: node.federation.config.id, decision: 'reject', documents: [] };
+        for (const index of node.quorum) await node.takeAs(index, 'vote', { ...vote, reason: CLAIM_GIVEN_UP });
+      }
+      await node.sweeper.sweep();
+      await recover();
+      await node.sweeper.sweep();
+      expect(await caseOf(death)).toMatchObject({ status: end, overriddenKeys: [{ revocations: [{ since: null }] }] });
+    },
+  );
 
   it('rejects only once it has caught up', async () => {
     const death = await admit(await heirs.claim());

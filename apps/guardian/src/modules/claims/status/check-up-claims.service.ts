@@ -12,7 +12,7 @@ import type { BackupRow } from '../../backups/storage/backup.repository.js';
 import { StatementRepository } from '../../statements/statement.repository.js';
 import { ClaimNameRepository } from '../claim-name.repository.js';
 import { ClaimRepository, type ClaimRow } from '../claim.repository.js';
-import { type ClaimSnapshot, type ItemSnapshot, itemsOf } from './claim-snapshot.js';
+import { type ClaimSnapshot, type ItemSnapshot, itemsOf, isDisputed } from './claim-snapshot.js';
 import { ClaimStatusService } from './claim-status.service.js';
 import { RelatedItemsService } from './related-items.service.js';
 
@@ -53,12 +53,13 @@ function vetoDeadline({ state }: ItemSnapshot): number | null {
     : (state.heldSince ?? state.releasableAt);
 }
 
-/** A veto that a pending override will void only delays the claim, so the owner's alarm stays on (promise 10). */
+/** A disputed change, or a veto that an override will void, only delays the claim, so the owner's alarm stays on (promise 10). */
 function entryOf(snapshot: ClaimSnapshot, item: ItemSnapshot, now: number): Item {
   const { backupId, overriddenAt } = item;
   const status = itemStatusOf(snapshot, item, now);
   if (status === 'vetoed' && overriddenAt !== null && now < overriddenAt)
     return { backupId, status: 'waiting', releasableAt: latest(overriddenAt, vetoDeadline(item)) };
+  if (status === 'vetoed' && isDisputed(snapshot, item)) return { backupId, status: 'waiting', releasableAt: null };
   return { backupId, status, releasableAt: vetoDeadline(item) };
 }
 

@@ -104,3 +104,7 @@ export function itemsOf({ backups, wills }: Pick<ClaimSnapshot, 'backups' | 'wil
 /** The versions that a claimant may see. */
 export const visibleBackups = ({ state, backups }: ClaimSnapshot, now: number): readonly BackupSnapshot[] =>
   visibleVersions(state, backups, now);
+
+/** Whether only a disputed change stops heirs. The owner has not vetoed their claim, and may not know of it. */
+export const isDisputed = ({ claim, facts }: ClaimSnapshot, { state }: ItemSnapshot): boolean =>
+  claim.kind === 'inheritance' && state.status === 'vetoed' && facts.vetoes.length === 0;

@@ -26,12 +26,7 @@ export class KeptVersionsService {
       if (isKeptByOverride(item.record, now)) return true;
       for (const claimId of await this.claims.listUnended(reader, row.lookup_tag, kind, now)) {
         const { facts, state } = await this.claimStatus.get(reader, claimId, row.manifest_id);
-        const claim = {
-          kind,
-          votes: facts.votes,
-          vetoes: facts.vetoes.map(ownerActOf),
-          hasOverrides: facts.overrides.length > 0,
-        };
+        const claim = { kind, votes: facts.votes, vetoes: facts.vetoes.map(ownerActOf) };
         if (isKeptByClaim(item, claim, state, now)) return true;
       }
     }

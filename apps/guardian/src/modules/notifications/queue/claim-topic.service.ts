@@ -4,7 +4,7 @@ import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
 import type { BackupRow } from '../../backups/storage/backup.repository.js';
 import { ownerActOf } from '../../backups/storage/item-records.js';
-import { type ClaimSnapshot, type ItemSnapshot, itemsOf } from '../../claims/status/claim-snapshot.js';
+import { type ClaimSnapshot, type ItemSnapshot, itemsOf, isDisputed } from '../../claims/status/claim-snapshot.js';
 import { ClaimStatusService } from '../../claims/status/claim-status.service.js';
 import { AgreedClockService } from '../../peers/agreed-clock.service.js';
 import { StatementRepository, type StatementRow } from '../../statements/statement.repository.js';
@@ -55,7 +55,7 @@ export class ClaimTopicService {
       date: earliest(...items.map(dueAt)),
       finishedAt: await this.#findFinish(notification, snapshot, items),
       items: {
-        isVetoed: items.some(({ state }) => state.status === 'vetoed'),
+        isVetoed: items.some((item) => item.state.status === 'vetoed' && !isDisputed(snapshot, item)),
         overridden: all.filter((item) => voidFrom(item, item.row.owner_key, now) !== null).map(({ row }) => row),
         wills: wills.map(({ backupId }) => backupId),
         earlier: alike.filter((item) => precedes(item, items, dueAt)).map(({ backupId }) => backupId),

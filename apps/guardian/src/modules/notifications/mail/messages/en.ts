@@ -125,7 +125,7 @@ export const en = {
   'stopped.released':
     'A claim at {federation} was stopped from one of your devices. However, another backup that has this email address was handed over to the claimant.',
   overridden:
-    'Someone has claimed your backup at {federation}, and your guardians believe that the device that holds it is in the wrong hands. From {date}, that device can no longer stop the claim or change the backup, and changes made with it can be undone.',
+    'Someone has claimed your backup at {federation}, and your guardians believe that its present or former device is in the wrong hands. From {date}, that device can no longer stop the claim or change the backup, and changes made with it can be undone.',
   'also.wills':
     'This also concerns control of what you left only to your beneficiaries. The claimant cannot read that, but with control can replace or delete it.',
   'also.threatened':

@@ -129,7 +129,7 @@ export const es: Messages = {
   'stopped.released':
     'Se detuvo una solicitud en {federation} desde uno de sus dispositivos. Sin embargo, otra copia que tiene esta dirección de correo se entregó al solicitante.',
   overridden:
-    'Alguien ha solicitado su copia en {federation}, y sus guardianes creen que el dispositivo que la tiene está en manos ajenas. A partir del {date}, ese dispositivo ya no podrá detener la solicitud ni modificar la copia, y los cambios hechos con él podrán anularse.',
+    'Alguien ha solicitado su copia en {federation}, y sus guardianes creen que el dispositivo que la tiene o la tuvo está en manos ajenas. A partir del {date}, ese dispositivo ya no podrá detener la solicitud ni modificar la copia, y los cambios hechos con él podrán anularse.',
   'also.wills':
     'Esto también afecta al control de lo que dejó solo a sus beneficiarios. El solicitante no puede leerlo, pero con el control puede sustituirlo o eliminarlo.',
   'also.threatened':
