@@ -136,6 +136,8 @@ describe('when a reshare removes three of five guardians that had voted, and add
   );
 
   it("throws EPOCH_OVER for a vote signed with an old epoch's key, of a departed or remaining guardian", async () => {
+    // A raw request does not follow the reshare, and the guardian may already have erased its old key.
+    expect(await statusOf(collecting)).toBe('open');
     const raw = await RawClaimant.of(collecting.device);
     const about = { claimId: collecting.claimId as StatementId, configId: former.config.id };
     const vote = { ...about, decision: 'approve' as const, method: 'in-person' as const, documents: ['passport'] };

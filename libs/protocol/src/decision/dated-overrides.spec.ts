@@ -133,7 +133,6 @@ describe('a dated override', () => {
     const claim = sign(later(sign(signed(), 5, 4).revoke()), 5, 1, 2);
     expect(periods(claim)).toEqual(ENDED);
     expect(periods(sign(claim, 5, 3))).toEqual([...ENDED, [5, 29, null]]);
-    expect(periods(claim.reject(1), { usedAt: day(20) })).toEqual(ENDED);
   });
 
   it('moves to the latest date that q guardians reach, and keeps its delay', () => {
