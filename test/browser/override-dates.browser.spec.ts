@@ -102,6 +102,7 @@ it('offers the next guardian that date, without choosing it', async () => {
 
 it('keeps the override when a signer rejects the claim as given up', async () => {
   await openAs(1);
+  await page.getByText('More actions').click();
   await followLink(page, 'Revoke your approval');
   await expectText('choose the first reason');
   await reviewer.look(page, 'override-reject');
