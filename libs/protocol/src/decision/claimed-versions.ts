@@ -5,7 +5,7 @@ import type { Path } from '../statements/fields.js';
 import { earliest, latest } from '../times.js';
 import type { HeirsTerms } from './conditions/heirs-terms.js';
 import { heirsVersionState, termsForHeirs } from './heirs-version.js';
-import { withExclusionAsVeto, withRenewalAsVeto } from './implied-vetoes.js';
+import { withExclusionAsVeto, withRenewalAsVeto, findRepairedAt } from './implied-vetoes.js';
 import { findRevivedAt } from './owner/deletions.js';
 import { isCommittedAfter, versionNumberOf, type Opening } from './owner/fresh-start.js';
 import { summaryOf, type ItemState, type OwnerState, type VersionSummary } from './owner/owner-state.js';
@@ -199,7 +199,7 @@ function earliestWaitStart(subject: ItemVersion, history: ClaimHistory): number 
   // Promise 2: a wait starts once the item exists, or exists again after a deletion.
   const revivedAt = findRevivedAt(item.record, version);
   // The heirs' wait starts with the guardians' match, which already implies that the item exists.
-  if (history.claim.heirs !== undefined) return revivedAt;
+  if (history.claim.heirs !== undefined) return latest(revivedAt, findRepairedAt(subject));
   return latest(item.enrolledAt, revivedAt);
 }
 

@@ -1,6 +1,6 @@
 /** Acts that the owner may not have signed, and that stop heirs until guardians override the key. Times are milliseconds since 1970. */
 import type { Membership } from '../membership/membership.js';
-import { earliest, isReached } from '../times.js';
+import { earliest, isReached, latest } from '../times.js';
 import { termsForHeirs } from './heirs-version.js';
 import { isSuspect } from './owner/overrides.js';
 import type { ClaimRecord } from './owner/records.js';
@@ -55,4 +55,15 @@ export function withRenewalAsVeto({ item, version }: Target, claim: ClaimRecord)
   const at = madeAt(item.record, version);
   const renewal = { backupId: item.record.backupId, by: version.madeBy, issuedAt: at, notBefore: at, receivedAt: at };
   return { ...claim, vetoes: [...claim.vetoes, renewal] };
+}
+
+/**
+ * When the owner's renewal replaced a thief's version; null if none precedes this one. His version stopped the heirs, so she
+ * had no reason to veto them, and their wait starts again (promise 2).
+ */
+export function findRepairedAt({ item: { record }, version }: Pick<Target, 'item' | 'version'>): number | null {
+  const commits = record.commits.filter(({ backupVersion }) => backupVersion <= version.backupVersion);
+  const his = commits.filter(({ by, notBefore }) => isSuspect(record, by, notBefore));
+  const last = latest(...his.map(({ backupVersion }) => backupVersion)) ?? Infinity;
+  return earliest(...commits.filter(({ backupVersion }) => backupVersion > last).map(({ receivedAt }) => receivedAt));
 }

@@ -288,3 +288,14 @@ describe('an exclusion of heirs on day 20', () => {
     expect(claims.map((claim) => claim.outlook())).toEqual([{}, {}, {}, {}]);
   });
 });
+
+it('starts the heirs’ wait again once, when her renewal replaces the thief’s version', () => {
+  const story = stolen().wait(40).renew('a', HERS);
+  override(story);
+  story.wait(7).item('a').ownerKey = 'new';
+  const claim = heir(story, 'cara');
+  story.wait(40).renew('a', HERS);
+  expect(claim.outlook().a3).toBe(137);
+  story.wait(5).renew('a', HERS);
+  expect(claim.outlook().a4).toBe(137);
+});
