@@ -38,9 +38,10 @@ export function everOverridden(situation: Situation, item: Item): DatedOverride[
     const signatures = upheld({ ...claim, rejections }, all);
     const from = (bound: Bound): number =>
       dateOf(situation, quorumAt(situation, signatures, bound), bound) + PERIODS[claim.kind].override;
-    // Room: the promises do not say whether it outlasts a claim that was rejected, or approvals that were voided.
+    // Room: the promises do not say whether it outlasts a rejected claim, or can be completed after approvals were voided.
+    const early = signatures.filter(({ at }) => at < (claim.voidedAt ?? 0));
     const isCalledOff =
-      isRejected(situation, claim, 'latest') || signatures.some(({ at }) => at < (claim.voidedAt ?? 0));
+      isRejected(situation, claim, 'latest') || (early.length > 0 && quorumAt(situation, early, 'latest') === Infinity);
     return { ...override, claim, earliest: from('earliest'), latest: isCalledOff ? Infinity : from('latest') };
   };
   return situation.owner.claims

@@ -58,12 +58,8 @@ describe('the quorum of a dated override', () => {
 });
 
 describe('a dated override', () => {
-  it.each<[string, (claim: Claim) => unknown, Partial<OverridingClaim>]>([
-    ['the claim’s rejection', () => null, { calledOffAt: day(21) }],
-    ['a reshare for theft', ({ story }) => story.reshare({ afterTheft: true }), {}],
-  ])('lapses with %s, unless its claim had ended or opened an item', (_, act, times) => {
-    const claim = signed();
-    act(claim);
+  it('lapses with the claim’s rejection, unless its claim had ended or opened an item', () => {
+    const [claim, times] = [signed(), { calledOffAt: day(21) }];
     for (const more of [{}, { usedAt: day(21) + 1 }, { endedAt: day(21) }])
       expect(periods(claim, { ...times, ...more })).toEqual(ENDED);
     for (const more of [{ usedAt: day(21) }, { endedAt: day(21) - 1 }])
@@ -104,12 +100,12 @@ describe('a dated override', () => {
     });
   });
 
-  it('survives a reshare, and can be signed again after one for theft', () => {
-    const claim = signed();
-    claim.story.reshare();
-    expect(periods(claim)).toEqual(STANDING);
-    claim.story.reshare({ afterTheft: true });
-    expect(periods(sign(later(claim), 5, 1, 2, 6))).toEqual([...ENDED, [5, 29, null]]);
+  it('survives a reshare for theft, but is not completed across one', () => {
+    const [complete, begun] = [signed(), later(sign(opened(), 5, 1, 2, 3))];
+    for (const { story } of [complete, begun]) story.reshare({ afterTheft: true });
+    (begun.overrides.at(-1) as Unsigned).knownAt = day(22);
+    expect([periods(complete), periods(begun)]).toEqual([STANDING, []]);
+    expect(periods(sign(later(begun), 5, 1, 2, 6))).toEqual([[5, 29, null]]);
   });
 
   it('survives rejections by its signers that do not close the claim', () => {

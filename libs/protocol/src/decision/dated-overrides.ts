@@ -100,24 +100,26 @@ function withDate(periods: readonly Period[], since: number | null, time: number
 }
 
 /**
- * A signature rests on its guardian's approval, and so falls with her rejection, the claim's rejection, or a reshare for theft.
- * One guardian cannot end what q have signed, and only a revocation ends an upheld override (promises 1 and 6).
+ * A signature rests on its guardian's approval, and so falls with her rejection or a reshare for theft. Once q have signed,
+ * only closing rejections end the override, and only before it is upheld (promises 1 and 6).
  */
 function lapsesOf({ votes, calledOffAt, usedAt, endedAt }: OverridingClaim, { chain }: Membership): Lapse[] {
-  const lapseAt = (knownAt: number | null, cancels: Lapse['cancels']): Lapse[] =>
-    knownAt === null
-      ? []
-      : [{ knownAt, cancels, endsOverride: !isReached(usedAt, knownAt) && knownAt <= (endedAt ?? Infinity) }];
+  const lapseAt = (knownAt: number, cancels: Lapse['cancels'], endsOverride = false): Lapse => ({
+    knownAt,
+    cancels,
+    endsOverride,
+  });
+  // A node that catches up can accept the signatures and a later rejection in the same millisecond.
   const rejections = votes
     .filter(({ vote }) => vote.decision === 'reject')
-    .map(({ vote, knownAt }): Lapse => ({
-      // A node that catches up can accept the signatures and a later rejection in the same millisecond.
-      knownAt: knownAt + 1,
-      endsOverride: false,
-      cancels: ({ guardian }) => guardian === vote.guardian,
-    }));
+    .map(({ vote, knownAt }) => lapseAt(knownAt + 1, ({ guardian }) => guardian === vote.guardian));
   const thefts = chain
     .filter(({ config }) => config.statement.body.afterTheft)
-    .flatMap((theft) => lapseAt(startOf(theft), ({ by }) => by.epoch < theft.config.epoch));
-  return [...rejections, ...thefts, ...lapseAt(calledOffAt, () => true)];
+    .flatMap((theft) => {
+      const at = startOf(theft);
+      return at === null ? [] : [lapseAt(at, ({ by }) => by.epoch < theft.config.epoch)];
+    });
+  if (calledOffAt === null) return [...rejections, ...thefts];
+  const isUpheld = isReached(usedAt, calledOffAt) || (endedAt ?? Infinity) < calledOffAt;
+  return [...rejections, ...thefts, lapseAt(calledOffAt, () => true, !isUpheld)];
 }

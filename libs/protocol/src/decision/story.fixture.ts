@@ -9,6 +9,7 @@ import type { ClaimRecord, ItemRecord, OwnerAct, ReleaseRecord } from './owner/r
 import { releaseDecision } from './release-decision.js';
 import { claimRules, type ClaimKind } from './votes/claim-rules.js';
 import { ballotsOf, type KnownVote } from './votes/vote.js';
+import { isClosedByRejections } from './status/claim-state.js';
 
 export const DAY = 86_400_000;
 export const START = ISSUED_AT;
@@ -277,7 +278,8 @@ export class Claim {
   settle(times: Partial<OverridingClaim> = {}): this {
     const { story, claimId } = this;
     const usedAt = story.releases.find((each) => each.claimId === claimId)?.notBefore ?? null;
-    const found = datedOverridesOf({ ...this, calledOffAt: null, endedAt: null, usedAt, ...times }, story.membership);
+    const calledOffAt = isClosedByRejections(this.record.ballots, this.claimId) ? this.votes.at(-1)!.knownAt : null;
+    const found = datedOverridesOf({ ...this, calledOffAt, endedAt: null, usedAt, ...times }, story.membership);
     for (const item of story.items.values()) {
       const own = found.filter(({ backupId }) => backupId === item.backupId);
       item.overrides = item.overrides.filter((each) => each.claimId !== claimId);
