@@ -45,6 +45,11 @@ export class ClaimTopicService {
     const wills = snapshot.wills.filter((will) => isWillAtStake(will) && isDue(will.backupId));
     const alike = event === 'overruled' ? all.filter(({ backupId }) => isDue(backupId)) : wills;
     const dueAt = (item: ItemSnapshot) => (event === 'overruled' ? overrideDateOf(item, snapshot, now) : dateOf(item));
+    // An override that leaves her veto standing must not be announced as the end of that veto.
+    const isStoppedByVeto = (item: ItemSnapshot) =>
+      item.state.status === 'vetoed' &&
+      !isDisputed(snapshot, item) &&
+      (event !== 'overruled' || item.overriddenAt !== null);
     return {
       kind: claim.kind,
       claim,
@@ -55,7 +60,7 @@ export class ClaimTopicService {
       date: earliest(...items.map(dueAt)),
       finishedAt: await this.#findFinish(notification, snapshot, items),
       items: {
-        isVetoed: items.some((item) => item.state.status === 'vetoed' && !isDisputed(snapshot, item)),
+        isVetoed: items.some(isStoppedByVeto),
         overridden: all.filter((item) => voidFrom(item, item.row.owner_key, now) !== null).map(({ row }) => row),
         wills: wills.map(({ backupId }) => backupId),
         earlier: alike.filter((item) => precedes(item, items, dueAt)).map(({ backupId }) => backupId),
