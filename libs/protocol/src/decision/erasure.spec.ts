@@ -1,7 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { erasureDueAt, isKeptByClaim, isKeptByOverride, neededSuccessors } from './erasure.js';
 import { isCoveredBy } from './owner/deletions.js';
-import { deriveOwners } from './owner/owner-state.js';
 import { newestPolicyOf } from './owner/standing-policies.js';
 import { occupiesVersionSlot } from './owner/version-rules.js';
 import { DAY, START, Story, willFor, type Claim } from './story.fixture.js';
@@ -71,17 +70,13 @@ describe('an item’s versions', () => {
     expect([30 * DAY - 1, 30 * DAY].map((now) => isKeptByOverride(ended, now))).toEqual([true, false]);
   });
 
-  const isKeptBy = (claim: Claim, now = claim.story.now) => {
-    const [owner] = deriveOwners([...claim.story.items.values()], now);
-    return isKeptByClaim(owner!.items[0]!, claim.record, claim.derive().state, now);
-  };
+  const isKeptBy = (claim: Claim, now = claim.story.now) => isKeptByClaim(claim.record, claim.derive().state, now);
 
   it.each<[string, string[], (claim: Claim) => unknown]>([
     ['no vote', ['recovery'], () => null],
     ['an approval beside a rejection', ['recovery', 'inheritance'], (claim) => claim.approve([1]).reject(2)],
     ['a withdrawn approval', ['recovery'], (claim) => claim.approve([1]).reject(1)],
-    ['her veto on another item', ['recovery'], (claim) => claim.approve().veto('b')],
-    ['a stranger’s veto', ['recovery', 'inheritance'], (claim) => claim.approve().veto('z')],
+    ['a veto, which may be a thief’s', ['recovery', 'inheritance'], (claim) => claim.approve().veto('b')],
     ['closing rejections alone', [], (claim) => claim.reject(2, 3, 4)],
     ['an approval and closing rejections', ['recovery'], (claim) => claim.approve([1]).reject(2, 3, 4)],
     ['a withdrawal alone', [], (claim) => (claim.changes = { isWithdrawn: true })],
@@ -91,7 +86,7 @@ describe('an item’s versions', () => {
       (claim) => (claim.approve().changes = { isWithdrawn: true }),
     ],
   ])('are kept after %s by claims for %j', (_, kinds, act) => {
-    const story = backup().enrol('b').enrol('z', 'stranger');
+    const story = backup().enrol('b');
     const claims = [story.claim('recovery'), story.claim('inheritance')];
     for (const claim of claims) act(claim);
     expect(claims.filter((claim) => isKeptBy(claim)).map(({ kind }) => kind)).toEqual(kinds);

@@ -4,7 +4,6 @@ import { earliest, isReached, latest, addSeconds } from '../times.js';
 import type { DerivedClaim } from './derive-claim.js';
 import { deletionsOf } from './owner/deletions.js';
 import { replacingCommits } from './owner/lost-renewals.js';
-import type { ItemState } from './owner/owner-state.js';
 import type { ClaimRecord, ItemRecord, VersionRecord } from './owner/records.js';
 import { retirementDueAt } from './owner/version-rules.js';
 import { afreshNoticeEnd } from './status/restarts.js';
@@ -57,14 +56,13 @@ export const isKeptByOverride = (item: ItemRecord, now: number): boolean =>
   );
 
 /**
- * Whether a claim on its owner keeps an item's versions. A vetoed recovery does, because guardians may override the key.
- * Anybody can report a death, so heirs need a guardian's approval and no veto (promises 6 and 8).
+ * Whether a claim on its owner keeps an item's versions. A vetoed one does, because guardians may override the key.
+ * Anybody can report a death, so heirs need a guardian's approval (promises 6 and 8).
  *
  * @param now - a time that a quorum agreed with, which may be earlier than that of `state`
  */
 export function isKeptByClaim(
-  item: ItemState,
-  { kind, votes, vetoes }: Pick<ClaimRecord, 'kind' | 'votes' | 'vetoes'>,
+  { kind, votes }: Pick<ClaimRecord, 'kind' | 'votes'>,
   state: DerivedClaim['state'],
   now: number,
 ): boolean {
@@ -74,5 +72,5 @@ export function isKeptByClaim(
   if (kind === 'recovery') return isMet || !(state.isWithdrawn || state.status === 'rejected');
   if (state.status === 'rejected') return false;
   const rejecters = votes.filter(({ vote }) => vote.decision === 'reject').map(({ vote }) => vote.by.index);
-  return votes.some(({ vote }) => !rejecters.includes(vote.by.index)) && item.filterEffective(vetoes).length === 0;
+  return votes.some(({ vote }) => !rejecters.includes(vote.by.index));
 }

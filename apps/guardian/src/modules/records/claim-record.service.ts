@@ -1,11 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import {
-  type FederationSize,
-  isFinalClaimStatus,
-  type ReportedStatus,
-  statementOf,
-  isTakeOver,
-} from '@wardkeep/protocol/internal';
+import { type FederationSize, type ReportedStatus, statementOf, isTakeOver } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database, type Tx } from '../../platform/database/index.js';
 import { ClaimRepository } from '../claims/claim.repository.js';
@@ -100,9 +94,11 @@ export class ClaimRecordService {
   async #close(tx: Tx, claimId: string, closedAt: number): Promise<void> {
     const claim = await this.claims.find(tx, claimId);
     if (claim === null || claim.status === 'released') return;
-    const isOver = isFinalClaimStatus(claim.status);
-    const status = isOver ? claim.status : await this.settling.findEnding(tx, claimId);
-    const ended = { status, approvedAt: claim.approved_at, expiresAt: Math.min(claim.expires_at, closedAt) };
+    // It may have expired here before the statements that ended it arrived.
+    const { status, expiresAt: dueAt } = await this.settling.findEnding(tx, claimId);
+    // A claim that ended early keeps versions until its expiry, here as on the nodes that saw it end.
+    const expiresAt = status === 'expired' ? Math.min(claim.expires_at, closedAt) : dueAt;
+    const ended = { status, approvedAt: claim.approved_at, expiresAt };
     await this.claims.move(tx, claimId, claim.status, ended, Math.min(claim.closed_at ?? Infinity, closedAt));
   }
 }

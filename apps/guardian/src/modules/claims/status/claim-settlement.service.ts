@@ -68,10 +68,12 @@ export class ClaimSettlementService implements OnModuleInit {
     await this.notifier.notifyDue(tx, { ...snapshot, claim: { ...snapshot.claim, status: 'released' } });
   }
 
-  /** Returns the final status for a claim that other guardians report as closed. */
-  async findEnding(tx: Tx, claimId: string): Promise<'rejected' | 'withdrawn' | 'expired'> {
-    const { status } = (await this.claimStatus.get(tx, claimId)).state;
-    return status === 'rejected' || status === 'withdrawn' ? status : 'expired';
+  /** Returns the final status and the expiry for a claim that other guardians report as closed. */
+  async findEnding(tx: Tx, claimId: string): Promise<Pick<ClaimState, 'status' | 'expiresAt'>> {
+    const { claim, state } = await this.claimStatus.get(tx, claimId);
+    const isEarly = ({ status }: Pick<ClaimState, 'status'>) => status === 'rejected' || status === 'withdrawn';
+    if (isEarly(claim)) return { status: claim.status, expiresAt: claim.expires_at };
+    return { status: isEarly(state) ? state.status : 'expired', expiresAt: state.expiresAt };
   }
 
   private async move(tx: Tx, claim: ClaimRow, state: ClaimState): Promise<boolean> {

@@ -3,7 +3,6 @@ import { isKeptByClaim, isKeptByOverride } from '@wardkeep/protocol/internal';
 import type { Reads } from '../../../platform/database/index.js';
 import { DueVersionsService } from '../../backups/retention/due-versions.service.js';
 import type { BackupRow } from '../../backups/storage/backup.repository.js';
-import { ownerActOf } from '../../backups/storage/item-records.js';
 import { ClaimRepository } from '../claim.repository.js';
 import { ClaimStatusService } from './claim-status.service.js';
 import { OwnerRecordService } from './owner-record.service.js';
@@ -26,8 +25,7 @@ export class KeptVersionsService {
       if (isKeptByOverride(item.record, now)) return true;
       for (const claimId of await this.claims.listUnended(reader, row.lookup_tag, kind, now)) {
         const { facts, state } = await this.claimStatus.get(reader, claimId, row.manifest_id);
-        const claim = { kind, votes: facts.votes, vetoes: facts.vetoes.map(ownerActOf) };
-        if (isKeptByClaim(item, claim, state, now)) return true;
+        if (isKeptByClaim({ kind, votes: facts.votes }, state, now)) return true;
       }
     }
     return false;
