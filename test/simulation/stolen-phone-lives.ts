@@ -237,6 +237,8 @@ const RESTRICTIONS = {
     wait(9),
     on('Ada', the.withdrawClaim),
     replace(2),
+    wait(1),
+    replace(2),
     ...[1, 2].map(wait),
     async ({ versions }) => assert.ok(!versions[0]!.isErased),
   ),

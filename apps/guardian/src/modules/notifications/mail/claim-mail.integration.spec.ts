@@ -45,6 +45,15 @@ describeOnBothEngines('mail to an owner about a claim', (databases) => {
     expect(her.text()).not.toContain('#/pause/');
   });
 
+  it('does not say that a claim goes ahead if an override leaves her veto standing', async () => {
+    const built = await warnedAndApproved();
+    await her.ada.veto(built);
+    await her.after(DAY);
+    const about = { claimId: built.claim.id, backupId: idOf(her.first), ownerKey: textOf(keyOf('ada')) };
+    for (const index of node.quorum) await node.takeAs(index, 'dated-override', { ...about, since: node.clock.now() });
+    expect(await her.after()).toEqual(['Your guardians believe that someone else has your device']);
+  });
+
   it('does not call a claim ended that another one continues', async () => {
     await warnedAndApproved();
     await her.after();
