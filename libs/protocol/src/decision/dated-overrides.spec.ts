@@ -108,6 +108,13 @@ describe('a dated override', () => {
     expect(periods(sign(later(begun), 5, 1, 2, 6))).toEqual([[5, 29, null]]);
   });
 
+  it('is completed by a signature that arrives after an ordinary reshare', () => {
+    const claim = signed();
+    claim.story.reshare();
+    (claim.overrides.at(-1) as Unsigned).knownAt = day(22);
+    expect(periods(claim)).toEqual([[5, 29, null]]);
+  });
+
   it('survives rejections by its signers that do not close the claim', () => {
     expect(periods(signed().reject(1, 2))).toEqual(STANDING);
     expect(periods(sign(opened(), 5, 1, 2, 3).reject(1))).toEqual(STANDING);
@@ -116,6 +123,7 @@ describe('a dated override', () => {
   it('is not completed with the signature of a guardian who has rejected since', () => {
     const claim = later(later(sign(opened(), 5, 1, 2)).reject(1));
     expect(periods(sign(claim, 5, 3), { usedAt: day(20) })).toEqual([]);
+    expect(periods(sign(claim, 5, 4))).toEqual([[5, 29, null]]);
   });
 
   it('is revoked by q distinct guardians of one config, who need not have signed it', () => {
