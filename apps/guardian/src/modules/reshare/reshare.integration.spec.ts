@@ -108,13 +108,14 @@ describe('when a federation refreshes its keys', () => {
 
   it('does not call for the freeze before all guardians have computed their new shares', async () => {
     const [first, second, slow] = nodes as [FederationNode, FederationNode, FederationNode];
-    const recipient = slow.get(RecipientService);
-    const work = recipient.work.bind(recipient);
+    const fetcher = slow.get(BackupFetchService);
+    const store = fetcher.storeMissing.bind(fetcher);
     let resume = (): void => undefined;
     const held = new Promise<void>((resolve) => (resume = resolve));
-    recipient.work = async (record, ...rest) => {
-      if ([...record.batches.values()].some(({ selected }) => selected !== null)) await held;
-      return work(record, ...rest);
+    // This step precedes the computation, even if the selection arrives in the middle of a run.
+    fetcher.storeMissing = async (...args) => {
+      await held;
+      return store(...args);
     };
     const reshareId = (await refresh(nodes)) as StatementId;
     await eventually(async () => {
