@@ -74,7 +74,7 @@ describeOnBothEngines('when the owner key is used during an inheritance claim', 
       expect(await sweep()).toBe(0);
     });
 
-    it('erases a deleted backup after 120 days, unless a claim has an approval and no veto', async () => {
+    it('erases a deleted backup after 120 days, unless a live claim has an approval, vetoed or not', async () => {
       const others = await node.enrol('bo', undefined, { heirs: INHERITANCE_POLICY });
       sealed = await node.enrol('ada', undefined, { heirs: INHERITANCE_POLICY });
       await node.sayAs('bo', 'deletion', { backupId: idOf(others), nonce: NONCE });
@@ -94,6 +94,8 @@ describeOnBothEngines('when the owner key is used during an inheritance claim', 
       node.clock.time += DAY;
       expect(await sweep()).toBe(0);
       await node.sayAs('ada', 'veto', { claimId: built.claim.id, backupId: idOf(sealed) });
+      expect(await sweep()).toBe(0);
+      node.clock.time += 180 * DAY;
       expect(await sweep()).toBe(1);
     });
 

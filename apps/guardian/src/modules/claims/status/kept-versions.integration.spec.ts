@@ -74,7 +74,7 @@ describeOnBothEngines('when a version is due for erasure', (databases) => {
     expect(await node.retirement.sweep(node.clock.now())).toBe(erased);
   });
 
-  it('erases a deleted backup once she has vetoed the heirs on another item', async () => {
+  it('keeps a deleted backup until the heirs’ claim expires, since a veto may be a thief’s', async () => {
     const deleted = await ada.addItem();
     const built = await heirs.claim();
     await heirs.approveAs(node.others[0]!, built);
@@ -82,6 +82,8 @@ describeOnBothEngines('when a version is due for erasure', (databases) => {
     node.clock.time += 121 * DAY;
     expect(await node.retirement.sweep(node.clock.now())).toBe(0);
     await ada.veto(built);
+    expect(await node.retirement.sweep(node.clock.now())).toBe(0);
+    node.clock.time += 60 * DAY;
     expect(await node.retirement.sweep(node.clock.now())).toBe(1);
   });
 
