@@ -153,7 +153,7 @@ export function addCaseCommands(program: Command, session: Session): void {
       const claimId = await findCase(node, claim);
       if (kind !== 'given-up' && mayEndOverride(await getCase(node, claimId)))
         terminal.err(
-          "Rejecting can end this claim's override. If the theft was real, have the others reject with --reason given-up.\n",
+          "Rejecting can end this claim's override. If the theft was real, have the others reject with --reason given-up, or override the key again in a new claim.\n",
         );
       const reason = kind === 'given-up' ? CLAIM_GIVEN_UP : kind && { kind, text: note };
       return caseOutcome(
