@@ -19,7 +19,7 @@ import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';
 import type { ClaimSnapshot, ItemSnapshot } from '../claims/status/claim-snapshot.js';
 import { OverrideRecordService } from '../claims/status/override-record.service.js';
-import { mayOverrideKey, planOverride } from '../claims/voting/own-overrides.js';
+import { keysBinding, mayOverrideKey, planOverride } from '../claims/voting/own-overrides.js';
 import { FeatureService } from '../peers/feature.service.js';
 import { decisionOf, shownStatusOf } from './decision-views.js';
 import { KeyHistoryService } from './key-history.service.js';
@@ -95,13 +95,14 @@ export class CaseOverridesService {
     return [toDate, findRevocationTask(key, self, this.clock.now())].filter((task) => task !== null);
   }
 
-  /** What a thief did blocks heirs until their claim adopts the owner's override. Once a guardian has begun, `tasksOf` asks the rest. */
+  /** A thief's acts block heirs until their claim adopts the owner's override. Once a guardian has begun, `tasksOf` asks the rest. */
   private async listAdoptionTasks(snapshot: ClaimSnapshot, self: number | undefined): Promise<CaseTask[]> {
+    if (snapshot.state.approvedAt === null) return [];
     const tasks: CaseTask[] = [];
     const blocked = snapshot.backups.filter(({ state }) => state.status === 'vetoed' || state.certificate === null);
-    for (const item of snapshot.state.approvedAt === null ? [] : blocked) {
+    for (const item of blocked) {
       const { backupId } = item;
-      const binding = [item.row.owner_key, ...item.vetoedBy, ...item.policies.map(({ body }) => body.signer.key)];
+      const binding = keysBinding(item);
       const begun = snapshot.facts.overrides.filter((each) => each.backupId === backupId).map((each) => each.ownerKey);
       for (const { ownerKey, since, toOverride } of this.othersOn(item, snapshot, self)) {
         if (toOverride === null || !binding.includes(ownerKey) || begun.includes(ownerKey)) continue;

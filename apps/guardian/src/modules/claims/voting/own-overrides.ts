@@ -66,11 +66,17 @@ export function findUnsignedOverride(snapshot: ClaimSnapshot, item: ItemSnapshot
   return signed.some(({ backupId }) => backupId === item.backupId) ? null : scope;
 }
 
+/** The key in force, and the keys whose vetoes or conditions bind an item. */
+export const keysBinding = ({ row, vetoedBy, policies }: ItemSnapshot): string[] => [
+  row.owner_key,
+  ...vetoedBy,
+  ...policies.map(({ body }) => body.signer.key),
+];
+
 /** An operator can name the key in force, one that has vetoed or set conditions, or one that guardians have begun to override. */
 export function mayOverrideKey({ facts }: ClaimSnapshot, item: ItemSnapshot, key: string): boolean {
   const begun = [...item.overrides, ...facts.overrides.filter(({ backupId }) => backupId === item.backupId)];
-  const signers = item.policies.map(({ body }) => body.signer.key);
-  return [item.row.owner_key, ...item.vetoedBy, ...signers, ...begun.map(({ ownerKey }) => ownerKey)].includes(key);
+  return [...keysBinding(item), ...begun.map(({ ownerKey }) => ownerKey)].includes(key);
 }
 
 /**
