@@ -190,7 +190,7 @@ describe('when an operator reads the log', () => {
 
   it('exports the log as NDJSON, with as many entries as its header states', async () => {
     const saving = page.waitForEvent('download');
-    await page.getByRole('link', { name: 'Export' }).click();
+    await page.getByRole('button', { name: 'Export' }).click();
     const saved = await saving;
     expect(saved.suggestedFilename()).toBe('wardkeep-log.ndjson');
     const [head = '', ...entries] = (await readFile(await saved.path(), 'utf8')).trimEnd().split('\n');

@@ -174,10 +174,10 @@ class Friend {
     expect(await this.page.getByRole('button', { name: 'Finish setup' }).count()).toBe(0);
     await this.review('declined');
     await this.field('Share file passphrase').fill(PASSPHRASE);
-    const [download] = await Promise.all([
-      this.page.waitForEvent('download'),
-      this.tap('Download share file').then(() => this.sees('The share file is ready')),
-    ]);
+    const [download] = await Promise.all([this.page.waitForEvent('download'), this.tap('Download share file')]);
+    expect(await this.page.getByRole('button', { name: 'Finish setup' }).count()).toBe(0);
+    await this.tap('I have saved it');
+    await this.sees('The share file is ready');
     await download.saveAs(join(this.shareFiles, download.suggestedFilename()));
   }
 

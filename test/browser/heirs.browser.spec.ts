@@ -230,7 +230,7 @@ describe('when two beneficiaries without a letter claim items with different phr
     await page.getByText('Receipt', { exact: true }).click();
     await expectText('KELLER');
     await expectText('Guardian 1 and Guardian 2');
-    await page.getByRole('link', { name: 'Finish' }).click();
+    await page.getByRole('link', { name: 'I have saved everything' }).click();
     await expect(page.getByRole('dialog')).toBeVisible();
   });
 

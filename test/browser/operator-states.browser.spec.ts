@@ -209,7 +209,7 @@ describe('when a claim comes with evidence', () => {
 
   it('saves a file with the extension of its declared type', async () => {
     const saving = page.waitForEvent('download');
-    await evidence.getByRole('listitem').nth(1).getByRole('link', { name: 'Save file' }).click();
+    await evidence.getByRole('listitem').nth(1).getByRole('button', { name: 'Save file' }).click();
     expect((await saving).suggestedFilename()).toMatch(/^evidence-.{8}\.pdf$/);
   });
 

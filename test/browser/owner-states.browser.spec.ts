@@ -83,7 +83,8 @@ async function savedBy(owner: Page): Promise<string> {
   await page.getByLabel('Choose a passphrase').fill(PASSPHRASE);
   await page.getByLabel('Repeat the passphrase').fill(PASSPHRASE);
   const text = await textOfDownload(page, 'Save file');
-  await expectText('The key file is ready.');
+  await page.getByRole('button', { name: 'I have saved it' }).click();
+  await expectText('Keep the key file apart');
   return text;
 }
 
@@ -198,7 +199,8 @@ describe('when the browser may erase its storage', () => {
     await look('storage-warning');
     await page.getByLabel('Repeat the passphrase').fill(PASSPHRASE);
     expect(await textOfDownload(page, 'Save file')).toMatch(/^wardkeep/);
-    await expectText('The key file is ready.');
+    await page.getByRole('button', { name: 'I have saved it' }).click();
+    await expectText('Keep the key file apart');
     await page.reload();
     await expectText('has no claims to warn you about');
     expect(await warning().count()).toBe(0);

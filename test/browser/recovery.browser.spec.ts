@@ -128,7 +128,7 @@ describe('when somebody loses a device and recovers on another, all in browsers'
     for (const leave of [
       () => page.getByRole('link', { name: 'Recovery kit' }).click(),
       () => page.getByRole('link', { name: 'Wardkeep' }).click(),
-      () => page.getByRole('link', { name: 'Finish' }).click(),
+      () => page.getByRole('link', { name: 'I have saved everything' }).click(),
       () => page.evaluate(() => window.history.back()),
     ]) {
       await leave();
@@ -168,7 +168,7 @@ describe('when somebody loses a device and recovers on another, all in browsers'
   it('leaves without a prompt once the secret has been shown', async () => {
     await page.getByRole('button', { name: 'Show' }).click();
     expect(await page.locator('pre').innerText()).toBe(NOTE);
-    await page.getByRole('link', { name: 'Finish' }).click();
+    await page.getByRole('link', { name: 'I have saved everything' }).click();
     await expect(page.getByRole('heading', { name: 'My backups' })).toBeVisible();
     expect(await page.getByText(NOTE).count()).toBe(0);
   });

@@ -359,7 +359,10 @@ describe('when the share file predates the reshare', () => {
     await reviewInBothLanguages('share-file-outdated');
     await page.getByRole('button', { name: 'Generate one' }).first().click();
     await page.getByRole('button', { name: 'Download share file' }).first().click();
-    await stepUpIfAsked(page, page.getByText('The share file is ready.'));
+    await stepUpIfAsked(page, page.getByText('Check that you have the file'));
+    await expect(alert).toBeVisible();
+    await page.getByRole('button', { name: 'I have saved it' }).click();
+
     await expect(alert).toBeDetached();
     await expect(page.getByRole('link', { name: /^Share file from / })).toBeVisible();
   });

@@ -226,6 +226,7 @@ describe('when an administrator makes a share file', () => {
     await stepUp(page);
     const download = await saved;
     expect(download.suggestedFilename()).toMatch(/-epoch1-share1of3\.wkshare$/);
+    await page.getByRole('button', { name: 'I have saved it' }).click();
     await expect(page.getByText('The share file is ready.')).toBeVisible();
     const file = createReadStream(await download.path()) as AsyncIterable<Buffer>;
     const { header, rows } = await openShareFile(file, passphrase);

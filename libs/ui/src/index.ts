@@ -15,7 +15,7 @@ export { Countdown } from './components/countdown.js';
 export { Form } from './components/form.js';
 export { Icon, type IconName } from './components/icon.js';
 export { Page } from './components/page.js';
-export { saveFile } from './components/save-file.js';
+export { useSaving } from './saving/use-saving.js';
 export { SectionCard } from './components/section-card.js';
 export { ErrorText, Hint } from './components/text.js';
 export { useNow } from './components/use-now.js';

@@ -19,6 +19,6 @@ export async function keepConditions(page: Page): Promise<void> {
 export async function finishRestoring(page: Page): Promise<void> {
   const hidden = await page.getByRole('button', { name: 'Show', exact: true }).all();
   for (const button of hidden.reverse()) await button.click();
-  await page.getByRole('link', { name: 'Finish' }).click();
+  await page.getByRole('link', { name: 'I have saved everything' }).click();
   await page.getByRole('heading', { name: 'My backups' }).waitFor();
 }

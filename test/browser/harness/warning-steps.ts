@@ -25,6 +25,7 @@ export async function moveKeysTo(page: Page, url: string, beforeLeaving?: () => 
   await page.getByRole('heading', { name: '1. Save a key file' }).waitFor();
   for (const field of await page.locator('input[autocomplete=new-password]').all()) await field.fill(passphrase);
   const buffer = Buffer.from(await textOfDownload(page, 'Save file'));
+  await page.getByRole('button', { name: 'I have saved it' }).click();
   await beforeLeaving?.();
   await page.getByRole('link', { name: new URL(url).host }).click();
   await page.locator('input[type=file]').setInputFiles({ name: 'wardkeep-device.txt', mimeType: 'text/plain', buffer });

@@ -23,7 +23,7 @@ export const COVERED = {
     'setWebhook',
     'resumeWebhook',
   ],
-  shareFiles: ['makeShareFile', 'recordShareFile', 'scheduleShareFiles'],
+  shareFiles: ['makeShareFile', 'confirmShareFile', 'recordShareFile', 'scheduleShareFiles'],
   copies: ['checkStorage', 'setCopies', 'copyNow', 'copyHead', 'recordDrill', 'deleteOldShareFiles', 'stopCopies'],
   cases: ['createAdmissionCode', 'practise', 'tellDeath', 'admit', 'assign', 'addNote', 'removeNote'],
   decisions: [

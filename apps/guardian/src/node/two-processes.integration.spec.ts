@@ -222,6 +222,9 @@ describeOnPostgres('when requests alternate between two processes of one guardia
     covering('shareFiles', async () => {
       await ada.act('makeShareFile', { passphrase: null });
       await eventually(async () => (await ada.read('/share-file')).last !== null);
+      await ada.act('makeShareFile', { passphrase: null, downloadId: 'first' });
+      await ada.act('confirmShareFile', { downloadId: 'first' });
+      expect((await ada.read('/share-file')).kept).toMatchObject({ isOutdated: false });
       await ada.act('recordShareFile', { at: 1, to: '/elsewhere', epoch: 1 });
       expect((await ada.read('/share-file')).last).toMatchObject({ to: '/elsewhere' });
       const schedule = { folder, everyHours: 24, keep: 1 };

@@ -1,5 +1,5 @@
 import { Button, Group } from '@mantine/core';
-import { Icon, saveFile } from '@wardkeep/ui';
+import { Icon, useSaving } from '@wardkeep/ui';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import paperStyle from './paper.css?inline';
@@ -28,22 +28,25 @@ function asDocument(title: string, language: string): string {
   return `<!doctype html>\n<html lang="${language}"><head>${head}</head><body>${sheets}</body></html>\n`;
 }
 
+const asText = (): string | undefined => document.querySelector<HTMLElement>(`.${PAPERS}`)?.innerText;
+
 /** Prints or downloads the page's {@link Papers}. `file` is a name without extension. */
 export function PaperActions({ title, file }: { readonly title: string; readonly file: string }): React.JSX.Element {
   const { t, i18n } = useTranslation('later');
+  const saving = useSaving();
+  const download = (): void => {
+    const content = asDocument(title, i18n.language);
+    saving.download({ name: `${file}.html`, type: 'text/html', content, text: asText(), isSecret: true });
+  };
   return (
     <Group gap="sm">
-      <Button size="lg" leftSection={<Icon name="print" />} onClick={() => window.print()}>
+      <Button size="lg" leftSection={<Icon name="print" />} onClick={() => saving.print(asText())}>
         {t('kit.print')}
       </Button>
-      <Button
-        size="lg"
-        variant="default"
-        leftSection={<Icon name="download" />}
-        onClick={() => saveFile(`${file}.html`, 'text/html', asDocument(title, i18n.language))}
-      >
+      <Button size="lg" variant="default" leftSection={<Icon name="download" />} onClick={download}>
         {t('kit.save')}
       </Button>
+      {saving.notice}
     </Group>
   );
 }

@@ -168,7 +168,7 @@ export function RecoveredPage(props: {
             {t('recovered.kit')}
           </Button>
         )}
-        {/* No confirmation once every secret was viewed, copied or saved. */}
+        {/* Her word counts only once every secret was shown, copied or downloaded. */}
         <Button
           size="lg"
           variant="default"

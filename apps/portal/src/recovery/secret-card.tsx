@@ -1,7 +1,7 @@
 import { Button, Group, Text } from '@mantine/core';
 import { WALLET_APP_KIND } from '@wardkeep/client/internal';
 import { type BackupSecret, FEDIMINT_WALLET_KIND, findFedimintWallet } from '@wardkeep/protocol/internal';
-import { Hint, Icon, saveFile, SecretWords, SectionCard, useFormat } from '@wardkeep/ui';
+import { Hint, Icon, SecretWords, SectionCard, useFormat, useSaving } from '@wardkeep/ui';
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { FedimintAdvice, FedimintInvites } from './fedimint-wallet.js';
@@ -25,9 +25,9 @@ interface SecretCardProps {
   readonly secret: BackupSecret;
   /** Defaults to the secret's label. */
   readonly title?: string;
-  /** Called when the secret is shown or copied, which does not prove that the user has stored it. */
+  /** Called when the secret is shown, copied or downloaded, which does not prove that the user has stored it. */
   readonly onTaken: () => void;
-  /** Called when the secret is saved to a file. */
+  /** Called when the user confirms having the file. */
   readonly onKept: () => void;
 }
 
@@ -54,6 +54,7 @@ function WalletAppCard({ secret, onKept }: SecretCardProps): React.JSX.Element {
 function HiddenCard(props: SecretCardProps): React.JSX.Element {
   const { secret, onTaken, onKept } = props;
   const { t } = useTranslation();
+  const saving = useSaving();
   const format = useFormat();
   const [shown, setShown] = useState<string | null>(null);
   const [copying, setCopying] = useState<'copied' | 'notCopied' | null>(null);
@@ -92,8 +93,17 @@ function HiddenCard(props: SecretCardProps): React.JSX.Element {
     });
   };
   const download = (): void => {
-    saveFile(fileNameOf(secret), 'application/octet-stream', new Uint8Array(secret.bytes.reveal()));
-    onKept();
+    const name = fileNameOf(secret);
+    // Browsers share only known types, but would add the type's extension to any other name.
+    const type = name.endsWith('.txt') ? 'text/plain' : 'application/octet-stream';
+    saving.download({
+      name,
+      type,
+      content: new Uint8Array(secret.bytes.reveal()),
+      isSecret: true,
+      onConfirmed: onKept,
+    });
+    onTaken();
   };
   return (
     <SectionCard title={props.title ?? secret.label} text={isText ? undefined : format.bytes(secret.bytes.length)}>
@@ -131,6 +141,7 @@ function HiddenCard(props: SecretCardProps): React.JSX.Element {
           </Button>
         ) : null}
       </Group>
+      {saving.notice}
       <Text size="sm" role="status">
         {copying === null ? '' : t(copying === 'copied' ? 'recovered.copied' : 'recovered.notCopied')}
       </Text>

@@ -1,5 +1,5 @@
 import { Alert, Button, Group, Stack } from '@mantine/core';
-import { ErrorNotice, Form, Icon, saveFile } from '@wardkeep/ui';
+import { ErrorNotice, Form, Icon, useSaving } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { normalizePassphrase } from '@wardkeep/protocol/internal';
@@ -12,6 +12,7 @@ const SHORTEST_PASSPHRASE = 8;
 /** Saves this device's state as an encrypted key file. The passphrase is typed twice, since it may be needed only years later. */
 export default function KeyFileForm({ onSaved }: { readonly onSaved?: () => void }): React.JSX.Element {
   const { t } = useTranslation('later');
+  const saving = useSaving();
   const task = useTask();
   const [, recordSaved] = useSavedKeys();
   const [passphrase, setPassphrase] = useState('');
@@ -21,12 +22,16 @@ export default function KeyFileForm({ onSaved }: { readonly onSaved?: () => void
     void task.run(async (client, options) => {
       // Read before the export, so that a key added meanwhile never counts as saved.
       const overview = await client.overview();
-      saveFile('wardkeep-device.txt', 'text/plain', await client.exportState(passphrase, options));
-      setPassphrase('');
-      setRepeated('');
-      setSaved(true);
-      recordSaved(overview);
-      onSaved?.();
+      const text = await client.exportState(passphrase, options);
+      const onConfirmed = (): void => {
+        recordSaved(overview);
+        setPassphrase('');
+        setRepeated('');
+        setSaved(true);
+        onSaved?.();
+      };
+      setSaved(false);
+      saving.download({ name: 'wardkeep-device.txt', type: 'text/plain', content: text, text, onConfirmed });
     });
   };
   return (
@@ -62,6 +67,7 @@ export default function KeyFileForm({ onSaved }: { readonly onSaved?: () => void
             {t('move.save')}
           </Button>
         </Group>
+        {saving.notice}
       </Stack>
     </Form>
   );

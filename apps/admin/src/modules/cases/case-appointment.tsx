@@ -1,7 +1,7 @@
 import { Alert, Button, Stack, Textarea, TextInput } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
 import type { CaseView } from '@wardkeep/protocol/internal';
-import { Form, Icon, saveFile, SectionCard } from '@wardkeep/ui';
+import { Form, Icon, SectionCard, useSaving } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useCard } from '../../api/queries.js';
@@ -12,6 +12,7 @@ const NOTE_CHARACTERS = 1000;
 /** Saves an appointment as a calendar file, which the operator sends to the claimant. */
 export function CaseAppointment({ one }: { readonly one: CaseView }): React.JSX.Element {
   const { t } = useTranslation();
+  const saving = useSaving();
   const [when, setWhen] = useState('');
   const [typed, setTyped] = useState('');
   const [note, setNote] = useState('');
@@ -27,7 +28,7 @@ export function CaseAppointment({ one }: { readonly one: CaseView }): React.JSX.
       const { appointmentFile } = await import('./appointment-file.js');
       const title = t('appointment.fileTitle', { guardian });
       const text = appointmentFile({ claimId, title, startsAt, link, note });
-      saveFile(`appointment-${referenceOf(claimId)}.ics`, 'text/calendar', text);
+      saving.download({ name: `appointment-${referenceOf(claimId)}.ics`, type: 'text/calendar', content: text });
     },
   });
   const submit = (): void => {
@@ -78,6 +79,7 @@ export function CaseAppointment({ one }: { readonly one: CaseView }): React.JSX.
               {t('appointment.save')}
             </Button>
           </div>
+          {saving.notice}
         </Stack>
       </Form>
     </SectionCard>

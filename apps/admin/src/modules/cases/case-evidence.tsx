@@ -1,7 +1,7 @@
 import { Alert, Badge, Button, Group, Stack, Text } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
 import { type CaseView, EVIDENCE_KINDS } from '@wardkeep/protocol/internal';
-import { ErrorNotice, Hint, Icon, SectionCard, useFormat } from '@wardkeep/ui';
+import { ErrorNotice, Hint, Icon, SectionCard, useFormat, useSaving } from '@wardkeep/ui';
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { send } from '../../api/request.js';
@@ -28,6 +28,7 @@ async function open(claimId: string, item: Item): Promise<Opened> {
 
 function Viewer(props: { readonly item: Item; readonly opened: Opened; readonly name: string }): React.JSX.Element {
   const { t } = useTranslation();
+  const saving = useSaving();
   const { item, opened, name } = props;
   const extension = item.mediaType.split('/')[1] ?? 'bin';
   if (!opened.isGenuine) {
@@ -48,9 +49,7 @@ function Viewer(props: { readonly item: Item; readonly opened: Opened; readonly 
       )}
       <div>
         <Button
-          component="a"
-          href={opened.url}
-          download={`evidence-${item.digest.slice(0, 8)}.${extension}`}
+          onClick={() => saving.downloadFrom(opened.url, `evidence-${item.digest.slice(0, 8)}.${extension}`)}
           variant="default"
           size="sm"
           leftSection={<Icon name="download" size={16} />}
@@ -58,6 +57,7 @@ function Viewer(props: { readonly item: Item; readonly opened: Opened; readonly 
           {t('evidence.save')}
         </Button>
       </div>
+      {saving.notice}
     </Stack>
   );
 }

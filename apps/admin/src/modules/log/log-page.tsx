@@ -2,7 +2,7 @@ import { Alert, Button, Collapse, Group, NativeSelect, NumberInput, SimpleGrid, 
 import { useDebouncedValue } from '@mantine/hooks';
 import { useInfiniteQuery, useMutation } from '@tanstack/react-query';
 import { ADMIN_API, type LogResponse, STATEMENT_SCHEMAS } from '@wardkeep/protocol/internal';
-import { EmptyState, ErrorNotice, Hint, Icon, Page, SectionCard, useFormat } from '@wardkeep/ui';
+import { EmptyState, ErrorNotice, Hint, Icon, Page, SectionCard, useFormat, useSaving } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useGuardianKeys } from '../../api/guardian-keys.js';
@@ -49,6 +49,7 @@ function Verdict({ verdict }: { readonly verdict: LogVerdict }): React.JSX.Eleme
 
 function LogVerification(): React.JSX.Element {
   const { t } = useTranslation();
+  const saving = useSaving();
   const format = useFormat();
   const card = useCard();
   const checkpoint = useAdminQuery('checkpoint');
@@ -74,15 +75,14 @@ function LogVerification(): React.JSX.Element {
           {t('log.verifyNow')}
         </Button>
         <Button
-          component="a"
-          href={ADMIN_API.exportLog.path}
-          download="wardkeep-log.ndjson"
+          onClick={() => saving.downloadFrom(ADMIN_API.exportLog.path, 'wardkeep-log.ndjson')}
           variant="default"
           leftSection={<Icon name="download" />}
         >
           {t('log.export')}
         </Button>
       </Group>
+      {saving.notice}
       {verify.isPending ? <Hint>{t('log.verifying', { count: done })}</Hint> : null}
       {verify.data === undefined ? null : <Verdict verdict={verify.data} />}
       <ErrorNotice error={verify.error} />

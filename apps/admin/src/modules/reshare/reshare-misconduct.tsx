@@ -1,6 +1,6 @@
 import { Alert, Button, Group, List, Stack, Text } from '@mantine/core';
 import type { ReshareView } from '@wardkeep/protocol/internal';
-import { Icon, saveFile, useFormat } from '@wardkeep/ui';
+import { Icon, useFormat, useSaving } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useNames } from './use-names.js';
 
@@ -11,6 +11,7 @@ interface Props {
 /** Proven misconduct, with the signed statements as a download. */
 export function ReshareMisconduct({ reshare }: Props): React.JSX.Element | null {
   const { t } = useTranslation();
+  const saving = useSaving();
   const format = useFormat();
   const namesOf = useNames(reshare);
   const { reshareId, misconduct } = reshare;
@@ -18,7 +19,8 @@ export function ReshareMisconduct({ reshare }: Props): React.JSX.Element | null 
   const names = namesOf([...new Set(misconduct.map(({ index }) => index))]);
   const save = (): void => {
     const proofs = misconduct.map((each) => ({ ...each, name: namesOf([each.index]).join() }));
-    saveFile('wardkeep-proof.json', 'application/json', `${JSON.stringify({ reshareId, proofs }, null, 2)}\n`);
+    const text = `${JSON.stringify({ reshareId, proofs }, null, 2)}\n`;
+    saving.download({ name: 'wardkeep-proof.json', type: 'application/json', content: text, text });
   };
   return (
     <Alert
@@ -41,6 +43,7 @@ export function ReshareMisconduct({ reshare }: Props): React.JSX.Element | null 
             {t('reshare.saveProof')}
           </Button>
         </Group>
+        {saving.notice}
       </Stack>
     </Alert>
   );

@@ -1,7 +1,7 @@
 import { Alert, Button, Checkbox, List, Stack } from '@mantine/core';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { shareFileRequest } from '@wardkeep/protocol/internal';
-import { ErrorNotice, Form, Icon, SectionCard } from '@wardkeep/ui';
+import { ErrorNotice, Form, Icon, SectionCard, useSaving } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStepUp } from '../auth/step-up.js';
@@ -13,19 +13,27 @@ const RULES = ['apart', 'reach', 'passphrase', 'old'] as const;
 
 export function MakeShareFile(): React.JSX.Element {
   const { t } = useTranslation();
+  const saving = useSaving();
   const queries = useQueryClient();
   const withProof = useStepUp();
   const keyProof = useKeyProof();
   const [passphrase, setPassphrase] = useState('');
   const [isOpen, setOpen] = useState(false);
   const [isWrong, setWrong] = useState(false);
+  const [isConfirmed, setConfirmed] = useState(false);
   const make = useMutation({
     mutationFn: async (wanted: string | null) => {
       const body = { passphrase: wanted, ...(await keyProof.prove()) };
-      await withProof(() => downloadShareFile(body));
+      const { name, content, confirm } = await withProof(() => downloadShareFile(body));
+      const onConfirmed = async (): Promise<void> => {
+        await confirm();
+        setConfirmed(true);
+        await queries.invalidateQueries({ queryKey: ['shareFiles'] });
+      };
+      setConfirmed(false);
+      saving.download({ name, type: 'application/octet-stream', content, isSecret: wanted === null, onConfirmed });
       keyProof.clear();
     },
-    onSuccess: () => queries.invalidateQueries({ queryKey: ['shareFiles'] }),
   });
   const submit = (): void => {
     const parsed = shareFileRequest.safeParse({ passphrase: isOpen ? null : passphrase });
@@ -60,7 +68,7 @@ export function MakeShareFile(): React.JSX.Element {
           ) : null}
           {keyProof.fields}
           <ErrorNotice error={make.error} />
-          {make.isSuccess ? (
+          {isConfirmed ? (
             <Alert color="green" icon={<Icon name="check" />} role="status">
               {t('shareFiles.made')}
             </Alert>
@@ -70,6 +78,7 @@ export function MakeShareFile(): React.JSX.Element {
               {t('shareFiles.save')}
             </Button>
           </div>
+          {saving.notice}
         </Stack>
       </Form>
     </SectionCard>

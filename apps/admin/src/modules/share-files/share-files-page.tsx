@@ -2,7 +2,7 @@ import { Alert, Button, Code, Group, List, Stack, Text } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
 import { encodeHex, sha256 } from '@wardkeep/crypto/internal';
 import { OPENER_FILES, type ShareFilesResponse } from '@wardkeep/protocol/internal';
-import { ErrorNotice, Icon, Page, saveFile, SectionCard } from '@wardkeep/ui';
+import { ErrorNotice, Icon, Page, SectionCard, useSaving } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useAdminQuery, useFederation } from '../../api/queries.js';
 import { send } from '../../api/request.js';
@@ -21,6 +21,7 @@ function RestoreCard({
   emergencyDigest,
 }: Pick<ShareFilesResponse, 'setup' | 'emergencyDigest'>): React.JSX.Element {
   const { t } = useTranslation();
+  const saving = useSaving();
   const values = { url: setup.publicUrl, port: setup.port, software: setup.software, archive: ARCHIVE };
   const steps = restoreSteps(setup).map(({ name, lines = [] }) => ({
     text: t(`shareFiles.steps.${name}`, values),
@@ -31,7 +32,8 @@ function RestoreCard({
     const numbered = steps.map(({ text, commands }, at) => `${String(at + 1)}. ${text}\n\n${commands}`.trim());
     const page = emergencyDigest === null ? [] : [t('shareFiles.emergencyKept', { digest: emergencyDigest })];
     const parts = [t('shareFiles.restoreTitle', values), inBrowser, ...numbered, t('shareFiles.afterRestore'), ...page];
-    saveFile('wardkeep-restore.txt', 'text/plain', `${parts.join('\n\n')}\n`);
+    const text = `${parts.join('\n\n')}\n`;
+    saving.download({ name: 'wardkeep-restore.txt', type: 'text/plain', content: text, text });
   };
   return (
     <SectionCard title={t('shareFiles.restore')} text={t('shareFiles.restoreText')}>
@@ -41,6 +43,7 @@ function RestoreCard({
             {t('shareFiles.restoreSave')}
           </Button>
         </div>
+        {saving.notice}
         <Text size="sm">{inBrowser}</Text>
         <List type="ordered" size="sm" spacing="sm" styles={{ itemWrapper: { display: 'block' } }}>
           {steps.map(({ text, commands }) => (
@@ -79,10 +82,11 @@ const EMERGENCY_FILES = [
 /** Saves the tools for offline recovery, to keep with the share file, and shows digests for a later integrity check. */
 function EmergencyCard(): React.JSX.Element {
   const { t } = useTranslation();
+  const saving = useSaving();
   const save = useMutation({
     mutationFn: async ({ route, name }: (typeof EMERGENCY_FILES)[number]) => {
       const content = new Uint8Array(await (await send(route)).arrayBuffer());
-      saveFile(name, 'application/octet-stream', content);
+      saving.download({ name, type: 'application/octet-stream', content });
       return encodeHex(sha256(content));
     },
   });
@@ -112,6 +116,7 @@ function EmergencyCard(): React.JSX.Element {
             </Button>
           ))}
         </Group>
+        {saving.notice}
       </Stack>
     </SectionCard>
   );

@@ -3,6 +3,7 @@ import { FOUNDING_EPOCH, type ShareFileHeader, shareFileNote, type ShareFileNote
 import { z } from 'zod';
 import type { Tx } from '../../platform/database/index.js';
 import { SettingsRepository } from '../../platform/settings/settings.repository.js';
+import { shareFileProblem } from './share-file-problems.js';
 
 export const noteOf = ({ createdAt, place }: ShareFileHeader, to: string | null): ShareFileNote => ({
   at: createdAt,
@@ -42,4 +43,17 @@ export async function findShareFileNote(
 ): Promise<ShareFileNote | null> {
   const text = await settings.find(name);
   return text === null ? null : shareFileNote.parse(JSON.parse(text));
+}
+
+const sentFile = z.object({ downloadId: z.string(), note: shareFileNote });
+
+/** Remembers a file that a browser has received. It counts only once confirmed, because the browser may drop it. */
+export const noteSentFile = (tx: Tx, sent: z.infer<typeof sentFile>): Promise<void> =>
+  SettingsRepository.saveIn(tx, 'share-file/sent', JSON.stringify(sent));
+
+/** @throws ProblemError DOWNLOAD_SUPERSEDED unless this is the latest file that a browser received */
+export async function getSentFile(settings: SettingsRepository, downloadId: string): Promise<ShareFileNote> {
+  const sent = sentFile.nullable().parse(JSON.parse((await settings.find('share-file/sent')) ?? 'null'));
+  if (sent?.downloadId === downloadId) return sent.note;
+  throw shareFileProblem('DOWNLOAD_SUPERSEDED', 'downloadId must name the latest download');
 }

@@ -20,7 +20,15 @@ import { BackupRepository } from '../backups/storage/backup.repository.js';
 import { KeyExportService } from '../seal/key-export.service.js';
 import { describeSetup } from './node-setup.js';
 import { SHARE_FILE_HEADER, ShareFileWriterService } from './share-file-writer.service.js';
-import { findShareFileNote, noteDownload, noteLatestFile, noteOf, noteShareFile } from './share-file-note.js';
+import {
+  findShareFileNote,
+  noteDownload,
+  noteLatestFile,
+  noteOf,
+  noteShareFile,
+  getSentFile,
+  noteSentFile,
+} from './share-file-note.js';
 import { ShareScheduleWorker } from './share-schedule.worker.js';
 
 const findInstalled = (path: string): Promise<Buffer | null> => readFile(path).catch(() => null);
@@ -104,9 +112,17 @@ export class ShareFilesController {
     if (!(await streamResponse(response, bytes))) return;
     // The console is on this machine, so its file is no download. The `backup` command reports where it saved the file.
     const record = operator.via === 'console' ? noteLatestFile : noteDownload;
+    const { downloadId } = body;
+    const note = noteOf(header, null);
     // Recorded before the response ends, so that a client with the complete file also sees the updated status.
-    await this.db.write((tx) => record(tx, noteOf(header, null)));
+    await this.db.write((tx) => (downloadId === undefined ? record(tx, note) : noteSentFile(tx, { downloadId, note })));
     response.end();
+  }
+
+  @Route(ADMIN_API.confirmShareFile)
+  async confirm(@Body() { downloadId }: { readonly downloadId: string }): Promise<void> {
+    const note = await getSentFile(this.settings, downloadId);
+    await this.db.write((tx) => noteDownload(tx, note));
   }
 
   /** Records a file that the `backup` command wrote. Only the node may write to its SQLite database. */

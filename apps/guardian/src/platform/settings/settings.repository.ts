@@ -100,6 +100,8 @@ export type SettingName =
   | 'share-file'
   /** The same for the last complete download. */
   | 'share-file/download'
+  /** The last download that waits for the operator's confirmation, or has had it. */
+  | 'share-file/sent'
   /** The epoch of the last share file that an operator made or restored from. */
   | 'share-file-kept'
   /** How often share files are made, where they go, and their passphrase. */

@@ -2,8 +2,8 @@ import { Button, Stack, Text } from '@mantine/core';
 import type { ClaimStatusReport } from '@wardkeep/client/internal';
 import type { FederationView } from '@wardkeep/client/browser';
 import type { BackupSecret } from '@wardkeep/protocol/internal';
-import { Hint, Icon, LeaveQuestion, Page, saveFile, SectionCard, useFormat } from '@wardkeep/ui';
-import { type ReactNode, useState } from 'react';
+import { Hint, Icon, LeaveQuestion, Page, SectionCard, useFormat, useSaving } from '@wardkeep/ui';
+import { type ReactNode, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { asText, SecretCard, useWipeOnUnmount } from '../../recovery/secret-card.js';
@@ -29,6 +29,7 @@ function Message({
   readonly onKept: () => void;
 }): React.JSX.Element {
   const { t } = useTranslation();
+  const saving = useSaving();
   const [text] = useState(() => asText(secret) ?? '');
   return (
     <SectionCard title={secret.label === '' ? t('left.message') : secret.label}>
@@ -40,13 +41,14 @@ function Message({
           variant="light"
           leftSection={<Icon name="download" />}
           onClick={() => {
-            saveFile(`${secret.label === '' ? t('left.message') : secret.label}.txt`, 'text/plain', text);
-            onKept();
+            const name = `${secret.label === '' ? t('left.message') : secret.label}.txt`;
+            saving.download({ name, type: 'text/plain', content: text, text, isSecret: true, onConfirmed: onKept });
           }}
         >
           {t('left.save')}
         </Button>
       </div>
+      {saving.notice}
     </SectionCard>
   );
 }
@@ -82,7 +84,9 @@ interface ReceiptProps {
 /** A printable record for the estate: who received what, and who approved. It contains no secret. */
 function Receipt({ opened, federation, report }: ReceiptProps): React.JSX.Element {
   const { t } = useTranslation();
+  const saving = useSaving();
   const format = useFormat();
+  const facts = useRef<HTMLDivElement>(null);
   const { sent, approvals, words } = report;
   const names = federation.guardians.filter(({ index }) => approvals.some((each) => each === index));
   const lines = opened.map(({ manifestId, secrets, createdAt, openedAt }) => (
@@ -99,24 +103,27 @@ function Receipt({ opened, federation, report }: ReceiptProps): React.JSX.Elemen
       <summary>{t('left.receipt')}</summary>
       <Stack gap="md">
         <Text size="sm">{t('left.receiptText')}</Text>
-        <Facts
-          facts={[
-            [t('left.of'), sent?.display ?? ''],
-            [t('left.to'), sent?.heir?.display ?? ''],
-            [t('left.what'), lines],
-            [t('left.approvedBy'), format.list(names.map(({ name }) => name))],
-            [t('left.federation'), federation.name],
-            [t('heirs.words'), words.join(' ')],
-          ]}
-        />
+        <div ref={facts}>
+          <Facts
+            facts={[
+              [t('left.of'), sent?.display ?? ''],
+              [t('left.to'), sent?.heir?.display ?? ''],
+              [t('left.what'), lines],
+              [t('left.approvedBy'), format.list(names.map(({ name }) => name))],
+              [t('left.federation'), federation.name],
+              [t('heirs.words'), words.join(' ')],
+            ]}
+          />
+        </div>
         <Button
           className="ward-no-print"
           variant="default"
           leftSection={<Icon name="print" />}
-          onClick={() => window.print()}
+          onClick={() => saving.print(facts.current?.innerText)}
         >
           {t('left.print')}
         </Button>
+        {saving.notice}
       </Stack>
     </details>
   );

@@ -1,6 +1,6 @@
 import { Button, Group, Text } from '@mantine/core';
 import type { BackupOverview } from '@wardkeep/client/browser';
-import { Icon, Page, saveFile, SectionCard } from '@wardkeep/ui';
+import { Icon, Page, SectionCard, useSaving } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { CheckInButton } from '../../backups/check-in-button.js';
@@ -14,6 +14,7 @@ const DAY_MS = 86_400_000;
 /** Saves a recurring calendar reminder, because owners rarely open the portal unprompted. */
 function CalendarButton({ backup }: { readonly backup: Pick<BackupOverview, 'heirs'> }): React.JSX.Element {
   const { t } = useTranslation('later');
+  const saving = useSaving();
   const save = async (): Promise<void> => {
     const { calendarFile } = await import('@wardkeep/ui/calendar');
     const everyDays = reviewDays(backup);
@@ -24,12 +25,15 @@ function CalendarButton({ backup }: { readonly backup: Pick<BackupOverview, 'hei
       minutes: 5,
       everyDays,
     };
-    saveFile('wardkeep.ics', 'text/calendar', calendarFile(entry));
+    saving.download({ name: 'wardkeep.ics', type: 'text/calendar', content: calendarFile(entry) });
   };
   return (
-    <Button variant="default" leftSection={<Icon name="download" />} onClick={() => void save()}>
-      {t('family.calendar.save')}
-    </Button>
+    <>
+      <Button variant="default" leftSection={<Icon name="download" />} onClick={() => void save()}>
+        {t('family.calendar.save')}
+      </Button>
+      {saving.notice}
+    </>
   );
 }
 

@@ -10,6 +10,7 @@ import { FOUNDING_EPOCH } from '../../membership/config.js';
 /** Anyone with the file could guess a shorter passphrase, however slow each guess is. */
 const MIN_PASSPHRASE_LENGTH = 12;
 const passphraseField = newPassphraseField(MIN_PASSPHRASE_LENGTH, 1000);
+const downloadIdField = z.string().min(1).max(64);
 
 /** POST /admin/v1/share-file: creates a share file and returns it as the response body. */
 export const shareFileRequest = z.strictObject({
@@ -19,8 +20,13 @@ export const shareFileRequest = z.strictObject({
   present: keySecrets.optional(),
   /** A response to POST /admin/v1/step-up/options. */
   passkey: passkeyProof.optional(),
+  /** A random id. With one, the file counts as kept only after PUT /admin/v1/share-file/kept. */
+  downloadId: downloadIdField.optional(),
 });
 export type ShareFileRequest = z.infer<typeof shareFileRequest>;
+
+/** PUT /admin/v1/share-file/kept: the operator confirms having the downloaded file. */
+export const confirmShareFileRequest = z.strictObject({ downloadId: downloadIdField });
 
 const schedule = {
   /** Absolute path of an existing folder on the node's machine. */

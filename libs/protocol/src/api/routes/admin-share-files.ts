@@ -1,6 +1,12 @@
 /** Admin routes for share files and the tools that open them. */
 import { copiesRequest, copiesResponse, copyHeadResponse, drillRequest, storageCheckRequest } from '../admin/copies.js';
-import { shareFileNote, shareFileRequest, shareFilesResponse, shareScheduleRequest } from '../admin/share-files.js';
+import {
+  shareFileNote,
+  shareFileRequest,
+  shareFilesResponse,
+  shareScheduleRequest,
+  confirmShareFileRequest,
+} from '../admin/share-files.js';
 import { deleteOldFilesRequest, survivalResponse } from '../admin/survival.js';
 import { ADMIN, CONSOLE, VIEWER } from './access.js';
 import type { RouteTable } from './declaration.js';
@@ -22,6 +28,14 @@ export const ADMIN_SHARE_FILES_API = {
     body: shareFileRequest,
     mediaTypes: ['application/octet-stream'],
     responseNote: 'The share file, streamed as an attachment. Its name and header are in `wardkeep-share-file`.',
+  },
+  confirmShareFile: {
+    method: 'PUT',
+    path: '/admin/v1/share-file/kept',
+    summary: 'Confirm that a downloaded share file was saved',
+    access: ADMIN,
+    stepUp: false,
+    body: confirmShareFileRequest,
   },
   recordShareFile: {
     method: 'PUT',

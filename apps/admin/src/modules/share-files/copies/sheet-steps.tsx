@@ -1,6 +1,6 @@
 import { Button, Text } from '@mantine/core';
 import type { RescueSheet } from '@wardkeep/protocol/internal';
-import { Hint, Icon, RescueSheetInput } from '@wardkeep/ui';
+import { Hint, Icon, RescueSheetInput, useSaving } from '@wardkeep/ui';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { PrintedSheet } from './printed-sheet.js';
@@ -31,13 +31,15 @@ export function PrintStep(props: {
   readonly onPrinted: () => void;
 }): React.JSX.Element {
   const { t } = useTranslation();
+  const saving = useSaving();
   return (
     <>
       <StepCard step="print">
         <Text>{t('copies.print.text')}</Text>
-        <Button leftSection={<Icon name="print" />} onClick={() => window.print()}>
+        <Button leftSection={<Icon name="print" />} onClick={() => saving.print()}>
           {t('common.print')}
         </Button>
+        {saving.notice}
         <Hint>{t('copies.print.byHand')}</Hint>
         <Button variant="default" onClick={props.onPrinted}>
           {t('copies.print.done')}

@@ -23,10 +23,13 @@ let [ada, ben] = [] as unknown as [FederationNode, FederationNode];
 
 const warningOf = async (node: FederationNode) => (await node.get(StorageCheckService).observe())['stale-share-file'];
 
-async function download(): Promise<void> {
+async function download(downloadId?: string): Promise<void> {
   const { token } = (await ada.call('admin', 'POST', '/admin/v1/login', { body: LOGIN })).body;
   await ada.call('admin', 'POST', '/admin/v1/step-up', { token, body: { password: LOGIN.password } });
-  const response = await ada.call('admin', 'POST', '/admin/v1/share-file', { token, body: { passphrase: null } });
+  const response = await ada.call('admin', 'POST', '/admin/v1/share-file', {
+    token,
+    body: { passphrase: null, downloadId },
+  });
   expect(response.status).toBe(200);
 }
 
@@ -108,5 +111,18 @@ describe('when the only download predates every backup', () => {
     } as const;
     await ada.get(StatementService).accept({ text: signStatement(body, backup.ownerKey).text }, 'client');
     expect((await warningOf(ada))?.detail).toContain('lacks later changes');
+  });
+
+  it('counts a browser’s download only once the operator has confirmed that very file', async () => {
+    const confirm = (downloadId: string) =>
+      ada.call('console', 'PUT', '/admin/v1/share-file/kept', { body: { downloadId } });
+    const refusal = { status: 409, body: { code: 'DOWNLOAD_SUPERSEDED' } };
+    expect(await confirm('first')).toMatchObject(refusal);
+    await download('first');
+    await download('second');
+    expect(await confirm('first')).toMatchObject(refusal);
+    expect((await warningOf(ada))?.detail).toContain('lacks later changes');
+    expect([(await confirm('second')).status, (await confirm('second')).status]).toEqual([204, 204]);
+    expect(await warningOf(ada)).toBeNull();
   });
 });
