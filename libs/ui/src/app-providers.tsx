@@ -10,8 +10,11 @@ import type { ReactNode } from 'react';
 import { I18nextProvider } from 'react-i18next';
 // Must register its listener before the router does.
 import './leave/history-moves.js';
+import { allowPageTranslation } from './text/page-translation.js';
 import './theme/base.css';
 import { cssVariables, theme } from './theme/theme.js';
+
+allowPageTranslation();
 
 /** The nonce that the node put into `<meta name="csp-nonce">`; empty if the page has no CSP. */
 function styleNonce(): string {
