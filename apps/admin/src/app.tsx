@@ -1,10 +1,12 @@
 import { Center, Modal } from '@mantine/core';
 import { useQueryClient } from '@tanstack/react-query';
-import { errorCode, ErrorNotice } from '@wardkeep/ui';
-import { lazy, Suspense, useState } from 'react';
+import { ErrorNotice, Boundary } from '@wardkeep/ui';
+import { lazy, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Navigate, Route, Routes } from 'react-router';
+import { Navigate, Route, Routes, useLocation } from 'react-router';
 import { useAdminQuery, useConditions, useFederation, useIsFirstRun, useMe } from './api/queries.js';
+import { isUnreachable } from './api/request.js';
+import { useRefusal } from './api/use-refusal.js';
 import { OldPasskeys } from './modules/auth/old-passkeys.js';
 import { SignInForm } from './modules/auth/sign-in-form.js';
 import { SignInPage } from './modules/auth/sign-in-page.js';
@@ -64,8 +66,9 @@ function Start(): React.JSX.Element {
 }
 
 function Screens({ onRestore }: { readonly onRestore: (code: string) => void }): React.JSX.Element {
+  const { pathname } = useLocation();
   return (
-    <Suspense fallback={<Waiting />}>
+    <Boundary fallback={<Waiting />} resetKey={pathname}>
       <Routes>
         <Route path="/" element={<Start />} />
         <Route path="/cases" element={<InboxPage />} />
@@ -94,7 +97,7 @@ function Screens({ onRestore }: { readonly onRestore: (code: string) => void }):
         <Route path="/node-key" element={<NodeKeyPage />} />
         <Route path="*" element={<Navigate replace to="/" />} />
       </Routes>
-    </Suspense>
+    </Boundary>
   );
 }
 
@@ -118,8 +121,9 @@ function SignInAgain(): React.JSX.Element {
 /** Shows the unseal page, first-run setup, sign-in or the console, depending on the state of node and session. */
 export function App(): React.JSX.Element {
   const me = useMe();
-  const isSealed = errorCode(me.error) === 'SEALED';
-  const isOut = errorCode(me.error) === 'UNAUTHENTICATED';
+  const refusal = useRefusal(me);
+  const isSealed = refusal === 'SEALED';
+  const isOut = refusal === 'UNAUTHENTICATED';
   const setup = useAdminQuery('setup', { isWanted: isOut && me.data === undefined });
   const queries = useQueryClient();
   const [restoreCode, setRestoreCode] = useState<string | null>(null);
@@ -133,9 +137,9 @@ export function App(): React.JSX.Element {
     };
     return (
       <OutsideFrame>
-        <Suspense fallback={<Waiting />}>
+        <Boundary fallback={<Waiting />}>
           <RestorePage code={restoreCode} onLeave={leave} />
-        </Suspense>
+        </Boundary>
       </OutsideFrame>
     );
   }
@@ -151,16 +155,23 @@ export function App(): React.JSX.Element {
     );
   }
   if (me.isPending || (isOut && setup.isPending)) return <Waiting />;
+  if (isOut && setup.isLoadingError && isUnreachable(setup.error)) {
+    return (
+      <OutsideFrame>
+        <ErrorNotice error={setup.error} />
+      </OutsideFrame>
+    );
+  }
   return (
     <OutsideFrame>
-      <Suspense fallback={<Waiting />}>
+      <Boundary fallback={<Waiting />}>
         {isSealed ? <UnsealPage /> : null}
         {isOut || isSealed ? null : <ErrorNotice error={me.error} />}
         {isOut && setup.data?.needsOperator === true ? (
           <SetupPage setup={setup.data} code={keptCode} onRestore={() => setRestoreCode('')} />
         ) : null}
         {isOut && setup.data?.needsOperator !== true ? <SignInPage nodeName={setup.data?.nodeName ?? ''} /> : null}
-      </Suspense>
+      </Boundary>
     </OutsideFrame>
   );
 }

@@ -1,9 +1,9 @@
-import { MutationCache, QueryCache, QueryClient } from '@tanstack/react-query';
-import { AppProviders, errorCode, mergeMessages, startMessages, type MessageFile } from '@wardkeep/ui';
+import { MutationCache, QueryCache, type QueryClient } from '@tanstack/react-query';
+import { AppProviders, createQueries, errorCode, mergeMessages, startMessages, type MessageFile } from '@wardkeep/ui';
 import { createRoot } from 'react-dom/client';
 import { HashRouter } from 'react-router';
 import { watchActivity } from './api/activity.js';
-import { ApiError } from './api/request.js';
+import { isUnreachable } from './api/request.js';
 import { App } from './app.js';
 import cases from './messages/cases.en.json';
 import copies from './messages/copies.en.json';
@@ -13,7 +13,7 @@ import survival from './messages/survival.en.json';
 import './admin.css';
 
 function isWorthRetrying(failures: number, error: unknown): boolean {
-  return error instanceof ApiError && error.code === 'UNREACHABLE' && failures < 3;
+  return isUnreachable(error) && failures < 3;
 }
 
 /** Refetches `me` after a SEALED or UNAUTHENTICATED error, so that the app shows the unseal or sign-in form. */
@@ -21,7 +21,7 @@ function noticeEnd(error: unknown): void {
   if (['SEALED', 'UNAUTHENTICATED'].includes(errorCode(error))) void queries.invalidateQueries({ queryKey: ['me'] });
 }
 
-const queries: QueryClient = new QueryClient({
+const queries: QueryClient = createQueries({
   queryCache: new QueryCache({
     onError: (error, query) => {
       if (query.queryKey[0] !== 'me') noticeEnd(error);

@@ -1,6 +1,5 @@
 import '@wardkeep/client/browser/no-eval';
-import { QueryClient } from '@tanstack/react-query';
-import { AppProviders, startMessages } from '@wardkeep/ui';
+import { AppProviders, createQueries, startMessages } from '@wardkeep/ui';
 import { createRoot } from 'react-dom/client';
 import { HashRouter } from 'react-router';
 import './links/opened-link.js';
@@ -8,8 +7,7 @@ import { App } from './app.js';
 import { en, es, later } from './messages/index.js';
 import './portal.css';
 
-/** No automatic retries: every error message tells the user what to do. */
-const queries = new QueryClient({ defaultOptions: { queries: { retry: false, networkMode: 'always' } } });
+const queries = createQueries();
 
 const root = document.getElementById('root');
 if (root !== null) {

@@ -1,5 +1,6 @@
 /** Components, theme and translations shared by the web apps. */
 export { AppProviders } from './app-providers.js';
+export { Boundary } from './feedback/boundary.js';
 export { EmptyState } from './feedback/empty-state.js';
 export { errorCode, errorDetail } from './feedback/error-code.js';
 export { ErrorNotice } from './feedback/error-notice.js';
@@ -9,6 +10,7 @@ export { QrCode } from './qr/qr-code.js';
 export { QrReader } from './qr/qr-reader.js';
 export { QrScanner } from './qr/qr-scanner.js';
 export { RescueSheetInput } from './qr/rescue-sheet-input.js';
+export { createQueries } from './queries/create-queries.js';
 export { ConfirmByHold } from './components/confirm-by-hold.js';
 export { CopyText } from './components/copy-text.js';
 export { Countdown } from './components/countdown.js';
@@ -25,4 +27,5 @@ export { BirthDateInput } from './text/birth-date-input.js';
 export { useFormat } from './text/format.js';
 export { type Language, LANGUAGES, mergeMessages, type MessageFile, startMessages } from './text/language.js';
 export { LanguageSwitch } from './text/language-switch.js';
+export { Verbatim } from './text/verbatim.js';
 export { ColorSchemeSwitch } from './theme/color-scheme-switch.js';

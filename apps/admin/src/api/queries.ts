@@ -12,7 +12,7 @@ import type {
   PathValues,
   RequestArguments,
 } from '@wardkeep/protocol/internal';
-import { callUntyped } from './request.js';
+import { callUntyped, isUnreachable } from './request.js';
 
 /** The routes whose responses can be cached. `events.ts` invalidates them by route name. */
 type CachedRoute = { [Name in AdminRoute]: AdminApi[Name]['method'] extends 'GET' ? Name : never }[AdminRoute];
@@ -43,8 +43,9 @@ export const useMe = (): UseQueryResult<MeResponse> => useAdminQuery('me');
 /** Whether this operator has the wizard to finish; undefined until that is known. */
 export function useIsFirstRun(): boolean | undefined {
   const isAdmin = useMe().data?.role === 'admin';
-  const { data, isPending } = useAdminQuery('firstRun');
-  return isPending ? undefined : isAdmin && (data?.step ?? null) !== null;
+  const { data, error, isPending } = useAdminQuery('firstRun');
+  if (isPending || (data === undefined && isUnreachable(error))) return undefined;
+  return isAdmin && (data?.step ?? null) !== null;
 }
 export const useCard = (): UseQueryResult<CardResponse> => useAdminQuery('card');
 export const useFederation = (everyMs?: number): UseQueryResult<FederationStatus> =>

@@ -18,6 +18,12 @@ describe("when a page calls its node's API", () => {
     await expect(call('me')).rejects.toMatchObject({ code: 'UNREACHABLE', status: 502 });
   });
 
+  it('throws UNREACHABLE when the connection breaks during the response', async () => {
+    const body = new ReadableStream({ pull: (stream) => stream.error(new TypeError('terminated')) });
+    mockFetch(async () => new Response(body));
+    await expect(call('me')).rejects.toMatchObject({ code: 'UNREACHABLE', status: 200 });
+  });
+
   it('throws ANSWER_MALFORMED when the response does not match the schema', async () => {
     mockFetch(async () => Response.json({ name: 1 }));
     await expect(call('me')).rejects.toMatchObject({ code: 'ANSWER_MALFORMED' });

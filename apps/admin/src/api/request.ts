@@ -46,6 +46,8 @@ export class ApiError extends Error {
   }
 }
 
+export const isUnreachable = (error: unknown): boolean => error instanceof ApiError && error.code === 'UNREACHABLE';
+
 const problemSchema = z.looseObject({
   code: z.string(),
   detail: z.string().optional(),
@@ -101,7 +103,12 @@ export async function callUntyped<Name extends AdminRoute>(
 ): Promise<AdminResponse<Name>> {
   const response = await sendUntyped(route, options);
   const { response: schema = z.null() }: RouteDeclaration = ADMIN_API[route];
-  const parsed = schema.safeParse(await response.json().catch(() => null));
+  const body: unknown = await response.json().catch((cause: unknown) => {
+    // Safari's error for text that is not JSON has this name, but another class.
+    if (cause instanceof Error && cause.name === 'SyntaxError') return null;
+    throw new ApiError('UNREACHABLE', response.status, 'the response broke off');
+  });
+  const parsed = schema.safeParse(body);
   if (!parsed.success) {
     const issue = parsed.error.issues[0];
     throw new ApiError('ANSWER_MALFORMED', response.status, `${issue?.path.join('.') ?? ''} ${issue?.message ?? ''}`);

@@ -1,4 +1,5 @@
 import { ActionIcon, Alert, Menu, Text } from '@mantine/core';
+import { notifications } from '@mantine/notifications';
 import { useQueryClient } from '@tanstack/react-query';
 import type { MeResponse } from '@wardkeep/protocol/internal';
 import { ColorSchemeSwitch, Icon, LanguageSwitch } from '@wardkeep/ui';
@@ -7,7 +8,7 @@ import { useTranslation } from 'react-i18next';
 import { Link, useLocation } from 'react-router';
 import { useLiveUpdates } from '../api/events.js';
 import { useAdminQuery, useCard, useMe } from '../api/queries.js';
-import { send } from '../api/request.js';
+import { isUnreachable, send } from '../api/request.js';
 import { RollbackBanner } from '../modules/federation/rollback-notice.js';
 import { ReshareBanner } from '../modules/reshare/reshare-notices.js';
 import { isSetUp } from '../modules/share-files/copies/copy-state.js';
@@ -37,7 +38,12 @@ function AccountMenu({ me }: { readonly me: MeResponse }): React.JSX.Element {
   const { t } = useTranslation();
   const queries = useQueryClient();
   const leave = async (): Promise<void> => {
-    await send('logOut').catch(() => undefined);
+    // After any other error, the reloaded page shows whether the session has ended.
+    if (await send('logOut').then(() => false, isUnreachable)) {
+      const closeButtonProps = { 'aria-label': t('common.close') };
+      notifications.show({ message: t('shell.notLoggedOut'), color: 'red', autoClose: false, closeButtonProps });
+      return;
+    }
     queries.clear();
     window.location.reload();
   };

@@ -13,8 +13,10 @@ import { useCallback } from 'react';
 import { useLocation } from 'react-router';
 import { portalClient } from '../device/client.js';
 import { renewPushAfterCheckUp } from '../offline-copy/push-query.js';
+import { keepWarnings } from './keep-warnings.js';
 
 const FRESH_MS = 60_000;
+const UNHEARD_MS = 15_000;
 
 interface CheckUp {
   readonly checkUp: UseQueryResult<CheckUpResult>;
@@ -28,15 +30,16 @@ const checkUpQuery = (queries: QueryClient, federationId: FederationView['federa
   queryOptions({
     queryKey: ['check-up', federationId, page],
     // Not aborted when the page is left, or a change of guardians could be stored but never reported.
-    queryFn: async () => {
+    queryFn: async ({ queryKey }) => {
       const found = await portalClient().checkUp(federationId);
       if (found.moved !== null) queries.setQueryData(['moved', federationId], found.moved);
       renewPushAfterCheckUp(queries, found.moved !== null);
-      return found;
+      return keepWarnings(queries.getQueryData<CheckUpResult>(queryKey), found);
     },
     gcTime: 0,
     staleTime: FRESH_MS,
-    refetchInterval: FRESH_MS,
+    refetchInterval: ({ state }) => (state.data?.isHeard === true ? FRESH_MS : UNHEARD_MS),
+    refetchOnReconnect: 'always',
   });
 
 /** Each backup's health, from this page's check-ups. Makes no request of its own unless `asks`. */

@@ -2,6 +2,7 @@ import type { BrowserClient, CallOptions } from '@wardkeep/client/browser';
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { portalClient } from './client.js';
 import { advance, NO_PROGRESS, type Progress } from './progress.js';
+import { trackTask } from './running-tasks.js';
 
 interface Task {
   readonly isRunning: boolean;
@@ -28,10 +29,11 @@ export function useTask(): Task {
     setError(null);
     setProgress(NO_PROGRESS);
     try {
-      await work(portalClient(), {
+      const task = work(portalClient(), {
         signal: controller.signal,
         onProgress: (event) => setProgress((before) => advance(before, event)),
       });
+      await trackTask(task);
     } catch (thrown) {
       if (!controller.signal.aborted) setError(thrown);
     } finally {

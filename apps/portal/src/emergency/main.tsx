@@ -1,7 +1,6 @@
 import '@wardkeep/client/browser/no-eval';
 import { Box } from '@mantine/core';
-import { QueryClient } from '@tanstack/react-query';
-import { AppProviders, LanguageSwitch, startMessages } from '@wardkeep/ui';
+import { AppProviders, LanguageSwitch, startMessages, createQueries } from '@wardkeep/ui';
 import { createRoot } from 'react-dom/client';
 import { HashRouter } from 'react-router';
 import { en, es, later } from '../messages/index.js';
@@ -22,7 +21,7 @@ if (root !== null) {
     },
   });
   createRoot(root).render(
-    <AppProviders messages={messages} queries={new QueryClient()}>
+    <AppProviders messages={messages} queries={createQueries()}>
       <HashRouter>
         <main className="portal-main">
           <Box mb="md">

@@ -16,9 +16,9 @@ async function send(path: string, token: string): Promise<PauseResponse> {
 function PauseForm({ token }: { readonly token: string }): React.JSX.Element {
   const { t } = useTranslation('later');
   const format = useFormat();
-  const status = useQuery({ queryKey: ['pause', token], queryFn: () => send(PAUSE_STATUS_PATH, token), retry: false });
+  const status = useQuery({ queryKey: ['pause', token], queryFn: () => send(PAUSE_STATUS_PATH, token) });
   const pause = useMutation({ mutationFn: () => send(PAUSE_PATH, token) });
-  if (status.isPending) return <Waiting />;
+  if (!status.isFetched) return <Waiting />;
   const { page, until = null } = pause.data ?? status.data ?? {};
   const button = page === undefined ? t('pause.title') : page.button;
   return (

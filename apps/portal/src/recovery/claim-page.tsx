@@ -2,7 +2,7 @@ import { Button, Stack, Text } from '@mantine/core';
 import type { ClaimStatusReport } from '@wardkeep/client/internal';
 import type { ClaimOverview, FederationView } from '@wardkeep/client/browser';
 import { parseClaimContact } from '@wardkeep/protocol/internal';
-import { Countdown, Hint, Icon, Page, useFormat } from '@wardkeep/ui';
+import { Countdown, Hint, Icon, Page, useFormat, Verbatim } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, Navigate, useParams } from 'react-router';
@@ -56,7 +56,9 @@ function StoryDetails({ claim, federation, report }: StoryDetailsProps): React.J
       <ol className="portal-rows">
         {claimTimeline(claim, report).map((step, at) => (
           <li key={at}>
-            <span>{words(step)}</span>
+            <span>
+              <Verbatim part={claim.words.join(' ')} sentence={words(step)} />
+            </span>
             {step.at === null ? null : (
               <Text component="span" size="sm" c="dimmed">
                 {format.time(step.at)}

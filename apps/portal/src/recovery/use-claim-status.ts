@@ -2,20 +2,41 @@ import { useQuery, type UseQueryResult } from '@tanstack/react-query';
 import type { ClaimStatusReport } from '@wardkeep/client/internal';
 import { useCallback } from 'react';
 import { portalClient } from '../device/client.js';
+import { askBetweenTasks } from '../device/running-tasks.js';
+import { isPartialReport, PartialReportError, type PolledReport } from './partial-report.js';
 
-export const POLL_MS = 10_000;
+const POLL_MS = 10_000;
+
+/** Polls a report that decides which screen is shown. Lost responses never change it, and neither does a poll during a task. */
+export function usePolledReport<Report extends PolledReport>(
+  queryKey: readonly string[],
+  ask: (signal: AbortSignal) => Promise<Report>,
+  isAsked: boolean,
+): UseQueryResult<Report> {
+  return useQuery({
+    queryKey,
+    queryFn: async ({ client, signal }) => {
+      const shown = client.getQueryData<Report>(queryKey);
+      if (shown === undefined) return ask(signal);
+      const latest = await askBetweenTasks(() => ask(signal));
+      if (isPartialReport(shown, latest)) throw new PartialReportError();
+      return latest;
+    },
+    enabled: isAsked,
+    refetchInterval: POLL_MS,
+  });
+}
 
 /** Polls a claim's status while `isAsked` is true. */
 export function useClaimStatus(
   claimId: string,
   isAsked: boolean,
 ): { readonly status: UseQueryResult<ClaimStatusReport>; readonly refresh: () => void } {
-  const status = useQuery({
-    queryKey: ['claim', claimId],
-    queryFn: ({ signal }) => portalClient().claimStatus(claimId, { signal }),
-    enabled: isAsked,
-    refetchInterval: POLL_MS,
-  });
+  const status = usePolledReport(
+    ['claim', claimId],
+    (signal) => portalClient().claimStatus(claimId, { signal }),
+    isAsked,
+  );
   const { refetch } = status;
   return { status, refresh: useCallback(() => void refetch(), [refetch]) };
 }

@@ -2,7 +2,7 @@ import { Progress, Stack, Text } from '@mantine/core';
 import type { ClaimSummary, GuardianDecision } from '@wardkeep/client/internal';
 import type { FederationView } from '@wardkeep/client/browser';
 import { codeLink, encodeClaimCode } from '@wardkeep/protocol/internal';
-import { Hint, Icon, type IconName, PublicWords, QrCode, SectionCard } from '@wardkeep/ui';
+import { Hint, Icon, type IconName, PublicWords, QrCode, SectionCard, Verbatim } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Contact } from '../backups/enrolment/federation-check.js';
 import { portalUrl } from '../links/portal-url.js';
@@ -79,7 +79,9 @@ export function VoteProgress({ claimId, words, federation, report }: VoteProgres
         <div>
           <details className="ward-details">
             <summary>{t('votes.sayTitle')}</summary>
-            <Text>{t('votes.say', { words: words.join(' ') })}</Text>
+            <Text>
+              <Verbatim part={words.join(' ')} sentence={t('votes.say', { words: words.join(' ') })} />
+            </Text>
           </details>
           <details className="ward-details">
             <summary>{t('votes.scan')}</summary>

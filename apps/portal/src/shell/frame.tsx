@@ -1,5 +1,5 @@
-import { ColorSchemeSwitch, Icon, LanguageSwitch } from '@wardkeep/ui';
-import { lazy, type ReactNode, Suspense, useEffect } from 'react';
+import { ColorSchemeSwitch, Icon, LanguageSwitch, Boundary } from '@wardkeep/ui';
+import { lazy, type ReactNode, useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, useLocation } from 'react-router';
 import { isInstalled, isKept } from './installed.js';
@@ -33,11 +33,11 @@ export function Frame({ children }: { readonly children: ReactNode }): React.JSX
       </header>
       <main className="portal-main" id="content">
         {isKept || isInstalled ? (
-          <Suspense>
+          <Boundary>
             <Kept part="notice" />
-          </Suspense>
+          </Boundary>
         ) : null}
-        {children}
+        <Boundary resetKey={place}>{children}</Boundary>
       </main>
     </>
   );

@@ -1,8 +1,8 @@
 import { Alert, Stack, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import { requestPersistence } from '@wardkeep/client/browser';
-import { Icon } from '@wardkeep/ui';
-import { lazy, Suspense, useState } from 'react';
+import { Icon, Boundary } from '@wardkeep/ui';
+import { lazy, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useOverview } from '../device/use-overview.js';
 import { isInstalled } from './installed.js';
@@ -61,9 +61,9 @@ export function StorageWarning(): React.JSX.Element | null {
           <Stack gap="sm">
             <Text size="sm">{t('storage.saveText')}</Text>
             {isIos(navigator) && !isInstalled ? <Text size="sm">{t('storage.thenInstall')}</Text> : null}
-            <Suspense>
+            <Boundary>
               <KeyFileForm />
-            </Suspense>
+            </Boundary>
           </Stack>
         ) : null}
       </details>

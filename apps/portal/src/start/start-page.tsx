@@ -1,6 +1,6 @@
 import { Anchor, Stack, Text } from '@mantine/core';
-import { ErrorNotice, Page, useFormat, useNow } from '@wardkeep/ui';
-import { lazy, Suspense, useEffect, useState } from 'react';
+import { ErrorNotice, Page, useFormat, useNow, Boundary } from '@wardkeep/ui';
+import { lazy, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { useOverview } from '../device/use-overview.js';
@@ -36,9 +36,9 @@ export function StartPage(): React.JSX.Element {
     <Page title={t('start.title')} text={t('start.text')}>
       <ErrorNotice error={overview.error} />
       {overview.data === undefined || backups.length + overview.data.enrolments.length === 0 ? null : (
-        <Suspense>
+        <Boundary>
           <DeviceAlerts overview={overview.data} />
-        </Suspense>
+        </Boundary>
       )}
       {steps.length === 0 ? null : (
         <section aria-label={t('start.goOn')}>
@@ -60,9 +60,9 @@ export function StartPage(): React.JSX.Element {
         </section>
       )}
       {backups.length + claims.length + joins.length === 0 ? null : (
-        <Suspense>
+        <Boundary>
           <StorageWarning />
-        </Suspense>
+        </Boundary>
       )}
       <ul className="portal-doors">
         <ActionLink to="/protect" icon="shield" title={t('start.protect')} text={t('start.protectText')} />
@@ -82,9 +82,9 @@ export function StartPage(): React.JSX.Element {
             {t('start.copyCommand')}
           </Text>
           {isCopyShown ? (
-            <Suspense>
+            <Boundary>
               <Kept part="choice" />
-            </Suspense>
+            </Boundary>
           ) : null}
         </Stack>
       </details>

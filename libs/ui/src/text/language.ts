@@ -42,10 +42,11 @@ function preferred(): Language {
   return spoken.find(isLanguage) ?? 'en';
 }
 
-/** Switches the language and stores the choice on this device. */
+/** Switches the language once its texts have arrived, and only then stores it: the next start would wait for them. */
 export async function setLanguage(language: Language): Promise<void> {
-  localStorage.setItem(KEY, language);
   await i18next.changeLanguage(language);
+  // A later choice may have overtaken this one.
+  localStorage.setItem(KEY, i18next.language);
 }
 
 /** Initializes i18next with the namespaces `app` and `ui`. Resolves once the preferred language has loaded. */

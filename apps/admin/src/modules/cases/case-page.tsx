@@ -99,7 +99,7 @@ export default function CasePage(): React.JSX.Element {
   const [signatures, setSignatures] = useState(0);
   useFreshAt(found.data);
   const one = found.data;
-  if (one === undefined || federation.isPending) {
+  if (one === undefined || !federation.isFetched) {
     return (
       <Page title={t('case.title')} aside={<InboxLink />}>
         {found.isError ? <ErrorNotice error={found.error} /> : <Loading />}

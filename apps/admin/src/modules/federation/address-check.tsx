@@ -23,7 +23,7 @@ export function AddressCheck({
     enabled: isAdmin,
   });
   if (!isAdmin) return null;
-  if (check.isError) return <ErrorNotice error={check.error} />;
+  if (check.isLoadingError) return <ErrorNotice error={check.error} />;
   if (check.isPending) return <Text size="sm">{t('addressCheck.running')}</Text>;
   const { problem } = check.data;
   if (problem === null) {

@@ -187,7 +187,7 @@ export function Ceremony({ children }: { readonly children: ReactNode }): React.
         </Alert>
       ))}
       <OpenProposals open={open} />
-      {open.length === 0 && invitation?.isAccepted !== true && proposals.isSuccess ? children : null}
+      {open.length === 0 && invitation?.isAccepted !== true && proposals.data !== undefined ? children : null}
     </>
   );
 }

@@ -1,6 +1,6 @@
 import { Alert, Checkbox, List, Radio, Stack, Text } from '@mantine/core';
 import type { ReshareView } from '@wardkeep/protocol/internal';
-import { ConfirmByHold, ErrorNotice, Icon, PublicWords, SectionCard, useFormat } from '@wardkeep/ui';
+import { ConfirmByHold, ErrorNotice, Icon, PublicWords, SectionCard, useFormat, Verbatim } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useAction } from '../../api/use-action.js';
@@ -52,7 +52,7 @@ function Settle({ reshare }: Pick<Props, 'reshare'>): React.JSX.Element {
             <Radio
               key={words.join(' ')}
               value={words.join(' ')}
-              label={t('dispute.outcome', { words: shortOf(words) })}
+              label={<Verbatim part={shortOf(words)} sentence={t('dispute.outcome', { words: shortOf(words) })} />}
             />
           ))}
         </Stack>
@@ -109,7 +109,9 @@ export function ReshareDispute({ reshare, isAdmin }: Props): React.JSX.Element |
         </List>
         {dispute.map(({ words, prepared }) => (
           <Stack key={words.join(' ')} gap="xs">
-            <Text fw={600}>{t('dispute.outcome', { words: shortOf(words) })}</Text>
+            <Text fw={600}>
+              <Verbatim part={shortOf(words)} sentence={t('dispute.outcome', { words: shortOf(words) })} />
+            </Text>
             <PublicWords kind="check" words={words} label={t('dispute.words', { words: shortOf(words) })} />
             <Text size="sm">{t('dispute.prepared', { names: format.list(namesOf(prepared)) })}</Text>
           </Stack>
@@ -125,7 +127,11 @@ export function ReshareDispute({ reshare, isAdmin }: Props): React.JSX.Element |
                   {index}. {namesOf([index])}
                 </Text>
                 <Text size="sm">
-                  {words === null ? t('dispute.nothing') : t('dispute.outcome', { words: shortOf(words) })}
+                  {words === null ? (
+                    t('dispute.nothing')
+                  ) : (
+                    <Verbatim part={shortOf(words)} sentence={t('dispute.outcome', { words: shortOf(words) })} />
+                  )}
                 </Text>
               </li>
             ))}

@@ -82,7 +82,8 @@ export default function ResharePage(): React.JSX.Element {
   const running = reshares.filter(isUnderWay);
   const last = running.length === 0 ? reshares[0] : undefined;
   const [isOpen, setOpen] = useState(false);
-  const mayPropose = answer.isSuccess && running.length === 0 && config !== null && findSelf(config) !== undefined;
+  const mayPropose =
+    answer.data !== undefined && running.length === 0 && config !== null && findSelf(config) !== undefined;
   return (
     <Page title={t('reshare.title')} text={t('reshare.text')}>
       <ErrorNotice error={answer.error ?? federation.error} />

@@ -1,6 +1,6 @@
 import { Button, Stack, Text } from '@mantine/core';
 import type { SeedPhraseCheck } from '@wardkeep/client/internal';
-import { SecretWords } from '@wardkeep/ui';
+import { SecretWords, Verbatim } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 
 interface SeedNoticeProps {
@@ -12,12 +12,15 @@ interface SeedNoticeProps {
 /** More would fill the screen for a seed from another word list. */
 const MAX_NAMED_WORDS = 3;
 
+/** From the first quotation mark to the last. Warnings quote words of the seed. */
+const QUOTED = /[“«].*[”»]/s;
+
 function Verdict({ check }: { readonly check: SeedPhraseCheck }): React.JSX.Element | null {
   const { t } = useTranslation('later');
   const count = check.words.length;
   const warn = (text: string): React.JSX.Element => (
     <Text fw={600} style={{ overflowWrap: 'anywhere' }}>
-      {text}
+      <Verbatim part={QUOTED.exec(text)?.[0] ?? ''} sentence={text} />
     </Text>
   );
   switch (check.status) {

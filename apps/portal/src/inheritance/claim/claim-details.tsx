@@ -3,7 +3,7 @@ import { Button, Stack, Text } from '@mantine/core';
 import type { JoinedHeir } from '@wardkeep/client/internal';
 import type { ClaimOverview, FederationView } from '@wardkeep/client/browser';
 import { codeLink, encodeClaimCode, parseClaimContact } from '@wardkeep/protocol/internal';
-import { CopyText, QrCode, useFormat } from '@wardkeep/ui';
+import { CopyText, QrCode, useFormat, Verbatim } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { portalUrl } from '../../links/portal-url.js';
@@ -74,7 +74,9 @@ export function OtherBeneficiaries(props: {
           <ul className="portal-rows">
             {joins.map(({ words, joinedAt }) => (
               <li key={words.join(' ')}>
-                <span>{t('joining.joined', { words: words.join(' ') })}</span>
+                <span>
+                  <Verbatim part={words.join(' ')} sentence={t('joining.joined', { words: words.join(' ') })} />
+                </span>
                 <Text component="span" size="sm" c="dimmed">
                   {format.time(joinedAt)}
                 </Text>

@@ -1,5 +1,4 @@
 import { Stack, Text } from '@mantine/core';
-import { useQuery } from '@tanstack/react-query';
 import { encodeClaimCode } from '@wardkeep/protocol/internal';
 import { ConfirmByHold, CopyText, ErrorNotice } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
@@ -7,7 +6,7 @@ import { Navigate, useNavigate, useParams } from 'react-router';
 import { portalClient } from '../../device/client.js';
 import { useOverview } from '../../device/use-overview.js';
 import { useTask } from '../../device/use-task.js';
-import { POLL_MS } from '../../recovery/use-claim-status.js';
+import { usePolledReport } from '../../recovery/use-claim-status.js';
 import { StaleStatusNotice } from '../../recovery/stale-status-notice.js';
 import { Problem } from '../../shell/problem.js';
 import { Waiting } from '../../shell/waiting.js';
@@ -22,12 +21,11 @@ export default function JoinedPage(): React.JSX.Element {
   const overview = useOverview();
   const task = useTask();
   const join = overview.data?.joins.find((each) => each.claimId === claimId);
-  const status = useQuery({
-    queryKey: ['join', claimId],
-    queryFn: ({ signal }) => portalClient().joinStatus(claimId, { signal }),
-    enabled: join !== undefined,
-    refetchInterval: POLL_MS,
-  });
+  const status = usePolledReport(
+    ['join', claimId],
+    (signal) => portalClient().joinStatus(claimId, { signal }),
+    join !== undefined,
+  );
   if (overview.data === undefined) return overview.error === null ? <Waiting /> : <Problem error={overview.error} />;
   const federation = overview.data.federations.find((each) => each.federationId === join?.federationId);
   if (join === undefined || federation === undefined) return <Navigate replace to="/" />;

@@ -111,7 +111,12 @@ function Receipt({ opened, federation, report }: ReceiptProps): React.JSX.Elemen
               [t('left.what'), lines],
               [t('left.approvedBy'), format.list(names.map(({ name }) => name))],
               [t('left.federation'), federation.name],
-              [t('heirs.words'), words.join(' ')],
+              [
+                t('heirs.words'),
+                <span key="words" translate="no">
+                  {words.join(' ')}
+                </span>,
+              ],
             ]}
           />
         </div>

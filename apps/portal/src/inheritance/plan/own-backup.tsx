@@ -28,7 +28,7 @@ export function OwnBackup({ children }: { readonly children: (own: Own) => React
     refetchOnWindowFocus: false,
   });
   const error = overview.data === undefined ? overview.error : policy.error;
-  if (error !== null) return <Problem error={error} />;
+  if (error !== null && policy.data === undefined) return <Problem error={error} />;
   if (overview.data !== undefined && (backup === undefined || federation === undefined)) {
     // The cached overview may predate a backup that this device has just taken over.
     return overview.isFetching ? <Waiting /> : <Navigate replace to="/backups" />;

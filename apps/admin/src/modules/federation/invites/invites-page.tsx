@@ -144,7 +144,7 @@ export default function InvitesPage(): React.JSX.Element {
       ) : null}
       <ErrorNotice error={invites.error} />
       {invites.isPending ? <Loading /> : null}
-      {invites.isSuccess && all.length === 0 ? (
+      {invites.data !== undefined && all.length === 0 ? (
         <EmptyState icon="ticket" title={t('invites.emptyTitle')} text={t('invites.emptyText')} />
       ) : (
         <SectionCard title={t('invites.all')}>
