@@ -134,7 +134,7 @@ groups:
         expr: wardkeep_condition{condition="enrolment-stopped"} == 1
         labels: { severity: warning }
         annotations:
-          summary: Nobody can make or renew a backup
+          summary: Nobody can renew a backup, or make one with a spare
           description: Bring the unavailable guardians back. Existing backups are kept.
 
       - alert: WardkeepPeerDown
@@ -150,6 +150,13 @@ groups:
         annotations:
           summary: An owner could not be warned
           description: Open the waiting cases, and contact the owner another way. Tell the other guardians.
+
+      - alert: WardkeepNoSpare
+        expr: wardkeep_condition{condition="no-spare"} == 1
+        labels: { severity: warning }
+        annotations:
+          summary: Some new backups have no spare
+          description: Bring the unavailable guardians back, or replace them in a reshare. Until then, losing one more guardian can lose these backups.
 
       - alert: WardkeepUnderReplicatedBackups
         expr: wardkeep_condition{condition="under-replicated-backups"} == 1

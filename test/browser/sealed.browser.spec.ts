@@ -171,7 +171,7 @@ describe('when a node with a key file is sealed', () => {
     const card = fresh.getByRole('region', { name: 'Another guardian is unavailable' });
     await expect(card.getByText('Guardian 3’s node is sealed.')).toBeVisible();
     await expect(card.getByText(/^Tell Guardian 3: ./)).toBeVisible();
-    await expect(card.getByText('Nobody can make or renew a backup.')).toBeVisible();
+    await expect(card.getByText('Nobody can renew a backup, or make one with a spare.')).toBeVisible();
     await reviewInBothLanguages(fresh, 'conditions-raised');
     await card.getByRole('link', { name: 'See the guardians' }).click();
     await expect(fresh.getByRole('heading', { level: 1, name: 'Health' })).toBeHidden();

@@ -20,6 +20,7 @@ const JOINS = new Map([
   ['repair/shared-id.repository.ts', ['statements']],
   ['monitoring/metrics/stored-counts.repository.ts', ['backups', 'claims', 'outbox']],
   ['monitoring/usage.repository.ts', ['absent_parcels', 'backups', 'owners', 'payloads']],
+  ['backups/storage/absent-parcel.repository.ts', ['backups', 'epoch_parts']],
   ['backups/storage/backup.repository.ts', ['owners', 'statements']],
   ['backups/storage/retained-version.repository.ts', ['backups', 'statements']],
   ['backups/retention/due-versions.repository.ts', ['backups']],

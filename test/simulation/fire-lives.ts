@@ -46,7 +46,7 @@ const isMailed = (address: string, text: string) => async (life: Life) => {
 const shows = (condition: string, count: number) => async (life: Life) => {
   let found = 0;
   for (const guardian of life.federation.up) {
-    const { raised, pending } = await guardian.operate('GET', '/conditions?version=3');
+    const { raised, pending } = await guardian.operate('GET', '/conditions?version=4');
     found += [...raised, ...pending].filter(({ id }) => id === condition).length;
   }
   if (found !== count) life.fail('status', `${found} guardians show ${condition}, and not ${count}`);

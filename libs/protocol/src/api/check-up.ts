@@ -26,6 +26,8 @@ export const checkUpResponse = z.object({
   health: envelopeTextField,
   /** Manifests, epoch parts and standing policies of the owner's backups. */
   statements: z.array(envelopeTextField).max(256),
+  /** This node's receipts for first versions, which may have reached it after their commit. Nodes before 0.13 omit it. */
+  receipts: z.array(envelopeTextField).max(64).optional(),
   /** Claims on the owner's backups. */
   claims: z
     .array(

@@ -33,6 +33,8 @@ export const federationResponse = z.object({
   announcements: z.array(envelopeTextField).max(150),
   /** Guardians' winding-down declarations. Older nodes omit it. */
   windingDown: z.array(envelopeTextField).max(50).optional(),
+  /** The features that every guardian had when it last reported to this node. Nodes before 0.13 omit it. */
+  features: z.array(z.string().max(64)).max(256).optional(),
   node: z.object({ index: indexField, softwareVersion: z.string(), time: timestampField }),
 });
 export type FederationResponse = z.infer<typeof federationResponse>;

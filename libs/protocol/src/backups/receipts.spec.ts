@@ -12,9 +12,17 @@ import {
   seededRng,
 } from './enrolment.fixture.js';
 import { reshared, restored } from '../membership/members.fixture.js';
-import { requireNamedParcels, signCommit, verifyCommit, verifyReceipt, type BackupVersion } from './receipts.js';
+import {
+  requireNamedParcels,
+  signCommit,
+  verifyCommit,
+  verifyReceipt,
+  type BackupVersion,
+  isCommitWithoutSpare,
+} from './receipts.js';
 import { sealBackup, type SealedBackup } from './seal-backup.js';
 import { parseEnvelopeOf, signStatement } from '../statements/envelope.js';
+import { hasFreshReceipts } from './succession.js';
 
 const OTHER = 'AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA';
 
@@ -53,16 +61,47 @@ describe.each(settings)('when a version is committed in epoch $epoch', ({ federa
     const some = indexes.slice(-fewest);
     expect(verifyCommit(commitOf(some.toReversed()).text, membership, expected()).holders).toEqual(some);
   });
-  it('throws RECEIPTS_TOO_FEW below min(n, max(t + 1, q)), counting each guardian once', () => {
-    const few = indexes.slice(0, fewest - 1);
+  it('throws RECEIPTS_TOO_FEW below q for version 1, counting each guardian once', () => {
+    const few = indexes.slice(0, config.size.approvalThreshold - 1);
     expect(() => commitOf(few)).toThrow(expect.objectContaining({ code: 'RECEIPTS_TOO_FEW' }));
-    expect(() => commitOf([...few, 3])).toThrow(expect.objectContaining({ code: 'RECEIPTS_TOO_FEW' }));
-    const again = receiptOf(federation, sealed, 3, { issuedAt: ISSUED_AT + 1 });
-    for (const texts of [receipts(few), [...receipts(few), ...receipts([3])], [...receipts(few), again]]) {
+    expect(() => commitOf([...few, few[0]!])).toThrow(expect.objectContaining({ code: 'RECEIPTS_TOO_FEW' }));
+    const again = receiptOf(federation, sealed, few[0]!, { issuedAt: ISSUED_AT + 1 });
+    for (const texts of [receipts(few), [...receipts(few), ...receipts(few)], [...receipts(few), again]]) {
       expect(() => verifyCommit(commitWithReceipts(texts), membership, expected())).toThrow(
         expect.objectContaining({ code: 'RECEIPTS_TOO_FEW' }),
       );
     }
+  });
+  it('accepts version 1 with q receipts, and finds no spare in it even if receipts repeat', () => {
+    const quorum = indexes.slice(0, config.size.approvalThreshold);
+    const { holders, body } = verifyCommit(
+      commitWithReceipts(receipts([...quorum, ...quorum])),
+      membership,
+      expected(),
+    );
+    expect(holders).toEqual(quorum);
+    const bodies = [body, commitOf(quorum).body, commitOf(indexes.slice(0, fewest)).body];
+    expect(bodies.map((each) => isCommitWithoutSpare(each, membership))).toEqual([true, true, false]);
+  });
+  it('finds a commit without a spare fresh only while all its receipts are', () => {
+    const later = indexes
+      .slice(1, config.size.approvalThreshold)
+      .map((index) => receiptOf(federation, sealed, index, { issuedAt: ISSUED_AT + 1 }));
+    const commit = { receipts: [receiptOf(federation, sealed, indexes[0]!, { issuedAt: ISSUED_AT }), ...later] };
+    const end = ISSUED_AT + (30 * 24 - 1) * 3_600_000;
+    expect([end - 1, end].map((now) => hasFreshReceipts(commit, config.size, now))).toEqual([true, false]);
+  });
+  it('throws RECEIPTS_TOO_FEW below min(n, max(t + 1, q)) for a renewal', () => {
+    const renewal = { ...expected(), backupVersion: 2 };
+    const texts = indexes.slice(0, fewest).map((index) => receiptOf(federation, sealed, index, { backupVersion: 2 }));
+    const verified = texts.map((text) => verifyReceipt(text, membership, renewal));
+    const common = { config, ownerKey: OWNER, issuedAt: ISSUED_AT };
+    const whole = signCommit(renewal, verified, sealed.parcels, common);
+    expect(verifyCommit(whole, membership, renewal).holders).toHaveLength(fewest);
+    const tooFew = expect.objectContaining({ code: 'RECEIPTS_TOO_FEW' });
+    expect(() => signCommit(renewal, verified.slice(1), sealed.parcels, common)).toThrow(tooFew);
+    const short = signStatement({ ...whole.body, receipts: texts.slice(1) }, OWNER).text;
+    expect(() => verifyCommit(short, membership, renewal)).toThrow(tooFew);
   });
   it('throws RECEIPT_INVALID for a receipt of another version', () => {
     for (const changes of [

@@ -53,8 +53,8 @@ export function verifyReceipt(
 }
 
 /**
- * Verifies a commit: the owner's signature, and receipts from at least min(n, max(t + 1, q)) distinct guardians of the
- * commit's epoch.
+ * Verifies a commit: the owner's signature, and receipts from distinct guardians of the commit's epoch: at least q for
+ * version 1, and min(n, max(t + 1, q)) for later versions.
  *
  * @param expected - the version, and the owner key in force
  * @param known - a receipt that the caller signed itself, whose signature is not verified again
@@ -84,12 +84,7 @@ export function verifyCommit(
         : verifyReceipt(receipt, membership, expected, { configId: config.id, superseded: true }).by.index,
     );
   }
-  if (holders.size < size.minReceipts) {
-    throw new ProtocolError(
-      'RECEIPTS_TOO_FEW',
-      `commit needs receipts from at least ${size.minReceipts} guardians, got ${holders.size}`,
-    );
-  }
+  requireReceipts(holders.size, size.receiptsFor(expected.backupVersion));
   return Object.assign(statement, { holders: [...holders].toSorted((a, b) => a - b) }) as unknown as Commit;
 }
 
@@ -110,12 +105,7 @@ export function signCommit(
 ): ParsedStatement<'commit'> {
   const { config, ownerKey, issuedAt } = common;
   const byGuardian = new Map(receipts.map((receipt) => [receipt.body.signer.index, receipt.text as string]));
-  if (byGuardian.size < config.size.minReceipts) {
-    throw new ProtocolError(
-      'RECEIPTS_TOO_FEW',
-      `commit needs receipts from at least ${config.size.minReceipts} guardians, got ${byGuardian.size}`,
-    );
-  }
+  requireReceipts(byGuardian.size, config.size.receiptsFor(version.backupVersion));
   return signStatement<'commit'>(
     {
       type: 'commit',
@@ -149,6 +139,18 @@ export function requireNamedParcels(
       throw new ProtocolError('WRONG_SUBJECT', `parcel for guardian ${index} does not match its digest in the commit`);
     }
   }
+}
+
+/** Whether a verified commit has too few receipts for a spare. Releases before 0.13 reject such a commit. */
+export function isCommitWithoutSpare({ epoch, receipts }: Body<'commit'>, membership: Membership): boolean {
+  const holders = new Set(receipts.map((text) => parseEnvelopeOf(text, 'receipt').body.signer.index));
+  const config = membership.findEpoch(epoch);
+  return config !== null && holders.size < config.size.minReceipts;
+}
+
+function requireReceipts(got: number, needed: number): void {
+  if (got < needed)
+    throw new ProtocolError('RECEIPTS_TOO_FEW', `commit needs receipts from at least ${needed} guardians, got ${got}`);
 }
 
 /** Skips the signature check for the caller's own receipt, but still checks the version. */

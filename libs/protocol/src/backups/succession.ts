@@ -12,17 +12,22 @@ export type Holdings = ReadonlyMap<GuardianIndex, Readonly<Record<'committed' | 
 /** Commits end this long before staged shares may be dropped, so that neither skew nor delay lets both happen. */
 const MARGIN_MS = 3_600_000;
 
-/** Whether enough of a verified commit's receipts are so recent that their signers must still have the shares. */
+/**
+ * Whether enough of a verified commit's receipts are so recent that their signers must still have the shares. A commit
+ * without a spare needs all of its own; one with a spare must not lose it unnoticed.
+ */
 export function hasFreshReceipts(
   { receipts }: Pick<Body<'commit'>, 'receipts'>,
   size: FederationSize,
   now: number,
 ): boolean {
-  const fresh = receipts
-    .map((text) => parseEnvelopeOf(text, 'receipt').body)
-    .filter(({ issuedAt }) => now < issuedAt + LIMITS.receiptedStagingSeconds * 1000 - MARGIN_MS);
-  return new Set(fresh.map(({ signer }) => signer.index)).size >= size.minReceipts;
+  const all = receipts.map((text) => parseEnvelopeOf(text, 'receipt').body);
+  const fresh = all.filter(({ issuedAt }) => now < issuedAt + LIMITS.receiptedStagingSeconds * 1000 - MARGIN_MS);
+  return countSigners(fresh) >= Math.min(size.minReceipts, countSigners(all));
 }
+
+const countSigners = (receipts: readonly Body<'receipt'>[]): number =>
+  new Set(receipts.map(({ signer }) => signer.index)).size;
 
 /** Whether expired staged shares may be dropped. A single silent guardian could have the commit. */
 export function isCommittedNowhere(manifestId: string, holdings: Holdings, size: FederationSize): boolean {

@@ -7,6 +7,7 @@ const FIRST_RELEASES = {
   claimPause: [0, 12],
   deathConfirmation: [0, 7],
   lostRenewals: [0, 11],
+  noSpare: [0, 13],
   otherPerson: [0, 12],
   rehearsal: [0, 6],
   suite2: [0, 8],
@@ -14,6 +15,7 @@ const FIRST_RELEASES = {
 } as const;
 
 export type Feature = keyof typeof FIRST_RELEASES;
+export const FEATURES = /* @__PURE__ */ Object.keys(FIRST_RELEASES) as readonly Feature[];
 
 /**
  * Whether a guardian's release has a feature. The version is its own unsigned report, so no safety rule may rest on this.

@@ -128,9 +128,14 @@ export class FederationSize implements FederationSizeNumbers {
     return this.guardians - this.approvalThreshold + 1;
   }
 
-  /** min(n, max(t + 1, q)): the minimum number of receipts in a commit, so that the backup survives one later loss. */
+  /** min(n, max(t + 1, q)): the holders with which a backup has a spare, and so survives one later loss. */
   get minReceipts(): number {
     return Math.min(this.guardians, Math.max(this.recoverThreshold + 1, this.approvalThreshold));
+  }
+
+  /** The fewest receipts in a commit. Version 1 replaces nothing, so it may go without a spare (promise 6). */
+  receiptsFor(backupVersion: number): number {
+    return backupVersion === 1 ? this.approvalThreshold : this.minReceipts;
   }
 
   /** min(q, n − 1): the number of other guardians that must acknowledge an instance before it is ready. */

@@ -15,6 +15,7 @@ export const CONDITION_IDS = [
   'enrolment-stopped',
   'peer-down',
   'rejected-warning',
+  'no-spare',
   'under-replicated-backups',
   'incomplete-records',
   'stalled-reshare',
@@ -46,6 +47,9 @@ export const VERSION_3_CONDITION_IDS: readonly ConditionId[] = [
   'old-share-files',
   'drill-due',
 ];
+
+/** Programs before 0.13.0 reject a response that has one of these ids. */
+export const VERSION_4_CONDITION_IDS: readonly ConditionId[] = ['no-spare'];
 
 /** One outage can cause all of these. Alerts and the admin app report them as one problem. */
 export const OUTAGE_CONDITION_IDS: readonly ConditionId[] = [

@@ -102,11 +102,11 @@ export const CONDITIONS: Readonly<Record<ConditionId, ConditionDefinition>> = {
     raiseAfterMinutes: 10,
     clearAfterMinutes: 0,
   },
-  /** Fewer guardians are available than must store a new backup: one more than the recovery threshold, and at least the approval threshold. In 2-of-3 and 3-of-4 that is all of them. */
+  /** Fewer guardians are available than a backup needs to have a spare: one more than the recovery threshold, and at least the approval threshold. In 2-of-3 and 3-of-4 that is all of them. */
   'enrolment-stopped': {
     severity: 'warning',
     scope: 'federation',
-    summary: 'Nobody can make or renew a backup',
+    summary: 'Nobody can renew a backup, or make one with a spare',
     remedy: 'Bring the unavailable guardians back. Existing backups are kept.',
     screen: '/federation',
     raiseAfterMinutes: 10,
@@ -141,6 +141,17 @@ export const CONDITIONS: Readonly<Record<ConditionId, ConditionDefinition>> = {
       'Before any reshare, restore the guardians that lack them from share files that have them. Otherwise the owners must save their secrets again.',
     screen: '/backup-health',
     raiseAfterMinutes: 0,
+    clearAfterMinutes: 0,
+  },
+  /** Owners chose to finish new backups while guardians were down, and this node has not yet delivered the shares that give them a spare. */
+  'no-spare': {
+    severity: 'warning',
+    scope: 'federation',
+    summary: 'Some new backups have no spare',
+    remedy:
+      'Bring the unavailable guardians back, or replace them in a reshare. Until then, losing one more guardian can lose these backups.',
+    screen: '/federation',
+    raiseAfterMinutes: 10,
     clearAfterMinutes: 0,
   },
   /** The last comparison with the other guardians found backups that some of them lack. */

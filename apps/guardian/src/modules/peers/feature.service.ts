@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { supportsFeature, type Feature } from '@wardkeep/protocol/internal';
+import { supportsFeature, type Feature, FEATURES, type Guardian, type Membership } from '@wardkeep/protocol/internal';
 import { FederationService } from '../membership/federation.service.js';
 import { PeerStatusService } from './peer-status.service.js';
 
@@ -18,11 +18,23 @@ export class FeatureService {
    */
   async listLacking(feature: Feature): Promise<number[]> {
     const membership = await this.federation.current();
+    const peers = await this.#listVersions(membership, membership.current.guardians);
+    return peers.filter(({ version }) => !supportsFeature(version, feature)).map(({ index }) => index);
+  }
+
+  /** The features that no guardian lacks, including those who join in an agreed reshare. */
+  async listShared(): Promise<Feature[]> {
+    const membership = await this.federation.current();
+    const { current, agreed } = membership;
+    const peers = await this.#listVersions(membership, [...current.guardians, ...(agreed?.guardians ?? [])]);
+    return FEATURES.filter((feature) => peers.every(({ version }) => supportsFeature(version, feature)));
+  }
+
+  async #listVersions(membership: Membership, guardians: readonly Guardian[]) {
     const { index: own } = this.federation.ownPosition(membership);
     const reported = new Map((await this.status.list()).map((peer) => [peer.index, peer.softwareVersion]));
-    return membership.current.guardians
+    return guardians
       .filter(({ index }) => index !== own)
-      .filter(({ index, card }) => !supportsFeature(reported.get(index) ?? card.body.softwareVersion, feature))
-      .map(({ index }) => index);
+      .map(({ index, card }) => ({ index, version: reported.get(index) ?? card.body.softwareVersion }));
   }
 }

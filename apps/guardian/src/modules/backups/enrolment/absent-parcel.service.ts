@@ -36,6 +36,8 @@ const NOT_YET_KNOWN_CODES = new Set([
   'GENERATION_UNKNOWN',
   'PAYLOAD_TOO_LARGE',
   'POLICY_TOO_HIGH',
+  // A guardian that returns on a release before 0.13 accepts a commit without a spare once it has upgraded.
+  'RECEIPTS_TOO_FEW',
   'VERSION_TOO_HIGH',
   'WRONG_EPOCH',
 ]);

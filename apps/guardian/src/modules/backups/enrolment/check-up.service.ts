@@ -96,9 +96,11 @@ export class CheckUpService {
       rows,
       policiesOf ? { backupId: policiesOf.backupId, kemKey } : null,
     );
+    const receipts = readable.flatMap((row) => (row.backup_version === 1 ? (row.receipt ?? []) : []));
     const response = {
       health: health.text,
       statements,
+      ...(receipts.length > 0 && { receipts }),
       ...claims,
       deaths,
       takeOvers,

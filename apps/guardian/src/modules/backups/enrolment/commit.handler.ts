@@ -25,6 +25,7 @@ import {
 } from '../../statements/statement-handler.js';
 import { PendingRecordService } from '../storage/pending-record.service.js';
 import { VersionColumnsService } from '../storage/version-columns.service.js';
+import { FeatureService } from '../../peers/feature.service.js';
 
 /**
  * Handles the owner's commit, which makes a staged version current (docs/protocol/backups.md). A commit of any epoch is
@@ -53,6 +54,7 @@ export class CommitHandler implements StatementHandler<'commit'> {
     private readonly retirement: RetirementService,
     private readonly columns: VersionColumnsService,
     private readonly pending: PendingRecordService,
+    private readonly features: FeatureService,
   ) {}
 
   /** @param context - Omitted for a commit that is already stored. */
@@ -66,8 +68,11 @@ export class CommitHandler implements StatementHandler<'commit'> {
     // Other signers may have dropped their shares by now. They keep them for a commit that a peer accepted in time.
     const isFirst = context !== undefined && !isFromPeer(context.origin) && row.status === 'staged';
     const { current } = membership;
-    if (isFirst && epoch === current.epoch && !hasFreshReceipts(commit.body, current.size, context.receivedAt))
+    if (!isFirst || epoch !== current.epoch) return commit;
+    if (!hasFreshReceipts(commit.body, current.size, context.receivedAt))
       throw backupProblem('BACKUP_SUPERSEDED', 'the receipts of this commit have expired: enrol a new version');
+    if (commit.holders.length < current.size.minReceipts && !(await this.features.listShared()).includes('noSpare'))
+      throw backupProblem('SPARE_REQUIRED', 'a commit without a spare needs every guardian on Wardkeep 0.13 or later');
     return commit;
   }
 

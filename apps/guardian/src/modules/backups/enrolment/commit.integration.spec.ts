@@ -4,8 +4,10 @@ import { encodeBase64url } from '@wardkeep/crypto/internal';
 import { DEFAULT_INHERITANCE, type SealedBackup } from '@wardkeep/protocol/internal';
 import { describeOnBothEngines, epochsOn } from '../../../testing/databases.js';
 import { listRows } from '../../../testing/tables.js';
-import { backupIdOf, commitOf, NOW, ownerStatement, sealFor, stageOf, EPOCHS } from './enrolment.fixture.js';
+import { backupIdOf, commitOf, NOW, ownerStatement, sealFor, stageOf, EPOCHS, receiptOf } from './enrolment.fixture.js';
 import { buildNode, type EnrolmentNode } from './enrolment-node.fixture.js';
+import { PeerStatusService } from '../../peers/peer-status.service.js';
+import { AbsentParcelRepository } from '../storage/absent-parcel.repository.js';
 
 const DAY = 86_400_000;
 const NONCE = encodeBase64url(new Uint8Array(32));
@@ -70,6 +72,44 @@ describeOnBothEngines('when versions are committed', (databases) => {
       const commit = commitOf(node.federation, 'thief', sealed, { others: node.others });
       await expect(node.commits.commit({ commit, absentParcels: [] })).rejects.toMatchObject({ code: 'WRONG_SIGNER' });
       expect(await statusOf(sealed)).toBe('staged');
+    });
+
+    describe('and only q guardians have given a receipt', () => {
+      async function stageWithoutSpare() {
+        const sealed = await sealFor(node.federation, 'ada');
+        const own = await node.staging.stage(stageOf(sealed));
+        const others = node.others.slice(0, node.federation.config.size.approvalThreshold - 1);
+        const absentParcels = node.others
+          .slice(others.length)
+          .map((index) => ({ index, parcel: sealed.parcels.get(index)! }));
+        return { sealed, absentParcels, commit: commitOf(node.federation, 'ada', sealed, { own, others }) };
+      }
+      async function report(softwareVersion: string, indexes: readonly number[]): Promise<void> {
+        for (const index of indexes)
+          await node.get(PeerStatusService).noteSuccess(index, { latencyMs: 1, softwareVersion });
+      }
+
+      it('throws SPARE_REQUIRED to a client while one guardian is outdated, but accepts the commit from a peer', async () => {
+        const { sealed, ...request } = await stageWithoutSpare();
+        await report('0.13.0', node.others);
+        await report('0.12.1', node.others.slice(-1));
+        await expect(node.commits.commit(request)).rejects.toMatchObject({ code: 'SPARE_REQUIRED' });
+        await expect(accept(request.commit)).rejects.toMatchObject({ code: 'SPARE_REQUIRED' });
+        expect(await statusOf(sealed)).toBe('staged');
+        await node.statements.accept({ text: request.commit }, 'peer/2');
+        expect(await statusOf(sealed)).toBe('committed');
+      });
+      it('counts the version as without a spare until one more receipt or a reshare', async () => {
+        const { sealed, ...request } = await stageWithoutSpare();
+        const { config } = node.federation;
+        const count = (epoch = config.epoch) =>
+          node.get(AbsentParcelRepository).countWithoutSpare(node.db, { ...config, epoch });
+        await report('0.13.0', node.others);
+        await node.commits.commit(request);
+        expect([await statusOf(sealed), await count(), await count(config.epoch + 1)]).toEqual(['committed', 1, 0]);
+        await node.statements.accept({ text: receiptOf(node.federation, sealed, node.others.at(-1)!) }, 'peer/2');
+        expect(await count()).toBe(0);
+      });
     });
 
     describe('and an older version exists', () => {

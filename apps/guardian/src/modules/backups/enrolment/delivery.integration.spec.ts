@@ -129,6 +129,7 @@ describeOnBothEngines('when a guardian was absent', (databases) => {
         new PeerRejectedError('QUOTA_EXCEEDED', 403),
         new PeerRejectedError('VERSIONS_TOO_MANY', 409),
         new PeerRejectedError('FEDERATION_MOVED', 409),
+        new PeerRejectedError('RECEIPTS_TOO_FEW', 422),
         new PeerRejectedError('WRONG_EPOCH', 422),
       ];
       const passing = refusals.length;

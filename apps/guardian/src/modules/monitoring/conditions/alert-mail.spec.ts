@@ -18,7 +18,7 @@ describe('an alert about an outage', () => {
     const { subject, text } = renderAlertMail(outage, context);
     expect(subject).toBe('Wardkeep: Critical: The federation has no guardian to spare (Ada)');
     expect(text.match(/^.*Chen.*$/gm)).toEqual(["Chen's node has a full disk. Contact: 555-0100"]);
-    expect(text).toContain('Nobody can make or renew a backup');
+    expect(text).toContain('Nobody can renew a backup, or make one with a spare');
     expect(text).toContain(context.link);
   });
 

@@ -99,6 +99,11 @@ const es: AlertTexts = {
       summary: 'Otro guardián no está disponible',
       remedy: 'Contacte con su operador. Si el guardián no va a volver, sustitúyalo en una redistribución.',
     },
+    'no-spare': {
+      summary: 'Algunas copias nuevas no tienen fragmento de reserva',
+      remedy:
+        'Recupere los guardianes no disponibles o sustitúyalos en una redistribución. Hasta entonces, si se pierde otro guardián, estas copias pueden perderse.',
+    },
     'under-replicated-backups': {
       summary: 'A algunos guardianes les faltan copias',
       remedy: 'Acepte la reparación y pida a los demás operadores que hagan lo mismo.',
@@ -156,7 +161,7 @@ const es: AlertTexts = {
         'Libere espacio, o vuelva a conectar el disco o el servidor de la base de datos. Si los datos se han perdido, restaure el nodo desde su archivo de fragmentos.',
     },
     'enrolment-stopped': {
-      summary: 'Nadie puede crear ni renovar una copia',
+      summary: 'Nadie puede renovar una copia, ni crear una con fragmento de reserva',
       remedy: 'Recupere los guardianes no disponibles. Las copias existentes se conservan.',
     },
     'rejected-warning': {

@@ -14,6 +14,7 @@ import { ShareScheduleWorker } from '../../share-files/share-schedule.worker.js'
 import { StatementRepository } from '../../statements/statement.repository.js';
 import { type ConditionCheck, finding, type Observations } from './condition-state.js';
 import { findServedMembership } from './federation-check.service.js';
+import { AbsentParcelRepository } from '../../backups/storage/absent-parcel.repository.js';
 
 const HOUR_MS = 3_600_000;
 const MAX_SHARE_FILE_AGE_MS = 30 * 24 * HOUR_MS;
@@ -36,6 +37,7 @@ export class StorageCheckService implements ConditionCheck {
     private readonly schedule: ShareScheduleWorker,
     private readonly copies: CopyInventoryService,
     private readonly rollback: RollbackService,
+    private readonly parcels: AbsentParcelRepository,
   ) {}
 
   async observe(): Promise<Observations> {
@@ -46,6 +48,7 @@ export class StorageCheckService implements ConditionCheck {
         'damaged-backups': null,
         'incomplete-records': null,
         'under-replicated-backups': null,
+        'no-spare': null,
         'copies-failing': null,
         'drill-due': null,
         'stale-share-file': null,
@@ -57,6 +60,10 @@ export class StorageCheckService implements ConditionCheck {
       'backups-lost': counted('Backups that too few guardians hold', await this.lost.count('confirmed')),
       'damaged-backups': counted('Damaged backup versions and evidence files', damaged.backups + damaged.evidence),
       'incomplete-records': counted('Backups and claims with an incomplete record', incompleteRecords),
+      'no-spare': counted(
+        'Backups without a spare',
+        await this.parcels.countWithoutSpare(this.database, membership.current),
+      ),
       'copies-failing': fault === null ? null : finding(fault),
       'drill-due': await this.#findDueDrill(),
       'stale-share-file': await this.#findStaleShareFile(membership, replication),

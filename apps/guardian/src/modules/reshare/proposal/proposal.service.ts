@@ -49,7 +49,7 @@ export class ProposalService {
   /**
    * Proposes the next epoch and agrees to it.
    *
-   * @throws ProblemError RESHARE_PENDING, RESHARES_TOO_MANY; as
+   * @throws ProblemError RESHARE_PENDING, RESHARES_TOO_MANY, NEWCOMER_OUTDATED; as
    *   `SuccessorService.propose`; and if this node has not caught up.
    */
   propose(operator: OperatorCaller, request: z.output<typeof reshareRequest>): Promise<string> {
@@ -74,6 +74,7 @@ export class ProposalService {
       keys,
     });
     await this.#requireNoConflict({ ...statement, successor });
+    await this.successors.requireFitNewcomers(successor);
     await this.successors.requireKeys(successor, guardians);
     await this.statements.publish(statement, undefined, async (tx) => {
       // Again under the write lock: another process of this guardian may have signed in the meantime.
@@ -90,7 +91,7 @@ export class ProposalService {
    * Agrees to a proposal. Idempotent.
    *
    * @throws ProblemError CARD_NOT_INCLUDED, PROPOSAL_INVALID, RESHARE_NOT_FOUND, RESHARE_OVER, RESHARE_PENDING,
-   *   RESHARES_TOO_MANY; and if this node has not caught up.
+   *   RESHARES_TOO_MANY, NEWCOMER_OUTDATED; and if this node has not caught up.
    */
   async agree(operator: OperatorCaller, reshareId: string): Promise<void> {
     await this.readiness.ensureInformed();
@@ -102,6 +103,7 @@ export class ProposalService {
         proposalProblem,
       );
       await this.#requireNoConflict(record.proposal);
+      await this.successors.requireFitNewcomers(record.proposal.successor);
       await this.successors.requireKeys(record.proposal.successor);
       await this.db.write(async (tx) => {
         if (this.db.provider === 'postgresql') await this.#requireNoConflict(record.proposal);

@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises';
 import { Inject, Injectable } from '@nestjs/common';
 import { encodeBase64url, type Rng } from '@wardkeep/crypto/internal';
 import {
@@ -19,6 +20,9 @@ import {
   verifyCard,
   verifyUrlAnnouncement,
   withSignatureRequest,
+  hasGuardian,
+  isCommitWithoutSpare,
+  supportsFeature,
 } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { Clock } from '../../../platform/clock/clock.js';
@@ -32,6 +36,9 @@ import { NodeClient } from '../../peers/node.client.js';
 import { PeerStatusService } from '../../peers/peer-status.service.js';
 import { PeerClient } from '../../peers/peer.client.js';
 import { findAdvice, isPeerFailure, PeerUnverifiedError } from '../../peers/transport.js';
+import { Database } from '../../../platform/database/index.js';
+import { findBody, isIntact } from '../../backups/storage/stored-backup.js';
+import { StatementRepository } from '../../statements/statement.repository.js';
 
 /** Explanations for the error codes of a node that cannot join. */
 const UNFIT = {
@@ -45,6 +52,7 @@ const successorProblem = defineProblems<
   | 'GUARDIAN_ABSENT'
   | 'GUARDIAN_OUTDATED'
   | 'GUARDIAN_UNKNOWN'
+  | 'NEWCOMER_OUTDATED'
   | 'QUORUM_ABSENT'
 >({
   ALREADY_SEALED: 409,
@@ -57,11 +65,14 @@ const successorProblem = defineProblems<
   GUARDIAN_OUTDATED: 409,
   /** The federation has no guardian with this index. */
   GUARDIAN_UNKNOWN: 404,
+  /** A joining guardian's release would reject backups that were made without a spare. It must upgrade to 0.13 or later. */
+  NEWCOMER_OUTDATED: 409,
   /** Too few guardians are available to agree to a reshare. */
   QUORUM_ABSENT: 409,
 });
 
 const TIMEOUT_MS = 10_000;
+const COMMITS_PER_PAGE = 200;
 
 /** Builds the next epoch's config. Every guardian that stays or joins must be online to generate new keys. */
 @Injectable()
@@ -76,6 +87,8 @@ export class SuccessorService {
     private readonly peerStatus: PeerStatusService,
     @Inject(RNG) private readonly rng: Rng,
     private readonly kemKeys: KemKeyService,
+    private readonly db: Database,
+    private readonly statements: StatementRepository,
   ) {}
 
   /**
@@ -146,6 +159,32 @@ export class SuccessorService {
   async requireKeys(successor: ProposedSuccessor, cards: readonly CardBundle[] = []): Promise<void> {
     const announced = cards.map(({ announcement }) => announcement);
     await this.kemKeys.get(successor, announced);
+  }
+
+  /** @throws ProblemError NEWCOMER_OUTDATED if a newcomer could not verify a stored commit, which would stall the reshare. */
+  async requireFitNewcomers({ guardians }: ProposedSuccessor): Promise<void> {
+    const membership = await this.federation.current();
+    const outdated = guardians
+      .filter(({ index }) => !hasGuardian(membership.current, index))
+      .filter(({ card }) => !supportsFeature(card.body.softwareVersion, 'noSpare'));
+    if (outdated.length === 0 || !(await this.#hasCommitWithoutSpare(membership))) return;
+    const names = outdated.map(({ name }) => name).join(', ');
+    throw successorProblem(
+      'NEWCOMER_OUTDATED',
+      `${names} must upgrade to Wardkeep 0.13 or later to hold these backups`,
+    );
+  }
+
+  /** Replaced versions count too, because their commits stay in the backup's record. */
+  async #hasCommitWithoutSpare(membership: Membership): Promise<boolean> {
+    for (let after: number | undefined = 0; after !== undefined;) {
+      const page = await this.statements.listAfter(this.db, ['commit'], after, COMMITS_PER_PAGE);
+      const bodies = page.filter(isIntact).map(({ text }) => findBody(text));
+      if (bodies.some((body) => body?.type === 'commit' && isCommitWithoutSpare(body, membership))) return true;
+      after = page.at(-1)?.seq;
+      await setImmediate();
+    }
+    return false;
   }
 
   async cardOfMember(index: number, epoch: number): Promise<CardBundle> {
