@@ -43,11 +43,14 @@ it('checks in right after a renewal, whose rehearsal has just checked in', async
   expect((await mustSucceed('check-in', ...state())).backupIds).toHaveLength(1);
 });
 
-it.each(['enrol', 'rotate'])('names a guardian that is down before %s asks anything', async (command) => {
+it.each([
+  ['enrol', 'You can prepare the backup now'],
+  ['rotate', 'The backup cannot be finished'],
+])('names a guardian that is down before %s asks anything', async (command, advice) => {
   await federation.stopAll([3]);
   const said = await wardkeepPrompts([command, ...state(), ...file('secret', 'a note')]);
   await federation.startAll([3]);
-  expect(said).toMatch(/^Not responding: Guardian 3\. The backup cannot be finished/);
+  expect(said).toMatch(new RegExp(`^Not responding: Guardian 3\\. ${advice}`));
 });
 
 it('resumes the named one of two pending enrolments', async () => {

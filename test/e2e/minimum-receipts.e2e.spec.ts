@@ -30,7 +30,7 @@ describe('when only the minimum number of guardians take part in an enrolment', 
     return Object.fromEntries(backups[0]?.guardians ?? []);
   };
 
-  it('never commits with fewer than min(n, max(t + 1, q)) receipts', async () => {
+  it('never commits unasked with fewer than min(n, max(t + 1, q)) receipts', async () => {
     await federation.stopAll([4, 5]);
     const device = await joinedDevice(federation);
     expect(await failureOf(enrolPerson(federation, { device, minReceipts: 3 }))).toBe('InputError INPUT_INVALID');

@@ -44,6 +44,7 @@ const NOTICES = {
   deleted: 'Another device has deleted your backup. Unless that was you, move your money.',
   replaced: 'Another device has changed your backup.',
   'choose-conditions': 'Someone may have changed the conditions of your backup. Which are yours?',
+  'no-spare': 'Your backup has no spare yet. Keep your own copy of your words.',
   'heirs-blocked': 'Your heirs may be unable to open your backup until you update it.',
   'restore-unfinished': 'A restore is not finished.',
   unprotected: 'This wallet has no backup. If no guardians are shown below, scan an invite that names some.',

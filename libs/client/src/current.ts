@@ -63,6 +63,7 @@ export { checkSecretPhrase, generateSecretPhrase, type SecretPhraseCheck } from 
 export { changeOwnerContact, type ChangeOwnerContactInput } from './owner/change-owner-contact.js';
 export { changePolicy, type PolicyChange } from './owner/change-policy.js';
 export { listUnreachableGuardians } from './list-unreachable-guardians.js';
+export { canEnrolWithoutSpare } from './owner/can-enrol-without-spare.js';
 export { checkInForOwner, type OwnerCheckInResult } from './owner/check-in-for-owner.js';
 export { checkIn, type CheckInResult } from './owner/check-in.js';
 export { checkUp } from './owner/check-up.js';

@@ -196,6 +196,8 @@ const EXEMPT: readonly OperationName[] = [
   'restoreWallet',
   // Combines `fetchConditions` and `changePolicy`.
   'chooseConditions',
+  // Begins with `listUnreachableGuardians`.
+  'canEnrolWithoutSpare',
   // Has a test of its own below.
   'listUnreachableGuardians',
   'confirmMail',

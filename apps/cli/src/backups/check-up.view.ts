@@ -5,6 +5,7 @@ import { formatTime } from '../terminal/time.js';
 import { shownLabel } from './choose-backup.js';
 import { overrideLines } from './overridden.view.js';
 import { postQuantumAdvice, postQuantumLines } from './post-quantum.view.js';
+import { shortageLines } from './shortage.view.js';
 
 /** Whether a veto would change nothing for this backup. */
 const isOver = (status: string): boolean => isClosedStatus(status) || status === 'released';
@@ -177,22 +178,6 @@ function backupLines(backup: CheckUpView['backups'][number]): string[] {
       : []),
     ...shortageLines(backup),
     ...postQuantumLines(backup),
-  ];
-}
-
-function shortageLines({ backupId, isLost, recoverable, underHeld }: CheckUpView['backups'][number]): string[] {
-  if (isLost === true)
-    return [
-      '  LOST: too few guardians still hold their part of this version. An older version may remain.',
-      `  Keep your secret safe, and save it again now: wardkeep renew --backup=${backupId}`,
-      '  If that is refused, the guardians have forgotten this device, and it cannot see or stop a claim.',
-      '  Then call them today to reject any claim that is not yours, and recover the backup again.',
-    ];
-  return [
-    ...(recoverable ? [] : ['  The backup cannot be recovered in this state.']),
-    ...(underHeld
-      ? ['  If this lasts, ask your guardians to repair it or to replace that guardian. If all respond: wardkeep renew']
-      : []),
   ];
 }
 

@@ -13,7 +13,6 @@ import {
   resumeEnrolment,
   previewRenewal,
   renew,
-  type VaultShareInspection,
   ownerDefaults,
 } from '@wardkeep/client/internal';
 import { withOwnerContact, type FederationId } from '@wardkeep/protocol/internal';
@@ -51,8 +50,9 @@ import {
 import { showNameChanges } from './name.command.js';
 import { resolvePolicy } from './policy-conversion.js';
 import { POLICY_HELP } from './policy-file.js';
-import { vaultShareLines } from './vault-share.view.js';
+import { type Enrolled, outcome } from './enrol.view.js';
 import { warnOfUnreachable } from './warn-of-unreachable.js';
+import { FINISHING_OPTIONS, finishingFields, readFinishing, type SpareOptions, withSpareAdvice } from './no-spare.js';
 
 const UNDELETES = 'you deleted this backup, and a renewal undoes that. To delete it again: wardkeep delete';
 const RESUME_OPTION = { '--resume': 'resume an interrupted operation from the state folder' } as const;
@@ -86,10 +86,11 @@ export function addEnrolCommands(program: Command, session: Session): void {
     usage: 'enrol',
     summary: 'back up secrets with the federation that you joined, for yourself or your heirs',
     help: `${IDENTITY_HELP}\n${POLICY_HELP}\n${RESUME_HELP}`,
-    options: { ...STATE_OPTION, ...BACKUP_OPTIONS, ...RESUME_OPTION },
-    schema: z.strictObject({ state: stateField, ...backupFields, resume: z.boolean().default(false) }),
+    options: { ...STATE_OPTION, ...BACKUP_OPTIONS, ...FINISHING_OPTIONS, ...RESUME_OPTION },
+    schema: z.strictObject({ state: stateField, ...backupFields, ...finishingFields }),
     async run(call) {
-      if (call.options.resume) return resume(call, 'Enrolled.');
+      const { withoutSpare, backup } = readFinishing(call.options);
+      if (call.options.resume) return resume(call, 'Enrolled.', backup);
       await warnOfUnreachable(call);
       const input = await readBackup(call.options, filesOf(call.options), call.terminal);
       try {
@@ -100,7 +101,7 @@ export function addEnrolCommands(program: Command, session: Session): void {
             ...(await ownerDefaults(context, { ...given, label: given.secrets[0]?.label ?? '' })),
           };
           const shares = await inspectVaultShares(context, request);
-          const result = await enrol(context, request);
+          const result = await withSpareAdvice(context, call, enrol(context, { ...request, withoutSpare }));
           const mail = await enrolledMailLines(context, result.backupId, call.isJson ? undefined : call.terminal);
           return outcome({ ...result, mail }, 'Enrolled.', input, shares);
         });
@@ -169,18 +170,19 @@ async function renewBackup(
 }
 
 async function resume(
-  call: Call<{ readonly state?: string | undefined; readonly minReceipts?: number | undefined }>,
+  call: Call<{ readonly state?: string | undefined } & SpareOptions>,
   done: string,
   named?: string,
 ): Promise<CommandOutcome> {
-  const { state, minReceipts } = call.options;
+  const { state, minReceipts, withoutSpare } = call.options;
   if (givesContents(call.options)) call.terminal.err(`Warning: ${RESUME_READS_NOTHING}\n`);
   const result = await withDevice(call, state, async (context) => {
     const device = await readState(context);
     const pending = choosePending(device, named);
     if (pending !== undefined && findObstacle(device, pending) === 'deleted')
       await confirmSideEffect(UNDELETES, call.terminal);
-    return withMail(context, await resumeEnrolment(context, pending?.backupId, { minReceipts }));
+    const resumed = resumeEnrolment(context, pending?.backupId, { minReceipts, withoutSpare });
+    return withMail(context, await withSpareAdvice(context, call, resumed, pending));
   });
   return outcome(result, done);
 }
@@ -200,58 +202,8 @@ function filesOf({ secretFile }: { readonly secretFile?: readonly string[] | und
   return secretFile;
 }
 
-/** The result, with advice about the owner's warning address. */
-type Enrolled = EnrolmentResult & { readonly mail: readonly string[] };
-
 async function withMail(context: ClientContext, result: EnrolmentResult): Promise<Enrolled> {
   return { ...result, mail: await enrolledMailLines(context, result.backupId) };
-}
-
-function outcome(
-  result: Enrolled,
-  done: string,
-  input?: BackupInput,
-  vaultShares: readonly VaultShareInspection[] = [],
-): CommandOutcome {
-  const { backupId, backupVersion, manifestId, holders, missing, isUnderHeld, mail } = result;
-  const json = {
-    backupId,
-    backupVersion,
-    manifestId,
-    receipts: holders.length,
-    holders,
-    missing,
-    ...(input === undefined || input.secretWarnings.length === 0 ? {} : { secretWarnings: input.secretWarnings }),
-    underHeld: isUnderHeld,
-    ...(input === undefined ? {} : { memorable: input.strength?.level ?? null }),
-    ...(vaultShares.length === 0 ? {} : { vaultShares }),
-  };
-  const text = [
-    `${done} ${String(holders.length)} guardians hold their part and have signed a receipt.`,
-    ...(missing.length === 0
-      ? []
-      : [
-          `Still missing: guardian ${missing.join(', ')}. The other guardians will deliver the missing parts. To verify: wardkeep check-up`,
-        ]),
-    `Backup ${backupId}, version ${String(backupVersion)}.`,
-    ...vaultShares.flatMap(vaultShareLines),
-    ...heirsLines(input),
-    ...mail,
-    input?.memorable === null
-      ? "Keep this folder: anyone who has it can veto your heirs' claim. To check for claims: wardkeep check-up"
-      : 'Keep this folder, and do not forget your memorable information. To check the backup: wardkeep check-up',
-  ];
-  return { json, text };
-}
-
-function heirsLines(input: BackupInput | undefined): string[] {
-  // eslint-disable-next-line @typescript-eslint/prefer-optional-chain -- the chain would need `== null`
-  if (input === undefined || input.heirs === null) return [];
-  if (input.heirs.phrase === null)
-    return [
-      'After your death the guardians unlock the backup for your heirs. A threshold of colluding guardians could also open it.',
-    ];
-  return ["Give your executors the phrase and the guardians' contact details yourself: nobody else knows the phrase."];
 }
 
 /**

@@ -1,11 +1,12 @@
-import { listUnreachableGuardians, openFederation } from '@wardkeep/client/internal';
+import { listUnreachableGuardians, openFederation, canEnrolWithoutSpare } from '@wardkeep/client/internal';
 import type { FederationId } from '@wardkeep/protocol/internal';
 import type { Call } from '../command/define-command.js';
 import { withDevice } from '../command/device-state.js';
+import type { SpareOptions } from './no-spare.js';
 
 /** On a terminal, names the guardians that are down before the first question is asked. */
 export async function warnOfUnreachable(
-  call: Call<{ readonly state?: string | undefined }>,
+  call: Call<{ readonly state?: string | undefined } & SpareOptions>,
   federationId?: FederationId,
 ): Promise<void> {
   if (!call.terminal.isInteractive) return;
@@ -14,10 +15,13 @@ export async function warnOfUnreachable(
     if (down.length === 0) return;
     const { guardians, size } = (await openFederation(context, federationId)).config;
     const names = guardians.filter(({ index }) => down.includes(index)).map(({ name }) => name);
+    const isNew = call.options.withoutSpare !== undefined;
     const advice =
-      size.guardians - down.length < size.minReceipts
-        ? 'The backup cannot be finished until they are back. You can prepare it now: wardkeep check-up then finishes it.'
-        : `To finish without them, pass --min-receipts ${String(size.minReceipts)}.`;
+      isNew && (await canEnrolWithoutSpare(context, federationId))
+        ? 'You can prepare the backup now and wait for them. --without-spare finishes it at once, but you must then keep your own copy.'
+        : size.guardians - down.length < size.minReceipts
+          ? 'The backup cannot be finished until they are back. You can prepare it now: wardkeep check-up then finishes it.'
+          : `To finish without them, pass --min-receipts ${String(size.minReceipts)}.`;
     call.terminal.err(`Not responding: ${names.join(', ')}. ${advice}\n`);
   });
 }

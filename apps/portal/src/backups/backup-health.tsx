@@ -61,7 +61,7 @@ export function BackupHealthList(props: {
       )}
       {health.isRecoverable && health.isUnderHeld ? (
         <Alert color="yellow" variant="light" mt="sm" icon={<Icon name="info" />}>
-          {t('health.underHeld')}
+          {t(health.hasNoSpare ? 'noSpare.short' : 'health.underHeld')}
         </Alert>
       ) : null}
     </div>

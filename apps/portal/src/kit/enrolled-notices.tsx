@@ -5,6 +5,7 @@ import { ConfirmMailOffer } from '../backups/confirm-mail-offer.js';
 import { NoSenderNotice } from '../backups/no-sender-notice.js';
 import { useOverview } from '../device/use-overview.js';
 import { StorageWarning } from '../shell/storage-warning.js';
+import { NoSpareNotice } from '../backups/enrolment/no-spare.js';
 
 /** Router state of a page that follows an enrolment or a saved plan. */
 export interface Arrival {
@@ -19,13 +20,13 @@ export interface Arrival {
 export function EnrolledNotices({ arrival }: { readonly arrival: Arrival }): React.JSX.Element | null {
   const { t } = useTranslation('later');
   const { enrolled = false, missing = 0 } = arrival;
-  const addressed = useOverview().data?.backups.find(
-    ({ backupId, mail }) => backupId === arrival.backupId && mail !== null,
-  );
+  const added = useOverview().data?.backups.filter(({ backupId }) => backupId === arrival.backupId) ?? [];
+  const addressed = added.find(({ mail }) => mail !== null);
   if (!enrolled) return null;
   return (
     <>
-      {missing > 0 ? (
+      <NoSpareNotice backups={added} />
+      {missing > 0 && added[0]?.hasNoSpare !== true ? (
         <Alert color="yellow" variant="light" icon={<Icon name="clock" />}>
           {t('kit.missing', { count: missing })}
         </Alert>

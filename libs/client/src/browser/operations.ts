@@ -37,6 +37,8 @@ export const OPERATIONS = {
   refreshFederation: shared(1),
   /** Indexes of the guardians that do not respond now. */
   listUnreachableGuardians: shared(1),
+  /** Whether a new backup can be finished now, but only without a spare. */
+  canEnrolWithoutSpare: shared(1),
   joinAndEnrol: exclusive(1),
   inspectVaultShares: shared(1),
   enrol: exclusive(1),

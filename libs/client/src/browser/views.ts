@@ -30,6 +30,7 @@ import { findObstacle, type RenewalObstacle } from '../owner/enrolment/stored-en
 import { finishesByItself } from '../owner/finish-enrolments.js';
 import { hasLaterRound } from '../owner/inspect-vault-shares.js';
 import { isUnopenedWill } from '../owner/unopened-will.js';
+import { lacksSpare } from '../owner/enrolment/spare.js';
 
 /** The device state without secrets. */
 export interface DeviceOverview {
@@ -57,6 +58,8 @@ export interface BackupOverview extends Readonly<Pick<StoredBackup, 'identity' |
   /** Number of guardians in the epoch of those receipts, or in the current epoch if there are none. */
   readonly guardians: number;
   readonly isUnderHeld: boolean;
+  /** Set until a check-up finds the spare of a backup that was made `withoutSpare`. The owner must keep her own copy. */
+  readonly hasNoSpare?: true;
   /** Time at which a deletion takes effect, in milliseconds since 1970; null unless the owner deleted the backup. */
   readonly endsAt: number | null;
   /** The owner's own waiting period for a recovery. Missing if the federation's applies. */
@@ -213,6 +216,7 @@ function backupOverview(
     holders,
     guardians,
     isUnderHeld: holders.length < guardians,
+    ...(membership && lacksSpare(backup, membership) && { hasNoSpare: true }),
     endsAt: backup.endsAt ?? null,
     ...(delaySeconds !== undefined && { delaySeconds }),
     heirs: inheritance === undefined ? null : { unlock: inheritance.unlock, silenceSeconds },

@@ -29,6 +29,7 @@ export { joinClaim } from '../executor/join-claim.js';
 export { joinStatus } from '../executor/join-status.js';
 export { exportPlainState, exportState } from '../export-state.js';
 export { listUnreachableGuardians } from '../list-unreachable-guardians.js';
+export { canEnrolWithoutSpare } from '../owner/can-enrol-without-spare.js';
 export { changeOwnerContact } from '../owner/change-owner-contact.js';
 export { changePolicy } from '../owner/change-policy.js';
 export { changePolicyChecked, previewPolicyChange } from '../owner/changes/checked-policy.js';

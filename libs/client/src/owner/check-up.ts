@@ -76,7 +76,7 @@ export async function checkUp(context: ClientContext, federationId?: FederationI
     (perKey) => perKey.some(({ outcomes }) => hasEpochMismatch(outcomes)),
   );
   const healths = (await Promise.all(perOwnerKey.map((each) => assessBackups(each, context.clock.now())))).flat();
-  await saveEpochParts(context, healths);
+  await saveLearned(context, healths);
   for (const { stored, health } of healths) {
     if (health.isRecoverable && mayBeOutranked(stored)) await reaffirmPolicy(context, stored);
     const { deletedFrom = Infinity } = health;
@@ -158,17 +158,17 @@ function claimsIn({ outcomes }: OwnerKeyResponses): readonly ReportedClaim[] {
   });
 }
 
-/** Stores the current epoch parts as the starting point of the next check-up. */
-async function saveEpochParts(context: ClientContext, checked: readonly CheckedBackup[]): Promise<void> {
-  const changed = checked.flatMap(({ stored, part }) =>
-    part === null || part.text === stored.epochPart ? [] : [{ stored, text: part.text }],
+/** Stores the current epoch parts and late receipts as the starting point of the next check-up. */
+async function saveLearned(context: ClientContext, checked: readonly CheckedBackup[]): Promise<void> {
+  const changed = checked.filter(
+    ({ stored, learned }) => learned.epochPart !== stored.epochPart || learned.receipts.length > stored.receipts.length,
   );
   if (changed.length === 0) return;
   await changeState(context, (state) => ({
     ...state,
     backups: state.backups.map((backup) => {
       const found = changed.find(({ stored }) => isSameBackup(stored, backup) && stored.manifest === backup.manifest);
-      return found === undefined ? backup : { ...backup, epochPart: found.text };
+      return found === undefined ? backup : { ...backup, ...found.learned };
     }),
   }));
 }

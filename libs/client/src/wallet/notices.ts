@@ -33,6 +33,8 @@ type BackupNotice =
   | { type: 'heirs-blocked' }
   /** Only `healthy` of the `guardians` proved that they hold their parts. */
   | { type: 'unhealthy'; healthy: number; guardians: number; isRecoverable: boolean; isLost?: true; wallet?: number }
+  /** The backup was made `withoutSpare`, and still has none. She must keep her own copy. */
+  | { type: 'no-spare' }
   /** No mail would warn her of a claim. */
   | { type: 'no-warning'; reason: 'no-address' | 'no-sender' }
   /** An interrupted backup or update. Unless it `isWaiting` for guardians, it needs `protectWallet`. */
@@ -75,7 +77,7 @@ const URGENCY: Readonly<Record<WalletNotice['type'], number>> = {
     'restore-unfinished': 6,
   },
   ...{ invalid: 7, unprotected: 7, outdated: 8, pending: 9, unhealthy: 10, 'winding-down': 11, 'clock-wrong': 12 },
-  ...{ unchecked: 13, 'no-warning': 14 },
+  ...{ 'no-spare': 9, unchecked: 13, 'no-warning': 14 },
 };
 
 export const byUrgency = (a: WalletNotice, b: WalletNotice): number => URGENCY[a.type] - URGENCY[b.type];
@@ -127,6 +129,7 @@ function healthNotices(health: BackupHealth, { endsAt }: StoredBackup, isHeard: 
   if (endsAt !== undefined) return notices;
   if (health.hasConditionsToChoose) notices.push({ type: 'choose-conditions' });
   if (health.areHeirsBlocked) notices.push({ type: 'heirs-blocked' });
+  if (health.hasNoSpare) notices.push({ type: 'no-spare' });
   if (isLost ?? (isHeard && health.isUnderHeld))
     notices.push({ type: 'unhealthy', healthy, guardians: guardians.size, isRecoverable, ...(isLost && { isLost }) });
   if (isHeard && lacksMailSender(health.mail)) notices.push({ type: 'no-warning', reason: 'no-sender' });

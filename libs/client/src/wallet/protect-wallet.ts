@@ -17,6 +17,7 @@ import {
   type ClientContext,
   type DeviceState,
   type StoredEnrolment,
+  openFederation,
 } from '../internal/index.js';
 import { conditionsUnconfirmed } from '../owner/check-up/open-choice.js';
 import { enrol } from '../owner/enrol.js';
@@ -33,6 +34,7 @@ import { inTurn } from './in-turn.js';
 import { fetchWalletBackup, formerSettings, requireConsent, type GoneBackup } from './kept-backup.js';
 import type { ProtectedWallet, ProtectWalletRequest } from './protection.js';
 import { renewedElsewhere, updateWallet } from './update-wallet.js';
+import { lacksSpare } from '../owner/enrolment/spare.js';
 
 /** Documented in `on-demand.ts`. */
 export async function protectWallet(context: ClientContext, request: ProtectWalletRequest): Promise<ProtectedWallet> {
@@ -41,9 +43,15 @@ export async function protectWallet(context: ClientContext, request: ProtectWall
   const encoded = encodeFedimintWallet(wallet);
   const secret = { label: 'Fedimint wallet', kind: FEDIMINT_WALLET_KIND, bytes: SecretBytes.from(encoded) };
   encoded.fill(0);
-  return inTurn(context.store, () => protect(context, { ...request, wallet }, secret)).finally(() =>
-    secret.bytes.wipe(),
-  );
+  return inTurn(context.store, async () =>
+    withSpareState(context, await protect(context, { ...request, wallet }, secret)),
+  ).finally(() => secret.bytes.wipe());
+}
+
+async function withSpareState(context: ClientContext, result: ProtectedWallet): Promise<ProtectedWallet> {
+  const { membership } = await openFederation(context, result.federationId);
+  const stored = (await readState(context)).backups.find((each) => isSameBackup(each, result));
+  return stored !== undefined && lacksSpare(stored, membership) ? { ...result, hasNoSpare: true } : result;
 }
 
 async function protect(

@@ -3,7 +3,10 @@ import type { BackupId, FederationId, FedimintWallet, IdentityInput } from '@war
 import type { FedimintMeta } from '../fedimint-invite.js';
 import type { EnrolRequest } from '../owner/enrol.js';
 
-type Settings = Pick<EnrolRequest, 'label' | 'mail' | 'language' | 'policy' | 'plan' | 'inheritance' | 'minReceipts'>;
+type Settings = Pick<
+  EnrolRequest,
+  'label' | 'mail' | 'language' | 'policy' | 'plan' | 'inheritance' | 'minReceipts' | 'withoutSpare'
+>;
 
 /** Input to `protectWallet`. Only a first backup uses `invite`, `label`, `mail`, `language`, `policy`, `plan` and `inheritance`. */
 export interface ProtectWalletRequest extends Settings {
@@ -36,4 +39,6 @@ export interface ProtectedWallet {
   readonly federationId: FederationId;
   readonly backupId: BackupId;
   readonly backupVersion: number;
+  /** Set until a check-up finds the spare of a backup that was made `withoutSpare`. The owner must keep her own copy. */
+  readonly hasNoSpare?: true;
 }

@@ -1,4 +1,5 @@
 import { Alert, Button, Stack, Text } from '@mantine/core';
+import type { ResumeOptions } from '@wardkeep/client/internal';
 import type { BackupId } from '@wardkeep/protocol/internal';
 import { ConfirmByHold, errorCode, ErrorNotice, Hint, Icon, Page, SectionCard } from '@wardkeep/ui';
 import { useState } from 'react';
@@ -10,7 +11,7 @@ import { useTask } from '../../device/use-task.js';
 import { Problem } from '../../shell/problem.js';
 import { Waiting } from '../../shell/waiting.js';
 import { settlePendingIdentity } from './enrolled-identity.js';
-import { FinishWhenReachable } from './unreachable-guardians.js';
+import { FinishWhenReachable, useCanGoWithoutSpare } from './unreachable-guardians.js';
 
 interface Arrival {
   /** The error from the attempt on the previous page. */
@@ -27,20 +28,21 @@ export default function EnrolmentPage(): React.JSX.Element {
   const { refusal } = (useLocation().state ?? {}) as Arrival;
   // The stored enrolment disappears before navigation completes.
   const [isLeaving, setLeaving] = useState(false);
+  const enrolment = overview.data?.enrolments.find((each) => each.backupId === backupId);
+  const isNew = enrolment?.backupVersion === 1 && !enrolment.isCommitted;
+  const canGoWithoutSpare = useCanGoWithoutSpare(enrolment?.federationId, isNew);
   if (overview.data === undefined) return overview.error === null ? <Waiting /> : <Problem error={overview.error} />;
-  const { enrolments, federations } = overview.data;
-  const enrolment = enrolments.find((each) => each.backupId === backupId);
-  const federation = federations.find((each) => each.federationId === enrolment?.federationId);
+  const federation = overview.data.federations.find((each) => each.federationId === enrolment?.federationId);
   if (enrolment === undefined || federation === undefined) {
     return task.isRunning || isLeaving ? <Waiting /> : <Navigate replace to="/backups" />;
   }
   const { size } = federation;
   // Her next tap comes after she has read the error, which says that finishing cancels the deletion.
   const undoesDeletion = errorCode(task.error) === 'BACKUP_DELETED';
-  const resume = (minReceipts?: number): void => {
+  const resume = (receipts?: ResumeOptions): void => {
     void task.run(async (client, options) => {
       const id = enrolment.backupId;
-      const result = await client.resumeEnrolment(id, { minReceipts, undoesDeletion }, options);
+      const result = await client.resumeEnrolment(id, { ...receipts, undoesDeletion }, options);
       setLeaving(true);
       settlePendingIdentity(enrolment, 'finished');
       const backup = (await client.overview()).backups.find((each) => each.backupId === id);
@@ -73,7 +75,8 @@ export default function EnrolmentPage(): React.JSX.Element {
   const error = task.error ?? (refusal?.code === 'TOO_FEW_GUARDIANS' ? null : refusal);
   const isWaiting =
     enrolment.isWaiting === true && (error === null || error === undefined || errorCode(error) === 'TOO_FEW_GUARDIANS');
-  const isEnough = enrolment.receipts.length >= size.minReceipts;
+  const isEnough = enrolment.isCommitted || enrolment.receipts.length >= size.minReceipts;
+  const offersNoSpare = canGoWithoutSpare && !isEnough;
   const missing = size.guardians - enrolment.receipts.length;
   return (
     <Page
@@ -106,19 +109,26 @@ export default function EnrolmentPage(): React.JSX.Element {
               {t('enrolment.deleted')}
             </Alert>
           ) : null}
-          <Button size="lg" onClick={() => resume()}>
+          <Button size="lg" variant={offersNoSpare ? 'light' : 'filled'} onClick={() => resume()}>
             {t(undoesDeletion ? 'enrolment.undoDeletion' : 'enrolment.resume')}
           </Button>
           {isWaiting ? <FinishWhenReachable federation={federation} onReachable={resume} /> : null}
           {isEnough && missing > 0 ? (
             <Stack gap="xs">
-              <Button size="lg" variant="light" onClick={() => resume(size.minReceipts)}>
+              <Button size="lg" variant="light" onClick={() => resume({ minReceipts: 'fewest' })}>
                 {t('enrolment.resumeWithout', { count: missing })}
               </Button>
               <Hint>{t('enrolment.resumeWithoutText')}</Hint>
             </Stack>
           ) : null}
-          {isEnough || (error !== null && error !== undefined) ? null : (
+          {offersNoSpare ? (
+            <SectionCard title={t('noSpare.offer')} text={t('noSpare.risk')}>
+              <Button size="lg" onClick={() => resume({ withoutSpare: true })}>
+                {t('noSpare.agree')}
+              </Button>
+            </SectionCard>
+          ) : null}
+          {isEnough || offersNoSpare || (error !== null && error !== undefined) ? null : (
             <Alert color="yellow" variant="light" icon={<Icon name="clock" />}>
               {t('enrolment.tooFew', { needed: size.minReceipts })}
             </Alert>

@@ -191,7 +191,7 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
         title={t(`protect.titles.${heading}`, { name: plan === null ? '' : nameOf(plan) })}
         text={t(`protect.texts.${heading}`)}
       >
-        {shown === 'secret' ? <UnreachableNotice federation={federation} /> : null}
+        {shown === 'secret' ? <UnreachableNotice federation={federation} isNew={replaces === undefined} /> : null}
         {shown === 'secret' && replaces?.holds !== undefined ? (
           <Hint>{t('change.holds', { labels: format.list(replaces.holds) })}</Hint>
         ) : null}

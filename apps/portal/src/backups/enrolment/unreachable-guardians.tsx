@@ -18,15 +18,38 @@ function useUnreachable({ federationId }: FederationView) {
   });
 }
 
+/** Whether a new backup could be finished now without a spare. Asks the guardians only if `isWanted`. */
+export function useCanGoWithoutSpare(
+  federationId: FederationView['federationId'] | undefined,
+  isWanted: boolean,
+): boolean {
+  const { data } = useQuery({
+    queryKey: ['without-spare', federationId],
+    queryFn: ({ signal }) => portalClient().canEnrolWithoutSpare(federationId, { signal }),
+    enabled: isWanted,
+    gcTime: 0,
+    refetchInterval: POLL_MS,
+  });
+  return isWanted && data === true;
+}
+
 /** Names the guardians that are down, and says whether a backup can be finished without them. */
-export function UnreachableNotice({ federation }: { readonly federation: FederationView }): React.JSX.Element | null {
+export function UnreachableNotice(props: {
+  readonly federation: FederationView;
+  readonly isNew?: boolean;
+}): React.JSX.Element | null {
+  const { federation, isNew = false } = props;
   const { t } = useTranslation();
   const format = useFormat();
   const { data: down = [] } = useUnreachable(federation);
   // The query may have found new guardians.
   const latest = useOverview().data?.federations.find(({ federationId }) => federationId === federation.federationId);
-  if (down.length === 0) return null;
   const { guardians, size } = latest ?? federation;
+  const isShort = size.guardians - down.length < size.minReceipts;
+  const shortage = useCanGoWithoutSpare(federation.federationId, isNew && isShort)
+    ? 'enrolment.downNoSpare'
+    : 'enrolment.downTooFew';
+  if (down.length === 0) return null;
   const names = format.list(guardians.filter(({ index }) => down.includes(index)).map(({ name }) => name));
   return (
     <Alert
@@ -36,7 +59,7 @@ export function UnreachableNotice({ federation }: { readonly federation: Federat
       icon={<Icon name="clock" />}
       title={t('enrolment.down', { names })}
     >
-      {t(size.guardians - down.length < size.minReceipts ? 'enrolment.downTooFew' : 'enrolment.downEnough')}
+      {t(isShort ? shortage : 'enrolment.downEnough')}
     </Alert>
   );
 }

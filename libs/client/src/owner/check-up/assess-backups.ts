@@ -22,6 +22,8 @@ import { recoveryFindingsOf } from './open-choice.js';
 import { findReplacement } from './replacement.js';
 import type { BackupHealth, HoldingStatus } from './result.js';
 import { findDeletion } from './standing.js';
+import { lacksSpare } from '../enrolment/spare.js';
+import { withLateReceipts } from './late-receipts.js';
 
 /** A guardian's response with its verified health statement. */
 export interface VerifiedHealth {
@@ -45,6 +47,8 @@ export interface CheckedBackup {
   readonly before: VerifiedEpochPart;
   /** Null if no guardian returned a valid part for the current epoch. */
   readonly part: VerifiedEpochPart | null;
+  /** What the device is to store for the next check-up. */
+  readonly learned: Pick<StoredBackup, 'epochPart' | 'receipts'>;
 }
 
 export function assessBackups(
@@ -76,6 +80,10 @@ export function assessBackups(
     const isLost = isKept && !size.hasRecoverQuorum(possibleHolders(guardians, responses));
     const isBehind = wasRestored && !isLost && hasForgottenChange(stored, reports, size);
     const holds = stored.contents?.secrets?.map((secret) => secret.label);
+    const holders = [...responses].filter(([index]) => healthy.includes(index));
+    const receipts = await inSteps(() => withLateReceipts(stored, holders, federation.membership));
+    const learned = { epochPart: part?.text ?? stored.epochPart, receipts };
+    const hasNoSpare = isKept && !isLost && lacksSpare({ backupVersion, ...learned }, federation.membership);
     const version = {
       backupId,
       backupVersion,
@@ -85,13 +93,14 @@ export function assessBackups(
       ...(deletedFrom !== null && { deletedFrom }),
       ...(replacedBy > 0 && { replacedBy }),
       ...overrideOf(backupId, reports, size.recoverThreshold),
+      ...(hasNoSpare && { hasNoSpare }),
       ...(isLost && { isLost }),
       ...(isBehind && { hasForgottenChange: isBehind }),
       ...(isKept && recoveryFindingsOf(backupId, [...responses.values()], size)),
     };
     const mail = mailSendersOf(stored, responses);
     const health = { ...version, guardians, healthy: healthy.length, isUnderHeld, isRecoverable, takenOver, mail };
-    return { health, stored, federation, manifest, before, part };
+    return { health, stored, federation, manifest, before, part, learned };
   });
   return Promise.all(assessed);
 }

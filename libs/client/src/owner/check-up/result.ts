@@ -31,6 +31,8 @@ export interface BackupHealth {
   readonly healthy: number;
   /** True if the backup is under-replicated. A renewal repairs it if the missing guardians do not return. */
   readonly isUnderHeld: boolean;
+  /** Set until a check-up finds the spare of a backup that was made `withoutSpare`. The owner must keep her own copy. */
+  readonly hasNoSpare?: true;
   /** True if at least q guardians are healthy, and this version is neither replaced nor deleted. */
   readonly isRecoverable: boolean;
   /** Set if more than n − t guardians report that they lack it or hold it damaged. Unreachable ones do not count. */

@@ -13,6 +13,7 @@ import {
 import { commit } from './commit.js';
 import { stage } from './stage.js';
 import { saveBackup, saveCommit, saveWaiting } from './stored-enrolment.js';
+import { fewestReceipts, lacksSpare } from './spare.js';
 
 /** Result of an enrolment or rotation. */
 export interface EnrolmentResult {
@@ -25,6 +26,8 @@ export interface EnrolmentResult {
   readonly missing: readonly number[];
   /** True if the backup is under-replicated. Run `checkUp` later to see whether it has healed. */
   readonly isUnderHeld: boolean;
+  /** Set until a check-up finds the spare of a backup that was made `withoutSpare`. The owner must keep her own copy. */
+  readonly hasNoSpare?: true;
   /** The outcome of each guardian that was asked in this run. */
   readonly staged: readonly GuardianOutcome[];
   readonly committed: readonly GuardianOutcome[];
@@ -34,6 +37,11 @@ export interface EnrolmentResult {
 export interface ReceiptOptions {
   /** Receipts required to commit. Defaults to all guardians. The minimum, `fewest`, is `FederationSize.minReceipts`. */
   readonly minReceipts?: number | 'fewest' | undefined;
+  /**
+   * The owner agrees to finish a new backup with only q guardians, and to keep her own copy while it `hasNoSpare`. It
+   * has no effect on a renewal, or if `minReceipts` is a number. Until all guardians run 0.13, it means `fewest`.
+   */
+  readonly withoutSpare?: boolean | undefined;
 }
 
 /** @throws InputError INPUT_INVALID if `minReceipts` is out of range */
@@ -48,9 +56,12 @@ export function receiptsNeeded({ config }: JoinedFederation, { minReceipts }: Re
 }
 
 /** Clamps `minReceipts` to a config whose size may have changed since the request. */
-export function clampReceipts({ config }: JoinedFederation, { minReceipts }: ReceiptOptions): ReceiptOptions {
+export function clampReceipts(
+  { config }: JoinedFederation,
+  { minReceipts, withoutSpare }: ReceiptOptions,
+): ReceiptOptions {
   const { size } = config;
-  if (typeof minReceipts !== 'number') return { minReceipts };
+  if (typeof minReceipts !== 'number') return { minReceipts, withoutSpare };
   return { minReceipts: Math.min(size.guardians, Math.max(size.minReceipts, minReceipts)) };
 }
 
@@ -69,7 +80,9 @@ export async function stageAndCommit(
   options: ReceiptOptions,
 ): Promise<EnrolmentResult> {
   const { guardians } = federation.config;
-  const need = receiptsNeeded(federation, options);
+  const mayLackSpare =
+    options.withoutSpare === true && typeof options.minReceipts !== 'number' && stored.backupVersion === 1;
+  const need = mayLackSpare ? await fewestReceipts(context, federation) : receiptsNeeded(federation, options);
   const noteWaiting = (error: unknown) => failWaiting(context, stored, error);
   const staging = await withProgress(context, 'stage', () => stage(context, federation, stored, need)).catch(
     noteWaiting,
@@ -87,6 +100,7 @@ export async function stageAndCommit(
     holders,
     missing,
     isUnderHeld: missing.length > 0,
+    ...(lacksSpare({ ...entry, receipts }, federation.membership) && { hasNoSpare: true }),
     staged: summarizeOutcomes(staging.outcomes),
     committed: summarizeOutcomes(committing.outcomes),
   };

@@ -1,0 +1,58 @@
+import type { EnrolmentResult, VaultShareInspection } from '@wardkeep/client/internal';
+import type { CommandOutcome } from '../command/define-command.js';
+import type { BackupInput } from './enrol-options.js';
+import { NO_SPARE } from './no-spare.js';
+import { vaultShareLines } from './vault-share.view.js';
+
+/** The result, with advice about the owner's warning address. */
+export type Enrolled = EnrolmentResult & { readonly mail: readonly string[] };
+
+/** What `enrol` and `renew` print. */
+export function outcome(
+  result: Enrolled,
+  done: string,
+  input?: BackupInput,
+  vaultShares: readonly VaultShareInspection[] = [],
+): CommandOutcome {
+  const { backupId, backupVersion, manifestId, holders, missing, isUnderHeld, hasNoSpare, mail } = result;
+  const json = {
+    backupId,
+    backupVersion,
+    manifestId,
+    receipts: holders.length,
+    holders,
+    missing,
+    ...(input === undefined || input.secretWarnings.length === 0 ? {} : { secretWarnings: input.secretWarnings }),
+    underHeld: isUnderHeld,
+    ...(hasNoSpare && { hasNoSpare }),
+    ...(input === undefined ? {} : { memorable: input.strength?.level ?? null }),
+    ...(vaultShares.length === 0 ? {} : { vaultShares }),
+  };
+  const text = [
+    `${done} ${String(holders.length)} guardians hold their part and have signed a receipt.`,
+    ...(missing.length === 0
+      ? []
+      : [
+          `Still missing: guardian ${missing.join(', ')}. The other guardians will deliver the missing parts. To verify: wardkeep check-up`,
+        ]),
+    ...(hasNoSpare ? [NO_SPARE] : []),
+    `Backup ${backupId}, version ${String(backupVersion)}.`,
+    ...vaultShares.flatMap(vaultShareLines),
+    ...heirsLines(input),
+    ...mail,
+    input?.memorable === null
+      ? "Keep this folder: anyone who has it can veto your heirs' claim. To check for claims: wardkeep check-up"
+      : 'Keep this folder, and do not forget your memorable information. To check the backup: wardkeep check-up',
+  ];
+  return { json, text };
+}
+
+function heirsLines(input: BackupInput | undefined): string[] {
+  // eslint-disable-next-line @typescript-eslint/prefer-optional-chain -- the chain would need `== null`
+  if (input === undefined || input.heirs === null) return [];
+  if (input.heirs.phrase === null)
+    return [
+      'After your death the guardians unlock the backup for your heirs. A threshold of colluding guardians could also open it.',
+    ];
+  return ["Give your executors the phrase and the guardians' contact details yourself: nobody else knows the phrase."];
+}

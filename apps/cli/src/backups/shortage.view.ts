@@ -1,0 +1,22 @@
+import type { BackupHealth } from '@wardkeep/client/internal';
+import { NO_SPARE } from './no-spare.js';
+
+type Holding = Pick<BackupHealth, 'backupId' | 'isLost' | 'hasNoSpare'> & Record<'recoverable' | 'underHeld', boolean>;
+
+/** What to do about a backup that not every guardian holds. */
+export function shortageLines({ backupId, isLost, recoverable, underHeld, hasNoSpare }: Holding): string[] {
+  if (isLost === true)
+    return [
+      '  LOST: too few guardians still hold their part of this version. An older version may remain.',
+      `  Keep your secret safe, and save it again now: wardkeep renew --backup=${backupId}`,
+      '  If that is refused, the guardians have forgotten this device, and it cannot see or stop a claim.',
+      '  Then call them today to reject any claim that is not yours, and recover the backup again.',
+    ];
+  return [
+    ...(recoverable ? [] : ['  The backup cannot be recovered in this state.']),
+    ...(hasNoSpare ? [`  ${NO_SPARE}`] : []),
+    ...(underHeld
+      ? ['  If this lasts, ask your guardians to repair it or to replace that guardian. If all respond: wardkeep renew']
+      : []),
+  ];
+}
