@@ -49,7 +49,7 @@ ADVICE = {
     "BACKUP_NOT_FOUND": "No backup has this name and date of birth. Try all given names, or an earlier surname.",
     "BACKUP_UNSUPPORTED": "The backup has a suite or settings unknown to this program. Look for a newer release.",
     "FILE_ERROR": "Check the path, its permissions and the free space.",
-    "IDENTITY_DATE_INVALID": "Write the date of birth as YYYY-MM-DD, with XX for an unknown month or day.",
+    "IDENTITY_DATE_INVALID": "Write the Gregorian date of birth as YYYY-MM-DD, with XX for an unknown month or day.",
     "IDENTITY_MALFORMED": "Enter the name as in the owner's passport, without digits or symbols.",
     "IDENTITY_MISSING": 'Run this in a terminal, or give an --identity-file like {"surname": "Silva", '
                         '"givenNames": "Rui", "dateOfBirth": "1961-08-12"}.',
@@ -773,6 +773,14 @@ def name_words(text: str, language: str | None, early: bool, other_surnames: boo
     return names, titles
 
 
+def ascii_digits(text: str) -> str:
+    return re.sub(r"\d", lambda digit: str(int(digit[0])), text)
+
+
+def plain_date(text: str) -> str:
+    return "".join({"Cf": "", "Pd": "-"}.get(unicodedata.category(c), c) for c in ascii_digits(text))
+
+
 def normalize_identity(identity: Json, early: bool = False) -> str:
     """Follows "Names", given surname, givenNames, dateOfBirth and optionally cyrillicLanguage."""
     members = ("surname", "givenNames", "dateOfBirth", "cyrillicLanguage")
@@ -787,7 +795,7 @@ def normalize_identity(identity: Json, early: bool = False) -> str:
     names, titles = name_words(surname, language, early, other_surnames=bool(given.strip(BLANK)))
     more_names, more_titles = name_words(given, language, early, other_surnames=False)
     with failing_as("IDENTITY_DATE_INVALID"):
-        date = re.sub("-[Xx]{2}", "-01", identity["dateOfBirth"])
+        date = re.sub("-[Xx]{2}", "-01", plain_date(identity["dateOfBirth"]))
         check(re.fullmatch("[0-9]{4}-[0-9]{2}-[0-9]{2}", date) and datetime.date.fromisoformat(date).year >= 1850)
     words = sorted(names + more_names or titles + more_titles)
     result = f"v{1 if early else 2}|{' '.join(words)}|{date}"
@@ -859,7 +867,7 @@ def parse_sheet(text: str, name: str) -> Sheet:
     text = re.sub(r"(?im)^[#> \t]*(guardian|storage|made)[ \t]*:.*", "", re.sub("[\r\u2028\u2029]", "\n", text))
     title = re.search(r"(?i)rescue\s+sheet\W+format\s+([0-9]{1,6})", text)
     require(not title or int(title[1]) <= 1, "RESCUE_SHEET_NEWER", name)
-    text = re.sub("[^A-Z0-9]", "", normalize("NFKD", text).upper())
+    text = re.sub("[^A-Z0-9]", "", normalize("NFKD", ascii_digits(text)).upper())
 
     def read(what: str, pattern: str, prefix: str, constant: int) -> bytes:
         with failing_as("RESCUE_SHEET_INVALID", f"the {what} of {name}"):
@@ -1387,7 +1395,7 @@ def get_identity(path: str | None) -> Json:
                 raise OpenError("IDENTITY_MISSING", f"line {error.lineno} of the file is not JSON") from None
     require(sys.stdin.isatty(), "IDENTITY_MISSING")
     identity = {"surname": ask("Owner's surname"), "givenNames": ask("All given names"),
-                "dateOfBirth": ask("Date of birth (YYYY-MM-DD)")}
+                "dateOfBirth": ask("Date of birth (Gregorian calendar, YYYY-MM-DD)")}
     if re.search("[\u0400-\u04ff]", identity["surname"] + identity["givenNames"]):
         identity["cyrillicLanguage"] = ask("Language, if the owner chose one (be, bg, mk, sr, uk; else Enter)")
     return identity

@@ -75,12 +75,14 @@ const dated = fc
     return { surname, givenNames, dateOfBirth, cyrillicLanguage };
   });
 
-// A wrong date is the only fault, because the order of errors is not specified.
-const misdated = pick('1900-02-29|1849-12-31|1961-8-12|1961-08-12\n').map((dateOfBirth) => ({
-  surname: 'Roth',
-  givenNames: '',
-  dateOfBirth,
-}));
+// An unusual date is the only fault, because the order of errors is not specified.
+const misdated = pick('1900-02-29|1849-12-31|۱۳۴۰-۰۵-۲۱|\u200f१९६१–०८–१२|1961-8-12|1961-08-12\n').map(
+  (dateOfBirth) => ({
+    surname: 'Roth',
+    givenNames: '',
+    dateOfBirth,
+  }),
+);
 const identity = mostly<IdentityInput>(dated, misdated);
 
 const phrase = fc

@@ -163,6 +163,7 @@ export * from './inheritance/death-notice.js';
 export * from './inheritance/join.js';
 export * from './inheritance/pending-change.js';
 export * from './input/control-characters.js';
+export * from './input/digits.js';
 export * from './input/engine-unicode.js';
 export * from './input/lost-letters.js';
 export * from './input/mail-address.js';

@@ -24,6 +24,7 @@ export { useNow } from './components/use-now.js';
 export { PublicWords, SecretWords } from './components/words.js';
 export { AS_TYPED } from './text/as-typed.js';
 export { BirthDateInput } from './text/birth-date-input.js';
+export { DateInput } from './text/date-input.js';
 export { useFormat } from './text/format.js';
 export { type Language, LANGUAGES, mergeMessages, type MessageFile, startMessages } from './text/language.js';
 export { LanguageSwitch } from './text/language-switch.js';

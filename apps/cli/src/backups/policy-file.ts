@@ -10,7 +10,7 @@ import {
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';
 import type { Terminal } from '../terminal/terminal.js';
-import { durationField } from '../terminal/time.js';
+import { durationField, typedDate } from '../terminal/time.js';
 import { readJson } from '../input/text-input.js';
 
 export const POLICY_HELP = `The policy file is JSON. Every section is optional:
@@ -73,7 +73,7 @@ const policyFile = z.strictObject({
         z.strictObject({
           surname: text(200),
           givenNames: text(200),
-          dateOfBirth: text(10),
+          dateOfBirth: typedDate.pipe(text(10)),
           cyrillicLanguage: z
             .enum(CYRILLIC_LANGUAGES, `must be one of ${CYRILLIC_LANGUAGES.join(', ')}`)
             .exactOptional(),
@@ -87,8 +87,8 @@ const policyFile = z.strictObject({
       papers: list(z.enum(HEIR_PAPERS, `must be one of ${HEIR_PAPERS.join(', ')}`), HEIR_PAPERS.length).default([]),
       waiting: durationField.optional(),
       silence: durationField.default(0),
-      notBefore: z.iso
-        .date(DATE)
+      notBefore: typedDate
+        .pipe(z.iso.date(DATE))
         .transform((date) => Date.parse(date))
         .nullable()
         .default(null),

@@ -1,17 +1,20 @@
 /** Reads the date of an override from `--since`, or asks for it. */
-import { dateChoices, type KeyHistory } from '@wardkeep/protocol/internal';
+import { dateChoices, type KeyHistory, toAsciiDigits } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';
 import { joinLines } from '../terminal/safe-terminal.js';
 import type { Terminal } from '../terminal/terminal.js';
+import { typedDate } from '../terminal/time.js';
 import { actLines, describeAct, sinceOption } from './override.view.js';
 
-const FORMS = 'a day such as 2026-03-01, or a time with its zone such as 2026-03-01T14:30+01:00';
+const FORMS = 'a Gregorian day such as 2026-03-01, or a time with its zone such as 2026-03-01T14:30+01:00';
 export const SINCE_HELP = `--since takes ${FORMS}.`;
 
-export const sinceField = z.union(
-  [z.iso.date(), z.iso.datetime({ offset: true }), z.iso.datetime({ offset: true, precision: -1 })],
-  `must be ${FORMS}`,
+export const sinceField = typedDate.pipe(
+  z.union(
+    [z.iso.date(), z.iso.datetime({ offset: true }), z.iso.datetime({ offset: true, precision: -1 })],
+    `must be ${FORMS}`,
+  ),
 );
 
 /**
@@ -51,7 +54,7 @@ export async function resolveSince(date: string, history: KeyHistory, terminal: 
   terminal.err(joinLines(['Which is the first that the owner did not do?', ...lines]));
   if (!terminal.isInteractive)
     throw new CliError('AMBIGUOUS', 'the key was used around that day: give --since a time with its zone');
-  const chosen = choices[Number(await terminal.ask('Number: ')) - 1];
+  const chosen = choices[Number(toAsciiDigits(await terminal.ask('Number: '))) - 1];
   if (chosen === undefined)
     throw new CliError('USAGE', `nothing was signed: the number must be 1 to ${String(choices.length)}`);
   return chosen.since;

@@ -127,8 +127,10 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   INVITE_IS_WORDS: 'Copy the whole code; it is one long word that begins with wk1. Nothing was sent.',
   ADDRESS_INVALID: "An address looks like https://guardian.example. See the owner's kit, or ask a guardian.",
   ADDRESS_INSECURE: 'Type the address with https:// at the beginning.',
-  IDENTITY_DATE_INVALID: 'Write year, month and day as in the passport: 1974-08-12, or 1974-08-XX where it shows XX.',
-  IDENTITY_DATE_FUTURE: 'Check the year. If it is right, the clock of this machine is wrong.',
+  IDENTITY_DATE_INVALID:
+    'Write year, month and day in the Western (Gregorian) calendar: 1974-08-12, or 1974-08-XX for an unknown day. Convert a date of another calendar first.',
+  IDENTITY_DATE_FUTURE:
+    'Convert a date of another calendar, such as the Nepali or Thai one, to the Western (Gregorian) calendar. If it already is Gregorian, check the year and the clock of this machine.',
   IDENTITY_TRUNCATED: 'The machine-readable line may be truncated: type the full name as printed above it.',
   MRZ_MALFORMED:
     'Copy the whole line into one field, with every < and no spaces, and leave the other empty. Or type the names as printed above it. For a backup that was enrolled with a space in this line, leave the space out.',

@@ -1,3 +1,4 @@
+import { toAsciiDigits } from '@wardkeep/protocol/internal';
 import { type Command, Option } from 'commander';
 import { z } from 'zod';
 import type { Terminal } from '../terminal/terminal.js';
@@ -129,6 +130,7 @@ export function wholeNumber(low: number, high: number) {
   const message = `must be a whole number from ${String(low)} to ${String(high)}`;
   return z
     .string()
+    .overwrite(toAsciiDigits)
     .regex(/^\d+$/, message)
     .transform(Number)
     .refine((value) => value >= low && value <= high, message);

@@ -6,6 +6,7 @@ import {
   FULL_DEATH_CHECKS,
   type MatchRequest,
   OTHER_PERSON_FINDINGS,
+  toAsciiDigits,
 } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
@@ -16,15 +17,16 @@ import { defineCommand, oneOf, type Session } from '../command/define-command.js
 import { readIdentity } from '../input/identity.js';
 import { DIR_OPTION, dirField, consoleOf } from '../node/node-console.js';
 import type { Terminal } from '../terminal/terminal.js';
+import { typedDate } from '../terminal/time.js';
 import { participantsOf, executorsOf } from './case-people.js';
 
-const dateField = z.iso.date('must be a date such as 2026-03-01');
+const dateField = typedDate.pipe(z.iso.date('must be a date such as 2026-03-01'));
 
 /** Options of `case approve` that state how the guardian verified a death. */
 export const DEATH_OPTIONS = {
   '--deceased-file <file...>':
     'inheritance: one identity file for each name of the deceased, as written in the documents',
-  '--date-of-death <date>': 'inheritance: date of death from the documents, YYYY-MM-DD',
+  '--date-of-death <date>': 'inheritance: date of death from the documents, YYYY-MM-DD in the Gregorian calendar',
   '--death-check <check>': `inheritance: how you verified the death: ${DEATH_CHECKS.join(', ')}`,
   '--independent': 'inheritance: confirm that you verified the death yourself, without relying on anyone else',
 } as const;
@@ -164,12 +166,12 @@ interface MatchOptions {
 export function matchOf(view: CaseView, { backup, none, seen, person }: MatchOptions): MatchRequest {
   const files = view.evidence.filter(({ isHere }) => isHere);
   const papers = seen.map((typed) => {
-    const [kind = '', number] = typed.split('=');
+    const [kind = '', number] = toAsciiDigits(typed).split('=');
     const document = number === undefined ? null : files[Number(number) - 1];
     if (document === undefined) throw new CliError('USAGE', `this node has no document ${String(number)} for the case`);
     return { kind: parseEvidenceKind(kind), digest: document?.digest ?? null };
   });
-  const personsFor = personsIn(view, person);
+  const personsFor = personsIn(view, person.map(toAsciiDigits));
   // Without enough approvals the node lists no backups, and reports that itself.
   const selected = none || view.heirs?.mayMatch !== true ? [] : selectBackups(view, backup);
   const backups = selected

@@ -5,6 +5,7 @@ import {
   normalizeIdentity,
   type IdentityInput,
   type NormalizedIdentity,
+  plainDate,
 } from '@wardkeep/protocol/internal';
 import { isEarlyIdentity } from '@wardkeep/protocol/early-format';
 import { z } from 'zod';
@@ -14,7 +15,7 @@ import { readJson } from './text-input.js';
 
 export const IDENTITY_HELP = `The identity file is JSON, with the details as written in the passport:
   {"surname": "ERIKSSON", "givenNames": "ANNA MARIA", "dateOfBirth": "1974-08-12"}
-If the passport shows XX for the day or month, write "1974-XX-XX".
+The date is in the Western (Gregorian) calendar. If the day or month is unknown, write "1974-XX-XX".
 Include every name. Case, accents, titles and the order of names do not matter. You can copy either the printed names
 or the machine-readable line; one field may hold that whole line, including <<.
 For a Cyrillic name you can add "cyrillicLanguage": one of ${CYRILLIC_LANGUAGES.join(', ')}.
@@ -66,7 +67,8 @@ export async function readStoredIdentity(
 
 async function readTyped(file: string | undefined, terminal: Terminal, whose?: string): Promise<IdentityInput> {
   if (whose !== undefined && terminal.showsProgress) terminal.err(`Identity of ${whose}:\n`);
-  return file === undefined ? askIdentity(terminal) : readIdentityFile(file, terminal);
+  const typed = await (file === undefined ? askIdentity(terminal) : readIdentityFile(file, terminal));
+  return { ...typed, dateOfBirth: plainDate(typed.dateOfBirth).trim() };
 }
 
 function normalizeAndShow(input: IdentityInput, terminal: Terminal): NormalizedIdentity {
@@ -88,6 +90,6 @@ async function askIdentity(terminal: Terminal): Promise<IdentityInput> {
   return {
     surname: await terminal.ask('Surname, as in the passport: '),
     givenNames: await terminal.ask('All given names: '),
-    dateOfBirth: await terminal.ask('Date of birth (YYYY-MM-DD, with XX where the passport has it): '),
+    dateOfBirth: await terminal.ask('Date of birth (Gregorian calendar, YYYY-MM-DD, with XX if unknown): '),
   };
 }

@@ -1,3 +1,4 @@
+import { plainDate, toAsciiDigits } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 
 const UNITS = [
@@ -10,9 +11,12 @@ const UNITS = [
   ['second', 1],
 ] as const;
 
+/** A date in the digits of any script. Pipe it into the schema that checks it. */
+export const typedDate = z.string('must be text such as "2026-03-01"').overwrite(plainDate);
+
 /** Parses a duration such as `30 days` into seconds. */
 export const durationField = z.string('must be text such as "30 days"').transform((typed, context): number => {
-  const [, count = '', named = ''] = /^(\d{1,9})\s*([a-z]+?)s?$/.exec(typed.trim().toLowerCase()) ?? [];
+  const [, count = '', named = ''] = /^(\d{1,9})\s*([a-z]+?)s?$/.exec(toAsciiDigits(typed).trim().toLowerCase()) ?? [];
   const unit = UNITS.find(([name]) => name === named);
   if (unit !== undefined) return Number(count) * unit[1];
   context.addIssue({ code: 'custom', message: 'must be a duration such as "30 days" or "12 hours"' });

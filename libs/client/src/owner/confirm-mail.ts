@@ -1,5 +1,5 @@
 /** Verifies the owner's warning address: the device makes a code, a guardian mails it, and the owner types it in. */
-import { EMPTY_PLAN, findOwnerMail } from '@wardkeep/protocol/internal';
+import { EMPTY_PLAN, findOwnerMail, toAsciiDigits } from '@wardkeep/protocol/internal';
 import { changeState, readState, type ClientContext, type DeviceState, type StoredBackup } from '../internal/index.js';
 import { getOwnerKey } from './owner-key.js';
 import { readPlan } from './read-policy.js';
@@ -31,11 +31,11 @@ export async function mailOf(state: DeviceState, backup: StoredBackup): Promise<
  * ```ts
  * if ((await confirmMail(context, '123 456')) === null) console.log('wrong code');
  * ```
- * @param code - white space is ignored
+ * @param code - in the digits of any script; white space is ignored
  * @returns the confirmed address; null unless the code is the latest one for an address
  */
 export async function confirmMail(context: ClientContext, code: string): Promise<string | null> {
-  const typed = code.replaceAll(/\s/g, '');
+  const typed = toAsciiDigits(code).replaceAll(/\s/g, '');
   const found = ((await readState(context)).mails ?? []).find((mail) => mail.code === typed);
   if (found === undefined) return null;
   const confirmed = { ...found, code: null, confirmedAt: context.clock.now() };

@@ -1,5 +1,6 @@
 /** Extracts a code from pasted text, and diagnoses text that contains no invite. */
 import { ProtocolError } from '../errors.js';
+import { toAsciiDigits } from '../input/digits.js';
 import { countWords, looksLikeAddress } from './node-address.js';
 
 /**
@@ -17,7 +18,7 @@ const WRAPPING = /[\p{White_Space}\p{P}\p{S}\p{Cf}\p{M}]+/gu;
  * @returns the unvalidated code in lower case; if there is none, the text without wrapping characters
  */
 export function findCode(text: string, prefix: string, lengthOf: (code: string) => number | null): string {
-  const plain = text.normalize('NFKC').toLowerCase();
+  const plain = toAsciiDigits(text.normalize('NFKC')).toLowerCase();
   const fragment = plain.search(new RegExp(`(?<=#|#/letter/)${prefix}`, 'u'));
   const at = fragment < 0 ? plain.search(new RegExp(`(?<![\\p{L}\\p{N}])${prefix}`, 'u')) : fragment;
   if (at < 0) return plain.replace(WRAPPING, '');

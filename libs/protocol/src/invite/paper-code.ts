@@ -3,6 +3,7 @@ import { concatBytes, utf8 } from '@wardkeep/crypto/internal';
 import type { IdentityInput } from '../encryption/identity/normalize-identity.js';
 import { identityInputOf, typedIdentity } from '../encryption/identity/typed-identity.js';
 import { ProtocolError } from '../errors.js';
+import { plainDate } from '../input/digits.js';
 import { encodeInviteParts, inviteParts, parseInviteParts, readText, type TaggedPart } from './invite-code.js';
 import type { Invite } from './invite.js';
 
@@ -43,7 +44,9 @@ export function encodePaperCode(paper: PaperCode & { readonly kind: 'kit' | 'let
   return encodeInviteParts([
     ...inviteParts(invite),
     { tag: PAPER_TAG, value: Uint8Array.of(VERSION, KINDS[kind]) },
-    ...(owner === undefined ? [] : textParts(OWNER_TAGS, { ...parseOwner(owner) })),
+    ...(owner === undefined
+      ? []
+      : textParts(OWNER_TAGS, { ...parseOwner({ ...owner, dateOfBirth: plainDate(owner.dateOfBirth) }) })),
     ...(beneficiary === undefined ? [] : textParts(BENEFICIARY_TAGS, parseBeneficiary(beneficiary))),
   ]);
 }

@@ -17,6 +17,7 @@ import {
 } from '@wardkeep/crypto/internal';
 import * as z from 'zod';
 import { ProtocolError } from '../errors.js';
+import { toAsciiDigits } from '../input/digits.js';
 
 /** The format version that this software writes. It reads all versions up to this one. */
 export const RESCUE_SHEET_FORMAT = 1;
@@ -182,7 +183,7 @@ function readCodes<T>(text: string, kind: Code<T>): [T, ...T[]] {
 function codesIn(text: string): string {
   if (text.length > MAX_TEXT_CHARACTERS)
     throw invalid(`rescue sheet must be at most ${MAX_TEXT_CHARACTERS} characters, got ${text.length}`);
-  const rest = text.replace(NOTE, '');
+  const rest = toAsciiDigits(text).replace(NOTE, '');
   const format = Number(/rescue\s+sheet\W+format\s+(\d{1,6})/i.exec(rest)?.[1] ?? RESCUE_SHEET_FORMAT);
   if (format > RESCUE_SHEET_FORMAT) {
     const limit = `only format ${RESCUE_SHEET_FORMAT} is supported`;

@@ -7,6 +7,7 @@ import {
   normalizeIdentity,
   plainText,
   type VoteRequest,
+  plainDate,
 } from '@wardkeep/protocol/internal';
 import { AS_TYPED, BirthDateInput, Hint, Icon, useNow } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
@@ -93,6 +94,7 @@ export function IdentityFields({ value, onChange }: Props): React.JSX.Element {
         onChange={(event) => onChange({ ...value, givenNames: event.currentTarget.value })}
       />
       <BirthDateInput
+        read={plainDate}
         label={t('identity.dateOfBirth')}
         value={value.dateOfBirth}
         onChange={(dateOfBirth) => onChange({ ...value, dateOfBirth })}

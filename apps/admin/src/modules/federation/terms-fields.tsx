@@ -1,8 +1,9 @@
-import { Checkbox, NumberInput, SimpleGrid, TextInput } from '@mantine/core';
+import { Checkbox, SimpleGrid, TextInput } from '@mantine/core';
 import type { TermsContent } from '@wardkeep/protocol/internal';
 import { useFormat } from '@wardkeep/ui';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import { NumberField } from '../../shell/number-field.js';
 
 const HOUR = 3600;
 const DAY = 24 * HOUR;
@@ -76,7 +77,7 @@ export function TermsFields({ form, children }: Props): React.JSX.Element {
       {children}
       <SimpleGrid cols={{ base: 1, sm: 2 }} style={{ alignItems: 'end' }}>
         {numbers.map(([name, suffix]) => (
-          <NumberInput
+          <NumberField
             key={name}
             label={t(`propose.${name}`)}
             description={t(`propose.${name}Hint`, spans)}

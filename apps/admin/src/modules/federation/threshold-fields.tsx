@@ -1,5 +1,6 @@
-import { NumberInput, SimpleGrid } from '@mantine/core';
+import { SimpleGrid } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
+import { NumberField } from '../../shell/number-field.js';
 import { SizeFacts } from './size-facts.js';
 import { sizeOf, type Thresholds } from './thresholds.js';
 
@@ -17,7 +18,7 @@ export function ThresholdFields({ guardians, thresholds, inputProps }: Props): R
     <>
       <SimpleGrid cols={{ base: 1, sm: 2 }} style={{ alignItems: 'end' }}>
         {(['recoverThreshold', 'approvalThreshold'] as const).map((name) => (
-          <NumberInput
+          <NumberField
             key={name}
             label={t(`propose.${name}`)}
             description={t(`propose.${name}Hint`, { guardians })}

@@ -1,4 +1,4 @@
-import { Alert, Button, Collapse, Group, NativeSelect, NumberInput, SimpleGrid, Text, TextInput } from '@mantine/core';
+import { Alert, Button, Collapse, Group, NativeSelect, SimpleGrid, Text, TextInput } from '@mantine/core';
 import { useDebouncedValue } from '@mantine/hooks';
 import { useInfiniteQuery, useMutation } from '@tanstack/react-query';
 import { ADMIN_API, type LogResponse, STATEMENT_SCHEMAS } from '@wardkeep/protocol/internal';
@@ -9,6 +9,7 @@ import { useGuardianKeys } from '../../api/guardian-keys.js';
 import { useAdminQuery, useCard, useFederation } from '../../api/queries.js';
 import { call, send } from '../../api/request.js';
 import { Loading } from '../../shell/loading.js';
+import { NumberField } from '../../shell/number-field.js';
 import { type LogVerdict, verifyLog } from './verify-log.js';
 
 const PAGE = 50;
@@ -173,7 +174,7 @@ export default function LogPage(): React.JSX.Element {
             ]}
             onChange={(event) => setSearch({ ...search, type: event.currentTarget.value })}
           />
-          <NumberInput
+          <NumberField
             label={t('log.signer')}
             min={1}
             max={255}

@@ -1,4 +1,4 @@
-import { Alert, Button, Group, NativeSelect, NumberInput, PasswordInput, Stack, TextInput } from '@mantine/core';
+import { Alert, Button, Group, NativeSelect, PasswordInput, Stack, TextInput } from '@mantine/core';
 import { useForm } from '@mantine/form';
 import {
   type AdminBody,
@@ -15,6 +15,7 @@ import { useAdminQuery, useMe } from '../../api/queries.js';
 import { useAction } from '../../api/use-action.js';
 import { validateWith } from '../../api/validate.js';
 import { Loading } from '../../shell/loading.js';
+import { NumberField } from '../../shell/number-field.js';
 import { findProvider, MAIL_PROVIDERS, SUBMISSION } from './mail-providers.js';
 
 interface Draft {
@@ -129,7 +130,7 @@ function MailForm({ mail }: { readonly mail: MailResponse }): React.JSX.Element 
         />
         <TextInput label={t('mail.host')} required {...AS_TYPED} {...form.getInputProps('host')} />
         <Group grow align="flex-start">
-          <NumberInput label={t('mail.port')} required min={1} max={65535} {...form.getInputProps('port')} />
+          <NumberField label={t('mail.port')} required min={1} max={65535} {...form.getInputProps('port')} />
           <NativeSelect
             size="md"
             label={t('mail.security')}

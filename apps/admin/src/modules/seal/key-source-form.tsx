@@ -1,4 +1,4 @@
-import { Button, Group, NumberInput, Radio, SimpleGrid, Stack, Text } from '@mantine/core';
+import { Button, Group, Radio, SimpleGrid, Stack, Text } from '@mantine/core';
 import {
   KEY_SOURCES,
   type KeySourceKind,
@@ -11,6 +11,7 @@ import { ErrorNotice, Form } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useAction } from '../../api/use-action.js';
+import { NumberField } from '../../shell/number-field.js';
 import { SecretField } from './secret-field.js';
 
 /** Changes the source of the root key. This requires the secrets that currently unseal the node. */
@@ -56,7 +57,7 @@ export function KeySourceForm(props: {
         </Radio.Group>
         {kind === 'unseal-keys' ? (
           <SimpleGrid cols={{ base: 1, sm: 2 }}>
-            <NumberInput
+            <NumberField
               label={t('nodeKey.count')}
               description={t('nodeKey.countHint')}
               allowDecimal={false}
@@ -65,7 +66,7 @@ export function KeySourceForm(props: {
               value={count}
               onChange={setCount}
             />
-            <NumberInput
+            <NumberField
               label={t('nodeKey.needed')}
               description={t('nodeKey.neededHint', { count: Math.max(0, Number(count) - Number(needed)) })}
               allowDecimal={false}

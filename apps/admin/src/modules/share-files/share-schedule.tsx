@@ -1,9 +1,10 @@
-import { Button, Group, NumberInput, SimpleGrid, Stack, TextInput } from '@mantine/core';
+import { Button, Group, SimpleGrid, Stack, TextInput } from '@mantine/core';
 import { type ShareFilesResponse, shareScheduleRequest } from '@wardkeep/protocol/internal';
 import { AS_TYPED, ErrorNotice, Form, SectionCard } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useAction } from '../../api/use-action.js';
+import { NumberField } from '../../shell/number-field.js';
 import { PassphraseField } from './passphrase-field.js';
 
 export function ShareScheduleForm({ schedule }: Pick<ShareFilesResponse, 'schedule'>): React.JSX.Element {
@@ -43,7 +44,7 @@ export function ShareScheduleForm({ schedule }: Pick<ShareFilesResponse, 'schedu
             onChange={(event) => setFolder(event.currentTarget.value)}
           />
           <SimpleGrid cols={{ base: 1, sm: 2 }}>
-            <NumberInput
+            <NumberField
               label={t('shareFiles.everyHours')}
               min={1}
               max={2160}
@@ -51,7 +52,7 @@ export function ShareScheduleForm({ schedule }: Pick<ShareFilesResponse, 'schedu
               value={everyHours}
               onChange={setEveryHours}
             />
-            <NumberInput
+            <NumberField
               label={t('shareFiles.keep')}
               min={1}
               max={1000}

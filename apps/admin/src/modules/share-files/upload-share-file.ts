@@ -6,6 +6,7 @@ import {
   type RestoreResult,
   type RestoreStatus,
   type SheetRestore,
+  toAsciiDigits,
 } from '@wardkeep/protocol/internal';
 import { ApiError, call, send } from '../../api/request.js';
 
@@ -43,7 +44,10 @@ const unreachable = (status = 0): ApiError =>
 export type StoredFile = RestoreChoices['files'][number];
 
 /** The node ignores all other characters, and a header cannot hold most of them. */
-const tokenOf = (code: string): string => code.toUpperCase().replace(/[^0-9A-Z]/g, '');
+const tokenOf = (code: string): string =>
+  toAsciiDigits(code)
+    .toUpperCase()
+    .replace(/[^0-9A-Z]/g, '');
 
 /** @throws ApiError SETUP_REFUSED, RESTORE_NOT_FRESH, RESTORE_RUNNING */
 export const loadChoices = (code: string): Promise<RestoreChoices> => call('restoreChoices', { token: tokenOf(code) });

@@ -1,4 +1,5 @@
 import { encodeBase64url, type Rng, sha256, utf8 } from '@wardkeep/crypto/internal';
+import { toAsciiDigits } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import type { Database, Reads, Tx } from '../database/index.js';
 import { SettingsRepository } from '../settings/settings.repository.js';
@@ -26,7 +27,7 @@ export function newSetupCode(rng: Rng): string {
 
 /** Hashes a setup code for storage, ignoring case, spaces and dashes. A fast hash suffices for 80 random bits. */
 export function hashSetupCode(code: string): string {
-  const plain = code
+  const plain = toAsciiDigits(code)
     .toUpperCase()
     .replace(/[^0-9A-Z]/g, '')
     .replace(/O/g, '0')

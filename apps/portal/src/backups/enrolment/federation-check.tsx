@@ -1,5 +1,6 @@
 import { Anchor, Checkbox, Stack, Text } from '@mantine/core';
 import type { FederationView } from '@wardkeep/client/browser';
+import { toAsciiDigits } from '@wardkeep/protocol/internal';
 import { PublicWords, SectionCard } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -91,12 +92,12 @@ function EarlierWords({ federation }: { readonly federation: FederationView }): 
 }
 
 const isMail = (contact: string): boolean => /^[^\s@]+@[^\s@]+\.[^\s@]+$/.test(contact);
-const isPhone = (contact: string): boolean => /^\+?[\d ()-]{6,}$/.test(contact);
+const isPhone = (contact: string): boolean => /^\+?[\d ()-]{6,}$/.test(toAsciiDigits(contact));
 
 /** Renders a mail address or phone number as a link. */
 export function Contact({ contact }: { readonly contact: string }): React.JSX.Element {
   if (isMail(contact)) return <Anchor href={`mailto:${contact}`}>{contact}</Anchor>;
-  if (isPhone(contact)) return <Anchor href={`tel:${contact.replace(/[^+\d]/g, '')}`}>{contact}</Anchor>;
+  if (isPhone(contact)) return <Anchor href={`tel:${toAsciiDigits(contact).replace(/[^+\d]/g, '')}`}>{contact}</Anchor>;
   return <Text component="span">{contact}</Text>;
 }
 

@@ -4,6 +4,7 @@ import {
   type CyrillicLanguage,
   normalizeIdentity,
   ProtocolError,
+  plainDate,
 } from '@wardkeep/protocol/internal';
 import { AS_TYPED, BirthDateInput, ErrorNotice, Form, Hint, Icon, useNow } from '@wardkeep/ui';
 import { type ReactNode, useState } from 'react';
@@ -85,6 +86,7 @@ export function IdentityForm(props: IdentityFormProps): React.JSX.Element {
         />
         <TextInput {...field('surname')} {...AS_TYPED} autoComplete={isOwn ? 'family-name' : 'off'} />
         <BirthDateInput
+          read={plainDate}
           label={t(`identity.${whose}.dateOfBirth`)}
           value={identity.dateOfBirth}
           autoComplete={isOwn ? 'bday' : 'off'}

@@ -1,7 +1,7 @@
-import { Checkbox, NativeSelect, Stack, Text, TextInput } from '@mantine/core';
+import { Checkbox, NativeSelect, Stack, Text } from '@mantine/core';
 import type { BackupOverview, FederationView } from '@wardkeep/client/browser';
-import { HEIR_PAPERS, LIMITS } from '@wardkeep/protocol/internal';
-import { SectionCard, useFormat, useNow } from '@wardkeep/ui';
+import { HEIR_PAPERS, LIMITS, plainDate } from '@wardkeep/protocol/internal';
+import { SectionCard, useFormat, useNow, DateInput } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { DAY, dayOf } from './days.js';
 import type { PartProps } from './people-card.js';
@@ -62,14 +62,14 @@ export function ConditionsCard({ draft, onChange, federation, unlock }: Conditio
           onChange({ ...draft, waitingSeconds: value === '' ? null : Number(value) });
         }}
       />
-      <TextInput
-        type="date"
+      <DateInput
+        read={plainDate}
         label={t('family.conditions.notBefore')}
         description={t('family.conditions.notBeforeText')}
         min={dayOf(now)}
         max={dayOf(now + (LIMITS.notBeforeSeconds - DAY) * 1000)}
         value={draft.notBefore}
-        onChange={(event) => onChange({ ...draft, notBefore: event.currentTarget.value })}
+        onChange={(notBefore) => onChange({ ...draft, notBefore })}
       />
       <NativeSelect
         size="md"

@@ -53,10 +53,24 @@ describe('parseDateOfBirth', () => {
     ['slashes', '1974/08/12'],
     ['a trailing time', '1974-08-12T00:00:00Z'],
     ['a trailing newline', '1974-08-12\n'],
-    ['Arabic-Indic digits', '١٩٧٤-٠٨-١٢'],
     ['an empty string', ''],
   ])('throws IDENTITY_DATE_INVALID for %s', (_, text) => {
     expect(() => parseDateOfBirth(text, NOW)).toThrow(invalid);
+  });
+
+  it.each(['١٩٧٤-٠٨-XX', '\u200f۱۹۷۴-۰۸-xx', '१९७४–०८–XX', '１９７４－０８－XX'])('reads %s in ASCII', (text) => {
+    expect(parseDateOfBirth(text, NOW)).toBe('1974-08-XX');
+  });
+
+  it.each([
+    ['Nepali', '2031-04-28'],
+    ['Nepali', '2031-04-32'],
+    ['Thai', '๒๕๑๗-๐๘-๑๒'],
+    ['Persian', '۱۳۵۳-۰۵-۲۱'],
+    ['Ethiopian', '1966-13-02'],
+    ['Taiwanese', '63-08-12'],
+  ])('asks for the Gregorian calendar instead of the %s date %s', (_, text) => {
+    expect(() => parseDateOfBirth(text, NOW)).toThrow('Gregorian calendar');
   });
 
   it('accepts a future date when no current time is given', () => {

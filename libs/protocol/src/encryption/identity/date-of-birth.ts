@@ -1,5 +1,6 @@
 /** Parses dates of birth, with XX for an unknown day or month (ICAO Doc 9303-3, §4.7). */
 import { ProtocolError } from '../../errors.js';
+import { plainDate } from '../../input/digits.js';
 
 declare const dateOfBirthBrand: unique symbol;
 
@@ -15,17 +16,17 @@ const FURTHEST_TIME_ZONE_MS = 14 * 3600 * 1000;
  * Parses a date of birth. Documents print XX for an unknown day or month (`<<` in the machine-readable zone), and both
  * owners and guardians enter it that way.
  *
- * @param text - `YYYY-MM-DD`, with `XX` as printed
+ * @param text - `YYYY-MM-DD` in the Gregorian calendar and the digits of any script, with `XX` as printed
  * @param now - milliseconds since 1970; null skips the upper bound, for a date that was validated earlier
  * @throws ProtocolError IDENTITY_DATE_FUTURE if it is later than today in every time zone
  * @throws ProtocolError IDENTITY_DATE_INVALID unless it is a real date from 1850-01-01 on
  */
 export function parseDateOfBirth(text: string, now: number | null): DateOfBirth {
-  const match = /^(\d{4})-(\d{2}|XX)-(\d{2}|XX)$/.exec(text.toUpperCase());
+  const match = /^(\d{4})-(\d{2}|XX)-(\d{2}|XX)$/.exec(plainDate(text).toUpperCase());
   if (match === null) {
     throw new ProtocolError(
       'IDENTITY_DATE_INVALID',
-      'dateOfBirth must be YYYY-MM-DD, with XX for what the papers leave open',
+      'dateOfBirth must be YYYY-MM-DD in the Gregorian calendar, with XX for what the papers leave open',
     );
   }
   const [date, year = '', month = '', day = ''] = match;
@@ -36,13 +37,19 @@ export function parseDateOfBirth(text: string, now: number | null): DateOfBirth 
   ];
   const [monthNumber, dayNumber] = [Number(known(month, '01')), Number(known(day, '01'))];
   if (monthNumber < 1 || monthNumber > 12 || dayNumber < 1 || dayNumber > daysOfMonth(Number(year), monthNumber)) {
-    throw new ProtocolError('IDENTITY_DATE_INVALID', 'dateOfBirth must be a day that exists');
+    throw new ProtocolError('IDENTITY_DATE_INVALID', 'dateOfBirth must be a day that exists in the Gregorian calendar');
   }
   if (last < EARLIEST_BIRTH) {
-    throw new ProtocolError('IDENTITY_DATE_INVALID', `dateOfBirth must be from ${EARLIEST_BIRTH} on`);
+    throw new ProtocolError(
+      'IDENTITY_DATE_INVALID',
+      `dateOfBirth must be in the Gregorian calendar, from ${EARLIEST_BIRTH} on`,
+    );
   }
   if (now !== null && first > latestBirth(now)) {
-    throw new ProtocolError('IDENTITY_DATE_FUTURE', 'dateOfBirth must not be in the future');
+    throw new ProtocolError(
+      'IDENTITY_DATE_FUTURE',
+      'dateOfBirth must be in the Gregorian calendar, and not in the future',
+    );
   }
   return date as DateOfBirth;
 }

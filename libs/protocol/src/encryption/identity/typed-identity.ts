@@ -1,5 +1,6 @@
 /** Schemas and clean-up for identities and free text as users enter them. */
 import * as z from 'zod';
+import { plainDate } from '../../input/digits.js';
 import { withoutMrzSpaces } from './mrz-name.js';
 import type { IdentityInput } from './normalize-identity.js';
 import { CYRILLIC_LANGUAGES } from './transliteration/cyrillic.js';
@@ -27,9 +28,14 @@ export const typedIdentity = z.strictObject({
   cyrillicLanguage: z.enum(CYRILLIC_LANGUAGES).optional(),
 });
 
-/** Applies {@link plainText} to an identity's names. */
+/** Applies {@link plainText} to an identity's names, and writes its date in ASCII, which every release reads. */
 export function plainIdentity(identity: IdentityInput): IdentityInput {
-  return { ...identity, surname: plainText(identity.surname), givenNames: plainText(identity.givenNames) };
+  return {
+    ...identity,
+    surname: plainText(identity.surname),
+    givenNames: plainText(identity.givenNames),
+    dateOfBirth: plainDate(identity.dateOfBirth),
+  };
 }
 
 /**

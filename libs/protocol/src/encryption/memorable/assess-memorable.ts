@@ -1,4 +1,5 @@
 /** Strength assessment of memorable information. */
+import { plainDate } from '../../input/digits.js';
 import type { IdentityInput } from '../identity/normalize-identity.js';
 import { estimateBits, type EstimateRemark } from './estimate-bits.js';
 import { normalizeMemorableText } from './normalize-memorable.js';
@@ -63,7 +64,7 @@ function removeOwnersData(
 ): { readonly rest: string; readonly ownBits: number } {
   if (identity === undefined) return { rest: text, ownBits: 0 };
   const names = new Set([...wordsOf(identity.surname), ...wordsOf(identity.givenNames)]);
-  const dates = new Set(datesOf(identity.dateOfBirth));
+  const dates = new Set(datesOf(plainDate(identity.dateOfBirth)));
   const rest: string[] = [];
   let ownBits = 0;
   for (const word of text.split(' ')) {

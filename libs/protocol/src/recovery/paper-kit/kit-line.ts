@@ -3,6 +3,7 @@
  * prefix is not printed. It encodes the set, sheet and line, so a misplaced line fails its checksum too.
  */
 import { CryptoError, decodeBech32m, encodeBech32m, encodeHex, type Bytes } from '@wardkeep/crypto/internal';
+import { toAsciiDigits } from '../../input/digits.js';
 import { foldLookalikes } from '../../input/lookalikes.js';
 
 /** Bytes of a full line. */
@@ -36,7 +37,11 @@ export function writeLine(place: LinePlace, bytes: Uint8Array): string {
  * @returns null if it is not a valid line for this position
  */
 export function readLine(place: LinePlace, typed: string, length = LINE_BYTES): Bytes | null {
-  const letters = foldLookalikes(typed.toLowerCase().replace(/[^a-z0-9]/g, ''));
+  const letters = foldLookalikes(
+    toAsciiDigits(typed)
+      .toLowerCase()
+      .replace(/[^a-z0-9]/g, ''),
+  );
   const data = letters.slice(-(Math.ceil((length * 8) / 5) + CHECKSUM_CHARACTERS));
   const prefix = prefixOf(place);
   try {

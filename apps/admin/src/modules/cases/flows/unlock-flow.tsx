@@ -1,7 +1,8 @@
-import { Fieldset, NumberInput, Text } from '@mantine/core';
+import { Fieldset, Text } from '@mantine/core';
 import { type CaseBackup, type CaseView, LIMITS } from '@wardkeep/protocol/internal';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { NumberField } from '../../../shell/number-field.js';
 import { BackupEvidence } from '../backup-evidence.js';
 import { Decisions } from '../case-backups.js';
 import { ClaimantCard } from './meeting.js';
@@ -35,7 +36,7 @@ export function UnlockFlow({
       </Fieldset>
       <ClaimantCard one={one} />
       <Text size="sm">{t('unlock.text')}</Text>
-      <NumberInput
+      <NumberField
         label={t('unlock.limit')}
         description={t('unlock.limitHint', { most: MAX })}
         error={isValid ? null : t('unlock.limitWrong', { least: guesses.limit + 1, most: MAX })}

@@ -1,6 +1,6 @@
-import { Alert, Button, Checkbox, Fieldset, Radio, Stack, TextInput } from '@mantine/core';
-import { DEATH_CHECKS, type VoteRequest } from '@wardkeep/protocol/internal';
-import { Icon } from '@wardkeep/ui';
+import { Alert, Button, Checkbox, Fieldset, Radio, Stack } from '@mantine/core';
+import { DEATH_CHECKS, type VoteRequest, plainDate } from '@wardkeep/protocol/internal';
+import { Icon, DateInput } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { EMPTY_IDENTITY, type IdentityDraft, IdentityFields, identityOf, isIdentityTyped } from '../identity-fields.js';
 
@@ -83,12 +83,11 @@ export function DeathFields({ claimedNames, value, onChange }: Props): React.JSX
           </Button>
         </div>
       ) : null}
-      <TextInput
-        type="date"
+      <DateInput
+        read={plainDate}
         label={t('death.date')}
-        max="9999-12-31"
         value={value.date}
-        onChange={(event) => onChange({ ...value, date: event.currentTarget.value })}
+        onChange={(date) => onChange({ ...value, date })}
       />
       <Radio.Group
         label={t('death.check')}

@@ -1,4 +1,4 @@
-import { Radio, Stack, TextInput } from '@mantine/core';
+import { Radio, Stack } from '@mantine/core';
 import {
   actsOnItems,
   type CaseKey,
@@ -6,8 +6,9 @@ import {
   dateChoices,
   type KeyAct,
   type KeyHistory,
+  plainDate,
 } from '@wardkeep/protocol/internal';
-import { useFormat } from '@wardkeep/ui';
+import { useFormat, DateInput } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useAdminQuery } from '../../../api/queries.js';
@@ -46,14 +47,13 @@ function useDayQuestion({ history, likelyDay = '' }: Question) {
   const chosen = choices.length === 1 ? choices[0] : choices.find((choice) => idOf(choice) === picked);
   const fields = (
     <>
-      <TextInput
-        type="date"
+      <DateInput
+        read={plainDate}
         label={t('override.since')}
-        max="9999-12-31"
         value={date}
         error={date !== '' && choices.length === 0 ? t('override.dayInvalid') : null}
-        onChange={(event) => {
-          setTyped(event.currentTarget.value);
+        onChange={(day) => {
+          setTyped(day);
           setPicked('');
         }}
       />

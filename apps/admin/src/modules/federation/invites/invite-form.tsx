@@ -1,4 +1,4 @@
-import { Button, NumberInput, SimpleGrid, Stack, TextInput } from '@mantine/core';
+import { Button, SimpleGrid, Stack, TextInput } from '@mantine/core';
 import { useForm } from '@mantine/form';
 import { type CreatedInvite, newInvite } from '@wardkeep/protocol/internal';
 import { ErrorNotice, useFormat } from '@wardkeep/ui';
@@ -6,6 +6,7 @@ import { useTranslation } from 'react-i18next';
 import { useFederation } from '../../../api/queries.js';
 import { useAction } from '../../../api/use-action.js';
 import { validateWith } from '../../../api/validate.js';
+import { NumberField } from '../../../shell/number-field.js';
 
 const DAY = 86_400;
 const MIB = 1024 * 1024;
@@ -56,7 +57,7 @@ export function InviteForm({ onMade }: { readonly onMade: (invite: CreatedInvite
           {...form.getInputProps('label')}
         />
         <SimpleGrid cols={{ base: 1, sm: 3 }}>
-          <NumberInput
+          <NumberField
             label={t('invites.uses')}
             description={t('invites.usesHint')}
             allowDecimal={false}
@@ -64,7 +65,7 @@ export function InviteForm({ onMade }: { readonly onMade: (invite: CreatedInvite
             key={form.key('uses')}
             {...form.getInputProps('uses')}
           />
-          <NumberInput
+          <NumberField
             label={t('invites.days')}
             description={t('invites.daysHint')}
             allowDecimal={false}
@@ -73,7 +74,7 @@ export function InviteForm({ onMade }: { readonly onMade: (invite: CreatedInvite
             key={form.key('days')}
             {...form.getInputProps('days')}
           />
-          <NumberInput
+          <NumberField
             label={t('invites.quota')}
             description={t('invites.quotaHint')}
             allowDecimal={false}
