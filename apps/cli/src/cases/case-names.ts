@@ -8,24 +8,9 @@ import { consoleOf, DIR_OPTION, dirField } from '../node/node-console.js';
 import type { Terminal } from '../terminal/terminal.js';
 import { caseOutcome, CLAIM_ARGUMENT, findCase } from './find-case.js';
 
-const PROOF_OPTION = {
+export const PROOF_OPTION = {
   '--name-proof <document>': `the document that shows both names: ${NAME_PROOFS.join(', ')}`,
 } as const;
-
-export const FORMER_NAME_OPTIONS = {
-  '--former-name-file <file>': 'the identity in the claim, if the claimant has changed their name since',
-  ...PROOF_OPTION,
-} as const;
-export const formerNameFields = { formerNameFile: z.string().optional(), nameProof: oneOf(NAME_PROOFS).optional() };
-
-/** @throws CliError USAGE if only one of {@link FORMER_NAME_OPTIONS} is given */
-export async function readFormerName(options: z.output<z.ZodObject<typeof formerNameFields>>, terminal: Terminal) {
-  const { formerNameFile, nameProof: proof } = options;
-  if (formerNameFile === undefined && proof === undefined) return undefined;
-  if (formerNameFile === undefined || proof === undefined)
-    throw new CliError('USAGE', 'a change of name needs both --former-name-file and --name-proof');
-  return { identity: (await readIdentity(formerNameFile, terminal)).input, proof };
-}
 
 /** Warns of an approval that omits a claimed name of the deceased, and on a terminal asks before it is signed. */
 export async function confirmOmittedNames({ heirs }: CaseView, given: number, terminal: Terminal): Promise<void> {

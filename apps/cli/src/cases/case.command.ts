@@ -9,20 +9,22 @@ import { defineDeathCommands } from '../inheritance/death-notice.command.js';
 import { DEATH_OPTIONS, deathFields, defineHeirsCommands, readDeath } from '../inheritance/match.command.js';
 import { defineBounceCommand } from '../inheritance/bounce.command.js';
 import { toFileError } from '../input/file-error.js';
-import { IDENTITY_HELP, readIdentity } from '../input/identity.js';
+import { IDENTITY_HELP } from '../input/identity.js';
 import { NewFiles } from '../input/out-file.js';
 import { type NodeConsole, DIR_OPTION, dirField, consoleOf } from '../node/node-console.js';
 import { formatTime } from '../terminal/time.js';
-import {
-  confirmOmittedNames,
-  defineConfirmName,
-  FORMER_NAME_OPTIONS,
-  formerNameFields,
-  readFormerName,
-} from './case-names.js';
+import { confirmOmittedNames, defineConfirmName } from './case-names.js';
 import { caseLines, caseListLines } from './case.view.js';
 import { caseOutcome, chooseBackup, CLAIM_ARGUMENT, findCase, getCase, listCases } from './find-case.js';
-import { BACKUP_OPTION, documentsField, IDENTITY_OPTION, METHOD_OPTION, methodField } from './meeting-options.js';
+import {
+  BACKUP_OPTION,
+  documentsField,
+  METHOD_OPTION,
+  methodField,
+  MEETING_OPTIONS,
+  meetingFields,
+  readMeeting,
+} from './meeting-options.js';
 import { defineMatchWillCommand } from './match-will.command.js';
 import { defineObjectionCommands } from './objection.command.js';
 import { defineOverrideCommand } from './override.command.js';
@@ -87,34 +89,23 @@ export function addCaseCommands(program: Command, session: Session): void {
     args: [CLAIM_ARGUMENT],
     summary: 'approve a claim after meeting the claimant, checking their documents and hearing the verification words',
     help: IDENTITY_HELP,
-    options: { ...DIR_OPTION, ...IDENTITY_OPTION, ...FORMER_NAME_OPTIONS, ...METHOD_OPTION, ...DEATH_OPTIONS },
+    options: { ...DIR_OPTION, ...MEETING_OPTIONS, ...DEATH_OPTIONS },
     formerFlags: { '--dead-file': '--deceased-file' },
     schema: z.strictObject({
       dir: dirField,
-      identityFile: z.string().optional(),
-      method: methodField,
-      document: documentsField,
-      ...formerNameFields,
+      ...meetingFields,
       ...deathFields,
     }),
-    async run({ options: { dir, identityFile, method, document, ...about }, args: [claim = ''], terminal }) {
+    async run({ options: { dir, ...about }, args: [claim = ''], terminal }) {
       const node = consoleOf(dir);
       const claimId = await findCase(node, claim);
-      const { input: identity } = await readIdentity(identityFile, terminal);
-      const formerName = await readFormerName(about, terminal);
+      const met = await readMeeting(about, terminal);
       const death = await readDeath(about, terminal);
       if (death !== undefined) await confirmOmittedNames(await getCase(node, claimId), death.names.length, terminal);
       return caseOutcome(
         await node.send('vote', {
           params: { claimId },
-          body: {
-            decision: 'approve',
-            identity,
-            formerName,
-            method,
-            documents: document,
-            death,
-          },
+          body: { decision: 'approve', ...met, death },
         }),
       );
     },

@@ -5,6 +5,7 @@ import {
   type CaseView,
   type CaseBackup,
   type CaseSummary,
+  NO_DOCUMENT,
 } from '@wardkeep/protocol/internal';
 import { describeReason } from '../claims/claim.view.js';
 import { executorsOf } from '../inheritance/case-people.js';
@@ -74,7 +75,8 @@ function voteLine(vote: CaseView['votes'][number]): string {
   const { guardian, name, decision, method, documents, reason, death, counts } = vote;
   const why = reason === null ? [] : [describeReason(reason)];
   const died = death === null ? [] : [`death of ${death.date} checked by ${death.check}`];
-  const how = [...why, ...(method === null ? [] : [method]), ...documents, ...died].join(', ');
+  const seen = documents.map((document) => (document === NO_DOCUMENT ? 'no identity document' : document));
+  const how = [...why, ...(method === null ? [] : [method]), ...seen, ...died].join(', ');
   return `  ${name} (guardian ${String(guardian)}): ${decision}${how === '' ? '' : `, ${how}`}${counts ? '' : ' (does not count)'}`;
 }
 

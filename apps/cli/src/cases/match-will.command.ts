@@ -3,12 +3,11 @@ import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';
 import { defineCommand, type Session } from '../command/define-command.js';
-import { IDENTITY_HELP, readIdentity } from '../input/identity.js';
+import { IDENTITY_HELP } from '../input/identity.js';
 import { consoleOf, DIR_OPTION, dirField } from '../node/node-console.js';
 import { formatDuration } from '../terminal/time.js';
-import { FORMER_NAME_OPTIONS, formerNameFields, readFormerName } from './case-names.js';
 import { caseOutcome, chooseBackup, CLAIM_ARGUMENT, findCase, getCase } from './find-case.js';
-import { BACKUP_OPTION, documentsField, IDENTITY_OPTION, METHOD_OPTION, methodField } from './meeting-options.js';
+import { BACKUP_OPTION, MEETING_OPTIONS, meetingFields, readMeeting } from './meeting-options.js';
 
 const HELP = `The claimant proves no secret, so ask whom the will names before you reveal anything, and make sure that they are not a beneficiary.
 They take it over, unopened, at least ${formatDuration(LIMITS.matchedWillSeconds)} after enough guardians have matched it.`;
@@ -20,28 +19,24 @@ export function defineMatchWillCommand(group: Command, session: Session): void {
     args: [CLAIM_ARGUMENT],
     summary: "confirm that a will belongs to a recovery's claimant, after meeting them again",
     help: `${HELP}\n${IDENTITY_HELP}`,
-    options: { ...DIR_OPTION, ...BACKUP_OPTION, ...IDENTITY_OPTION, ...FORMER_NAME_OPTIONS, ...METHOD_OPTION },
+    options: { ...DIR_OPTION, ...BACKUP_OPTION, ...MEETING_OPTIONS },
     schema: z.strictObject({
       dir: dirField,
       backup: z.string().optional(),
-      identityFile: z.string().optional(),
-      method: methodField,
-      document: documentsField,
-      ...formerNameFields,
+      ...meetingFields,
     }),
-    async run({ options: { dir, backup, identityFile, method, document, ...names }, args: [claim = ''], terminal }) {
+    async run({ options: { dir, backup, ...meeting }, args: [claim = ''], terminal }) {
       const node = consoleOf(dir);
       const claimId = await findCase(node, claim);
       const { wills } = await getCase(node, claimId);
       if (wills === undefined)
         throw new CliError('USAGE', 'this case shows no will: it must be a recovery that a quorum has approved');
       const { backupId } = chooseBackup({ backups: wills }, backup);
-      const { input: identity } = await readIdentity(identityFile, terminal);
-      const formerName = await readFormerName(names, terminal);
+      const met = await readMeeting(meeting, terminal);
       return caseOutcome(
         await node.send('matchWill', {
           params: { claimId },
-          body: { backupId, identity, formerName, method, documents: document },
+          body: { backupId, ...met },
         }),
       );
     },

@@ -10,15 +10,14 @@ import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError, NodeError } from '../command/cli-error.js';
 import { defineCommand, type Session } from '../command/define-command.js';
-import { IDENTITY_HELP, readIdentity } from '../input/identity.js';
+import { IDENTITY_HELP } from '../input/identity.js';
 import { consoleOf, DIR_OPTION, dirField, type NodeConsole } from '../node/node-console.js';
 import { confirmSigning } from '../terminal/confirm.js';
 import { joinLines } from '../terminal/safe-terminal.js';
 import type { Terminal } from '../terminal/terminal.js';
 import { formatDuration } from '../terminal/time.js';
-import { FORMER_NAME_OPTIONS, formerNameFields, readFormerName } from './case-names.js';
 import { caseOutcome, chooseBackup, CLAIM_ARGUMENT, findCase, getCase } from './find-case.js';
-import { BACKUP_OPTION, documentsField, IDENTITY_OPTION, METHOD_OPTION, methodField } from './meeting-options.js';
+import { BACKUP_OPTION, MEETING_OPTIONS, meetingFields, readMeeting } from './meeting-options.js';
 import { askSince, resolveSince, SINCE_HELP, sinceField } from './override-date.js';
 import { effectLines, overrideLines } from './override.view.js';
 
@@ -32,14 +31,11 @@ It covers a deleted will only if --backup names it.`;
 const schema = z.strictObject({
   dir: dirField,
   backup: z.string().optional(),
-  identityFile: z.string().optional(),
-  method: methodField,
-  document: documentsField,
   since: sinceField.optional(),
   adopt: z.string().optional(),
   key: z.string().optional(),
   preview: z.boolean().default(false),
-  ...formerNameFields,
+  ...meetingFields,
 });
 type Options = z.output<typeof schema>;
 
@@ -60,9 +56,7 @@ export function defineOverrideCommand(group: Command, session: Session): void {
     options: {
       ...DIR_OPTION,
       ...BACKUP_OPTION,
-      ...IDENTITY_OPTION,
-      ...FORMER_NAME_OPTIONS,
-      ...METHOD_OPTION,
+      ...MEETING_OPTIONS,
       '--since <date>': 'when someone else could first have used the key (prompts if omitted)',
       '--adopt <claim>': "inheritance: take the key and the date from this recovery's override",
       '--key <key>': 'the owner key, as case show prints it; required for a former key, or if several are overridden',
@@ -88,11 +82,9 @@ export function defineOverrideCommand(group: Command, session: Session): void {
           text: [...effects, 'Nothing was signed.'],
         };
       }
-      const { input: identity } = await readIdentity(options.identityFile, terminal);
-      const formerName = await readFormerName(options, terminal);
+      const met = await readMeeting(options, terminal);
       terminal.err(joinLines(effects));
       await confirmSigning(!terminal.isInteractive, [], terminal);
-      const met = { identity, formerName, method: options.method, documents: options.document };
       const ownerKey = history === null ? undefined : scope?.ownerKey;
       const body = { backupId, ownerKey, since, adopts: adopted?.claimId, ...met };
       return caseOutcome(await node.send('override', { params: { claimId }, body }));

@@ -184,7 +184,7 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   SHARE_DAMAGED:
     'The existing guardian was not changed. If you have no better share file, restore this one to a new folder, start the node and run wardkeep guardian scrub.',
   IDENTITY_MISMATCH:
-    'The documents do not match the identity in the claim. If a document proves a change of name, add --former-name-file and --name-proof. A name of the deceased must be one that the claim gives. Otherwise do not approve it.',
+    'The documents do not match the identity in the claim. If a document proves a change of name, add --former-name-file and --name-proof. If one corrects the date of birth, add --former-birth-date and --birth-date-proof. A name of the deceased must be one that the claim gives. Otherwise do not approve it.',
   PAUSE_UNCONFIRMED: 'This node keeps trying. Repeat the command, or call another guardian to pause the claim too.',
   PAUSE_UNSUPPORTED: 'Call the other guardians now. Ask them to upgrade, or to reject the claim if it is false.',
   NAMES_UNSUPPORTED: 'Ask that guardian to upgrade. Or the heirs open a new claim, and every guardian types each name.',

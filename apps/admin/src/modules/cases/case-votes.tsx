@@ -1,5 +1,5 @@
 import { Badge, Group, Stack, Text } from '@mantine/core';
-import type { CaseView } from '@wardkeep/protocol/internal';
+import { type CaseView, NO_DOCUMENT } from '@wardkeep/protocol/internal';
 import { Hint, SectionCard, useFormat } from '@wardkeep/ui';
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -67,7 +67,10 @@ export function CaseVotes({ one }: { readonly one: CaseView }): React.JSX.Elemen
               )}
               {vote.method === null && vote.documents.length === 0 ? null : (
                 <Text size="sm">
-                  {[...(vote.method === null ? [] : [t(`method.${vote.method}`)]), ...vote.documents].join(' · ')}
+                  {[
+                    ...(vote.method === null ? [] : [t(`method.${vote.method}`)]),
+                    ...vote.documents.map((name) => (name === NO_DOCUMENT ? t('documents.none') : name)),
+                  ].join(' · ')}
                 </Text>
               )}
               <Hint>{t('votes.when', { time: format.time(vote.issuedAt), known: format.time(vote.knownAt) })}</Hint>

@@ -1,5 +1,5 @@
 import { Checkbox, Radio, Stack, TextInput } from '@mantine/core';
-import { VOTE_METHODS, type VoteRequest } from '@wardkeep/protocol/internal';
+import { VOTE_METHODS, type VoteRequest, NO_DOCUMENT } from '@wardkeep/protocol/internal';
 import { useTranslation } from 'react-i18next';
 import { Fold } from './fold.js';
 
@@ -16,7 +16,8 @@ const DOCUMENTS = ['passport', 'identity card', 'driving licence', 'residence pe
 /** Maximum length of a document name in a vote. */
 const DOCUMENT_CHARACTERS = 80;
 
-export function documentsOf({ documents, other }: CheckDraft): string[] {
+export function documentsOf({ method, documents, other }: CheckDraft): string[] {
+  if (method === 'known-personally') return [NO_DOCUMENT];
   const typed = other.trim().normalize('NFC');
   return typed === '' ? [...documents] : [...documents, typed];
 }

@@ -9,7 +9,7 @@ import {
   type VoteRequest,
   plainDate,
 } from '@wardkeep/protocol/internal';
-import { AS_TYPED, BirthDateInput, Hint, Icon, useNow } from '@wardkeep/ui';
+import { AS_TYPED, BirthDateInput, Hint, Icon, useNow, ErrorNotice } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 
 export interface IdentityDraft {
@@ -23,21 +23,25 @@ type Identity = Extract<VoteRequest, { decision: 'approve' }>['identity'];
 
 export const EMPTY_IDENTITY: IdentityDraft = { surname: '', givenNames: '', dateOfBirth: '', cyrillicLanguage: '' };
 
-/** Returns null for an invalid identity. The node reports the error when the vote is sent. */
-function findNormalized(identity: IdentityInput, now: number): NormalizedIdentity | null {
+function readIdentity(identity: IdentityInput, now: number): NormalizedIdentity | Error {
   try {
     return normalizeIdentity(identity, now);
   } catch (error) {
     if (!isProtocolError(error)) throw error;
-    return null;
+    return error;
   }
 }
 
 /** The normalized name that is compared with the claim, in both transliterations if there are two, with warnings. */
-function IdentityRead({ identity }: { readonly identity: IdentityInput }): React.JSX.Element | null {
+function IdentityRead({ identity }: { readonly identity: IdentityInput }): React.JSX.Element {
   const { t } = useTranslation();
-  const normalized = findNormalized(identity, useNow());
-  if (normalized === null) return null;
+  const normalized = readIdentity(identity, useNow());
+  if (normalized instanceof Error)
+    return (
+      <div style={{ gridColumn: '1 / -1' }}>
+        <ErrorNotice error={normalized} />
+      </div>
+    );
   return (
     <div aria-live="polite" style={{ gridColumn: '1 / -1' }}>
       <Hint>{t('identity.compare')}</Hint>
@@ -63,8 +67,10 @@ export function identityOf(draft: IdentityDraft): Identity {
   };
 }
 
+export const isDateTyped = (date: string): boolean => /^[1-9]\d{3}-(\d{2}|XX)-(\d{2}|XX)$/i.test(date);
+
 export const isIdentityTyped = (draft: IdentityDraft): boolean =>
-  draft.surname.trim() + draft.givenNames.trim() !== '' && /^\d{4}-(\d{2}|XX)-(\d{2}|XX)$/i.test(draft.dateOfBirth);
+  draft.surname.trim() + draft.givenNames.trim() !== '' && isDateTyped(draft.dateOfBirth);
 
 interface Props {
   readonly value: IdentityDraft;

@@ -74,6 +74,42 @@ describeOnBothEngines('when operators add notes to a case', (databases) => {
     expect(await node.cases.get(claimId)).toMatchObject({ votes: [], notes: [] });
   });
 
+  const corrected = { ...IDENTITY, dateOfBirth: '1950-01-01' };
+  const formerBirthDate = { dateOfBirth: IDENTITY.dateOfBirth, proof: 'court-order' };
+  const withBoth = { ...corrected, surname: married.surname };
+
+  it('notes both dates of a corrected birth, and signs only the kind of proof', async () => {
+    const { votes } = await approve({ identity: corrected, formerName: undefined, formerBirthDate });
+    expect(votes).toMatchObject([{ documents: ['passport', 'former date of birth: court-order'] }]);
+    expect(await textsOf()).toEqual([`${IDENTITY.dateOfBirth} → 1950-01-01 (court-order)`]);
+  });
+
+  it.each([
+    ['before both', { identity: withBoth, formerBirthDate }],
+    ['between them', { formerBirthDate: { ...formerBirthDate, dateOfBirth: '۱۹۵۰-XX-XX' } }],
+  ])('signs a proof for each of two corrections, if she enrolled %s', async (_, changes) => {
+    const documents = ['passport', 'former name: marriage-certificate', 'former date of birth: court-order'];
+    expect((await approve(changes)).votes).toMatchObject([{ documents }]);
+  });
+
+  it('records nothing if a corrected date is wrong or unproven, or stands in for the proof of a name', async () => {
+    const dated = (dateOfBirth: string) => ({
+      identity: corrected,
+      formerName: undefined,
+      formerBirthDate: { ...formerBirthDate, dateOfBirth },
+    });
+    expect(await codeOf(() => approve({ identity: withBoth, formerName: undefined, formerBirthDate }))).toBe(
+      'IDENTITY_MISMATCH',
+    );
+    expect(await codeOf(() => approve(dated('1951-01-01')))).toBe('IDENTITY_MISMATCH');
+    expect(await codeOf(() => approve(dated('1951-02-30')))).toBe('IDENTITY_DATE_INVALID');
+    expect(() => approve({ formerBirthDate: { ...formerBirthDate, proof: 'none' } })).toThrow('proof');
+    expect(() => approve({ formerBirthDate, documents: Array.from({ length: 7 }, () => 'passport') })).toThrow(
+      'at most 8 documents',
+    );
+    expect(await node.cases.get(claimId)).toMatchObject({ votes: [], notes: [] });
+  });
+
   it('throws NOTES_FULL at the limit, until a note is removed', async () => {
     const add = () => node.notes.add(claimId, 'busy', OPERATOR);
     for (let i = 0; i < CASE_NOTES.most; i++) await add();

@@ -67,16 +67,20 @@ export class CaseNotesService implements EpochContents, OnModuleInit {
     });
   }
 
-  /** Prepares the note that keeps both names of a renamed claimant. It comes once per vote, so no limit applies. */
-  async prepareNameChange(
+  /** Prepares the note that keeps a claimant's former name and date of birth. It comes once per vote, so no limit applies. */
+  async prepareCorrections(
     claimId: string,
     vote: VoteRequest,
     operator: OperatorCaller,
   ): Promise<InsertNote | undefined> {
-    if (vote.decision === 'reject' || vote.formerName === undefined) return undefined;
+    if (vote.decision === 'reject') return undefined;
     const nameOf = ({ givenNames, surname }: typeof vote.identity): string => `${givenNames} ${surname}`.trim();
-    const { identity, proof } = vote.formerName;
-    return this.prepare(claimId, `${nameOf(identity)} → ${nameOf(vote.identity)} (${proof})`, operator);
+    const { identity, formerName: name, formerBirthDate: date } = vote;
+    const lines = [
+      ...(name === undefined ? [] : [`${nameOf(name.identity)} → ${nameOf(identity)} (${name.proof})`]),
+      ...(date === undefined ? [] : [`${date.dateOfBirth} → ${identity.dateOfBirth} (${date.proof})`]),
+    ];
+    return lines.length === 0 ? undefined : this.prepare(claimId, lines.join('\n'), operator);
   }
 
   private async prepare(claimId: string, text: string, operator: OperatorCaller): Promise<InsertNote> {

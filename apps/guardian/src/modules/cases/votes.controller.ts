@@ -33,7 +33,7 @@ export class VotesController {
     @Body() body: VoteRequest,
     @Operator() operator: OperatorCaller,
   ): Promise<CaseView> {
-    await this.votes.vote(claimId, body, operator, await this.notes.prepareNameChange(claimId, body, operator));
+    await this.votes.vote(claimId, body, operator, await this.notes.prepareCorrections(claimId, body, operator));
     return this.cases.get(claimId);
   }
 

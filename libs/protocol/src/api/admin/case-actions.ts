@@ -22,6 +22,31 @@ const method = z.enum(VOTE_METHODS);
 /** A name that the claimant had before, and the document that links it to the present one. */
 const formerName = z.strictObject({ identity: typedIdentity, proof: z.enum(NAME_PROOFS) });
 
+/** The documents that can show that a date of birth was corrected. */
+export const BIRTH_DATE_PROOFS = ['court-order', 'civil-record', 'identity-document'] as const;
+
+/** The date of birth on the claimant's earlier papers, and the document that corrects it. A name's proof does not cover it. */
+const formerBirthDate = z.strictObject({
+  dateOfBirth: typedIdentity.shape.dateOfBirth,
+  proof: z.enum(BIRTH_DATE_PROOFS),
+});
+
+/** What a guardian signs as the document if she knows the claimant personally and saw none. */
+export const NO_DOCUMENT = 'none';
+
+interface Checked {
+  readonly documents: readonly string[];
+  readonly formerName?: { readonly proof: string } | undefined;
+  readonly formerBirthDate?: { readonly proof: string } | undefined;
+}
+
+/** The documents of an approval as they are signed: those seen, then the kind of proof of each correction. */
+export const signedDocuments = (checked: Checked): string[] => [
+  ...checked.documents,
+  ...(checked.formerName === undefined ? [] : [`former name: ${checked.formerName.proof}`]),
+  ...(checked.formerBirthDate === undefined ? [] : [`former date of birth: ${checked.formerBirthDate.proof}`]),
+];
+
 /** POST /admin/v1/cases/:claimId/vote. An approval includes the identity as the operator read it from the documents. */
 export const voteRequest = z.discriminatedUnion('decision', [
   z
@@ -30,6 +55,7 @@ export const voteRequest = z.discriminatedUnion('decision', [
       /** The claimant's identity. */
       identity: typedIdentity,
       formerName: formerName.optional(),
+      formerBirthDate: formerBirthDate.optional(),
       method,
       documents: documents.min(1),
       /** Inheritance claims only: the names of the deceased from the documents, and how the death was verified. */
@@ -42,9 +68,9 @@ export const voteRequest = z.discriminatedUnion('decision', [
         })
         .optional(),
     })
-    .refine((vote) => vote.formerName === undefined || vote.documents.length < MAX_DOCUMENTS, {
+    .refine((vote) => signedDocuments(vote).length <= MAX_DOCUMENTS, {
       path: ['documents'],
-      error: `at most ${String(MAX_DOCUMENTS)} documents, including the proof of the former name`,
+      error: `at most ${String(MAX_DOCUMENTS)} documents, including the proof of each correction`,
     }),
   z.strictObject({
     decision: z.literal('reject'),
@@ -94,6 +120,7 @@ export const overrideRequest = z.strictObject({
   backupId: backupIdField,
   identity: typedIdentity,
   formerName: formerName.optional(),
+  formerBirthDate: formerBirthDate.optional(),
   method,
   documents: documents.min(1),
   /**

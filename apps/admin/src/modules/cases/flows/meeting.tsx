@@ -5,6 +5,11 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Fact } from '../../../shell/facts.js';
 import { DocumentFields, documentsOf, EMPTY_CHECK, MethodField } from '../check-fields.js';
+import {
+  type FormerBirthDateDraft,
+  FormerBirthDateFields,
+  isFormerBirthDateTyped,
+} from '../former-birth-date-fields.js';
 import { type FormerNameDraft, FormerNameFields, formerNameOf, isFormerNameTyped } from '../former-name-fields.js';
 import { EMPTY_IDENTITY, IdentityFields, identityOf, isIdentityTyped } from '../identity-fields.js';
 
@@ -38,27 +43,37 @@ export function useMeeting() {
   const { t } = useTranslation();
   const [identity, setIdentity] = useState(EMPTY_IDENTITY);
   const [former, setFormer] = useState<FormerNameDraft | null>(null);
+  const [formerBirthDate, setFormerBirthDate] = useState<FormerBirthDateDraft | null>(null);
   const [check, setCheck] = useState(EMPTY_CHECK);
   const documents = documentsOf(check);
+  const isKnown = check.method === 'known-personally';
   return {
-    body: { identity: identityOf(identity), ...formerNameOf(former), method: check.method, documents },
+    body: {
+      identity: identityOf(identity),
+      ...formerNameOf(former),
+      ...(formerBirthDate !== null && { formerBirthDate }),
+      method: check.method,
+      documents,
+    },
     method: { parts: { method: check.method !== '' }, fields: <MethodField value={check} onChange={setCheck} /> },
     papers: {
       parts: {
         identity: isIdentityTyped(identity),
         formerName: isFormerNameTyped(former),
+        formerBirthDate: isFormerBirthDateTyped(formerBirthDate),
         documents: documents.length > 0,
       },
       fields: (
         <>
           <div>
             <Text fw={600} mb="xs">
-              {t('vote.identityText')}
+              {t(isKnown ? 'vote.knownText' : 'vote.identityText')}
             </Text>
             <IdentityFields value={identity} onChange={setIdentity} />
             <FormerNameFields present={identity} value={former} onChange={setFormer} />
+            <FormerBirthDateFields value={formerBirthDate} onChange={setFormerBirthDate} />
           </div>
-          <DocumentFields value={check} onChange={setCheck} />
+          {isKnown ? <Text size="sm">{t('vote.vouching')}</Text> : <DocumentFields value={check} onChange={setCheck} />}
         </>
       ),
     },

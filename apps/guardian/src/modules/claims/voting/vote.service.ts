@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { ballotsOf, type StatementId, type VoteRequest } from '@wardkeep/protocol/internal';
+import { ballotsOf, type StatementId, type VoteRequest, signedDocuments } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import type { OperatorCaller } from '../../../platform/http/index.js';
@@ -74,11 +74,9 @@ export class VoteService {
     if (request.decision === 'reject')
       return request.reason === undefined ? common : { ...common, reason: request.reason };
     await this.documents.requireIdentity(claim, request);
-    const { formerName } = request;
-    const proofs = formerName === undefined ? [] : [`former name: ${formerName.proof}`];
     return {
       ...common,
-      documents: [...documents, ...proofs],
+      documents: signedDocuments(request),
       ...(await this.kinds.get(claim.kind).approvalFields?.(claim, request)),
     };
   }
