@@ -23,5 +23,6 @@ export * from './owner/secret-label.js';
 export * from './owner/unopened-will.js';
 export * from './secret-check/check-text.js';
 export * from './secret-check/seed-phrase.js';
+export * from './secret-check/shifted-seed.js';
 export * from './secret-check/word-lists.js';
 export * from './secret-phrase.js';

@@ -139,6 +139,7 @@ export * from './decision/wills.js';
 export * from './encryption/at-rest.js';
 export * from './encryption/attached-parcels.js';
 export * from './encryption/bundle.js';
+export * from './encryption/fedimint/invite.js';
 export * from './encryption/fedimint/kind.js';
 export * from './encryption/fedimint/wallet.js';
 export * from './encryption/header.js';

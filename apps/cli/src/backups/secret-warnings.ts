@@ -24,6 +24,7 @@ const ADVICE: Readonly<Record<SecretWarning, string>> = Object.freeze({
   'weak-checksum':
     'This looks like a Monero seed. Some mistakes can’t be detected, so compare each word with your original.',
   unrecognised: 'This couldn’t be checked, and may have a mistake. Compare it with your original.',
+  'broken-invite': 'This invite is altered or cut short. Copy it again from your wallet app.',
   'link-file': 'This is a link, not the document. Download or export the document, and protect that file.',
   'database-in-use':
     'This database is in use, so the file may be incomplete. Close its app, or export a backup from it.',

@@ -1,4 +1,4 @@
-import { toLabel, WALLET_APP_KIND } from '@wardkeep/client/internal';
+import { toLabel, WALLET_APP_KIND, mayHoldShiftedSeed } from '@wardkeep/client/internal';
 import { type BackupSecret, FEDIMINT_WALLET_KIND, findFedimintWallet } from '@wardkeep/protocol/internal';
 import { randomBytes } from 'node:crypto';
 import { rm, stat } from 'node:fs/promises';
@@ -81,6 +81,8 @@ export interface WrittenSecret {
   readonly walletApp?: string;
   /** Only for a Fedimint wallet. */
   readonly walletNumber?: number;
+  /** Set on a seed passphrase that may be the seed's last word. */
+  readonly mayEndSeed?: true;
 }
 
 function walletOf(kind: string, bytes: Uint8Array): Pick<WrittenSecret, 'walletApp' | 'walletNumber'> {
@@ -91,6 +93,7 @@ function walletOf(kind: string, bytes: Uint8Array): Pick<WrittenSecret, 'walletA
 
 /** Writes all recovered secrets, or none. */
 export async function writeSecrets(secrets: readonly BackupSecret[], outputs: SecretFiles): Promise<WrittenSecret[]> {
+  const mayBeShifted = await mayHoldShiftedSeed(secrets);
   const files = await outputs.write(
     secrets.map(({ bytes }) => bytes.reveal()),
     secrets.map(({ label }) => label),
@@ -101,6 +104,7 @@ export async function writeSecrets(secrets: readonly BackupSecret[], outputs: Se
     bytes: bytes.length,
     file: files[at] ?? '',
     ...walletOf(kind, bytes.reveal()),
+    ...(mayBeShifted && kind === 'bip39-passphrase' && { mayEndSeed: true }),
   }));
 }
 
@@ -113,9 +117,13 @@ const fedimintLines = (walletNumber: number | undefined): string[] => [
   'Always recover. Joining as a new wallet with these words can lose the money.',
 ];
 
+const SHIFTED_SEED =
+  'If this seed opens an empty wallet, its first word may be a label that was saved by mistake. Leave that word out, and move the first word of the seed passphrase to the end of the seed.';
+
 export const writtenLines = (secrets: readonly WrittenSecret[]): string[] =>
-  secrets.flatMap(({ label, kind, bytes, file, walletApp, walletNumber }) => [
+  secrets.flatMap(({ label, kind, bytes, file, walletApp, walletNumber, mayEndSeed }) => [
     `Wrote “${label}” (${kind}, ${String(bytes)} bytes) to ${file}.`,
     ...(walletApp === undefined ? [] : [`Restore the wallet in this app: ${walletApp}`]),
+    ...(mayEndSeed === true ? [SHIFTED_SEED] : []),
     ...(kind === FEDIMINT_WALLET_KIND ? fedimintLines(walletNumber) : []),
   ]);

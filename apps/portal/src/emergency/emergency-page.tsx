@@ -14,6 +14,7 @@ import { useTranslation } from 'react-i18next';
 import { NOBODY, type Person } from '../backups/enrolment/draft.js';
 import { IdentityForm } from '../backups/enrolment/identity-form.js';
 import { SecretCard } from '../recovery/secret-card.js';
+import { ShiftedSeedNotice } from '../recovery/shifted-seed-notice.js';
 import { FileReports } from './file-reports.js';
 import { type ChosenSheet, RescueSheets } from './rescue-sheets.js';
 import { type ChosenShare, ShareFiles } from './share-files.js';
@@ -88,6 +89,7 @@ function FoundBackups(props: { readonly found: EmergencyFindings; readonly onAga
               {t('damagedIn', { files: about.damagedIn.join(', ') })}
             </Text>
           )}
+          <ShiftedSeedNotice secrets={secrets} />
           {secrets.map((secret, place) => (
             <SecretCard key={place} secret={secret} onTaken={() => undefined} onKept={() => undefined} />
           ))}

@@ -13,6 +13,7 @@ import { NextGuess } from './guess-form.js';
 import type { Opened, OpenedBackup } from './open-backups.js';
 import { RestoreList } from './restore-list.js';
 import { SecretCard, useWipeOnUnmount } from './secret-card.js';
+import { ShiftedSeedNotice } from './shifted-seed-notice.js';
 import { UnavailableNotice } from './unavailable-notice.js';
 
 const keysOf = ({ backupId, secrets }: OpenedBackup): string[] => secrets.map((_, at) => `${backupId}/${String(at)}`);
@@ -28,6 +29,7 @@ function BackupSecrets(props: {
   const keys = keysOf(props.backup);
   return (
     <>
+      <ShiftedSeedNotice secrets={secrets} />
       {secrets.map((secret, at) => (
         <SecretCard
           key={keys[at]}

@@ -1,9 +1,19 @@
 /** Checks every seed and key in a text. */
 import { utf8 } from '@wardkeep/crypto/internal';
 import { FEDIMINT_WALLET_KIND, findFedimintWallet, hasFedimintWalletTitle } from '@wardkeep/protocol/internal';
+import { hasBrokenInvite } from './invites.js';
 import { findKeys, findOnlyKey } from './keys.js';
 import type { SecretWarning } from './secret-warning.js';
-import { checkSeedPhrase, isSeed, MIN_WORDS, type SeedPhraseCheck, unknownIn, wordsOf } from './seed-phrase.js';
+import { LABEL } from './seed-heading.js';
+import {
+  checkSeedPhrase,
+  isSeed,
+  MIN_WORDS,
+  type SeedPhraseCheck,
+  unknownIn,
+  wordsOf,
+  checkBareSeed,
+} from './seed-phrase.js';
 import { ENGLISH, loadWordLists, type WordList } from './word-lists.js';
 
 interface Finding {
@@ -48,7 +58,6 @@ const SEVERAL_SEEDS = 34;
 /** Every list lacks far more of the words of prose. */
 const MAX_UNKNOWN_SHARE = 1 / 6;
 const CHINESE_PROSE = /\p{Script=Han}{2}/u;
-const LABEL = /^[^:=\p{L}]*\p{L}[^:=]*[:=]/u;
 
 function findingOf(check: SeedPhraseCheck, text: string): Finding[] {
   const { status, words } = check;
@@ -56,6 +65,7 @@ function findingOf(check: SeedPhraseCheck, text: string): Finding[] {
   if (status === 'electrum') return [{ format: status, warnings: [] }];
   if (status === 'recognised') return [check];
   if (status === 'ambiguous') return [{ format: null, warnings: ['two-formats'] }];
+  if (status === 'unclear-start') return CHINESE_PROSE.test(text) ? [] : [{ format: null, warnings: ['extra-text'] }];
   // The Chinese lists hold the commonest characters, so only the spaces tell a mistyped seed from prose.
   if (CHINESE_PROSE.test(text) && words.filter((word) => word.length > 1).length < NEARLY_SEED) return [];
   if (status === 'maybe-monero') return [{ format: 'monero', warnings: ['weak-checksum'] }];
@@ -86,7 +96,7 @@ function findSeeds(
   lists: readonly WordList[],
 ): { readonly seeds: Finding[]; readonly isAmongText: boolean } {
   const whole = checkSeedPhrase(text, lists);
-  const asWhole = { seeds: findingOf(whole, text), isAmongText: false };
+  const asWhole = { seeds: findingOf(whole, text), isAmongText: whole.heading !== undefined };
   if (isSeed(whole) || whole.status === 'maybe-monero') return asWhole;
   // Lists share words, so the one that explains most of the text decides where its seeds are.
   const [passages = []] = [ENGLISH, ...lists]
@@ -125,6 +135,7 @@ export function checkText(text: string, kind: string, lists: readonly WordList[]
     if (!findings.some(fits)) warnings.add('other-format');
     if (isAmongText) warnings.add('extra-text');
   }
+  if (hasBrokenInvite(searched)) warnings.add('broken-invite');
   return { warnings: [...warnings], keys: keys.length === 0 ? 'none' : findOnlyKey(text) === null ? 'some' : 'only' };
 }
 
@@ -141,7 +152,7 @@ export const loadListsFor = async (text: string): Promise<readonly WordList[]> =
 export function findCanonicalText(text: string, lists: readonly WordList[]): string | null {
   const key = text.length > MAX_TEXT_LENGTH ? null : findOnlyKey(text);
   if (key !== null) return key.warnings.includes('public-key') || key.format === 'descriptor' ? null : key.text;
-  const check = checkSeedPhrase(text, lists);
+  const check = checkBareSeed(text, lists);
   // One in 16 Chinese sentences of twelve characters is a valid seed, and a sentence can be guessed.
   return isSeed(check) && !CHINESE_PROSE.test(text) ? check.words.join(' ') : null;
 }

@@ -24,6 +24,8 @@ export type SecretWarning =
   | 'one-of-several'
   /** A key of a multisig wallet, which also needs its descriptor. */
   | 'multisig'
+  /** A Fedimint invite is altered or cut short. */
+  | 'broken-invite'
   /** The file only points to a document. */
   | 'link-file'
   /** A journal beside the file holds part of its data. */

@@ -1,8 +1,10 @@
-/** Reads one seed as people write it down: numbered, abbreviated, or followed by its passphrase. */
+/** Reads one seed as people write it down: labelled, numbered, abbreviated, or followed by its passphrase. */
+import { toAsciiDigits } from '@wardkeep/protocol/internal';
+import { findHeading } from './seed-heading.js';
 import { ENGLISH, mayBeMonero, type Verdict, type WordList } from './word-lists.js';
 
-/** `words` are the words recognised so far, in order. */
-export type SeedPhraseCheck = { readonly words: readonly string[] } & (
+/** `words` are the words recognised so far, in order. `heading` is a label before them that was left out. */
+export type SeedPhraseCheck = { readonly words: readonly string[]; readonly heading?: string } & (
   | Verdict
   | { readonly status: 'empty' | 'too-long' }
   /** The words are on no list that we have, but end in Monero's check word. */
@@ -11,6 +13,8 @@ export type SeedPhraseCheck = { readonly words: readonly string[] } & (
   | { readonly status: 'unknown-words'; readonly unknown: readonly { readonly place: number; readonly word: string }[] }
   /** A complete seed is followed by `extra`, probably its passphrase. `seed` is the text before it. */
   | { readonly status: 'extra'; readonly seed: string; readonly extra: string; readonly passphrase: string | null }
+  /** `start` may be a heading, a passphrase or part of the seed. A guess could store another wallet. */
+  | { readonly status: 'unclear-start'; readonly start: string }
   /** The text has digits or symbols that are neither numbering nor separators. */
   | { readonly status: 'stray'; readonly stray: string }
 );
@@ -26,7 +30,7 @@ const LONGER_SEED = 2;
 const MAX_LENGTH = 2000;
 /** Chinese words are one character each, often without spaces. */
 const WORD = /\p{Script=Han}|\p{L}[\p{L}\p{M}\p{Cf}]*/gu;
-const SEPARATOR = /[,;:.·•*#/|()[\]"'“”„‘’«»、。\p{Pd}]/gu;
+const SEPARATOR = /[,;:.·•*#/|()[\]"'“”„‘’«»、。،؛\p{Pd}]/gu;
 const MAX_SEPARATORS = 5;
 /** Punctuation that may close a list of words: a quote, a bracket or a full stop directly after the last one. */
 const CLOSING = /^["'”’»]?[\].,;。]?["'”’»]?(?=[\s\p{Cf}]|$)/u;
@@ -38,7 +42,7 @@ interface TypedWord {
   readonly end: number;
 }
 
-const plain = (text: string): string => text.normalize('NFKC').replace(/\p{Cf}/gu, '');
+const plain = (text: string): string => toAsciiDigits(text.normalize('NFKC')).replace(/\p{Cf}/gu, '');
 
 function splitWords(text: string): readonly TypedWord[] {
   let end = 0;
@@ -88,11 +92,11 @@ const MAY_HAVE_HEADING =
 /** The text after a seed without its number and heading. Null if it is unclear where it starts: the owner must type it. */
 function findPassphrase(extra: string, seed: string, count: number): string | null {
   const next = String(count + 1);
-  const isNumbered = seed.includes(String(count));
+  const isNumbered = plain(seed).includes(String(count));
   const unnumbered = isNumbered ? extra.replace(new RegExp(`^${next}[.):]\\s+`), '') : extra;
   if (isNumbered && unnumbered === extra && plain(extra).startsWith(next)) return null;
   const rest = unnumbered.replace(HEADING, '');
-  return rest === '' || MAY_HAVE_HEADING.test(rest) ? null : rest;
+  return rest === '' || MAY_HAVE_HEADING.test(toAsciiDigits(rest)) ? null : rest;
 }
 
 /** Looks for the longest seed at the start of the text, so that nothing after it is overlooked. */
@@ -120,21 +124,54 @@ export function mayBeForeign(text: string): boolean {
 }
 
 /**
- * Checks a seed against the best-fitting word list and returns the first problem. Ignores numbering, separators,
+ * Checks a seed without a heading against the best-fitting word list. Ignores numbering, separators,
  * case and missing accents, and accepts four-letter prefixes. Anything else in the text is reported.
  *
  * @param others - word lists of other languages, once loaded
  */
-export function checkSeedPhrase(text: string, others: readonly WordList[] = []): SeedPhraseCheck {
+export function checkBareSeed(text: string, others: readonly WordList[]): SeedPhraseCheck {
   if (text.length > MAX_LENGTH) return { status: 'too-long', words: [] };
   const typed = splitWords(text);
   const empty = { status: 'empty', words: [] } as const;
   if (typed.length === 0) return empty;
-  const checks = [ENGLISH, ...others].map((list) => checkWith(list, text, typed));
+  const lists = [ENGLISH, ...others];
+  const checks = lists.map((list) => checkWith(list, text, typed));
   const [best = empty] = checks.toSorted((a, b) => unknownIn(a) - unknownIn(b));
   const seed = checks.find(isSeed);
   if (seed !== undefined) return seed;
   const { words } = readNumbering(typed);
-  const isOnNoList = unknownIn(best) > words.length / 4;
-  return isOnNoList && mayBeMonero(words) ? { status: 'maybe-monero', words } : best;
+  // Monero's other lists share words with those of BIP-39: nearly all, in Spanish. Only English words rule them out.
+  const isEnglish = checks.some((check, at) => lists[at]?.isForeign !== true && unknownIn(check) <= words.length / 4);
+  return !isEnglish && mayBeMonero(words) ? { status: 'maybe-monero', words } : best;
+}
+
+const holdsSeed = (check: SeedPhraseCheck): boolean => isSeed(check) || check.status === 'extra';
+const unclear = (start: string): SeedPhraseCheck => ({ status: 'unclear-start', words: [], start: start.trim() });
+
+/** One in 16 seeds also passes its checksum with a word before it, which makes its last word look like a passphrase. */
+function checkWithoutShift(text: string, others: readonly WordList[]): SeedPhraseCheck {
+  const check = checkBareSeed(text, others);
+  if (check.status !== 'extra') return check;
+  const end = splitWords(text)[0]?.end;
+  return holdsSeed(checkBareSeed(text.slice(end), others)) ? unclear(text.slice(0, end)) : check;
+}
+
+/**
+ * Reads a seed for every field and file, and returns the first problem. A label such as `Seed:` is left out. Where two
+ * readings give different wallets, it chooses neither.
+ *
+ * @param others - word lists of other languages, once loaded
+ */
+export function checkSeedPhrase(text: string, others: readonly WordList[] = []): SeedPhraseCheck {
+  const whole = checkWithoutShift(text, others);
+  const heading = text.length > MAX_LENGTH ? null : findHeading(text);
+  if (heading === null) return whole;
+  const rest = checkWithoutShift(text.slice(heading.text.length), others);
+  const named = { ...rest, heading: heading.text.trim() };
+  if (heading.standsApart) {
+    if (heading.isName) return isSeed(whole) ? unclear(heading.text) : named;
+    return holdsSeed(rest) ? unclear(heading.text) : whole;
+  }
+  if (!holdsSeed(rest) || whole.status === 'unclear-start') return whole;
+  return holdsSeed(whole) ? unclear(heading.text) : named;
 }

@@ -13,6 +13,8 @@ export type Verdict =
   | { readonly status: 'wrong-count' | 'wrong-checksum' | 'wrong-share' };
 
 export interface WordList {
+  /** Set if its language is not English. */
+  readonly isForeign?: boolean;
   /** Completes a word that was typed in lower case. Null if it is not on the list. */
   find(typed: string): string | null;
   /** Takes words that `find` returned. */
@@ -46,6 +48,7 @@ function checkPolyseed(list: MnemonicList, words: readonly string[]): Verdict {
 }
 
 const bip39List = (list: MnemonicList): WordList => ({
+  isForeign: list !== ENGLISH_MNEMONICS,
   find: (typed) => list.find(typed),
   check(words) {
     if (words.length === POLYSEED_COUNT) return checkPolyseed(list, words);

@@ -45,6 +45,8 @@ function Verdict({ check }: { readonly check: SeedPhraseCheck }): React.JSX.Elem
       return warn(t('seed.electrum'));
     case 'extra':
       return warn(t('seed.extra', { count, text: check.extra }));
+    case 'unclear-start':
+      return warn(t('seed.unclearStart', { text: check.start }));
     case 'stray':
       return warn(t('seed.stray', { text: check.stray }));
     case 'too-long':
@@ -67,6 +69,7 @@ export function SeedNotice(props: SeedNoticeProps): React.JSX.Element {
   return (
     <Stack gap="sm">
       <div aria-live="polite">
+        {check.heading === undefined ? null : <Text size="sm">{t('seed.heading', { text: check.heading })}</Text>}
         <Verdict check={check} />
       </div>
       {check.status === 'extra' && passphrase === null ? <Text>{t('seed.typePassphrase')}</Text> : null}

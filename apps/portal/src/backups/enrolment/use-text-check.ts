@@ -37,7 +37,7 @@ export function useTextCheck(text: string, kind: 'seed' | 'note'): TypedTextChec
     const { keys, warnings } = checkText(text, kind, lists);
     if (kind === 'seed' && keys === 'none' && !hasFedimintWalletTitle(new TextEncoder().encode(text))) {
       const seed = checkSeedPhrase(text, lists);
-      const advice = seed.status === 'recognised' ? seed.warnings : [];
+      const advice = seed.status === 'recognised' ? seed.warnings : warnings.filter((each) => each === 'broken-invite');
       return { seed, warnings: advice, isValidKey: false, isDoubtful: text.trim() !== '' && !isSeed(seed) };
     }
     const isMistake = warnings.some((warning) => MISTAKES.includes(warning));

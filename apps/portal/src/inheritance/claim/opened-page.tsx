@@ -7,6 +7,7 @@ import { type ReactNode, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { asText, SecretCard, useWipeOnUnmount } from '../../recovery/secret-card.js';
+import { ShiftedSeedNotice } from '../../recovery/shifted-seed-notice.js';
 import { Facts } from '../../shell/facts.js';
 import type { Item } from './claim-status.js';
 import { GuardianList } from './guardian-list.js';
@@ -66,6 +67,7 @@ function Secrets(props: {
       {secrets.filter(isMessage).map((secret, at) => (
         <Message key={at} secret={secret} onKept={() => onKept(secret)} />
       ))}
+      <ShiftedSeedNotice secrets={secrets} />
       {secrets
         .filter((secret) => !isMessage(secret))
         .map((secret, at) => (

@@ -50,3 +50,15 @@ export function isFedimintInvite(code: string): boolean {
     throw error;
   }
 }
+
+/**
+ * Whether a word is meant as an invite, valid or not. Hexadecimal text can begin with `fed1` too, and other codes with
+ * `fedimint`, but only an invite has a guardian's address near its start.
+ *
+ * @param word - in lower case
+ */
+export function beginsAsFedimintInvite(word: string): boolean {
+  const digits = /^fedimint([0-9a-v]{1,96})/.exec(word)?.[1];
+  if (digits !== undefined) return String.fromCharCode(...decodeBase32(digits)).includes('://');
+  return /^fed[1l]{2}[a-z\d]{8}/.test(word) && /[g-z]/.test(word);
+}
