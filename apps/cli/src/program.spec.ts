@@ -35,6 +35,14 @@ describe('when a command is called wrongly', () => {
     expect(out).toBe('');
   });
 
+  it.each([
+    ['viewer', true],
+    ['king', false],
+  ])('after --role %s, warns that --role king replaces it: %s', async (first, isWarned) => {
+    const { err } = await run('operator', 'add', 'bob', '--role', first, '--role', 'king');
+    expect(err.includes('--role takes one value')).toBe(isWarned);
+  });
+
   it('prints the error as one JSON object with --json', async () => {
     const { exitCode, out, err } = await run('operator', 'add', 'bob', '--role', 'king', '--json');
     expect(exitCode).toBe(2);

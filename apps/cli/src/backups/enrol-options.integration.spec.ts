@@ -44,6 +44,23 @@ describe('when a secret is read from a file', () => {
     expect(secrets).toMatchObject([{ kind: expected }]);
   });
 
+  it.each(['label', 'kind'])('refuses a surplus --%s on a terminal, and warns a script', async (name) => {
+    const options = z.object(backupFields).parse({ identityFile, memorableFile, [name]: ['my', 'wallet'] });
+    const [files, script] = [[write('seed', 'secret')], fakeTerminal()];
+    await expect(readBackup(options, files, fakeTerminal('', []))).rejects.toMatchObject({ code: 'USAGE' });
+    await readBackup(options, files, script);
+    expect(script.said.err).toContain(`Warning: --${name} has 2 values, but --secret-file has 1`);
+  });
+
+  it('reads the numbers and the date of birth of a Persian keyboard', async () => {
+    const typed = write('fa', JSON.stringify({ surname: 'Berg', givenNames: 'Anna', dateOfBirth: '۱۹۷۴-۰۸-۱۲ ' }));
+    const options = z.object(backupFields).parse({ identityFile: typed, memorableFile, delay: '۶۰' });
+    expect(await readBackup(options, [write('seed', 'secret')], fakeTerminal())).toMatchObject({
+      identity: { dateOfBirth: '1974-08-12' },
+      policy: { delaySeconds: 60 },
+    });
+  });
+
   it.each([
     [{}, true],
     [{ label: ['Seed'] }, false],

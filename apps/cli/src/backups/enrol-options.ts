@@ -19,6 +19,7 @@ import { readSecret, requireOneStandardInput } from '../input/read-input.js';
 import type { Terminal } from '../terminal/terminal.js';
 import { type PolicyFile, readPolicyFile } from './policy-file.js';
 import { type LabelledWarning, reviewSecrets } from './secret-warnings.js';
+import { checkSurplus } from './surplus-options.js';
 
 const LEVELS: Readonly<Record<MemorableAssessment['level'], string>> = Object.freeze({
   name: 'only your own personal data, so a threshold of colluding guardians could open the backup',
@@ -140,6 +141,7 @@ export async function readBackup(
 ): Promise<BackupInput> {
   const { identityFile, memorableFile, policyFile, phraseFile, vaultPasswordFile } = options;
   requireOneStandardInput(identityFile, memorableFile, policyFile, phraseFile, ...vaultPasswordFile, ...files);
+  checkSurplus(options, files.length, terminal);
   const said = policyFile === undefined ? null : await readPolicyFile(policyFile, terminal);
   const openers = options.path ?? before?.openers ?? 'recovery';
   requireConsistentOptions(options, said, openers);

@@ -109,3 +109,12 @@ it.each([
   expect(text).toMatch(/Not before .*2031/);
   expect(text).not.toContain('six words');
 });
+
+it.each([
+  ['VERSIONS_TOO_MANY', { retryAt: Date.UTC(2030, 2, 15, 12) }, /^Try again after 1[56] Mar 2030/],
+  ['VERSIONS_TOO_MANY', {}, /^Try again in 7 days/],
+  ['VERSIONS_TOO_MANY', { retryAt: 1e99 }, /^Try again in 7 days/],
+  ['STATEMENTS_TOO_FAST', { retryAfter: 3600 }, /^Try again in 1 hour/],
+])('says when to retry after %s with %j', (code, extras, advice) => {
+  expect(adviceOn(code, extras).join()).toMatch(advice);
+});

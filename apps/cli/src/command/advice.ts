@@ -2,7 +2,7 @@ import type { ClaimableVersion, NotApprovedError } from '@wardkeep/client/intern
 import type { IncompleteVersion } from '@wardkeep/client/emergency';
 import type { UnavailableBackup } from '@wardkeep/protocol/internal';
 import { describeMissing } from '../inheritance/claim.view.js';
-import { formatTime } from '../terminal/time.js';
+import { formatTime, formatDuration } from '../terminal/time.js';
 
 const RENEWAL_ADVICE =
   'A recovery keeps all its guesses. If you are unsure, set new memorable information while you have the secret: wardkeep renew';
@@ -90,8 +90,11 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   EPOCH_STALE:
     'Try another guardian. If all of them were restored from files older than their last reshare, ask for a new invite, and open a new claim from an empty folder (--state).',
   PARTS_NOT_HELD: REPAIR_ADVICE,
+  BACKUPS_TOO_MANY: 'Add the secret to a backup with wardkeep renew, or delete a backup and try again 7 days later.',
+  VERSIONS_TOO_MANY:
+    'Try again in 7 days. After hundreds of changes, it can take up to 120. The current version is unchanged.',
   QUOTA_EXCEEDED:
-    'Ask a guardian for an invite with a larger quota, and run: wardkeep join INVITE. It applies from your next enrolment or renewal.',
+    'Ask a guardian for an invite with a larger quota, and run: wardkeep join INVITE. It applies from your next enrolment or renewal. Replaced and deleted versions stop counting after 7 days.',
   OWN_KEYS_OUTDATED:
     'Restore a share file of the current epoch. If there is none, wardkeep guardian status shows how to replace this node.',
   SCRIPT_NOT_SUPPORTED: 'Type the names as they appear in Latin letters in the passport.',
@@ -208,6 +211,13 @@ const TEMPORARY: ReadonlySet<string> = new Set([
   'STATEMENTS_TOO_FAST',
 ]);
 
+/** A guardian names a time, or a wait in seconds. */
+function findRetryAdvice({ retryAt, retryAfter }: Readonly<Record<string, unknown>>): string | null {
+  if (typeof retryAt === 'number' && !Number.isNaN(new Date(retryAt).getTime()))
+    return `Try again after ${formatTime(retryAt)}`;
+  return typeof retryAfter === 'number' ? `Try again in ${formatDuration(retryAfter)}` : null;
+}
+
 /** Returns the advice to print after an error. `includesAdvice` omits the generic fallback. */
 export function adviceOn(
   code: string,
@@ -219,6 +229,8 @@ export function adviceOn(
   if (lost !== undefined) return [lost[1]];
   // Only a rehearsal has an outcome. Guardians cannot raise its limit.
   if (extras.outcome === 'wrong') return guessesLeft === 0 ? [RENEWAL_ADVICE] : [SPELLING_ADVICE, RENEWAL_ADVICE];
+  const retry = findRetryAdvice(extras);
+  if (retry !== null && code === 'VERSIONS_TOO_MANY') return [`${retry}. The current version is unchanged.`];
   const lines: string[] = [];
   if (typeof guessesLeft === 'number') {
     lines.push('Guesses are limited, and only the guardians can allow more. Think before you try again.');
@@ -239,7 +251,7 @@ export function adviceOn(
   const general = heirs?.some(({ claimAgainAt }) => claimAgainAt !== undefined) === true ? undefined : ADVICE[code];
   if (general !== undefined) lines.push(general);
   if (lines.length === 0 && !includesAdvice) {
-    const first = TEMPORARY.has(code) ? 'Try again later. If the error persists' : 'If you need help';
+    const first = TEMPORARY.has(code) ? `${retry ?? 'Try again later'}. If the error persists` : 'If you need help';
     lines.push(`${first}, contact a guardian and quote this code: ${code}`);
   }
   return lines;

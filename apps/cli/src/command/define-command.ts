@@ -72,6 +72,7 @@ export function defineCommand<O>(parent: Command, session: Session, spec: Comman
   for (const [at, placeholder] of placeholders.entries()) command.argument(placeholder, spec.args?.[at]);
   for (const [flags, description] of Object.entries(spec.options)) command.addOption(new Option(flags, description));
   for (const [former, current] of Object.entries(spec.formerFlags ?? {})) addFormerFlag(command, former, current);
+  warnOfRepeats(command, session.terminal);
   NOTES.set(command, spec.help ?? '');
   command.option('--json', 'print exactly one JSON object on standard output');
   command.addHelpText('after', ['', ...(spec.help === undefined ? [] : [spec.help, '']), EXIT_HELP].join('\n'));
@@ -90,6 +91,18 @@ export function defineCommand<O>(parent: Command, session: Session, spec: Comman
     });
     if (outcome !== null) session.report(outcome);
   });
+}
+
+/** Commander keeps the last value of a repeated option. Scripts may rely on that, so it is not an error. */
+function warnOfRepeats(command: Command, terminal: Terminal): void {
+  const given = new Map<string, string>();
+  for (const option of command.options.filter(({ required, variadic }) => required && !variadic)) {
+    command.on(`option:${option.name()}`, (value: string) => {
+      if ((given.get(option.attributeName()) ?? value) !== value)
+        terminal.err(`Warning: --${option.name()} takes one value, so only the last one counts.\n`);
+      given.set(option.attributeName(), value);
+    });
+  }
 }
 
 /** Adds a hidden option that stores its value under the current option's name. */

@@ -9,6 +9,7 @@ import {
   type GuardianIndex,
   Membership,
   suiteOfManifest,
+  freedSlotCutoff,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, together, type Tx } from '../../../platform/database/index.js';
@@ -181,7 +182,13 @@ export class StagingAdmissionService {
       return header.ownerKey === ownerKey && occupiesVersionSlot(deleteAt, header, now);
     });
     if (counted.length < LIMITS.versionsPerBackup) return;
+    const freedAt = counted.flatMap((row) => {
+      if (row.committed_at === null) return [now + row.staged_at - stagingCutoffs(now).withReceipt];
+      return row.delete_at === null ? [] : [now + row.delete_at - freedSlotCutoff(now)];
+    });
     const max = String(LIMITS.versionsPerBackup);
-    throw backupProblem('VERSIONS_TOO_MANY', `a backup may have at most ${max} live versions on a node`);
+    throw backupProblem('VERSIONS_TOO_MANY', `a backup may have at most ${max} live versions on a node`, {
+      retryAt: freedAt.toSorted((a, b) => a - b)[counted.length - LIMITS.versionsPerBackup],
+    });
   }
 }

@@ -56,6 +56,17 @@ describeOnBothEngines('when an owner key has retained versions', (databases) => 
     expect([await renewAfter(6), await renewAfter(1)]).toEqual(['VERSIONS_TOO_MANY', 'ok']);
   });
 
+  it('names the first moment at which a refused renewal succeeds', async () => {
+    const retryAt = node.clock.now() + 7.5 * DAY;
+    for (let count = 1; count < LIMITS.versionsPerBackup; count++) await renewAfter(0.5);
+    const ninth = node.enrol('bo', {}, { origin: newest.manifest.body.header.origin, backupVersion: 9, number: 9 });
+    await expect(ninth).rejects.toMatchObject({ code: 'VERSIONS_TOO_MANY', extras: { retryAt } });
+    node.clock.time = retryAt - 1;
+    expect(await renewAfter(0)).toBe('VERSIONS_TOO_MANY');
+    node.clock.time = retryAt;
+    expect(await renewAfter(0)).toBe('ok');
+  });
+
   it('erases none when the allowance is full, and raises the allowance with the quota', async () => {
     await fillAllowance();
     expect(await node.retirement.sweep(node.clock.now())).toBe(0);
