@@ -52,6 +52,13 @@ describe('when a secret is read from a file', () => {
     expect(script.said.err).toContain(`Warning: --${name} has 2 values, but --secret-file has 1`);
   });
 
+  it.each(['delay', 'approvals'])('refuses --%s for a will on a terminal', async (name) => {
+    const options = z.object(backupFields).parse({ identityFile, path: 'inheritance', [name]: '3' });
+    await expect(readBackup(options, [write('will', 'secret')], fakeTerminal('', []))).rejects.toThrow(
+      `--${name} is for your own recovery`,
+    );
+  });
+
   it('reads the numbers and the date of birth of a Persian keyboard', async () => {
     const typed = write('fa', JSON.stringify({ surname: 'Berg', givenNames: 'Anna', dateOfBirth: '۱۹۷۴-۰۸-۱۲ ' }));
     const options = z.object(backupFields).parse({ identityFile: typed, memorableFile, delay: '۶۰' });

@@ -141,10 +141,10 @@ export async function readBackup(
 ): Promise<BackupInput> {
   const { identityFile, memorableFile, policyFile, phraseFile, vaultPasswordFile } = options;
   requireOneStandardInput(identityFile, memorableFile, policyFile, phraseFile, ...vaultPasswordFile, ...files);
-  checkSurplus(options, files.length, terminal);
   const said = policyFile === undefined ? null : await readPolicyFile(policyFile, terminal);
   const openers = options.path ?? before?.openers ?? 'recovery';
   requireConsistentOptions(options, said, openers);
+  checkSurplus(options, { files: files.length, isWill: openers === 'inheritance' }, terminal);
   const { input: identity } = await readIdentity(identityFile, terminal);
   const text = openers === 'inheritance' ? null : await readMemorable(memorableFile, terminal, { isNew: true });
   const strength = text === null ? null : assessMemorable(text, identity);

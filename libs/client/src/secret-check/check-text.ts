@@ -103,8 +103,10 @@ function findSeeds(
     .map((list) => findPassages(text, list))
     .toSorted((a, b) => b.join('').length - a.join('').length);
   const leftOut = wordsOf(text).length - wordsOf(passages.join('\n')).length;
+  const headingWords = wordsOf(whole.heading ?? '').length;
   // Half of a long seed with a misspelt word can pass a checksum by chance.
-  const isCut = asWhole.seeds.length > 0 && whole.status === 'unknown-words' && leftOut > 2 * unknownIn(whole) + 1;
+  const isCut =
+    asWhole.seeds.length > 0 && whole.status === 'unknown-words' && leftOut - headingWords > 2 * unknownIn(whole) + 1;
   const seeds = isCut ? [] : passages.flatMap((passage) => findingOf(checkSeedPhrase(passage, lists), passage));
   return seeds.length === 0
     ? asWhole

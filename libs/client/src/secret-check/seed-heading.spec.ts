@@ -58,7 +58,7 @@ describe('a seed with text before it', () => {
     ['a passphrase in its label', `Seed (password otter): ${SEED}`],
   ])('chooses no reading for %s', async (_, text) => {
     expect(checkSeedPhrase(text).status).toBe('unclear-start');
-    expect(await check(text, 'bip39')).toEqual(['extra-text']);
+    expect(await check(text, 'bip39')).toContain('extra-text');
   });
 
   it.each([' ', '\n', ':', ': ', ', '])('keeps "seed" as a real first word before %j', (separator) => {

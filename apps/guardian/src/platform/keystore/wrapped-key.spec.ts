@@ -43,7 +43,7 @@ describe('when a root key is split among operators', () => {
     expect(await opened(changed, unsealKeys)).toBeNull();
   });
 
-  it.each(['Key 1: ', 'Key 2, shown only now: ', 'Clave 1:', '1. '])('ignores the label %j', async (label) => {
+  it.each(['Key 1: ', 'Key 2, shown only now: ', 'Clave 1:', '1. ', '۱. '])('ignores the label %j', async (label) => {
     const { wrapped, unsealKeys } = await split(2, 2);
     expect(
       await opened(

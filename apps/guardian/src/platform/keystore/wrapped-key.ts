@@ -22,6 +22,7 @@ import {
   type NewKeySource,
   normalizePassphrase,
   parseNewPassphrase,
+  toAsciiDigits,
 } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { keyProblem } from './key-problems.js';
@@ -95,7 +96,7 @@ export function readSecret(kind: WrappedKey['kind'], text: string): SecretBytes 
   try {
     const shard = decodeBech32m(
       PREFIX,
-      normalizePassphrase(text)
+      toAsciiDigits(normalizePassphrase(text))
         .replace(/^(?:[^:]{1,40}:|\d{1,2}[.)])/, '')
         .replace(/[\s-]/g, '')
         .toLowerCase(),
