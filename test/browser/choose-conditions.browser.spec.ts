@@ -82,6 +82,8 @@ it('tells the overridden device so, and that its veto has not stopped the claim'
   await expect(page.getByText('they can lift the block')).toBeVisible();
   await holdSpaceOn(page, 'Stop this claim');
   await expect(page.getByText('The claim is not stopped')).toBeVisible();
+  expect(await page.getByText('they can lift the block').count()).toBe(1);
+  await expect(page.getByRole('button', { name: 'Stop this claim' })).toBeVisible();
   await reviewer.look(page, 'backups-overridden');
 });
 

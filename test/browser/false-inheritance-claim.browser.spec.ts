@@ -14,6 +14,7 @@ import {
   ownerWithHeirs,
   Person,
   Reviewer,
+  openItem,
 } from './harness/index.js';
 
 let browser: Browser;
@@ -78,6 +79,7 @@ describe('when heirs claim the inheritance of a living owner', () => {
     await newOwner(identity);
     const claim = await claimOf(identity);
     await goToPath(page, '/backups');
+    await openItem(page);
     const family = await page.getByRole('link', { name: 'Inheritance' }).getAttribute('href');
     const backupId = family?.split('/').at(-2);
     const seen = ['death', 'identity'].map((kind) => ({ kind, digest: null }));

@@ -27,6 +27,7 @@ import {
   typeIdentity,
   typeMemorable,
   useRealArgon2,
+  openItem,
 } from './harness/index.js';
 import { openBackups } from './harness/restore-steps.js';
 
@@ -57,7 +58,7 @@ async function expectWallet(state: string): Promise<void> {
 
 async function renewWith(enter: () => Promise<void>): Promise<void> {
   await goToPath(page, '/backups');
-  await page.getByRole('link', { name: 'Change or renew' }).waitFor();
+  await openItem(page);
   await goToPath(page, `/backups/${backupId}/change`);
   await press('Start');
   await enter();

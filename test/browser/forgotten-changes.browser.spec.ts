@@ -19,6 +19,7 @@ import {
   Reviewer,
   typeIdentity,
   typeMemorable,
+  openItem,
 } from './harness/index.js';
 
 const SEED = 'video pause video deny peasant error assume trap tiger vibrant remind tumble';
@@ -53,7 +54,7 @@ async function expectRepaired(page: Page): Promise<void> {
   await expect(page.getByRole('heading', { name: 'Your backup is protected' })).toBeVisible();
   await goToPath(page, '/backups');
   await expect(page.getByText('3 of 3 guardians confirmed')).toBeVisible();
-  await expect(page.getByText(/guardians lost|version is lost/)).toBeDetached();
+  await expect(page.getByText(/guardians lost|backup is lost/)).toBeDetached();
   await page.close();
 }
 
@@ -92,7 +93,7 @@ it('reports a forgotten waiting period, which a renewal shows and saves again', 
 });
 
 it.each(['renewal', 'enrolment'] as const)('reports a forgotten %s as lost, until she renews', async (name) => {
-  const page = await openPortal(name, 'A backup needs attention', 'This version is lost');
+  const page = await openPortal(name, 'A backup needs attention', 'This backup is lost');
   await reachReview(page, owners[name]);
   await confirmRenewal(page);
   await expectRepaired(page);
@@ -104,6 +105,7 @@ it('reports the forgotten deletion, and lets her delete again', async () => {
   await hold(page, 'Delete this backup');
   await expect(page.getByText('Deletion scheduled')).toBeVisible();
   await goToPath(page, '/backups');
+  await openItem(page);
   await expect(page.getByRole('link', { name: 'Change or renew' })).toBeVisible();
   await expect(page.getByText('lost your request to delete')).toBeDetached();
 });

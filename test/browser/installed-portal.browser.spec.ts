@@ -8,7 +8,7 @@ import type { Browser, Page, Worker } from 'playwright-core';
 import { enrolPerson } from '../e2e/claims/index.js';
 import { agreeAll, RunningFederation, untilStage, waitFor } from '../e2e/harness/index.js';
 import { ROOT } from '#scripts/processes.mjs';
-import { launchFullChromium, Person, Reviewer, importDeviceState } from './harness/index.js';
+import { launchFullChromium, Person, Reviewer, importDeviceState, openItem } from './harness/index.js';
 
 const BUILT = readFileSync(join(ROOT, 'apps/portal/dist/index.html'), 'utf8');
 /** Takes over at once, and shows a page of its own from then on. */
@@ -181,6 +181,7 @@ describe('when the owner has allowed notifications', () => {
     await page.reload();
     await waitFor('the subscription', async () => subscriptions().includes(`${start()}push`));
     await page.getByRole('link', { name: /^My backup/ }).click();
+    await page.getByText('Missing a warning?').click();
     await expectText('Notifications are on for this device.');
     await waitFor('the new worker', () =>
       page.evaluate(async () => (await navigator.serviceWorker.ready).waiting !== null),
@@ -241,6 +242,7 @@ describe('when no guardian can be reached', () => {
     page = await owner.open(start());
     await expect(page.getByRole('status', { name: /cannot be reached/ })).toBeVisible();
     await page.getByRole('link', { name: /^My backup/ }).click();
+    await openItem(page);
     await expect(page.getByRole('link', { name: 'Change or renew' })).toBeVisible();
     await reviewer.look(page, 'kept-offline');
   });

@@ -34,6 +34,7 @@ import {
   saveBeneficiaries,
   typeMemorable,
   typeNote,
+  chooseForItem,
 } from './harness/index.js';
 
 const MEMORABLE = 'the blue boat at Arosa';
@@ -118,7 +119,7 @@ it('replaces one child, says when that counts, and keeps each item’s waiting p
 
 it('rejects an unchanged name', async () => {
   await goToPath(page, '/backups');
-  await page.getByRole('link', { name: 'Change my name' }).first().click();
+  await chooseForItem(page, 'Change my name');
   await page.getByRole('button', { name: 'Continue' }).click();
   await expectText('These items already have this name.');
   await look('new-name');

@@ -23,6 +23,8 @@ import {
   typeIdentity,
   typeMemorable,
   typeNote,
+  chooseForItem,
+  openItem,
 } from './harness/index.js';
 
 const IDENTITY = { surname: 'Sample', givenNames: 'Ada Maria', dateOfBirth: '1984-02-29' };
@@ -91,6 +93,7 @@ async function savedBy(owner: Page): Promise<string> {
 describe('when an owner manages a backup', () => {
   it('shows the status of every guardian', async () => {
     await openBackups(resident);
+    await (await openItem(page)).getByText('Technical details').click();
     for (const { name } of federation.nodes) await expectText(name);
     await look('backups');
   });
@@ -128,7 +131,7 @@ describe('when an owner manages a backup', () => {
   it('renews the backup under another surname', async () => {
     const identity = newIdentity();
     await openBackups(await newOwner(identity));
-    await page.getByRole('link', { name: 'Change or renew' }).click();
+    await chooseForItem(page, 'Change or renew');
     await expectText('You need the secret again');
     await look('change');
     await page.getByRole('button', { name: 'Start' }).click();
@@ -141,6 +144,7 @@ describe('when an owner manages a backup', () => {
     await heading('Your backup is protected');
     await page.getByRole('link', { name: 'Go to my backups' }).click();
     await heading('wallet');
+    await (await openItem(page)).getByText('Technical details').click();
     await expectText(/version 2/);
     expect(await page.getByText('Someone is claiming to be you').count()).toBe(0);
   });
@@ -248,13 +252,14 @@ describe('when the browser may erase its storage', () => {
 describe('when an owner deletes a backup', () => {
   it('schedules the deletion, and shows the backup as deleted afterwards', async () => {
     await openBackups(await newOwner());
-    await page.getByRole('link', { name: 'Delete backup' }).click();
+    await chooseForItem(page, 'Delete backup');
     await expectText('Once it takes effect, no new claim opens this backup');
     await look('give-up');
     await hold(page, 'Delete this backup');
     await heading('Deletion scheduled');
     await look('given-up');
     await page.getByRole('link', { name: 'Continue' }).click();
+    await openItem(page);
     await expectText(/^You deleted this backup/);
     expect(await page.getByRole('link', { name: 'Delete backup' }).count()).toBe(0);
     await look('backups-given-up');
@@ -264,7 +269,7 @@ describe('when an owner deletes a backup', () => {
 
   it('measures how long the button was held, even while the page is busy', async () => {
     await openBackups(await newOwner());
-    await page.getByRole('link', { name: 'Delete backup' }).click();
+    await chooseForItem(page, 'Delete backup');
     await page.getByRole('button', { name: 'Delete this backup' }).hover();
     await page.mouse.down();
     await expect(page.locator('[data-holding=true]')).toBeVisible();
@@ -279,7 +284,7 @@ describe('when an owner deletes a backup', () => {
 
   it('does nothing when the button is released too early', async () => {
     await openBackups(resident);
-    await page.getByRole('link', { name: 'Delete backup' }).click();
+    await chooseForItem(page, 'Delete backup');
     await pressBriefly(page, 'Delete this backup', 700);
     await sleep(1500);
     await expectText('Once it takes effect, no new claim opens this backup');

@@ -10,6 +10,7 @@ import {
   Person,
   rehearseInPortal,
   Reviewer,
+  showStep,
 } from './harness/index.js';
 
 const identity = { surname: 'Sample', givenNames: 'Ada Maria', dateOfBirth: '1984-02-29' };
@@ -56,6 +57,7 @@ it('tells an owner whether she remembers, and offers a renewal', async () => {
 
   await page.clock.setFixedTime(Date.now() + 8 * 86_400_000);
   await goToPath(page, '/backups');
+  await showStep(page, 'rehearsal');
   await review('due', 'Do you still know your memorable information?');
   expect(reviewer.faults).toEqual([]);
 }, 240_000);

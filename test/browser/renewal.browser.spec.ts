@@ -16,6 +16,7 @@ import {
   Reviewer,
   typeIdentity,
   typeMemorable,
+  openItem,
 } from './harness/index.js';
 
 const MEMORABLE = 'the blue boat at Arosa sank in a dry winter';
@@ -41,6 +42,7 @@ async function typeSeed(passphrase?: string): Promise<void> {
 
 async function openBackupPage(name: string): Promise<void> {
   await goToPath(page, '/backups');
+  await openItem(page);
   const link = await page.getByRole('link', { name: 'Change or renew' }).getAttribute('href');
   await goToPath(page, link!.split('#')[1]!.replace(/change$/, name));
 }

@@ -21,6 +21,8 @@ import {
   stepUp,
   typeMemorable,
   typeNote,
+  openItem,
+  showStep,
 } from './harness/index.js';
 
 const identity = newIdentity();
@@ -62,6 +64,7 @@ afterAll(async () => {
 
 it('offers no renewal in a suite 1 federation', async () => {
   await goToPath(owner, '/backups');
+  await (await openItem(owner)).getByText('Technical details').click();
   await expectText(owner, 'Post-quantum protection: not available yet');
   expect(await renewals().count()).toBe(0);
 });
@@ -96,14 +99,17 @@ it('switches with one button, and tells the other guardians that it is permanent
 
 it('renews one item without asking for the name, and still says that earlier copies stay exposed', async () => {
   await owner.reload();
-  await renewals().nth(1).click();
+  await (await openItem(owner, 1)).getByText('Technical details').click();
+  await renewals().last().click();
   await typeNote(owner, 'behind the clock');
   await typeMemorable(owner, memorable);
   await owner.getByRole('button', { name: 'Protect it now' }).click();
   await expectText(owner, 'Your backup is protected');
   await goToPath(owner, '/backups');
+  await (await openItem(owner, 1)).getByText('Technical details').click();
   await expectText(owner, 'copies of that stay exposed');
-  await owner.getByText('Post-quantum protection: for this version').click();
+  await expectText(owner, 'Post-quantum protection: for this version');
+  await showStep(owner, 'quantum');
   expect(await renewals().count()).toBe(1);
   await reviewer.look(owner, 'suite-renewed');
   expect(await mustSucceed('guardian', 'status', '--dir', federation.at(1).folder)).toMatchObject({
@@ -130,7 +136,7 @@ it('tells a second device that its version was replaced', async () => {
   await page.reload();
   await expectText(page, 'Another device changed a backup');
   await goToPath(page, '/backups');
-  await expectText(page, 'has replaced this backup with version 2');
+  await expectText(page, 'has replaced this backup');
   await reviewer.look(page, 'backup-replaced');
 });
 

@@ -17,6 +17,8 @@ import {
   typeIdentity,
   typeMemorable,
   typeNote,
+  openItem,
+  showStep,
 } from './harness/index.js';
 
 const identity = newIdentity();
@@ -84,6 +86,7 @@ describe('when an owner types an e-mail address while protecting a secret', () =
     await expectText('RCPT TO: 554 5.7.1 <b>Relay</b> access denied for [recipient]', admin);
     await reviewer.look(admin, 'mail-failing');
     await page.reload();
+    await showStep(page, 'mail');
     await press('Send me a code');
     await expectText('No guardian could send a code.');
     inbox.rejection = null;
@@ -99,6 +102,7 @@ describe('when an owner types an e-mail address while protecting a secret', () =
       await follow(link);
       await page.getByLabel('Email (optional)').fill(address);
       await press('Save');
+      await openItem(page);
     };
     await save('Change the address', '');
     await expectText('Email warnings are off');

@@ -179,7 +179,7 @@ it('gets the will after its waiting period, which locks the lost phone out', asy
     ['Wallet seed 2'],
   ]);
   const found = await lostPhone.open(`${federation.at(1).url}/#/backups`);
-  await expect(found.getByText('Recovered on another device').nth(2)).toBeVisible();
+  await expect(found.getByText('Taken over by another device').nth(2)).toBeVisible();
   await reviewer.look(found, 'life-lost-phone');
   expect(await found.getByRole('link', { name: 'Delete backup' }).count()).toBe(0);
   await found.close();
@@ -232,7 +232,7 @@ it('keeps her items when a fourth guardian joins', async () => {
   await inbox.serve(federation.at(4));
   await steps.goToPath(page, '/backups');
   page = await phone.reopen(page);
-  await expect(page.getByText('4 of 4 guardians confirmed').nth(2)).toBeVisible();
+  await expect(page.getByText('Protected: 4 of 4 guardians confirmed')).toBeVisible();
   await look('backups');
 });
 

@@ -90,6 +90,7 @@ export function App(): React.JSX.Element {
             <Route path="/backups/:backupId/warnings" element={<WarningsPage />} />
             <Route path="/backups/:backupId/family" element={<FamilyPage />} />
             <Route path="/backups/:backupId/beneficiaries" element={<FamilyPage isPeopleOnly />} />
+            <Route path="/backups/:backupId/who" element={<FamilyPage isPeopleOnly isOneItem />} />
             <Route path="/inheritance/letters" element={<LettersPage />} />
             <Route path="/backups/:backupId/letters" element={<LettersPage />} />
             <Route path="/backups/:backupId/review" element={<ReviewPage />} />

@@ -1,8 +1,10 @@
 export * from './admin-steps.js';
+export * from './backups-steps.js';
 export { BrowserTime, skipPollingWaits } from './browser-time.js';
 export { launchChromium, launchFullChromium } from './chromium.js';
 export * from './copy-steps.js';
 export * from './heirs-steps.js';
+export { findJargon } from './jargon.js';
 export { Journey } from './journey.js';
 export * from './keyboard.js';
 export * from './life-event-steps.js';

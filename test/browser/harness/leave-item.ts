@@ -14,16 +14,22 @@ interface Item {
   readonly label: string;
   readonly people: readonly IdentityInput[];
   readonly conditions?: Partial<InheritancePolicy>;
+  /** Stores the owner's name on the device, as the portal does. */
+  readonly remembersName?: boolean;
 }
 
 /** Enrols a note for named beneficiaries without a browser, and returns its backup id. */
-export async function leaveItem(device: ClientContext, { owner, label, people, conditions }: Item): Promise<string> {
+export async function leaveItem(
+  device: ClientContext,
+  { owner, label, people, conditions, remembersName = false }: Item,
+): Promise<string> {
   const { named, told } = await nameExecutors(
     device,
     people.map((identity) => ({ identity })),
   );
   const { backupId } = await enrol(device, {
     identity: owner,
+    remembersName,
     memorable: 'the blue boat at Arosa',
     secrets: [{ label, kind: 'note', bytes: SecretBytes.from(utf8('under the third stone')) }],
     inheritance: { phrase: EXECUTOR_PHRASE, policy: { ...DEFAULT_INHERITANCE, ...conditions, executors: named } },

@@ -1,11 +1,12 @@
 import type { IdentityInput } from '@wardkeep/protocol/internal';
 import type { Page } from 'playwright-core';
+import { chooseForItem } from './backups-steps.js';
 import { clickContinue, goToPath, typeIdentity } from './portal-steps.js';
 
 /** Starts a change of surname for all items of the first backup's owner, and ends on "My backups". */
 export async function changeName(page: Page, surname: string): Promise<void> {
   await goToPath(page, '/backups');
-  await page.getByRole('link', { name: 'Change my name' }).first().click();
+  await chooseForItem(page, 'Change my name');
   await page.getByLabel('Your surname').fill(surname);
   await clickContinue(page);
   await page.getByText('Still under your former name').waitFor();

@@ -1,4 +1,4 @@
-import { Alert, Text } from '@mantine/core';
+import { Alert } from '@mantine/core';
 import type { BackupHealth, HoldingStatus } from '@wardkeep/client/internal';
 import type { FederationView } from '@wardkeep/client/browser';
 import { Icon, type IconName, useFormat } from '@wardkeep/ui';
@@ -22,7 +22,6 @@ export function BackupHealthList(props: {
   const { t } = useTranslation();
   const { health, federation } = props;
   const format = useFormat();
-  const all = federation.size.guardians;
   if (health.deletedFrom !== undefined)
     return (
       <Alert color="red" variant="light" icon={<Icon name="warning" />}>
@@ -32,14 +31,11 @@ export function BackupHealthList(props: {
   if (health.replacedBy !== undefined)
     return (
       <Alert color="red" variant="light" icon={<Icon name="warning" />}>
-        {t('health.replaced', { version: health.replacedBy })}
+        {t('health.replaced')}
       </Alert>
     );
   return (
     <div>
-      <Text role="status" fw={600}>
-        {t('health.summary', { count: health.healthy, all })}
-      </Text>
       <ul className="portal-rows">
         {federation.guardians.map(({ index, name }) => {
           const holding = health.guardians.get(index) ?? 'unreachable';

@@ -4,19 +4,20 @@ import type { FederationView } from '@wardkeep/client/browser';
 import { EmptyState, Icon, Page, SectionCard } from '@wardkeep/ui';
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Link } from 'react-router';
+import { Link, useSearchParams } from 'react-router';
 import { useOverview } from '../device/use-overview.js';
 import { PushNotices } from '../offline-copy/push-notices.js';
 import { Problem } from '../shell/problem.js';
-import { StorageWarning } from '../shell/storage-warning.js';
 import { Waiting } from '../shell/waiting.js';
 import { GuardianContacts } from './enrolment/federation-check.js';
 import { FinishedEnrolments } from './enrolment/finished-enrolments.js';
+import { Folded } from './enrolment/folded.js';
 import { homeQuery } from './enrolment/home-federation.js';
 import { FederationBackups } from './federation-backups.js';
 import { FindKeys } from './key-address/find-keys.js';
 import { MoveKeysLink } from './key-address/move-keys-link.js';
 import { hasKeysInUse } from './key-address/search.js';
+import { Alarms } from './list/alarms.js';
 import { UnrestoredNotice } from './unrestored-notice.js';
 import { useHealths } from './use-check-up.js';
 
@@ -39,6 +40,7 @@ export default function BackupsPage(): React.JSX.Element {
   // Preloads the `later` messages, or the page would flash when the guardians respond.
   const { t } = useTranslation(['app', 'later']);
   const overview = useOverview();
+  const [query] = useSearchParams();
   const joined = overview.data?.federations;
   const takenOver = useHealths(joined ?? []).flatMap((each) => (each.takenOver === null ? [] : each.backupId));
   // Without a backup there is no check-up, so the guardians stored here may be out of date.
@@ -48,14 +50,16 @@ export default function BackupsPage(): React.JSX.Element {
   if (overview.data === undefined) return overview.error === null ? <Waiting /> : <Problem error={overview.error} />;
   const { backups, federations, enrolments } = overview.data;
   const canVeto = backups.some(({ backupId }) => !takenOver.includes(backupId));
-  const findKeys = (
-    <FindKeys federations={known} isReplaced={takenOver.length > 0} hasKeys={hasKeysInUse(overview.data, takenOver)} />
-  );
+  const hasKeys = hasKeysInUse(overview.data, takenOver);
+  const findKeys = <FindKeys federations={known} isReplaced={takenOver.length > 0} hasKeys={hasKeys} />;
   const withBackups = federations.filter(({ federationId }) =>
     backups.some((backup) => backup.federationId === federationId),
   );
   return (
-    <Page title={t('backups.title')} {...(backups.length === 0 ? {} : { text: t('backups.text') })}>
+    <Page title={t('backups.title')}>
+      {withBackups.map((federation) => (
+        <Alarms key={federation.federationId} federation={federation} overview={overview.data} />
+      ))}
       {canVeto ? <MoveKeysLink federations={withBackups} /> : findKeys}
       <UnrestoredNotice />
       <FinishedEnrolments overview={overview.data} />
@@ -75,8 +79,6 @@ export default function BackupsPage(): React.JSX.Element {
       {withBackups.map((federation) => (
         <FederationBackups key={federation.federationId} federation={federation} overview={overview.data} />
       ))}
-      {canVeto ? findKeys : null}
-      {backups.length === 0 ? null : <StorageWarning />}
       {backups.length === 0 && enrolments.length === 0 ? (
         <EmptyState icon="key" title={t('backups.emptyTitle')} text={t('backups.emptyText')}>
           <Button size="lg" component={Link} to="/protect">
@@ -87,15 +89,16 @@ export default function BackupsPage(): React.JSX.Element {
           </Button>
         </EmptyState>
       ) : null}
-      {backups.length === 0 ? null : <PushNotices />}
       {backups.length === 0 ? <CallGuardians federations={known} /> : null}
-      <SectionCard title={t('backups.moveTitle')} text={t('backups.moveText')}>
-        <Group>
-          <Button variant="light" leftSection={<Icon name="phone" />} component={Link} to="/move">
-            {t('backups.move')}
-          </Button>
-        </Group>
-      </SectionCard>
+      <Button variant="default" leftSection={<Icon name="phone" />} component={Link} to="/move">
+        {t('backups.move')}
+      </Button>
+      {canVeto ? (
+        <Folded title={t('list.warnings')} mustShow={query.has('not-found') || !hasKeys}>
+          {findKeys}
+          <PushNotices />
+        </Folded>
+      ) : null}
     </Page>
   );
 }

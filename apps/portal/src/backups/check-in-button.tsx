@@ -18,10 +18,12 @@ interface CheckInButtonProps {
   readonly federation: FederationView;
   /** Death notices that guardians have received about the owner. */
   readonly deaths?: CheckUpResult['deaths'];
+  /** Says what the button does, where no heading does. */
+  readonly text?: string;
 }
 
 /** Sends a sign of life, and shows the last one and how much of the silence period has passed. */
-export function CheckInButton({ backups, federation, deaths = [] }: CheckInButtonProps): React.JSX.Element {
+export function CheckInButton({ backups, federation, deaths = [], text }: CheckInButtonProps): React.JSX.Element {
   const { t } = useTranslation('later');
   const now = useNow(60_000);
   const format = useFormat();
@@ -42,7 +44,7 @@ export function CheckInButton({ backups, federation, deaths = [] }: CheckInButto
   const signedAt = lastActivity(backups.map(withOwnerName), all.map(withOwnerName), now);
   const death = deaths.find(({ backupId, isAnswered }) => ids.some((id) => id === backupId) && !isAnswered);
   return (
-    <Stack gap="sm" align="flex-start">
+    <Stack gap="xs">
       {death === undefined || at !== null ? null : (
         <Alert color="red" variant="light" role="alert" icon={<Icon name="warning" />} title={t('family.heard.title')}>
           {t(death.answerBy > now ? 'family.heard.text' : 'family.heard.late', { when: format.date(death.answerBy) })}
@@ -56,7 +58,11 @@ export function CheckInButton({ backups, federation, deaths = [] }: CheckInButto
       <Button variant="light" loading={task.isRunning} onClick={checkIn}>
         {t('backups.checkIn')}
       </Button>
-      {at === null ? <Hint>{t('family.silence.last', { when: format.time(signedAt) })}</Hint> : null}
+      {at === null ? (
+        <Hint>
+          {text} {t('family.silence.last', { when: format.time(signedAt) })}
+        </Hint>
+      ) : null}
       {task.error === null && at !== null ? (
         <Alert color="ward" role="status" icon={<Icon name="check" />}>
           {t('backups.checkedIn', { when: format.time(at) })}

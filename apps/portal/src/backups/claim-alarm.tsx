@@ -8,23 +8,23 @@ import { Link } from 'react-router';
 import { GuardianProgress } from '../device/guardian-progress.js';
 import { useTask } from '../device/use-task.js';
 import { GuardianContacts } from './enrolment/federation-check.js';
-import { OverriddenNotice } from './overridden-notice.js';
 import { TooFewNotice } from './too-few-notice.js';
 
 interface ClaimAlarmProps {
   readonly claim: LiveClaim;
   readonly federation: FederationView;
+  /** Told whether the guardians have blocked this device, so that its veto had no effect. */
+  readonly onVeto: (isVoid: boolean) => void;
 }
 
 /** Warns the owner of a recovery or inheritance claim, and offers a veto. */
-export function ClaimAlarm({ claim, federation }: ClaimAlarmProps): React.JSX.Element {
+export function ClaimAlarm({ claim, federation, onVeto }: ClaimAlarmProps): React.JSX.Element {
   const { t } = useTranslation('later');
   const format = useFormat();
   const task = useTask();
   const [effect, setEffect] = useState<'stopped' | 'void' | null>(null);
   const { claimId, backupIds, isOwn, approvals, releasableAt } = claim;
   const isOfHeirs = claim.kind === 'inheritance';
-  if (effect === 'void') return <OverriddenNotice about="veto" federation={federation} />;
   if (effect === 'stopped') {
     return (
       <Alert color="ward" role="status" icon={<Icon name="check" />} title={t('alarm.stoppedTitle')}>
@@ -45,7 +45,9 @@ export function ClaimAlarm({ claim, federation }: ClaimAlarmProps): React.JSX.El
       );
       for (const result of results) if (result.status === 'rejected') throw result.reason;
       const outcomes = results.flatMap((result) => (result.status === 'fulfilled' ? result.value : []));
-      setEffect(outcomes.some(({ isVoid }) => isVoid) ? 'void' : 'stopped');
+      const isVoid = outcomes.some((outcome) => outcome.isVoid);
+      setEffect(isVoid ? 'void' : 'stopped');
+      onVeto(isVoid);
     });
   };
   const needed = federation.size.approvalThreshold;
@@ -81,6 +83,7 @@ export function ClaimAlarm({ claim, federation }: ClaimAlarmProps): React.JSX.El
         ) : (
           <Text fw={600}>{t(isOfHeirs ? 'family.alarm.advice' : 'alarm.advice')}</Text>
         )}
+        {effect === 'void' ? <Text fw={700}>{t('alarm.overridden.veto')}</Text> : null}
         {task.error === null ? null : <TooFewNotice error={task.error} federation={federation} />}
         {task.isRunning ? (
           <GuardianProgress progress={task.progress} federation={federation} />

@@ -53,14 +53,24 @@ function NameChangeCard({ identity, renewed, remaining }: NameChange<BackupOverv
   );
 }
 
-/** Leads through each change of name. One that spans federations is shown with that of its next item. */
+/** The changes of name in progress. One that spans federations belongs to that of its next item. */
+export function nameChangesIn(
+  backups: readonly BackupOverview[],
+  federationId: string,
+  now: number,
+): readonly NameChange<BackupOverview>[] {
+  const kept = backups.filter(({ endsAt }) => endsAt === null).map(withOwnerName);
+  return nameChangesOf(kept, now).filter(
+    ({ remaining, renewed }) => (remaining[0] ?? renewed[0])?.federationId === federationId,
+  );
+}
+
+/** Leads through each change of name. */
 export function NameChanges(props: {
   readonly backups: readonly BackupOverview[];
   readonly federationId: string;
 }): React.JSX.Element[] {
-  const kept = props.backups.filter(({ endsAt }) => endsAt === null).map(withOwnerName);
-  return nameChangesOf(kept, useNow(60_000)).flatMap((change) => {
-    const [next] = [...change.remaining, ...change.renewed];
-    return next?.federationId === props.federationId ? <NameChangeCard key={next.backupId} {...change} /> : [];
-  });
+  return nameChangesIn(props.backups, props.federationId, useNow(60_000)).map((change) => (
+    <NameChangeCard key={JSON.stringify(change.identity)} {...change} />
+  ));
 }

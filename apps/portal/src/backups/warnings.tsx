@@ -68,16 +68,19 @@ interface WarningsProps {
   readonly federation: FederationView;
   /** Undefined until the guardians have responded. */
   readonly health: BackupHealth | undefined;
+  /** Lists the guardians who can write only once the address works. */
+  readonly isBrief?: boolean;
 }
 
 /** Says whether the owner will be warned of a claim by e-mail, and offers the next step. */
-export function Warnings({ backup, federation, health }: WarningsProps): React.JSX.Element {
+export function Warnings({ backup, federation, health, isBrief = false }: WarningsProps): React.JSX.Element {
   const { t } = useTranslation('later');
   const state = warningStateOf(backup.mail, health);
   const isReady = state === 'ready';
   const namesOf = (key: 'senders' | 'nonSenders'): string =>
     federation.guardians.flatMap(({ index, name }) => (health?.mail?.[key].includes(index) ? [name] : [])).join(', ');
-  const lists = state === 'noAddress' || state === 'noSender' ? [] : (['senders', 'nonSenders'] as const);
+  const lists =
+    (isBrief && !isReady) || state === 'noAddress' || state === 'noSender' ? [] : (['senders', 'nonSenders'] as const);
   const action = state === 'noAddress' ? 'add' : state === 'fromContact' ? 'check' : 'change';
   return (
     <Alert

@@ -16,7 +16,7 @@ const isPersisted = async (): Promise<boolean> =>
   (await (navigator as { readonly storage?: StorageManager }).storage?.persisted()) === true;
 
 /** Asks for persistent storage if `isWanted`, and returns whether the browser may still evict the data. */
-function useEvictable(isWanted: boolean): boolean {
+export function useEvictable(isWanted: boolean): boolean {
   const options = { enabled: isWanted, staleTime: Infinity, gcTime: Infinity };
   // Firefox leaves the request pending until the user answers its prompt, so the present state is read separately.
   const before = useQuery({ queryKey: ['persisted'], queryFn: isPersisted, ...options });

@@ -70,14 +70,21 @@ function InheritanceNotSetUp({ backup, federation, policy }: Own): React.JSX.Ele
   );
 }
 
-export default function FamilyPage({ isPeopleOnly = false }: { readonly isPeopleOnly?: boolean }): React.JSX.Element {
+export default function FamilyPage({
+  isPeopleOnly = false,
+  isOneItem = false,
+}: {
+  readonly isPeopleOnly?: boolean;
+  readonly isOneItem?: boolean;
+}): React.JSX.Element {
   const { backupId } = useParams();
   return (
     <OwnPlans including={backupId}>
       {({ plans }) => {
         const plan = findPlan(plans, backupId);
         const shown = plan?.items.find(({ backup }) => backup.backupId === backupId);
-        if (plan !== null && shown !== undefined) return <FamilyPlan {...{ plans, plan, shown, isPeopleOnly }} />;
+        if (plan !== null && shown !== undefined)
+          return <FamilyPlan {...{ plans, plan, shown, isPeopleOnly, isOneItem }} />;
         return <OwnBackup>{(own) => <InheritanceNotSetUp {...own} />}</OwnBackup>;
       }}
     </OwnPlans>

@@ -21,7 +21,7 @@ import { GuardianNotesCard, InformedCard } from './guardian-notes-card.js';
 import { PeopleCard } from './people-card.js';
 import { effectsOf, PeopleChanges } from './people-changes.js';
 import { PeopleSaved } from './people-saved.js';
-import type { InheritancePlan, PlanItem } from './plans.js';
+import { backupIdsOf, type InheritancePlan, type PlanItem } from './plans.js';
 import { changesOf, previewChanges, type PreviewedChange, saveChanges } from './save-plan.js';
 import { usePlanName } from './use-plan-name.js';
 
@@ -92,13 +92,15 @@ interface FamilyPlanProps {
   readonly plans: readonly InheritancePlan[];
   /** Edits the beneficiaries, and no other condition. */
   readonly isPeopleOnly: boolean;
+  /** Starts with the plan's other items unticked. */
+  readonly isOneItem: boolean;
   readonly plan: InheritancePlan;
   /** The item whose conditions the form starts with. */
   readonly shown: PlanItem;
 }
 
 /** Edits the beneficiaries and release conditions of all items in a plan. No secret is needed. */
-export function FamilyPlan({ plans, plan, shown, isPeopleOnly }: FamilyPlanProps): React.JSX.Element {
+export function FamilyPlan({ plans, plan, shown, isPeopleOnly, isOneItem }: FamilyPlanProps): React.JSX.Element {
   const { t } = useTranslation('later');
   const navigate = useNavigate();
   const format = useFormat();
@@ -111,7 +113,10 @@ export function FamilyPlan({ plans, plan, shown, isPeopleOnly }: FamilyPlanProps
   const saved = useMemo(() => draftOf(policy), [policy]);
   const key = `wardkeep-${isPeopleOnly ? 'people' : 'family'}-${backupId}-${String(policy.number)}`;
   const [draft, keep, forget] = useSessionState(key, saved);
-  const [excluded, keepExcluded, forgetExcluded] = useSessionState<readonly string[]>(`${key}-excluded`, []);
+  const [excluded, keepExcluded, forgetExcluded] = useSessionState<readonly string[]>(
+    `${key}-${isOneItem ? 'others' : 'excluded'}`,
+    isOneItem ? backupIdsOf(plan).filter((id) => id !== backupId) : [],
+  );
   // The shown item is saved last, so that a reload after a failure finds the draft and the unsaved items.
   const [items, setItems] = useState(() => [...plan.items.filter((item) => item !== shown), shown]);
   const [step, goTo] = usePlace<'plan' | number>('step', 'plan');
@@ -192,8 +197,8 @@ export function FamilyPlan({ plans, plan, shown, isPeopleOnly }: FamilyPlanProps
       ) : (
         <Page
           key="plan"
-          title={t(isPeopleOnly ? 'review.changeBeneficiary' : 'family.conditions.title')}
-          text={isPeopleOnly ? labelsOf(plan.items) : t('family.text', { name })}
+          title={t(isPeopleOnly ? 'who.title' : 'family.conditions.title')}
+          text={isPeopleOnly ? labelsOf(chosen) : t('family.text', { name })}
         >
           {isPeopleOnly ? null : (
             <Alert variant="light" icon={<Icon name="info" />} title={t('family.rulesTitle')}>

@@ -1,18 +1,23 @@
 import { useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
-import { fullName, unreadableExecutors } from './family-draft.js';
-import type { InheritancePlan } from './plans.js';
+import { draftOf, fullName, unreadableExecutors } from './family-draft.js';
+import type { InheritancePlan, PlanItem } from './plans.js';
+
+/** @param unread - describes the people whom another device has named */
+export function beneficiaryNames(policy: PlanItem['policy'], unread: (count: number) => string): readonly string[] {
+  const count = unreadableExecutors(policy).length;
+  return [
+    ...draftOf(policy).executors.map(({ identity }) => fullName(identity)),
+    ...(count === 0 ? [] : [unread(count)]),
+  ];
+}
 
 /** Returns a function that names a plan after its beneficiaries. */
 export function usePlanName(): (plan: InheritancePlan) => string {
   const { t } = useTranslation('later');
   const format = useFormat();
-  return ({ people, items: [first] }) => {
-    const count = unreadableExecutors(first.policy).length;
-    const names = [
-      ...people.map(({ identity }) => fullName(identity)),
-      ...(count === 0 ? [] : [t('plan.unread', { count })]),
-    ];
+  return ({ items: [first] }) => {
+    const names = beneficiaryNames(first.policy, (count) => t('plan.unread', { count }));
     return names.length === 0 ? t('family.way.anyone') : format.list(names);
   };
 }

@@ -1,0 +1,135 @@
+import { Alert, Button, SimpleGrid, Stack, Text } from '@mantine/core';
+import type { FederationView } from '@wardkeep/client/browser';
+import type { BackupHealth } from '@wardkeep/client/internal';
+import { Hint, Icon, useFormat } from '@wardkeep/ui';
+import { useTranslation } from 'react-i18next';
+import { Link } from 'react-router';
+import { HandedNotice } from '../../inheritance/plan/handed-notice.js';
+import { AfterRecovery } from '../after-recovery.js';
+import { BackupHealthList } from '../backup-health.js';
+import { GuardianContacts } from '../enrolment/federation-check.js';
+import { Folded } from '../enrolment/folded.js';
+import { PostQuantum } from '../post-quantum.js';
+import { Warnings } from '../warnings.js';
+import { isCurrent, type Item } from './item-state.js';
+
+interface ItemProps {
+  readonly item: Item;
+  readonly federation: FederationView;
+}
+
+/** Tells a replaced device when it was taken over, and whom to call if the owner did not do it. */
+function TakenOver(props: {
+  readonly takenOver: NonNullable<BackupHealth['takenOver']>;
+  readonly federation: FederationView;
+}): React.JSX.Element {
+  const { t } = useTranslation();
+  const format = useFormat();
+  const { at, approvals } = props.takenOver;
+  return (
+    <Stack gap="sm">
+      <Alert color="yellow" variant="light" icon={<Icon name="info" />} title={t('takenOver.title')}>
+        {t('takenOver.text', { when: format.time(at), count: approvals })}
+      </Alert>
+      <Text fw={600}>{t('takenOver.notMe')}</Text>
+      <GuardianContacts federation={props.federation} />
+    </Stack>
+  );
+}
+
+function Notices({ item: { backup, health, endsAt, state }, federation }: ItemProps): React.JSX.Element {
+  const { t } = useTranslation('later');
+  const format = useFormat();
+  const { hasLaterRound, heirsSince } = backup;
+  return (
+    <>
+      {endsAt === null ? null : (
+        <Alert color="yellow" variant="light" icon={<Icon name="warning" />}>
+          {t('backups.givenUp', { when: format.time(endsAt) })}
+        </Alert>
+      )}
+      {health?.hasForgottenChange === true ? (
+        <Alert color="red" variant="light" icon={<Icon name="warning" />}>
+          {t(backup.endsAt === null ? 'health.forgottenChange' : 'health.forgottenDeletion')}
+        </Alert>
+      ) : null}
+      <AfterRecovery backup={backup} health={health} />
+      {hasLaterRound ? (
+        <Alert color="yellow" variant="light" icon={<Icon name="info" />}>
+          {t('vault.laterRound')}
+        </Alert>
+      ) : null}
+      {heirsSince === null ? null : <HandedNotice since={heirsSince} federation={federation} />}
+      {state === 'opened' ? (
+        <Alert color="red" variant="light" icon={<Icon name="warning" />} title={t('takenOver.title')}>
+          {t('takenOver.opened')}
+        </Alert>
+      ) : null}
+    </>
+  );
+}
+
+function Actions({ item: { backup, health, endsAt } }: Pick<ItemProps, 'item'>): React.JSX.Element {
+  const { t } = useTranslation('later');
+  const { backupId, heirs, isWill } = backup;
+  const path = `/backups/${backupId}`;
+  const isKept = endsAt === null;
+  const isDeletedElsewhere = isKept && health?.deletedFrom !== undefined;
+  const isLive = isKept && !isDeletedElsewhere;
+  const actions = [
+    {
+      isOffered: isLive,
+      text: t('who.title'),
+      to: heirs === null ? `/inheritance/include/${backupId}` : `${path}/who`,
+    },
+    { isOffered: true, text: t('backups.change'), to: `${path}/change` },
+    { isOffered: isLive && !isWill, text: t('memoryTest.title'), to: `${path}/rehearse` },
+    { isOffered: !isDeletedElsewhere, text: t('backups.family'), to: `${path}/family` },
+    { isOffered: isKept, text: t('backups.rename'), to: `${path}/name` },
+    { isOffered: isKept, text: t('backups.delete'), to: `${path}/delete` },
+  ].filter(({ isOffered }) => isOffered);
+  return (
+    <SimpleGrid cols={{ base: 1, xs: 2 }} spacing="xs">
+      {actions.map(({ text, to }, at) => (
+        <Button key={to} variant={at < 2 ? 'light' : 'default'} component={Link} to={to}>
+          {text}
+        </Button>
+      ))}
+    </SimpleGrid>
+  );
+}
+
+/** The inside of an item's row. `hasWarnings` is false while the page's next step shows them. */
+export function ItemDetails({
+  hasWarnings,
+  ...props
+}: ItemProps & { readonly hasWarnings: boolean }): React.JSX.Element {
+  const { item, federation } = props;
+  const { backup, health, endsAt, state } = item;
+  const { t } = useTranslation('later');
+  const format = useFormat();
+  const takenOver = health?.takenOver ?? null;
+  const holders = health === undefined || endsAt !== null ? null : <BackupHealthList {...{ health, federation }} />;
+  return (
+    <Stack gap="sm" pb="sm">
+      <Hint>{t('backups.of', { federation: federation.name, when: format.date(backup.committedAt) })}</Hint>
+      <Notices {...props} />
+      {takenOver === null ? (
+        <>
+          {state === 'held' ? null : holders}
+          <Actions item={item} />
+          {endsAt === null && hasWarnings ? <Warnings {...{ backup, federation, health }} /> : null}
+          {isCurrent(item) ? (
+            <Folded title={t('list.technical')}>
+              {state === 'held' ? holders : null}
+              <Text size="sm">{t('list.version', { number: backup.backupVersion })}</Text>
+              <PostQuantum backup={backup} />
+            </Folded>
+          ) : null}
+        </>
+      ) : (
+        <TakenOver takenOver={takenOver} federation={federation} />
+      )}
+    </Stack>
+  );
+}

@@ -1,0 +1,59 @@
+import { useQuery } from '@tanstack/react-query';
+import type { BackupOverview } from '@wardkeep/client/browser';
+import { Icon, useFormat } from '@wardkeep/ui';
+import { type ReactNode, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { portalClient } from '../../device/client.js';
+import { beneficiaryNames } from '../../inheritance/plan/use-plan-name.js';
+import { isTrouble, type Item } from './item-state.js';
+
+/** Who inherits the item, as far as this device knows. */
+function Heirs({
+  backup: { backupId, federationId, heirs, signedAt },
+}: {
+  readonly backup: BackupOverview;
+}): ReactNode {
+  const { t } = useTranslation('later');
+  const format = useFormat();
+  const { data: policy } = useQuery({
+    queryKey: ['stored-policy', backupId, signedAt],
+    queryFn: () => portalClient().readPolicy(backupId, federationId),
+    enabled: heirs !== null,
+    gcTime: 0,
+  });
+  if (heirs === null) return t('list.nobody');
+  if (policy === undefined) return t('list.inherited');
+  const names = beneficiaryNames(policy, (count) => t('plan.unread', { count }));
+  return names.length === 0 ? t('list.anyone') : t('letter.to', { name: format.list(names) });
+}
+
+interface ItemRowProps {
+  readonly item: Item;
+  /** Opens the row, unless she has closed it. It stays open afterwards. */
+  readonly isMostUrgent: boolean;
+  readonly children: ReactNode;
+}
+
+/** An item's name, with who gets it or what is wrong with it. Opens in place, so that alarms stay on the page. */
+export function ItemRow({ item: { backup, state }, isMostUrgent, children }: ItemRowProps): React.JSX.Element {
+  const { t } = useTranslation('later');
+  const [isOpen, setOpen] = useState<boolean | null>(null);
+  if (isMostUrgent && isOpen === null) setOpen(true);
+  // The status line already says how many guardians responded.
+  const isOrdinary = state === 'held' || state === 'unchecked';
+  return (
+    <li data-trouble={isTrouble(state)}>
+      <h2>
+        <button type="button" aria-expanded={isOpen === true} onClick={() => setOpen(isOpen !== true)}>
+          <Icon name={isTrouble(state) ? 'warning' : backup.isWill ? 'file' : 'key'} />
+          <span>
+            <strong translate="no">{backup.label}</strong>
+            <small>{isOrdinary ? <Heirs backup={backup} /> : t(`list.states.${state}`)}</small>
+          </span>
+          <Icon name="next" />
+        </button>
+      </h2>
+      {isOpen === true ? children : null}
+    </li>
+  );
+}

@@ -1,0 +1,88 @@
+/** Reduces all that is known about an item to the state of its row, and the rows to the page's status line. */
+import type { BackupOverview } from '@wardkeep/client/browser';
+import type { BackupHealth, CheckUpResult } from '@wardkeep/client/internal';
+
+/** The states that the owner must act on, most urgent first. */
+const TROUBLES = [
+  'opened',
+  'takenOver',
+  'handed',
+  'deletedElsewhere',
+  'replaced',
+  'lost',
+  'forgotten',
+  'choose',
+  'heirsBlocked',
+  'atRisk',
+] as const;
+const STATES = [...TROUBLES, 'deleted', 'outdated', 'unchecked', 'partly'] as const;
+
+export type ItemState = (typeof STATES)[number] | 'held';
+
+export interface Item {
+  readonly backup: BackupOverview;
+  /** Undefined until the guardians have responded. */
+  readonly health: BackupHealth | undefined;
+  /** When this device's deletion takes effect. Null if there is none, or the guardians have lost it. */
+  readonly endsAt: number | null;
+  readonly state: ItemState;
+}
+
+type Found = Pick<CheckUpResult, 'backups' | 'isHeard' | 'clockAheadMs'>;
+
+/** @param recovered - the ids of the items that a claim from another device has opened */
+export function itemOf(backup: BackupOverview, found: Found | undefined, recovered: readonly string[]): Item {
+  const isHeard = found?.isHeard === true;
+  // Rejections caused by a wrong clock say nothing about what guardians hold.
+  const checked = isHeard || found?.clockAheadMs === null ? found.backups : [];
+  const health = checked.find(({ backupId }) => backupId === backup.backupId);
+  const known: Partial<BackupHealth> = health ?? {};
+  const endsAt = known.hasForgottenChange === true ? null : backup.endsAt;
+  const isKept = endsAt === null;
+  const isTakenOver = (known.takenOver ?? null) !== null;
+  const applies: Record<(typeof STATES)[number], boolean> = {
+    opened: !isTakenOver && recovered.includes(backup.backupId),
+    takenOver: isTakenOver,
+    handed: backup.heirsSince !== null,
+    deletedElsewhere: isKept && known.deletedFrom !== undefined,
+    replaced: isKept && known.replacedBy !== undefined,
+    lost: isKept && known.isLost === true,
+    forgotten: known.hasForgottenChange === true,
+    choose: known.hasConditionsToChoose === true,
+    heirsBlocked: known.areHeirsBlocked === true,
+    // Silence from too many guardians says nothing about what they hold.
+    atRisk: isKept && isHeard && known.isRecoverable === false,
+    deleted: !isKept,
+    outdated: backup.hasLaterRound,
+    unchecked: !isHeard || health === undefined,
+    partly: known.isUnderHeld === true,
+  };
+  return { backup, health, endsAt, state: STATES.find((state) => applies[state]) ?? 'held' };
+}
+
+export const isTrouble = (state: ItemState): boolean => TROUBLES.some((trouble) => trouble === state);
+
+export const findMostUrgent = (items: readonly Item[]): Item | undefined =>
+  TROUBLES.flatMap((trouble) => items.filter(({ state }) => state === trouble))[0];
+
+/** Whether this device still manages the item, and has its present contents. */
+export const isCurrent = ({ endsAt, health }: Item): boolean =>
+  endsAt === null && (health?.takenOver ?? health?.deletedFrom ?? health?.replacedBy) === undefined;
+
+export interface ListStatus {
+  readonly kind: 'attention' | 'unchecked' | 'deleted' | 'partly' | 'held';
+  /** The items that need attention, or else the guardians that confirmed the item with the fewest. */
+  readonly count?: number;
+}
+
+/** @param isChecked - whether the latest check-up reached enough guardians */
+export function statusOf(items: readonly Item[], isChecked: boolean): ListStatus {
+  const troubled = items.filter(({ state }) => isTrouble(state));
+  if (troubled.length > 0) return { kind: 'attention', count: troubled.length };
+  const kept = items.filter(isCurrent);
+  const healths = kept.flatMap(({ health }) => health ?? []);
+  if (!isChecked || healths.length < kept.length) return { kind: 'unchecked' };
+  if (kept.length === 0) return { kind: 'deleted' };
+  const count = Math.min(...healths.map(({ healthy }) => healthy));
+  return { kind: healths.some(({ isUnderHeld }) => isUnderHeld) ? 'partly' : 'held', count };
+}

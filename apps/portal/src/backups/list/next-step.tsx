@@ -1,0 +1,49 @@
+import { Button, Stack, Title } from '@mantine/core';
+import { useTranslation } from 'react-i18next';
+import { PushNotices } from '../../offline-copy/push-notices.js';
+import { StorageWarning } from '../../shell/storage-warning.js';
+import { CheckIns } from '../check-ins.js';
+import { NameChanges } from '../name-changes.js';
+import { PostQuantumOffer } from '../post-quantum.js';
+import { RehearsalReminder } from '../rehearsal/rehearsal-link.js';
+import { Warnings } from '../warnings.js';
+import type { StepKind } from './choose-step.js';
+import { MovedNotice } from './federation-notices.js';
+import type { Listed, NextStep } from './use-next-step.js';
+
+/** One thing to do, and a button that leads through the others. */
+export function NextStepSection(props: Listed & NextStep): React.JSX.Element | null {
+  const { federation, overview, items, step, waiting, hold, showAnother } = props;
+  const { t } = useTranslation('later');
+  if (step === undefined && waiting === 0) return null;
+  const item = items.find(({ backup }) => backup.backupId === step?.backupId);
+  const content: Record<StepKind, React.ReactNode> = {
+    name: <NameChanges backups={overview.backups} federationId={federation.federationId} />,
+    moved: <MovedNotice federation={federation} />,
+    checkIn: <CheckIns backups={overview.backups} federation={federation} />,
+    mail: item && <Warnings backup={item.backup} health={item.health} federation={federation} isBrief />,
+    keyFile: <StorageWarning />,
+    rehearsal: item && <RehearsalReminder backup={item.backup} />,
+    push: <PushNotices />,
+    quantum: item && <PostQuantumOffer backup={item.backup} />,
+  };
+  return (
+    <Stack gap="xs" data-step={step?.kind ?? 'none'}>
+      {step === undefined ? null : (
+        <Stack key={step.backupId} gap="xs" onClick={hold}>
+          <Title order={2} size="h4" style={{ overflowWrap: 'anywhere' }}>
+            {item === undefined || items.length === 1
+              ? t('list.next')
+              : t('list.nextFor', { label: item.backup.label })}
+          </Title>
+          {content[step.kind]}
+        </Stack>
+      )}
+      {waiting === 0 ? null : (
+        <Button variant="subtle" size="sm" style={{ alignSelf: 'flex-end' }} onClick={showAnother}>
+          {t('list.another', { waiting })}
+        </Button>
+      )}
+    </Stack>
+  );
+}
