@@ -75,9 +75,9 @@ describe('when the clock of a node is 10 minutes off', () => {
     },
   );
 
-  it('refuses the claims of a device whose own clock is off, with CLOCK_SKEW', async () => {
+  it('accepts the claim of a device whose own clock is off too', async () => {
     const device = await joinedDevice(federation, { clockShiftMs: TEN_MINUTES });
-    expect(await failureOf(openClaim(device, { identity: person.identity }))).toBe('RefusedError CLOCK_SKEW');
+    expect(await failureOf(openClaim(device, { identity: person.identity }))).toBe('ok');
   });
 });
 

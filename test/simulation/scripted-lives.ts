@@ -4,6 +4,7 @@ import { FIRE_LIVES } from './fire-lives.js';
 import { checkClaimantMail, checkExtendedWait } from './invariants/cases.js';
 import { checkConditions } from './invariants/conditions.js';
 import { LIFE_EVENT_SCRIPTS } from './life-event-scripts.js';
+import { CLOCK_LIVES } from './clock-lives.js';
 import { COPY_LIVES } from './copy-lives.js';
 import { DEATH_CHECK_LIVES } from './death-check-lives.js';
 import { NAME_LIVES } from './name-lives.js';
@@ -459,6 +460,7 @@ const OWNERS = {
   ...DEATH_CHECK_LIVES,
   ...LIFE_EVENT_SCRIPTS,
   ...WALLET_LIVES,
+  ...CLOCK_LIVES,
   ...RENEWAL_LIVES,
 };
 

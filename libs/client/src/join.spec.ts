@@ -25,6 +25,7 @@ import {
 import { clientContext, memoryStore, openFederation, readState, type DeviceStore } from './internal/index.js';
 import { join } from './join.js';
 import { refreshFederation } from './refresh-federation.js';
+import { withClocks } from './internal/guardian-clocks.fixture.js';
 
 const federation = buildFederation({ guardians: 5 });
 const other = buildFederation({ guardians: 5, seed: 'another' });
@@ -241,7 +242,11 @@ describe('when a joined federation is refreshed', () => {
         announcements: [announcementOf(1, 'https://new-place.example')],
       }),
     });
-    await clock.drive(refreshFederation(context));
+    const inTime = withFaults(
+      context.transport,
+      withClocks(federation, () => clock.now()),
+    );
+    await clock.drive(refreshFederation({ ...context, transport: inTime }));
     const [stored] = (await readState(context)).federations;
     expect(stored?.checkedAt).toBe(clock.now());
     expect((await openFederation(context)).urls.get(1)).toEqual(['https://new-place.example']);

@@ -7,6 +7,7 @@ import {
   type UrlAnnouncement,
   suiteOf,
 } from '@wardkeep/protocol/internal';
+import { clockCorrection } from './internal/clock-correction.js';
 import { confirmCurrent } from './internal/confirm-current.js';
 import {
   changeState,
@@ -80,7 +81,7 @@ export async function recordingSplits<T>(context: ClientContext, work: () => Pro
 
 /** The stored fields of a freshly confirmed federation. */
 export function stateOf(
-  context: Pick<ClientContext, 'clock'>,
+  context: Pick<ClientContext, 'clock' | 'store'>,
   { membership, windingDown }: JoinedFederation,
   known: ReadonlyMap<string, UrlAnnouncement>,
   before: Pick<FederationState, 'windingDown' | 'highestEpoch'> | undefined,
@@ -91,7 +92,8 @@ export function stateOf(
     membership: toMembershipRecord(membership),
     announcements: [...known.values()].map(({ text }) => text),
     highestEpoch: Math.max(membership.current.epoch, before?.highestEpoch ?? 1),
-    checkedAt: context.clock.now(),
+    // The correction of a wrong clock is not stored, so the next enrolment must ask again.
+    checkedAt: context.clock.now() - (clockCorrection(context, membership) === 0 ? 0 : CURRENT_FOR_MS),
     ...(declared.size === 0 ? {} : { windingDown: [...declared.values()].map(({ text }) => text) }),
   };
 }
@@ -115,7 +117,9 @@ export async function refreshIfStale(context: ClientContext, federation: JoinedF
   const { checkedAt } = getFederationState(await readState(context), federation.federationId);
   const age = context.clock.now() - checkedAt;
   const isFresh = age >= 0 && age < CURRENT_FOR_MS && suiteOf(federation.config) === 'wardkeep-2';
-  return isFresh ? federation : refreshFederation(context, federation.federationId);
+  return isFresh && clockCorrection(context, federation) === 0
+    ? federation
+    : refreshFederation(context, federation.federationId);
 }
 
 /** Opens a federation in order to send it an identity, and first learns of a switch to suite 2. */

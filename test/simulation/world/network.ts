@@ -1,4 +1,4 @@
-import { clientContext, type ClientContext, memoryStore, TransportError } from '@wardkeep/client/internal';
+import { clientContext, type ClientContext, memoryStore, TransportError, systemClock } from '@wardkeep/client/internal';
 import { encodeBodyWhole } from '@wardkeep/protocol/internal';
 import type { Guardian } from './guardian.js';
 import { type Request, type Response, shedResponse } from './http.js';
@@ -35,12 +35,15 @@ export class Network {
   cut: { readonly path: string; readonly reached: readonly Guardian[] } | null = null;
   /** A guardian that devices can reach, but its peers cannot. */
   isolated: Guardian | null = null;
+  /** By how many milliseconds the clocks of all devices are ahead. */
+  deviceClockOffset = 0;
   #posts = 0;
 
   /** A new, empty device. Some of its requests are shed, as by an overloaded node. */
   device(): ClientContext {
     return clientContext({
       store: memoryStore(),
+      clock: { ...systemClock, now: () => Date.now() + this.deviceClockOffset },
       transport: {
         send: async ({ url, method, body }) => {
           const { origin, pathname } = new URL(url);

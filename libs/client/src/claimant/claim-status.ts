@@ -7,6 +7,7 @@ import {
   type ClaimKind,
   type PathHeader,
 } from '@wardkeep/protocol/internal';
+import { clockCorrection, federationTime } from '../internal/clock-correction.js';
 import { acrossEpochs } from '../internal/across-epochs.js';
 import {
   openFederation,
@@ -64,6 +65,8 @@ export interface ClaimStatusReport extends ClaimSummary {
   readonly sent: SentDetails | null;
   /** Time at which the delay ends on enough nodes, in milliseconds since 1970; null before the quorum certificate. */
   readonly delayEndsAt: number | null;
+  /** Milliseconds by which the device's clock is ahead of the times in this report, if it is wrong. */
+  readonly clockCorrectedMs?: number;
   readonly backups: readonly ClaimedBackupStatus[];
   /** What a recovery has restored and what is left. Absent for heirs, and while nothing is listed or restored. */
   readonly items?: readonly RestoreItem[];
@@ -106,7 +109,12 @@ export async function claimStatus(context: ClientContext, claimId?: string): Pro
   );
   rememberListed(context, claim.claimId, queried.backups);
   const { wills } = await settleWills(context, current, queried.responses);
-  const report = { ...buildStatusReport(current, queried), ...(wills.length > 0 && { wills }) };
+  const clockCorrectedMs = clockCorrection(context, known);
+  const report = {
+    ...buildStatusReport(current, queried),
+    ...(clockCorrectedMs !== 0 && { clockCorrectedMs }),
+    ...(wills.length > 0 && { wills }),
+  };
   const { status } = report;
   // Cached, so that an app can show the last known status before its first request.
   if (status !== claim.stored.status) await changeClaim(context, claim.claimId, (stored) => ({ ...stored, status }));
@@ -117,7 +125,11 @@ export async function claimStatus(context: ClientContext, claimId?: string): Pro
     ...(wills.length > 0 && { wills: withEarlierWills(state, latest, queried.backups, wills) }),
     items: restoreItems(state, latest, queried.backups, report),
   };
-  const asked = { responses: queried.responses, size: current.federation.config.size, askedAt };
+  const asked = {
+    responses: queried.responses,
+    size: current.federation.config.size,
+    askedAt: federationTime(context, claim.federation, askedAt),
+  };
   return { ...listed, progress: restoreProgress(state, latest, listed, asked) };
 }
 

@@ -11,6 +11,8 @@ import {
   type IdentityInput,
   type StatementId,
 } from '@wardkeep/protocol/internal';
+import { federationTime } from '../internal/clock-correction.js';
+import { askTime } from '../internal/ask-time.js';
 import {
   changeState,
   collect,
@@ -104,10 +106,15 @@ async function buildAndStore(
   input: OpenClaimInput,
 ): Promise<BuiltClaim> {
   const { identity, contact = '', heir } = input;
-  const { current: config } = await membershipForSealing(context, federation);
-  const now = context.clock.now();
+  const [{ current: config }, now] = await Promise.all([
+    membershipForSealing(context, federation),
+    askTime(context, federation),
+  ]);
   const built = await withProgress(context, 'derive-keys', () =>
-    buildClaim({ config, identity, contact, heir, now, signedAt: () => context.clock.now() }, context.rng),
+    buildClaim(
+      { config, identity, contact, heir, now, signedAt: () => federationTime(context, federation) },
+      context.rng,
+    ),
   );
   const { claim, parcels, session, lookupId } = built;
   const entry = {

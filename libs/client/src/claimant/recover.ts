@@ -12,6 +12,7 @@ import {
   type ManifestHeader,
   type StatementId,
 } from '@wardkeep/protocol/internal';
+import { federationTime } from '../internal/clock-correction.js';
 import { buildStatusReport } from './claim-status.js';
 import {
   ClaimClosedError,
@@ -189,7 +190,15 @@ async function openInEpoch(
   const querying = withProgress(context, 'query-claim', () => queryClaim(context, claim, enoughFor(claim)));
   const early = stretchEarly(context, claim, wanted, memorable);
   const { guess, hasOtherForm } = await querying
-    .then((queried) => makeGuess(context, claim, chooseBackup(claim, queried, wanted, askedAt), memorable, early))
+    .then((queried) =>
+      makeGuess(
+        context,
+        claim,
+        chooseBackup(claim, queried, wanted, federationTime(context, claim.federation, askedAt)),
+        memorable,
+        early,
+      ),
+    )
     .finally(() => early?.discard());
   const queried = await querying;
   try {

@@ -1,6 +1,7 @@
 /** Withdraws a claim. */
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import { parseEnvelopeOf, signStatement, type StatementId } from '@wardkeep/protocol/internal';
+import { federationTime } from '../internal/clock-correction.js';
 import { InputError, readState, type ClientContext, type GuardianOutcome } from '../internal/index.js';
 import { submitToQuorum } from '../internal/submit.js';
 import { changeClaim, loadClaim, type OpenedClaim } from './claim/claim-session.js';
@@ -51,7 +52,7 @@ async function signAndStore(context: ClientContext, claim: OpenedClaim): Promise
   const { federation, claimId, session, stored } = claim;
   const { federationId, epoch } = federation.config;
   const { signer } = parseEnvelopeOf(stored.claim, 'claim').body;
-  const issuedAt = context.clock.now();
+  const issuedAt = federationTime(context, federation);
   const fields = { type: 'withdraw' as const, version: 1 as const, federationId, epoch, signer, issuedAt, claimId };
   const { text } = signStatement<'withdraw'>(fields, session.signing);
   await changeClaim(context, claimId, (now) => ({ ...now, withdrawal: text }));

@@ -10,6 +10,7 @@ import {
   type IdentityInput,
   type StatementId,
 } from '@wardkeep/protocol/internal';
+import { askTime } from '../internal/ask-time.js';
 import {
   changeState,
   InputError,
@@ -101,7 +102,7 @@ async function buildAndStore(
   { identity, contact = '' }: JoinClaimInput,
 ): Promise<StoredJoin> {
   const { federationId, current: config } = await membershipForSealing(context, federation);
-  const now = context.clock.now();
+  const now = await askTime(context, federation);
   const built = await buildJoin({ config, claimId, identity, contact, now }, context.rng);
   const entry = {
     federationId,
@@ -109,7 +110,7 @@ async function buildAndStore(
     join: built.join.text,
     parcels: [...built.parcels],
     signingSeed: built.signing.seed(),
-    joinedAt: now,
+    joinedAt: context.clock.now(),
   };
   await changeState(context, (state) => ({
     ...state,

@@ -10,6 +10,7 @@ import {
   type Membership,
   type UrlAnnouncement,
 } from '@wardkeep/protocol/internal';
+import { ClockReadings } from './clock-correction.js';
 import { collect } from './collect.js';
 import type { ClientContext } from './context.js';
 import { TooFewGuardiansError } from './errors.js';
@@ -97,6 +98,7 @@ async function collectFreshnessProofs(
 ): Promise<readonly Outcome<FreshnessProof>[] | null> {
   const { current } = knowledge.membership;
   const nonce = encodeBase64url(context.rng.bytes(32));
+  const [readings, askedAt] = [new ClockReadings(context, current), context.clock.now()];
   const need = current.size.approvalThreshold;
   const proofs = new Map<number, FreshnessProof>();
   const outcomes = new Map<number, Outcome<FreshnessProof>>();
@@ -113,7 +115,11 @@ async function collectFreshnessProofs(
         ]);
         if (response.status === 'fulfilled') await knowledge.merge(response.value);
         if (proof.status === 'rejected') throw proof.reason;
-        return inSteps(() => verifyFreshnessProof(proof.value.currency, knowledge.membership, nonce, guardian.index));
+        const verified = await inSteps(() =>
+          verifyFreshnessProof(proof.value.currency, knowledge.membership, nonce, guardian.index),
+        );
+        readings.add(verified, askedAt);
+        return verified;
       },
       {
         step: 'check-currency',
@@ -128,6 +134,7 @@ async function collectFreshnessProofs(
   }
   if (isOver() || proofs.size < need) return [...outcomes.values()];
   assembleCurrentConfig([...proofs.values()], current, nonce);
+  readings.apply();
   return null;
 }
 

@@ -9,6 +9,7 @@ import {
   type Plan,
   type PolicyToSign,
 } from '@wardkeep/protocol/internal';
+import { federationTime } from '../internal/clock-correction.js';
 import { acrossEpochs } from '../internal/across-epochs.js';
 import {
   changeState,
@@ -94,7 +95,7 @@ export async function amendPolicy(
     const { suite, paths: enrolled } = parseEnvelopeOf(newest.manifest, 'manifest').body.header;
     const unlock = enrolled.inheritance?.unlock;
     const membership = await membershipForSealing(context, federation);
-    const issuedAt = context.clock.now();
+    const issuedAt = federationTime(context, federation);
     const signed = [newest, ...backups].map(({ policy }) => policy);
     const inheritance = asked.inheritance && prepareForHeirs(asked.inheritance, signed, config, { issuedAt, unlock });
     const paths = { ...asked, ...(inheritance && { inheritance }) };

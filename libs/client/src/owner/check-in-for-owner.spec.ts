@@ -57,7 +57,7 @@ it('resends a check-in from just before a renewal, but signs a deletion afresh',
 });
 
 it('dates the last sign of life from a key that is newer than the version, as after a take-over', async () => {
-  const createdAt = Date.now() + 86_400_000;
+  const createdAt = federation.now + 86_400_000;
   await changeState(device(), (state) => ({ ...state, owners: state.owners.map((each) => ({ ...each, createdAt })) }));
   expect((await deviceOverview(device())).backups.at(-1)?.signedAt).toBe(createdAt);
 });

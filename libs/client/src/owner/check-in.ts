@@ -1,6 +1,7 @@
 /** Records an owner's sign of life. */
 import { cryptoReady, encodeBase64url } from '@wardkeep/crypto/internal';
 import { signStatement, type BackupId, type FederationId } from '@wardkeep/protocol/internal';
+import { askTime } from '../internal/ask-time.js';
 import type { ClientContext, GuardianOutcome } from '../internal/index.js';
 import { submitOwnerStatement, openOwnBackup, ownerStatementFields } from './owner-statement.js';
 
@@ -34,6 +35,11 @@ export async function checkIn(
   await cryptoReady();
   const own = await openOwnBackup(context, backupId, federationId);
   const nonce = encodeBase64url(context.rng.bytes(NONCE_BYTES));
-  const fields = { ...ownerStatementFields(own, context.clock.now()), type: 'check-in' as const, backupId, nonce };
+  const fields = {
+    ...ownerStatementFields(own, await askTime(context, own.federation)),
+    type: 'check-in' as const,
+    backupId,
+    nonce,
+  };
   return submitOwnerStatement(context, own, signStatement<'check-in'>(fields, own.key));
 }

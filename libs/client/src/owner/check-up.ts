@@ -9,6 +9,7 @@ import {
   type FederationId,
   type PathHeader,
 } from '@wardkeep/protocol/internal';
+import { clockCorrection, federationTime } from '../internal/clock-correction.js';
 import { eraseLeftoverBlinds } from '../claimant/claim/erased-secrets.js';
 import { confirmTakeOvers } from '../claimant/recovery/confirm-take-overs.js';
 import { resumeWills } from '../claimant/wills/resume-wills.js';
@@ -75,7 +76,9 @@ export async function checkUp(context: ClientContext, federationId?: FederationI
     (federation) => withProgress(context, 'check-up', () => queryAllGuardians(context, federation)),
     (perKey) => perKey.some(({ outcomes }) => hasEpochMismatch(outcomes)),
   );
-  const healths = (await Promise.all(perOwnerKey.map((each) => assessBackups(each, context.clock.now())))).flat();
+  const healths = (
+    await Promise.all(perOwnerKey.map((each) => assessBackups(each, federationTime(context, known))))
+  ).flat();
   await saveLearned(context, healths);
   for (const { stored, health } of healths) {
     if (health.isRecoverable && mayBeOutranked(stored)) await reaffirmPolicy(context, stored);
@@ -97,6 +100,7 @@ export async function checkUp(context: ClientContext, federationId?: FederationI
   // If enough guardians responded, a clock complaint from another one is ignored.
   const clockAheadMs =
     one === undefined || isHeard ? null : await findClockSkew(context, one.federation.guardians, outcomes);
+  const clockCorrectedMs = clockCorrection(context, known);
   return {
     backups: healths.map(({ health }) => health),
     claims,
@@ -104,6 +108,7 @@ export async function checkUp(context: ClientContext, federationId?: FederationI
     deaths: perOwnerKey.flatMap(({ outcomes: each }) => deathReports(responsesIn(each))),
     isHeard,
     clockAheadMs,
+    ...(clockCorrectedMs !== 0 && { clockCorrectedMs }),
     outcomes: summarizeOutcomes(outcomes),
     moved: findEpochTransition(healths),
     attended: one === undefined ? null : findAttendedRestores(one.federation.membership, healths.flatMap(pathsOf)),
@@ -180,7 +185,7 @@ async function saveReleasedToHeirs(
   handed: ReadonlySet<string>,
 ): Promise<void> {
   if (handed.size === 0) return;
-  const heirsSince = context.clock.now();
+  const heirsSince = federationTime(context, { federationId });
   await changeState(context, (state) => ({
     ...state,
     backups: state.backups.map((backup) =>

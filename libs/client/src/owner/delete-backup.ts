@@ -7,6 +7,7 @@ import {
   type FederationId,
   deletionTakesEffectAt,
 } from '@wardkeep/protocol/internal';
+import { askTime } from '../internal/ask-time.js';
 import type { ClientContext, GuardianOutcome } from '../internal/index.js';
 import { submitOwnerStatement, openOwnBackup, ownerStatementFields, changeBackup } from './owner-statement.js';
 
@@ -42,7 +43,12 @@ export async function deleteBackup(
   await cryptoReady();
   const own = await openOwnBackup(context, backupId, federationId);
   const nonce = encodeBase64url(context.rng.bytes(NONCE_BYTES));
-  const fields = { ...ownerStatementFields(own, context.clock.now()), type: 'deletion' as const, backupId, nonce };
+  const fields = {
+    ...ownerStatementFields(own, await askTime(context, own.federation)),
+    type: 'deletion' as const,
+    backupId,
+    nonce,
+  };
   const { at, outcomes } = await submitOwnerStatement(context, own, signStatement<'deletion'>(fields, own.key));
   const effectiveAt = deletionTakesEffectAt(at, parseEnvelopeOf(own.stored.manifest, 'manifest').body.header);
   await changeBackup(context, own.stored, { endsAt: effectiveAt, identity: undefined, newIdentity: undefined });

@@ -1,6 +1,7 @@
 /** Enrols a backup: encrypts it on the device, stages it with every guardian, then commits it. */
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import { backupIdOf, type FederationId } from '@wardkeep/protocol/internal';
+import { clockCorrection, TOLERANCE_MS } from '../internal/clock-correction.js';
 import { openFederation, TooFewGuardiansError, type ClientContext, type JoinedFederation } from '../internal/index.js';
 import {
   stageAndCommit,
@@ -90,13 +91,15 @@ export async function sealAndEnrol(
   let next: NextTry = { federation, numbers };
   let confirming = joining;
   for (let attempt = 1; ; attempt++) {
+    const correction = clockCorrection(context, federation);
     // The freshness check overlaps with Argon2id, and finishes before anything is stored or sent.
     const [current, sealed] = await Promise.all([
       confirming ?? refreshIfStale(context, next.federation),
       sealVersion(context, next.federation, request, named, next.numbers),
     ]);
     confirming = undefined;
-    if (current.config.id !== next.federation.config.id) {
+    const isMisdated = attempt === 1 && Math.abs(clockCorrection(context, current) - correction) > TOLERANCE_MS;
+    if (isMisdated || current.config.id !== next.federation.config.id) {
       next = { ...next, federation: current };
       continue;
     }

@@ -1,6 +1,7 @@
 /** Selects and creates owner keys. */
 import { generateSigningKeyPair, signingKeyPairFromSeed, type SigningKey } from '@wardkeep/crypto/internal';
 import { type FederationId, publicKeyText } from '@wardkeep/protocol/internal';
+import { federationTime } from '../internal/clock-correction.js';
 import {
   InputError,
   type ClientContext,
@@ -43,5 +44,8 @@ function newestOf(owners: readonly StoredOwner[]): DeviceOwnerKey | null {
 export function makeOwnerKey(context: ClientContext, federationId: FederationId): DeviceOwnerKey {
   const key = generateSigningKeyPair(context.rng);
   const text = publicKeyText(key);
-  return { key, stored: { federationId, key: text, seed: key.seed(), createdAt: context.clock.now() } };
+  return {
+    key,
+    stored: { federationId, key: text, seed: key.seed(), createdAt: federationTime(context, { federationId }) },
+  };
 }

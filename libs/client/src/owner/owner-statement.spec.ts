@@ -25,6 +25,7 @@ import {
 import { deleteBackup } from './delete-backup.js';
 import { enrolledOwner } from './enrolled-owner.fixture.js';
 import { deviceOf, changeEpochAt } from '../epoch-transition.fixture.js';
+import { withClocks } from '../internal/guardian-clocks.fixture.js';
 
 const OWNER_STATEMENTS = [
   ['check-in', checkIn],
@@ -85,7 +86,8 @@ describe.each(EPOCHS)('when an owner submits a statement about a backup in %s', 
     it('is reused if repeated within a minute, and signed afresh after that', async () => {
       const begun = Date.now();
       for (const after of [0, 59_999, 60_000]) {
-        await submit({ ...device(), clock: { ...systemClock, now: () => begun + after } }, backupId);
+        const now = () => begun + after;
+        await submit({ ...device(withClocks(federation, now)), clock: { ...systemClock, now } }, backupId);
       }
       const carried = [...nodes.guardians.values()].flatMap((guardian) => guardian.carried);
       expect([carried.length, new Set(carried).size]).toEqual([15, 2]);

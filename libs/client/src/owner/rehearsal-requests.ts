@@ -10,6 +10,7 @@ import {
   verifyRehearsalTicket,
   type VerifiedManifest,
 } from '@wardkeep/protocol/internal';
+import { federationTime } from '../internal/clock-correction.js';
 import {
   collect,
   groupByAgreement,
@@ -54,7 +55,7 @@ export async function queryRehearsal(
   target: RehearsalTarget,
 ): Promise<NextRehearsal | 'unsupported' | 'used-up'> {
   const { guardians, membership, config } = target.federation;
-  const body = { ...ownerStatementFields(target, context.clock.now()), ...versionOf(target) };
+  const body = { ...ownerStatementFields(target, federationTime(context, target.federation)), ...versionOf(target) };
   const request = signStatement<'rehearsal-query'>({ type: 'rehearsal-query', ...body }, target.key).text;
   const need = config.size.approvalThreshold;
   const { ok, outcomes, enough } = await collect(
@@ -89,7 +90,7 @@ export async function evaluateRehearsal(
   const { guardians, membership, config } = target.federation;
   const { approvalThreshold, recoverThreshold } = config.size;
   const fields = { ...versionOf(target), attempt, alphaDigest: alphaDigestOf(alpha) };
-  const common = ownerStatementFields(target, context.clock.now());
+  const common = ownerStatementFields(target, federationTime(context, target.federation));
   const request = signStatement<'rehearsal-request'>(
     { type: 'rehearsal-request', ...common, ...fields },
     target.key,

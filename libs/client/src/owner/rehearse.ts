@@ -22,6 +22,7 @@ import {
   type PathHeader,
   type StretchedMemorable,
 } from '@wardkeep/protocol/internal';
+import { federationTime } from '../internal/clock-correction.js';
 import { acrossEpochs } from '../internal/across-epochs.js';
 import { RefusedError, type ClientContext } from '../internal/index.js';
 import { submitStatements } from '../internal/submit.js';
@@ -125,7 +126,7 @@ async function guess(
     secrets.push(output, manifestKey);
     const left = guessesLeft(next.limit, next.attempt);
     if (encodeBase64url(claimKey.publicKey) !== header.claimKey) return { outcome: 'wrong', guessesLeft: left };
-    const common = commonFields(config, 'claimant', claimKey, context.clock.now());
+    const common = commonFields(config, 'claimant', claimKey, federationTime(context, config));
     const { text } = signStatement<'rehearsal-proof'>({ type: 'rehearsal-proof', ...common, ...fields }, claimKey);
     await submitStatements(context, target.federation, { text }, { need: (size) => size.approvalThreshold });
     onRight?.(claimKey);

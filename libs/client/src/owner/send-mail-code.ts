@@ -11,7 +11,7 @@ import {
 } from '@wardkeep/protocol/internal';
 import { acrossEpochs } from '../internal/across-epochs.js';
 import { type ClientContext, InputError, ClientError, type JoinedFederation, changeState } from '../internal/index.js';
-import { signCheckUp } from './check-up/request.js';
+import { sendCheckUp } from './check-up/request.js';
 import type { DeviceOwnerKey } from './owner-key.js';
 import { openOwnBackup } from './owner-statement.js';
 import { readPlan } from './read-policy.js';
@@ -44,10 +44,10 @@ async function requestMailCode(
   const results = new Map<number, MailCodeResult | null>();
   for (const guardian of federation.guardians) {
     context.signal?.throwIfAborted();
-    const { request } = signCheckUp(context, federation.config, owner, guardian.index, { mailCode });
     const timeoutMs = TIMEOUT_PER_URL_MS * guardian.urls.length;
-    const result = await guardian.checkUp({ request }, { signal: context.signal, timeoutMs }).then(
-      (response) => response.mailCode ?? 'off',
+    const options = { signal: context.signal, timeoutMs };
+    const result = await sendCheckUp(context, federation, owner, guardian, options, { mailCode }).then(
+      ({ response }) => response.mailCode ?? 'off',
       (error: unknown) => {
         if (error instanceof ClientError) return null;
         throw error;

@@ -1,6 +1,7 @@
 /** Lets an owner stop a claim. */
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import { backupIdField, signStatement, statementIdField, type FederationId } from '@wardkeep/protocol/internal';
+import { federationTime } from '../internal/clock-correction.js';
 import { InputError, type ClientContext, type GuardianOutcome } from '../internal/index.js';
 import { submitOwnerStatement, openOwnBackup, ownerStatementFields } from './owner-statement.js';
 
@@ -41,7 +42,8 @@ export async function veto(context: ClientContext, input: VetoInput): Promise<re
   if (!claimId.success || !backupId.success)
     throw new InputError('INPUT_INVALID', 'claimId or backupId is malformed: use the ids from a check-up');
   const own = await openOwnBackup(context, backupId.data, input.federationId);
-  const fields = ownerStatementFields(own, context.clock.now());
+  // Guardians accept a veto of any date, so it never waits for their time.
+  const fields = ownerStatementFields(own, federationTime(context, own.federation));
   const statement = { ...fields, type: 'veto' as const, claimId: claimId.data, backupId: backupId.data };
   return (await submitOwnerStatement(context, own, signStatement<'veto'>(statement, own.key))).outcomes;
 }

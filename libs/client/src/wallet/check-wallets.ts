@@ -67,18 +67,15 @@ function readWallet(given: FedimintWallet, wallet: number): FedimintWallet | Wal
 async function checkFederation(context: ClientContext, federationId: FederationId): Promise<WalletNotice[]> {
   const notices: WalletNotice[] = [];
   try {
-    const first = await checkUp(context, federationId);
-    const { clockAheadMs: aheadMs } = first;
+    const result = await checkUp(context, federationId);
+    const aheadMs = result.clockCorrectedMs ?? result.clockAheadMs;
     if (aheadMs !== null) notices.push({ type: 'clock-wrong', federationId, aheadMs });
-    // A wrong clock must not hide a claim.
-    const corrected = aheadMs === null ? context : withClockSetBack(context, aheadMs);
-    const result = aheadMs === null ? first : await checkUp(corrected, federationId);
     const { config } = await openFederation(context, federationId);
     notices.push(...checkUpNotices(result, await readState(context), config));
     if (!result.isHeard) notices.push({ type: 'unchecked', federationId, code: 'TOO_FEW_GUARDIANS' });
     // Only a refresh, which needs q guardians, brings new addresses and wind-down declarations.
     const responders = new Set(result.outcomes.flatMap(({ outcome, index }) => (outcome === 'ok' ? index : [])));
-    if (responders.size >= config.size.approvalThreshold) await refreshFederation(corrected, federationId);
+    if (responders.size >= config.size.approvalThreshold) await refreshFederation(context, federationId);
     const { membership, windingDown } = await openFederation(context, federationId);
     if (isWindingDown(collectWindingDown(windingDown, membership).keys(), membership))
       notices.push({ type: 'winding-down', federationId });
@@ -86,11 +83,6 @@ async function checkFederation(context: ClientContext, federationId: FederationI
     notices.push({ type: 'unchecked', federationId, code: codeOf(error) });
   }
   return notices;
-}
-
-function withClockSetBack(context: ClientContext, ms: number): ClientContext {
-  const { clock } = context;
-  return { ...context, clock: { now: () => clock.now() - ms, sleep: (...args) => clock.sleep(...args) } };
 }
 
 /** The notices that need no request. */

@@ -45,7 +45,7 @@ type BackupNotice =
 type FederationNotice =
   /** Claims and health are unknown, usually because the device is offline. Earlier notices may still hold. */
   | { type: 'unchecked'; code: string }
-  /** Guardians refuse most of this device's requests until its clock is corrected. */
+  /** The client corrects for it while t guardians agree on the time. Times in notices are the guardians'. */
   | { type: 'clock-wrong'; aheadMs: number }
   /** The guardians are closing their federation, so she needs a backup elsewhere. */
   | { type: 'winding-down' }

@@ -1,6 +1,7 @@
 /** Restores Fedimint wallets on a new device, one step for each call (docs/adr/wallets.md). */
 import { cryptoReady, encodeBase64url } from '@wardkeep/crypto/internal';
 import { identityInputOf, parseInvite, verificationWords } from '@wardkeep/protocol/internal';
+import { federationTime } from '../internal/clock-correction.js';
 import { claimStatus, type ClaimStatusReport } from '../claimant/claim-status.js';
 import { getStoredClaim } from '../claimant/claim/claim-session.js';
 import { isRecovery } from '../claimant/claim/erased-secrets.js';
@@ -67,7 +68,11 @@ async function continueClaim(
   const { claimId } = await openClaim(context, input);
   if (old !== undefined && found === null) await dropClaim(context, old.claimId);
   const report = await claimStatus(context, claimId);
-  return { claim: await getStoredClaim(context, claimId), report, step: restoreStepOf(report, context.clock.now()) };
+  return {
+    claim: await getStoredClaim(context, claimId),
+    report,
+    step: restoreStepOf(report, federationTime(context, { federationId })),
+  };
 }
 
 /** The latest recovery claim that fits the request. */
@@ -92,7 +97,14 @@ async function fetchStep(
   try {
     const report = await claimStatus(context, claim.claimId);
     // She may change her mind about a backup that she has left.
-    return { report, step: restoreStepOf(report, askedAt, takesOver === true ? [] : leftBackups(claim, report)) };
+    return {
+      report,
+      step: restoreStepOf(
+        report,
+        federationTime(context, claim, askedAt),
+        takesOver === true ? [] : leftBackups(claim, report),
+      ),
+    };
   } catch (error) {
     const { size } = (await openFederation(context, claim.federationId)).config;
     const isUnknown =

@@ -12,6 +12,7 @@ import {
   type GuardianIndex,
   type SealedEvidence,
 } from '@wardkeep/protocol/internal';
+import { federationTime } from '../../internal/clock-correction.js';
 import {
   type ClientContext,
   type StoredClaim,
@@ -109,7 +110,7 @@ export async function buildPendingEvidenceList(context: ClientContext, claim: Op
     claimId: claim.claimId,
     sessionKey: claim.session.signing,
     documents: unnamed.map(({ item, key }) => ({ item, key: encodeBase64url(key.reveal()) })),
-    now: context.clock.now(),
+    now: federationTime(context, config),
   });
   const list = { evidence: evidence.text, parcels: [...parcels] };
   // Lists for an earlier config are discarded.

@@ -13,6 +13,7 @@ import {
   sessionKemKeyPair,
   suiteOf,
 } from '@wardkeep/protocol/internal';
+import { sendDated } from '../../internal/ask-time.js';
 import {
   groupByAgreement,
   collect,
@@ -74,8 +75,10 @@ export async function queryClaim(
     async (guardian, options) => {
       const kem = kemKey && buildKemOffer(kemKey, context.rng);
       // Signed per request, because guardians reject a query older than a minute.
-      const query = buildClaimQuery(claim, context.clock.now(), context.rng, kem).text;
-      const response = await guardian.queryClaim({ query, ...(kem && { kem }) }, options);
+      const response = await sendDated(context, claim.federation, guardian, (now) => {
+        const query = buildClaimQuery(claim, now, context.rng, kem).text;
+        return guardian.queryClaim({ query, ...(kem && { kem }) }, options);
+      });
       // Before the first vote, nothing that is signed in a response reveals an epoch change.
       if ((response.epoch ?? 0) > config.epoch) throw new MovedError(guardian.index, 'EPOCH_OVER');
       return inSteps(() => check(response));

@@ -11,6 +11,7 @@ import {
   buildKemOffer,
   suiteOf,
 } from '@wardkeep/protocol/internal';
+import { federationTime } from '../../internal/clock-correction.js';
 import {
   collect,
   InputError,
@@ -129,7 +130,7 @@ async function askOne(
   const kem = kemKey && buildKemOffer(kemKey, context.rng);
   const wanted = { claimId: claim.claimId, manifestId: manifest.id, path, attempt, guardianIndex: index, kem };
   const signers = { session: claim.session.signing, claimKey: keys.claimKey };
-  const request = buildReleaseRequest(wanted, config, signers, context.clock.now(), context.rng);
+  const request = buildReleaseRequest(wanted, config, signers, federationTime(context, config), context.rng);
   const turn = payload.claim(index);
   const withPayload = turn !== null;
   try {

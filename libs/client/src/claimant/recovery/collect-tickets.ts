@@ -11,6 +11,7 @@ import {
   type GuardianIndex,
   type Ticket,
 } from '@wardkeep/protocol/internal';
+import { federationTime } from '../../internal/clock-correction.js';
 import {
   collect,
   PathLockedError,
@@ -51,7 +52,12 @@ export async function collectTickets(context: ClientContext, guess: Guess): Prom
   for (let attempt = guess.attempt; ;) {
     await storeGuess(context, guess, attempt, 'ticketing');
     const fields = attemptOf(guess, attempt);
-    const request = buildAttemptRequest(fields, config, guess.claim.session.signing, context.clock.now()).text;
+    const request = buildAttemptRequest(
+      fields,
+      config,
+      guess.claim.session.signing,
+      federationTime(context, config),
+    ).text;
     const { ok, outcomes, enough } = await collect<Ticket>(
       context,
       respondersFirst(guess, [...guess.backup.views.keys()]),

@@ -1,6 +1,7 @@
 /** Records on the device that guardians have installed its new owner key. */
 import type { SecretBytes } from '@wardkeep/crypto/internal';
 import { parseEnvelopeOf, type SigningKeyText } from '@wardkeep/protocol/internal';
+import { federationTime } from '../../internal/clock-correction.js';
 import {
   changeState,
   withEntry,
@@ -38,7 +39,7 @@ export async function storeTakeOver(
   erase: (state: DeviceState) => DeviceState,
 ): Promise<void> {
   const { backupId, backupVersion } = parseEnvelopeOf(version.manifest, 'manifest').body.header;
-  const owner = { federationId, key, seed, createdAt: context.clock.now() };
+  const owner = { federationId, key, seed, createdAt: federationTime(context, { federationId }) };
   const kept = { membership, policy: parseEnvelopeOf(version.policy, 'policy').body, seed, issuedAt: owner.createdAt };
   const words = planKey === undefined ? [] : [await buildKeyRecord({ ...kept, bundlePlanKey: planKey }, context.rng)];
   const taken: StoredBackup = {

@@ -9,6 +9,7 @@ import {
   type SigningKeyText,
   publicKeyText,
 } from '@wardkeep/protocol/internal';
+import { federationTime } from '../../internal/clock-correction.js';
 import { submitStatements } from '../../internal/submit.js';
 import {
   changeState,
@@ -253,7 +254,12 @@ async function prepare(
     newOwnerKey: publicKeyText(key),
   };
   const signers = { session: claim.session.signing, claimKey: correct.keys.claimKey };
-  const statement = buildOwnerKey(wanted, claim.federation.config, signers, context.clock.now()).text;
+  const statement = buildOwnerKey(
+    wanted,
+    claim.federation.config,
+    signers,
+    federationTime(context, claim.federation),
+  ).text;
   const entry = { backupId, seed: key.seed(), statement };
   // The owner key comes last, because that is the one which an earlier release uses after dropping the claim.
   const entries = [{ ...planKeyEntry(entry, planKey), contents }, entry];

@@ -15,6 +15,7 @@ import {
   verifyManifest,
   sessionKemKeyPair,
 } from '@wardkeep/protocol/internal';
+import { federationTime } from '../../internal/clock-correction.js';
 import {
   changeState,
   groupByAgreement,
@@ -86,7 +87,7 @@ export async function storeWill(
     receipts: [],
     ...(formerContentKey !== null && { formerContentKey }),
   };
-  const createdAt = context.clock.now();
+  const createdAt = federationTime(context, claim.federation);
   await changeState(context, (state) => {
     const stored = state.claims.find(({ claimId }) => claimId === claim.claimId);
     // Another tab may have stored it, and changed it since.

@@ -1,6 +1,7 @@
 /** Takes over the wills of a recovery once their wait is over (docs/protocol/recovery.md). */
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import { buildWillOwnerKey, statementIdField } from '@wardkeep/protocol/internal';
+import { federationTime } from '../../internal/clock-correction.js';
 import { acrossEpochs } from '../../internal/across-epochs.js';
 import {
   hasEpochMismatch,
@@ -85,7 +86,7 @@ async function takeOver(
       wanted,
       federation.config,
       { session: session.signing, newOwner: key },
-      context.clock.now(),
+      federationTime(context, federation),
     );
     await withProgress(context, 'install-owner-key', () =>
       submitStatements(context, federation, { text }, { need: (size) => size.approvalThreshold }),

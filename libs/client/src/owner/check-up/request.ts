@@ -2,15 +2,14 @@
 import {
   requestNonce,
   signStatement,
-  type KemOffer,
   type PoliciesRequest,
   verifyGuardianStatement,
   MAX_MISSING_BACKUPS,
   type BackupId,
   type Body,
-  type SealedConfig,
   suiteOf,
 } from '@wardkeep/protocol/internal';
+import { sendDated } from '../../internal/ask-time.js';
 import {
   RefusedError,
   type ClientContext,
@@ -20,55 +19,51 @@ import {
 } from '../../internal/index.js';
 import type { DeviceOwnerKey } from '../owner-key.js';
 
-/** Signs a check-up request for one guardian, so it cannot be replayed. `more` is a push endpoint or mail code. */
-export function signCheckUp(
-  context: ClientContext,
-  config: SealedConfig,
-  owner: DeviceOwnerKey,
-  guardianIndex: number,
-  more: Pick<Body<'check-up-request'>, 'push' | 'mailCode'> = {},
-  kem?: KemOffer,
-): { readonly request: string; readonly nonce: string } {
-  const nonce = requestNonce(kem, context.rng);
-  const { text } = signStatement<'check-up-request'>(
-    {
-      type: 'check-up-request',
-      version: 1,
-      federationId: config.federationId,
-      epoch: config.epoch,
-      signer: { role: 'owner', key: owner.stored.key },
-      issuedAt: context.clock.now(),
-      guardianIndex,
-      nonce,
-      ...more,
-    },
-    owner.key,
-  );
-  return { request: text, nonce };
+/** What a check-up request may carry: signed, a push endpoint or mail code; beside it, further questions. */
+interface CheckUpExtras extends Pick<Body<'check-up-request'>, 'push' | 'mailCode'> {
+  readonly missing?: BackupId[];
+  readonly policiesOf?: PoliciesRequest;
 }
 
-/** Sends a check-up request and verifies the health statement. The caller decides what a wrong nonce (`isFresh`) means. */
-export async function requestHealth(
+/** Signs a check-up request for one guardian, so that it cannot be replayed, and sends it. */
+export function sendCheckUp(
   context: ClientContext,
-  { config, membership }: JoinedFederation,
+  federation: JoinedFederation,
   owner: DeviceOwnerKey,
   guardian: GuardianApi,
   options: RequestOptions,
-  {
-    missing,
-    policiesOf,
-    ...more
-  }: Pick<Body<'check-up-request'>, 'push'> & {
-    readonly missing?: BackupId[];
-    readonly policiesOf?: PoliciesRequest;
-  } = {},
+  { missing, policiesOf, ...signed }: CheckUpExtras = {},
 ) {
-  const { request, nonce } = signCheckUp(context, config, owner, guardian.index, more, policiesOf?.kem);
+  const { config } = federation;
   const withSuite2 = suiteOf(config) === 'wardkeep-2';
-  const response = await guardian.checkUp(
-    { request, ...(withSuite2 && { withSuite2 }), ...(missing && { missing }), ...(policiesOf && { policiesOf }) },
-    options,
-  );
+  return sendDated(context, federation, { index: guardian.index, mayUseOwnTime: true }, async (issuedAt) => {
+    const nonce = requestNonce(policiesOf?.kem, context.rng);
+    const { text: request } = signStatement<'check-up-request'>(
+      {
+        type: 'check-up-request',
+        version: 1,
+        federationId: config.federationId,
+        epoch: config.epoch,
+        signer: { role: 'owner', key: owner.stored.key },
+        issuedAt,
+        guardianIndex: guardian.index,
+        nonce,
+        ...signed,
+      },
+      owner.key,
+    );
+    const response = await guardian.checkUp(
+      { request, ...(withSuite2 && { withSuite2 }), ...(missing && { missing }), ...(policiesOf && { policiesOf }) },
+      options,
+    );
+    return { response, nonce };
+  });
+}
+
+/** Sends a check-up request and verifies the health statement. The caller decides what a wrong nonce (`isFresh`) means. */
+export async function requestHealth(...request: Parameters<typeof sendCheckUp>) {
+  const [, { config, membership }, , guardian] = request;
+  const { response, nonce } = await sendCheckUp(...request);
   const expected = { index: guardian.index, configId: config.id };
   const { body } = verifyGuardianStatement(response.health, 'health', membership, expected);
   return { response, body, isFresh: body.nonce === nonce };

@@ -102,6 +102,8 @@ export interface CheckUpResult {
   readonly isHeard: boolean;
   /** Milliseconds by which the device's clock is ahead, if guardians rejected the request for it; otherwise null. */
   readonly clockAheadMs: number | null;
+  /** Milliseconds by which the device's clock is ahead, if the client has corrected for it. Reported times are the guardians'. */
+  readonly clockCorrectedMs?: number;
   readonly outcomes: readonly GuardianOutcome[];
   /** Null if the guardians have not changed. */
   readonly moved: EpochTransition | null;

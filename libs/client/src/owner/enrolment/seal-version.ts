@@ -27,6 +27,7 @@ import {
   suiteOf,
   type Suite,
 } from '@wardkeep/protocol/internal';
+import { federationTime } from '../../internal/clock-correction.js';
 import {
   changeState,
   withProgress,
@@ -143,7 +144,7 @@ export async function sealVersion(
   const origin = numbers.origin ?? newOrigin(owner.stored.key, context.rng);
   const backupId = backupIdOf(origin);
   const paths = pathsOf(version);
-  const now = context.clock.now();
+  const now = federationTime(context, federation);
   const signed = [numbers.replacedPolicy ?? [], state.backups.map(({ policy }) => policy)].flat();
   const { inheritance } = paths;
   // Checked before storing: guardians would reject the policy, leaving an enrolment that can only be dropped.
@@ -193,7 +194,7 @@ export async function sealVersion(
     receipts: [],
     ...(vaultShares.length === 0 ? {} : { vaultShares: [...vaultShares] }),
     commit: null,
-    startedAt: now,
+    startedAt: context.clock.now(),
   };
   return { entry, origin, owner };
 }

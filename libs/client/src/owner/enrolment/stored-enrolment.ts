@@ -10,6 +10,9 @@ import {
   type Receipt,
   type StatementId,
 } from '@wardkeep/protocol/internal';
+import { median } from '../../internal/agree.js';
+import { askTime } from '../../internal/ask-time.js';
+import { federationTime, TOLERANCE_MS } from '../../internal/clock-correction.js';
 import {
   changeState,
   InputError,
@@ -59,7 +62,10 @@ export async function saveCommit(
   const state = await readState(context);
   requireNewestPolicy(state, stored);
   const owner = getOwnerKey(state, stored);
-  const common = { config, ownerKey: owner.key, issuedAt: context.clock.now() };
+  // Recent receipts confirm the clock. A commit that is dated ahead could not be deleted until then.
+  const now = federationTime(context, federation);
+  const isConfirmed = Math.abs(now - median(receipts.map(({ body }) => body.issuedAt))) <= TOLERANCE_MS;
+  const common = { config, ownerKey: owner.key, issuedAt: isConfirmed ? now : await askTime(context, federation) };
   const parcels = new Map(stored.parcels.map(({ index, parcel }) => [index, parcel]));
   const signed = await inSteps(() => signCommit(version, receipts, parcels, common));
   const entry = { ...withReceipts(stored, receipts), commit: signed.text as string };
@@ -102,7 +108,7 @@ export async function discardPending(
  * @param endsAt - set if this device has deleted the backup since guardians committed this version
  */
 export async function saveBackup(context: ClientContext, entry: StoredEnrolment, endsAt?: number): Promise<void> {
-  const committedAt = context.clock.now();
+  const committedAt = federationTime(context, entry);
   const { parcels, policyParcels, payload, commit, startedAt, isWaiting, ...version } = entry;
   const backup = { ...version, committedAt, ...(endsAt !== undefined && { endsAt }) };
   await changeState(context, (state) => ({

@@ -17,6 +17,7 @@ import { isUnopenedWill } from '../unopened-will.js';
 import { beneficiariesOf, beneficiaryEffects, type BeneficiaryEffects } from './beneficiary-effects.js';
 import { fetchItem, fetchOtherItems } from './left-items.js';
 import { isSamePerson } from './same-person.js';
+import { federationTime } from '../../internal/clock-correction.js';
 
 /** Input to {@link previewBeneficiaryChange}. */
 export interface BeneficiaryChange {
@@ -60,7 +61,7 @@ export async function previewBeneficiaryChange(
   if (inheritance === undefined) throw invalid('this backup is left to nobody: renew it, and leave it to someone');
   if (item.policy.plan === null && inheritance.executors.length > 0)
     throw invalid('this device cannot read who the beneficiaries are: set a whole new policy');
-  const now = context.clock.now();
+  const now = federationTime(context, stored);
   const present = beneficiariesOf(item.policy);
   if (!remove.every((person) => present.some((each) => isSamePerson(each, person, now))))
     throw invalid('the person to remove is not a beneficiary of this backup');

@@ -78,7 +78,7 @@ describe('a change of beneficiaries', () => {
         heirsTermsOn('inheritance', policies, { membership, unlock: 'phrase' }, at)!.named.map(
           ({ digest }) => change.plan.executors.find((each) => each.digest === digest)?.identity.givenNames,
         );
-      const from = effects.addedFrom ?? device.clock.now();
+      const from = effects.addedFrom ?? policies[1]!.body.issuedAt;
       expect(effects.addedFrom !== null).toBe(waits);
       expect(countedAt(from - DAY)).toEqual(atOnce);
       expect(countedAt(from + DAY)).toEqual([...new Set([...atOnce, ...add])]);
