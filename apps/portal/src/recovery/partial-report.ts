@@ -3,7 +3,7 @@ import type { ClaimStatusReport, ClaimSummary } from '@wardkeep/client/internal'
 import { isClosedStatus } from '@wardkeep/protocol/internal';
 
 export type PolledReport = Pick<ClaimSummary, 'status' | 'approvalsNeeded' | 'decisions' | 'guardians' | 'heirs'> &
-  Partial<Pick<ClaimStatusReport, 'backups' | 'wills' | 'unavailable' | 'isFinished'>>;
+  Partial<Pick<ClaimStatusReport, 'backups' | 'wills' | 'unavailable'>>;
 
 const responders = ({ guardians }: PolledReport): number[] =>
   guardians.filter(({ outcome }) => outcome === 'ok').map(({ index }) => index);
@@ -17,7 +17,7 @@ function factsOf({ backups = [], wills = [], unavailable = [], heirs }: PolledRe
 
 /** Whether `latest` says less than `shown` because a guardian has fallen silent. The end of a claim always counts. */
 export function isPartialReport(shown: PolledReport, latest: PolledReport): boolean {
-  if (isClosedStatus(latest.status) || latest.isFinished === true) return false;
+  if (isClosedStatus(latest.status)) return false;
   const [before, now] = [responders(shown), responders(latest)];
   if (!latest.guardians.some(({ index }) => before.includes(index) && !now.includes(index))) return false;
   const facts = factsOf(latest);

@@ -11,6 +11,7 @@ import { OfferList } from './conditions-choice.js';
 import { ChooseConditions, ConfirmConditions } from './confirm-conditions.js';
 import { NextGuess } from './guess-form.js';
 import type { Opened, OpenedBackup } from './open-backups.js';
+import { isPartialReport, PartialReportError } from './partial-report.js';
 import { RestoreList } from './restore-list.js';
 import { SecretCard, useWipeOnUnmount } from './secret-card.js';
 import { ShiftedSeedNotice } from './shifted-seed-notice.js';
@@ -110,7 +111,11 @@ export function RecoveredPage(props: {
     if (isKept) finish(backups);
   }, [isKept, backups, finish]);
   const { mutate: refresh, error: refreshError } = useMutation({
-    mutationFn: () => portalClient().claimStatus(claimId),
+    mutationFn: async () => {
+      const latest = await portalClient().claimStatus(claimId);
+      if (report !== null && isPartialReport(report, latest)) throw new PartialReportError();
+      return latest;
+    },
     onSuccess: (latest) => setOpened((before) => ({ ...before, report: latest })),
     networkMode: 'always',
     gcTime: 0,
@@ -151,7 +156,9 @@ export function RecoveredPage(props: {
       {errorCode(stoppedBy) === 'WRONG_MEMORABLE' ? (
         <Text size="sm">{t('restoring.otherText')}</Text>
       ) : (
-        <ErrorNotice error={stoppedBy ?? refreshError} />
+        <ErrorNotice error={stoppedBy ?? refreshError}>
+          {report === null ? <Button onClick={() => refresh()}>{t('shell.tryAgain')}</Button> : undefined}
+        </ErrorNotice>
       )}
       {report === null ? null : (
         <NextGuess
