@@ -49,10 +49,16 @@ async function photographScreens(folder: string, isWanted: (file: string) => boo
   }
 }
 
-/** An inheritance and a reshare are photographed by the tests that walk through them. Returns the exit code. */
+/** An inheritance, a reshare and the playground are photographed by the tests that walk through them. Returns the exit code. */
 function photographJourneys(folder: string): Promise<number> {
   const env = { ...process.env, WARDKEEP_STATES_FOLDER: folder, WARDKEEP_STATES_TOP: '1' };
-  const test = [join(ROOT, 'scripts/test/main.mjs'), 'browser', '/heirs.browser', '/reshare.browser'];
+  const test = [
+    join(ROOT, 'scripts/test/main.mjs'),
+    'browser',
+    '/heirs.browser',
+    '/reshare.browser',
+    '/playground.browser',
+  ];
   return run(process.execPath, test, { env });
 }
 

@@ -1,11 +1,10 @@
 import { qrLines } from '@wardkeep/cli/dist/terminal/qr.js';
 import { table } from '@wardkeep/cli/dist/terminal/table.js';
-import { loginResponse } from '@wardkeep/protocol/internal';
-import { randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { DevFederation } from './dev-federation.js';
 import type { DevNode } from './dev-node.js';
+import { addOperator } from './dev-operator.js';
 import { FEDERATION_USAGE, parseFederationOptions, type FederationOptions } from './federation-options.js';
 import { MailSink } from './mail-sink.js';
 import { makeScratch } from './scratch-folder.js';
@@ -16,27 +15,6 @@ interface Login {
   readonly node: DevNode;
   /** Null for an existing node, whose password was printed when it was created. */
   readonly password: string | null;
-}
-
-async function addOperator(node: DevNode): Promise<string> {
-  const password = randomBytes(12).toString('base64url');
-  const body = { name: OPERATOR, role: 'admin', password } as const;
-  await node.console.send('createOperator', { body });
-  await setOperatorMail(node, password);
-  return password;
-}
-
-/** Only operators themselves can set their address, so this signs in. */
-async function setOperatorMail(node: DevNode, password: string): Promise<void> {
-  const call = async (method: string, path: string, body: object, token?: string): Promise<Response> => {
-    const headers = { 'content-type': 'application/json', ...(token && { authorization: `Bearer ${token}` }) };
-    const response = await fetch(`${node.adminUrl}/admin/v1/${path}`, { method, headers, body: JSON.stringify(body) });
-    if (!response.ok) throw new Error(`${path} on ${node.plan.name} responded with status ${String(response.status)}`);
-    return response;
-  };
-  const { token } = loginResponse.parse(await (await call('POST', 'login', { name: OPERATOR, password })).json());
-  await call('PUT', 'me/mail', { address: `${OPERATOR}@${node.mailDomain}` }, token);
-  await call('POST', 'logout', {}, token);
 }
 
 function show(federation: DevFederation, logins: readonly Login[], invite: string | null): void {
@@ -88,7 +66,8 @@ async function run(options: FederationOptions): Promise<void> {
   const sink = await MailSink.start((text) => (options.json ? process.stderr : process.stdout).write(text));
   for (const node of federation.nodes) await sink.serve(node);
   const logins: Login[] = [];
-  for (const node of federation.nodes) logins.push({ node, password: isNew ? await addOperator(node) : null });
+  for (const node of federation.nodes)
+    logins.push({ node, password: isNew ? await addOperator(node, OPERATOR) : null });
   if (options.isSealed && !(await federation.isSealed())) await federation.found(say);
   const isSealed = await federation.isSealed();
   if (isSealed) await federation.untilReady(federation.nodes);

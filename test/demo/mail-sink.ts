@@ -7,6 +7,8 @@ import { formatMail, readMail } from './printed-mail.js';
 /** Every guardian warns an owner, so copies that arrive within this time get one line each. */
 const REPEAT_MS = 60_000;
 
+type KeepMail = (mail: Parameters<typeof formatMail>[0]) => void;
+
 /** An SMTP server on loopback that prints mail and delivers none. */
 export class MailSink {
   readonly #printedAt = new Map<string, number>();
@@ -24,13 +26,15 @@ export class MailSink {
   private constructor(
     private readonly port: number,
     private readonly print: (text: string) => void,
+    private readonly keep?: KeepMail,
   ) {
     // A node that stops in the middle of a session resets its connection.
     this.#server.on('error', (error) => print(`mail sink: ${error.message}\n`));
   }
 
-  static async start(print: (text: string) => void): Promise<MailSink> {
-    const sink = new MailSink(await findFreePort(), print);
+  /** @param keep - gets each mail, which is then not printed */
+  static async start(print: (text: string) => void, keep?: KeepMail): Promise<MailSink> {
+    const sink = new MailSink(await findFreePort(), print, keep);
     await new Promise<void>((resolve) => sink.#server.listen(sink.port, '127.0.0.1', resolve));
     return sink;
   }
@@ -50,6 +54,10 @@ export class MailSink {
 
   #show(from: string, to: string, raw: Buffer): null {
     const mail = readMail(raw);
+    if (this.keep !== undefined) {
+      this.keep({ ...mail, from, to });
+      return null;
+    }
     // Each guardian's operator has another domain, but a confirmation code or another person makes it a new mail.
     const key = `${to.replace(/@.*\.invalid$/, '')}\n${mail.subject}`;
     const isRepeat = performance.now() - (this.#printedAt.get(key) ?? -Infinity) < REPEAT_MS;

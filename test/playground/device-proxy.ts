@@ -1,0 +1,57 @@
+/**
+ * Shows a node's web app on an origin of its own, so that each person has separate keys. Nodes forbid frames. This copy
+ * of their page allows the playground's, and loads the scripts that skip time and fill in fields.
+ */
+import { randomUUID } from 'node:crypto';
+import { once } from 'node:events';
+import { request as send, type IncomingMessage } from 'node:http';
+import { text } from 'node:stream/consumers';
+import { pipeline } from 'node:stream/promises';
+import { reply, type Handler } from './loopback-server.js';
+import type { ShiftedClock } from './shifted-clock.js';
+import type { DeviceSetup } from './views.js';
+
+interface Device {
+  /** The node's listener that serves the app. */
+  readonly target: string;
+  readonly playground: string;
+  readonly setup: DeviceSetup;
+  readonly scripts: { readonly start: string; readonly device: string };
+  readonly clock: ShiftedClock;
+}
+
+const RUN = randomUUID();
+const START_PAGE = '<!doctype html><title>Starting</title><script type="module" src="start.js"></script>';
+
+export function deviceProxy({ target, playground, setup, scripts, clock }: Device): Handler {
+  const shiftTime = (): string => `{ const now = Date.now; Date.now = () => now() + ${clock.skippedMs}; }\n`;
+  return async (request, response) => {
+    const { url: path = '/', method } = request;
+    if (path === '/playground/start') return reply(response, 'text/html', START_PAGE);
+    if (path === '/playground/start.js') return reply(response, 'text/javascript', scripts.start);
+    if (path === '/playground/device.js') return reply(response, 'text/javascript', shiftTime() + scripts.device);
+    if (path === '/playground/setup')
+      return reply(response, 'application/json', JSON.stringify({ ...setup, run: RUN }));
+
+    const own = {
+      host: new URL(target).host,
+      'accept-encoding': 'identity',
+      ...(method !== 'GET' && { origin: target }),
+    };
+    const forwarded = send(target, { path, method, headers: { ...request.headers, ...own }, agent: false });
+    const [answer] = (await once(request.pipe(forwarded), 'response')) as [IncomingMessage];
+    const { statusCode = 502, headers } = answer;
+    delete headers['x-frame-options'];
+    const policy = String(headers['content-security-policy'] ?? '')
+      .replace("frame-ancestors 'none'", `frame-ancestors ${playground}`)
+      .replace("connect-src 'self'", `connect-src 'self' ${target}`);
+    response.setHeader('content-security-policy', policy);
+    if (statusCode === 200 && path === '/') {
+      const page = (await text(answer)).replace('<script', '<script src="/playground/device.js"></script><script');
+      return reply(response, 'text/html', page);
+    }
+    if (statusCode === 200 && request.headers['sec-fetch-dest'] === 'worker')
+      return reply(response, 'text/javascript', shiftTime() + (await text(answer)));
+    return pipeline(answer, response.writeHead(statusCode, { ...headers, 'content-security-policy': policy }));
+  };
+}

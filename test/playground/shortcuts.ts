@@ -1,0 +1,112 @@
+/** The playground's buttons. Each does through the nodes' consoles what operators could, and returns a sentence about it. */
+import { progressOfCase, type CaseView } from '@wardkeep/protocol/internal';
+import { until, type DevFederation } from '../demo/dev-federation.js';
+import type { DevNode } from '../demo/dev-node.js';
+import { ignoreCodes } from '../e2e/harness/wait.js';
+import type { ShiftedClock } from './shifted-clock.js';
+
+/** Guardians begin a wait at slightly different times. */
+const MARGIN_MS = 10 * 60_000;
+
+const namesOf = (nodes: readonly DevNode[]): string =>
+  new Intl.ListFormat('en-GB').format(nodes.map(({ plan }) => plan.name));
+const liveCases = async ({ console }: DevNode) => (await console.send('cases', { query: { status: 'live' } })).cases;
+
+function untilCase(node: DevNode, claimId: string, isReady: (found: CaseView) => boolean): Promise<CaseView> {
+  return until(`${node.plan.name} to catch up with the claim`, async () => {
+    const found = await node.console.send('case', { params: { claimId } }).catch(ignoreCodes('CLAIM_NOT_FOUND'));
+    return found !== undefined && isReady(found) ? found : null;
+  });
+}
+
+/** These guardians believe whatever the claimant has typed. */
+function asTyped(identity: CaseView['identity']) {
+  if (identity === null) throw new Error('the guardians cannot read a name in this claim');
+  return { surname: identity.surname, givenNames: identity.givenNames, dateOfBirth: identity.dateOfBirth };
+}
+
+async function approve(node: DevNode, claimId: string, now: number): Promise<void> {
+  const { heirs, identity, ownDecision } = await untilCase(node, claimId, () => true);
+  if (ownDecision !== null) return;
+  const date = new Date(now).toISOString().slice(0, 10);
+  const death = heirs && {
+    names: heirs.names.map((each) => asTyped(each.identity)),
+    date,
+    check: 'register' as const,
+    independent: true as const,
+  };
+  await node.console.send('vote', {
+    params: { claimId },
+    body: {
+      decision: 'approve',
+      identity: asTyped(heirs === null ? identity : heirs.claimant),
+      method: 'in-person',
+      documents: ['passport'],
+      ...(death && { death }),
+    },
+  });
+}
+
+/** Confirms that the claimants are the people whom the deceased has named. */
+async function matchHeirs(node: DevNode, { claimId, heirs, backups }: CaseView): Promise<void> {
+  if (heirs === null || heirs.matches.some(({ name }) => name === node.plan.name)) return;
+  const matched = backups.flatMap(({ backupId, heirs: terms }) => {
+    const named = terms?.named ?? [];
+    const persons = named.flatMap(({ sameAs, digest }) =>
+      sameAs === null ? [] : { personId: sameAs, executorDigest: digest },
+    );
+    return persons.length === 0 ? [] : [[backupId, { backupId, persons }] as const];
+  });
+  if (matched.length === 0) return;
+  const seen = (['death', 'identity'] as const).map((kind) => ({ kind, digest: null }));
+  await node.console.send('match', { params: { claimId }, body: { seen, backups: [...new Map(matched).values()] } });
+}
+
+/** The visitor plays the first guardian, and these buttons play the others. */
+export function shortcuts(federation: DevFederation, clock: ShiftedClock): Record<string, () => Promise<string>> {
+  const { first } = federation;
+  const others = (isUp: boolean): DevNode[] => federation.nodes.filter((node) => node !== first && node.isUp === isUp);
+  return {
+    async approve() {
+      const cases = (await liveCases(first)).filter(({ status }) => status !== 'vetoed' && status !== 'released');
+      const voters = others(true);
+      if (cases.length === 0) return 'There is no claim to approve. Start one on the new phone, or as the heir.';
+      if (voters.length === 0) return 'The other guardians are switched off.';
+      let missing = 0;
+      for (const { claimId, ownDecision, approvalsNeeded } of cases) {
+        await Promise.all(voters.map((node) => approve(node, claimId, clock.now())));
+        const expected = voters.length + Number(ownDecision === 'approve');
+        const { approvals } = await untilCase(first, claimId, (found) => found.approvals >= expected);
+        missing = Math.max(missing, approvalsNeeded - approvals);
+        if (approvals < approvalsNeeded) continue;
+        const isSearched = (found: CaseView): boolean =>
+          found.approvedAt !== null && found.identityStatus !== 'pending';
+        for (const node of voters) await matchHeirs(node, await untilCase(node, claimId, isSearched));
+      }
+      const rest =
+        missing === 0
+          ? ''
+          : ` That is ${missing} too few: approve as ${first.plan.name}, or switch a guardian on. Then press this again.`;
+      return `${namesOf(voters)} approved.${rest}`;
+    },
+    async skip() {
+      const cases = (await Promise.all([first, ...others(true)].map(liveCases))).flat();
+      const end = Math.max(...cases.map((each) => progressOfCase(each).waitEndsAt ?? 0));
+      if (end <= clock.now()) return 'No claim is waiting. A wait begins once enough guardians have approved.';
+      const days = Math.ceil((end - clock.now()) / 86_400_000);
+      clock.skipTo(end + MARGIN_MS);
+      return `${days === 1 ? 'A day has' : `${days} days have`} passed.`;
+    },
+    async off() {
+      const node = others(true).at(-1);
+      if (node === undefined) return 'The other guardians are switched off already.';
+      await node.stop();
+      return `${node.plan.name} is switched off. Three guardians are needed.`;
+    },
+    async on() {
+      await Promise.all(others(false).map((node) => node.start()));
+      await federation.untilReady(federation.nodes);
+      return 'All guardians are on.';
+    },
+  };
+}
