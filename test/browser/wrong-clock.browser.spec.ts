@@ -1,17 +1,9 @@
 // @tier full
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser } from 'playwright-core';
-import { enrolPerson, newIdentity } from '../e2e/claims/index.js';
+import { approveOn, claimAs, enrolPerson, untilApproved } from '../e2e/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
-import {
-  BrowserTime,
-  launchChromium,
-  openClaim,
-  Person,
-  Reviewer,
-  importDeviceState,
-  typeIdentity,
-} from './harness/index.js';
+import { BrowserTime, launchChromium, openClaim, Person, hold, importDeviceState, goToPath } from './harness/index.js';
 
 const DAY = 86_400_000;
 
@@ -22,7 +14,7 @@ describe('when the clock of a phone is a day behind', () => {
   beforeAll(async () => {
     [browser, federation] = await Promise.all([
       launchChromium(),
-      RunningFederation.found({ inProcess: true, guardians: 3 }),
+      RunningFederation.found({ inProcess: true, guardians: 3, policies: { recoveryDelaySeconds: 3600 } }),
     ]);
     time = new BrowserTime(federation);
   });
@@ -31,36 +23,30 @@ describe('when the clock of a phone is a day behind', () => {
     await federation?.close();
   }, 30_000);
 
-  it('warns the owner of the wrong clock, and that the check for claims failed', async () => {
-    const reviewer = new Reviewer();
-    const owner = await Person.with(browser);
-    const page = await importDeviceState(owner, federation.at(1).url, (await enrolPerson(federation)).device);
+  it('shows the owner a false claim with the time that is really left, and stops it', async () => {
+    const { device, identity } = await enrolPerson(federation);
     await time.pass(DAY);
-    await page.reload();
-    await page.getByRole('link', { name: /^Could not check for claims/ }).click();
-    const notice = page.getByRole('alert', { name: "This device's clock is wrong" });
-    await expect(notice).toBeVisible();
-    expect(await notice.innerText()).toMatch(/they refused the check for claims/);
-    expect(await page.getByText('confirmed that they hold their part').count()).toBe(0);
-    await reviewer.look(page, 'wrong-clock');
-    expect([...reviewer.faults, ...owner.pageErrors, ...owner.externalRequests]).toEqual([]);
+    await untilApproved(federation, await claimAs(federation, identity, { approvedBy: [1, 2] }), [1, 2, 3], 2);
+    const owner = await Person.with(browser);
+    const page = await importDeviceState(owner, federation.at(1).url, device);
+    await goToPath(page, '/backups');
+    expect(await page.getByRole('timer').innerText()).toMatch(/^0[01]:/);
+    await hold(page, 'Stop this claim');
+    await expect(page.getByText('Claim stopped')).toBeVisible();
+    expect([...owner.pageErrors, ...owner.externalRequests]).toEqual([]);
   });
 
-  it('warns a claimant, both on an open claim and when opening one', async () => {
+  it('lets a claimant open a claim, counts down her real wait, and opens the backup', async () => {
+    const { identity, memorable } = await enrolPerson(federation);
     const claimant = await Person.with(browser);
-    await time.follow(claimant);
     const page = await claimant.open(federation.at(1).url);
-    await openClaim(page, federation.at(1).url, newIdentity());
-    await expect(page.getByText('0 of 2 approvals')).toBeVisible();
+    const claimId = await openClaim(page, federation.at(1).url, identity);
+    await approveOn(federation.nodes, { claimId }, identity);
+    expect(await page.getByRole('timer').innerText()).toMatch(/^0[01]:/);
     await time.pass(DAY);
-    const notice = page.getByRole('alert', { name: "This device's clock is wrong" });
-    await expect(notice).toBeVisible();
-    expect(await page.getByText('cannot be reached').count()).toBe(0);
-    await page.goto(`${federation.at(1).url}/#/recover`);
-    await page.getByRole('button', { name: 'Valley mint' }).click();
-    await typeIdentity(page, newIdentity());
-    await page.getByRole('button', { name: 'Start recovery' }).click();
-    await expect(notice).toBeVisible();
+    await page.getByLabel('Memorable information', { exact: true }).fill(memorable);
+    await page.getByRole('button', { name: 'Open backup' }).click();
+    await expect(page.getByRole('button', { name: 'I have saved everything' })).toBeVisible();
     expect([...claimant.pageErrors, ...claimant.externalRequests]).toEqual([]);
   });
 });

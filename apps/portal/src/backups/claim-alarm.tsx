@@ -13,12 +13,13 @@ import { TooFewNotice } from './too-few-notice.js';
 interface ClaimAlarmProps {
   readonly claim: LiveClaim;
   readonly federation: FederationView;
+  readonly clockAheadMs: number | undefined;
   /** Told whether the guardians have blocked this device, so that its veto had no effect. */
   readonly onVeto: (isVoid: boolean) => void;
 }
 
 /** Warns the owner of a recovery or inheritance claim, and offers a veto. */
-export function ClaimAlarm({ claim, federation, onVeto }: ClaimAlarmProps): React.JSX.Element {
+export function ClaimAlarm({ claim, federation, clockAheadMs, onVeto }: ClaimAlarmProps): React.JSX.Element {
   const { t } = useTranslation('later');
   const format = useFormat();
   const task = useTask();
@@ -73,7 +74,7 @@ export function ClaimAlarm({ claim, federation, onVeto }: ClaimAlarmProps): Reac
         {releasableAt === null ? null : (
           <div>
             <Text size="sm">{t('alarm.releasable')}</Text>
-            <Countdown to={releasableAt} over={t('alarm.releasableNow')} />
+            <Countdown to={releasableAt} clockAheadMs={clockAheadMs} over={t('alarm.releasableNow')} />
           </div>
         )}
         {isOwn ? (

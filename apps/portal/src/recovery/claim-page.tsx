@@ -28,7 +28,7 @@ import { RestoreList } from './restore-list.js';
 import { ReplacedNotice } from './replaced-notice.js';
 import { StaleStatusNotice } from './stale-status-notice.js';
 import { opensWithNewClaim, UnavailableNotice } from './unavailable-notice.js';
-import { useClaimStatus } from './use-claim-status.js';
+import { useClaimStatus, reportedAt } from './use-claim-status.js';
 import { VoteList, VoteProgress } from './vote-progress.js';
 
 /** Final stages. */
@@ -141,7 +141,7 @@ export default function ClaimPage(): React.JSX.Element {
   const stage =
     report === undefined
       ? lastKnownStage(claim.status)
-      : claimStage(report, status.dataUpdatedAt, federation.size.approvalThreshold);
+      : claimStage(report, reportedAt(status), federation.size.approvalThreshold);
   const endsAt = report === undefined ? null : waitEndsAt(report);
   const { wills = [], progress } = report ?? {};
   const unavailable = progress?.unavailable ?? report?.unavailable;
@@ -166,7 +166,7 @@ export default function ClaimPage(): React.JSX.Element {
             {endsAt === null ? (
               <Text>{t('claim.delayUnknown')}</Text>
             ) : (
-              <Countdown to={endsAt} over={t('claim.delayOver')} size="2rem" />
+              <Countdown to={endsAt} clockAheadMs={report?.clockCorrectedMs} over={t('claim.delayOver')} size="2rem" />
             )}
             <Hint>{t('claim.delayWhy')}</Hint>
           </Stack>

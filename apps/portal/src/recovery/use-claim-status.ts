@@ -27,6 +27,13 @@ export function usePolledReport<Report extends PolledReport>(
   });
 }
 
+/** When a report arrived, in the guardians' time, as its own times are. */
+export const reportedAt = ({
+  data,
+  dataUpdatedAt,
+}: UseQueryResult<Pick<ClaimStatusReport, 'clockCorrectedMs'>>): number =>
+  dataUpdatedAt - (data?.clockCorrectedMs ?? 0);
+
 /** Polls a claim's status while `isAsked` is true. */
 export function useClaimStatus(
   claimId: string,

@@ -7,7 +7,7 @@ import {
   type ClaimKind,
   type PathHeader,
 } from '@wardkeep/protocol/internal';
-import { clockCorrection, federationTime } from '../internal/clock-correction.js';
+import { reportedCorrection, federationTime } from '../internal/clock-correction.js';
 import { acrossEpochs } from '../internal/across-epochs.js';
 import {
   openFederation,
@@ -65,8 +65,6 @@ export interface ClaimStatusReport extends ClaimSummary {
   readonly sent: SentDetails | null;
   /** Time at which the delay ends on enough nodes, in milliseconds since 1970; null before the quorum certificate. */
   readonly delayEndsAt: number | null;
-  /** Milliseconds by which the device's clock is ahead of the times in this report, if it is wrong. */
-  readonly clockCorrectedMs?: number;
   readonly backups: readonly ClaimedBackupStatus[];
   /** What a recovery has restored and what is left. Absent for heirs, and while nothing is listed or restored. */
   readonly items?: readonly RestoreItem[];
@@ -109,10 +107,9 @@ export async function claimStatus(context: ClientContext, claimId?: string): Pro
   );
   rememberListed(context, claim.claimId, queried.backups);
   const { wills } = await settleWills(context, current, queried.responses);
-  const clockCorrectedMs = clockCorrection(context, known);
   const report = {
     ...buildStatusReport(current, queried),
-    ...(clockCorrectedMs !== 0 && { clockCorrectedMs }),
+    ...reportedCorrection(context, known),
     ...(wills.length > 0 && { wills }),
   };
   const { status } = report;

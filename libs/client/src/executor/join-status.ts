@@ -13,6 +13,7 @@ import {
 import { summarizeClaim, type ClaimSummary } from '../claimant/claim/claim-summary.js';
 import { queryClaim } from '../claimant/claim/query-claim.js';
 import { acrossEpochs } from '../internal/across-epochs.js';
+import { reportedCorrection } from '../internal/clock-correction.js';
 
 /** Result of {@link joinStatus}. A joined heir sees the progress but receives no secrets. */
 export interface JoinStatusReport extends ClaimSummary {
@@ -46,5 +47,9 @@ export async function joinStatus(context: ClientContext, claimId?: string): Prom
   const { asking, queried } = await acrossEpochs(context, federation, ask, ({ queried: { outcomes } }) =>
     hasEpochMismatch(outcomes),
   );
-  return { ...summarizeClaim(asking, queried), words: verificationWords(parseEnvelopeOf(stored.join, 'join').id) };
+  return {
+    ...summarizeClaim(asking, queried),
+    ...reportedCorrection(context, federation),
+    words: verificationWords(parseEnvelopeOf(stored.join, 'join').id),
+  };
 }

@@ -27,6 +27,12 @@ export function clockCorrection({ clock, store }: Device, { federationId }: OfFe
   return known?.clock === clock ? known.aheadMs : 0;
 }
 
+/** The member of a result that tells an app of the correction. */
+export function reportedCorrection(device: Device, federation: OfFederation): { readonly clockCorrectedMs?: number } {
+  const clockCorrectedMs = clockCorrection(device, federation);
+  return clockCorrectedMs === 0 ? {} : { clockCorrectedMs };
+}
+
 /** Converts a time of the device's clock, by default the present, to the guardians' time. Makes no request. */
 export const federationTime = (device: Device, federation: OfFederation, at = device.clock.now()): number =>
   at - clockCorrection(device, federation);

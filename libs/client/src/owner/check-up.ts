@@ -9,7 +9,7 @@ import {
   type FederationId,
   type PathHeader,
 } from '@wardkeep/protocol/internal';
-import { clockCorrection, federationTime } from '../internal/clock-correction.js';
+import { reportedCorrection, federationTime } from '../internal/clock-correction.js';
 import { eraseLeftoverBlinds } from '../claimant/claim/erased-secrets.js';
 import { confirmTakeOvers } from '../claimant/recovery/confirm-take-overs.js';
 import { resumeWills } from '../claimant/wills/resume-wills.js';
@@ -100,7 +100,6 @@ export async function checkUp(context: ClientContext, federationId?: FederationI
   // If enough guardians responded, a clock complaint from another one is ignored.
   const clockAheadMs =
     one === undefined || isHeard ? null : await findClockSkew(context, one.federation.guardians, outcomes);
-  const clockCorrectedMs = clockCorrection(context, known);
   return {
     backups: healths.map(({ health }) => health),
     claims,
@@ -108,7 +107,7 @@ export async function checkUp(context: ClientContext, federationId?: FederationI
     deaths: perOwnerKey.flatMap(({ outcomes: each }) => deathReports(responsesIn(each))),
     isHeard,
     clockAheadMs,
-    ...(clockCorrectedMs !== 0 && { clockCorrectedMs }),
+    ...reportedCorrection(context, known),
     outcomes: summarizeOutcomes(outcomes),
     moved: findEpochTransition(healths),
     attended: one === undefined ? null : findAttendedRestores(one.federation.membership, healths.flatMap(pathsOf)),

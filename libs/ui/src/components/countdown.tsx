@@ -9,15 +9,17 @@ interface CountdownProps {
   readonly to: number;
   /** Text shown once the time has passed. */
   readonly over: string;
+  /** Milliseconds by which this device's clock is known to be ahead. */
+  readonly clockAheadMs?: number | undefined;
   readonly size?: string;
 }
 
 const two = (value: number): string => String(value).padStart(2, '0');
 
-export function Countdown({ to, over, size = 'xl' }: CountdownProps): React.JSX.Element {
+export function Countdown({ to, over, clockAheadMs = 0, size = 'xl' }: CountdownProps): React.JSX.Element {
   const { t } = useTranslation('ui');
   const format = useFormat();
-  const seconds = Math.ceil((to - useNow()) / 1000);
+  const seconds = Math.ceil((to + clockAheadMs - useNow()) / 1000);
   if (seconds <= 0) return <Text fw={600}>{over}</Text>;
   const days = Math.floor(seconds / 86_400);
   const clock = [Math.floor(seconds / 3600) % 24, Math.floor(seconds / 60) % 60, seconds % 60].map(two).join(':');

@@ -30,7 +30,13 @@ export function Alarms(props: {
   return (
     <>
       {liveClaims(found?.claims ?? [], overview.claims, federation.size).map((claim) => (
-        <ClaimAlarm key={claim.claimId} claim={claim} federation={federation} onVeto={setVoidVeto} />
+        <ClaimAlarm
+          key={claim.claimId}
+          claim={claim}
+          federation={federation}
+          clockAheadMs={found?.clockCorrectedMs}
+          onVeto={setVoidVeto}
+        />
       ))}
       {isOverridden || hasVoidVeto ? <OverriddenNotice federation={federation} /> : null}
       {found?.otherReleases === undefined ? null : (

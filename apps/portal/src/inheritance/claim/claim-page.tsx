@@ -10,7 +10,7 @@ import { EndClaim } from '../../recovery/end-claim.js';
 import type { ChosenDocument, DocumentKind } from '../../recovery/evidence-field.js';
 import { ReplacedNotice } from '../../recovery/replaced-notice.js';
 import { StaleStatusNotice } from '../../recovery/stale-status-notice.js';
-import { useClaimStatus } from '../../recovery/use-claim-status.js';
+import { useClaimStatus, reportedAt } from '../../recovery/use-claim-status.js';
 import { opensWithNewClaim } from '../../recovery/unavailable-notice.js';
 import { Problem } from '../../shell/problem.js';
 import { Waiting } from '../../shell/waiting.js';
@@ -36,7 +36,7 @@ function ClaimOfHeirs(props: {
   const [documents, setDocuments] = useState<readonly ChosenDocument[]>([]);
   const opening = useOpening(claimId, refresh);
   const report = query.data;
-  const status = heirsStatus(report, query.dataUpdatedAt);
+  const status = heirsStatus(report, reportedAt(query));
   const { stage, items, isLive } = status;
   const form = <OpenForm items={items} opening={opening} federation={federation} />;
   if (opening.opened.length > 0 && report !== undefined) {
@@ -50,7 +50,7 @@ function ClaimOfHeirs(props: {
   const mayBeBlocked = report !== undefined && mayBeBlockedByRejection(report);
   const needsNewClaim =
     mayBeBlocked ||
-    items.some(({ claimAgainAt = Infinity }) => claimAgainAt <= query.dataUpdatedAt) ||
+    items.some(({ claimAgainAt = Infinity }) => claimAgainAt <= reportedAt(query)) ||
     opensWithNewClaim(report?.unavailable);
   const isComplete = (stage === 'waiting' || stage === 'open') && items.every((item) => item.isComplete);
   return (

@@ -6,7 +6,7 @@ import { Navigate, useNavigate, useParams } from 'react-router';
 import { portalClient } from '../../device/client.js';
 import { useOverview } from '../../device/use-overview.js';
 import { useTask } from '../../device/use-task.js';
-import { usePolledReport } from '../../recovery/use-claim-status.js';
+import { usePolledReport, reportedAt } from '../../recovery/use-claim-status.js';
 import { StaleStatusNotice } from '../../recovery/stale-status-notice.js';
 import { Problem } from '../../shell/problem.js';
 import { Waiting } from '../../shell/waiting.js';
@@ -33,7 +33,7 @@ export default function JoinedPage(): React.JSX.Element {
   return (
     <StatusPage
       hasJoined
-      status={heirsStatus(report, status.dataUpdatedAt)}
+      status={heirsStatus(report, reportedAt(status))}
       report={report}
       federation={federation}
       words={join.words}

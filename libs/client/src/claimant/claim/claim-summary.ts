@@ -67,6 +67,8 @@ export interface ClaimSummary {
   readonly joins: readonly JoinedHeir[];
   readonly guardians: readonly GuardianOutcome[];
   readonly culprits: ReturnType<typeof culpritsOf>;
+  /** Milliseconds by which the device's clock is ahead of the times in this report, if it is wrong. */
+  readonly clockCorrectedMs?: number;
 }
 
 /** @throws TooFewGuardiansError if there is no response; RefusedError if guardians agree on a rejection */
