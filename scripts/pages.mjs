@@ -30,6 +30,8 @@ function inputs(app) {
     `${app}/${SINGLE}/vite.config.js`,
     `${app}/${SINGLE}/index.html`,
     `${SHARED}/vite.js`,
+    `${SHARED}/vite-chunks.js`,
+    '.browserslistrc',
   ];
   return [...files, ...listFiles(ROOT, [...settings, `${app}/public`, 'package-lock.json'])];
 }

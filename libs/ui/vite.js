@@ -1,7 +1,9 @@
 import react from '@vitejs/plugin-react';
+import browserslist from 'browserslist';
 import { appendFileSync } from 'node:fs';
 import { isAbsolute, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { repeatablePageChunks, repeatableWorkerChunks } from './vite-chunks.js';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 
@@ -16,36 +18,74 @@ export const listModules = () => ({
   },
 });
 
-/** Rolldown warns about the time that plugins take whenever the machine is slow or busy. That says nothing about the sources. */
-export const checks = { bundlerTimings: false };
+/** Rolldown warns about the time that plugins take whenever the machine is slow or busy. That says nothing about the sources.
+ * And the groups below decide the chunks, not each dynamic import. */
+export const checks = { bundlerTimings: false, ineffectiveDynamicImport: false };
 
-/** What the first page needs anyway goes into one file, which compresses better than dozens. The admin app's long text loads beside it. */
-const groups = [
-  { name: 'text', tags: ['$initial'], test: /admin[\\/]src[\\/]messages[\\/].*\.json$/ },
-  { name: 'initial', tags: ['$initial'] },
-];
+/** The oldest version of each browser in `.browserslistrc`, whose list puts it last. */
+const oldest = Object.fromEntries(
+  browserslist(browserslist.findConfig(ROOT).defaults).map((browser) => browser.replace('_saf', '').split(/[ -]/)),
+);
+export const target = Object.entries(oldest).map(([name, version]) => name + version);
+
+const BROWSERS = `Chrome ${oldest.chrome}, Firefox ${oldest.firefox}, iOS ${oldest.ios}`;
+const ADVICE = `<div class="ward-advice">
+      <p>Wardkeep has not started. Load this page again, with JavaScript allowed. If that does not help, your browser may be too old: update it, or use another device. The oldest that work: ${BROWSERS}.</p>
+      <p lang="es">Wardkeep no se ha iniciado. Cargue esta página de nuevo, con JavaScript permitido. Si no sirve, puede que su navegador sea muy antiguo: actualícelo o use otro dispositivo. Los más antiguos que funcionan: ${BROWSERS}.</p>
+    </div>`;
+
+/** Gives a page the text that remains if its script never runs. */
+export const adviseWithoutScript = {
+  name: 'advise-without-script',
+  transformIndexHtml: (page) => page.replace('<div id="root">', `$&${ADVICE}`),
+};
+
+const WORD_LISTS = /bip39[\\/]wordlists[\\/](?!english)|(slip39|monero)-words\.js$/;
+
+/**
+ * A few large chunks, because each request costs a round trip. A module goes to the first group that matches it or one of its
+ * importers. `src/loading/chunk-loader.ts` says what `optional-` means.
+ */
+const chunking = (groups) => ({
+  codeSplitting: {
+    groups: [
+      { name: 'initial', tags: ['$initial'] },
+      { name: 'optional-words', test: WORD_LISTS },
+      ...groups,
+      { name: 'text-en', test: /[\\/.]en\.json$/ },
+      { name: 'text-es', test: /[\\/.]es\.json$/ },
+      { name: 'rest' },
+    ].map((group, at, all) => ({ ...group, priority: all.length - at })),
+  },
+});
 
 /**
  * Vite settings of both apps: a folder that works from any place, with the same bytes for the same sources.
- * @param {{ port: number, proxy?: Record<string, string> }} options port of the development server, and what it hands on
+ * @param {{ port: number, proxy?: Record<string, string>, groups?: { name: string, test: RegExp }[] }} options port of the
+ *   development server, what it hands on, and the app's own chunks
  * @returns {import('vite').UserConfig} the settings
  */
-export function appConfig({ port, proxy = {} }) {
+export function appConfig({ port, proxy = {}, groups = [] }) {
   return {
     base: './',
-    plugins: [react(), listModules()],
-    worker: { format: 'es', plugins: () => [listModules()], rolldownOptions: { checks } },
+    plugins: [react(), listModules(), adviseWithoutScript, repeatablePageChunks(target)],
+    worker: {
+      format: 'es',
+      plugins: () => [listModules(), repeatableWorkerChunks(target)],
+      rolldownOptions: { checks, output: chunking([]) },
+    },
     build: {
-      target: 'es2022',
+      target,
       outDir: 'dist',
       emptyOutDir: true,
       sourcemap: false,
       // The policy allows no data: scripts or styles, and what is inlined cannot be kept by caches.
       assetsInlineLimit: 0,
-      modulePreload: { polyfill: false },
-      chunkSizeWarningLimit: 1000,
+      modulePreload: false,
+      cssCodeSplit: false,
+      chunkSizeWarningLimit: 1500,
       reportCompressedSize: false,
-      rolldownOptions: { checks, output: { codeSplitting: { groups } } },
+      rolldownOptions: { checks, output: chunking(groups) },
     },
     server: { host: '127.0.0.1', port, strictPort: true, proxy },
   };

@@ -27,7 +27,10 @@ const withRegExpCalls = async (code) =>
 const rewriteSources = (scheduler) => ({
   name: 'rewrite-sources',
   setup(build) {
-    build.onResolve({ filter: /^age-encryption$/ }, ({ path }) => ({ path, namespace: 'left-out' }));
+    build.onResolve({ filter: /^(age-encryption|@wardkeep\/protocol\/polyfills)$/ }, ({ path }) => ({
+      path,
+      namespace: 'left-out',
+    }));
     build.onLoad({ filter: /^/, namespace: 'left-out' }, () => ({ contents: '' }));
     build.onLoad({ filter: /\.js$/ }, async ({ path }) => {
       let contents = patchNoble(path, await readFile(path, 'utf8'));

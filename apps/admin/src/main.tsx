@@ -1,3 +1,5 @@
+import '@wardkeep/protocol/polyfills';
+import { Notifications } from '@mantine/notifications';
 import { MutationCache, QueryCache, type QueryClient } from '@tanstack/react-query';
 import { AppProviders, createQueries, errorCode, mergeMessages, startMessages, type MessageFile } from '@wardkeep/ui';
 import { createRoot } from 'react-dom/client';
@@ -33,8 +35,7 @@ const queries: QueryClient = createQueries({
 // Before sign-in, a refetch replaces the form with a spinner, so fetching a code from another app would lose the input.
 queries.setQueryDefaults(['me'], { refetchOnWindowFocus: ({ state }) => state.data !== undefined });
 
-const root = document.getElementById('root');
-if (root !== null) {
+async function start(root: HTMLElement): Promise<void> {
   watchActivity(window);
   const messages = await startMessages({
     en: { ...general, ...cases, ...copies, ...errors, ...survival },
@@ -42,9 +43,15 @@ if (root !== null) {
   });
   createRoot(root).render(
     <AppProviders messages={messages} queries={queries}>
+      <Notifications position="bottom-right" autoClose={6000} />
       <HashRouter>
         <App />
       </HashRouter>
     </AppProviders>,
   );
+  // Every screen is in this one's chunk, which loads while the operator signs in.
+  await import('./modules/cases/inbox-page.js');
 }
+
+const root = document.getElementById('root');
+if (root !== null) void start(root);

@@ -1,5 +1,5 @@
 import react from '@vitejs/plugin-react';
-import { checks, listModules } from '@wardkeep/ui/vite';
+import { adviseWithoutScript, checks, listModules, target } from '@wardkeep/ui/vite';
 import { defineConfig } from 'vite';
 
 /** What ends a script in HTML, or keeps one from ending, stands in strings only. */
@@ -35,11 +35,11 @@ const oneFile = {
 
 export default defineConfig({
   base: './',
-  plugins: [react(), listModules(), oneFile],
+  plugins: [react(), listModules(), adviseWithoutScript, oneFile],
   // Icons and manifest are the portal's.
   publicDir: false,
   build: {
-    target: 'es2022',
+    target,
     // Not among the files of the portal: guardians would serve it, with their policy, and devices keep a copy.
     outDir: 'dist',
     emptyOutDir: true,

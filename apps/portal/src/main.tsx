@@ -1,3 +1,4 @@
+import '@wardkeep/protocol/polyfills';
 import '@wardkeep/client/browser/no-eval';
 import { AppProviders, createQueries, startMessages } from '@wardkeep/ui';
 import { createRoot } from 'react-dom/client';
@@ -5,12 +6,12 @@ import { HashRouter } from 'react-router';
 import './links/opened-link.js';
 import { App } from './app.js';
 import { en, es, later } from './messages/index.js';
+import { preload } from './shell/preload.js';
 import './portal.css';
 
 const queries = createQueries();
 
-const root = document.getElementById('root');
-if (root !== null) {
+async function start(root: HTMLElement): Promise<void> {
   const messages = await startMessages({
     en,
     es,
@@ -26,4 +27,8 @@ if (root !== null) {
       </HashRouter>
     </AppProviders>,
   );
+  await preload(messages);
 }
+
+const root = document.getElementById('root');
+if (root !== null) void start(root);

@@ -1,7 +1,6 @@
-/** Providers for both apps: theme, messages, queries and notifications. Every style carries the page's CSP nonce. */
+/** Providers for both apps: theme, messages and queries. Every style carries the page's CSP nonce. */
 import { MantineProvider } from '@mantine/core';
 import './theme/mantine.css';
-import { Notifications } from '@mantine/notifications';
 import '@mantine/notifications/styles.css';
 import { type QueryClient, QueryClientProvider } from '@tanstack/react-query';
 import { setNonce } from 'get-nonce';
@@ -40,10 +39,7 @@ export function AppProviders({ messages, queries, children }: AppProvidersProps)
         defaultColorScheme="auto"
         getStyleNonce={styleNonce}
       >
-        <QueryClientProvider client={queries}>
-          <Notifications position="bottom-right" autoClose={6000} />
-          {children}
-        </QueryClientProvider>
+        <QueryClientProvider client={queries}>{children}</QueryClientProvider>
       </MantineProvider>
     </I18nextProvider>
   );

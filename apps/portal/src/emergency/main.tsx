@@ -1,6 +1,7 @@
+import '@wardkeep/protocol/polyfills';
 import '@wardkeep/client/browser/no-eval';
 import { Box } from '@mantine/core';
-import { AppProviders, LanguageSwitch, startMessages, createQueries } from '@wardkeep/ui';
+import { AppProviders, canRunApps, LanguageSwitch, startMessages, createQueries } from '@wardkeep/ui';
 import { createRoot } from 'react-dom/client';
 import { HashRouter } from 'react-router';
 import { en, es, later } from '../messages/index.js';
@@ -8,7 +9,7 @@ import '../portal.css';
 import { EmergencyPages } from './emergency-pages.js';
 
 const root = document.getElementById('root');
-if (root !== null) {
+if (root !== null && canRunApps()) {
   const messages = await startMessages({
     en,
     es,

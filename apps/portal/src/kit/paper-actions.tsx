@@ -1,5 +1,5 @@
 import { Button, Group } from '@mantine/core';
-import { Icon, useSaving } from '@wardkeep/ui';
+import { Icon, useSaving, markPaper } from '@wardkeep/ui';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import paperStyle from './paper.css?inline';
@@ -9,7 +9,11 @@ const PAPERS = 'portal-papers';
 
 /** The part of a page that is printed and downloaded. */
 export function Papers({ children }: { readonly children: ReactNode }): React.JSX.Element {
-  return <div className={PAPERS}>{children}</div>;
+  return (
+    <div ref={markPaper} className={PAPERS}>
+      {children}
+    </div>
+  );
 }
 
 /** Stands in for the portal's own styles in a downloaded file. */

@@ -5,6 +5,7 @@ import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { useOverview } from '../device/use-overview.js';
 import { ActionLink } from './action-link.js';
+import { MAIN_ACTIONS } from './main-actions.js';
 import { nextSteps } from './next-steps.js';
 
 // Loaded only for a device that needs them, to keep a new visitor's first load small.
@@ -65,11 +66,9 @@ export function StartPage(): React.JSX.Element {
         </Boundary>
       )}
       <ul className="portal-doors">
-        <ActionLink to="/protect" icon="shield" title={t('start.protect')} text={t('start.protectText')} />
-        <ActionLink to="/inheritance" icon="people" title={t('start.inheritance')} text={t('start.inheritanceText')} />
-        <ActionLink to="/backups" icon="key" title={t('start.backups')} text={t('start.backupsText')} />
-        <ActionLink to="/recover" icon="phone" title={t('start.recover')} text={t('start.recoverText')} />
-        <ActionLink to="/heirs" icon="mail" title={t('start.heirs')} text={t('start.heirsText')} />
+        {MAIN_ACTIONS.map(([name, icon]) => (
+          <ActionLink key={name} to={`/${name}`} icon={icon} title={t(`start.${name}`)} text={t(`start.${name}Text`)} />
+        ))}
       </ul>
       <Anchor component={Link} to="/move" className="portal-link">
         {t('start.move')}

@@ -86,8 +86,8 @@ export function connectClient(worker: WorkerEnd): BrowserClient {
     worker.terminate();
   };
   for (const type of ['error', 'messageerror'] as const) {
-    worker.addEventListener(type, () => {
-      end(new BrowserError('WORKER_FAILED', 'worker could not be loaded or has stopped'));
+    worker.addEventListener(type, (cause?: unknown) => {
+      end(new BrowserError('WORKER_FAILED', 'worker could not be loaded or has stopped', { cause }));
     });
   }
 

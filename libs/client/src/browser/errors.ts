@@ -5,7 +5,7 @@ import { ClientError } from '../internal/index.js';
 export const BROWSER_ERROR_CODES = [
   /** Plain HTTP outside loopback, where browsers disable WebCrypto. Use HTTPS or a local copy of the portal. */
   'INSECURE_CONTEXT',
-  /** The browser lacks `AbortSignal.any` (added in 2023 or 2024, depending on the vendor). */
+  /** The browser is older than Chrome 100 or Safari 15.4. */
   'BROWSER_OUTDATED',
   /** IndexedDB or Web Locks are blocked by settings or unsupported. */
   'STORAGE_UNAVAILABLE',

@@ -56,8 +56,8 @@ describe('when a page checks browser support', () => {
 });
 
 describe('when a page checks whether its browser is modern', () => {
-  it('requires AbortSignal.any, but not X25519 in WebCrypto', async () => {
-    expect(await isModernBrowser({ AbortSignal: { any: () => null } })).toBe(true);
+  it('requires throwIfAborted, but neither AbortSignal.any nor X25519 in WebCrypto', async () => {
+    expect(await isModernBrowser({ AbortSignal: { prototype: { throwIfAborted: () => null } } })).toBe(true);
     expect(await isModernBrowser({ AbortSignal: {} })).toBe(false);
     expect(await isModernBrowser({})).toBe(false);
   });

@@ -22,7 +22,7 @@ export interface BrowserGlobals {
   readonly indexedDB?: IDBFactory;
   readonly navigator?: { readonly locks?: LockManager; readonly mediaDevices?: { readonly getUserMedia?: unknown } };
   readonly Worker?: unknown;
-  readonly AbortSignal?: { readonly any?: unknown };
+  readonly AbortSignal?: { readonly any?: unknown; readonly prototype?: object };
   readonly PublicKeyCredential?: unknown;
 }
 
@@ -44,9 +44,9 @@ export function browserSupport(globals: BrowserGlobals = globalThis): BrowserSup
   };
 }
 
-/** Checks for `AbortSignal.any`, the newest feature that the client needs. Call it once {@link browserSupport} has passed. */
+/** Checks for `throwIfAborted` (Chrome 100, Safari 15.4), the newest feature that the client needs. Call it once {@link browserSupport} has passed. */
 export function isModernBrowser(globals: BrowserGlobals = globalThis): Promise<boolean> {
-  return Promise.resolve(typeof globals.AbortSignal?.any === 'function');
+  return Promise.resolve('throwIfAborted' in (globals.AbortSignal?.prototype ?? {}));
 }
 
 /**

@@ -1,4 +1,6 @@
 /** Errors of whole operations. The class tells the caller what to do, and the code gives the reason. */
+// Every operation needs this file. In an entry point, the import would keep bundlers from splitting the library.
+import '@wardkeep/protocol/polyfills';
 import type { ClosedStatus, FederationId, MembershipRecord, StatementId } from '@wardkeep/protocol/internal';
 import type { ClientErrorCode } from './error-codes.js';
 import type { Outcome } from './outcome.js';

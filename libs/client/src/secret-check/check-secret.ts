@@ -1,4 +1,5 @@
 /** Checks a secret before it is stored (docs/adr/versions.md). The checks and their word lists are loaded on first use. */
+import '@wardkeep/protocol/polyfills';
 import type { SecretWarning } from './secret-warning.js';
 
 /** The kind of the secret that names, in UTF-8, the app that restores a backup's seed. */

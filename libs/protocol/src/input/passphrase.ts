@@ -5,9 +5,18 @@
 import { ProtocolError } from '../errors.js';
 import { findDocumentFormat } from './text-file.js';
 
-/** Invisible characters, except joiners where they shape a cursive script or an emoji, and so are seen and typed. */
-const INVISIBLE =
-  /(?!(?<=[\p{M}\p{Script=Arabic}\p{Extended_Pictographic}\p{Emoji_Modifier}])[\u200c\u200d][\p{L}\p{Extended_Pictographic}]|(?<=\p{Extended_Pictographic})\ufe0f|\ufe0f\u20e3)\p{Default_Ignorable_Code_Point}/gu;
+const INVISIBLE = /\p{Default_Ignorable_Code_Point}/gu;
+const BEFORE_JOINER = /[\p{M}\p{Script=Arabic}\p{Extended_Pictographic}\p{Emoji_Modifier}]$/u;
+const JOINER = /^[\u200c\u200d][\p{L}\p{Extended_Pictographic}]/u;
+
+/** Whether the invisible character at this index shapes a cursive script or an emoji, and so is seen and typed. */
+function isShaping(text: string, at: number): boolean {
+  // A neighbour has up to two code units.
+  const before = text.slice(Math.max(0, at - 2), at);
+  const rest = text.slice(at, at + 3);
+  if (rest.startsWith('\ufe0f')) return rest[1] === '\u20e3' || /\p{Extended_Pictographic}$/u.test(before);
+  return JOINER.test(rest) && BEFORE_JOINER.test(before);
+}
 
 /**
  * Returns a passphrase as a keyboard produces it: NFC, without invisible characters or white space at its ends, and
@@ -16,7 +25,7 @@ const INVISIBLE =
  */
 export function normalizePassphrase(text: string): string {
   const typed = text
-    .replace(INVISIBLE, '')
+    .replace(INVISIBLE, (character, at: number) => (isShaping(text, at) ? character : ''))
     .replace(/[\t\p{Zs}]/gu, ' ')
     .replace(/[\u2018-\u201b]/g, "'")
     .replace(/[\u201c-\u201f]/g, '"')

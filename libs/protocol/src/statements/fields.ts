@@ -125,11 +125,11 @@ export function lineField(maximum: number) {
 const UNSEEN = /[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}]/u;
 /** Allowed exceptions: joiners after a mark or in cursive scripts, and the joiners and selectors of emoji sequences. */
 const SHAPING =
-  /(?<=[\p{M}\p{Script=Arabic}\p{Script=Syriac}\p{Script=Mongolian}\p{Extended_Pictographic}\p{Emoji_Modifier}])[\u200c\u200d](?=[\p{L}\p{M}\p{Extended_Pictographic}])|(?<=\p{Extended_Pictographic})\ufe0f/gu;
+  /\p{Extended_Pictographic}\ufe0f(?:[\u200c\u200d](?=[\p{L}\p{M}\p{Extended_Pictographic}]))?|([\p{M}\p{Script=Arabic}\p{Script=Syriac}\p{Script=Mongolian}\p{Extended_Pictographic}\p{Emoji_Modifier}])[\u200c\u200d](?=[\p{L}\p{M}\p{Extended_Pictographic}])/gu;
 
 /** Whether a text has characters that hide or reorder part of it (UTS 39, UAX 9). */
 function hidesText(text: string): boolean {
-  return UNSEEN.test(text.replace(SHAPING, ''));
+  return UNSEEN.test(text.replace(SHAPING, ' $1'));
 }
 
 /** A node's URL: https, or http on loopback only. */

@@ -2,10 +2,9 @@
 import i18next, { type BackendModule, type i18n } from 'i18next';
 import { initReactI18next } from 'react-i18next';
 import en from '../messages/en.json';
+import { type Language, LANGUAGE_KEY, LANGUAGES, preferredLanguage } from './preferred-language.js';
 
-/** The supported languages, with their native names. */
-export const LANGUAGES = Object.freeze({ en: 'English', es: 'Español' });
-export type Language = keyof typeof LANGUAGES;
+export { type Language, LANGUAGES };
 
 /** An imported `messages/*.json` file. */
 export interface MessageFile {
@@ -14,7 +13,7 @@ export interface MessageFile {
 
 type FetchMessages = () => Promise<MessageFile>;
 
-/** An app's messages: bundled English, which is also the fallback, and loaders for the other languages. */
+/** An app's messages: bundled English, and loaders for the other languages. */
 type Messages = {
   readonly en: object;
   /** Namespaces that load on the first `useTranslation` that names them, and are then visible to all components. */
@@ -29,24 +28,11 @@ export const mergeMessages =
     return { default: Object.fromEntries(loaded.flatMap((file) => Object.entries(file.default))) };
   };
 
-const KEY = 'wardkeep-language';
-
-function isLanguage(value: string | null | undefined): value is Language {
-  return value !== null && value !== undefined && Object.hasOwn(LANGUAGES, value);
-}
-
-function preferred(): Language {
-  const chosen = localStorage.getItem(KEY);
-  if (isLanguage(chosen)) return chosen;
-  const spoken = navigator.languages.map((tag) => tag.split('-')[0]);
-  return spoken.find(isLanguage) ?? 'en';
-}
-
 /** Switches the language once its texts have arrived, and only then stores it: the next start would wait for them. */
 export async function setLanguage(language: Language): Promise<void> {
   await i18next.changeLanguage(language);
   // A later choice may have overtaken this one.
-  localStorage.setItem(KEY, i18next.language);
+  localStorage.setItem(LANGUAGE_KEY, i18next.language);
 }
 
 /** Initializes i18next with the namespaces `app` and `ui`. Resolves once the preferred language has loaded. */
@@ -69,8 +55,9 @@ export async function startMessages({ en: english, es, parts = {} }: Messages): 
     .use(fetching)
     .use(initReactI18next)
     .init({
-      lng: preferred(),
-      fallbackLng: 'en',
+      lng: preferredLanguage(),
+      // Every language has every text, so English need not be downloaded as well.
+      fallbackLng: false,
       defaultNS: 'app',
       ns: ['app', 'ui'],
       fallbackNS: ['app', ...Object.keys(parts)],
@@ -79,6 +66,8 @@ export async function startMessages({ en: english, es, parts = {} }: Messages): 
       interpolation: { escapeValue: false },
       returnNull: false,
     });
+  // The first screen lets the user choose while these texts load.
+  if (i18next.language !== preferredLanguage()) await i18next.changeLanguage(preferredLanguage());
   const tell = (language: string): void => {
     document.documentElement.lang = language;
   };

@@ -89,8 +89,8 @@ const DARK_TINT: Readonly<Record<string, string>> = {
   grape: '#3b1a46',
 };
 
-/** Overrides Mantine's dimmed text, tints and filled colours, which fall short of 4.5:1 contrast. */
-export const cssVariables: CSSVariablesResolver = ({ colors }) => {
+/** Overrides Mantine's tints and filled colours, which fall short of 4.5:1 contrast. */
+export const cssVariables: CSSVariablesResolver = () => {
   const tints = Object.entries(ON_TINT);
   const light = Object.fromEntries(tints.map(([name, on]) => [`--mantine-color-${name}-light-color`, on[0]]));
   const dark = Object.fromEntries(tints.map(([name, on]) => [`--mantine-color-${name}-light-color`, on[1]]));
@@ -101,28 +101,14 @@ export const cssVariables: CSSVariablesResolver = ({ colors }) => {
     light: {
       ...light,
       ...filled,
-      '--mantine-color-default-border': '#87929a',
-      '--mantine-color-dimmed': '#515a60',
       '--mantine-color-placeholder': '#6b757c',
       '--mantine-color-error': '#b3261e',
-      '--mantine-color-anchor': colors.ward?.[7] ?? '#000',
-      '--mantine-color-body': '#f7f9f9',
-      '--wardkeep-surface': '#ffffff',
-      '--wardkeep-line': '#dbe2e2',
-      '--wardkeep-tint': '#e8f6f4',
     },
     dark: {
       ...dark,
       ...filled,
-      '--mantine-color-default-border': '#717c83',
-      '--mantine-color-dimmed': '#b4bdc2',
       '--mantine-color-placeholder': '#8f999e',
       '--mantine-color-error': '#ff9b94',
-      '--mantine-color-anchor': colors.ward?.[3] ?? '#fff',
-      '--mantine-color-body': '#14191b',
-      '--wardkeep-surface': '#1c2326',
-      '--wardkeep-line': '#364145',
-      '--wardkeep-tint': '#16312f',
     },
   };
 };

@@ -1,4 +1,4 @@
-/** Estimates guesses with zxcvbn-ts. The library and each list are separate chunks, loaded on first use. */
+/** Estimates guesses with zxcvbn-ts. The library and its lists are a separate chunk, loaded on first use. */
 import type { Match, OptionsDictionary, OptionsGraph } from '@zxcvbn-ts/core';
 import type { IdentityInput, MemorableAssessment } from '@wardkeep/protocol/internal';
 

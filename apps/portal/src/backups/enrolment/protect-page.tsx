@@ -1,7 +1,7 @@
 import { Button, Stack } from '@mantine/core';
 import type { DeviceOverview, FederationView } from '@wardkeep/client/browser';
 import { Page } from '@wardkeep/ui';
-import { useState } from 'react';
+import { lazy, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, useNavigate } from 'react-router';
 import { useOverview } from '../../device/use-overview.js';
@@ -15,9 +15,11 @@ import { usePlace } from '../../shell/use-place.js';
 import { Waiting } from '../../shell/waiting.js';
 import { FederationCheck } from './federation-check.js';
 import { InviteStep } from './invite-step.js';
-import { ProtectSteps } from './protect-steps.js';
 import { useSessionState } from './session-state.js';
 import { placeOf } from './steps.js';
+
+// Loads while she reads who her guardians are.
+const ProtectSteps = lazy(async () => ({ default: (await import('./protect-steps.js')).ProtectSteps }));
 
 type Place =
   | { readonly step: 'person' | 'invite' }

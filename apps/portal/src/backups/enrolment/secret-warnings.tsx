@@ -1,6 +1,6 @@
 import { Alert } from '@mantine/core';
-import { checkSecret, type SecretWarning } from '@wardkeep/client/internal';
-import { Icon } from '@wardkeep/ui';
+import { checkSecret, loadWordLists, type SecretWarning } from '@wardkeep/client/internal';
+import { Icon, loadWithNotice } from '@wardkeep/ui';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 
@@ -25,7 +25,13 @@ export function FileWarnings({ file }: { readonly file: File }): React.JSX.Eleme
       const bytes = new Uint8Array(await file.arrayBuffer());
       return checkSecret({ kind: 'file', bytes, fileName: file.name }).finally(() => bytes.fill(0));
     };
-    check().then(setWarnings, () => setWarnings(['unrecognised']));
+    const show = (): Promise<void> => check().then(setWarnings);
+    const showUnchecked = (): void => setWarnings(['unrecognised']);
+    show().catch(() => {
+      showUnchecked();
+      // A text file may need word lists that could not be fetched.
+      loadWithNotice(loadWordLists).then(show).catch(showUnchecked);
+    });
   }, [file]);
   return <SecretWarnings warnings={warnings} />;
 }

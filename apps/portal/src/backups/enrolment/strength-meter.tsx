@@ -1,20 +1,13 @@
 import { List, Stack, Text } from '@mantine/core';
-import { queryOptions, useQuery } from '@tanstack/react-query';
 import type { FederationView } from '@wardkeep/client/browser';
 import { ErrorText, Hint } from '@wardkeep/ui';
 import { useDeferredValue, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { loadGuessEstimator } from './guess-estimator.js';
 import { collusionTime, rate, RENTED_CORES, type Strength } from './strength.js';
+import { useOptionalChunk } from './use-optional-chunk.js';
 
 const FULL_BITS = 60;
-
-const guessEstimator = queryOptions({
-  queryKey: ['guess-estimator'],
-  queryFn: loadGuessEstimator,
-  staleTime: Infinity,
-  networkMode: 'always',
-});
 
 interface StrengthMeterProps {
   readonly strength: Strength;
@@ -24,7 +17,7 @@ interface StrengthMeterProps {
 /** A strength bar, with folded text on what a single guardian, an outsider and colluding guardians could do. */
 export function StrengthMeter({ strength: typed, federation }: StrengthMeterProps): React.JSX.Element | null {
   const { t } = useTranslation('later');
-  const { data: estimator, isPending } = useQuery(guessEstimator);
+  const { data: estimator, isLoading: isPending } = useOptionalChunk('guess-estimator', loadGuessEstimator);
   const strength = useDeferredValue(typed);
   const rating = useMemo(
     () => (strength.kind === 'assessed' ? rate(strength, estimator) : null),

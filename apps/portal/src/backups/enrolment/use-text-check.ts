@@ -1,4 +1,3 @@
-import { queryOptions, useQuery } from '@tanstack/react-query';
 import {
   checkSeedPhrase,
   checkText,
@@ -11,9 +10,7 @@ import {
 } from '@wardkeep/client/internal';
 import { hasFedimintWalletTitle } from '@wardkeep/protocol/internal';
 import { useMemo } from 'react';
-
-/** Separate chunks, which are not loaded for an English BIP-39 seed. */
-const wordLists = queryOptions({ queryKey: ['word-lists'], queryFn: loadWordLists, staleTime: Infinity });
+import { useOptionalChunk } from './use-optional-chunk.js';
 
 /** The warnings that suggest a typing mistake. The others are advice about a correct secret. */
 const MISTAKES: readonly SecretWarning[] = ['wrong-word', 'wrong-character', 'extra-text', 'public-key'];
@@ -32,7 +29,7 @@ interface TypedTextCheck {
 /** Checks a seed or a note while it is typed. */
 export function useTextCheck(text: string, kind: 'seed' | 'note'): TypedTextCheck {
   const enabled = kind === 'seed' ? mayBeForeign(text) : needsWordLists(text);
-  const { data: lists, isLoading } = useQuery({ ...wordLists, enabled });
+  const { data: lists, isLoading } = useOptionalChunk('word-lists', loadWordLists, enabled);
   const check = useMemo(() => {
     const { keys, warnings } = checkText(text, kind, lists);
     if (kind === 'seed' && keys === 'none' && !hasFedimintWalletTitle(new TextEncoder().encode(text))) {

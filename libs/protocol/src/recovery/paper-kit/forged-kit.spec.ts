@@ -1,10 +1,11 @@
+import { deflateRawSync } from 'node:zlib';
 import { describe, expect, it } from '@jest/globals';
 import { sealAead, sha256, splitShards, systemRng } from '@wardkeep/crypto/internal';
 import fc from 'fast-check';
 import { writeLine } from './kit-line.js';
 import { KitError } from './paper-kit.js';
 import { openKit, readKitLines, type KitRead } from './read-kit.js';
-import { encodeSetParameters, ID_BYTES, MAX_UNPACKED_BYTES, pipeBytes } from './split-kit.js';
+import { encodeSetParameters, ID_BYTES, MAX_UNPACKED_BYTES } from './split-kit.js';
 
 const NOT_A_SHEET = { name: 'KitError', code: 'KIT_NOT_A_SHEET' };
 
@@ -31,8 +32,8 @@ describe('when sheets are forged with correct checksums', () => {
   });
 
   it('rejects a decompression bomb', async () => {
-    const bomb = await pipeBytes(new Uint8Array(MAX_UNPACKED_BYTES + 1), new CompressionStream('deflate-raw'), 8192);
-    await expect(openKit(await sheetsAround(bomb!))).rejects.toMatchObject(NOT_A_SHEET);
+    const bomb = new Uint8Array(deflateRawSync(new Uint8Array(MAX_UNPACKED_BYTES + 1)));
+    await expect(openKit(await sheetsAround(bomb))).rejects.toMatchObject(NOT_A_SHEET);
   });
 
   it('accepts only a valid threshold, sheet count and sheet number', () => {

@@ -8,6 +8,7 @@ import {
   sha256,
   type Bytes,
 } from '@wardkeep/crypto/internal';
+import { inflateSync } from 'fflate/browser';
 import { KitError } from './paper-kit.js';
 import { LINE_BYTES, readLine } from './kit-line.js';
 import {
@@ -17,7 +18,6 @@ import {
   MAX_SHEETS,
   MAX_UNPACKED_BYTES,
   OWN_LINES,
-  pipeBytes,
   SHEET_VERSION,
   wordsOfSet,
 } from './split-kit.js';
@@ -151,7 +151,7 @@ export async function openKit(read: KitRead): Promise<OpenedKit> {
     const packed = await openWith(chosen, read, sealed);
     if (packed !== null) {
       const altered = await findAltered(chosen, read, sealed);
-      return { kit: await unpack(packed), altered };
+      return { kit: unpack(packed), altered };
     }
     left -= 1;
     if (left === 0) break;
@@ -159,11 +159,15 @@ export async function openKit(read: KitRead): Promise<OpenedKit> {
   throw new KitError('KIT_ALTERED', `sheets ${sheets.join(', ')} are inconsistent: one of them was altered`);
 }
 
-async function unpack(packed: Bytes): Promise<Bytes> {
-  // The stream fails only for invalid deflate data, with an error that differs between runtimes.
-  const kit = await pipeBytes(packed, new DecompressionStream('deflate-raw'), MAX_UNPACKED_BYTES).catch(() => null);
-  if (kit === null) throw new KitError('KIT_NOT_A_SHEET', 'sheets do not contain a kit of this version');
-  return kit;
+function unpack(packed: Bytes): Bytes {
+  try {
+    // Deflate expands at most 1,032 times, so the largest set of sheets gives 8 MiB.
+    const kit = inflateSync(packed);
+    if (packed.length > 0 && kit.length <= MAX_UNPACKED_BYTES) return new Uint8Array(kit);
+  } catch {
+    // Thrown only for invalid deflate data.
+  }
+  throw new KitError('KIT_NOT_A_SHEET', 'sheets do not contain a kit of this version');
 }
 
 /** Joins the common lines into the ciphertext and checks it against the set's id. */

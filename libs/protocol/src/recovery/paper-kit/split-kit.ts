@@ -10,6 +10,7 @@ import {
   type Bytes,
   type Rng,
 } from '@wardkeep/crypto/internal';
+import { deflateSync } from 'fflate/browser';
 import { KitError } from './paper-kit.js';
 import { LINE_BYTES, writeLine } from './kit-line.js';
 
@@ -72,8 +73,8 @@ export async function splitKit(kit: Uint8Array, needed: number, count: number, r
     const bounds = `2 to ${MAX_SHEETS} sheets, with a threshold from 2 to their number`;
     throw new KitError('KIT_SHEETS_INVALID', `kit must be split into ${bounds}, got ${needed} of ${count}`);
   }
-  const packed = await pipeBytes(kit, new CompressionStream('deflate-raw'), MAX_KIT_BYTES - aeadOverhead);
-  if (packed === null || kit.length > MAX_UNPACKED_BYTES) {
+  const packed = deflateSync(kit);
+  if (packed.length > MAX_KIT_BYTES - aeadOverhead || kit.length > MAX_UNPACKED_BYTES) {
     throw new KitError('KIT_TOO_LARGE', `kit must be at most ${MAX_KIT_BYTES} bytes`);
   }
   const length = packed.length + aeadOverhead;
@@ -110,22 +111,4 @@ function codesOf(own: readonly string[], common: readonly string[]): readonly st
 
 function chunksOf(bytes: Uint8Array, size: number): readonly Uint8Array[] {
   return Array.from({ length: Math.ceil(bytes.length / size) }, (_, at) => bytes.subarray(at * size, (at + 1) * size));
-}
-
-/** Runs bytes through a compression or decompression stream. Returns null as soon as the output exceeds `maxBytes`. */
-export async function pipeBytes(
-  bytes: Uint8Array,
-  through: CompressionStream | DecompressionStream,
-  maxBytes: number,
-): Promise<Bytes | null> {
-  const reader = new Blob([new Uint8Array(bytes)]).stream().pipeThrough<Uint8Array>(through).getReader();
-  const chunks: Uint8Array[] = [];
-  for (let length = 0; length <= maxBytes;) {
-    const { done, value } = await reader.read();
-    if (done) return concatBytes(...chunks);
-    chunks.push(value);
-    length += value.length;
-  }
-  await reader.cancel();
-  return null;
 }

@@ -1,5 +1,5 @@
 import { encodeRescueSheet, OPENER_FILES, printedRescueSheet, type RescueSheet } from '@wardkeep/protocol/internal';
-import { QrCode, useFormat } from '@wardkeep/ui';
+import { QrCode, useFormat, markPaper } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useFederation } from '../../../api/queries.js';
 import './printed-sheet.css';
@@ -20,7 +20,7 @@ export function PrintedSheet(props: { readonly sheet: RescueSheet; readonly stor
   const facts = { guardian: sheet.guardian, ...group, made: sheet.madeOn, storage: props.storage };
   return (
     // A browser's translation service must not receive the key.
-    <article className="admin-rescue-sheet" aria-label={t('copies.paper.title')} translate="no">
+    <article ref={markPaper} className="admin-rescue-sheet" aria-label={t('copies.paper.title')} translate="no">
       <h2>{t('copies.paper.title')}</h2>
       <p>{t('copies.paper.what')}</p>
       <p>
