@@ -51,17 +51,20 @@ export function restoreLines({
   const isPlain = items.length < 2 && items[0]?.deletedAt === undefined;
   if (progress === undefined || (progress.restored === 0 && isPlain)) return willLines;
   const backupLine = (item: RestoreItem): string => {
-    const note = item.isOfOtherKey ? " (another device's, so not counted; ignore it unless it is yours)" : '';
+    const note = item.isOfOtherKey ? ' (from another device)' : '';
     const deleted =
       item.deletedAt === undefined
         ? ''
         : `DELETED ${formatTime(item.deletedAt)}. If you meant that, leave it. Restoring it cancels the deletion, also for heirs; `;
     return `Backup of ${formatTime(item.committedAt)}${note}: ${deleted}${backupStep(item)}`;
   };
-  const wanted = items.filter((item) => item.status === 'ready' && !item.isOfOtherKey && item.deletedAt === undefined);
+  const wanted = items.filter((item) => item.status === 'ready' && item.deletedAt === undefined);
   const deadline = Math.min(...wanted.map(({ expiresAt = Infinity }) => expiresAt));
+  const others = progress.others?.length ?? 0;
+  const question = `Items from other devices: ${String(others)}. Are these yours too? Leave any that you do not recognise: a namesake may have made them.`;
   return [
-    `${String(progress.restored)} of ${String(Math.max(1, progress.total))} restored.`,
+    `${String(progress.restored)} of ${String(Math.max(1, progress.total + others))} restored.`,
+    ...(others > 0 ? [question] : []),
     ...items.filter(({ status }) => status !== 'restored').map(backupLine),
     ...(deadline === Infinity ? [] : [`Open what is left by ${formatTime(deadline)}, or you need a new claim.`]),
     ...willLines,

@@ -20,6 +20,7 @@ import type { ChosenDocument } from './evidence-field.js';
 import { GuessForm, NextGuess } from './guess-form.js';
 import { InheritanceHint } from './inheritance-hint.js';
 import { isOfHeirs } from './of-heirs.js';
+import { countLeft } from './other-items.js';
 import { PauseNotice } from './pause-notice.js';
 import { Reason } from './reason.js';
 import type { Opened } from './open-backups.js';
@@ -27,6 +28,7 @@ import { RecoveredPage } from './recovered-page.js';
 import { RestoreList } from './restore-list.js';
 import { ReplacedNotice } from './replaced-notice.js';
 import { StaleStatusNotice } from './stale-status-notice.js';
+import { useAnswered } from './stored-answers.js';
 import { opensWithNewClaim, UnavailableNotice } from './unavailable-notice.js';
 import { useClaimStatus, reportedAt } from './use-claim-status.js';
 import { VoteList, VoteProgress } from './vote-progress.js';
@@ -123,13 +125,13 @@ export default function ClaimPage(): React.JSX.Element {
   const [documents, setDocuments] = useState<readonly ChosenDocument[]>([]);
   const claim = overview.data?.claims.find((each) => each.claimId === claimId);
   const { status, refresh } = useClaimStatus(claimId, claim !== undefined && !isOfHeirs(claim) && opened === null);
+  const report = useAnswered(status.data);
   if (overview.data === undefined) return overview.error === null ? <Waiting /> : <Problem error={overview.error} />;
   const owned = overview.data.backups;
   if (opened !== null) return <RecoveredPage {...opened} owned={owned} />;
   const federation = overview.data.federations.find((each) => each.federationId === claim?.federationId);
   if (claim === undefined || federation === undefined) return <Navigate replace to="/" />;
   if (isOfHeirs(claim)) return <Navigate replace to={`/heirs/${claimId}`} />;
-  const report = status.data;
   if (claim.isFinished === true) return <Navigate replace to="/backups" />;
   const form = {
     claim,
@@ -148,6 +150,7 @@ export default function ClaimPage(): React.JSX.Element {
   const hasRestored = (progress?.restored ?? 0) > 0;
   const needsNewClaim = opensWithNewClaim(unavailable) || wills.some((will) => will.status === 'expired');
   const isLive = !ENDED.has(stage) && !hasRestored && claim.guesses.every((guess) => guess.status !== 'right');
+  const hasLeft = !ENDED.has(stage) && hasRestored && countLeft(progress) > 0;
   const awaitsWill = !ENDED.has(stage) && wills.some((will) => !['taken-over', 'expired'].includes(will.status));
   return (
     <Page key={stage} title={t(`claim.titles.${stage}`)} text={t(`claim.texts.${stage}`)}>
@@ -204,7 +207,7 @@ export default function ClaimPage(): React.JSX.Element {
           {t('claim.openAnother')}
         </Button>
       ) : null}
-      {isLive || awaitsWill ? <StorageWarning /> : null}
+      {isLive || awaitsWill || hasLeft ? <StorageWarning /> : null}
       <div>
         {stage === 'votes' && report !== undefined ? (
           <SentClaim claim={claim} mayCorrect={report.decisions.length === 0} />
@@ -230,7 +233,7 @@ export default function ClaimPage(): React.JSX.Element {
           claimId={claimId}
           federation={federation}
           isLive={isLive}
-          warning={awaitsWill ? t('restoring.keepClaim') : undefined}
+          warning={awaitsWill ? t('restoring.keepClaim') : hasLeft ? t('restoring.keepForLeft') : undefined}
         />
       </div>
     </Page>

@@ -15,6 +15,7 @@ import { isPartialReport, PartialReportError } from './partial-report.js';
 import { RestoreList } from './restore-list.js';
 import { SecretCard, useWipeOnUnmount } from './secret-card.js';
 import { ShiftedSeedNotice } from './shifted-seed-notice.js';
+import { useAnswered } from './stored-answers.js';
 import { UnavailableNotice } from './unavailable-notice.js';
 
 const keysOf = ({ backupId, secrets }: OpenedBackup): string[] => secrets.map((_, at) => `${backupId}/${String(at)}`);
@@ -89,7 +90,8 @@ export function RecoveredPage(props: {
   const { t } = useTranslation();
   const { claim, federation, owned } = props;
   const { claimId } = claim;
-  const [{ backups, report, stoppedBy }, setOpened] = useState(props.first);
+  const [{ backups, report: reported, stoppedBy }, setOpened] = useState(props.first);
+  const report = useAnswered(reported) ?? null;
   const [taken, setTaken] = useState<ReadonlySet<string>>(new Set());
   const [kept, setKept] = useState<ReadonlySet<string>>(new Set());
   const isKept = backups.flatMap(keysOf).every((key) => kept.has(key));

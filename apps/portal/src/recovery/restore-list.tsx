@@ -1,13 +1,14 @@
 import { Text } from '@mantine/core';
-import type { ClaimStatusReport } from '@wardkeep/client/internal';
 import { SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
+import type { AnsweredReport } from './other-items.js';
+import { OthersQuestion } from './others-question.js';
 
 /** How many items are restored, the way to each of the others, and whether the old device is locked out. */
-export function RestoreList({ report }: { readonly report: ClaimStatusReport }): React.JSX.Element | null {
+function Progress({ report }: { readonly report: AnsweredReport }): React.JSX.Element | null {
   const { t } = useTranslation();
   const format = useFormat();
-  const { items = [], wills = [], progress } = report;
+  const { items = [], wills = [], notMine = [], progress } = report;
   if (progress === undefined) return null;
   const oldDevice = (
     <Text size="sm" fw={600}>
@@ -15,9 +16,14 @@ export function RestoreList({ report }: { readonly report: ClaimStatusReport }):
     </Text>
   );
   if (wills.length === 0 && Math.max(items.length, progress.total) < 2) return progress.restored > 0 ? oldDevice : null;
-  const left = items.filter(({ status }) => status !== 'restored');
+  const { others = [] } = progress;
+  const isListed = ({ backupId }: { readonly backupId: string }): boolean =>
+    ![...others, ...notMine].includes(backupId);
+  const left = items.filter(isListed).filter(({ status }) => status !== 'restored');
   return (
-    <SectionCard title={t('restoring.count', { done: progress.restored, all: Math.max(1, progress.total) })}>
+    <SectionCard
+      title={t('restoring.count', { done: progress.restored, all: Math.max(1, progress.total + others.length) })}
+    >
       {left.map(({ backupId, committedAt, status, releasableAt, expiresAt, isOfOtherKey, deletedAt }) => (
         <Text key={backupId} size="sm">
           <strong>{t('guess.backupOf', { when: format.time(committedAt) })}: </strong>
@@ -33,7 +39,7 @@ export function RestoreList({ report }: { readonly report: ClaimStatusReport }):
             : null}
         </Text>
       ))}
-      {wills.map(({ backupId, committedAt, status, readyAt, approvalsNeeded }) => (
+      {wills.filter(isListed).map(({ backupId, committedAt, status, readyAt, approvalsNeeded }) => (
         <Text key={backupId} size="sm">
           <strong>{t('restoring.willOf', { when: format.time(committedAt) })}: </strong>
           {status === 'waiting' && readyAt !== null
@@ -43,5 +49,15 @@ export function RestoreList({ report }: { readonly report: ClaimStatusReport }):
       ))}
       {oldDevice}
     </SectionCard>
+  );
+}
+
+/** What a recovery has left, and the question about the items of other devices. */
+export function RestoreList({ report }: { readonly report: AnsweredReport }): React.JSX.Element {
+  return (
+    <>
+      <Progress report={report} />
+      <OthersQuestion report={report} />
+    </>
   );
 }

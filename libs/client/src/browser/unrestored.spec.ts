@@ -20,6 +20,13 @@ it.each([
   expect((await listUnrestored([claim], async () => ({ progress }))).map(({ count }) => count)).toEqual(counts);
 });
 
+it('reports the items of another device once all of the first are restored', async () => {
+  const progress = { restored: 1, total: 1, others: ['a', 'b'], isLockedOut: false, unavailable: [] };
+  expect(await listUnrestored([claim], async () => ({ progress }))).toEqual([
+    { claimId: 'claim', count: 0, others: 2 },
+  ]);
+});
+
 it('counts what an expired claim left behind, until a later one has finished', async () => {
   const expired = { ...claim, status: 'expired' } as const;
   const statusOf = async () => ({ progress: { restored: 1, total: 2, isLockedOut: false, unavailable: [] } });

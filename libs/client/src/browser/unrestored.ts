@@ -7,6 +7,8 @@ export interface Unrestored {
   readonly claimId: string;
   /** How many are left; null if the claim's status is unavailable. */
   readonly count: number | null;
+  /** How many more are from another device, and may be hers; absent if none are. */
+  readonly others?: number;
 }
 
 type Claim = Pick<ClaimOverview, 'federationId' | 'claimId' | 'status' | 'sent' | 'isFinished' | 'isPartlyRestored'>;
@@ -32,11 +34,12 @@ export async function listUnrestored(
     if (answered.has(name) || !mayBeHalfway(claim)) continue;
     // A failure must not block the change. The apps point to the claim's status, which shows the cause.
     const report = await statusOf(claimId).catch(() => null);
-    const { restored = 0, total = 0 } = report?.progress ?? {};
+    const { restored = 0, total = 0, others = [] } = report?.progress ?? {};
     if (report === null && isPartlyRestored === true && claim.status !== 'expired')
       found.push({ claimId, count: null });
     if (restored > 0) answered.add(name);
-    if (restored > 0 && total > restored) found.push({ claimId, count: total - restored });
+    if (restored > 0 && total + others.length > restored)
+      found.push({ claimId, count: total - restored, ...(others.length > 0 && { others: others.length }) });
   }
   return found;
 }

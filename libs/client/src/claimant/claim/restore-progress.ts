@@ -41,6 +41,11 @@ export interface RestoreProgress {
   readonly restored: number;
   /** Leaves out deleted wills, backups deleted before the claim, and items known to be of another owner key. */
   readonly total: number;
+  /**
+   * Ids of the backups and wills of other owner keys, which `total` leaves out; absent if there are none. They are from
+   * another device of hers, or a namesake's, so ask her before calling the recovery complete.
+   */
+  readonly others?: readonly string[];
   /** Whether q guardians confirm that no item under the claimed identity is left with another device. */
   readonly isLockedOut: boolean;
   /** The report's `unavailable`, without the backups that are restored. */
@@ -205,15 +210,20 @@ export function restoreProgress(
 ): RestoreProgress {
   const restored = restoredIds(state, claim);
   // Taking over a backup starts the wait of every will of its key, so a will that still needs proof has another key.
-  const uncounted = restored.size > 0 ? ['deleted', 'needs-backup', 'needs-meeting'] : ['deleted'];
+  const unproven = restored.size > 0 ? ['needs-backup', 'needs-meeting'] : [];
   for (const { backupId, status } of wills) if (status === 'taken-over') restored.add(backupId);
   for (const { backupId, status } of items) if (status === 'restored') restored.add(backupId);
   const held = new Set([...restored, ...idsOfNewKeys(state, claim)]);
   const isLeft = ({ backupId }: { readonly backupId: string }): boolean => !held.has(backupId);
+  // A deletion after the claim opened comes from the lost device.
+  const wanted = items.filter(({ deletedAt = Infinity }) => deletedAt > claim.openedAt);
+  const others = [
+    ...wanted.filter(({ isOfOtherKey }) => isOfOtherKey),
+    ...wills.filter(({ status }) => unproven.includes(status)),
+  ].filter(isLeft);
   const left = [
-    // A deletion after the claim opened comes from the lost device.
-    ...items.filter(({ isOfOtherKey, deletedAt = Infinity }) => !isOfOtherKey && deletedAt > claim.openedAt),
-    ...wills.filter(({ status }) => !uncounted.includes(status)),
+    ...wanted.filter(({ isOfOtherKey }) => !isOfOtherKey),
+    ...wills.filter(({ status }) => status !== 'deleted' && !unproven.includes(status)),
     ...unavailable.filter(({ reason }) => ['damaged', 'renamed', 'after-release'].includes(reason)),
     // Once the whole claim has expired, guardians list her backups only here.
     ...(items.length === 0 ? unavailable.filter(({ reason }) => reason === 'expired') : []),
@@ -221,6 +231,7 @@ export function restoreProgress(
   return {
     restored: restored.size,
     total: restored.size + new Set(left.map(({ backupId }) => backupId)).size,
+    ...(others.length > 0 && { others: others.map(({ backupId }) => backupId) }),
     isLockedOut: restored.size > 0 && left.length === 0 && isNothingLeft(held, asked),
     unavailable: unavailable.filter(isLeft),
   };
