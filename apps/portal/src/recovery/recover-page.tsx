@@ -15,6 +15,7 @@ import { useOverview } from '../device/use-overview.js';
 import { useTask } from '../device/use-task.js';
 import { openedCode } from '../links/opened-link.js';
 import { divertLetter } from '../links/opened-paper.js';
+import { findPaperWords, type PaperWords } from '../links/paper-words.js';
 import { findPaper } from '../links/scanned-paper.js';
 import { Problem } from '../shell/problem.js';
 import { usePlace } from '../shell/use-place.js';
@@ -27,6 +28,7 @@ interface Found {
   readonly federation: FederationView;
   /** Set if only one node vouches for the federation. It is joined after the fingerprint check. */
   readonly invite: string | null;
+  readonly paper?: PaperWords | undefined;
 }
 
 export default function RecoverPage(): React.JSX.Element {
@@ -47,7 +49,7 @@ export default function RecoverPage(): React.JSX.Element {
       if (scanned !== opened && divertLetter(scanned, 'recover')) return;
       const identity = findPaper(scanned)?.owner ?? null;
       if (identity !== null) keepPerson({ ...person, identity });
-      setPlace({ step: 'claim', federation, invite: null });
+      setPlace({ step: 'claim', federation, invite: null, paper: findPaperWords(scanned, federation) });
     };
     return (
       <Page key="find" title={t('recover.findTitle')} text={t('recover.findText')}>
@@ -102,6 +104,7 @@ export default function RecoverPage(): React.JSX.Element {
           <FingerprintCheck
             federation={federation}
             mustCompare={invite !== null}
+            paper={place.paper}
             checked={isCompared}
             onChange={(checked) => setComparedConfig(checked ? configId : null)}
           />

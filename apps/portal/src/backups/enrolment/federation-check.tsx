@@ -4,6 +4,7 @@ import { toAsciiDigits } from '@wardkeep/protocol/internal';
 import { PublicWords, SectionCard } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { PaperWords } from '../../links/paper-words.js';
 import { BackAndNext } from '../../shell/back-and-next.js';
 import { WindingDownNotice } from '../../shell/winding-down-notice.js';
 
@@ -11,8 +12,8 @@ interface FingerprintCheckProps {
   readonly federation: FederationView;
   /** True if only the fingerprint authenticates the federation. */
   readonly mustCompare: boolean;
-  /** Replaces the instruction and the box's label, for a person who came with something other than an invite. */
-  readonly wording?: { readonly text: string; readonly label: string } | undefined;
+  /** The kit or letter whose code led here. */
+  readonly paper?: PaperWords | undefined;
   readonly checked: boolean;
   readonly onChange: (checked: boolean) => void;
 }
@@ -21,13 +22,14 @@ interface FingerprintCheckProps {
 export function FingerprintCheck({
   federation,
   mustCompare,
-  wording,
+  paper,
   checked,
   onChange,
 }: FingerprintCheckProps): React.JSX.Element {
   const { t } = useTranslation();
   const { guardians, approvalThreshold: approvals } = federation.size;
   const hasEarlierWords = (federation.earlierFingerprints ?? []).length > 0;
+  const mayHaveOldPaper = mustCompare && hasEarlierWords;
   const compared = hasEarlierWords ? 'federation.comparedOrPrinted' : 'federation.compared';
   const known = hasEarlierWords ? 'federation.comparedKnownOrPrinted' : 'federation.comparedOrKnown';
   return (
@@ -35,12 +37,25 @@ export function FingerprintCheck({
       <WindingDownNotice federation={federation} />
       <SectionCard title={federation.name} text={t('federation.rule', { guardians, approvals })}>
         <GuardianContacts federation={federation} />
-        <Text>{wording?.text ?? t('federation.fingerprintText')}</Text>
-        <PublicWords kind="fingerprint" words={federation.fingerprint} label={t('federation.fingerprint')} />
-        <EarlierWords federation={federation} />
+        <Text>
+          {t(
+            paper
+              ? `federation.paper.${paper.kind}`
+              : mayHaveOldPaper
+                ? 'federation.paper.unscanned'
+                : 'federation.fingerprintText',
+          )}
+        </Text>
+        <PublicWords
+          kind="fingerprint"
+          words={paper?.words ?? federation.fingerprint}
+          label={t('federation.fingerprint')}
+        />
+        {paper === undefined ? <EarlierWords federation={federation} /> : null}
+        {paper?.isEarlier === true ? <CurrentWords federation={federation} /> : null}
         <Checkbox
           size="md"
-          label={wording?.label ?? t(mustCompare ? compared : known)}
+          label={t(paper ? 'federation.matches' : mustCompare ? compared : known)}
           checked={checked}
           onChange={(event) => onChange(event.currentTarget.checked)}
         />
@@ -49,7 +64,7 @@ export function FingerprintCheck({
   );
 }
 
-interface FederationCheckProps extends Pick<FingerprintCheckProps, 'federation' | 'mustCompare' | 'wording'> {
+interface FederationCheckProps extends Pick<FingerprintCheckProps, 'federation' | 'mustCompare' | 'paper'> {
   readonly onBack: () => void;
   readonly onDone: () => void;
   readonly loading?: boolean;
@@ -68,6 +83,22 @@ export function FederationCheck({
       <FingerprintCheck {...check} checked={isCompared} onChange={setCompared} />
       <BackAndNext onBack={onBack} onNext={onDone} disabled={!isCompared} loading={loading} />
     </Stack>
+  );
+}
+
+/** A guardian who is asked about an old paper reads out today's words. */
+function CurrentWords({ federation }: { readonly federation: FederationView }): React.JSX.Element {
+  const { t } = useTranslation();
+  return (
+    <details className="ward-details">
+      <summary>{t('federation.current')}</summary>
+      <Stack gap="sm">
+        <Text size="sm">{t('federation.currentText')}</Text>
+        <Text fw={600} translate="no">
+          {federation.fingerprint.join(' ')}
+        </Text>
+      </Stack>
+    </details>
   );
 }
 

@@ -7,7 +7,7 @@ import { useOverview } from '../../device/use-overview.js';
 import { useTask } from '../../device/use-task.js';
 import { FederationCheck } from '../../backups/enrolment/federation-check.js';
 import { InviteStep } from '../../backups/enrolment/invite-step.js';
-import { findPaper } from '../../links/scanned-paper.js';
+import { findPaperWords, type PaperWords } from '../../links/paper-words.js';
 import { Problem } from '../../shell/problem.js';
 import { usePlace } from '../../shell/use-place.js';
 import { Waiting } from '../../shell/waiting.js';
@@ -15,7 +15,7 @@ import { Waiting } from '../../shell/waiting.js';
 type Found =
   | { readonly found: null }
   /** `invite` is set if only one node vouches for the federation. It is joined after the fingerprint check. */
-  | { readonly found: FederationView; readonly invite: string | null; readonly isLetter?: boolean };
+  | { readonly found: FederationView; readonly invite: string | null; readonly paper?: PaperWords | undefined };
 
 /** A beneficiary's first two steps: find the federation and compare its fingerprint. */
 export function FindGuardians(props: {
@@ -37,6 +37,8 @@ export function FindGuardians(props: {
   const [place, setPlace] = usePlace<Found>('step', { found: null });
   if (overview.data === undefined) return overview.error === null ? <Waiting /> : <Problem error={overview.error} />;
   if (place.found === null) {
+    // Scanning a forged letter also makes its federation known, so only one that this device has used skips the check.
+    const used = [...overview.data.backups, ...overview.data.claims, ...overview.data.joins];
     return (
       <Page key="find" title={title} text={text}>
         {notice}
@@ -44,8 +46,9 @@ export function FindGuardians(props: {
           overview={overview.data}
           onJoined={(federation, isKnown, code) => {
             onCode?.(code);
-            if (isKnown) onFound(federation);
-            else setPlace({ found: federation, invite: null, isLetter: findPaper(code)?.flow === 'inherit' });
+            if (isKnown && used.some(({ federationId }) => federationId === federation.federationId))
+              onFound(federation);
+            else setPlace({ found: federation, invite: null, paper: findPaperWords(code, federation) });
           }}
           onFound={(federation, invite) => {
             onCode?.('');
@@ -56,9 +59,7 @@ export function FindGuardians(props: {
       </Page>
     );
   }
-  const { found, invite, isLetter = false } = place;
-  const hasEarlier = (found.earlierFingerprints ?? []).length > 0;
-  const forLetter = { text: t('heirs.compare'), label: t(hasEarlier ? 'heirs.comparedEarlier' : 'heirs.compared') };
+  const { found, invite, paper } = place;
   const go = (): void => {
     if (invite === null) onFound(found);
     else void task.run(async (client, options) => onFound(await client.join(invite, options)));
@@ -70,7 +71,7 @@ export function FindGuardians(props: {
       <FederationCheck
         federation={found}
         mustCompare={invite !== null}
-        wording={isLetter ? forLetter : undefined}
+        paper={paper}
         loading={task.isRunning}
         onBack={() => void navigate(-1)}
         onDone={go}
