@@ -340,10 +340,10 @@ describe('when a beneficiary has a letter for a seed and a will', () => {
     await journey.read(page);
     await approveHeirs(federation, 2, claimId, { dead, heir: HEIR });
     await untilReplicated(federation);
-    await reopenUntil('Item 2');
+    await reopenUntil('The waiting period starts when');
     await journey.read(page);
     for (const index of QUORUM) await matchHeirs(federation, index, claimId, items, [claimId]);
-    await reopenUntil('Waiting until');
+    await reopenUntil('Opens on');
     await read('waiting');
 
     // The wait is doubled, because no warning reached the owner.

@@ -277,12 +277,13 @@ it.each([
   await press('Send claim');
   await expectText('Call one guardian by');
   await approveAndMatch(page.url().split('/').at(-1)!, heir);
-  await expectText('Waiting until');
+  await expectText('Opens on');
   await passDays(61);
   await typePhrase(name);
   await press(/^Open/);
   const files = page.getByRole('button', { name: 'Save as file' });
   await files.nth(secrets.length - 1).waitFor();
+  await expectText(`${secrets.length} of ${secrets.length} opened`);
   await look(`inherited-${name}`);
   const saved = [];
   for (const file of await files.all()) {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { guardianMark, heirsStatus, type HeirsReport } from './claim-status.js';
+import { guardianMark, heirsStatus, isClaimants, type HeirsReport } from './claim-status.js';
 
 const NOW = 100;
 const responding = (...outcomes: string[]) => outcomes.map((outcome, at) => ({ index: at + 1, outcome }));
@@ -80,6 +80,16 @@ describe('when a claim is approved', () => {
 
   it('is not held up by a backup that may be a namesake’s', () => {
     expect(stageAndConditions(approved([['NOT_MATCHED'], ['DELAY_NOT_OVER', 200]]))[0]).toBe('waiting');
+  });
+
+  it('numbers the claimant’s items without gaps, and counts any that can be opened or claimed later as his', () => {
+    const backups = [{ backupId: '3', status: 'releasable' }];
+    const given = approved([['NOT_MATCHED'], ['HELD', 200], ['EXECUTOR_NOT_NAMED'], ['NOT_MATCHED']], { backups });
+    expect(heirsStatus(given, NOW).items.filter(isClaimants)).toMatchObject([
+      { backupId: '1', number: 1 },
+      { backupId: '3', number: 2 },
+    ]);
+    expect(isClaimants({ condition: 'NOT_MATCHED', claimAgainAt: 200 })).toBe(true);
   });
 
   it('offers the ready items, and still lists the others', () => {

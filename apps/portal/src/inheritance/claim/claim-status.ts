@@ -47,7 +47,7 @@ export type Stage =
 
 /** One backup under the name of the deceased. */
 export interface Item extends Omit<HeirsBackupStatus, 'missing'> {
-  /** From 1, oldest first. */
+  /** From 1, oldest first, with the claimant's items before the others. */
   readonly number: number;
   readonly condition: Condition;
   /** True if the guardians have all that they need, so that at most a wait remains. */
@@ -62,6 +62,10 @@ export interface Status {
   /** False once nothing more can be opened under this claim. */
   readonly isLive: boolean;
 }
+
+/** Whether guardians have linked an item to the claimant. They leave a sibling's or a namesake's unmatched. */
+export const isClaimants = ({ condition, claimAgainAt }: Pick<Item, 'condition' | 'claimAgainAt'>): boolean =>
+  claimAgainAt !== undefined || (condition !== 'NOT_MATCHED' && condition !== 'EXECUTOR_NOT_NAMED');
 
 const isCondition = (code: string): code is Condition => Object.hasOwn(STAGE_BY_CONDITION, code);
 const isReleasable = ({ status }: ClaimedBackupStatus): boolean => status === 'releasable' || status === 'released';
@@ -84,12 +88,14 @@ function itemsOf({ heirs, backups }: HeirsReport, now: number): readonly Item[] 
   return [...(heirs ?? []), ...unlisted]
     .filter(({ backupId }, at, all) => all.findIndex((each) => each.backupId === backupId) === at)
     .sort((a, b) => a.committedAt - b.committedAt)
-    .map((backup, at) => {
+    .map((backup) => {
       const versions = releasable.filter(({ backupId }) => backupId === backup.backupId);
       const condition = versions.length > 0 ? 'READY' : conditionOf(backup, backups === undefined, now);
       const isComplete = condition === 'READY' || STAGE_BY_CONDITION[condition] === 'waiting';
-      return { ...backup, number: at + 1, condition, isComplete, versions };
-    });
+      return { ...backup, condition, isComplete, versions };
+    })
+    .sort((a, b) => Number(isClaimants(b)) - Number(isClaimants(a)))
+    .map((item, at) => ({ ...item, number: at + 1 }));
 }
 
 function stageOf(report: HeirsReport, items: readonly Item[]): Stage {

@@ -1,10 +1,14 @@
 import { Text } from '@mantine/core';
 import { SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
-import type { Item } from './claim-status.js';
+import { isClaimants, type Item } from './claim-status.js';
 
-/** Says when each item opens, or what it still needs. */
-export function ItemList(props: { readonly title: string; readonly items: readonly Item[] }): React.JSX.Element | null {
+interface ItemListProps {
+  readonly title: string;
+  readonly items: readonly Item[];
+}
+
+function OwnItems(props: ItemListProps): React.JSX.Element | null {
   const { t } = useTranslation();
   const format = useFormat();
   if (props.items.length === 0) return null;
@@ -22,5 +26,22 @@ export function ItemList(props: { readonly title: string; readonly items: readon
         ))}
       </ul>
     </SectionCard>
+  );
+}
+
+/** Says when each of the claimant's items opens, or what it still needs, and what to do if guardians have overlooked one. */
+export function ItemList({ title, items }: ItemListProps): React.JSX.Element {
+  const { t } = useTranslation();
+  const reasons = new Set(items.filter((item) => !isClaimants(item)).map(({ condition }) => condition));
+  return (
+    <>
+      <OwnItems title={title} items={items.filter(isClaimants)} />
+      {reasons.size === 0 ? null : (
+        <details className="ward-details">
+          <summary>{t('heirs.expectedMore')}</summary>
+          <Text size="sm">{[...reasons].map((reason) => t(`heirs.missing.${reason}`)).join(' ')}</Text>
+        </details>
+      )}
+    </>
   );
 }

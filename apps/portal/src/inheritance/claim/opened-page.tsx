@@ -9,7 +9,7 @@ import { Link } from 'react-router';
 import { asText, SecretCard, useWipeOnUnmount } from '../../recovery/secret-card.js';
 import { ShiftedSeedNotice } from '../../recovery/shifted-seed-notice.js';
 import { Facts } from '../../shell/facts.js';
-import type { Item } from './claim-status.js';
+import { isClaimants, type Item } from './claim-status.js';
 import { GuardianList } from './guardian-list.js';
 import { ItemList } from './item-list.js';
 import { hasWallet, SeedGuide } from './seed-guide.js';
@@ -165,7 +165,7 @@ export function OpenedPage(
       <Stack gap="lg" className="ward-no-print">
         <div>
           <Text fw={650} size="lg" role="status">
-            {t('left.count', { count: openIds.size, total: openIds.size + others.length })}
+            {t('left.count', { count: openIds.size, total: openIds.size + others.filter(isClaimants).length })}
           </Text>
           <Text c="dimmed">{t('left.text')}</Text>
         </div>
