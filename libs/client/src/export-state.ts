@@ -20,6 +20,7 @@ import {
   changeState,
   readState,
 } from './internal/index.js';
+import { withFederation } from './refresh-federation.js';
 
 const PLAIN = 'wardkeep-state-plain:1:';
 const SEALED = 'wardkeep-state:1:';
@@ -70,8 +71,8 @@ export async function exportPlainState(context: Pick<ClientContext, 'store'>): P
 }
 
 /**
- * Imports an exported state. States are never merged, and an existing state is kept unless `replace` is set, so that no
- * pending enrolment or claim is lost silently.
+ * Imports an exported state. Keys are never merged: a device that has any is left alone unless `replace` is set, so that no
+ * pending enrolment or claim is lost silently. A device that has only joined federations keeps them and their invites.
  *
  * @example
  * ```ts
@@ -88,7 +89,8 @@ export async function importState(
 ): Promise<DeviceState> {
   const imported = parseDeviceState(await openExport(text.trim(), options.passphrase));
   return changeState(context, (state) => {
-    if (options.replace !== true && !isEmpty(state)) {
+    if (options.replace !== true) {
+      if (hasNoKeys(state)) return state.federations.reduce(keepJoined, imported);
       throw new InputError('STATE_NOT_EMPTY', 'this device already has a state: set replace to overwrite it');
     }
     return { ...imported, federations: imported.federations.map((entry) => keepHighestEpoch(entry, state)) };
@@ -104,10 +106,15 @@ function keepHighestEpoch(
   return { ...entry, highestEpoch: Math.max(entry.highestEpoch, own?.highestEpoch ?? 1) };
 }
 
-function isEmpty(state: DeviceState): boolean {
-  return [state.federations, state.owners, state.backups, state.enrolments, state.claims].every(
-    (list) => list.length === 0,
-  );
+/** Adds a federation that the device had joined. If the export has it too, the later epoch and the device's invite count. */
+function keepJoined(imported: DeviceState, own: DeviceState['federations'][number]): DeviceState {
+  const other = imported.federations.find(({ federationId }) => federationId === own.federationId) ?? own;
+  const later = other.highestEpoch > own.highestEpoch ? { ...own, ...other } : { ...other, ...own };
+  return withFederation(imported, { ...later, token: own.token ?? other.token });
+}
+
+function hasNoKeys({ owners, backups, enrolments, claims, joins = [] }: DeviceState): boolean {
+  return [owners, backups, enrolments, claims, joins].every((list) => list.length === 0);
 }
 
 async function openExport(text: string, passphrase: string | undefined): Promise<string> {

@@ -5,6 +5,7 @@ import { useTranslation } from 'react-i18next';
 import { Link, useSearchParams } from 'react-router';
 import { findText } from '@wardkeep/protocol/internal';
 import { SecretInput } from '../shell/secret-input.js';
+import { useDetour } from '../transfer/bring-key.js';
 import KeyFileForm from '../transfer/key-file-form.js';
 import { TakenOver, TakeOverForm } from '../transfer/take-over.js';
 
@@ -73,9 +74,16 @@ export default function MovePage(): React.JSX.Element {
   const { t } = useTranslation('later');
   // She comes from another address, with the file that she has just saved there.
   const isImport = useSearchParams()[0].has('import');
+  const detour = useDetour();
+  const { wayBack } = detour;
   return (
-    <Page title={t('move.title')} text={t('move.text')}>
-      {isImport ? null : (
+    <Page title={t(wayBack ? 'move.bring.title' : 'move.title')} text={t(wayBack ? 'move.bring.text' : 'move.text')}>
+      {wayBack ? (
+        <Button size="lg" component={Link} to="/move/scan" state={detour} leftSection={<Icon name="camera" />}>
+          {t('move.bring.scan')}
+        </Button>
+      ) : null}
+      {isImport || wayBack ? null : (
         <>
           <ByCamera />
           <SectionCard title={t('move.outTitle')} text={t('move.outText')}>
@@ -84,7 +92,7 @@ export default function MovePage(): React.JSX.Element {
         </>
       )}
       <Import />
-      <Button size="lg" variant="default" leftSection={<Icon name="back" />} component={Link} to="/">
+      <Button size="lg" variant="default" leftSection={<Icon name="back" />} component={Link} to="/" {...wayBack}>
         {t('shell.back')}
       </Button>
     </Page>

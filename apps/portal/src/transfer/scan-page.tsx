@@ -4,6 +4,7 @@ import { AS_TYPED, Icon, Page, QrReader, SectionCard } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
+import { useDetour } from './bring-key.js';
 import { collectFrame, textOf, type Collected } from './frames.js';
 import { TakenOver, TakeOverForm } from './take-over.js';
 
@@ -29,6 +30,7 @@ function Words({ exported, onDone }: { readonly exported: string; readonly onDon
 /** Scans and imports the state that the old device shows. */
 export default function ScanPage(): React.JSX.Element {
   const { t } = useTranslation('later');
+  const detour = useDetour();
   const [collected, setCollected] = useState<Collected | null>(null);
   const [isDone, setDone] = useState(false);
   const exported = textOf(collected);
@@ -56,7 +58,14 @@ export default function ScanPage(): React.JSX.Element {
         <Words exported={exported} onDone={finish} />
       )}
       <Group>
-        <Button size="lg" variant="default" leftSection={<Icon name="back" />} component={Link} to="/move">
+        <Button
+          size="lg"
+          variant="default"
+          leftSection={<Icon name="back" />}
+          component={Link}
+          to="/move"
+          state={detour}
+        >
           {t('shell.back')}
         </Button>
         {collected === null ? null : (

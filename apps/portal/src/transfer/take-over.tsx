@@ -10,6 +10,7 @@ import { portalClient } from '../device/client.js';
 import { useOverview } from '../device/use-overview.js';
 import { useTask } from '../device/use-task.js';
 import { StorageWarning } from '../shell/storage-warning.js';
+import { useDetour } from './bring-key.js';
 
 interface TakeOverFormProps {
   readonly exported: string;
@@ -75,17 +76,19 @@ function useNewAddresses(): { readonly isBusy: boolean; readonly error: unknown 
 export function TakenOver({ text }: { readonly text: string }): React.JSX.Element {
   const { t } = useTranslation('later');
   const { isBusy, error } = useNewAddresses();
+  const { wayBack } = useDetour();
+  const next = t(wayBack ? 'shell.next' : 'shell.toStart');
   return (
     <>
-      <SectionCard title={t('move.inDoneTitle')} text={text}>
+      <SectionCard title={t('move.inDoneTitle')} text={wayBack ? t('move.bring.done') : text}>
         <ErrorNotice error={error} />
         <Group>
           {/* The start page leads owners to their backups and claimants to their claims. */}
           {isBusy ? (
-            <Button loading>{t('shell.toStart')}</Button>
+            <Button loading>{next}</Button>
           ) : (
-            <Button component={Link} to="/">
-              {t('shell.toStart')}
+            <Button component={Link} to="/" {...wayBack}>
+              {next}
             </Button>
           )}
         </Group>

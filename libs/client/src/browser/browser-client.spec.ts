@@ -120,7 +120,7 @@ describe('when a page calls the client in a worker', () => {
     const text = await client.exportPlainState();
     const other = setUp().client;
     expect((await other.importState(text)).federations).toHaveLength(1);
-    await expect(other.importState(text)).rejects.toThrowCode('STATE_NOT_EMPTY', 'InputError');
+    await expect(other.importState(text.slice(1))).rejects.toThrowCode('STATE_MALFORMED', 'InputError');
     await expect(other.exportState('short')).rejects.toThrowCode('PASSPHRASE_MISSING', 'InputError');
     await expect(other.dropClaim('none')).rejects.toThrowCode('NOT_CLAIMED', 'InputError');
   });

@@ -13,6 +13,7 @@ import { divertLetter } from '../../links/opened-paper.js';
 import { Problem } from '../../shell/problem.js';
 import { usePlace } from '../../shell/use-place.js';
 import { Waiting } from '../../shell/waiting.js';
+import { BringKeyOffer } from '../../transfer/bring-key.js';
 import { FederationCheck } from './federation-check.js';
 import { InviteStep } from './invite-step.js';
 import { useSessionState } from './session-state.js';
@@ -120,6 +121,7 @@ export default function ProtectPage({
   }
   return (
     <Page key="check" step={[earlier, total]} title={t('join.checkTitle')} text={t('join.checkText')}>
+      <BringKeyOffer />
       <FederationCheck
         federation={federation}
         mustCompare={false}
