@@ -53,6 +53,7 @@ import { POLICY_HELP } from './policy-file.js';
 import { type Enrolled, outcome } from './enrol.view.js';
 import { warnOfUnreachable } from './warn-of-unreachable.js';
 import { FINISHING_OPTIONS, finishingFields, readFinishing, type SpareOptions, withSpareAdvice } from './no-spare.js';
+import { warnOfNewKey } from './new-key.js';
 
 const UNDELETES = 'you deleted this backup, and a renewal undoes that. To delete it again: wardkeep delete';
 const RESUME_OPTION = { '--resume': 'resume an interrupted operation from the state folder' } as const;
@@ -91,6 +92,7 @@ export function addEnrolCommands(program: Command, session: Session): void {
     async run(call) {
       const { withoutSpare, backup } = readFinishing(call.options);
       if (call.options.resume) return resume(call, 'Enrolled.', backup);
+      await warnOfNewKey(call);
       await warnOfUnreachable(call);
       const input = await readBackup(call.options, filesOf(call.options), call.terminal);
       try {

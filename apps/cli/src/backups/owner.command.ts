@@ -20,6 +20,7 @@ import { unwarnedLines } from '../notifications/mail.command.js';
 import { addRehearseCommand } from './rehearse.command.js';
 import { addTestPhraseCommand } from './test-phrase.command.js';
 import { chooseClaim, MIN_ID_PREFIX, vetoEach, vetoLines } from './veto-claim.js';
+import { fetchUnrestored, unrestoredLines } from './unrestored.js';
 
 /** `check-up`, `check-in`, `rehearse`, `veto` and `delete`. */
 export function addOwnBackupCommands(program: Command, session: Session): void {
@@ -30,19 +31,29 @@ export function addOwnBackupCommands(program: Command, session: Session): void {
     options: { ...STATE_OPTION },
     schema: z.strictObject({ state: stateField }),
     async run(call) {
-      const { enrolments, found, state } = await withDevice(call, call.options.state, async (context) => {
+      const { enrolments, found, unrestored, state } = await withDevice(call, call.options.state, async (context) => {
         const attempts = await finishEnrolments(context);
         // The check-up is about to fail for lack of a backup, and would not say why there is none.
         if ((await readState(context)).backups.length === 0)
           for (const line of enrolmentLines(attempts)) call.terminal.err(`${line}\n`);
-        return { enrolments: attempts, found: await checkUp(context), state: await readState(context) };
+        return {
+          enrolments: attempts,
+          found: await checkUp(context),
+          unrestored: await fetchUnrestored(context),
+          state: await readState(context),
+        };
       });
-      const view = { ...checkUpView(found), ...(enrolments.length > 0 && { enrolments }) };
+      const view = {
+        ...checkUpView(found),
+        ...(enrolments.length > 0 && { enrolments }),
+        ...(unrestored.length > 0 && { unrestored }),
+      };
       const willIds = willIdsOf(state.backups);
       const text = [
         ...enrolmentLines(enrolments, state.backups),
         ...checkUpLines(view, willIds, state.claims),
         ...(await unwarnedLines(state, found)),
+        ...unrestoredLines(unrestored, 'See what is left'),
       ];
       const unknownClaims = findUnknownClaimsError(found);
       if (unknownClaims === null) return { json: view, text };

@@ -20,8 +20,11 @@ function countLines({ count, others }: Omit<Unrestored, 'claimId'>): string[] {
   ];
 }
 
-export const unrestoredLines = (unrestored: readonly Unrestored[]): string[] =>
+export const unrestoredLines = (
+  unrestored: readonly Unrestored[],
+  advice = 'They keep their name and beneficiaries, so change them once they arrive',
+): string[] =>
   unrestored.flatMap(({ claimId, ...left }) => [
     ...countLines(left),
-    `  They keep their name and beneficiaries, so change them once they arrive: wardkeep claim status --claim ${claimId}`,
+    `  ${advice}: wardkeep claim status --claim ${claimId}`,
   ]);

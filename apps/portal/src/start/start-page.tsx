@@ -1,6 +1,6 @@
 import { Anchor, Stack, Text } from '@mantine/core';
 import { ErrorNotice, Page, useFormat, useNow, Boundary } from '@wardkeep/ui';
-import { lazy, useEffect, useState } from 'react';
+import { type ComponentProps, lazy, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { useOverview } from '../device/use-overview.js';
@@ -11,6 +11,7 @@ import { nextSteps } from './next-steps.js';
 // Loaded only for a device that needs them, to keep a new visitor's first load small.
 const Kept = lazy(() => import('../offline-copy/kept.js'));
 const DeviceAlerts = lazy(() => import('./device-alerts.js'));
+const RecoveryLink = lazy(() => import('./recovery-link.js'));
 const StorageWarning = lazy(async () => ({ default: (await import('../shell/storage-warning.js')).StorageWarning }));
 
 /** Steps with their own description. The others show when they began. */
@@ -19,6 +20,19 @@ const TEXTS: Readonly<Partial<Record<string, string>>> = {
   review: 'start.nextReview',
   handed: 'start.nextHanded',
 };
+
+/** @param claimId - set if the task is a recovery that has restored some items */
+function TaskLink({
+  claimId,
+  ...task
+}: ComponentProps<typeof ActionLink> & { readonly claimId: string | undefined }): React.JSX.Element {
+  if (claimId === undefined) return <ActionLink {...task} />;
+  return (
+    <Boundary fallback={<ActionLink {...task} />}>
+      <RecoveryLink {...task} claimId={claimId} />
+    </Boundary>
+  );
+}
 
 /** The main actions, preceded by this device's warnings and pending tasks. */
 export function StartPage(): React.JSX.Element {
@@ -45,9 +59,12 @@ export function StartPage(): React.JSX.Element {
         <section aria-label={t('start.goOn')}>
           <ul className="portal-doors">
             {steps.map(({ kind, to, label, since }) => (
-              <ActionLink
+              <TaskLink
                 key={`${kind} ${to} ${label}`}
                 to={to}
+                claimId={
+                  claims.find(({ claimId, isPartlyRestored }) => isPartlyRestored && to.endsWith(claimId))?.claimId
+                }
                 icon="clock"
                 tone="task"
                 title={t(`start.next.${kind}`)}
