@@ -63,12 +63,12 @@ it('restores three backups under one key, with one wrong guess and none at a pla
   expect(report?.items?.filter(({ status }) => status !== 'restored')).toMatchObject([
     { backupId: planted.backupId, isOfOtherKey: true },
   ]);
-  expect(report?.progress).toMatchObject({ restored: 3, total: 3, isLockedOut: false });
+  expect(report?.progress).toMatchObject({ restored: 3, total: 3, others: [planted.backupId], isLockedOut: false });
   expect(report?.backups.find(({ isMeant }) => isMeant)?.backupId).toBe(other.backupId);
   const { owners, backups } = await readState(device);
   expect(owners).toHaveLength(1);
   expect(backups).toMatchObject(Array(3).fill({ ownerKey: owners[0]!.key, backupVersion: 2 }));
-  expect(backups.map(({ label }) => label).sort()).toEqual(['wallet', 'wallet 2', 'wallet 3']);
+  expect(backups.map(({ label }) => label)).toEqual(['wallet', 'wallet', 'wallet']);
   for (const { backupId } of backups)
     await expect(deleteBackup(first.device, backupId)).rejects.toBeInstanceOf(RefusedError);
 });
@@ -94,6 +94,7 @@ it('completes the take-over of a second backup whose responses were lost', async
   const transport = withFaults(device.transport, dropResponse('/v1/statements'));
   expect((await recover({ ...device, transport }, { backup, memorable })).ownership.status).toBe('unchanged');
   expect((await claimStatus(device)).items).toMatchObject([{ status: 'restored' }, { status: 'restored' }]);
+  expect((await readState(device)).backups).toMatchObject([{ label: 'wallet' }, { label: 'wallet' }]);
   const { opened } = await restore(device, first);
   expect(opened.map(({ ownership }) => ownership.status)).toEqual(['rotated', 'rotated']);
   expect((await readState(device)).owners).toHaveLength(1);

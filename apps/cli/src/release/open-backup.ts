@@ -69,7 +69,7 @@ export async function openBackup(
 }
 
 function outcome(
-  { backupId, backupVersion, createdAt, deletedAt, culprits, ownership }: Recovered,
+  { backupId, backupVersion, label, createdAt, deletedAt, culprits, ownership }: Recovered,
   secrets: readonly WrittenSecret[],
 ) {
   const { status, error, conditions } = ownership;
@@ -78,6 +78,7 @@ function outcome(
     json: {
       backupId,
       backupVersion,
+      label,
       createdAt,
       deletedAt,
       secrets,
@@ -87,6 +88,7 @@ function outcome(
       culprits,
     },
     text: [
+      ...(label === undefined || label === secrets[0]?.label ? [] : [`Opened “${label}”.`]),
       ...writtenLines(secrets),
       ...culprits.map(({ index, reason }) => `Guardian ${String(index)} sent an invalid response: ${reason}.`),
       ...ownershipLines(backupId, ownership, code),

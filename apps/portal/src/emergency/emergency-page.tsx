@@ -18,6 +18,7 @@ import { ShiftedSeedNotice } from '../recovery/shifted-seed-notice.js';
 import { FileReports } from './file-reports.js';
 import { type ChosenSheet, RescueSheets } from './rescue-sheets.js';
 import { type ChosenShare, ShareFiles } from './share-files.js';
+import { titleOf } from '../recovery/secret-display.js';
 
 /** Backup versions with too few shares, and whose files would complete them. */
 function IncompleteVersions(props: { readonly versions: readonly IncompleteVersion[] }): React.JSX.Element | null {
@@ -91,7 +92,13 @@ function FoundBackups(props: { readonly found: EmergencyFindings; readonly onAga
           )}
           <ShiftedSeedNotice secrets={secrets} />
           {secrets.map((secret, place) => (
-            <SecretCard key={place} secret={secret} onTaken={() => undefined} onKept={() => undefined} />
+            <SecretCard
+              key={place}
+              secret={secret}
+              title={titleOf(secret, { label: about.label, secrets }, false)}
+              onTaken={() => undefined}
+              onKept={() => undefined}
+            />
           ))}
         </Stack>
       ))}

@@ -15,6 +15,7 @@ import { isPartialReport, PartialReportError } from './partial-report.js';
 import { RestoreList } from './restore-list.js';
 import { SecretCard, useWipeOnUnmount } from './secret-card.js';
 import { ShiftedSeedNotice } from './shifted-seed-notice.js';
+import { titleOf } from './secret-display.js';
 import { useAnswered } from './stored-answers.js';
 import { UnavailableNotice } from './unavailable-notice.js';
 
@@ -26,7 +27,7 @@ function BackupSecrets(props: {
   readonly onTaken: (key: string) => void;
   readonly onKept: (key: string) => void;
 }): React.JSX.Element {
-  const { secrets, label = '' } = props.backup;
+  const { secrets } = props.backup;
   useWipeOnUnmount(secrets);
   const keys = keysOf(props.backup);
   return (
@@ -36,8 +37,7 @@ function BackupSecrets(props: {
         <SecretCard
           key={keys[at]}
           secret={secret}
-          // Two seeds can each have a passphrase.
-          title={props.isOneOfSeveral && !secret.label.startsWith(label) ? `${label}: ${secret.label}` : secret.label}
+          title={titleOf(secret, props.backup, props.isOneOfSeveral)}
           onTaken={() => props.onTaken(keys[at] ?? '')}
           onKept={() => props.onKept(keys[at] ?? '')}
         />

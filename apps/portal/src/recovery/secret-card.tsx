@@ -107,6 +107,11 @@ function HiddenCard(props: SecretCardProps): React.JSX.Element {
   };
   return (
     <SectionCard title={props.title ?? secret.label} text={isText ? undefined : format.bytes(secret.bytes.length)}>
+      {props.title?.endsWith(secret.label) === false ? (
+        <Text size="sm" translate="no" style={{ overflowWrap: 'anywhere' }}>
+          {secret.label}
+        </Text>
+      ) : null}
       {EXPLAINED.has(secret.kind) ? <Text size="sm">{t(`recovered.kinds.${secret.kind}`)}</Text> : null}
       {isFedimint ? <FedimintAdvice wallet={wallet} /> : null}
       {shown === null ? null : (

@@ -26,6 +26,21 @@ function decode({ bytes }: BackupSecret): string | null {
 export const asText = (secret: BackupSecret): string | null =>
   secret.bytes.length > SHOWN_BYTES ? null : decode(secret);
 
+/**
+ * A backup's first secret bears the name that the owner gave the backup, although its own label may be a file name.
+ *
+ * @param isOneOfSeveral - further secrets then name their backup, because two seeds can each have a passphrase
+ */
+export function titleOf(
+  secret: BackupSecret,
+  { label = '', secrets }: { readonly label?: string | undefined; readonly secrets: readonly BackupSecret[] },
+  isOneOfSeveral: boolean,
+): string {
+  if (label === '') return secret.label;
+  if (secret === secrets[0]) return label;
+  return isOneOfSeveral ? `${label}: ${secret.label}` : secret.label;
+}
+
 /** The name of a download. Only text without an extension of its own gets `.txt`. */
 export function fileNameOf(secret: BackupSecret): string {
   const { label } = secret;

@@ -39,6 +39,8 @@ import type { HeldVersion, ReadShare } from './read-share.js';
 
 /** The contents of an opened backup. */
 export interface EmergencySecrets {
+  /** The owner's name for the backup; absent if it is the label of the first secret. */
+  readonly label?: string;
   readonly secrets: readonly BackupSecret[];
   readonly backupVersion: number;
   /** Milliseconds since 1970. */
@@ -101,11 +103,12 @@ export async function openVersion(
     const payload = payloadOf(candidate);
     const shards = used.map(({ shard }) => shard.reveal());
     const released = { manifest: manifest.body, path, stretched, rwd, releaseSecret, shards, payload };
-    const { secrets, createdAt, planKey, executorPhrase } = await openBackup(released);
+    const { secrets, label, createdAt, planKey, executorPhrase } = await openBackup(released);
     for (const secret of [planKey, executorPhrase]) secret?.wipe();
     const { federation } = place;
     return {
       secrets,
+      ...(label !== undefined && { label }),
       createdAt,
       federation,
       backupVersion: manifest.body.header.backupVersion,

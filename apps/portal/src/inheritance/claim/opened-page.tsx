@@ -8,6 +8,7 @@ import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { asText, SecretCard, useWipeOnUnmount } from '../../recovery/secret-card.js';
 import { ShiftedSeedNotice } from '../../recovery/shifted-seed-notice.js';
+import { titleOf } from '../../recovery/secret-display.js';
 import { Facts } from '../../shell/facts.js';
 import { isClaimants, type Item } from './claim-status.js';
 import { GuardianList } from './guardian-list.js';
@@ -56,11 +57,13 @@ function Message({
 
 /** The secrets of one item, which are wiped when it leaves the screen. */
 function Secrets(props: {
-  readonly secrets: readonly BackupSecret[];
+  readonly item: OpenedItem;
+  readonly isOneOfSeveral: boolean;
   readonly onTaken: (secret: BackupSecret) => void;
   readonly onKept: (secret: BackupSecret) => void;
 }): React.JSX.Element {
-  const { secrets, onTaken, onKept } = props;
+  const { item, isOneOfSeveral, onTaken, onKept } = props;
+  const { secrets } = item;
   useWipeOnUnmount(secrets);
   return (
     <>
@@ -71,7 +74,13 @@ function Secrets(props: {
       {secrets
         .filter((secret) => !isMessage(secret))
         .map((secret, at) => (
-          <SecretCard key={at} secret={secret} onTaken={() => onTaken(secret)} onKept={() => onKept(secret)} />
+          <SecretCard
+            key={at}
+            secret={secret}
+            title={titleOf(secret, item, isOneOfSeveral)}
+            onTaken={() => onTaken(secret)}
+            onKept={() => onKept(secret)}
+          />
         ))}
     </>
   );
@@ -91,10 +100,10 @@ function Receipt({ opened, federation, report }: ReceiptProps): React.JSX.Elemen
   const facts = useRef<HTMLDivElement>(null);
   const { sent, approvals, words } = report;
   const names = federation.guardians.filter(({ index }) => approvals.some((each) => each === index));
-  const lines = opened.map(({ manifestId, secrets, createdAt, openedAt }) => (
+  const lines = opened.map(({ manifestId, label, secrets, createdAt, openedAt }) => (
     <div key={manifestId}>
       {t('left.line', {
-        labels: format.list(secrets.map(({ label }) => label)),
+        labels: format.list(secrets.map((secret) => titleOf(secret, { label, secrets }, false))),
         saved: format.date(createdAt),
         opened: format.time(openedAt),
       })}
@@ -152,10 +161,11 @@ export function OpenedPage(
   const hidden = secrets.filter((secret) => !isMessage(secret));
   const openIds = new Set(opened.map(({ backupId }) => backupId));
   const others = items.filter(({ backupId }) => !openIds.has(backupId));
-  const show = ({ manifestId, secrets: own }: OpenedItem): React.JSX.Element => (
+  const show = (item: OpenedItem): React.JSX.Element => (
     <Secrets
-      key={manifestId}
-      secrets={own}
+      key={item.manifestId}
+      item={item}
+      isOneOfSeveral={opened.length > 1}
       onTaken={(secret) => setTaken((before) => new Set(before).add(secret))}
       onKept={(secret) => setKept((before) => new Set(before).add(secret))}
     />

@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { useTask } from '../../device/use-task.js';
 
 /** An opened item. It is never stored. */
-export interface OpenedItem extends Pick<Recovered, 'manifestId' | 'backupId' | 'secrets' | 'createdAt'> {
+export interface OpenedItem extends Pick<Recovered, 'manifestId' | 'backupId' | 'label' | 'secrets' | 'createdAt'> {
   /** Milliseconds since 1970. */
   readonly openedAt: number;
 }
@@ -39,8 +39,13 @@ export function useOpening(claimId: string, onTried: () => void): Opening {
         items,
         known: secret === null ? [] : await client.recallGuess({ claimId, memorable: secret }, options),
         async open({ manifestId }) {
-          const { backupId, secrets, createdAt } = await client.recover({ ...input, backup: manifestId }, options);
-          setOpened((before) => [...before, { manifestId, backupId, secrets, createdAt, openedAt: Date.now() }]);
+          const {
+            backupId,
+            label = '',
+            secrets,
+            createdAt,
+          } = await client.recover({ ...input, backup: manifestId }, options);
+          setOpened((before) => [...before, { manifestId, backupId, label, secrets, createdAt, openedAt: Date.now() }]);
         },
       });
       setResult(outcome);

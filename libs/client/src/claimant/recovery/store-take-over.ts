@@ -47,7 +47,8 @@ export async function storeTakeOver(
     backupId,
     backupVersion,
     ownerKey: key,
-    label: '',
+    // Lost responses leave only the labels of the secrets, until she opens the backup again.
+    label: version.contents?.secrets?.[0]?.label ?? '',
     ...version,
     receipts: [],
     words,

@@ -30,7 +30,6 @@ import type { OfferedConditions } from '../../owner/choose-conditions.js';
 import { isSealedFor, type EnrolmentResult } from '../../owner/enrolment/stage-and-commit.js';
 import { openOwnBackup } from '../../owner/owner-statement.js';
 import { readPolicy, type OwnPolicy } from '../../owner/read-policy.js';
-import { distinctLabel } from '../../owner/secret-label.js';
 import { reaffirmPolicy } from '../../owner/reaffirm-policy.js';
 import { resumeEnrolment } from '../../owner/resume-enrolment.js';
 import { changeClaim } from '../claim/claim-session.js';
@@ -128,15 +127,6 @@ async function isAccepted(context: ClientContext, stored: StoredBackup, { review
   return review(backupId, await readPolicy(context, backupId, federationId));
 }
 
-/** Backups of earlier releases may share a label. */
-async function freeLabel(context: ClientContext, backupId: BackupId, label: string): Promise<string> {
-  const others = (await readState(context)).backups.filter((each) => each.backupId !== backupId);
-  return distinctLabel(
-    label,
-    others.map((each) => each.label),
-  );
-}
-
 /** A take-over binds the device to one version, so she must first confirm one that may be a thief's. */
 async function listUnconfirmed({ guess: { claim, backup } }: CorrectGuess, wanted: TakeOverInput) {
   const hasBegun = takeOversOf(claim.stored).some(({ manifestId }) => manifestId === backup.manifest.id);
@@ -183,7 +173,7 @@ async function renew(
     inheritance: hasHeirs && inheritance !== undefined ? { phrase, policy: inheritance } : null,
     // The backup already holds these shares, so its owner has accepted any conflict.
     despite: ['VAULT_SHARES_TOGETHER', 'VAULT_SHARE_REPLACED'],
-    label: await freeLabel(context, backupId, label),
+    label,
     minReceipts,
   };
   return rotateFrom(context, request, 'stored');
@@ -230,7 +220,7 @@ async function installOwnerKey(
   await storeTakeOver(
     context,
     federation,
-    { key, seed, planKey, version: { ...version, label: await freeLabel(context, backupId, wanted.label) } },
+    { key, seed, planKey, version: { ...version, label: wanted.label } },
     await blindEraser(context, correct, wanted),
   );
   return { backupId, ownerKey: key, guardians: summarizeOutcomes(outcomes) };
