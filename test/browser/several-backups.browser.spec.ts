@@ -127,6 +127,7 @@ it("opens two backups with one text, again after a reload, and counts the third 
   await page.getByRole('radio').nth(1).check();
   await openBackups(page, TEXT);
   expect(await page.getByRole('button', { name: 'Save as file' }).count()).toBe(2);
+  await page.getByRole('button', { name: 'Not mine' }).click();
   await expect(page.getByText('2 of 3 restored')).toBeVisible();
   await finishRestoring(page);
   await goHome(page);

@@ -159,6 +159,27 @@ describe('when a state is exported', () => {
     },
   );
 
+  it('gives the keys to a device that has only joined, which keeps its invite and its later epoch', async () => {
+    const federations = full2.federations.map((entry) => ({ ...entry, token: SecretBytes.random(systemRng, 16) }));
+    const store = memoryStore(encodeDeviceState({ ...EMPTY_STATE, federations }));
+    await importState({ store }, await exportPlainState(context));
+    expect(await store.load()).toBe(encodeDeviceState({ ...full, federations }));
+  });
+
+  it("takes the export's epoch if that is later, and its invite if the device has none", async () => {
+    const federations = full.federations.map((entry) => ({ ...entry, token: null }));
+    const store = memoryStore(encodeDeviceState({ ...EMPTY_STATE, federations }));
+    await importState({ store }, await exportPlainState({ store: memoryStore(encodeDeviceState(full2)) }));
+    expect(await store.load()).toBe(encodeDeviceState(full2));
+  });
+
+  it("throws STATE_NOT_EMPTY if the device's only key is that of a joined claim", async () => {
+    const { id: claimId, text: join } = samples.manifest;
+    const joins = [{ federationId, claimId, join, parcels: [], signingSeed: secret, joinedAt: 1 }];
+    const store = memoryStore(encodeDeviceState({ ...full, owners: [], joins }));
+    await expect(importState({ store }, await exportPlainState(context))).rejects.toThrowCode('STATE_NOT_EMPTY');
+  });
+
   it('does not replace a state unless asked to, and never forgets the highest epoch', async () => {
     const store = memoryStore(encodeDeviceState(full2));
     const text = await exportPlainState(context);
