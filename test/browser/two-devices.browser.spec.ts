@@ -45,11 +45,11 @@ const expectText = (text: string | RegExp) => expect(page.getByText(text).first(
 const press = (name: string) => page.getByRole('button', { name, exact: true }).first().click();
 const follow = (name: string) => page.getByRole('link', { name }).click();
 
-async function newDevice(fragment = ''): Promise<void> {
+async function newDevice(fragment = '', host = federation): Promise<void> {
   await person?.context.close();
   person = await steps.Person.with(browser);
   await person.context.clock.install();
-  page = await person.open(`${federation.at(1).url}/${fragment}`);
+  page = await person.open(`${host.at(1).url}/${fragment}`);
 }
 
 /** Waits for a screen, which must be free of jargon. Only words that must be compared keep their caption. */
@@ -166,7 +166,8 @@ describe('when the guardians have reshared twice since the papers were printed',
   it("shows other words for another federation's code, and does not skip the comparison on a second try", async () => {
     const other = await RunningFederation.found({ inProcess: true, guardians: 3 });
     try {
-      await newDevice(paper('letter', parseInvite(other.plainInvite())));
+      // A guardian's portal reaches only its own federation, so a swapped code leads to another portal too.
+      await newDevice(paper('letter', parseInvite(other.plainInvite())), other);
       await read('stop and call a guardian you know');
       expect(await shownWords()).toHaveLength(12);
       expect(await shownWords()).not.toEqual(printedWords());

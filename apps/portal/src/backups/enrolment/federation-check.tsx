@@ -29,7 +29,7 @@ export function FingerprintCheck({
   const { t } = useTranslation();
   const { guardians, approvalThreshold: approvals } = federation.size;
   const hasEarlierWords = (federation.earlierFingerprints ?? []).length > 0;
-  const mayHaveOldPaper = mustCompare && hasEarlierWords;
+  const withoutPaper = hasEarlierWords ? 'federation.paper.unscanned' : 'federation.fingerprintText';
   const compared = hasEarlierWords ? 'federation.comparedOrPrinted' : 'federation.compared';
   const known = hasEarlierWords ? 'federation.comparedKnownOrPrinted' : 'federation.comparedOrKnown';
   return (
@@ -37,15 +37,7 @@ export function FingerprintCheck({
       <WindingDownNotice federation={federation} />
       <SectionCard title={federation.name} text={t('federation.rule', { guardians, approvals })}>
         <GuardianContacts federation={federation} />
-        <Text>
-          {t(
-            paper
-              ? `federation.paper.${paper.kind}`
-              : mayHaveOldPaper
-                ? 'federation.paper.unscanned'
-                : 'federation.fingerprintText',
-          )}
-        </Text>
+        <Text>{t(paper ? `federation.paper.${paper.kind}` : withoutPaper)}</Text>
         <PublicWords
           kind="fingerprint"
           words={paper?.words ?? federation.fingerprint}
