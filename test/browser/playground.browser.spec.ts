@@ -40,7 +40,7 @@ afterAll(async () => {
 
 const frame = (role: string) => page.frameLocator(`#${role}`).locator('body');
 const mailbox = () => page.getByRole('region', { name: 'Mailbox' });
-async function click(part: Page | Locator, name: string | RegExp, role: 'button' | 'checkbox' = 'button') {
+async function click(part: Page | Locator, name: string | RegExp, role: 'button' | 'checkbox' | 'link' = 'button') {
   clicks += 1;
   await part.getByRole(role, { name, exact: true }).click();
 }
@@ -52,7 +52,7 @@ async function expectSeed(device: Locator, seed: string) {
   await click(device, /^Show/);
   await expect(device.getByText(seed.split(' ').at(-1)!, { exact: true })).toBeVisible();
   expect((await device.innerText()).replaceAll(/[\s\d.]+/g, ' ')).toContain(seed);
-  await click(device, 'I have saved everything');
+  await click(device, 'I have saved everything', 'link');
 }
 
 it('prints one link, to a page with the warning, the owner’s backup and the signed-in guardian', async () => {

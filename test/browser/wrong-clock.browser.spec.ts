@@ -46,7 +46,7 @@ describe('when the clock of a phone is a day behind', () => {
     await time.pass(DAY);
     await page.getByLabel('Memorable information', { exact: true }).fill(memorable);
     await page.getByRole('button', { name: 'Open backup' }).click();
-    await expect(page.getByRole('button', { name: 'I have saved everything' })).toBeVisible();
+    await expect(page.getByRole('link', { name: 'I have saved everything' })).toBeVisible();
     expect([...claimant.pageErrors, ...claimant.externalRequests]).toEqual([]);
   });
 });

@@ -57,7 +57,7 @@ export async function enrolPeople({ first }: DevFederation): Promise<Record<Role
     heir: {
       mail: HEIR.mail,
       link: `#/letter/${letter}`,
-      answers: { 'Date of birth': HEIR.identity.dateOfBirth, 'Your email': HEIR.mail, 'Secret phrase': phrase },
+      answers: { 'Your date of birth': HEIR.identity.dateOfBirth, 'Your email': HEIR.mail, 'Secret phrase': phrase },
     },
     guardian: {
       mail: `${OPERATOR}@${first.mailDomain}`,
