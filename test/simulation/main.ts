@@ -14,7 +14,7 @@ const USAGE = `usage: npm run test:simulation -- [OPTIONS]
   --lives M           how many random lives to run (default 1, or 0 with --script)
   --short             random lives of one owner and few claims
   --thieves           random lives of one owner whose phone is stolen
-  --script NAME       run a scripted life, or "faults", "fires", "owners", "phones", "warnings" or "all"; may be repeated
+  --script NAME       run a scripted life, or "faults", "fires", "owners", "phones", "spares", "warnings" or "all"; may be repeated
   --shrink-seconds S  how long to look for a shorter failing life (default 120)
   --no-shrink         the same as --shrink-seconds 0
   --ignore INVARIANT  do not report its violations; may be repeated

@@ -6,6 +6,7 @@ describe.each([
   ['owners recover wills, rehearse, and change names and beneficiaries', 'owners'],
   ['somebody else holds her phone', 'phones'],
   ['she is warned, and pauses a claim', 'warnings'],
+  ['she enrols while a guardian is down', 'spares'],
   ['restores forget vetoes, check-ins and renewals', 'fires'],
   ['the second half of the regression scenarios runs', 'faults-2'],
 ])('when %s', (_, group) => {

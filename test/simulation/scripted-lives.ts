@@ -34,6 +34,7 @@ import { THEFT_LIVES } from './theft-lives.js';
 import { WALLET_LIVES } from './wallet-lives.js';
 import { WARNING_LIVES } from './warning-lives.js';
 import { WILL_SCRIPTS } from './will-lives.js';
+import { SPARE_LIVES } from './spare-lives.js';
 
 /** A will is locked for five years. After the death a thief names himself, and guardians override the key. */
 const overriddenWill = [
@@ -469,6 +470,7 @@ export const SCRIPTS: typeof FAULTS = {
   ...OWNERS,
   ...COPY_LIVES,
   ...FIRE_LIVES,
+  ...SPARE_LIVES,
   ...STOLEN_PHONE_LIVES,
   ...WARNING_LIVES,
 };
@@ -488,6 +490,7 @@ export const GROUPS = new Map(
     fires: FIRE_LIVES,
     owners: OWNERS,
     phones: STOLEN_PHONE_LIVES,
+    spares: SPARE_LIVES,
     warnings: WARNING_LIVES,
   }).map(([name, lives]) => [name, Object.keys(lives)]),
 );

@@ -25,7 +25,7 @@ export interface Person {
 }
 
 /** What a test chooses about a person. */
-interface PersonChoices extends Partial<Pick<EnrolRequest, 'policy' | 'minReceipts'>> {
+interface PersonChoices extends Partial<Pick<EnrolRequest, 'policy' | 'minReceipts' | 'withoutSpare'>> {
   readonly identity?: IdentityInput;
   readonly memorable?: string;
   readonly device?: ClientContext;
@@ -46,10 +46,17 @@ export function newIdentity(): IdentityInput & { readonly surname: string; reado
 /** Lets somebody enrol a secret on a device that joins first if it is new. */
 export async function enrolPerson(federation: RunningFederation, choices: PersonChoices = {}): Promise<Person> {
   const device = choices.device ?? (await joinedDevice(federation));
-  const { identity = newIdentity(), memorable = 'the blue boat at Arosa', policy, minReceipts } = choices;
+  const { identity = newIdentity(), memorable = 'the blue boat at Arosa', policy, minReceipts, withoutSpare } = choices;
   const seed = choices.seed ?? `legal winner ${String(people)} thank year wave sausage worth useful legal winner`;
   const secrets = [{ label: 'wallet', kind: 'bip39', bytes: SecretBytes.from(utf8(seed)) }];
-  const { backupId, manifestId } = await enrol(device, { identity, memorable, secrets, policy, minReceipts });
+  const { backupId, manifestId } = await enrol(device, {
+    identity,
+    memorable,
+    secrets,
+    policy,
+    minReceipts,
+    withoutSpare,
+  });
   return { device, identity, memorable, seed, backupId, manifestId };
 }
 

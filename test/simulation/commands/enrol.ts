@@ -20,13 +20,16 @@ const ITEM: fc.Arbitrary<NewItem> = fc.record({
   form: fc.constantFrom<Form>('usual', 'usual', 'usual', 'usual', 'no-phrase', 'will', 'unplanned'),
 });
 
+const canEnrol = ({ federation }: Life, { terms }: NewItem): boolean =>
+  terms.withoutSpare === true ? federation.up.length >= federation.size.q : federation.canEnrol;
+
 /** A new owner enrols, with or without a will. */
 export const enrol = command({
   name: 'enrol',
   weight: 2,
   args: ITEM,
-  targets: (life) =>
-    life.federation.canEnrol
+  targets: (life, args) =>
+    canEnrol(life, args)
       ? OWNERS.slice(life.owners.length)
           .slice(0, 1)
           .map((name) => ({ name }))
@@ -56,10 +59,10 @@ export const addItem = command({
   name: 'add-item',
   weight: 10,
   args: enrol.args,
-  targets: (life) =>
+  targets: (life, args) =>
     life.recentOwners.filter(
       ({ items, device }) =>
-        life.federation.canEnrol &&
+        canEnrol(life, args) &&
         items.length < MAX_ITEMS &&
         device.holder === 'owner' &&
         activeItems(life).some((item) => item.device === device),

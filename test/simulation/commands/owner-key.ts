@@ -37,6 +37,8 @@ export type Terms = (typeof TERMS extends fc.Arbitrary<infer T> ? T : never) & {
   readonly mail?: string;
   /** Whether the version gets a name that the owner does not know. */
   readonly isRenamed?: boolean;
+  /** Whether she agrees to a new item without a spare. */
+  readonly withoutSpare?: boolean;
 };
 
 export const NO_CONDITIONS: Will = {
@@ -153,6 +155,7 @@ export async function draftVersion(life: Life, item: RealItem, terms: Terms, wit
         policy: paths.recovery,
         inheritance: paths.inheritance === undefined ? null : { phrase, policy: paths.inheritance },
         plan,
+        withoutSpare: terms.withoutSpare,
         ...(!isEverybodyUp && { minReceipts: 'fewest' as const }),
       };
       return item.backupId === null ? enrol(device, request) : rotate(device, { ...request, backupId: item.backupId });
