@@ -1444,6 +1444,16 @@ def recover_with_prompts(files: list[ShareFile], heirs: bool) -> tuple[list[Json
                 raise
 
 
+def may_be_shifted(seed: bytes, passphrase: bytes) -> bool:
+    """Whether an English seed is also valid without its first word, and with the passphrase's first word at its end."""
+    words = seed.decode(errors="replace").split()[1:] + passphrase.decode(errors="replace").lower().split()[:1]
+    if len(words) not in (12, 15, 18, 21, 24) or not set(words) <= set(table("bip39")):
+        return False
+    bits = len(words) // 3
+    entropy, checksum = divmod(int("".join(f"{table('bip39').index(word):011b}" for word in words), 2), 2**bits)
+    return hashlib.sha256(entropy.to_bytes(4 * bits, "big")).digest()[0] >> (8 - bits) == checksum
+
+
 def write_secrets(backups: list[Json], folder: Path) -> None:
     """Moves each secret's bytes to a file. The numbers keep names distinct, and clear of devices such as NUL."""
     taken = [int(match[1]) for name in os.listdir(folder) if (match := re.match("([0-9]+)-[0-9]+-", name))]
@@ -1456,6 +1466,10 @@ def write_secrets(backups: list[Json], folder: Path) -> None:
         for caution in backup["cautions"]:
             say(f"  CAUTION: {CAUTIONS[caution['reason']]} Shown by: {', '.join(caution['files'])}")
         say(f"  The newest file with it was made {format_time(backup['heldAt'])}. The owner may have changed it since.")
+        if any(after["kind"] == "bip39-passphrase" and may_be_shifted(seed["bytes"], after["bytes"])
+               for seed, after in zip(backup["secrets"], backup["secrets"][1:])):
+            say("  If the seed opens an empty wallet, its first word may be a label. Leave that word out, and move the "
+                "first word of the passphrase to the end of the seed.")
         for position, secret in enumerate(backup["secrets"], 1):
             label = os.fsdecode(secret["label"].encode(sys.getfilesystemencoding(), "replace"))
             name = re.sub(r"[^\w.-]+", "_", label).encode()[-120:].decode(errors="ignore").strip(".")

@@ -211,6 +211,18 @@ describe('when a seed is typed', () => {
     await clickContinue(page);
     expect(await roundTrip()).toEqual([['seed', 'Electrum seed', `${ELECTRUM}\n`]]);
   });
+
+  it('stores the words after a label, although the label and eleven of them are a seed too', async () => {
+    const seed = 'legal winner thank year wave sausage worth useful legal winner accident account';
+    await start('Seed');
+    await field('Wallet seed').fill(`Seed ${seed}`);
+    await expectText('It isn’t clear where your seed begins');
+    await field('Wallet seed').fill(`Seed: ${seed}`);
+    await expectText('“Seed:” is a heading');
+    await reviewer.look(page, 'seed-labelled');
+    await clickContinue(page);
+    expect(await roundTrip()).toEqual([['bip39', expect.stringMatching(/^Wallet seed/), seed]]);
+  });
 });
 
 describe('when a file is chosen', () => {

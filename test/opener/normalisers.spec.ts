@@ -110,6 +110,12 @@ describeWith(['python3'], 'the Python opener agrees with the product', () => {
     unassigned = new Set(String(await callOpener(list, [0x20000])));
   });
 
+  it('recognises a seed that was stored with its label', async () => {
+    const check =
+      'lambda passphrase: may_be_shifted(b"seed legal winner thank year wave sausage worth useful legal winner accident", passphrase.encode())';
+    expect(await callOpener(check, ['account', 'zoo', 'Otter47', ''])).toEqual([true, false, false, false]);
+  });
+
   async function compare<T>(
     inputs: fc.Arbitrary<T>,
     expression: string,

@@ -14,7 +14,9 @@ export const papersOf = ({ claimant, owner }: RealClaim) => ({
   identity: claimant === IMPOSTOR || claimant === owner.name ? enrolledNameOf(owner) : identityOf(claimant),
   ...(claimant === owner.name &&
     owner.isMarried === true && {
-      identity: marriedIdentityOf(owner.name),
+      // Her new papers also correct her date of birth.
+      identity: { ...marriedIdentityOf(owner.name), dateOfBirth: '1950-06-15' },
+      formerBirthDate: { dateOfBirth: enrolledNameOf(owner).dateOfBirth, proof: 'civil-record' },
       formerName: { identity: enrolledNameOf(owner), proof: 'marriage-certificate' },
     }),
   method: 'in-person',

@@ -56,7 +56,8 @@ describe('when an owner has given a mail address', () => {
     const [code = ''] = mailed;
     const other = code === '000000' ? '000001' : '000000';
     expect([await confirmMail(device, other), (await mailStatus())?.isConfirmed]).toEqual([null, false]);
-    expect(await confirmMail(device, ` ${code.slice(0, 3)} ${code.slice(3)}`)).toBe('anna@example.org');
+    const persian = code.slice(3).replace(/\d/g, (digit) => Number(digit).toLocaleString('fa'));
+    expect(await confirmMail(device, ` ${code.slice(0, 3)} ${persian}`)).toBe('anna@example.org');
     expect((await mailStatus())?.isConfirmed).toBe(true);
     expect(await confirmMail(device, code)).toBeNull();
   });

@@ -54,6 +54,7 @@ describe('a seed with text before it', () => {
     ['thirteen words and a passphrase', `Seed ${SEED} Otter47`],
     ['a label in place of a missing word', `Seed: ${WORDS.slice(0, -1).join(' ')}`],
     ['a title that makes a longer seed', `Old family box\n${fifteen.join(' ')}`],
+    ['the same title above a column', `Old family box\n${fifteen.join('\n')}`],
     ['a passphrase above it', `Otter47\n${SEED}`],
     ['a passphrase in its label', `Seed (password otter): ${SEED}`],
   ])('chooses no reading for %s', async (_, text) => {
@@ -63,6 +64,11 @@ describe('a seed with text before it', () => {
 
   it.each([' ', '\n', ':', ': ', ', '])('keeps "seed" as a real first word before %j', (separator) => {
     expect(checkSeedPhrase(SHIFTED.join(separator))).toEqual({ status: 'valid', words: SHIFTED });
+  });
+
+  it.each(['Seed phrase\n', 'My wallet\nSeed: '])('keeps "seed" as a real first word after %j', (heading) => {
+    for (const separator of [' ', '\n'])
+      expect(checkSeedPhrase(heading + SHIFTED.join(separator))).toMatchObject({ status: 'valid', words: SHIFTED });
   });
 
   it('never takes the mistyped first row of a long seed for a heading', () => {

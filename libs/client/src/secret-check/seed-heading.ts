@@ -41,7 +41,9 @@ function findTitle(text: string): string | null {
   const [, first = '', second = ''] = /^(\P{L}*\p{L}.*)[\r\n](\P{L}*\p{L}.*)/u.exec(text) ?? [];
   const words = countWords(first);
   if (words === 0 || words > MAX_HEADING_WORDS) return null;
-  return words + 1 < countWords(second) || (isNumbered(second) && !isNumbered(first)) ? first : null;
+  const below = countWords(second);
+  if (words > 1 && (below === 1 || isUsual(first))) return first;
+  return words + 1 < below || (isNumbered(second) && !isNumbered(first)) ? first : null;
 }
 
 /** Finds what may be a heading. The caller compares how the text reads with and without it. */
@@ -51,6 +53,6 @@ export function findHeading(text: string): Heading | null {
     const isName = isUsual(apart) || (SHORT_LABEL.test(apart) && !PASSPHRASE.test(apart));
     return { text: apart, standsApart: true, isName };
   }
-  const [usual] = USUAL.exec(text) ?? [];
+  const [usual] = USUAL.exec(/^\s*.*/.exec(text)?.[0] ?? '') ?? [];
   return usual === undefined ? null : { text: usual, standsApart: false, isName: true };
 }

@@ -28,6 +28,8 @@ const FOREIGN = 2;
 const LONGER_SEED = 2;
 /** Several times the longest seed of any wallet. */
 const MAX_LENGTH = 2000;
+/** A title, and a label below it. */
+const MAX_HEADINGS = 2;
 /** Chinese words are one character each, often without spaces. */
 const WORD = /\p{Script=Han}|\p{L}[\p{L}\p{M}\p{Cf}]*/gu;
 const SEPARATOR = /[,;:.·•*#/|()[\]"'“”„‘’«»、。،؛\p{Pd}]/gu;
@@ -156,6 +158,22 @@ function checkWithoutShift(text: string, others: readonly WordList[]): SeedPhras
   return holdsSeed(checkBareSeed(text.slice(end), others)) ? unclear(text.slice(0, end)) : check;
 }
 
+/** @param headings - how many may still be left out */
+function checkUnderHeadings(text: string, others: readonly WordList[], headings: number): SeedPhraseCheck {
+  const whole = checkWithoutShift(text, others);
+  const heading = headings === 0 || text.length > MAX_LENGTH ? null : findHeading(text);
+  if (heading === null) return whole;
+  const rest = checkUnderHeadings(text.slice(heading.text.length), others, headings - 1);
+  const named = { ...rest, heading: `${heading.text} ${rest.heading ?? ''}`.trim() };
+  if (heading.standsApart) {
+    if (heading.isName) return isSeed(whole) ? unclear(heading.text) : named;
+    return holdsSeed(rest) ? unclear(heading.text) : whole;
+  }
+  if (holdsSeed(whole) && wordsOf(heading.text).length > 1) return unclear(heading.text);
+  if (!holdsSeed(rest) || whole.status === 'unclear-start') return whole;
+  return holdsSeed(whole) ? unclear(heading.text) : named;
+}
+
 /**
  * Reads a seed for every field and file, and returns the first problem. A label such as `Seed:` is left out. Where two
  * readings give different wallets, it chooses neither.
@@ -163,15 +181,5 @@ function checkWithoutShift(text: string, others: readonly WordList[]): SeedPhras
  * @param others - word lists of other languages, once loaded
  */
 export function checkSeedPhrase(text: string, others: readonly WordList[] = []): SeedPhraseCheck {
-  const whole = checkWithoutShift(text, others);
-  const heading = text.length > MAX_LENGTH ? null : findHeading(text);
-  if (heading === null) return whole;
-  const rest = checkWithoutShift(text.slice(heading.text.length), others);
-  const named = { ...rest, heading: heading.text.trim() };
-  if (heading.standsApart) {
-    if (heading.isName) return isSeed(whole) ? unclear(heading.text) : named;
-    return holdsSeed(rest) ? unclear(heading.text) : whole;
-  }
-  if (!holdsSeed(rest) || whole.status === 'unclear-start') return whole;
-  return holdsSeed(whole) ? unclear(heading.text) : named;
+  return checkUnderHeadings(text, others, MAX_HEADINGS);
 }

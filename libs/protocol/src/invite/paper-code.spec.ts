@@ -31,6 +31,7 @@ describe('when a paper code is parsed', () => {
     ['a link', scanned],
     ['a copy with o for 0 and 1 for l', code.replaceAll('0', 'o').replaceAll('l', '1')],
     ['a copy with I for l', code.replaceAll('l', 'I')],
+    ['Persian digits', code.replace(/\d/g, (digit) => Number(digit).toLocaleString('fa'))],
     ['upper case', code.toUpperCase()],
     ['lines copied from a PDF', `Type this code:\n${code.replace(/.{70}/g, '$&\n')}\nPage 1 of 1`],
     ['a link to a host that resembles a code', `https://wk1qqqqqqqqqqqqqqqqqqqqqqqq.example/#/letter/${code}`],
@@ -38,6 +39,12 @@ describe('when a paper code is parsed', () => {
     expect(parsePaperCode(text)).toEqual(letter);
     expect(parseInvite(text)).toEqual(invite);
     expect(looksLikeAddress(text)).toBe(false);
+  });
+
+  it('has the date in ASCII, which earlier releases read', () => {
+    expect(encodePaperCode({ ...letter, owner: { ...owner, dateOfBirth: '۱۹۸۴-۰۲-۲۹' } })).toBe(
+      encodePaperCode(letter),
+    );
   });
 
   it('has no kind for a plain invite', () => {

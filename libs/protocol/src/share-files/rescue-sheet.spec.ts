@@ -47,6 +47,7 @@ describe('parseRescueSheet', () => {
 
   it.each([
     ['with labels, in the other order', `Huella: ${fingerprint}\nKey: ${key}`],
+    ['with Persian digits', typed.replace(/\d/g, (digit) => Number(digit).toLocaleString('fa'))],
     ['in lower case, with long dashes', typed.toLowerCase().replaceAll('-', '–')],
     ['with a line for each group', typed.replaceAll(' ', '\r\n')],
     ['with lookalikes', typed.replaceAll('0', 'O').replaceAll('1', 'l').replaceAll('L', '1').replaceAll('8', 'B')],

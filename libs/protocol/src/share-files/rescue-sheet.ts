@@ -183,8 +183,8 @@ function readCodes<T>(text: string, kind: Code<T>): [T, ...T[]] {
 function codesIn(text: string): string {
   if (text.length > MAX_TEXT_CHARACTERS)
     throw invalid(`rescue sheet must be at most ${MAX_TEXT_CHARACTERS} characters, got ${text.length}`);
-  const rest = toAsciiDigits(text).replace(NOTE, '');
-  const format = Number(/rescue\s+sheet\W+format\s+(\d{1,6})/i.exec(rest)?.[1] ?? RESCUE_SHEET_FORMAT);
+  const rest = text.replace(NOTE, '');
+  const format = Number(/rescue\s+sheet\W+format\s+(\d{1,6})/i.exec(toAsciiDigits(rest))?.[1] ?? RESCUE_SHEET_FORMAT);
   if (format > RESCUE_SHEET_FORMAT) {
     const limit = `only format ${RESCUE_SHEET_FORMAT} is supported`;
     throw new ProtocolError(
@@ -196,7 +196,7 @@ function codesIn(text: string): string {
 }
 
 const lettersAndDigits = (text: string): string =>
-  text
+  toAsciiDigits(text)
     .normalize('NFKD')
     .toUpperCase()
     .replace(/[^A-Z0-9]/g, '');

@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { parseDateOfBirth } from './date-of-birth.js';
+import { plainIdentity } from './typed-identity.js';
 
 const NOW = Date.UTC(2026, 0, 15, 12);
 const invalid = expect.objectContaining({ code: 'IDENTITY_DATE_INVALID' });
@@ -71,6 +72,10 @@ describe('parseDateOfBirth', () => {
     ['Taiwanese', '63-08-12'],
   ])('asks for the Gregorian calendar instead of the %s date %s', (_, text) => {
     expect(() => parseDateOfBirth(text, NOW)).toThrow('Gregorian calendar');
+  });
+
+  it('sends a date to guardians in ASCII, which earlier releases read', () => {
+    expect(plainIdentity({ surname: 'Rai', givenNames: '', dateOfBirth: '१९७४-०८-१२' }).dateOfBirth).toBe('1974-08-12');
   });
 
   it('accepts a future date when no current time is given', () => {
