@@ -97,6 +97,16 @@ it('pauses on a tap in an empty browser, and ends once two guardians reject', as
   expect([...reviewer.faults, ...owner.pageErrors]).toEqual([]);
 });
 
+it('pauses from a link that a messenger has re-encoded', async () => {
+  const { link } = await falseClaim();
+  const owner = await Person.with(browser);
+  for (const mangled of [`${link}).`, `${link}?utm_source=chat`, link.replace('#/pause/', '#%2Fpause%2F')])
+    await expect(pauseButton(await owner.open(mangled))).toBeVisible();
+  const page = await owner.open(link.replace('#', '%23'));
+  await pauseButton(page).click();
+  await expectText(page, 'The claim is paused');
+});
+
 it('pauses in a browser that keeps an offline copy of the portal', async () => {
   const { link } = await falseClaim();
   const owner = await Person.with(browser);

@@ -1,6 +1,14 @@
 // @tier full
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { checkUp, deleteBackup, recover, rehearse, sendEvidence, type ClientContext } from '@wardkeep/client/internal';
+import {
+  checkUp,
+  deleteBackup,
+  recover,
+  rehearse,
+  sendEvidence,
+  type ClientContext,
+  openFederation,
+} from '@wardkeep/client/internal';
 import { utf8 } from '@wardkeep/crypto/internal';
 import {
   parseEnvelope,
@@ -8,6 +16,9 @@ import {
   type PeerStatement,
   type CommitRequest,
   type StageRequest,
+  inviteKeyOf,
+  parseInvite,
+  publicKeyText,
 } from '@wardkeep/protocol/internal';
 import '@wardkeep/testing';
 import { CorruptGuardian, openNode } from '../faults/corrupt-guardian.js';
@@ -69,6 +80,8 @@ describe('when nodes receive malformed requests', () => {
     };
     person = await enrolPerson(federation, { identity, device: await deviceOf() });
     const other = await enrolPerson(federation, { identity: newIdentity(), device: person.device });
+    const tokenKey = publicKeyText(inviteKeyOf(parseInvite((await federation.createInvite()).code).enrolmentToken!));
+    await (await openFederation(person.device)).guardians[0]!.checkInvite({ tokenKey }, { timeoutMs: 60_000 });
     await checkUp(person.device);
     expect(await rehearse(person.device, person)).toMatchObject({ outcome: 'right' });
     await deleteBackup(person.device, other.backupId);

@@ -1,6 +1,15 @@
 // @tier full
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { checkUp, enrol, join, recover, resumeEnrolment, rotate, type ClientContext } from '@wardkeep/client/internal';
+import {
+  checkUp,
+  enrol,
+  join,
+  recover,
+  resumeEnrolment,
+  rotate,
+  type ClientContext,
+  checkInvite,
+} from '@wardkeep/client/internal';
 import { SecretBytes, systemRng, utf8 } from '@wardkeep/crypto/internal';
 import { encodeInvite, parseInvite, type Invite } from '@wardkeep/protocol/internal';
 import '@wardkeep/testing';
@@ -97,6 +106,7 @@ describe('when a federation enrols only by invite', () => {
     expect(await failureOf(enrolOn(device))).toBe('InputError NOT_JOINED');
     // The token of another federation's invite is worth nothing here.
     const foreign = await joined(encodeInvite({ ...invite, enrolmentToken: systemRng.bytes(16) }));
+    expect(await failureOf(checkInvite(foreign))).toBe('RefusedError INVITE_UNKNOWN');
     expect(await failureOf(enrolOn(foreign))).toBe('RefusedError INVITE_UNKNOWN');
   });
 
@@ -109,9 +119,12 @@ describe('when a federation enrols only by invite', () => {
   it('binds a single-use invite to one owner key, and still allows claims with it', async () => {
     const { inviteId, code } = await inviteOf({ uses: 1 });
     const first = await joined(code);
+    await checkInvite(first);
     const { backupId } = await enrolOn(first, owner, 'seed of the owner');
     await knownEverywhere(inviteId, 'used-up');
     const late = await joined(code);
+    await expect(checkInvite(first)).resolves.toBeUndefined();
+    expect(await failureOf(checkInvite(late))).toBe('RefusedError INVITE_USED_UP');
     expect(await failureOf(enrolOn(late))).toBe('RefusedError INVITE_USED_UP');
     expect(await failureOf(resumeEnrolment(late))).toBe('RefusedError INVITE_USED_UP');
     await enrolOn(first, newIdentity());
@@ -126,6 +139,7 @@ describe('when a federation enrols only by invite', () => {
     await enrolOn(before);
     await federation.at(3).post(`/admin/v1/invites/${inviteId}/revoke`);
     await knownEverywhere(inviteId, 'revoked');
+    expect(await failureOf(checkInvite(await joined(code)))).toBe('RefusedError INVITE_REVOKED');
     expect(await failureOf(enrolOn(await joined(code)))).toBe('RefusedError INVITE_REVOKED');
     expect((await checkUp(before)).backups).toMatchObject([{ healthy: 3 }]);
     await recoversWith(code);
@@ -148,6 +162,7 @@ describe('when a federation enrols only by invite', () => {
     clockShiftMs = 601_000;
     for (const index of ALL) federation.at(index).shiftClock(clockShiftMs);
     await knownEverywhere(inviteId, 'expired');
+    expect(await failureOf(checkInvite(await joined(code)))).toBe('RefusedError INVITE_EXPIRED');
     expect(await failureOf(enrolOn(await joined(code)))).toBe('RefusedError INVITE_EXPIRED');
     await recoversWith(code);
   });

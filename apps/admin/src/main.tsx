@@ -1,6 +1,7 @@
 import '@wardkeep/protocol/polyfills';
 import { Notifications } from '@mantine/notifications';
 import { MutationCache, QueryCache, type QueryClient } from '@tanstack/react-query';
+import { repairLink } from '@wardkeep/protocol/internal';
 import { AppProviders, createQueries, errorCode, mergeMessages, startMessages, type MessageFile } from '@wardkeep/ui';
 import { createRoot } from 'react-dom/client';
 import { HashRouter } from 'react-router';
@@ -36,6 +37,7 @@ const queries: QueryClient = createQueries({
 queries.setQueryDefaults(['me'], { refetchOnWindowFocus: ({ state }) => state.data !== undefined });
 
 async function start(root: HTMLElement): Promise<void> {
+  window.history.replaceState(window.history.state, '', repairLink(window.location.href));
   watchActivity(window);
   const messages = await startMessages({
     en: { ...general, ...cases, ...copies, ...errors, ...survival },

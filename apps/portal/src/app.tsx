@@ -4,8 +4,7 @@ import { lazy, Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Navigate, Outlet, Route, Routes } from 'react-router';
 import { Frame } from './shell/frame.js';
-import { isInstalled } from './shell/installed.js';
-import { isIos } from './shell/platform.js';
+import { hasWebStorage } from './shell/browser-checks.js';
 import { Waiting } from './shell/waiting.js';
 import { StartPage } from './start/start-page.js';
 
@@ -37,9 +36,9 @@ const RecoverPage = lazy(() => import('./recovery/recover-page.js'));
 const ClaimPage = lazy(() => import('./recovery/claim-page.js'));
 const CorrectPage = lazy(() => import('./recovery/correct-page.js'));
 const HeirsPages = lazy(() => import('./inheritance/claim/heirs-pages.js'));
-const InstallFirst = lazy(() => import('./shell/install-first.js'));
+const CheckFirst = lazy(() => import('./shell/check-first.js'));
 
-const { problem } = browserSupport();
+const problem = browserSupport().problem ?? (hasWebStorage() ? null : 'STORAGE_UNAVAILABLE');
 
 /** Shown before any input is requested, because this browser can neither protect nor recover a backup. */
 function Unsupported({ code }: { readonly code: BrowserError['code'] }): React.JSX.Element {
@@ -51,14 +50,13 @@ function Unsupported({ code }: { readonly code: BrowserError['code'] }): React.J
   );
 }
 
-/** Suspends until the messages of the screens after the start page have loaded. On iOS, asks to install first. */
+/** Suspends until the messages of the screens after the start page have loaded. */
 function WithLaterMessages(): React.JSX.Element {
   useTranslation('later');
-  if (isInstalled || !isIos(navigator)) return <Outlet />;
   return (
-    <InstallFirst>
+    <CheckFirst>
       <Outlet />
-    </InstallFirst>
+    </CheckFirst>
   );
 }
 

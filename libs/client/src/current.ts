@@ -62,6 +62,7 @@ export { checkSecretPhrase, generateSecretPhrase, type SecretPhraseCheck } from 
 // Owners
 export { changeOwnerContact, type ChangeOwnerContactInput } from './owner/change-owner-contact.js';
 export { changePolicy, type PolicyChange } from './owner/change-policy.js';
+export { checkInvite } from './check-invite.js';
 export { listUnreachableGuardians } from './list-unreachable-guardians.js';
 export { canEnrolWithoutSpare } from './owner/can-enrol-without-spare.js';
 export { checkInForOwner, type OwnerCheckInResult } from './owner/check-in-for-owner.js';

@@ -198,6 +198,8 @@ const EXEMPT: readonly OperationName[] = [
   'chooseConditions',
   // Begins with `listUnreachableGuardians`.
   'canEnrolWithoutSpare',
+  // Only advice, for a device that has just joined.
+  'checkInvite',
   // Has a test of its own below.
   'listUnreachableGuardians',
   'confirmMail',

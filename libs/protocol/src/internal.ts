@@ -168,6 +168,7 @@ export * from './input/digits.js';
 export * from './input/engine-unicode.js';
 export * from './input/lost-letters.js';
 export * from './input/mail-address.js';
+export * from './input/mangled-link.js';
 export * from './input/passphrase.js';
 export * from './input/stray-files.js';
 export * from './input/text-file.js';

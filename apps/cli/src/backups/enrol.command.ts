@@ -14,6 +14,7 @@ import {
   previewRenewal,
   renew,
   ownerDefaults,
+  checkInvite,
 } from '@wardkeep/client/internal';
 import { withOwnerContact, type FederationId } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
@@ -93,6 +94,7 @@ export function addEnrolCommands(program: Command, session: Session): void {
       const { withoutSpare, backup } = readFinishing(call.options);
       if (call.options.resume) return resume(call, 'Enrolled.', backup);
       await warnOfNewKey(call);
+      if (call.terminal.isInteractive) await withDevice(call, call.options.state, (context) => checkInvite(context));
       await warnOfUnreachable(call);
       const input = await readBackup(call.options, filesOf(call.options), call.terminal);
       try {

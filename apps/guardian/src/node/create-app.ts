@@ -24,6 +24,7 @@ import { RollbackService } from '../platform/rollback/rollback.service.js';
 import { AppFolder } from '../platform/web/app-folder.js';
 import { pauseRedirect } from '../platform/web/pause-redirect.js';
 import { WebPages } from '../platform/web/web-pages.js';
+import { fragmentRedirect } from '../platform/web/fragment-redirect.js';
 
 /** An initialised application, with every route guarded, that is not yet attached to a listener. */
 export type BuiltApp = {
@@ -87,7 +88,7 @@ async function build(module: DynamicModule, pages: WebPages, resources: NodeReso
   server.set('query parser', 'simple');
   server.set('etag', false);
   server.disable('x-powered-by');
-  server.use(requestLog(log), securityHeaders, ownHost(config), cors, pauseRedirect, pages.handler);
+  server.use(requestLog(log), securityHeaders, ownHost(config), cors, fragmentRedirect, pauseRedirect, pages.handler);
   // eslint-disable-next-line @typescript-eslint/no-unsafe-class-instance-assignment -- Nest takes options as a plain object
   return NestFactory.create(module, new ExpressAdapter(server), {
     bodyParser: false,

@@ -1,10 +1,13 @@
 import { Anchor, Text } from '@mantine/core';
+import { ErrorNotice } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link, useLocation } from 'react-router';
 import SheetsPage from '../kit/sheets-page.js';
+import { findWebAssemblyError } from '../shell/browser-checks.js';
 import { EmergencyPage } from './emergency-page.js';
 
 const SHEETS = '/sheets';
+const webAssemblyError = findWebAssemblyError();
 
 /** Recovery from share files, plus reassembly of the owner's split kit, whose note may hold forgotten information. */
 export function EmergencyPages(): React.JSX.Element {
@@ -20,6 +23,7 @@ export function EmergencyPages(): React.JSX.Element {
     <>
       {/* Hidden rather than unmounted, to keep the chosen files and the input. */}
       <div hidden={isOfSheets}>
+        <ErrorNotice error={webAssemblyError} />
         <EmergencyPage />
         <Text mt="lg">
           <Anchor component={Link} to={SHEETS}>

@@ -1,4 +1,5 @@
 /** A code in the URL fragment: `https://guardian.example/#wk1…`, `#wc1…` or `#/letter/wk1…`. */
+import { repairLink } from '@wardkeep/protocol/internal';
 
 const CODE = /^#(?:\/letter\/)?(w[ck]1.*)$/i;
 
@@ -8,6 +9,8 @@ let links = 0;
 
 /** Removes the code, which may hold names, from the address bar and the tab's history before any other code sees it. */
 function take(): void {
+  const link = repairLink(window.location.href);
+  if (link !== window.location.href) window.history.replaceState(window.history.state, '', link);
   const found = CODE.exec(window.location.hash)?.[1];
   if (found === undefined) return;
   code = found;

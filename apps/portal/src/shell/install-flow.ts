@@ -1,7 +1,7 @@
 import type { DeviceOverview } from '@wardkeep/client/browser';
 
 /** Named after the start page's link to the flow. */
-type Flow = 'protect' | 'inheritance' | 'recover' | 'heirs' | 'move';
+export type Flow = 'protect' | 'inheritance' | 'recover' | 'heirs' | 'move';
 
 const FLOWS: readonly (readonly [RegExp, Flow])[] = [
   [/^\/protect\b/, 'protect'],

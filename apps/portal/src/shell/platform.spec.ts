@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { isIos, isWebKit } from './platform.js';
+import { isIos, isWebKit, looksEmbedded } from './platform.js';
 
 const MAC = 'Mozilla/5.0 (Macintosh; Intel Mac OS X 10_15_7) AppleWebKit/605.1.15 Version/18.0 Safari/605.1.15';
 
@@ -27,4 +27,16 @@ describe('the platform', () => {
     const browser = { userAgent, maxTouchPoints };
     expect([isIos(browser), isWebKit(browser)]).toEqual([ios, webKit]);
   });
+});
+
+it.each([
+  ['(Linux; Android 9; wv) Version/4.0 Chrome/100 Mobile Safari/537.36', true],
+  ['(Linux; Android 12) Chrome/110 Mobile Safari/537.36 [FB_IAB/FB4A;FBAV/400]', true],
+  ['(iPhone; CPU iPhone OS 15_4) AppleWebKit/605.1.15 Mobile/15E148', true],
+  ['(iPhone; CPU iPhone OS 15_4) Mobile/15E148 Safari/604.1 Line/13.1', true],
+  ['(iPhone; CPU iPhone OS 15_4) CriOS/100 Mobile/15E148 Safari/604.1', false],
+  ['(Linux; Android 9) SamsungBrowser/19.0 Chrome/102 Mobile Safari/537.36', false],
+  ['(Android 9; Mobile; rv:130.0) Gecko/130.0 Firefox/130.0', false],
+])('looksEmbedded for %s is %s', (userAgent, isEmbedded) => {
+  expect(looksEmbedded({ userAgent, maxTouchPoints: 5 })).toBe(isEmbedded);
 });

@@ -9,6 +9,8 @@ export const BROWSER_ERROR_CODES = [
   'BROWSER_OUTDATED',
   /** IndexedDB or Web Locks are blocked by settings or unsupported. */
   'STORAGE_UNAVAILABLE',
+  /** WebAssembly is switched off, as in Lockdown Mode on iOS. Argon2id needs it; check-ups and vetoes do not. */
+  'WEBASSEMBLY_UNAVAILABLE',
   /** The stored state cannot be decrypted with this browser's key. */
   'STORAGE_DAMAGED',
   /** The disk or the origin's quota is full. */

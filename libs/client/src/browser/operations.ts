@@ -36,6 +36,7 @@ export const OPERATIONS = {
   federation: shared(1),
   refreshFederation: shared(1),
   /** Indexes of the guardians that do not respond now. */
+  checkInvite: shared(1),
   listUnreachableGuardians: shared(1),
   /** Whether a new backup can be finished now, but only without a spare. */
   canEnrolWithoutSpare: shared(1),

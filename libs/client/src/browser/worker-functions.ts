@@ -16,6 +16,7 @@ import { federationView, membershipView, type FoundFederationView } from './fede
 import type { BrowserStore } from './store/browser-store.js';
 import { deviceOverview } from './views.js';
 
+export { checkInvite } from '../check-invite.js';
 export { addEvidence } from '../claimant/add-evidence.js';
 export { claimStatus } from '../claimant/claim-status.js';
 export { dropClaim } from '../claimant/drop-claim.js';

@@ -101,6 +101,11 @@ export class GuardianApi {
     return this.#call('kemKeys', body, options);
   }
 
+  /** Asks whether an invite admits a new owner. Nodes before 0.13 lack the route. */
+  checkInvite(body: BodyOf<'checkInvite'>, options?: RequestOptions): Promise<ResponseOf<'checkInvite'>> {
+    return this.#call('checkInvite', body, options);
+  }
+
   /** Stages a backup version and returns the receipt. */
   stage(body: BodyOf<'stage'>, options?: RequestOptions): Promise<ResponseOf<'stage'>> {
     return this.#call('stage', body, options);

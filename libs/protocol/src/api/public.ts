@@ -235,3 +235,7 @@ export const problemResponse = z.looseObject({
   requestId: z.string().optional(),
 });
 export type Problem = z.infer<typeof problemResponse>;
+
+/** POST /v1/enrolments/invite: whether an invite admits a new owner. If not, the response is the problem that staging would give. */
+export const checkInviteRequest = z.strictObject({ tokenKey: inviteUse.shape.tokenKey });
+export const checkInviteResponse = z.object({ status: z.literal('open') });

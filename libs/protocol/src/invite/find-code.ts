@@ -2,6 +2,7 @@
 import { ProtocolError } from '../errors.js';
 import { toAsciiDigits } from '../input/digits.js';
 import { countWords, looksLikeAddress } from './node-address.js';
+import { decodeLink } from '../input/mangled-link.js';
 
 /**
  * Characters that mail and chat programs add in or around a code, and that no code contains: white space, quoting
@@ -18,12 +19,13 @@ const WRAPPING = /[\p{White_Space}\p{P}\p{S}\p{Cf}\p{M}]+/gu;
  * @returns the unvalidated code in lower case; if there is none, the text without wrapping characters
  */
 export function findCode(text: string, prefix: string, lengthOf: (code: string) => number | null): string {
-  const plain = toAsciiDigits(text.normalize('NFKC')).toLowerCase();
-  const fragment = plain.search(new RegExp(`(?<=#|#/letter/)${prefix}`, 'u'));
-  const at = fragment < 0 ? plain.search(new RegExp(`(?<![\\p{L}\\p{N}])${prefix}`, 'u')) : fragment;
-  if (at < 0) return plain.replace(WRAPPING, '');
+  const plain = toAsciiDigits(decodeLink(text).normalize('NFKC')).toLowerCase();
+  const start =
+    new RegExp(`#(?:/letter/)?(?=${prefix})`, 'u').exec(plain) ??
+    new RegExp(`(?:^|[^\\p{L}\\p{N}])(?=${prefix})`, 'u').exec(plain);
+  if (start === null) return plain.replace(WRAPPING, '');
   let code = '';
-  for (const piece of plain.slice(at).split(WRAPPING)) {
+  for (const piece of plain.slice(start.index + start[0].length).split(WRAPPING)) {
     code += piece;
     if (code.length >= (lengthOf(code) ?? Infinity)) break;
   }

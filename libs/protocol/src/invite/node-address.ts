@@ -2,12 +2,13 @@
 import { findUrl } from '../input/url.js';
 import { ProtocolError } from '../errors.js';
 import { isNodeUrl } from '../statements/fields.js';
+import { decodeLink } from '../input/mangled-link.js';
 
 const SCHEME = /^[a-z][a-z\d+.-]*:\/\//i;
 const ON_THIS_MACHINE = /^(localhost|127\.0\.0\.1|\[::1\])(?=[:/?#]|$)/i;
 const HOST_AND_REST = /^([^\s/?#@:]+\.[^\s/?#@:.]+|localhost|\[[\da-f:.]+\])(:\d+)?([/?#].*)?$/i;
 /** A portal link that contains an invite is treated as the invite. */
-const WITH_INVITE = /(?<![\p{L}\p{N}])wk1[a-z\d]{20}/iu;
+const WITH_INVITE = /(?:^|[^\p{L}\p{N}])wk1[a-z\d]{20}|#(?:\/letter\/)?wk1/iu;
 /** Punctuation around an address in a sentence. The brackets of an IPv6 address are kept. */
 const BEFORE = /^[^\p{L}\p{N}[]+/u;
 const AFTER = /[^\p{L}\p{N}\]/]+$/u;
@@ -36,7 +37,11 @@ export const countWords = (text: string): number =>
  * qualify, because resolving it would leak it to DNS servers.
  */
 export function looksLikeAddress(text: string): boolean {
-  return isShaped(tidy(text)) && !WITH_INVITE.test(text) && countWords(text.slice(0, 1000)) < MAX_HOST_WORDS;
+  return (
+    isShaped(tidy(text)) &&
+    !WITH_INVITE.test(tidy(decodeLink(text))) &&
+    countWords(text.slice(0, 1000)) < MAX_HOST_WORDS
+  );
 }
 
 /**

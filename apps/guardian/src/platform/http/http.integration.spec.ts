@@ -171,6 +171,13 @@ describe('the HTTP interface', () => {
     expect([200, 503]).toContain(status);
   });
 
+  it('redirects a link whose # was encoded, and does not log its fragment', async () => {
+    const { status, headers } = await node.call('public', 'GET', '/%23/yearly-mail/t0ken');
+    expect([status, headers.location]).toEqual([302, './../../#/yearly-mail/t0ken']);
+    expect((await node.call('public', 'GET', '/v1/none%23t0ken')).status).toBe(404);
+    expect(node.lines.join('')).not.toContain('t0ken');
+  });
+
   it('logs paths and codes, never bodies', async () => {
     await node.call('public', 'POST', '/v1/none?secret=s3cret', { body: { memorable: 'rosebud' } });
     const text = node.lines.join('');

@@ -1,4 +1,5 @@
 import { performance } from 'node:perf_hooks';
+import { withoutFragment } from '@wardkeep/protocol/internal';
 import type { NextFunction, Request, RequestHandler, Response } from 'express';
 import helmet from 'helmet';
 import { isIP, type Socket } from 'node:net';
@@ -39,7 +40,7 @@ export function cors(request: Request, response: Response, next: NextFunction): 
   response.status(204).end();
 }
 
-/** Logs each response, never with headers, bodies or queries. Health checks and peer successes are `debug`. */
+/** Logs each response, never with headers, bodies, queries or fragments. Health checks and peer successes are `debug`. */
 export function requestLog(parent: Log): RequestHandler {
   // The fields below are fixed and flat, so the costly search for secret names could find none.
   const log = parent.child({}, { redact: [] });
@@ -55,7 +56,7 @@ export function requestLog(parent: Log): RequestHandler {
           requestId: id,
           listener: isInternet === true ? 'internetAdmin' : listener,
           method: request.method,
-          path: request.path,
+          path: withoutFragment(request.path),
           status: response.writableFinished ? response.statusCode : 0,
           code: response.locals.code as unknown,
           ms: Math.round(performance.now() - start),

@@ -7,6 +7,7 @@ import { useTranslation } from 'react-i18next';
 import { GuardianProgress } from '../../device/guardian-progress.js';
 import { useTask } from '../../device/use-task.js';
 import { forgetOpenedCode, openedCode } from '../../links/opened-link.js';
+import { findPaper } from '../../links/scanned-paper.js';
 import { HomeFederation } from './home-federation.js';
 
 /** Errors that mean an invite's addresses are dead, or lead to another federation or an outdated node. */
@@ -39,21 +40,32 @@ interface InviteStepProps {
   readonly overview: DeviceOverview;
   /** `code` is the text that was typed, scanned or opened; it is empty for a known federation. */
   readonly onJoined: (federation: FederationView, isKnown: boolean, code: string) => void;
+  /** Whether a backup follows, so that an expired, revoked or used-up invite is an error. */
+  readonly isForEnrolment?: boolean;
   /** If set, a guardian's URL is accepted too, and its federation is looked up. */
   readonly onFound?: (federation: FederationView, invite: string) => void;
 }
 
 /** Asks for an invite, or for a federation that this device already knows. An opened link is used at once. */
-export function InviteStep({ overview, onJoined, onFound }: InviteStepProps): React.JSX.Element {
+export function InviteStep({
+  overview,
+  onJoined,
+  onFound,
+  isForEnrolment = false,
+}: InviteStepProps): React.JSX.Element {
   const { t } = useTranslation();
   const task = useTask();
   // An invite whose guardians did not respond, kept to be tried at another address.
   const [unanswered, setUnanswered] = useState<string | null>(null);
+  const needsInvite = ({ isWindingDown }: FederationView): boolean => isForEnrolment && !isWindingDown;
   const join = (invite: string, address?: string): void => {
     void task.run(async (client, options) => {
       try {
         const joined = await client.join(address === undefined ? invite : inviteVia(invite, address), options);
         forgetOpenedCode();
+        // A letter leads to another flow.
+        if (needsInvite(joined) && findPaper(invite)?.flow !== 'inherit')
+          await client.checkInvite(joined.federationId, options);
         onJoined(joined, false, invite);
       } catch (error) {
         if (OUTDATED_ADDRESSES.has(errorCode(error))) setUnanswered(invite);
@@ -75,6 +87,7 @@ export function InviteStep({ overview, onJoined, onFound }: InviteStepProps): Re
     void task.run(async (client, options) => {
       // The federation may have changed or started winding down. Falls back to the stored view if the refresh fails.
       const now = await client.refreshFederation(known.federationId, options).catch(() => known);
+      if (needsInvite(now)) await client.checkInvite(now.federationId, options);
       if (options.signal?.aborted !== true) onJoined(now, true, '');
     });
   };

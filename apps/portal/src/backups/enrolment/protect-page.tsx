@@ -67,6 +67,7 @@ export default function ProtectPage({
     return (
       <Page key="invite" step={[earlier - 1, total]} title={t('join.title')} text={t('join.text')}>
         <InviteStep
+          isForEnrolment
           overview={data}
           onJoined={(federation, isKnown, code) => {
             // Opening a link has already asked which flow is meant.

@@ -3,6 +3,8 @@ import { LIMITS } from '../../limits.js';
 import { kemKeysRequest, kemKeysResponse } from '../../membership/kem-keys.js';
 import { FRAME_TYPE, JSON_TYPE } from '../frame.js';
 import {
+  checkInviteRequest,
+  checkInviteResponse,
   checkUpBody,
   checkUpResponse,
   claimQueryBody,
@@ -56,6 +58,14 @@ export const PUBLIC_API = {
     access: ANYONE,
     body: kemKeysRequest,
     response: kemKeysResponse,
+  },
+  checkInvite: {
+    method: 'POST',
+    path: '/v1/enrolments/invite',
+    summary: 'Check an invite without using it',
+    access: ANYONE,
+    body: checkInviteRequest,
+    response: checkInviteResponse,
   },
   stage: {
     method: 'POST',

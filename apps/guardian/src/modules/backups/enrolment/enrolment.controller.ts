@@ -9,8 +9,10 @@ import {
   type StageHead,
 } from '@wardkeep/protocol/internal';
 import type { z } from 'zod';
+import { Database } from '../../../platform/database/index.js';
 import { Caller, type Payload, RawPayload, Route } from '../../../platform/http/index.js';
 import type { PeerCaller } from '../../peers/peer-auth.service.js';
+import { QuotaService } from '../storage/quota.service.js';
 import { CheckUpService } from './check-up.service.js';
 import { CommitService } from './commit.service.js';
 import { StagingService } from './staging.service.js';
@@ -22,7 +24,16 @@ export class EnrolmentController {
     private readonly staging: StagingService,
     private readonly commits: CommitService,
     private readonly checkUps: CheckUpService,
+    private readonly quotas: QuotaService,
+    private readonly db: Database,
   ) {}
+
+  /** Only guardians and the holders of an invite know its key. */
+  @Route(PUBLIC_API.checkInvite)
+  async checkInvite(@Body() { tokenKey }: { readonly tokenKey: string }): Promise<{ status: 'open' }> {
+    await this.quotas.requireOpenInvite(this.db, tokenKey);
+    return { status: 'open' };
+  }
 
   /** Stages one version of a backup. Idempotent. */
   @Route(PUBLIC_API.stage)

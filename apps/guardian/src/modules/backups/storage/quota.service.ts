@@ -55,6 +55,12 @@ export class QuotaService {
     if (!(await fitsIn((await this.owners.find(reader, ownerKey))?.quota_bytes ?? 0))) throw usedUp(invite);
   }
 
+  /** @throws ProblemError INVITE_UNKNOWN, INVITE_REVOKED, INVITE_EXPIRED or INVITE_USED_UP unless it admits a new owner key. */
+  async requireOpenInvite(reader: Reads, tokenKey: string): Promise<void> {
+    const invite = await this.findInvite(reader, tokenKey, this.clock.now());
+    if (invite.used >= invite.uses) throw usedUp(invite);
+  }
+
   /** Retained versions have their own allowance, which grows with the quota. Only what exceeds it uses the quota. */
   private async findAllowanceUsed(reader: Reads, ownerKey: string, quota: number): Promise<number> {
     return Math.min(

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { encodeBase64url, equalBytes, utf8 } from '@wardkeep/crypto/internal';
-import { statementIdField, type StatementId } from '@wardkeep/protocol/internal';
+import { statementIdField, type StatementId, repairLink } from '@wardkeep/protocol/internal';
 import { NodeConfig } from '../../../platform/config/node-config.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
 import { PAUSE_QUERY } from '../../../platform/web/pause-redirect.js';
@@ -42,8 +42,12 @@ export class PauseLinkService {
     return `${this.config.file.publicUrl.replace(/\/+$/, '')}/?${PAUSE_QUERY}#/pause/${token}`;
   }
 
-  /** @throws ProblemError PAUSE_LINK_INVALID */
-  verify(token: string): PauseLink {
+  /**
+   * @param given - The token, or the link's fragment as it reached the pause page.
+   * @throws ProblemError PAUSE_LINK_INVALID
+   */
+  verify(given: string): PauseLink {
+    const token = repairLink(given).replace(/^#(?:\/pause\/)?([^?]*).*/, '$1');
     const [claimId = '', link = '', mac = '', language = ''] = token.split('.');
     if (!/^[\w.-]+$/.test(token) || !equalBytes(utf8(mac), utf8(this.#macOf(claimId, link))))
       throw claimProblem('PAUSE_LINK_INVALID', 'the link is incomplete, or is not from this guardian');

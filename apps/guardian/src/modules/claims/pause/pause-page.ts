@@ -19,8 +19,8 @@ li { margin-bottom: 0.5rem; }
 
 // Loading only reads the status. A mail scanner that runs the script, or clicks by script, pauses nothing.
 const SCRIPT = `
-const token = location.hash.split('/').pop();
-const failures = token.endsWith('.es') ? ${failuresOf(es)} : ${failuresOf(en)};
+const token = location.hash.slice(0, 200);
+const failures = /[.]es([^\\w-]|$)/.test(token) ? ${failuresOf(es)} : ${failuresOf(en)};
 const byId = (id) => document.getElementById(id);
 const button = byId('button');
 let nextPath = '${PAUSE_STATUS_PATH}';
