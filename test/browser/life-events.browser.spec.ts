@@ -184,7 +184,7 @@ it('asks to renew a will that a recovery brought back after her marriage, before
   await typeNote(page, NOTE);
   expect(await page.getByLabel('Your surname').inputValue()).toBe('Berg');
   await clickContinue(page);
-  await expect(page.getByRole('button', { name: 'Change beneficiary' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Who gets this?' })).toBeVisible();
 });
 
 it('says on both phones’ plans which items a recovery has moved, and which it has not', async () => {

@@ -83,9 +83,7 @@ it('keeps technical words folded away in an open row', async () => {
 
 it('adds a person to one item of a plan, without asking for its secret', async () => {
   await steps.chooseForItem(page, 'Who gets this?', 'Pension');
-  await page.getByRole('button', { name: 'Add a person' }).click();
-  await steps.typeIdentity(page, BEN);
-  await page.getByRole('button', { name: 'Use these details' }).click();
+  await steps.addPerson(page, BEN);
   await page.getByRole('button', { name: 'Save changes' }).click();
   await expect(page.getByRole('heading', { name: 'Beneficiaries changed' })).toBeVisible();
   await steps.goToPath(page, '/backups');

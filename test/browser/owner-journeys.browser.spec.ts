@@ -17,6 +17,7 @@ import {
   typeIdentity,
   typeMemorable,
   typeNote,
+  addPerson,
 } from './harness/index.js';
 
 const OWNER = { surname: 'Sample', givenNames: 'Ada Maria', dateOfBirth: '1984-02-29' };
@@ -182,7 +183,7 @@ describe('when the owner has further backups', () => {
     await follow('Add to a plan');
     await heading('Add “Note” to a plan');
     noteId = page.url().split('/').at(-1) ?? '';
-    expect(await page.getByLabel('Ben Sample').isChecked()).toBe(true);
+    await page.getByLabel('Ben Sample').check();
     await look('include');
     await clickContinue(page);
     await typeNote(page, 'under the third stone');
@@ -219,7 +220,7 @@ describe('when the owner has further backups', () => {
     await renewNote();
     await typeMemorable(page, MEMORABLE);
     // The previous step has its own “More options”.
-    await expect(page.getByRole('button', { name: 'Change beneficiary' })).toBeVisible();
+    await expect(page.getByRole('heading', { name: 'Who gets this?' })).toBeVisible();
     await page.getByText('More options', { exact: true }).click();
     await page.getByLabel('With a secret phrase I choose').check();
     await typePhrase('seven green lamps');
@@ -245,10 +246,8 @@ describe('when the owner has further backups', () => {
     await page.getByLabel('Release only after my death').check();
     await clickContinue(page);
     await expectText('You cannot recover a will.');
-    await press('Change beneficiary');
-    await page.getByLabel('A new beneficiary').check();
-    await typeIdentity(page, EVA);
-    await clickContinue(page);
+    await page.getByLabel('Ben Sample').uncheck();
+    await addPerson(page, EVA);
     await page.getByText('More options', { exact: true }).click();
     await page.getByLabel('Without a secret phrase').check();
     await expectText('2 guardians acting together could open this while you are alive.');
@@ -269,9 +268,7 @@ describe('when the owner has further backups', () => {
     await page.getByLabel('Release only after my death').uncheck();
     await look('about-you');
     await typeMemorable(page, MEMORABLE);
-    await press('Change beneficiary');
-    await page.getByLabel('No beneficiary').check();
-    await clickContinue(page);
+    await page.getByLabel('Eva Example').uncheck();
     await confirmRenewal(/#\/kit\//);
     await goToPath(page, `/backups/${noteId}/family`);
     await press('Block all claims after my death');

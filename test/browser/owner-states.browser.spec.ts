@@ -297,7 +297,7 @@ describe('when a code is entered or photographed', () => {
     await openBackups(resident);
     await page.getByRole('link', { name: 'Recovery kit' }).click();
     await page.setViewportSize(SIZES.phone);
-    await expectText('Portal checksum');
+    await expectText('genuine copy of this portal');
     const code = await page.locator('.ward-qr').screenshot();
     page = await (await newPerson()).open(`${federation.at(3).url}/#/recover`);
     await takePicture(code);

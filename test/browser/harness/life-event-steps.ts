@@ -18,14 +18,19 @@ export async function renewUnderNewName(page: Page, label: string): Promise<void
   await row.getByRole('link', { name: 'Use my new name' }).click();
 }
 
+/** Names one more beneficiary under "Who gets this?". */
+export async function addPerson(page: Page, person: IdentityInput): Promise<void> {
+  await page.getByRole('button', { name: 'Add a person' }).click();
+  await typeIdentity(page, person);
+  await page.getByRole('button', { name: 'Use these details' }).click();
+}
+
 /** Fills in the form that replaces the only beneficiary of a plan. */
 export async function draftReplacement(page: Page, name: string, next: IdentityInput): Promise<void> {
   await goToPath(page, '/inheritance');
   await page.getByRole('link', { name: `Change beneficiary: ${name}` }).click();
   await page.getByRole('button', { name: `Remove ${name}` }).click();
-  await page.getByRole('button', { name: 'Add a person' }).click();
-  await typeIdentity(page, next);
-  await page.getByRole('button', { name: 'Use these details' }).click();
+  await addPerson(page, next);
 }
 
 /** Saves that form, and ends on "Beneficiaries changed". */

@@ -1,10 +1,11 @@
 import { Button, List, Stack } from '@mantine/core';
-import { Page, SectionCard } from '@wardkeep/ui';
+import { Page, SectionCard, useNow } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link, Navigate, useNavigate, useParams, useSearchParams } from 'react-router';
 import type { HeirsChoice } from '../inheritance/plan/heirs-choice.js';
-import { HeirsStep } from '../inheritance/plan/heirs-step.js';
 import { OwnPlans, type Plans } from '../inheritance/plan/own-plans.js';
+import { WhoGetsThis } from '../inheritance/plan/who-gets-this.js';
+import { BackAndNext } from '../shell/back-and-next.js';
 import { usePlace } from '../shell/use-place.js';
 import { withOwnerName } from './enrolment/enrolled-identity.js';
 import { ProtectSteps } from './enrolment/protect-steps.js';
@@ -21,13 +22,14 @@ function Change({ own, forPlan = false }: ChangePageProps & { readonly own: Plan
   const { t } = useTranslation(['app', 'later']);
   const { backupId = '' } = useParams();
   const navigate = useNavigate();
+  const now = useNow(60_000);
   const [search] = useSearchParams();
   // The query does not survive a step, so the place records it.
   const [place, goTo] = usePlace<'intro' | 'renew' | 'forgot'>('place', 'intro');
   const begin = (): void => goTo(search.has('forgot') ? 'forgot' : 'renew');
   const backup = own.overview.backups.find((each) => each.backupId === backupId);
   const current: HeirsChoice = { to: 'plan', plan: backupId };
-  const [chosen, keep, forget] = useSessionState<HeirsChoice>(`wardkeep-heirs-${backupId}`, { to: 'nobody' });
+  const [chosen, keep, forget] = useSessionState<HeirsChoice>(`wardkeep-who-${backupId}`, { to: 'nobody' });
   const federation = own.overview.federations.find((each) => each.federationId === backup?.federationId);
   if (backup === undefined || federation === undefined) return <Navigate replace to="/backups" />;
   const { label } = backup;
@@ -45,19 +47,19 @@ function Change({ own, forPlan = false }: ChangePageProps & { readonly own: Plan
   if (forPlan) {
     return (
       <Page title={t('change.planTitle', { label })} text={t('change.planText')}>
-        <HeirsStep
-          federation={federation}
-          plans={own.plans.filter((plan) => plan.federation === federation)}
-          backupId={backupId}
-          owner={withOwnerName(backup)}
-          initial={chosen}
-          allowsNobody={false}
-          onBack={() => void navigate(-1)}
-          onDone={(choice) => {
-            keep(choice);
-            begin();
+        <WhoGetsThis
+          known={{
+            plans: own.plans.filter((plan) => plan.federation === federation),
+            backupId,
+            owner: withOwnerName(backup),
+            now,
           }}
-        />
+          guardians={[]}
+          choice={chosen}
+          onChange={keep}
+        >
+          <BackAndNext onBack={() => void navigate(-1)} onNext={begin} disabled={chosen.to === 'nobody'} />
+        </WhoGetsThis>
       </Page>
     );
   }

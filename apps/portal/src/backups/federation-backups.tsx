@@ -9,6 +9,7 @@ import { portalClient } from '../device/client.js';
 import { WindingDownNotice } from '../shell/winding-down-notice.js';
 import { backupAlerts } from '../start/backup-alerts.js';
 import { CheckIns } from './check-ins.js';
+import { NoSpareNotice } from './enrolment/no-spare.js';
 import { useDeathReport } from './list/alarms.js';
 import { AttendedNotice, UnheardNotice } from './list/federation-notices.js';
 import { ItemDetails } from './list/item-details.js';
@@ -98,6 +99,7 @@ export function FederationBackups({ federation, overview }: Omit<Listed, 'items'
       <ErrorNotice error={checkUp.error} />
       <WindingDownNotice federation={federation} />
       <AttendedNotice attended={found?.attended ?? null} federation={federation} />
+      <NoSpareNotice backups={items.filter(({ state }) => state === 'noSpare').map(({ backup }) => backup)} />
       <NextStepSection {...listed} {...next} />
       <ul className="portal-items">
         {items.map((item) => (

@@ -1,8 +1,8 @@
-import { Button, Group } from '@mantine/core';
+import { Button } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import type { BackupOverview, FederationView } from '@wardkeep/client/browser';
 import type { IdentityInput } from '@wardkeep/protocol/internal';
-import { Page, SectionCard } from '@wardkeep/ui';
+import { Page } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, Navigate, useLocation, useParams } from 'react-router';
@@ -49,20 +49,6 @@ function KitSheet(props: {
   );
 }
 
-/** Suggests setting up inheritance after an enrolment. */
-function FamilyOffer({ backupId }: { readonly backupId: string }): React.JSX.Element {
-  const { t } = useTranslation('later');
-  return (
-    <SectionCard title={t('family.offer.title')} text={t('family.offer.text')}>
-      <Group>
-        <Button variant="light" component={Link} to={`/backups/${backupId}/family`}>
-          {t('family.offer.go')}
-        </Button>
-      </Group>
-    </SectionCard>
-  );
-}
-
 function Kit(props: {
   readonly federation: FederationView;
   readonly backups: readonly BackupOverview[];
@@ -76,7 +62,6 @@ function Kit(props: {
   const groups = groupByOwner(backupIds, choice.findOwner, now);
   const owners = groups.length === 0 ? [null] : groups.map(({ owner }) => owner);
   const isNew = arrival.enrolled === true;
-  const offered = backups.find(({ backupId, heirs }) => isNew && backupId === arrival.backupId && heirs === null);
   return (
     <Page title={t(isNew ? 'kit.doneTitle' : 'kit.title')} text={t(isNew ? 'kit.doneText' : 'kit.text')}>
       <EnrolledNotices arrival={arrival} />
@@ -87,7 +72,6 @@ function Kit(props: {
           <KitSheet key={JSON.stringify(owner)} federation={federation} owner={owner} />
         ))}
       </Papers>
-      {offered === undefined ? null : <FamilyOffer backupId={offered.backupId} />}
       <Button size="lg" variant="default" component={Link} to={`/kit/${federation.federationId}/split`}>
         {t('split.open')}
       </Button>

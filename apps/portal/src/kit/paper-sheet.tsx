@@ -90,7 +90,7 @@ export function PaperGuardians(props: Pick<PaperSheetProps, 'kit'> & { readonly 
         ) : null}
       </div>
       <div>
-        <PublicWords kind="fingerprint" words={fingerprint} label={t('federation.fingerprint')} />
+        <PublicWords kind="fingerprint" words={fingerprint} label={t('kit.words')} caption={t('kit.words')} />
         <p className="portal-paper-note">{t('kit.fingerprintText')}</p>
       </div>
     </>

@@ -31,13 +31,18 @@ export function SecretWords({ words, label, kind }: WordsProps<'seed' | 'phrase'
 const ICONS = { fingerprint: 'fingerprint', verification: 'speech', check: 'check' } satisfies Record<string, IconName>;
 
 /** Unnumbered running text: a federation's fingerprint, a claim's verification words, or other words to compare. */
-export function PublicWords({ words, label, kind }: WordsProps<keyof typeof ICONS>): React.JSX.Element {
+export function PublicWords({
+  words,
+  label,
+  kind,
+  caption,
+}: WordsProps<keyof typeof ICONS> & { readonly caption?: string }): React.JSX.Element {
   const { t } = useTranslation('ui');
   return (
     <div className="ward-public" data-kind={kind}>
       <p className="ward-words-caption">
         <Icon name={ICONS[kind]} size={18} />
-        {t(`words.public.${kind}`)}
+        {caption ?? t(`words.public.${kind}`)}
       </p>
       <ul aria-label={label} translate="no">
         {items(words)}

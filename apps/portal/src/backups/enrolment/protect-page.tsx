@@ -5,8 +5,8 @@ import { lazy, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, useNavigate } from 'react-router';
 import { useOverview } from '../../device/use-overview.js';
-import { BeneficiaryForm } from '../../inheritance/plan/beneficiary-form.js';
-import type { ExecutorDraft } from '../../inheritance/plan/family-draft.js';
+import { FirstPeople } from '../../inheritance/plan/first-people.js';
+import type { HeirsChoice } from '../../inheritance/plan/heirs-choice.js';
 import { OwnPlans } from '../../inheritance/plan/own-plans.js';
 import { openedCode } from '../../links/opened-link.js';
 import { divertLetter } from '../../links/opened-paper.js';
@@ -30,7 +30,7 @@ type Place =
 const hasBackupWith = ({ backups }: DeviceOverview, { federationId }: FederationView): boolean =>
   backups.some((backup) => backup.federationId === federationId);
 
-/** Protects a new secret. `forBeneficiary` starts with the person who inherits it. */
+/** Protects a new secret. `forBeneficiary` starts with the people who inherit it. */
 export default function ProtectPage({
   forBeneficiary = false,
 }: {
@@ -39,8 +39,7 @@ export default function ProtectPage({
   const { t } = useTranslation(['app', 'later']);
   const overview = useOverview();
   const [place, setPlace] = usePlace<Place>('place', { step: forBeneficiary ? 'person' : 'invite' });
-  const [kept, keepPerson, forgetPerson] = useSessionState<ExecutorDraft | null>('wardkeep-beneficiary', null);
-  const person = forBeneficiary ? kept : null;
+  const [choice, keepChoice, forgetChoice] = useSessionState<HeirsChoice>('wardkeep-who', { to: 'nobody' });
   const [opened] = useState(openedCode);
   const navigate = useNavigate();
   const back = (): void => void navigate(-1);
@@ -48,17 +47,15 @@ export default function ProtectPage({
   const [, total] = placeOf('secret', earlier);
   const { data } = overview;
   if (data === undefined) return overview.error === null ? <Waiting /> : <Problem error={overview.error} />;
-  if (forBeneficiary && (place.step === 'person' || person === null)) {
+  if (forBeneficiary && (place.step === 'person' || choice.to === 'nobody')) {
     return (
       <Page key="person" step={[1, total]} title={t('family.person.title')} text={t('plan.intro')}>
-        <BeneficiaryForm
-          guardians={[]}
-          initial={person ?? undefined}
+        <FirstPeople
+          backups={data.backups}
+          choice={choice}
+          onChange={keepChoice}
           onBack={back}
-          onDone={(done) => {
-            keepPerson(done);
-            setPlace({ step: 'invite' });
-          }}
+          onDone={() => setPlace({ step: 'invite' })}
         />
       </Page>
     );
@@ -86,8 +83,8 @@ export default function ProtectPage({
         {(own) => (
           <ProtectSteps
             {...{ federation, own, earlier }}
-            choice={person === null ? { to: 'nobody' } : { to: 'person', person }}
-            onStored={forgetPerson}
+            choice={forBeneficiary ? choice : { to: 'nobody' }}
+            onStored={forgetChoice}
           />
         )}
       </OwnPlans>

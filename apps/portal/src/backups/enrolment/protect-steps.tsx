@@ -1,4 +1,4 @@
-import { Alert, Button, Group, Stack } from '@mantine/core';
+import { Alert } from '@mantine/core';
 import { type BackupOverview, type FederationView, generateSecretPhrase } from '@wardkeep/client/browser';
 import { distinctLabel, isSamePerson } from '@wardkeep/client/internal';
 import { findMailAddress } from '@wardkeep/protocol/internal';
@@ -7,16 +7,21 @@ import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useNavigate } from 'react-router';
 import { GuardianProgress } from '../../device/guardian-progress.js';
-import { GuardianSelect } from '../../inheritance/plan/beneficiary-form.js';
 import { fullName } from '../../inheritance/plan/family-draft.js';
-import { type Heirs, type HeirsChoice, heirsOf, templateOf } from '../../inheritance/plan/heirs-choice.js';
-import { HeirsStep } from '../../inheritance/plan/heirs-step.js';
+import {
+  findPeopleFault,
+  type Heirs,
+  type HeirsChoice,
+  heirsOf,
+  templateOf,
+} from '../../inheritance/plan/heirs-choice.js';
 import type { Plans } from '../../inheritance/plan/own-plans.js';
 import { RenewedPeople } from '../../inheritance/plan/people-changes.js';
 import { firstPhraseDraft, type PhraseDraft, type PhraseFault } from '../../inheritance/plan/phrase-draft.js';
 import { PhraseFields, PhraseSources } from '../../inheritance/plan/phrase-fields.js';
 import { personKey } from '../../inheritance/plan/plans.js';
 import { usePlanName } from '../../inheritance/plan/use-plan-name.js';
+import { WhoGetsThis } from '../../inheritance/plan/who-gets-this.js';
 import { BackAndNext } from '../../shell/back-and-next.js';
 import { usePlace } from '../../shell/use-place.js';
 import { RenewalDifferences } from './differences.js';
@@ -79,7 +84,12 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
   const plans = props.own.plans.filter((plan) => plan.federation.federationId === federationId);
   const [wanted, goTo] = usePlace<Step>('step', 'secret');
   const [secret, setSecret] = useState<DraftSecret | null>(null);
-  const [choice, setChoice] = useState(props.choice);
+  // The people survive a reload, but are not carried over to her next backup.
+  const [choice, setChoice, forgetChoice] = useSessionState(
+    `wardkeep-who${JSON.stringify([backupId, props.choice])}`,
+    props.choice,
+  );
+  useEffect(() => forgetChoice, [forgetChoice]);
   const replaced = replaces && withOwnerName(replaces);
   const [known] = useState(() => knownOwner(props, heirsOf(choice, { plans, backupId, owner: replaced ?? {}, now })));
   const isOneScreen = props.isWill === true && known.identity !== NOBODY.identity;
@@ -135,7 +145,7 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
       ? known.mail
       : warningAddressOf(others, identity);
   const resetPhraseFor = (next: Heirs | null): void => {
-    const isSame = next?.plan === heirs?.plan && (next?.person === null) === (heirs?.person === null);
+    const isSame = next?.plan === heirs?.plan && (next?.people.length === 0) === (heirs?.people.length === 0);
     if (!isSame) changePhrase(firstPhraseDraft(next?.plan ?? null, phrase.generated));
   };
   const changeOwner = (next: OwnerDraft): void => {
@@ -175,7 +185,7 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
     );
   const room = federation.mostSecretBytes - (secret === null ? 0 : sizeOf(secret));
   const plan = heirs?.plan ?? null;
-  const person = heirs?.person ?? null;
+  const peopleFault = findPeopleFault(heirs, federation, now);
   const shown = enrolment.isSending ? 'run' : step;
   const isRenamed =
     shown === 'review' &&
@@ -233,22 +243,17 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
             onDone={() => goTo('review')}
           />
         ) : null}
-        {shown === 'family' ? (
-          <HeirsStep
-            {...{ federation, plans, backupId }}
-            owner={place.owner}
-            initial={choice}
-            allowsNobody={!isWill}
-            onBack={back}
-            onDone={(done) => {
-              resetPhraseFor(heirsOf(done, place));
-              setChoice(done);
-              back();
-            }}
-          />
-        ) : null}
         {shown === 'review' && secret !== null ? (
-          <Stack gap="lg">
+          <WhoGetsThis
+            known={place}
+            guardians={federation.guardians}
+            choice={choice}
+            onChange={(next) => {
+              if (enrolment.isRunning) return;
+              resetPhraseFor(heirsOf(next, place));
+              setChoice(next);
+            }}
+          >
             <Review
               {...{ federation, secret, owner, heirs, isWill }}
               delaySeconds={replaces?.delaySeconds}
@@ -260,18 +265,6 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
                 {t('review.otherName', { name: fullName(known.identity) })}
               </Alert>
             ) : null}
-            {person === null ? null : (
-              <GuardianSelect
-                guardians={federation.guardians}
-                value={person.guardianIndex}
-                onChange={(guardianIndex) => setChoice({ to: 'person', person: { ...person, guardianIndex } })}
-              />
-            )}
-            <Group>
-              <Button variant="light" onClick={() => goTo('family')}>
-                {t(heirs === null ? 'plan.add' : 'review.changeBeneficiary')}
-              </Button>
-            </Group>
             {phraseFields}
             {heirs === null ? null : (
               <Folded title={t('protect.more')}>
@@ -281,6 +274,7 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
             )}
             {heirs !== null && heirs.previous !== null ? <Hint>{t('review.message')}</Hint> : null}
             <Hint>{t(isWill ? 'protect.texts.will' : 'review.forgets')}</Hint>
+            {peopleFault === null ? null : <ErrorText>{t(`family.faults.${peopleFault}`)}</ErrorText>}
             {isWill && heirs === null ? <ErrorText>{t('review.willNeedsBeneficiary')}</ErrorText> : null}
             <ErrorNotice error={enrolment.error} />
             {preview === null ? null : <RenewalDifferences differences={preview.differences} />}
@@ -289,9 +283,9 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
               onNext={() => start(secret)}
               next={t(preview === null ? 'review.go' : 'differences.go')}
               loading={enrolment.isRunning}
-              disabled={isWill && heirs === null}
+              disabled={(isWill && heirs === null) || peopleFault !== null}
             />
-          </Stack>
+          </WhoGetsThis>
         ) : null}
       </Page>
     </UnsavedInputGuard>

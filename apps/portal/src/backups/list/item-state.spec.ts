@@ -23,6 +23,7 @@ describe('itemOf', () => {
     ['handed', {}, { heirsSince: 1 }],
     ['choose', { hasConditionsToChoose: true, areHeirsBlocked: true }, {}],
     ['heirsBlocked', { areHeirsBlocked: true }, {}],
+    ['noSpare', { isUnderHeld: true }, { hasNoSpare: true }],
     ['outdated', {}, { hasLaterRound: true }],
   ])('gives %s for the health %j and the backup %j', (state, health, backup) => {
     expect(item(health, backup).state).toBe(state);

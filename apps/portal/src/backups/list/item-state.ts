@@ -15,7 +15,7 @@ const TROUBLES = [
   'heirsBlocked',
   'atRisk',
 ] as const;
-const STATES = [...TROUBLES, 'deleted', 'outdated', 'unchecked', 'partly'] as const;
+const STATES = [...TROUBLES, 'deleted', 'noSpare', 'outdated', 'unchecked', 'partly'] as const;
 
 export type ItemState = (typeof STATES)[number] | 'held';
 
@@ -53,6 +53,7 @@ export function itemOf(backup: BackupOverview, found: Found | undefined, recover
     // Silence from too many guardians says nothing about what they hold.
     atRisk: isKept && isHeard && known.isRecoverable === false,
     deleted: !isKept,
+    noSpare: backup.hasNoSpare === true,
     outdated: backup.hasLaterRound,
     unchecked: !isHeard || health === undefined,
     partly: known.isUnderHeld === true,
@@ -84,5 +85,5 @@ export function statusOf(items: readonly Item[], isChecked: boolean): ListStatus
   if (!isChecked || healths.length < kept.length) return { kind: 'unchecked' };
   if (kept.length === 0) return { kind: 'deleted' };
   const count = Math.min(...healths.map(({ healthy }) => healthy));
-  return { kind: healths.some(({ isUnderHeld }) => isUnderHeld) ? 'partly' : 'held', count };
+  return { kind: kept.every(({ state }) => state === 'held') ? 'held' : 'partly', count };
 }

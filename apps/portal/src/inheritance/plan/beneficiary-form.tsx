@@ -1,6 +1,6 @@
-import { NativeSelect } from '@mantine/core';
+import { Button, NativeSelect } from '@mantine/core';
 import type { FederationView } from '@wardkeep/client/browser';
-import { useState } from 'react';
+import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { NOBODY } from '../../backups/enrolment/draft.js';
 import { Folded } from '../../backups/enrolment/folded.js';
@@ -17,11 +17,15 @@ interface BeneficiaryFormProps {
   readonly next?: string;
   readonly onBack: () => void;
   readonly onDone: (person: ExecutorDraft) => void;
+  /** Offers a second way to submit, which leads to another person. */
+  readonly onAnother?: (person: ExecutorDraft) => void;
 }
 
 /** Asks whether a beneficiary is a guardian, whose vote on the inheritance must not count. */
 export function GuardianSelect(props: {
   readonly guardians: FederationView['guardians'];
+  /** Needed if the page asks about several people. */
+  readonly name?: string | undefined;
   readonly value: number | null;
   readonly onChange: (guardianIndex: number | null) => void;
 }): React.JSX.Element {
@@ -29,7 +33,7 @@ export function GuardianSelect(props: {
   return (
     <NativeSelect
       size="md"
-      label={t('family.person.guardian')}
+      label={props.name === undefined ? t('family.person.guardian') : t('who.guardian', { name: props.name })}
       description={t('family.person.guardianText')}
       value={props.value === null ? '' : String(props.value)}
       data={[
@@ -42,10 +46,18 @@ export function GuardianSelect(props: {
 }
 
 /** Asks for a beneficiary's name and date of birth. Contact details are optional and folded away. */
-export function BeneficiaryForm({ guardians, initial, next, onBack, onDone }: BeneficiaryFormProps): React.JSX.Element {
+export function BeneficiaryForm(props: BeneficiaryFormProps): React.JSX.Element {
+  const { guardians, initial, next, onBack, onDone, onAnother } = props;
   const { t, i18n } = useTranslation('later');
   const [reach, setReach] = useState<ReachDraft>(initial ?? { contact: '', mail: '', language: i18n.language });
   const [guardianIndex, setGuardianIndex] = useState(initial?.guardianIndex ?? null);
+  const wantsAnother = useRef(false);
+  // Not a submit button, which the Enter key would then press. Safari 15 has no `requestSubmit`.
+  const submitForAnother = ({ currentTarget: { form } }: React.MouseEvent<HTMLButtonElement>): void => {
+    wantsAnother.current = true;
+    form?.dispatchEvent(new Event('submit', { bubbles: true, cancelable: true }));
+    wantsAnother.current = false;
+  };
   return (
     <IdentityForm
       whose="beneficiary"
@@ -55,7 +67,8 @@ export function BeneficiaryForm({ guardians, initial, next, onBack, onDone }: Be
       onDone={({ identity }) => {
         if (!isMailFit(reach)) return;
         const { contact, mail, language } = reach;
-        onDone({ digest: null, identity, guardianIndex, contact: contact.trim(), mail, language });
+        const submit = wantsAnother.current ? onAnother : onDone;
+        submit?.({ digest: null, identity, guardianIndex, contact: contact.trim(), mail, language });
       }}
     >
       <Folded title={t('family.person.more')} mustShow={!isMailFit(reach)}>
@@ -63,6 +76,11 @@ export function BeneficiaryForm({ guardians, initial, next, onBack, onDone }: Be
       </Folded>
       {guardians.length === 0 ? null : (
         <GuardianSelect guardians={guardians} value={guardianIndex} onChange={setGuardianIndex} />
+      )}
+      {onAnother === undefined ? null : (
+        <Button variant="light" onClick={submitForAnother}>
+          {t('who.another')}
+        </Button>
       )}
     </IdentityForm>
   );

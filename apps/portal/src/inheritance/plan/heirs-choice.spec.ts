@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import type { BackupId, IdentityInput } from '@wardkeep/protocol/internal';
-import { forHeirs, type HeirsChoice, heirsOf } from './heirs-choice.js';
+import { choiceOf, forHeirs, type HeirsChoice, heirsOf, togetherOf } from './heirs-choice.js';
 import { ANNA, BEN, EVA, FEDERATION, itemOf, nameExecutors, NOW, ownedBy, plansWith, TOM } from './plans.fixture.js';
 
 const items = [
@@ -9,10 +9,21 @@ const items = [
   itemOf('house', [BEN, EVA], { together: 2 }),
 ].map((item) => ownedBy({ identity: ANNA }, item));
 const plans = plansWith(...items);
-const person = (identity: IdentityInput): HeirsChoice => ({
-  to: 'person',
-  person: { identity, digest: null, guardianIndex: null, contact: '', mail: '', language: 'en' },
+const draft = (identity: IdentityInput, guardianIndex: number | null = null) => ({
+  identity,
+  digest: null,
+  guardianIndex,
+  contact: '',
+  mail: '',
+  language: 'en',
 });
+const people = (together: number, ...all: IdentityInput[]) =>
+  choiceOf(
+    all.map((each) => draft(each)),
+    together,
+    NOW,
+  );
+const person = (identity: IdentityInput): HeirsChoice => people(1, identity);
 
 async function enrolled(choice: HeirsChoice, id?: string, identity = ANNA) {
   const own = items.find(({ backup }) => backup.backupId === id);
@@ -64,6 +75,32 @@ describe('when an owner chooses who inherits', () => {
 
   it('lets a sole beneficiary claim alone', async () => {
     expect(await enrolled(person(EVA), 'house')).toMatchObject({ together: 1, digests: ['house Eva'] });
+  });
+
+  it('names several people in one backup, each of them once', async () => {
+    expect(await enrolled(people(3, EVA, TOM, { ...EVA, givenNames: 'EVA' }))).toMatchObject({
+      together: 2,
+      digests: { length: 2 },
+    });
+    expect(await enrolled(people(1, EVA, TOM))).toMatchObject({ together: 1, executors: { length: 2 } });
+    expect(people(1)).toEqual({ to: 'nobody' });
+  });
+
+  it('joins the plan of the same people in any order, with its rule, but not that of only some', async () => {
+    expect(await enrolled(people(1, EVA, BEN))).toMatchObject({ together: 2, mail: 'house@example.org' });
+    expect(heirsOf(people(1, EVA, BEN, TOM), { plans, backupId: undefined, now: NOW })?.plan).toBeNull();
+  });
+
+  it('keeps her demand that they claim together when their plan has none', () => {
+    const known = { plans: plansWith(itemOf('car', [BEN, EVA])), backupId: undefined, now: NOW };
+    expect(togetherOf(heirsOf(people(2, BEN, EVA), known)!)).toBe(2);
+  });
+
+  it('keeps the digest and conditions of the first beneficiary when a renewal adds another', async () => {
+    expect(await enrolled(people(1, BEN, TOM), 'seed')).toMatchObject({
+      waitingSeconds: 99,
+      digests: ['seed Ben Otto', 'new Tom'],
+    });
   });
 
   it('removes the people together with the inheritance path', async () => {

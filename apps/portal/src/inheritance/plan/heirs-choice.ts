@@ -11,7 +11,8 @@ import {
   type InheritancePolicy,
   type Plan,
 } from '@wardkeep/protocol/internal';
-import { type ExecutorDraft, executorsIn } from './family-draft.js';
+import { faultOf } from './draft-fault.js';
+import { draftOf, type ExecutorDraft, executorsIn } from './family-draft.js';
 import {
   backupIdsOf,
   canGrow,
@@ -26,20 +27,33 @@ import {
 export type HeirsChoice =
   | { readonly to: 'nobody' | 'anyone' }
   | { readonly to: 'plan'; readonly plan: string }
-  | { readonly to: 'person'; readonly person: ExecutorDraft };
+  | { readonly to: 'people'; readonly people: readonly ExecutorDraft[]; readonly together: number };
+
+/** A person who is listed twice keeps the first place and the last details. */
+export const distinctPeople = (people: readonly ExecutorDraft[], now: number): readonly ExecutorDraft[] => [
+  ...new Map(people.map((each) => [personKey(each.identity, now), each])).values(),
+];
+
+/** @param together - how many must claim together; lowered to the number of people */
+export function choiceOf(listed: readonly ExecutorDraft[], together: number, now: number): HeirsChoice {
+  const people = distinctPeople(listed, now);
+  return people.length === 0 ? { to: 'nobody' } : { to: 'people', people, together: Math.min(together, people.length) };
+}
 
 export interface Heirs {
   /** The plan that the backup joins or stays in; null starts a new one. */
   readonly plan: InheritancePlan | null;
-  /** The beneficiary of a new plan; null for anyone with the secret phrase. */
-  readonly person: ExecutorDraft | null;
+  /** The beneficiaries of a new plan; empty for anyone with the secret phrase. */
+  readonly people: readonly ExecutorDraft[];
+  /** How many must claim together, if the owner has just said so. */
+  readonly together?: number;
   /** The policy of the version that is replaced, if it has an inheritance path. */
   readonly previous: OwnPolicy | null;
   /** The plan is under another name, so its owner's contact details are not copied. */
   readonly isOfOtherOwner?: boolean;
 }
 
-interface Known {
+export interface Known {
   /** The plans with these guardians. */
   readonly plans: readonly InheritancePlan[];
   /** The backup that gets a new version, if any. */
@@ -49,28 +63,50 @@ interface Known {
   readonly now: number;
 }
 
-/** A person who already has a plan gets no second one, and so no second secret phrase. */
+/** People who already share a plan get no second one, and so no second secret phrase. */
 export function heirsOf(choice: HeirsChoice, { plans, backupId, owner = {}, now }: Known): Heirs | null {
   if (choice.to === 'nobody') return null;
   const previous =
     plans.flatMap(({ items }) => items).find(({ backup }) => backup.backupId === backupId)?.policy ?? null;
   if (choice.to === 'plan') {
     const plan = findPlan(plans, choice.plan);
-    return plan === null ? null : { plan, person: null, previous, isOfOtherOwner: !mayBelongTo(plan, owner, now) };
+    return plan === null ? null : { plan, people: [], previous, isOfOtherOwner: !mayBelongTo(plan, owner, now) };
   }
-  if (choice.to !== 'person') return { plan: null, person: null, previous };
-  const key = personKey(choice.person.identity, now);
-  const plan = plans.find(
-    (each) =>
-      canGrow(each) &&
-      mayBelongTo(each, owner, now) &&
-      each.people.every(({ identity }) => personKey(identity, now) === key),
+  if (choice.to !== 'people') return { plan: null, people: [], previous };
+  const { people, together } = choice;
+  const keyOf = (some: readonly ExecutorDraft[]): string =>
+    JSON.stringify(some.map(({ identity }) => personKey(identity, now)).sort());
+  const theirs = plans.filter(
+    (each) => canGrow(each) && mayBelongTo(each, owner, now) && keyOf(each.people) === keyOf(people),
   );
-  return plan === undefined ? { plan: null, person: choice.person, previous } : { plan, person: null, previous };
+  const plan = findPlan(theirs, backupId) ?? theirs[0];
+  return plan === undefined ? { plan: null, people, together, previous } : { plan, people: [], together, previous };
 }
 
-export const peopleOf = ({ plan, person }: Heirs): readonly ExecutorDraft[] =>
-  plan?.people ?? (person === null ? [] : [person]);
+export const peopleOf = ({ plan, people }: Heirs): readonly ExecutorDraft[] => plan?.people ?? people;
+
+/** How many must claim together. People who share a plan keep its rule, unless the owner has asked for more. */
+export const togetherOf = (heirs: Heirs): number =>
+  Math.max(heirs.together ?? 1, heirs.plan === null ? 1 : (templateOf(heirs)?.paths.inheritance?.together ?? 1));
+
+/** A beneficiary may have stopped being a guardian in a reshare. */
+const withCurrentGuardians = (people: readonly ExecutorDraft[], { guardians }: FederationView): ExecutorDraft[] =>
+  people.map((each) =>
+    guardians.some(({ index }) => index === each.guardianIndex) ? each : { ...each, guardianIndex: null },
+  );
+
+/** Why the people of a new plan cannot be named, such as too many guardians among them. */
+export function findPeopleFault(
+  heirs: Heirs | null,
+  federation: FederationView,
+  now: number,
+): ReturnType<typeof faultOf> {
+  const draft = {
+    ...draftOf({ paths: {}, plan: null }),
+    executors: withCurrentGuardians(heirs?.people ?? [], federation),
+  };
+  return faultOf(draft, { unreadableCount: 0, hasPhrase: true, federation, signed: [], now });
+}
 
 /** The policy whose release conditions the new version gets: its own, unless it joins another plan. */
 export function templateOf({ plan, previous }: Heirs): OwnPolicy | null {
@@ -118,15 +154,15 @@ export async function forHeirs(
   const plan = reached({ ...copied, owner: (before ?? (heirs.isOfOtherOwner === true ? empty : copied)).owner });
   const asked = template?.paths.inheritance ?? DEFAULT_INHERITANCE;
   const policy = phrase === null ? longEnough(asked, federation) : asked;
-  if (stays) return { inheritance: { phrase, policy }, plan };
-  // A beneficiary may have stopped being a guardian in a reshare.
-  const executors = peopleOf(heirs).map((each) =>
-    federation.guardians.some(({ index }) => index === each.guardianIndex) ? each : { ...each, guardianIndex: null },
-  );
+  if (stays)
+    return {
+      inheritance: { phrase, policy: { ...policy, together: Math.max(policy.together, heirs.together ?? 1) } },
+      plan,
+    };
+  const executors = withCurrentGuardians(peopleOf(heirs), federation);
   const { named, told } = await client.nameExecutors(executorsIn({ executors }), { federationId, before }, options);
-  const together = heirs.plan === null ? 1 : policy.together;
   return {
-    inheritance: { phrase, policy: { ...policy, executors: named, together } },
+    inheritance: { phrase, policy: { ...policy, executors: named, together: togetherOf(heirs) } },
     plan: { ...plan, executors: told },
   };
 }

@@ -18,6 +18,27 @@ interface PeopleCardProps extends PartProps {
   readonly onPerson: (place: number) => void;
 }
 
+/** Asks how many of `count` people must claim together, if there are several. */
+export function TogetherSelect(props: {
+  readonly count: number;
+  readonly value: number;
+  readonly onChange: (together: number) => void;
+}): React.JSX.Element | null {
+  const { count, value, onChange } = props;
+  const { t } = useTranslation('later');
+  if (count < 2) return null;
+  return (
+    <NativeSelect
+      size="md"
+      label={t('family.people.together')}
+      description={t('family.people.togetherText')}
+      value={String(value)}
+      data={Array.from({ length: count }, (_, at) => String(at + 1))}
+      onChange={(event) => onChange(Number(event.currentTarget.value))}
+    />
+  );
+}
+
 /** The executors, how many must act together, and whether a stand-in is allowed. */
 export function PeopleCard(props: PeopleCardProps): React.JSX.Element {
   const { t } = useTranslation('later');
@@ -68,16 +89,7 @@ export function PeopleCard(props: PeopleCardProps): React.JSX.Element {
           </Button>
         </div>
       )}
-      {count < 2 ? null : (
-        <NativeSelect
-          size="md"
-          label={t('family.people.together')}
-          description={t('family.people.togetherText')}
-          value={String(together)}
-          data={Array.from({ length: count }, (_, at) => String(at + 1))}
-          onChange={(event) => onChange({ ...draft, together: Number(event.currentTarget.value) })}
-        />
-      )}
+      <TogetherSelect count={count} value={together} onChange={(next) => onChange({ ...draft, together: next })} />
       {count === 0 ? null : (
         <Checkbox
           label={t('family.people.standIn')}

@@ -9,7 +9,7 @@ import type { IdentityInput } from '@wardkeep/protocol/internal';
 import { useFormat, useNow } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { type FamilyDraft, fullName } from './family-draft.js';
-import { type Heirs, peopleOf } from './heirs-choice.js';
+import { type Heirs, peopleOf, togetherOf } from './heirs-choice.js';
 import type { InheritancePlan, PlanItem } from './plans.js';
 
 /** What it does to give some items of the plans these beneficiaries. */
@@ -81,7 +81,7 @@ export function RenewedPeople({
   readonly plans: readonly InheritancePlan[];
   readonly heirs: Heirs;
 }): React.JSX.Element | null {
-  const draft = { executors: peopleOf(heirs), together: heirs.plan?.items[0].policy.paths.inheritance?.together ?? 1 };
+  const draft = { executors: peopleOf(heirs), together: togetherOf(heirs) };
   const effects = effectsOf(plans, ({ policy }) => policy === heirs.previous, draft, useNow(60_000));
   return effects.admitsAnyone ? null : (
     <PeopleChanges effects={{ ...effects, suggestsNewPhrase: false, otherPhraseIn: [] }} />
