@@ -68,7 +68,7 @@ ADVICE = {
     "RESCUE_SHEET_MISSING": "The file needs its guardian's rescue sheet. Type it in a terminal, or give --sheet.",
     "RESCUE_SHEET_NEWER": "The rescue sheet's format is unknown to this program. Look for a newer release.",
     "RESCUE_SHEET_WRONG": "None of the rescue sheets opens this file. Add the one that its guardian had at the time.",
-    "SCRIPT_NOT_SUPPORTED": "Write the name in one alphabet: Latin as in the passport, Cyrillic or Arabic.",
+    "SCRIPT_NOT_SUPPORTED": "Write the name in one script: the one that the owner used.",
     "SCRYPT_UNAVAILABLE": "This Python lacks scrypt or the memory for it. Use another, or decrypt with `age -d` first.",
     "SHARES_ALIKE": "Several files of one guardian count once. Add another guardian's.",
     "SHARES_OF_EPOCHS": "No epoch has enough files. Ask the guardians for every file that they have, old and new.",
@@ -645,6 +645,19 @@ def fold_case(text: str) -> str:
     return normalize("NFKC", text)
 
 
+def drop_typed_extras(text: str) -> str:
+    text = re.sub(f"i[\u0307{among(text, 'M')}]+", lambda match: match[0].replace("\u0307", ""), text)
+    return replace(text, ("-{2,}", "-"), (" +(?=[.,;:!?])", ""), ("(?<=[,;:!?])(?=[^ .,;:!?])", " "),
+                   (r"\.+(?=[ ,;:!?]|\Z)", "")).strip(BLANK)
+
+
+def fold_further_marks(text: str) -> str:
+    """Step 8 of "Memorable information"."""
+    folded = re.sub(r"([\u1200-\u135a][0-9 ]*)::|([\u0900-\u0b7f][0-9 ]*)\|+", r"\1\2 ", text)
+    folded = folded.translate({ord(mark): character(code) for mark, code in mapping("furtherMarks").items()})
+    return text if folded == text else drop_typed_extras(re.sub(" +", " ", folded)) or text
+
+
 def normalize_memorable(text: str, early: bool = False) -> str:
     """Follows "Memorable information": memorable-2, or memorable-1 if `early`."""
     require(utf16_length(text) <= 8192, "MEMORABLE_TOO_LONG")
@@ -657,10 +670,7 @@ def normalize_memorable(text: str, early: bool = False) -> str:
     text = fold_case(text) if early else fold_case(normalize("NFC", text).translate(marks)).translate(marks)
     text = re.sub(f"[{WHITE}]+", " ", text).strip(BLANK)
     if not early:
-        text = re.sub(f"i[\u0307{among(text, 'M')}]+", lambda match: match[0].replace("\u0307", ""), text)
-        text = replace(text, ("-{2,}", "-"), (" +(?=[.,;:!?])", ""), ("(?<=[,;:!?])(?=[^ .,;:!?])", " "),
-                       (r"\.+(?=[ ,;:!?]|\Z)", ""))
-        text = normalize("NFKC", text.strip(BLANK))
+        text = normalize("NFKC", drop_typed_extras(text))
         require(len(text.encode()) <= 1024, "MEMORABLE_TOO_LONG")
     require(text, "MEMORABLE_EMPTY")
     return text
@@ -735,6 +745,31 @@ def transliterate(component: str, language: str | None) -> tuple[str, set[str]]:
     return word, scripts
 
 
+@functools.cache
+def rewrites(name: str) -> list[tuple[str, str]]:
+    rules = (re.sub(r"\{(\w+)\}", lambda match: character(match[1]), rule).replace("_", " ") for rule in table(name))
+    return [(pattern, result.replace("$", "\\")) for pattern, result in (rule.split(">") for rule in rules)]
+
+
+def own_words(component: str) -> tuple[list[str], str] | None:
+    """Follows "Other scripts". Returns the words and their script."""
+    text = re.sub("['`\xb4\u02b9-\u02bf\u05f3\u2018\u2019]", "", component)
+    text = normalize("NFD", "".join(" " if among(c, "P") else c for c in text if not among(c, "Cf")))
+    for entry in table("ownShifts"):
+        first, last, target = (int(code, 16) for code in re.split("[-=]", entry))
+        text = text.translate({code: code - first + target for code in range(first, last + 1)})
+    words = re.findall("[^ ]+", normalize("NFC", replace(text, *rewrites("ownRewrites"))))
+    for script, ranges in (entry.split("=") for entry in table("ownLetters")):
+        letters = re.sub(r"(\w+),?", lambda match: character(match[1]), ranges)
+        if re.fullmatch(f"[{letters}]+", "".join(words)) and not any(among(word[0], "M") for word in words):
+            return words, script.title()
+    return None
+
+
+def fold_word(word: str) -> str:
+    return replace(word, ("A[AE]+", "A"), ("OE+", "O"), ("U(E|XX)+", "U"), ("N(XX)+", "N"), ("DJ+", "D"))
+
+
 def capitalize(text: str) -> str:
     return normalize("NFC", normalize("NFC", text).upper())
 
@@ -760,8 +795,15 @@ def name_words(text: str, language: str | None, early: bool, other_surnames: boo
         text = remove_other_names(text, other_surnames)
     names, titles, scripts = [], [], set()
     for component in re.split(f"[{WHITE}{re.escape(among(text, 'Pd'))},<\u2212\u060c\u3001\uff0c\uff1c]", text):
-        word, script = transliterate(component, language)
-        folded = replace(word, ("A[AE]+", "A"), ("OE+", "O"), ("U(E|XX)+", "U"), ("N(XX)+", "N"), ("DJ+", "D"))
+        try:
+            word, script = transliterate(component, language)
+        except OpenError:
+            if early or not (own := own_words(component)):
+                raise
+            names += map(fold_word, own[0])
+            scripts.add(own[1])
+            continue
+        folded = fold_word(word)
         if word and early:
             names.append(replace(word, ("N(XX)+", "N"), ("U(XX)+", "UE")))
         elif folded in table("titles") or (component.endswith(".") and component.rstrip(".") in table("dottedTitles")):
@@ -799,8 +841,20 @@ def normalize_identity(identity: Json, early: bool = False) -> str:
         check(re.fullmatch("[0-9]{4}-[0-9]{2}-[0-9]{2}", date) and datetime.date.fromisoformat(date).year >= 1850)
     words = sorted(names + more_names or titles + more_titles)
     result = f"v{1 if early else 2}|{' '.join(words)}|{date}"
-    require(words and (early or len(result) <= 900), "IDENTITY_MALFORMED")
+    require(words and (early or len(result.encode()) <= 900), "IDENTITY_MALFORMED")
     return result
+
+
+def spellings(identity: Json) -> list[str]:
+    """Follows "Other spellings". Returns canonical identities, beginning with the one entered."""
+    found = [normalize_identity(identity)]
+    for style in table("styles"):
+        rules = [(f"[{BLANK}]+", " ")] + [rule for habit in style.split(",") for rule in rewrites(f"habit-{habit}")]
+        fields = {name: replace(normalize("NFC", identity.get(name, "")), *rules).strip(" ")
+                  for name in ("surname", "givenNames")}
+        with contextlib.suppress(OpenError):  # A spelling that is refused cannot have been enrolled.
+            found.append(normalize_identity(identity | fields))
+    return list(dict.fromkeys(found))
 
 
 # ---- "The file": each layer is an iterator of chunks, so no file is ever held whole ----
@@ -1010,8 +1064,9 @@ def read_share_file(path: str, keys: Keys, identity: Json) -> ShareFile:
     require(keys.fingerprint in (None, fingerprint), "SHARE_FILE_FORGED")
     say(f"{path}: made {format_time(file.created_at)} by {header['guardian']} of {place['federation']}; epoch "
         f"{file.epoch}, which needs {file.threshold} guardians{'; matches its rescue sheet' * bool(keys.fingerprint)}")
-    lookup_id = argon2id(normalize_identity(identity, file.early).encode(), federation_id, 65536, 3, 4, 32)
-    tag = hmac.digest(hkdf(root_key, b"", "wardkeep/1/root/lookup"), lookup_id, "sha256")
+    names = [normalize_identity(identity, early=True)] if file.early else spellings(identity)
+    lookup_ids = (argon2id(name.encode(), federation_id, 65536, 3, 4, 32) for name in names)
+    tags = {hmac.digest(hkdf(root_key, b"", "wardkeep/1/root/lookup"), each, "sha256") for each in lookup_ids}
     key_row: Json = {}
     for name, row in read_rows(lines):
         version, current = row.get("manifest_id", ""), file.early or row.get("epoch") == file.epoch
@@ -1023,7 +1078,7 @@ def read_share_file(path: str, keys: Keys, identity: Json) -> ShareFile:
                 file.renewals[row["backup_id"]] = int(number[1])
         elif name == "owner_key_overrides":
             file.overrides.append(row)
-        elif name == "backups" and unbase64(row["lookup_tag"] or "") == tag:
+        elif name == "backups" and unbase64(row["lookup_tag"] or "") in tags:
             file.rows[version] = row
             if file.early:
                 file.epoch_parts[version] = row["epoch_part"]
@@ -1172,7 +1227,10 @@ def unlock(lock: Json, path: str, oprf_key: int, early: bool, ask_words: Callabl
     require(entered, "MEMORABLE_MISSING")
     bare = bare_words(entered) if lock["unlock"] == "phrase" and not early else None
     for words in filter(None, (bare, entered)):
-        stretched = argon2id(normalize_memorable(words, early).encode(), salt, *costs, 64)
+        text = normalize_memorable(words, early)
+        if salt.startswith(b"wkm3"):
+            text = fold_further_marks(text)
+        stretched = argon2id(text.encode(), salt, *costs, 64)
         material = stretched[:32] + oprf(oprf_key, stretched[32:])
         if is_key_pair(hkdf(material, salt, f"wardkeep/1/claim-key/{path}"), unbase64(lock["claimKey"])):
             return material
@@ -1454,6 +1512,13 @@ def may_be_shifted(seed: bytes, passphrase: bytes) -> bool:
     return hashlib.sha256(entropy.to_bytes(4 * bits, "big")).digest()[0] >> (8 - bits) == checksum
 
 
+def file_name(label: str) -> str:
+    """Keeps a label's words in any script, with their marks and joiners, and the end of a long one."""
+    label = os.fsdecode(label.encode(sys.getfilesystemencoding(), "replace"))
+    kept = "".join(c for c in among(label, "M", "P", "S") if not c.isascii())
+    return re.sub(rf"[^\w{kept}\u200c\u200d .-]+", "_", label).encode()[-230:].decode(errors="ignore").strip(". ")
+
+
 def write_secrets(backups: list[Json], folder: Path) -> None:
     """Moves each secret's bytes to a file. The numbers keep names distinct, and clear of devices such as NUL."""
     taken = [int(match[1]) for name in os.listdir(folder) if (match := re.match("([0-9]+)-[0-9]+-", name))]
@@ -1471,8 +1536,7 @@ def write_secrets(backups: list[Json], folder: Path) -> None:
             say("  If the seed opens an empty wallet, its first word may be a label. Leave that word out, and move the "
                 "first word of the passphrase to the end of the seed.")
         for position, secret in enumerate(backup["secrets"], 1):
-            label = os.fsdecode(secret["label"].encode(sys.getfilesystemencoding(), "replace"))
-            name = re.sub(r"[^\w.-]+", "_", label).encode()[-120:].decode(errors="ignore").strip(".")
+            name = file_name(secret["label"])
             if secret["kind"] in ("bip39", "seed", "bip39-passphrase", "wallet-app", "fedimint-wallet", "note"):
                 name = name.removesuffix(".txt") + ".txt"
             elif secret["kind"] == "vault-share":
@@ -1632,6 +1696,79 @@ $arabic
 0691=XXR 0693=XRR 0696=XRX 0698=XJ 069A=XXS 06A4=V 06A5=XF 06A9=XKK 06AB=XXK 06AD=XNG 06AF=XGG 06BA=XNN 06BC=XXN
 06BE=XDO 06C0=XYH 06C1=XXG 06C2=XGE 06C3=XTG 06CC=XYA 06CD=XXY 06D0=Y 06D2=XYB 06D3=XBE 0640= 064B= 064C= 064D= 064E=
 064F= 0650= 0652= 0670= 069C= 06A2= 06A7= 06A8=
+
+$ownLetters
+latin=41-5A greek=391-3A1,3A3-3A9 cyrillic=400-481,483-52F armenian=531-556 hebrew=5D0-5EA
+arabic=620-65F,66E-6D3,6D5,6EE-6EF,6FA-6FC,6FF,750-77F syriac=710-72F thaana=780-7B1 nko=7CA-7F5
+devanagari=900-963,971-97F
+bengali=980-983,985-98C,98F-990,993-9A8,9AA-9B0,9B2,9B6-9B9,9BC-9C4,9C7-9C8,9CB-9CE,9D7,9DC-9DD,9DF-9E3,9F0-9F1
+gurmukhi=A01-A03,A05-A0A,A0F-A10,A13-A28,A2A-A30,A32-A33,A35-A36,A38-A39,A3C,A3E-A42,A47-A48,A4B-A4D,A51,A59-A5C,A5E,A70-A75
+gujarati=A81-A83,A85-A8D,A8F-A91,A93-AA8,AAA-AB0,AB2-AB3,AB5-AB9,ABC-AC5,AC7-AC9,ACB-ACD,AD0,AE0-AE3
+odia=B01-B03,B05-B0C,B0F-B10,B13-B28,B2A-B30,B32-B33,B35-B39,B3C-B44,B47-B48,B4B-B4D,B56-B57,B5C-B5D,B5F-B63,B71
+tamil=B82-B83,B85-B8A,B8E-B90,B92-B95,B99-B9A,B9C,B9E-B9F,BA3-BA4,BA8-BAA,BAE-BB9,BBE-BC2,BC6-BC8,BCA-BCD,BD0,BD7
+telugu=C00-C0C,C0E-C10,C12-C28,C2A-C39,C3D-C44,C46-C48,C4A-C4D,C55-C56,C58-C5A,C60-C63
+kannada=C80-C83,C85-C8C,C8E-C90,C92-CA8,CAA-CB3,CB5-CB9,CBC-CC4,CC6-CC8,CCA-CCD,CD5-CD6,CDE,CE0-CE3
+malayalam=D00-D03,D05-D0C,D0E-D10,D12-D44,D46-D48,D4A-D4E,D54-D57,D5F-D63,D7A-D7F
+sinhala=D82-D83,D85-D96,D9A-DB1,DB3-DBB,DBD,DC0-DC6,DCA,DCF-DD4,DD6,DD8-DDF,DF2-DF3 thai=E01-E3A,E40-E4E
+lao=E81-E82,E84,E87-E88,E8A,E8D,E94-E97,E99-E9F,EA1-EA3,EA5,EA7,EAA-EAB,EAD-EB9,EBB-EBD,EC0-EC4,EC6,EC8-ECD,EDC-EDF
+tibetan=F40-F47,F49-F6C,F71-F84,F86-F97,F99-FBC myanmar=1000-103F,1050-108F,109A-109D georgian=10D0-10FA
+ethiopic=1200-1248,124A-124D,1250-1256,1258,125A-125D,1260-1288,128A-128D,1290-12B0,12B2-12B5,12B8-12BE,12C0,12C2-12C5,12C8-12D6,12D8-1310,1312-1315,1318-135A,135D-135F,1380-138F,2D80-2D96
+cherokee=13A0-13F5 canadian=1401-166C,166F-167F khmer=1780-17D2 mongolian=1820-1877 olchiki=1C5A-1C7D
+tifinagh=2D30-2D67,2D6F han=3005,3041-3096,3099-309A,309D-309F,30A1-30FA,30FC-30FF,3400-4DB5,4E00-9FEF,20000-2A6D6
+yi=A000-A48C lisu=A4D0-A4FD vai=A500-A60C meetei=ABC0-ABEA,ABEC-ABED hangul=AC00-D7A3 rohingya=10D00-10D27
+chakma=11100-11134 adlam=1E900-1E921,1E944-1E94A
+
+$ownShifts
+1210-1216=1200 1280-1286=1200 1220-1227=1230 12D0-12D6=12A0 1340-1346=1338 1C90-1CBA=10D0
+
+$ownRewrites
+[{0300}-{036F}{0591}-{05C7}{0640}{064B}-{065F}{0670}{0730}-{074A}{093C}]> [{180B}-{180D}{FE00}-{FE0F}{E0100}-{E01EF}]>
+{0181}>B {018A}>D {0189}>D {0190}>E {018E}>E {018F}>A {0191}>F {0194}>G {0197}>I {0196}>I {0198}>K {019D}>N {014A}>N
+{0186}>O {0244}>U {01B1}>U {01B2}>V {01B3}>Y {0643}>{06A9} {0649}>{06CC} {064A}>{06CC} {06BE}>{0647} {06C1}>{0647}
+{06D5}>{0647} {1203}>{1200} {12A3}>{12A0} {FA11}>{5D0E} {0535}{0552}>{0535}{054E} {093E}{0947}>{094B}
+{093E}{0948}>{094C} {0905}{093E}>{0906} {0905}{094B}>{0913} {0901}>{0902}
+({092C}{0939}{093E}{0926}{0941}{0930}|{092A}{094D}{0930}{0938}{093E}{0926}|{0915}{0941}{092E}{093E}{0930}|{0926}{0947}{0935}{0940}|{092E}{093E}{092F}{093E})>_$1
+{0985}{09BE}>{0986} {09CE}>{09A4}{09CD} {0983}>_ ([{0D7A}-{0D7F}])>$1{0D4D} {0D7A}>{0D23} {0D7B}>{0D28} {0D7C}>{0D30}
+{0D7D}>{0D32} {0D7E}>{0D33} {0D7F}>{0D15} {0E40}{0E40}>{0E41} {0EC0}{0EC0}>{0EC1}
+([{0E48}-{0E4C}{0EC8}-{0ECC}])([{0E31}{0E34}-{0E37}{0E4D}{0EB1}{0EB4}-{0EB7}{0EBB}{0ECD}])>$2$1
+{17D2}{178A}>{17D2}{178F} {1040}>{101D} {1025}(?={1037}?{103A})>{1009} ([{102F}{1030}])([{102D}{102E}])>$2$1
+{1036}{102F}>{102F}{1036} ([^{1039}])(?=[{1000}-{102A}{1075}-{1081}])(?!.{1037}?[{1039}{103A}])>$1_
+([{1100}-{1112}])>_$1 ([{3005}{3400}-{9FFF}{20000}-{2A6D6}])>_$1_
+
+$habit-persian
+{0643}>{06A9} [{0649}{064A}]>{06CC} [{0629}{06C1}{06C3}]>{0647} [{0623}{0625}]>{0627}
+
+$habit-arabic
+{06A9}>{0643} [{0649}{06CC}]>{064A} [{06BE}{06C1}]>{0647} {06C3}>{0629}
+
+$habit-urdu
+{0647}>{06C1}
+
+$habit-careful
+([^{0644}]{0644}?){0647}(_|$)>$1{0629}$2
+(^|_){0627}(?={0628}{0631}{0627}|{0633}{0645}{0627}{0639}|{064A}{0645}{0627})>$1{0625} (^|_){0627}(?!{0644})>$1{0623}
+
+$habit-dotless
+{064A}(_|$)>{0649}$1
+
+$habit-apart
+[.]_?>._ {200C}>_ ({0639}{0628}{062F})(?={0627}{0644})>$1_
+
+$habit-joined
+(^|_)([Mm][Dd]|[Mm][Ss][Tt]|[Mm][Oo][Hh][Dd]|[Ss][Kk])_>$1$2. ([.]|{0639}{0628}{062F})_>$1
+
+$habit-initials
+[.]_(?=.[.])>.
+
+$styles
+arabic persian apart joined apart,initials arabic,careful persian,arabic persian,urdu arabic,dotless arabic,apart
+arabic,joined persian,apart persian,joined
+
+$furtherMarks
+0701=0020 0702=0020 0965=0020 09F7=0020 0F0D=0020 0F0E=0020 104B=0020 1361=0020 1362=0020 166E=0020 17D4=0020 17D5=0020
+1803=0020 1B5F=0020 1C7E=0020 1C7F=0020 A4FF=0020 A60E=0020 A6F3=0020 A9C9=0020 ABEB=0020 11141=0020 055D=002C 07F8=002C
+104A=002C 1363=002C 1365=002C 1802=002C 3001=002C A4FE=002C A60D=002C 1364=003B 1366=003A 1367=003F A60F=003F 07F9=0021
+06C1=0647 1369=0031 136A=0032 136B=0033 136C=0034 136D=0035 136E=0036 136F=0037 1370=0038 1371=0039
 
 $states
 ABW AFG AGO AIA ALA ALB AND ARE ARG ARM ASM ATA ATF ATG AUS AUT AZE BDI BEL BEN BES BFA BGD BGR BHR BHS BIH BLM BLR

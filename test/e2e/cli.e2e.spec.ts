@@ -89,12 +89,12 @@ describe('when an owner enrols', () => {
   });
 
   it('exits 7 with SCRIPT_NOT_SUPPORTED, with advice, for a script without a table', async () => {
-    writeFileSync(file('script'), JSON.stringify({ surname: '王', givenNames: '小明', dateOfBirth: '1974-08-12' }));
+    writeFileSync(file('script'), JSON.stringify({ surname: 'ᚠᚢ', givenNames: 'ᚦᚨ', dateOfBirth: '1974-08-12' }));
     const args = ['enrol', ...state('phone'), '--identity-file', file('script'), ...kept()];
     const refused = await wardkeepText(args);
     expect(refused.code).toBe(7);
     expect(refused.stdout).toBe('');
-    expect(refused.stderr).toContain('Latin letters in the passport');
+    expect(refused.stderr).toContain('in Latin letters');
   });
 
   it('exits 6 and says which guardian is missing, then resumes', async () => {

@@ -117,9 +117,9 @@ describe('when one name has several spellings', () => {
   });
 
   it('throws SCRIPT_NOT_SUPPORTED with advice on enrolment, claim and approval', async () => {
-    const identity = { surname: '山田', givenNames: '太郎', dateOfBirth: BORN };
+    const identity = { surname: 'ᚠᚢ', givenNames: 'ᚦᚨ', dateOfBirth: BORN };
     const device = await joinedDevice(federation);
-    const advice = /type the latin line of the passport/i;
+    const advice = /the latin line of the document/i;
     const secrets = [{ label: 'wallet', kind: 'bip39', bytes: SecretBytes.from(utf8('seed')) }];
     const enrolling = enrol(device, { identity, memorable: 'the blue boat at Arosa', secrets });
     await expect(enrolling).rejects.toMatchObject({

@@ -16,6 +16,7 @@ import { runOpener, textsOf } from './run-opener.js';
 
 const ADA = { surname: 'Löwe', givenNames: 'Ada', dateOfBirth: '1984-02-29' };
 const RUI = { surname: 'Silva', givenNames: 'Rui', dateOfBirth: '1950-XX-XX' };
+const TSEHAY = { ...ADA, surname: 'ኃይሌ', givenNames: 'ፀሐይ' };
 const WORDS = 'The blue boat.';
 const PHRASE = 'acquire edit melt solve basket first option tragic';
 const NUMBERED = '1. Acqu 2. edit 3. melt 4. solve 5. bask 6. first 7. option 8. TRAGIC';
@@ -60,6 +61,8 @@ describeWith(['python3'], 'share files of a federation with backups of both suit
     await reshare();
     await protect('suite 2', ADA, WORDS, PHRASE);
     await protect('no words', RUI, null, null);
+    await protect('Amharic', TSEHAY, 'ሰማዩ ሰፊ ነው።', 'ውሃ ዳቦ');
+    await protect('spaced', { ...RUI, givenNames: 'Md. Jamal' }, WORDS);
     await saveFiles('before');
     await reshare();
     await saveFiles('after');
@@ -70,6 +73,9 @@ describeWith(['python3'], 'share files of a federation with backups of both suit
     it.each([
       ['memorable information', ADA, 'the BLUE boat', false, ['suite 1', 'suite 2']],
       ['a numbered phrase', ADA, NUMBERED, true, ['suite 2']],
+      ['an omitted Amharic full stop', TSEHAY, 'ሰማዩ ሰፊ ነው', false, ['Amharic']],
+      ['an added Amharic full stop', TSEHAY, 'ውሃ ዳቦ።', true, ['Amharic']],
+      ['another spelling', { ...RUI, givenNames: 'Md.Jamal' }, WORDS, false, ['spaced']],
       ['no words', RUI, null, true, ['no words']],
     ])('open with %s, in the client and in the opener', async (_, identity, memorable, isOfHeirs, expected) => {
       const shares = files.get(when)!.map((name) => ({ name, file: createReadStream(name), passphrase: null }));

@@ -9,6 +9,8 @@ import {
   normalizeIdentity,
   normalizeMemorableText,
   normalizePassphrase,
+  foldFurtherMarks,
+  otherSpellings,
 } from '@wardkeep/protocol/internal';
 import fc from 'fast-check';
 import { describeWith } from '../support/prerequisites.js';
@@ -144,6 +146,37 @@ describeWith(['python3'], 'the Python opener agrees with the product', () => {
   it('on names', () => compare(identity, 'normalize_identity', (input) => normalizeIdentity(input, NOW).canonical));
 
   it('on memorable information', () => compare(typed, 'normalize_memorable', normalizeMemorableText));
+
+  it('on names in their own scripts', () => {
+    const blocks = [0x180, 0x390, 0x490, 0x540, 0x5b0, 0x6a0, 0x910, 0x995, 0xd20, 0xe10, 0x1000, 0x10d0, 0x1200];
+    const words = [...blocks, 0x1790, 0x3050, 0x4e00, 0xac00, 0x1e900, 0x20000].map((first) =>
+      joined(mostly(range(first, first + 0x40), between), 5),
+    );
+    const names = fc.oneof(...words).map((surname) => ({ surname, givenNames: 'Eva', dateOfBirth: '1961-08-12' }));
+    return compare(names, 'normalize_identity', (input) => normalizeIdentity(input, NOW).canonical);
+  });
+
+  it('on other spellings', () => {
+    const parts = ['Md|A|Jamal|Dr|.|. | ', 'ك|ک|ي|ی|ى|ه|ہ|ة|ا|أ|ل|عبد|الله|ابراهيم|\u200c| | '];
+    const names = fc
+      .oneof(...parts.map((list) => joined(pick(list), 7)))
+      .map((givenNames) => ({ surname: '', givenNames, dateOfBirth: '1961-08-12' }));
+    const all = (input: IdentityInput) =>
+      [input, ...otherSpellings(input, NOW)].map((each) => normalizeIdentity(each, NOW).canonical).join();
+    return compare(names, 'lambda x: ",".join(spellings(x))', all, PHRASE_RUNS);
+  });
+
+  it('on further marks', () =>
+    compare(
+      joined(fc.oneof(pick('ነው|घर|a| |.|:|::|።|፡|፣|။|៕|፯|ہ'), fc.constant('|')), 6),
+      'lambda x: fold_further_marks(normalize_memorable(x))',
+      (input) => foldFurtherMarks(normalizeMemorableText(input)),
+    ));
+
+  it('on keeping a label as the file name, except for unsafe characters', async () => {
+    const labels = ['मेरो इच्छापत्र.txt', 'พินัยกรรม', 'သေတမ်းစာ။', 'وصیت\u200cنامه', 'cafe\u0301'];
+    expect(await callOpener('file_name', [...labels, '../a\\b:\u202e\n. '])).toEqual([...labels, '_a_b_']);
+  });
 
   it('on passphrases', () => compare(typed, 'normalize_passphrase', normalizePassphrase));
 

@@ -4,7 +4,8 @@ import * as the from './commands/index.js';
 import { checkClaimantMail } from './invariants/cases.js';
 import { concludeClaims } from './random-life.js';
 import type { Script } from './run-life.js';
-import { enrol, enrolWill, inheritWithMail, on, QUORUM, replace, script, veto, wait } from './script-steps.js';
+import { enrol, enrolWill, inheritWithMail, on, QUORUM, replace, script, veto, wait, terms } from './script-steps.js';
+import { changeNameTo } from './commands/change-name.js';
 
 export const NAME_LIVES: Readonly<Record<string, Script>> = {
   'former-name': script(
@@ -15,6 +16,20 @@ export const NAME_LIVES: Readonly<Record<string, Script>> = {
     on('Ada', the.claimAsOwner, QUORUM),
     veto('Ada'),
     on('Ada', the.override),
+    concludeClaims,
+  ),
+  'own-script': script(
+    '2-of-3',
+    enrolWill('Ada'),
+    on(
+      'Ada',
+      changeNameTo(() => 'ኃይሌ'),
+      terms({ memorable: 'ሰማዩ ሰፊ ነው።' }),
+    ),
+    on('G2', the.saveShareFile),
+    on('G2', the.restore),
+    on('Ada', the.claimAsOwner, QUORUM),
+    replace(2),
     concludeClaims,
   ),
   'added-name': script(

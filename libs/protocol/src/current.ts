@@ -220,6 +220,7 @@ export {
   type IdentityInput,
   type NormalizedIdentity,
 } from './encryption/identity/normalize-identity.js';
+export { otherSpellings } from './encryption/identity/other-spellings.js';
 export { CYRILLIC_LANGUAGES, type CyrillicLanguage } from './encryption/identity/transliteration/cyrillic.js';
 export { identityInputOf, plainIdentity, plainText, typedIdentity } from './encryption/identity/typed-identity.js';
 export { assessMemorable, memorableLevel, type MemorableAssessment } from './encryption/memorable/assess-memorable.js';

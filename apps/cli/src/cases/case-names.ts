@@ -1,4 +1,4 @@
-import { type CaseView, NAME_PROOFS } from '@wardkeep/protocol/internal';
+import { type CaseView, NAME_PROOFS, type IdentityInput, spellingsOfDeceased } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';
@@ -6,17 +6,28 @@ import { defineCommand, oneOf, type Session } from '../command/define-command.js
 import { IDENTITY_HELP, readIdentity } from '../input/identity.js';
 import { consoleOf, DIR_OPTION, dirField } from '../node/node-console.js';
 import type { Terminal } from '../terminal/terminal.js';
-import { caseOutcome, CLAIM_ARGUMENT, findCase } from './find-case.js';
+import { caseOutcome, CLAIM_ARGUMENT, findCase, getCase } from './find-case.js';
 
 export const PROOF_OPTION = {
   '--name-proof <document>': `the document that shows both names: ${NAME_PROOFS.join(', ')}`,
 } as const;
 
+export const SAME_NAME_OPTION = {
+  '--same-name':
+    'confirm that the spellings in case show, from another keyboard or with other spaces, are the name you typed',
+} as const;
+
+/** Applies `--same-name` to the typed names of a deceased. */
+export function withClaimedSpellings(view: CaseView, typed: readonly IdentityInput[]): IdentityInput[] {
+  const { kept, offered } = spellingsOfDeceased(view, typed, Date.now());
+  return [...kept, ...offered];
+}
+
 /** Warns of an approval that omits a claimed name of the deceased, and on a terminal asks before it is signed. */
 export async function confirmOmittedNames({ heirs }: CaseView, given: number, terminal: Terminal): Promise<void> {
   if (heirs === null || given >= heirs.names.length) return;
   terminal.err(
-    `The claim gives ${String(heirs.names.length)} names for the deceased, and you gave ${String(given)}. Only confirmed names are searched. To add one after your vote: wardkeep case confirm-name\n`,
+    `The claim gives ${String(heirs.names.length)} names for the deceased, and you gave ${String(given)}. Only confirmed names are searched; --same-name confirms other spellings. To add one after your vote: wardkeep case confirm-name\n`,
   );
   if (terminal.isInteractive && !/^y(es)?$/i.test((await terminal.ask('Approve without the others? [y/N] ')).trim()))
     throw new CliError(
@@ -36,13 +47,22 @@ export function defineConfirmName(group: Command, session: Session): void {
       ...DIR_OPTION,
       '--deceased-file <file>': 'the name as written in the document (- for stdin; prompts if omitted)',
       ...PROOF_OPTION,
+      ...SAME_NAME_OPTION,
     },
-    schema: z.strictObject({ dir: dirField, deceasedFile: z.string().optional(), nameProof: oneOf(NAME_PROOFS) }),
-    async run({ options: { dir, deceasedFile, nameProof: proof }, args: [claim = ''], terminal }) {
+    schema: z.strictObject({
+      dir: dirField,
+      deceasedFile: z.string().optional(),
+      nameProof: oneOf(NAME_PROOFS),
+      sameName: z.boolean().default(false),
+    }),
+    async run({ options: { dir, deceasedFile, nameProof: proof, sameName }, args: [claim = ''], terminal }) {
       const node = consoleOf(dir);
       const claimId = await findCase(node, claim);
-      const { input: identity } = await readIdentity(deceasedFile, terminal, 'the deceased');
-      return caseOutcome(await node.send('confirmName', { params: { claimId }, body: { identity, proof } }));
+      const { input } = await readIdentity(deceasedFile, terminal, 'the deceased');
+      let view = await getCase(node, claimId);
+      for (const identity of sameName ? withClaimedSpellings(view, [input]) : [input])
+        view = await node.send('confirmName', { params: { claimId }, body: { identity, proof } });
+      return caseOutcome(view);
     },
   });
 }

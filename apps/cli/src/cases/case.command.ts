@@ -13,7 +13,7 @@ import { IDENTITY_HELP } from '../input/identity.js';
 import { NewFiles } from '../input/out-file.js';
 import { type NodeConsole, DIR_OPTION, dirField, consoleOf } from '../node/node-console.js';
 import { formatTime } from '../terminal/time.js';
-import { confirmOmittedNames, defineConfirmName } from './case-names.js';
+import { confirmOmittedNames, defineConfirmName, withClaimedSpellings } from './case-names.js';
 import { caseLines, caseListLines } from './case.view.js';
 import { caseOutcome, chooseBackup, CLAIM_ARGUMENT, findCase, getCase, listCases } from './find-case.js';
 import {
@@ -99,9 +99,13 @@ export function addCaseCommands(program: Command, session: Session): void {
     async run({ options: { dir, ...about }, args: [claim = ''], terminal }) {
       const node = consoleOf(dir);
       const claimId = await findCase(node, claim);
-      const met = await readMeeting(about, terminal);
+      const met = await readMeeting(about, terminal, () => getCase(node, claimId));
       const death = await readDeath(about, terminal);
-      if (death !== undefined) await confirmOmittedNames(await getCase(node, claimId), death.names.length, terminal);
+      if (death !== undefined) {
+        const view = await getCase(node, claimId);
+        if (about.sameName) death.names = withClaimedSpellings(view, death.names);
+        await confirmOmittedNames(view, death.names.length, terminal);
+      }
       return caseOutcome(
         await node.send('vote', {
           params: { claimId },

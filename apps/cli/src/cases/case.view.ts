@@ -16,6 +16,7 @@ import { enrolmentLines } from './enrolment.view.js';
 import { overrideLines } from './override.view.js';
 import { willLines } from './will.view.js';
 import { pauseLines } from './objection.view.js';
+import { nameOf } from '../claims/spellings.js';
 
 export function caseListLines(cases: readonly CaseSummary[]): string[] {
   if (cases.length === 0) return ['No cases.'];
@@ -42,6 +43,10 @@ export function caseLines(view: CaseView): string[] {
     `  ${isOfHeirs ? 'Heirs of' : 'Claims to be'}: ${identity?.display ?? '(not readable)'}${warningOf(view)}`,
     ...(isOfHeirs ? heirsCaseLines(view) : [`  Contact: ${parseClaimContact(identity?.contact ?? '-').text}`]),
     `  Opened ${formatTime(view.openedAt)}${isFinalClaimStatus(view.status) ? '' : `, expires ${formatTime(view.expiresAt)}`}`,
+    ...(view.otherSpellings ?? []).map(
+      ({ words, identity: other }) =>
+        `  Also claimed as ${nameOf(other)}. If this claimant reads you "${words.join(' ')}", approve that case too, with --same-name.`,
+    ),
     ...contradictionLines(view),
     ...(earlierClaims.length === 0 ? [] : [`  ${String(earlierClaims.length)} earlier claim(s) on this identity`]),
     ...(equivocations.length === 0

@@ -32,7 +32,7 @@ export function defineMatchWillCommand(group: Command, session: Session): void {
       if (wills === undefined)
         throw new CliError('USAGE', 'this case shows no will: it must be a recovery that a quorum has approved');
       const { backupId } = chooseBackup({ backups: wills }, backup);
-      const met = await readMeeting(meeting, terminal);
+      const met = await readMeeting(meeting, terminal, () => getCase(node, claimId));
       return caseOutcome(
         await node.send('matchWill', {
           params: { claimId },

@@ -3,7 +3,11 @@ import { fakeTerminal } from '../terminal/fake-terminal.fixture.js';
 import { readMeeting } from './meeting-options.js';
 
 const read = (options: object) =>
-  readMeeting({ method: 'known-personally', ...options }, fakeTerminal('', ['Rai', 'Maya', '1980-05-01']));
+  readMeeting(
+    { sameName: false, method: 'known-personally', ...options },
+    fakeTerminal('', ['Rai', 'Maya', '1980-05-01']),
+    () => Promise.reject(new Error('the case is not needed')),
+  );
 
 it('signs the document none for a known claimant, unless one is named', async () => {
   expect((await read({})).documents).toEqual(['none']);

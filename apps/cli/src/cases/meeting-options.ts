@@ -5,13 +5,15 @@ import {
   NAME_PROOFS,
   NO_DOCUMENT,
   parseDateOfBirth,
+  type CaseView,
+  inClaimedSpelling,
 } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';
 import { oneOf } from '../command/define-command.js';
 import { readIdentity } from '../input/identity.js';
 import type { Terminal } from '../terminal/terminal.js';
-import { PROOF_OPTION } from './case-names.js';
+import { PROOF_OPTION, SAME_NAME_OPTION } from './case-names.js';
 
 export const METHOD_OPTION = {
   '--method <method>': `how you met the claimant: ${VOTE_METHODS.join(', ')}`,
@@ -21,6 +23,7 @@ export const MEETING_OPTIONS = {
   '--identity-file <file>': "the claimant's identity as written in their documents (- for stdin; prompts if omitted)",
   '--former-name-file <file>': 'the identity in the claim, if the claimant has changed their name since',
   ...PROOF_OPTION,
+  ...SAME_NAME_OPTION,
   '--former-birth-date <date>': 'the date of birth in the claim, as YYYY-MM-DD, if it has been corrected since',
   '--birth-date-proof <document>': `the document that corrects the date: ${BIRTH_DATE_PROOFS.join(', ')}`,
   ...METHOD_OPTION,
@@ -31,6 +34,7 @@ export const documentsField = z.array(z.string()).min(1);
 
 export const meetingFields = {
   identityFile: z.string().optional(),
+  sameName: z.boolean().default(false),
   method: methodField,
   document: documentsField.optional(),
   formerNameFile: z.string().optional(),
@@ -44,7 +48,11 @@ export const meetingFields = {
  *
  * @throws CliError USAGE if a document is missing, or a proof has no correction
  */
-export async function readMeeting(options: z.output<z.ZodObject<typeof meetingFields>>, terminal: Terminal) {
+export async function readMeeting(
+  options: z.output<z.ZodObject<typeof meetingFields>>,
+  terminal: Terminal,
+  getView: () => Promise<CaseView>,
+) {
   const { method, document, formerNameFile, nameProof, formerBirthDate, birthDateProof } = options;
   if (document === undefined && method !== 'known-personally')
     throw new CliError('USAGE', '--document is required, unless the method is known-personally');
@@ -52,7 +60,7 @@ export async function readMeeting(options: z.output<z.ZodObject<typeof meetingFi
     throw new CliError('USAGE', 'a change of name needs both --former-name-file and --name-proof');
   if ((formerBirthDate === undefined) !== (birthDateProof === undefined))
     throw new CliError('USAGE', 'a corrected date of birth needs both --former-birth-date and --birth-date-proof');
-  return {
+  const met = {
     method,
     documents: document ?? [NO_DOCUMENT],
     formerBirthDate: birthDateProof && {
@@ -62,4 +70,7 @@ export async function readMeeting(options: z.output<z.ZodObject<typeof meetingFi
     identity: (await readIdentity(options.identityFile, terminal)).input,
     formerName: nameProof && { identity: (await readIdentity(formerNameFile, terminal)).input, proof: nameProof },
   };
+  if (!options.sameName) return met;
+  const { heirs, identity } = await getView();
+  return inClaimedSpelling(met, heirs === null ? identity : heirs.claimant, Date.now());
 }

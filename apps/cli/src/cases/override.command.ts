@@ -82,7 +82,7 @@ export function defineOverrideCommand(group: Command, session: Session): void {
           text: [...effects, 'Nothing was signed.'],
         };
       }
-      const met = await readMeeting(options, terminal);
+      const met = await readMeeting(options, terminal, () => getCase(node, claimId));
       terminal.err(joinLines(effects));
       await confirmSigning(!terminal.isInteractive, [], terminal);
       const ownerKey = history === null ? undefined : scope?.ownerKey;

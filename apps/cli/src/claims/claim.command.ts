@@ -11,6 +11,7 @@ import { statusAndSend, waitForRelease } from '../release/wait-for-release.js';
 import { claimStatusLines, isReleasable } from './claim.view.js';
 import { defineAddEvidence } from './evidence.command.js';
 import { defineOpen } from './open.command.js';
+import { chooseSpelling, linesBeside } from './spellings.js';
 
 const CLAIM_OPTION = { '--claim <id>': 'claim id (default: the newest claim in the state folder)' } as const;
 
@@ -42,9 +43,10 @@ export function addClaimCommands(program: Command, session: Session): void {
       const report = await withDevice(call, state, (context) =>
         wait ? waitForRelease(context, claim) : statusAndSend(context, claim),
       );
+      const others = await withDevice(call, state, (context) => linesBeside(context, report.claimId));
       return {
         json: { ...report, releasable: isReleasable(report) },
-        text: words ? [report.words.join(' ')] : claimStatusLines(report),
+        text: words ? [report.words.join(' ')] : [...claimStatusLines(report), ...others],
       };
     },
   });
@@ -102,8 +104,12 @@ function defineWithdraw(group: Command, session: Session): void {
         const answer = await call.terminal.ask('Withdraw the claim and lose its approvals? Type withdraw: ');
         if (answer !== 'withdraw') throw new CliError('NOT_CONFIRMED', 'nothing was withdrawn');
       }
-      const { claimId, guardians } = await withDevice(call, state, (context) => withdrawClaim(context, claim));
-      return { json: { claimId, guardians }, text: [`Claim ${claimId} is withdrawn.`] };
+      return withDevice(call, state, async (context) => {
+        const chosen = claim ?? (await chooseSpelling(context));
+        const others = await linesBeside(context, chosen);
+        const { claimId, guardians } = await withdrawClaim(context, chosen);
+        return { json: { claimId, guardians }, text: [`Claim ${claimId} is withdrawn.`, ...others] };
+      });
     },
   });
 }

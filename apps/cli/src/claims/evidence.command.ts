@@ -10,6 +10,7 @@ import { readInput, requireOneStandardInput } from '../input/read-input.js';
 import { evidenceLines } from './claim.view.js';
 import type { Terminal } from '../terminal/terminal.js';
 import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js';
+import { chooseSpelling } from './spellings.js';
 
 export function defineAddEvidence(group: Command, session: Session): void {
   defineCommand(group, session, {
@@ -27,7 +28,8 @@ export function defineAddEvidence(group: Command, session: Session): void {
       const { state, claim, kind = 'identity' } = call.options;
       requireOneStandardInput(...call.args);
       const evidence = (await readEvidence(call.args, call.terminal)).map((each) => ({ ...each, kind }));
-      const input = claim === undefined ? { evidence } : { evidence, claimId: claim };
+      const claimId = claim ?? (await withDevice(call, state, chooseSpelling));
+      const input = claimId === undefined ? { evidence } : { evidence, claimId };
       const report = await withDevice(call, state, (context) => addEvidence(context, input));
       return { json: { ...report }, text: evidenceLines(report) };
     },

@@ -1,5 +1,12 @@
 import { join, openClaim, type ClaimOpened, type JoinedFederation } from '@wardkeep/client/internal';
-import { findClaimCode, LIMITS, statementIdField, type Heir, type StatementId } from '@wardkeep/protocol/internal';
+import {
+  findClaimCode,
+  LIMITS,
+  statementIdField,
+  type Heir,
+  type StatementId,
+  withOtherSpellings,
+} from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';
@@ -12,6 +19,7 @@ import { formatDuration } from '../terminal/time.js';
 import { inviteFor, TARGET_OPTIONS, TARGET_ARGUMENT } from './claim-target.js';
 import { readEvidence } from './evidence.command.js';
 import { readText } from '../input/text-input.js';
+import { nameOf, openSpellings, spellingLines } from './spellings.js';
 
 /** Maximum number of other names of the deceased (docs/protocol/inheritance.md). */
 const MAX_OTHER_NAMES = 2;
@@ -29,6 +37,7 @@ const OPTIONS = {
   '--contact <text>': 'how guardians can reach you to check your documents; visible only to them',
   '--evidence <file...>': 'documents for the guardians (PDF, PNG or JPEG); uploaded once a guardian requests them',
   '--admission-code <file>': "file with a guardian's one-time code, needed while too many claims are open",
+  '--exact-name': 'do not also claim under spellings from other keyboards, or with other spaces around a full stop',
   ...TARGET_OPTIONS,
 } as const;
 const fields = {
@@ -39,6 +48,7 @@ const fields = {
   contact: z.string().optional(),
   evidence: z.array(z.string()).default([]),
   admissionCode: z.string().optional(),
+  exactName: z.boolean().default(false),
   fingerprint: z.string().optional(),
   address: z.string().optional(),
 };
@@ -95,24 +105,41 @@ async function open(call: OpenCall, isForHeirs: boolean, continues?: StatementId
   const { input: identity } = await readIdentity(identityFile, terminal, whose);
   const heir = await readHeir(options, isForHeirs, terminal);
   const code = codeFile === undefined ? null : await readText(codeFile, terminal, 'admission code');
+  const given = heir?.otherNames ?? [];
+  const otherNames = heir === null || options.exactName ? given : withOtherSpellings(identity, given, Date.now());
   const more = {
     ...(code === null ? {} : { admissionCode: code.trim() }),
-    ...(heir === null ? {} : { heir: { ...heir, continues } }),
+    ...(heir === null ? {} : { heir: { ...heir, otherNames, continues } }),
   };
-  const { opened, joined } = await withDevice(call, state, async (context) => {
+  const { opened, spellings, joined } = await withDevice(call, state, async (context) => {
     const invite = await inviteFor(context, call.args[0] ?? '', options, terminal);
     const federation = await join(context, invite);
     const { federationId } = federation;
     return {
       opened: await openClaim(context, { identity, contact, evidence, federationId, ...more }),
+      spellings:
+        heir !== null || options.exactName
+          ? []
+          : await openSpellings(context, { identity, contact, federationId }, terminal),
       joined: federation,
     };
   });
   const { federationId, size } = joined.config;
   const { claimId, words, guardians } = opened;
   return {
-    json: { claimId, words, federationId, approvalsNeeded: size.approvalThreshold, guardians },
-    text: openedLines(opened, joined, heir !== null),
+    json: {
+      claimId,
+      words,
+      federationId,
+      approvalsNeeded: size.approvalThreshold,
+      guardians,
+      ...(spellings.length > 0 && { spellings }),
+    },
+    text: [
+      ...openedLines(opened, joined, heir !== null),
+      ...spellingLines(spellings),
+      ...otherNames.slice(given.length).map((name) => `The claim also gives the spelling ${nameOf(name)}.`),
+    ],
   };
 }
 

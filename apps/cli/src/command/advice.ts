@@ -97,7 +97,9 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
     'Ask a guardian for an invite with a larger quota, and run: wardkeep join INVITE. It applies from your next enrolment or renewal. Replaced and deleted versions stop counting after 7 days.',
   OWN_KEYS_OUTDATED:
     'Restore a share file of the current epoch. If there is none, wardkeep guardian status shows how to replace this node.',
-  SCRIPT_NOT_SUPPORTED: 'Type the names as they appear in Latin letters in the passport.',
+  SCRIPT_NOT_SUPPORTED:
+    'Type each name in one script, with a Unicode keyboard, or in Latin letters that you will always use.',
+  SCRIPT_NEEDS_UPGRADE: 'Ask the guardians to upgrade, or type the name in Latin letters and note that spelling.',
   CONDITIONS_UNCONFIRMED: 'Nothing was changed. To see the conditions, run: wardkeep policy choose',
   BACKUP_AMBIGUOUS:
     'No guess was used. Select the backup from before the device was lost: wardkeep claim recover --backup ID',
@@ -187,7 +189,7 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   SHARE_DAMAGED:
     'The existing guardian was not changed. If you have no better share file, restore this one to a new folder, start the node and run wardkeep guardian scrub.',
   IDENTITY_MISMATCH:
-    'The documents do not match the identity in the claim. If a document proves a change of name, add --former-name-file and --name-proof. If one corrects the date of birth, add --former-birth-date and --birth-date-proof. A name of the deceased must be one that the claim gives. Otherwise do not approve it.',
+    'The documents do not match the identity in the claim. If a document proves a change of name, add --former-name-file and --name-proof. If one corrects the date of birth, add --former-birth-date and --birth-date-proof. If only the keyboard or a space differs, add --same-name. A name of the deceased must be one that the claim gives. Otherwise do not approve it.',
   PAUSE_UNCONFIRMED: 'This node keeps trying. Repeat the command, or call another guardian to pause the claim too.',
   PAUSE_UNSUPPORTED: 'Call the other guardians now. Ask them to upgrade, or to reject the claim if it is false.',
   NAMES_UNSUPPORTED: 'Ask that guardian to upgrade. Or the heirs open a new claim, and every guardian types each name.',

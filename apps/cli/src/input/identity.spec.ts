@@ -28,7 +28,7 @@ describe('when an identity is read from standard input', () => {
   });
 
   it('throws SCRIPT_NOT_SUPPORTED for a script without a transliteration table', async () => {
-    const text = JSON.stringify({ ...ANNA, surname: '王' });
+    const text = JSON.stringify({ ...ANNA, surname: 'ᚠᚢ' });
     await expect(readIdentity('-', fakeTerminal(text))).rejects.toMatchObject({ code: 'SCRIPT_NOT_SUPPORTED' });
   });
 });

@@ -13,7 +13,7 @@ import { CliError } from '../command/cli-error.js';
 import type { Terminal } from '../terminal/terminal.js';
 import { readJson } from './text-input.js';
 
-export const IDENTITY_HELP = `The identity file is JSON, with the details as written in the passport:
+export const IDENTITY_HELP = `The identity file is JSON, with the details as in the passport or another document, in its own script if need be:
   {"surname": "ERIKSSON", "givenNames": "ANNA MARIA", "dateOfBirth": "1974-08-12"}
 The date is in the Western (Gregorian) calendar. If the day or month is unknown, write "1974-XX-XX".
 Include every name. Case, accents, titles and the order of names do not matter. You can copy either the printed names

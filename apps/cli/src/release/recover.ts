@@ -10,6 +10,7 @@ import { readMemorable } from '../input/ask-secret.js';
 import { openBackup, type RecoverOptions } from './open-backup.js';
 import { restoreWith } from './restore.js';
 import { SecretFiles, MAX_SECRETS } from './secret-files.js';
+import { chooseSpelling } from '../claims/spellings.js';
 
 const WHICH_WORDS =
   "Type the secret phrase that was left for you. The owner's own memorable information opens only a backup that has no inheritance plan.";
@@ -19,7 +20,8 @@ export async function runRecover(call: Call<RecoverOptions>): Promise<CommandOut
   const { out } = call.options;
   const outputs = await SecretFiles.reserve(out, MAX_SECRETS);
   try {
-    return await recoverInto(outputs, call);
+    const claim = call.options.claim ?? (await withDevice(call, call.options.state, chooseSpelling));
+    return await recoverInto(outputs, { ...call, options: { ...call.options, claim } });
   } finally {
     await outputs.release();
   }

@@ -2,6 +2,7 @@ import { claimStatus, sendEvidence, type ClaimStatusReport, type ClientContext }
 import { LIMITS } from '@wardkeep/protocol/internal';
 import { CliError } from '../command/cli-error.js';
 import { isReleasable, isWaitingFutile } from '../claims/claim.view.js';
+import { chooseSpelling } from '../claims/spellings.js';
 
 const MIN_POLL_MS = 500;
 const MAX_POLL_MS = 30_000;
@@ -13,7 +14,7 @@ const RESEND_MS = 60_000;
 
 /** Fetches the claim status, and uploads any requested documents. */
 export async function statusAndSend(context: ClientContext, claimId: string | undefined): Promise<ClaimStatusReport> {
-  const report = await claimStatus(context, claimId);
+  const report = await claimStatus(context, claimId ?? (await chooseSpelling(context)));
   if (!report.evidence.canSend) return report;
   return { ...report, evidence: await sendEvidence(context, report.claimId) };
 }
@@ -28,7 +29,7 @@ export async function waitForRelease(context: ClientContext, claimId: string | u
   let sentAt = -Infinity;
   for (;;) {
     const isDue = context.clock.now() - sentAt >= RESEND_MS;
-    const report = await (isDue ? statusAndSend : claimStatus)(context, claimId);
+    const report = await (isDue ? statusAndSend : claimStatus)(context, claimId ?? (await chooseSpelling(context)));
     if (isDue && report.evidence.canSend) sentAt = context.clock.now();
     const pause = pauseBefore(report, context.clock.now());
     if (pause === null) return report;

@@ -32,6 +32,7 @@ import { useAnswered } from './stored-answers.js';
 import { opensWithNewClaim, UnavailableNotice } from './unavailable-notice.js';
 import { useClaimStatus, reportedAt } from './use-claim-status.js';
 import { VoteList, VoteProgress } from './vote-progress.js';
+import { OtherSpellings } from './other-spellings.js';
 
 /** Final stages. */
 const ENDED: ReadonlySet<ClaimStage> = new Set(['rejected', 'withdrawn', 'expired', 'nothing-found']);
@@ -151,6 +152,7 @@ export default function ClaimPage(): React.JSX.Element {
   const needsNewClaim = opensWithNewClaim(unavailable) || wills.some((will) => will.status === 'expired');
   const isLive = !ENDED.has(stage) && !hasRestored && claim.guesses.every((guess) => guess.status !== 'right');
   const hasLeft = !ENDED.has(stage) && hasRestored && countLeft(progress) > 0;
+  const spellings = <OtherSpellings claim={claim} claims={overview.data.claims} stage={stage} />;
   const awaitsWill = !ENDED.has(stage) && wills.some((will) => !['taken-over', 'expired'].includes(will.status));
   return (
     <Page key={stage} title={t(`claim.titles.${stage}`)} text={t(`claim.texts.${stage}`)}>
@@ -159,7 +161,9 @@ export default function ClaimPage(): React.JSX.Element {
       <PauseNotice report={report} />
       <UnavailableNotice backups={unavailable} />
       {stage === 'votes' ? (
-        <VoteProgress claimId={claimId} words={claim.words} federation={federation} report={report} />
+        <VoteProgress claimId={claimId} words={claim.words} federation={federation} report={report}>
+          {spellings}
+        </VoteProgress>
       ) : null}
       {stage === 'rejected' ? <VoteList federation={federation} report={report} /> : null}
       {stage === 'delay' ? (
@@ -201,6 +205,7 @@ export default function ClaimPage(): React.JSX.Element {
           ]}
         />
       ) : null}
+      {stage === 'votes' ? null : spellings}
       {stage === 'nothing-found' || (stage === 'items' && !hasRestored) ? <InheritanceHint /> : null}
       {ENDED.has(stage) || needsNewClaim ? (
         <Button size="lg" component={Link} to="/recover">

@@ -10,6 +10,7 @@ import { useTask } from '../device/use-task.js';
 import { Problem } from '../shell/problem.js';
 import { Waiting } from '../shell/waiting.js';
 import type { ReplacedClaim } from './replaced-notice.js';
+import { claimsBeside } from './spellings.js';
 
 /** A claim with a wrong name, date or contact. */
 export interface WrongClaim {
@@ -37,10 +38,11 @@ export function Correction(props: {
   const { claim, federation } = wrong;
   const open: OpenCorrected = (input) => {
     void task.run(async (client, options) => {
+      const beside = claimsBeside(claim, (await client.overview()).claims).filter(({ status }) => status === 'open');
       const { claimId } = await client.openClaim({ federationId: federation.federationId, ...input }, options);
       onOpened();
       // If this fails, the device keeps the old claim and the next page says so.
-      await client.withdrawClaim(claim.claimId, options).catch(() => undefined);
+      for (const old of [claim, ...beside]) await client.withdrawClaim(old.claimId, options).catch(() => undefined);
       const state: ReplacedClaim = { replaced: claim.claimId };
       if (options.signal?.aborted !== true) await navigate(`${at}/${claimId}`, { replace: true, state });
     });

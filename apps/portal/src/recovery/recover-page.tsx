@@ -1,7 +1,7 @@
 import { Button, Stack, Text, TextInput } from '@mantine/core';
 import type { FederationView } from '@wardkeep/client/browser';
 import { encodeClaimContact } from '@wardkeep/protocol/internal';
-import { AS_TYPED, ErrorNotice, Hint, Page, UnsavedInputGuard } from '@wardkeep/ui';
+import { AS_TYPED, ErrorNotice, Hint, Page, UnsavedInputGuard, useNow } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, useNavigate } from 'react-router';
@@ -22,6 +22,8 @@ import { usePlace } from '../shell/use-place.js';
 import { Waiting } from '../shell/waiting.js';
 import { EvidenceField, type ChosenDocument } from './evidence-field.js';
 import { InheritanceHint } from './inheritance-hint.js';
+import { SpellingsOffer } from './other-spellings.js';
+import { likelySpellings, openSpellings } from './spellings.js';
 
 interface Found {
   readonly step: 'claim';
@@ -41,6 +43,8 @@ export default function RecoverPage(): React.JSX.Element {
   const [person, keepPerson, forgetPerson] = useSessionPerson();
   const [comparedConfig, setComparedConfig] = useState<string | null>(null);
   const [documents, setDocuments] = useState<readonly ChosenDocument[]>([]);
+  const [withSpellings, setWithSpellings] = useState(true);
+  const now = useNow();
   const [code, setCode] = useState('');
   if (overview.data === undefined) return overview.error === null ? <Waiting /> : <Problem error={overview.error} />;
   if (place.step === 'find') {
@@ -74,18 +78,24 @@ export default function RecoverPage(): React.JSX.Element {
   const open = (who: Person): void => {
     void task.run(async (client, options) => {
       if (invite !== null) await client.join(invite, options);
+      const contact = encodeClaimContact(who.contact, i18n.language);
       const { claimId } = await client.openClaim(
         {
           federationId,
           identity: who.identity,
-          contact: encodeClaimContact(who.contact, i18n.language),
+          contact,
           evidence: documents.map(({ name, input }) => ({ ...input, name })),
           ...(code.trim() === '' ? {} : { admissionCode: code.trim() }),
         },
         options,
       );
       forgetPerson();
-      await navigate(`/claims/${claimId}`, { replace: true });
+      try {
+        if (withSpellings) await openSpellings(likelySpellings(who.identity, now), { federationId, contact });
+      } finally {
+        // The first claim stands, and its page offers every spelling that has none.
+        if (options.signal?.aborted !== true) await navigate(`/claims/${claimId}`, { replace: true });
+      }
     });
   };
   if (task.isRunning) {
@@ -119,6 +129,11 @@ export default function RecoverPage(): React.JSX.Element {
           onBack={() => void navigate(-1)}
           onDone={open}
         >
+          <SpellingsOffer
+            spellings={likelySpellings(person.identity, now)}
+            checked={withSpellings}
+            onChange={setWithSpellings}
+          />
           <details className="ward-details">
             <summary>{t('recover.more')}</summary>
             <Stack gap="lg">

@@ -68,7 +68,13 @@ export function VoteList({ federation, report }: Omit<VoteProgressProps, 'claimI
   );
 }
 
-export function VoteProgress({ claimId, words, federation, report }: VoteProgressProps): React.JSX.Element {
+export function VoteProgress({
+  claimId,
+  words,
+  federation,
+  report,
+  children,
+}: React.PropsWithChildren<VoteProgressProps>): React.JSX.Element {
   const { t } = useTranslation();
   const code = encodeClaimCode(claimId);
   return (
@@ -93,6 +99,7 @@ export function VoteProgress({ claimId, words, federation, report }: VoteProgres
           </details>
         </div>
       </Stack>
+      {children}
       <VoteList federation={federation} report={report} />
     </Stack>
   );

@@ -1,20 +1,32 @@
 /** Derives the id under which a federation stores a person's backups. */
 import { decodeBase64url } from '@wardkeep/crypto/internal';
 import { earlyLookupIds } from '@wardkeep/protocol/early-format';
-import { lookupId, normalizeIdentity, type IdentityInput, type LookupId } from '@wardkeep/protocol/internal';
+import {
+  lookupId,
+  normalizeIdentity,
+  type IdentityInput,
+  type LookupId,
+  otherSpellings,
+} from '@wardkeep/protocol/internal';
 
 /** Caches lookup ids per federation, because each costs an Argon2id call. */
 export interface LookupIds {
-  readonly current: (federationId: string) => Promise<LookupId>;
+  /** For the name as typed, and for its other spellings. */
+  readonly current: (federationId: string) => Promise<LookupId[]>;
   readonly early: ReturnType<typeof earlyLookupIds>;
 }
 
 /** Each format has its own normaliser, which runs only when a file of that format is read. */
 export function lookupIdsOf(identity: IdentityInput, now: number): LookupIds {
-  const known = new Map<string, Promise<LookupId>>();
-  const current = async (federationId: string): Promise<LookupId> => {
-    const found =
-      known.get(federationId) ?? lookupId(normalizeIdentity(identity, now).canonical, decodeBase64url(federationId));
+  const known = new Map<string, Promise<LookupId[]>>();
+  const derive = async (federationId: string): Promise<LookupId[]> => {
+    const ids: LookupId[] = [];
+    for (const name of [identity, ...otherSpellings(identity, now)])
+      ids.push(await lookupId(normalizeIdentity(name, now).canonical, decodeBase64url(federationId)));
+    return ids;
+  };
+  const current = async (federationId: string): Promise<LookupId[]> => {
+    const found = known.get(federationId) ?? derive(federationId);
     known.set(federationId, found);
     return found;
   };

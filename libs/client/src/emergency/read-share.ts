@@ -123,8 +123,8 @@ async function readOpened(name: string, opened: OpenShareFile, lookups: LookupId
     const { place } = header;
     if (place === null) throw new InputError('SHARE_UNFIT', `${name} was made before its guardian joined a federation`);
     if (isEarlyExport(header)) return await readEarlyExport(opened, { name, place }, lookups.early);
-    const tag = tagOf(rootKey, await lookups.current(place.federationId));
-    return { name, place, ...(await readOwnerRows(rows, { name, place, rootKey, tag })) };
+    const tags = (await lookups.current(place.federationId)).map((id) => tagOf(rootKey, id));
+    return { name, place, ...(await readOwnerRows(rows, { name, place, rootKey, tags })) };
   } finally {
     rootKey.wipe();
   }
@@ -142,13 +142,13 @@ function tagOf(rootKey: SecretBytes, id: LookupId): Uint8Array {
 
 interface RowFilter extends Pick<ReadShare, 'name' | 'place'> {
   readonly rootKey: SecretBytes;
-  readonly tag: Uint8Array;
+  readonly tags: readonly Uint8Array[];
 }
 
-/** Reads all rows and keeps those with the given lookup tag. */
+/** Reads all rows and keeps those with one of the given lookup tags. */
 async function readOwnerRows(
   rows: AsyncIterable<ShareRow>,
-  { name, place, rootKey, tag }: RowFilter,
+  { name, place, rootKey, tags }: RowFilter,
 ): Promise<Pick<ReadShare, 'membership' | 'storageKey' | 'versions' | 'renewals' | 'overrides'>> {
   const configs: ConfigRow[] = [];
   // Only these two statement types are kept, because the whole table may not fit in memory.
@@ -185,7 +185,8 @@ async function readOwnerRows(
           });
         break;
       case 'backups':
-        if (equalBytes(bytes(cell('lookup_tag')), tag)) versions.set(String(cell('manifest_id')), draftOf(cell));
+        if (tags.some((tag) => equalBytes(bytes(cell('lookup_tag')), tag)))
+          versions.set(String(cell('manifest_id')), draftOf(cell));
         break;
       default:
         addContent(versions.get(String(cell('manifest_id'))), row.table.name, cell, place.epoch);

@@ -26,6 +26,7 @@ import {
 } from '../internal/index.js';
 import { submitToQuorum } from '../internal/submit.js';
 import { openForClaim } from '../refresh-federation.js';
+import { requireReadableNames } from '../own-scripts.js';
 
 /** Input to {@link joinClaim}. */
 export interface JoinClaimInput {
@@ -101,6 +102,7 @@ async function buildAndStore(
   claimId: StatementId,
   { identity, contact = '' }: JoinClaimInput,
 ): Promise<StoredJoin> {
+  await requireReadableNames(context, federation, [identity], 'quorum');
   const { federationId, current: config } = await membershipForSealing(context, federation);
   const now = await askTime(context, federation);
   const built = await buildJoin({ config, claimId, identity, contact, now }, context.rng);

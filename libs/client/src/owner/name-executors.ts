@@ -14,6 +14,7 @@ import {
   type Plan,
 } from '@wardkeep/protocol/internal';
 import { openFederation, type ClientContext } from '../internal/index.js';
+import { requireReadableNames } from '../own-scripts.js';
 
 /** A person whom the owner names as executor. */
 export interface ExecutorInput {
@@ -37,7 +38,7 @@ export interface NamedExecutors {
 
 /**
  * Computes the policy and plan entries for a list of executors, with one Argon2id call per new executor. Makes no
- * request.
+ * request, unless a new name is in a script that needs the guardians' support.
  *
  * @example
  * ```ts
@@ -59,6 +60,8 @@ export async function nameExecutors(
   const now = context.clock.now();
   const canonicalOf = (identity: IdentityInput): CanonicalIdentity => normalizeIdentity(identity, now).canonical;
   const known = new Map((before?.executors ?? []).map((each) => [canonicalOf(identityInputOf(each.identity)), each]));
+  const added = executors.map(({ identity }) => identity).filter((identity) => !known.has(canonicalOf(identity)));
+  await requireReadableNames(context, federation, added, 'all');
   const told: Plan['executors'] = [];
   for (const { identity, contact = '', mail = null, language = 'en' } of executors) {
     const canonical = canonicalOf(identity);

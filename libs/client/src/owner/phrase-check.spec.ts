@@ -80,6 +80,12 @@ describe('when an owner tests a secret phrase', () => {
       expect(await testSecretPhrase(device, { backupId: added.backupId, phrase })).toBe('match');
   });
 
+  it('accepts a phrase without its Amharic full stop', async () => {
+    const device = copyOfDevice();
+    const added = await enrol(device, will('ሰማዩ ሰፊ ነው።'));
+    expect(await testSecretPhrase(device, { backupId: added.backupId, phrase: 'ሰማዩ ሰፊ ነው' })).toBe('match');
+  });
+
   it('follows a renewal with a new phrase', async () => {
     const device = copyOfDevice();
     await rotate(device, { ...will('under the old elm'), backupId });

@@ -1,10 +1,10 @@
 /**
  * A check of the secret phrase, hidden in the inheritance path's salt (docs/adr/claims.md).
  *
- * The salt is `nonce ‖ marker ‖ tag`. Without the plan key, it cannot be told from random bytes.
+ * The salt is `nonce ‖ marker ‖ tag`. Without the plan key, it cannot be told from any other salt.
  */
 import { concatBytes, equalBytes, hkdfSha512, utf8, type Rng, type SecretBytes } from '@wardkeep/crypto/internal';
-import { stretchMemorable, wipeStretched } from '@wardkeep/protocol/internal';
+import { stretchMemorable, wipeStretched, formForSalt } from '@wardkeep/protocol/internal';
 
 const NONCE_BYTES = 8;
 /** Tells a salt with a check from a random one. */
@@ -20,7 +20,8 @@ const markerOf = (planKey: SecretBytes, nonce: Uint8Array): Uint8Array =>
 /** Derives the Argon2id salt of the secret phrase's check, which is slow so that it is no shortcut for a search. */
 async function tagOf(planKey: SecretBytes, nonce: Uint8Array, phrase: SecretBytes): Promise<Uint8Array> {
   const salt = hkdfSha512(planKey.reveal(), nonce, utf8('wardkeep/1/phrase-check-salt'), ARGON2_SALT_BYTES);
-  const stretched = await stretchMemorable(phrase, salt);
+  const form = formForSalt(phrase, nonce);
+  const stretched = await stretchMemorable(form, salt).finally(() => form.wipe());
   const tag = Uint8Array.from(stretched.seed.reveal().subarray(0, TAG_BYTES));
   wipeStretched(stretched);
   return tag;

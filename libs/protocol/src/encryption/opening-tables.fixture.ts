@@ -8,6 +8,9 @@ import { CYRILLIC_LANGUAGES, transliterateCyrillic } from './identity/transliter
 import { LATIN } from './identity/transliteration/latin.js';
 import { IGNORABLE_RANGES } from './memorable/case-folding.js';
 import { SAME, ZEROS } from './memorable/keyboard-variants.js';
+import { HABITS, STYLES } from './identity/other-spellings.js';
+import { OWN_LETTERS, OWN_REWRITES, OWN_SHIFTS, type Rewrite } from './identity/own-script-tables.js';
+import { FURTHER_MARKS } from './memorable/further-marks.js';
 
 const hex = (point: number): string => point.toString(16).toUpperCase().padStart(4, '0');
 const pointOf = (character: string): string => hex(character.codePointAt(0)!);
@@ -15,6 +18,10 @@ const letters = (table: ReadonlyMap<string, string>): string[] =>
   [...table].map(([from, to]) => `${pointOf(from)}=${to}`);
 const members = (values: object): string[] => Object.entries(values).map((entry) => entry.join('='));
 const patterns = (list: readonly string[]): string[] => list.map((pattern) => pattern.replaceAll(' ', '_'));
+const marks = (list: typeof SAME): string[] =>
+  list.flatMap(([written, typed]) => Array.from(typed, (each) => `${pointOf(each)}=${pointOf(written)}`));
+const rewrites = (rules: readonly Rewrite[]): string[] =>
+  patterns(rules.map((rule) => rule.join('>').replace(/[^ -~]/gu, (each) => `{${pointOf(each)}}`)));
 
 function cyrillic(language: Parameters<typeof transliterateCyrillic>[1], isInitial = false): string[] {
   return Array.from({ length: 0x130 }, (_, at) => 0x400 + at).flatMap((point) => {
@@ -30,7 +37,7 @@ export const OPENING_TABLES: Readonly<Record<string, readonly string[]>> = {
   kdfFloor: members(KDF_FLOOR),
   kdfCeiling: members(KDF_CEILING),
   ignorable: IGNORABLE_RANGES.map((range) => [...new Set(range)].map(hex).join('-')),
-  marks: SAME.flatMap(([written, typed]) => Array.from(typed, (each) => `${pointOf(each)}=${pointOf(written)}`)),
+  marks: marks(SAME),
   zeros: ZEROS.map(hex),
   otherName: patterns(MARKS),
   otherSurname: patterns(AMBIGUOUS),
@@ -44,6 +51,12 @@ export const OPENING_TABLES: Readonly<Record<string, readonly string[]>> = {
   ),
   ukrainianInitials: without(cyrillic('uk', true), cyrillic('uk')),
   arabic: letters(ARABIC),
+  ownLetters: Object.entries(OWN_LETTERS).map(([script, ranges]) => `${script}=${ranges.replaceAll(' ', ',')}`),
+  ownShifts: OWN_SHIFTS.map(([from, length, to]) => `${hex(from)}-${hex(from + length - 1)}=${hex(to)}`),
+  ownRewrites: rewrites(OWN_REWRITES),
+  ...Object.fromEntries(Object.entries(HABITS).map(([habit, rules]) => [`habit-${habit}`, rewrites(rules)])),
+  styles: STYLES.map((style) => style.join()),
+  furtherMarks: marks(FURTHER_MARKS),
   states: [...ISSUING_STATES],
   bip39: ENGLISH_MNEMONICS.words,
 };

@@ -2,6 +2,7 @@
 import { argon2id, SecretBytes } from '@wardkeep/crypto/internal';
 import { ProtocolError } from '../errors.js';
 import { KDF_CEILING, KDF_FLOOR } from '../limits.js';
+import { formForSalt } from './memorable/further-marks.js';
 
 /** Argon2id (RFC 9106) parameters, as in a manifest header. */
 interface PathKdf {
@@ -46,7 +47,7 @@ export function requireKdfInBounds(kdf: PathKdf): void {
  * Computes `seed ‖ x` = Argon2id(memorable, salt), the only expensive step of a path.
  *
  * @param memorable - normalised memorable information
- * @param salt - 16 random bytes, from the header
+ * @param salt - 16 bytes, from the header; its prefix says whether further punctuation is folded
  * @param kdf - parameters, from the header
  * @returns seed and x, 32 bytes each
  * @throws ProtocolError KDF_TOO_WEAK, KDF_TOO_COSTLY
@@ -59,7 +60,10 @@ export async function stretchMemorable(
   requireKdfInBounds(kdf);
   const { memoryKib, passes, parallelism } = kdf;
   const outputBytes = SEED_BYTES + INPUT_BYTES;
-  const stretched = await argon2id(memorable.reveal(), salt, { memoryKib, passes, parallelism, outputBytes });
+  const form = formForSalt(memorable, salt);
+  const stretched = await argon2id(form.reveal(), salt, { memoryKib, passes, parallelism, outputBytes }).finally(() =>
+    form.wipe(),
+  );
   try {
     return {
       seed: SecretBytes.from(stretched.subarray(0, SEED_BYTES)),

@@ -9,6 +9,7 @@ const FIRST_RELEASES = {
   lostRenewals: [0, 11],
   noSpare: [0, 13],
   otherPerson: [0, 12],
+  ownScripts: [0, 13],
   rehearsal: [0, 6],
   suite2: [0, 8],
   willTakeOver: [0, 6],

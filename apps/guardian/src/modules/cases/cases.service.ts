@@ -10,6 +10,8 @@ import {
   type CaseView,
   type ClaimantDetails,
   type ClaimStatus,
+  mayShareMeeting,
+  otherSpellings,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';
@@ -41,6 +43,9 @@ import { ReleaseDatesService } from './release-dates.service.js';
 import { MeetingService } from '../inheritance/meeting.service.js';
 
 type IdentityView = NonNullable<CaseView['identity']>;
+
+/** Anyone can open claims, so only the newest are compared with a case's name. The others are approved one by one. */
+const SPELLINGS = { searched: 100, shown: 6 };
 
 /** Builds the operators' views of claims. */
 @Injectable()
@@ -103,6 +108,7 @@ export class CasesService {
       earlierClaims: others
         .filter((other) => other.claim_id !== claimId && other.opened_at <= claim.opened_at)
         .map(otherClaimOf),
+      otherSpellings: await this.listOtherSpellings(snapshot, identity),
       contradictions: await this.meetings.listContradictions(this.db, claim),
       votes: voteViews(snapshot),
       objections: objections.map(({ by, ...objection }) => ({ ...objection, ...signerOf(by, membership) })),
@@ -119,6 +125,24 @@ export class CasesService {
       ...(claim.erased_at === null ? {} : { erasedAt: claim.erased_at }),
       timeline: timeline.sort((a, b) => a.receivedAt - b.receivedAt),
     };
+  }
+
+  private async listOtherSpellings({ claim, membership }: ClaimSnapshot, own: IdentityView | null) {
+    const now = this.clock.now();
+    const isRecovery = (row: typeof claim): boolean => row.kind === 'recovery' && row.practice !== 1;
+    if (own === null || !isRecovery(claim) || otherSpellings(own, now).length === 0) return [];
+    const found = [];
+    for (const row of (await this.claims.list(this.db, LIVE, { limit: SPELLINGS.searched }))
+      .filter(isRecovery)
+      .reverse()) {
+      const identity = this.identityViewOf(await this.identities.findDetails(row));
+      if (identity === null || !mayShareMeeting(own, identity, now)) continue;
+      const other = await this.claimStatus.snapshotOf(this.db, row);
+      if (decisionOf(other, this.tasks.findOwnIndex(membership)) === null)
+        found.push({ claimId: row.claim_id, words: verificationWords(row.claim_id), identity });
+      if (found.length === SPELLINGS.shown) break;
+    }
+    return found;
   }
 
   private async summarize(

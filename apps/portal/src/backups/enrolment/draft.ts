@@ -5,6 +5,7 @@ import {
   hasFedimintWalletTitle,
   normalizeMemorableText,
   type IdentityInput,
+  foldFurtherMarks,
 } from '@wardkeep/protocol/internal';
 
 export interface DraftSecret {
@@ -70,7 +71,7 @@ export const NOBODY: Person = Object.freeze({
 
 export function isSameMemorable(first: string, second: string): boolean {
   try {
-    return normalizeMemorableText(first) === normalizeMemorableText(second);
+    return foldFurtherMarks(normalizeMemorableText(first)) === foldFurtherMarks(normalizeMemorableText(second));
   } catch {
     return false;
   }

@@ -7,6 +7,7 @@ import {
   parseMailAddress,
   type IdentityInput,
   type StatementId,
+  withOtherSpellings,
 } from '@wardkeep/protocol/internal';
 import { NOBODY } from '../../backups/enrolment/draft.js';
 import type { ScannedPaper } from '../../links/scanned-paper.js';
@@ -63,6 +64,12 @@ function identitiesOf({ dead, otherNames }: Pick<HeirsDraft, 'dead' | 'otherName
     .map((name) => ({ ...dead, ...name, givenNames: name.givenNames.trim() || dead.givenNames }));
 }
 
+/** The spellings that fill the claim's free places. */
+export function addedSpellings(draft: Pick<HeirsDraft, 'dead' | 'otherNames'>): readonly IdentityInput[] {
+  const given = identitiesOf(draft);
+  return withOtherSpellings(draft.dead, given, Date.now()).slice(given.length);
+}
+
 /** Validates the other names as guardians will. @throws ProtocolError as `normalizeIdentity` */
 export function checkOtherNames(draft: Pick<HeirsDraft, 'dead' | 'otherNames'>, now: number): void {
   for (const identity of identitiesOf(draft)) normalizeIdentity(identity, now);
@@ -81,14 +88,22 @@ export function claimOf(
   continues: StatementId | null = null,
 ): Pick<OpenClaimInput, 'identity' | 'heir' | 'contact'> {
   const { dead, self } = draft;
-  const heir = { identity: self.identity, otherNames: identitiesOf(draft), ...(continues !== null && { continues }) };
+  const heir = {
+    identity: self.identity,
+    otherNames: [...identitiesOf(draft), ...addedSpellings(draft)],
+    ...(continues !== null && { continues }),
+  };
   return { identity: dead, heir, contact: contactOf(self, language) };
 }
 
 export function draftOf({ sent }: Pick<ClaimOverview, 'sent'>): HeirsDraft {
   if (!sent?.heir) return NO_DRAFT;
   const { identity, heir, contact } = sent;
-  const otherNames = heir.otherNames.map(({ surname, givenNames }) => ({ surname, givenNames }));
+  // Added spellings would repeat the mistake that is being corrected.
+  const added = addedSpellings({ dead: identity, otherNames: [] }).map(fullName);
+  const otherNames = heir.otherNames
+    .filter((name) => !added.includes(fullName(name)))
+    .map(({ surname, givenNames }) => ({ surname, givenNames }));
   const { text, mail } = parseClaimContact(contact);
   const email = mail ?? '';
   const phone = text.replace(email, '').replace(/^[\s,]+|[\s,]+$/g, '');

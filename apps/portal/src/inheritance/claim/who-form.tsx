@@ -1,10 +1,18 @@
 import { Alert, Button, Fieldset, Stack, TextInput } from '@mantine/core';
 import { isMailAddress } from '@wardkeep/protocol/internal';
-import { AS_TYPED, ErrorNotice, Icon, useNow } from '@wardkeep/ui';
+import { AS_TYPED, ErrorNotice, Icon, useNow, Hint } from '@wardkeep/ui';
 import { type ReactNode, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { IdentityForm } from '../../backups/enrolment/identity-form.js';
-import { checkOtherNames, type Claimant, MAX_OTHER_NAMES, type HeirsDraft, type OtherName } from './draft.js';
+import {
+  checkOtherNames,
+  type Claimant,
+  MAX_OTHER_NAMES,
+  type HeirsDraft,
+  type OtherName,
+  addedSpellings,
+  fullName,
+} from './draft.js';
 
 function OtherNames(props: {
   readonly names: readonly OtherName[];
@@ -60,6 +68,7 @@ export function DeadForm(props: {
   const { t } = useTranslation();
   const { draft, onTyped, onBack, onDone } = props;
   const now = useNow();
+  const spellings = addedSpellings(draft).map(fullName);
   const [error, setError] = useState<unknown>(null);
   const done = (): void => {
     try {
@@ -87,6 +96,7 @@ export function DeadForm(props: {
           names={draft.otherNames}
           onChange={(otherNames) => onTyped({ ...draft, otherNames })}
         />
+        {spellings.length === 0 ? null : <Hint>{t('spellings.heirs', { names: spellings.join(', ') })}</Hint>}
         <ErrorNotice error={error} />
       </IdentityForm>
     </>

@@ -26,6 +26,7 @@ import {
   type RecoveryPolicy,
   suiteOf,
   type Suite,
+  foldingSalts,
 } from '@wardkeep/protocol/internal';
 import { federationTime } from '../../internal/clock-correction.js';
 import {
@@ -49,6 +50,9 @@ import { buildCheckedSalt } from '../phrase-check.js';
 import { toLabel } from '../secret-label.js';
 import { prepareForHeirs } from './policy-for-heirs.js';
 import { highestPolicyNumber, withStagedPolicies } from './staged-policies.js';
+import { requireReadableNames } from '../../own-scripts.js';
+
+const SALT_BYTES = 16;
 
 /** The contents of one backup version. */
 export interface VersionToEnrol {
@@ -143,7 +147,10 @@ export async function sealVersion(
   const owner = ownerOf(context, state, federation, known);
   const origin = numbers.origin ?? newOrigin(owner.stored.key, context.rng);
   const backupId = backupIdOf(origin);
-  const paths = pathsOf(version);
+  const isNewName = state.backups.every((old) => old.backupId !== backupId || old.newIdentity !== undefined);
+  if (!(version.identity instanceof Uint8Array))
+    await requireReadableNames(context, federation, [version.identity], isNewName ? 'all' : 'quorum');
+  const paths = pathsOf(version, foldingSalts(context.rng).bytes(SALT_BYTES));
   const now = federationTime(context, federation);
   const signed = [numbers.replacedPolicy ?? [], state.backups.map(({ policy }) => policy)].flat();
   const { inheritance } = paths;
@@ -243,9 +250,11 @@ export async function lookupIdOf(
   return deriveLookupId(normalizeIdentity(identity, now).canonical, decodeBase64url(federationId));
 }
 
-function pathsOf({ memorable, inheritance }: VersionToEnrol): Partial<Record<Path, PathToSeal>> {
+function pathsOf({ memorable, inheritance }: VersionToEnrol, salt: Uint8Array): Partial<Record<Path, PathToSeal>> {
   return {
-    ...(memorable === null ? {} : { recovery: { unlock: 'memorable', memorable: normalizeMemorable(memorable) } }),
+    ...(memorable === null
+      ? {}
+      : { recovery: { unlock: 'memorable', memorable: normalizeMemorable(memorable), salt } }),
     ...(inheritance === undefined || inheritance === null ? {} : { inheritance: inheritanceOf(inheritance) }),
   };
 }
@@ -260,7 +269,7 @@ async function withPhraseCheck(
   const { inheritance } = paths;
   if (inheritance?.unlock !== 'phrase') return paths;
   const planKey = planKeyOf(owner.key, backupId, suite);
-  const salt = await buildCheckedSalt(planKey, inheritance.memorable, rng).finally(() => planKey.wipe());
+  const salt = await buildCheckedSalt(planKey, inheritance.memorable, foldingSalts(rng)).finally(() => planKey.wipe());
   return { ...paths, inheritance: { ...inheritance, salt } };
 }
 

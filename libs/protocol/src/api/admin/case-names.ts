@@ -5,7 +5,7 @@ export const identityView = z.object({
   surname: z.string(),
   givenNames: z.string(),
   dateOfBirth: z.string(),
-  /** The normalised form in A–Z; null if the name cannot be normalised. */
+  /** The normalised form; null if the name cannot be normalised. */
   display: z.string().nullable(),
   contact: z.string(),
 });

@@ -163,6 +163,8 @@ export const caseView = caseSummary.extend({
   backups: z.array(caseBackup),
   /** The wills that an approved recovery can take over; absent if there are none. */
   wills: z.array(caseWill).optional(),
+  /** Live recoveries under other spellings of the name, on which this guardian has not voted. Anyone can have opened them. */
+  otherSpellings: z.array(z.object({ claimId: idText, words: z.array(z.string()), identity: identityView })).optional(),
   /** Earlier claims on this identity. */
   earlierClaims: z.array(otherClaim),
   /** For heirs, the deceased's approved recoveries. For a recovery, the claims of her death that a meeting would reject. */

@@ -3,6 +3,7 @@ import { utf8, type Bytes } from '@wardkeep/crypto/internal';
 import { ProtocolError } from '../../errors.js';
 import { parseDateOfBirth } from './date-of-birth.js';
 import { foldSpellings } from './spellings.js';
+import { findOwnWords } from './own-script.js';
 
 declare const canonicalIdentityBrand: unique symbol;
 
@@ -14,7 +15,7 @@ declare const canonicalIdentityBrand: unique symbol;
 export type CanonicalIdentity = string & { readonly [canonicalIdentityBrand]: true };
 
 interface CanonicalIdentityParts {
-  /** Words of A–Z in byte order. Repeated words are kept. */
+  /** Words in byte order. Repeated words are kept. */
   readonly words: readonly string[];
   /** `YYYY-MM-DD`; day and month may be `XX` */
   readonly dateOfBirth: string;
@@ -28,7 +29,7 @@ export function readCanonicalIdentity(identity: CanonicalIdentity): CanonicalIde
   return { words: words.split(' '), dateOfBirth };
 }
 
-/** Encodes a canonical identity as ASCII bytes for hashing. */
+/** Encodes a canonical identity as UTF-8 for hashing. */
 export function encodeCanonicalIdentity(identity: CanonicalIdentity): Bytes {
   return utf8(identity);
 }
@@ -41,7 +42,9 @@ export function canonicalWords(words: readonly string[]): string {
     .join(' ');
 }
 
-const FORM = /^v2\|([A-Z]+(?: [A-Z]+)*)\|(\d{4}-\d{2}-\d{2})$/;
+const isWord = (word: string): boolean => findOwnWords(word)?.words[0] === word;
+
+const FORM = /^v2\|([^ |]+(?: [^ |]+)*)\|(\d{4}-\d{2}-\d{2})$/;
 
 /**
  * Parses a canonical identity of version 2, accepting only what `normalizeIdentity` can produce.
@@ -51,7 +54,7 @@ const FORM = /^v2\|([A-Z]+(?: [A-Z]+)*)\|(\d{4}-\d{2}-\d{2})$/;
  */
 export function parseCanonicalIdentity(value: unknown): CanonicalIdentity {
   const match = typeof value === 'string' && value.length <= CANONICAL_IDENTITY_MAXIMUM ? FORM.exec(value) : null;
-  if (match?.[1] === undefined || match[2] === undefined) {
+  if (match?.[1] === undefined || match[2] === undefined || !match[1].split(' ').every(isWord)) {
     throw new ProtocolError('IDENTITY_MALFORMED', 'identity must be in canonical form, version 2');
   }
   parseDateOfBirth(match[2], null);

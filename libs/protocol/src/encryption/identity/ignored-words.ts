@@ -72,9 +72,9 @@ export const MARKS = [
 export const AMBIGUOUS = ['NEE', 'BORN', 'EP', 'USAGE', 'E\\.\\s?V\\.', 'O\\.\\s?S\\.', 'A\\.\\s?K\\.\\s?A\\.?'];
 
 const markOf = (before: string, marks: readonly string[]): RegExp =>
-  new RegExp(`(?<=${before}[\\s,;])(?:${marks.join('|')})(?=[\\s:]).*$`, 'su');
+  new RegExp(`(${before}[\\s,;])(?:${marks.join('|')})(?=[\\s:]).*$`, 'su');
 const OTHER_NAME = markOf('^|', MARKS);
-const OTHER_NAME_OF_SURNAME = markOf('\\p{L}\\P{L}*', AMBIGUOUS);
+const OTHER_NAME_OF_SURNAME = markOf('\\p{L}\\P{L}*?', AMBIGUOUS);
 
 /**
  * Removes a birth or spouse's name that is in brackets or follows a marker such as née, geb., épouse or e/v. Some
@@ -85,6 +85,6 @@ const OTHER_NAME_OF_SURNAME = markOf('\\p{L}\\P{L}*', AMBIGUOUS);
  *   there, and only after a name
  */
 export function withoutOtherNames(capitals: string, isSurnameAlone: boolean): string {
-  const names = capitals.replace(BRACKETED, ' ').replace(OTHER_NAME, ' ');
-  return isSurnameAlone ? names.replace(OTHER_NAME_OF_SURNAME, ' ') : names;
+  const names = capitals.replace(BRACKETED, ' ').replace(OTHER_NAME, '$1 ');
+  return isSurnameAlone ? names.replace(OTHER_NAME_OF_SURNAME, '$1 ') : names;
 }

@@ -48,7 +48,7 @@ export function parseMrzName(zone: string): MrzName {
   if (spaces.some((at) => at > line.length - field.length && /^[A-Z]{2}$/.test(line.slice(at - 1, at + 1)))) {
     throw new ProtocolError('MRZ_MALFORMED', 'name in the line must have no spaces: type < between its words');
   }
-  const names = field.replace(/(?<!<)<+$/, '');
+  const names = field.replace(/(^|[^<])<+$/, '$1');
   const at = names.indexOf('<<');
   const [primary, secondary] = at === -1 ? [names, ''] : [names.slice(0, at), names.slice(at)];
   const [surname, givenNames] = [wordsOf(primary), wordsOf(secondary)];

@@ -152,19 +152,20 @@ describe('when a script has no transliteration table', () => {
     ['Amharic', 'አበበ'],
     ['Kazakh letters of Cyrillic', 'Әлия'],
     ['Azerbaijani schwa', 'Əliyev'],
-  ])('throws SCRIPT_NOT_SUPPORTED for %s, with advice', (_, name) => {
-    expect(() => canonical(name, 'Anna')).toThrow(withCode('SCRIPT_NOT_SUPPORTED'));
-    expect(() => canonical('Eriksson', name)).toThrow(/^givenNames .*type the Latin line of the passport$/);
+  ])('accepts %s in either field', (_, name) => {
+    expect(canonical(name, 'Anna')).toBe(canonical('Anna', name));
+    expect(canonical(name, 'Anna')).not.toBe(canonical('', 'Anna'));
   });
 
   it.each([
+    ['runes', 'ᚠᚢ'],
     ['Latin and Cyrillic in one word', 'Иvan'],
     ['a name in both scripts of a passport', 'ИВАНОВ / IVANOV'],
     ['a name in both scripts without spaces', 'ИВАНОВ/IVANOV'],
     ['a name in Arabic and Latin on two lines', 'أحمد\nAHMED'],
   ])('throws SCRIPT_NOT_SUPPORTED for %s, with advice', (_, name) => {
     expect(() => canonical(name, 'Anna')).toThrow(withCode('SCRIPT_NOT_SUPPORTED'));
-    expect(() => canonical(name, 'Anna')).toThrow(/type the Latin line of the passport/);
+    expect(() => canonical(name, 'Anna')).toThrow(/the Latin line of the document/);
   });
 
   it('throws SCRIPT_NOT_SUPPORTED for a mark of such a script on a Latin letter', () => {

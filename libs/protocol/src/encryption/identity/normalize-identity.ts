@@ -1,4 +1,5 @@
 /** Normalises a typed or scanned identity to its canonical form (docs/protocol/opening.md). */
+import { utf8 } from '@wardkeep/crypto/internal';
 import { ProtocolError } from '../../errors.js';
 import { CANONICAL_IDENTITY_MAXIMUM, canonicalWords, type CanonicalIdentity } from './canonical-identity.js';
 import { parseDateOfBirth, type DateOfBirth } from './date-of-birth.js';
@@ -25,6 +26,10 @@ export const IDENTITY_WARNINGS = {
   TWO_SPELLINGS: 'states print some of these letters in either way; both count as this name',
   /** The name was typed in Cyrillic or Arabic letters. */
   SCRIPT_TRANSLITERATED: 'compare with the Latin line of the passport: many states transliterate otherwise',
+  /** The name has letters without a transliteration. Every guardian needs release 0.13 for it. */
+  OWN_SCRIPT: 'leave out titles, and always use this script: the same name in other letters finds no backup',
+  /** As in `Md.Rafiq`. */
+  WORDS_JOINED: 'a full stop without a space joins two words: add a space if they are separate names',
   /** The name would fill the machine-readable zone of an identity card or passport, which truncates it. */
   MRZ_TRUNCATES: 'type the full name of the visual zone: the machine-readable line has no room for all of it',
   /** The entered machine-readable line has no trailing filler. */
@@ -43,7 +48,7 @@ type IdentityWarning = keyof typeof IDENTITY_WARNINGS;
 export interface NormalizedIdentity {
   readonly canonical: CanonicalIdentity;
   /**
-   * Display form for comparison with the passport: surname, given names and date, in A–Z. A name with two official
+   * Display form for comparison with the passport: surname, given names and date, in A–Z or its own script. A name with two official
    * spellings shows both: `MUELLER / MULLER, ERIKA, 1974-08-12`.
    */
   readonly display: string;
@@ -72,7 +77,7 @@ const LEFT_OUT_WARNINGS = {
  * @throws ProtocolError IDENTITY_MALFORMED if there is no name, or a field is too long or has invalid characters
  * @throws ProtocolError IDENTITY_DATE_INVALID, IDENTITY_DATE_FUTURE unless the date is a real one from 1850-01-01 to
  *   today
- * @throws ProtocolError SCRIPT_NOT_SUPPORTED for a script without a transliteration table, or for mixed scripts
+ * @throws ProtocolError SCRIPT_NOT_SUPPORTED for a letter that is in no table, or for mixed scripts
  * @throws ProtocolError MRZ_MALFORMED if a machine-readable line is invalid, or the other field also has a name
  */
 export function normalizeIdentity(input: IdentityInput, now: number): NormalizedIdentity {
@@ -88,10 +93,11 @@ export function normalizeIdentity(input: IdentityInput, now: number): Normalized
   if (words.length === 0) throw new ProtocolError('IDENTITY_MALFORMED', 'surname or givenNames must have a name');
   // The same person's other documents may print 01 for an unknown day or month.
   const canonical = `v2|${canonicalWords(words)}|${dateOfBirth.replaceAll('XX', '01')}`;
-  if (canonical.length > CANONICAL_IDENTITY_MAXIMUM) {
+  const { length } = utf8(canonical);
+  if (length > CANONICAL_IDENTITY_MAXIMUM) {
     throw new ProtocolError(
       'IDENTITY_MALFORMED',
-      `surname and givenNames must make at most ${CANONICAL_IDENTITY_MAXIMUM} bytes, got ${canonical.length}`,
+      `surname and givenNames must make at most ${CANONICAL_IDENTITY_MAXIMUM} bytes, got ${length}`,
     );
   }
   const displayed = hasName ? names.map(spellingsOf).filter((spellings) => spellings !== '') : [words.join(' ')];
@@ -119,19 +125,22 @@ function namesOf({ surname, givenNames }: IdentityInput): Pick<IdentityInput, 's
   return line;
 }
 
-function spellingsOf({ words, secondWords }: NameWords): string {
-  const [first, second] = [words.join(' '), secondWords.join(' ')];
+function spellingsOf({ shown, secondWords }: NameWords): string {
+  const [first, second] = [shown.join(' '), secondWords.join(' ')];
   return first === second ? first : `${first} / ${second}`;
 }
 
 function warningsOf(names: readonly NameWords[], words: readonly string[], mayBeTruncated: boolean): IdentityWarning[] {
   const warnings: IdentityWarning[] = [];
-  if (names.some(({ words, secondWords }) => words.join() !== secondWords.join())) warnings.push('TWO_SPELLINGS');
-  if (names.some(({ scripts }) => [...scripts].some((script) => script !== 'latin'))) {
+  if (names.some(({ shown, secondWords }) => shown.join() !== secondWords.join())) warnings.push('TWO_SPELLINGS');
+  if (names.some(({ hasJoinedWords }) => hasJoinedWords)) warnings.push('WORDS_JOINED');
+  const isOwnScript = names.some(({ hasOwnScript }) => hasOwnScript);
+  if (isOwnScript) warnings.push('OWN_SCRIPT');
+  else if (names.some(({ scripts }) => [...scripts].some((script) => script !== 'latin'))) {
     warnings.push('SCRIPT_TRANSLITERATED');
   }
   if (mayBeTruncated) warnings.push('MRZ_TRUNCATED');
-  else if (words.join('<').length + 1 >= MRZ_NAME_PLACES.identityCard) warnings.push('MRZ_TRUNCATES');
+  else if (!isOwnScript && words.join('<').length + 1 >= MRZ_NAME_PLACES.identityCard) warnings.push('MRZ_TRUNCATES');
   const leftOut = new Set(names.flatMap((each) => [...each.leftOut]));
   return [...warnings, ...[...leftOut].map((reason) => LEFT_OUT_WARNINGS[reason])];
 }

@@ -3,6 +3,7 @@ import { plainDate } from '../../input/digits.js';
 import type { IdentityInput } from '../identity/normalize-identity.js';
 import { estimateBits, type EstimateRemark } from './estimate-bits.js';
 import { normalizeMemorableText } from './normalize-memorable.js';
+import { foldFurtherMarks } from './further-marks.js';
 
 /** Strength levels. `name` means that the text has only the owner's own name or date of birth. */
 type MemorableLevel = 'name' | 'weak' | 'fair' | 'strong';
@@ -39,7 +40,7 @@ const OWN_DATE_BITS = 2;
  * @throws ProtocolError as `normalizeMemorable`
  */
 export function assessMemorable(text: string, identity?: IdentityInput): MemorableAssessment {
-  const normalized = normalizeMemorableText(text);
+  const normalized = foldFurtherMarks(normalizeMemorableText(text));
   const warnings = new Set<MemorableWarning>();
   const { rest, ownBits } = removeOwnersData(normalized, identity, warnings);
   const estimate = rest === '' ? { bits: 0, remarks: [] } : estimateBits(rest);
@@ -89,7 +90,7 @@ function bareWord(word: string): string {
 
 function wordsOf(name: string): string[] {
   if (!/[\p{L}\p{N}]/u.test(name)) return [];
-  return normalizeMemorableText(name)
+  return foldFurtherMarks(normalizeMemorableText(name))
     .split(/[\s<-]+/)
     .map(bareWord)
     .filter((word) => word !== '');

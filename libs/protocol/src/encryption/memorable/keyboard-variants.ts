@@ -77,7 +77,7 @@ export function foldTypedMarks(text: string): string {
  * @param text - before white space is collapsed
  */
 export function dropGuillemetSpaces(text: string): string {
-  return text.replace(/(?<=[«‹])[\u00A0\u2009\u202F]|[\u00A0\u2009\u202F](?=[»›])/gu, '');
+  return text.replace(/([«‹])[\u00A0\u2009\u202F]|[\u00A0\u2009\u202F](?=[»›])/gu, '$1');
 }
 
 /**
@@ -88,9 +88,9 @@ export function dropGuillemetSpaces(text: string): string {
  */
 export function dropTypedExtras(text: string): string {
   return text
-    .replace(/(?<=i\p{M}*)\u0307/gu, '')
+    .replace(/i\p{M}+/gu, (letter) => letter.replaceAll('\u0307', ''))
     .replace(/-{2,}/g, '-')
     .replace(/ +(?=[.,;:!?])/g, '')
-    .replace(/(?<=[,;:!?])(?=[^ .,;:!?])/gu, ' ')
+    .replace(/[,;:!?](?=[^ .,;:!?])/gu, '$& ')
     .replace(/\.+(?=[ ,;:!?]|$)/g, '');
 }

@@ -4,6 +4,7 @@ import { ProtocolError } from '../../errors.js';
 import { canNormalize, TOO_NEW } from '../../input/engine-unicode.js';
 import { foldCompatibilityCase } from './case-folding.js';
 import { dropGuillemetSpaces, dropTypedExtras, foldTypedMarks } from './keyboard-variants.js';
+import { foldMemorable } from './further-marks.js';
 
 /** Maximum size of normalised memorable information, in UTF-8 bytes. */
 export const MEMORABLE_MAXIMUM_BYTES = 1024;
@@ -64,11 +65,11 @@ export function normalizeMemorable(text: string): SecretBytes {
  * @throws ProtocolError MEMORABLE_REUSED when two are equal
  */
 export function requireDistinctMemorables(memorables: readonly SecretBytes[]): void {
-  for (const [at, memorable] of memorables.entries()) {
-    if (memorables.slice(at + 1).some((other) => memorable.equals(other))) {
-      throw new ProtocolError('MEMORABLE_REUSED', 'memorable information must differ between the paths of a backup');
-    }
-  }
+  const forms = memorables.map(foldMemorable);
+  const isReused = forms.some((form, at) => forms.slice(at + 1).some((other) => form.equals(other)));
+  for (const form of forms) form.wipe();
+  if (isReused)
+    throw new ProtocolError('MEMORABLE_REUSED', 'memorable information must differ between the paths of a backup');
 }
 
 function tooLong(): ProtocolError {

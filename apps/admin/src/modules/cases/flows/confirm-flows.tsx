@@ -14,13 +14,18 @@ import { EMPTY_IDENTITY, IdentityFields, identityOf, isIdentityTyped } from '../
 import { Checklist } from '../inheritance/checklist.js';
 import { NamesPanel } from '../inheritance/names-panel.js';
 import { Signature, type Step, Steps, useSigning } from './steps.js';
+import { useDeceasedSpellings } from './spellings.js';
 
 /** Adds a name of the deceased that this guardian's approval omitted. */
 export function ConfirmNameFlow({ one }: { readonly one: CaseView }): React.JSX.Element {
   const { t } = useTranslation();
   const [identity, setIdentity] = useState(EMPTY_IDENTITY);
   const [proof, setProof] = useState('');
-  const signing = useSigning('confirmName', one, t('names.done'));
+  const spellings = useDeceasedSpellings(one, [identityOf(identity)]);
+  const others = spellings.names
+    .slice(0, -1)
+    .map((name) => ({ claimId: one.claimId, body: { identity: name, proof } }));
+  const signing = useSigning('confirmName', one, t('names.done'), others);
   const review: Step = {
     title: t('screens.confirm-name'),
     evidence: one.evidence,
@@ -35,12 +40,13 @@ export function ConfirmNameFlow({ one }: { readonly one: CaseView }): React.JSX.
     <>
       <Text>{t('names.form')}</Text>
       <IdentityFields value={identity} onChange={setIdentity} />
+      {spellings.fields}
       <NameProofField value={proof} onChange={setProof} />
       <Signature
         signing={signing}
         label={t('names.submit')}
-        body={{ identity: identityOf(identity), proof }}
-        parts={{ person: isIdentityTyped(identity), nameProof: proof !== '' }}
+        body={{ identity: spellings.names.at(-1), proof }}
+        parts={{ person: isIdentityTyped(identity), spelling: spellings.names.length > 0, nameProof: proof !== '' }}
       />
     </>
   );

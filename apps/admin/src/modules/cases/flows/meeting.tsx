@@ -12,6 +12,7 @@ import {
 } from '../former-birth-date-fields.js';
 import { type FormerNameDraft, FormerNameFields, formerNameOf, isFormerNameTyped } from '../former-name-fields.js';
 import { EMPTY_IDENTITY, IdentityFields, identityOf, isIdentityTyped } from '../identity-fields.js';
+import { useClaimedSpelling } from './spellings.js';
 
 /** How to reach the claimant, and the words that they must read. */
 export function ClaimantCard({ one }: { readonly one: CaseView }): React.JSX.Element {
@@ -39,7 +40,7 @@ export function ClaimantCard({ one }: { readonly one: CaseView }): React.JSX.Ele
 }
 
 /** The fields that record a meeting with the claimant, and their part of a request. */
-export function useMeeting() {
+export function useMeeting(one: CaseView) {
   const { t } = useTranslation();
   const [identity, setIdentity] = useState(EMPTY_IDENTITY);
   const [former, setFormer] = useState<FormerNameDraft | null>(null);
@@ -47,20 +48,24 @@ export function useMeeting() {
   const [check, setCheck] = useState(EMPTY_CHECK);
   const documents = documentsOf(check);
   const isKnown = check.method === 'known-personally';
+  const typed = {
+    identity: identityOf(identity),
+    ...formerNameOf(former),
+    ...(formerBirthDate !== null && { formerBirthDate }),
+    method: check.method,
+    documents,
+  };
+  const spelling = useClaimedSpelling(one, typed);
   return {
-    body: {
-      identity: identityOf(identity),
-      ...formerNameOf(former),
-      ...(formerBirthDate !== null && { formerBirthDate }),
-      method: check.method,
-      documents,
-    },
+    typed,
+    body: spelling.body,
     method: { parts: { method: check.method !== '' }, fields: <MethodField value={check} onChange={setCheck} /> },
     papers: {
       parts: {
         identity: isIdentityTyped(identity),
         formerName: isFormerNameTyped(former),
         formerBirthDate: isFormerBirthDateTyped(formerBirthDate),
+        spelling: spelling.isAnswered,
         documents: documents.length > 0,
       },
       fields: (
@@ -73,6 +78,7 @@ export function useMeeting() {
             <FormerNameFields present={identity} value={former} onChange={setFormer} />
             <FormerBirthDateFields value={formerBirthDate} onChange={setFormerBirthDate} />
           </div>
+          {spelling.field}
           {isKnown ? <Text size="sm">{t('vote.vouching')}</Text> : <DocumentFields value={check} onChange={setCheck} />}
         </>
       ),

@@ -10,7 +10,7 @@ import type { Step } from './steps.js';
 /** The steps that an override and a will's match share: the evidence on some items, then a second meeting with the claimant. */
 export function useSecondMeeting(one: CaseView, backupIds: readonly string[], intro: Pick<Step, 'title' | 'content'>) {
   const { t } = useTranslation();
-  const { method, papers, body } = useMeeting();
+  const { method, papers, body } = useMeeting(one);
   const backups = one.backups
     .filter(({ backupId }) => backupIds.includes(backupId))
     .filter((each) => each.unclaimable !== 'replaced' || currentVersions(one).includes(each));

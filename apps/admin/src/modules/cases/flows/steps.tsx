@@ -38,20 +38,33 @@ interface Signing<Body> {
   readonly isPending: boolean;
 }
 
-/** Has the node sign, and leaves the flow once the case shows the result. */
+/**
+ * Has the node sign, and leaves the flow once the case shows the result.
+ *
+ * @param others - requests on other cases. They go first, so that the form is still there if one fails
+ */
 export function useSigning<Name extends AdminRoute>(
   route: Name,
   { claimId }: CaseView,
   done?: string,
+  others: readonly { readonly claimId: string; readonly body: unknown }[] = [],
 ): Signing<Draft<AdminBody<Name>>> {
   const { onSigned } = useContext(FlowContext);
   const { mutate, error, isPending } = useAction<AdminRoute>(route, {
     refetch: ['case', 'cases'],
     ...(done !== undefined && { done }),
   });
-  const sign = (body: unknown): void =>
-    mutate({ params: { claimId }, body } as AdminRequest<AdminRoute>, { onSuccess: onSigned });
-  return { sign, error, isPending };
+  const other = useAction<AdminRoute>(route);
+  const requestOf = (on: string, body: unknown) => ({ params: { claimId: on }, body }) as AdminRequest<AdminRoute>;
+  const signAfter = ([next, ...rest]: typeof others, body: unknown): void => {
+    if (next === undefined) mutate(requestOf(claimId, body), { onSuccess: onSigned });
+    else other.mutate(requestOf(next.claimId, next.body), { onSuccess: () => signAfter(rest, body) });
+  };
+  return {
+    sign: (body) => signAfter(others, body),
+    error: error ?? other.error,
+    isPending: isPending || other.isPending,
+  };
 }
 
 export function Signature<Body>(props: {

@@ -1,5 +1,5 @@
 import { Alert, Button, Checkbox, Stack, Text, TextInput } from '@mantine/core';
-import type { CaseView } from '@wardkeep/protocol/internal';
+import { type CaseView, countNamesToType } from '@wardkeep/protocol/internal';
 import { Form, useFormat } from '@wardkeep/ui';
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -11,6 +11,8 @@ import { Checklist } from '../inheritance/checklist.js';
 import { DeathFields, deathOf, emptyDeath } from '../inheritance/death-fields.js';
 import { ClaimantCard, useMeeting } from './meeting.js';
 import { Signature, type Step, Steps, useSigning } from './steps.js';
+import { useDeceasedSpellings, useSharedMeeting } from './spellings.js';
+import { identityOf } from '../identity-fields.js';
 
 const CALL_CHECKS = ['person', 'words', 'alone'] as const;
 
@@ -75,13 +77,15 @@ function DateOfDeath({ one, date }: { readonly one: CaseView; readonly date: str
 
 export function VoteFlow({ one }: { readonly one: CaseView }): React.JSX.Element {
   const { t } = useTranslation();
-  const { method, papers, body: met } = useMeeting();
-  const claimedNames = one.heirs?.names.length ?? 1;
+  const { method, papers, typed, body: met } = useMeeting(one);
+  const shared = useSharedMeeting(one, typed);
+  const claimedNames = countNamesToType(one, one.openedAt);
   const [death, setDeath] = useState(emptyDeath(claimedNames));
   const [ticked, setTicked] = useState<Readonly<Record<string, boolean>>>({});
-  const signing = useSigning('vote', one, t('vote.sent'));
+  const signing = useSigning('vote', one, t('vote.sent'), shared.approvals);
+  const deceased = useDeceasedSpellings(one, death.names.map(identityOf));
   const proof = deathOf(death);
-  const body = { decision: 'approve', ...met, ...(proof !== null && { death: proof }) };
+  const body = { decision: 'approve', ...met, ...(proof !== null && { death: { ...proof, names: deceased.names } }) };
   const tick = (name: string): ReactNode => (
     <Checkbox
       key={name}
@@ -100,6 +104,7 @@ export function VoteFlow({ one }: { readonly one: CaseView }): React.JSX.Element
         <ClaimantCard one={one} />
         {method.fields}
         {CALL_CHECKS.map(tick)}
+        {shared.fields}
       </>
     ),
   };
@@ -124,7 +129,7 @@ export function VoteFlow({ one }: { readonly one: CaseView }): React.JSX.Element
   const verifyDeath: Step = {
     title: t('steps.death'),
     hidesName: true,
-    parts: { death: proof !== null },
+    parts: { death: proof !== null, spelling: deceased.names.length > 0 },
     evidence: ofDeath,
     content: (
       <>
@@ -133,6 +138,7 @@ export function VoteFlow({ one }: { readonly one: CaseView }): React.JSX.Element
           <Checklist />
         </Fold>
         <DeathFields claimedNames={claimedNames} value={death} onChange={setDeath} />
+        {deceased.fields}
       </>
     ),
   };

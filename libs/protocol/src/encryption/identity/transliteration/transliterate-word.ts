@@ -16,7 +16,7 @@ interface TransliteratedWord {
   readonly script: TransliteratedScript | null;
 }
 
-const ADVICE = 'type the Latin line of the passport';
+const ADVICE = 'use one script, such as the Latin line of the document';
 const REMOVABLE_MARK = /^[\p{Script=Inherited}\p{Script=Latin}\p{Script=Cyrillic}\p{Script=Arabic}]$/u;
 
 interface Letter {
@@ -97,7 +97,10 @@ function findEntry(letter: string, { language, isFirst, isLast }: Place): Letter
 
 function unsupportedCharacter(character: string, field: string): ProtocolError {
   if (/^[\p{L}\p{M}]$/u.test(character)) {
-    return new ProtocolError('SCRIPT_NOT_SUPPORTED', `${field} has a letter without a transliteration: ${ADVICE}`);
+    return new ProtocolError(
+      'SCRIPT_NOT_SUPPORTED',
+      `${field} has characters that cannot be read as a name: ${ADVICE}`,
+    );
   }
   const what = /^\p{N}$/u.test(character) ? 'a digit' : 'a character that is not allowed in a name';
   return new ProtocolError('IDENTITY_MALFORMED', `${field} has ${what}: ${ADVICE}`);

@@ -1,0 +1,92 @@
+/** Other spellings of a name. The node compares exactly, so a spelling counts only once the guardian has ticked it. */
+import { Checkbox, Stack, Text } from '@mantine/core';
+import {
+  type CaseView,
+  type IdentityInput,
+  inClaimedSpelling,
+  spellingsOfDeceased,
+  type TypedMeeting,
+} from '@wardkeep/protocol/internal';
+import { PublicWords, useNow, ErrorNotice } from '@wardkeep/ui';
+import { useState, type ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useCase } from '../../../api/queries.js';
+import { AtStake } from '../backup-evidence.js';
+import { CaseWarnings } from '../case-warnings.js';
+
+const nameOf = ({ givenNames, surname }: IdentityInput): string => `${givenNames} ${surname}`.trim();
+
+function useTicks() {
+  const [ticked, setTicked] = useState<Readonly<Record<string, boolean>>>({});
+  const isTicked = (key: string): boolean => ticked[key] === true;
+  const tick = (key: string, text: string, identity: IdentityInput): React.JSX.Element => (
+    <Checkbox
+      key={key}
+      label={
+        <>
+          <span>{text}</span> <bdi translate="no">{nameOf(identity)}</bdi>
+        </>
+      }
+      checked={isTicked(key)}
+      onChange={(event) => setTicked({ ...ticked, [key]: event.currentTarget.checked })}
+    />
+  );
+  return { isTicked, tick };
+}
+
+/** Asks whether the claim's spelling is the name that the guardian typed, if the two differ. */
+export function useClaimedSpelling<Met extends TypedMeeting>(one: CaseView, typed: Met) {
+  const { t } = useTranslation();
+  const { isTicked, tick } = useTicks();
+  const claimed = one.heirs === null ? one.identity : one.heirs.claimant;
+  const respelled = inClaimedSpelling(typed, claimed, useNow());
+  if (claimed === null || respelled === typed) return { body: typed, isAnswered: true, field: null };
+  const isAnswered = isTicked(one.claimId);
+  return { body: isAnswered ? respelled : typed, isAnswered, field: tick(one.claimId, t('spellings.same'), claimed) };
+}
+
+/** Offers the claim's spellings of the deceased, and returns the names to confirm. */
+export function useDeceasedSpellings(one: CaseView, typed: readonly IdentityInput[]) {
+  const { t } = useTranslation();
+  const { isTicked, tick } = useTicks();
+  const { kept, offered } = spellingsOfDeceased(one, typed, useNow());
+  return {
+    names: [...kept, ...offered.filter((name) => isTicked(nameOf(name)))],
+    fields: offered.map((name) => tick(nameOf(name), t('spellings.same'), name)),
+  };
+}
+
+/** Another case may have a veto or a rejection that this one lacks. */
+function AfterWarnings(props: { readonly claimId: string; readonly children: ReactNode }): React.JSX.Element {
+  const { data, error } = useCase(props.claimId);
+  if (data === undefined) return <ErrorNotice error={error} />;
+  return (
+    <>
+      <CaseWarnings one={data} />
+      <AtStake one={data} />
+      {props.children}
+    </>
+  );
+}
+
+/** Offers to approve other recoveries in this meeting. Anyone can open one, so the claimant must read the words of each. */
+export function useSharedMeeting<Met extends TypedMeeting>({ otherSpellings = [] }: CaseView, typed: Met) {
+  const { t } = useTranslation();
+  const { isTicked, tick } = useTicks();
+  const now = useNow();
+  return {
+    approvals: otherSpellings
+      .filter(({ claimId }) => isTicked(claimId))
+      .map(({ claimId, identity }) => ({
+        claimId,
+        body: { decision: 'approve', ...inClaimedSpelling(typed, identity, now) },
+      })),
+    fields: otherSpellings.map(({ claimId, identity, words }) => (
+      <Stack key={claimId} gap="xs" className="ward-card">
+        <Text fw={600}>{t('spellings.words')}</Text>
+        <PublicWords kind="verification" words={words} label={t('spellings.words')} />
+        <AfterWarnings claimId={claimId}>{tick(claimId, t('spellings.also'), identity)}</AfterWarnings>
+      </Stack>
+    )),
+  };
+}
