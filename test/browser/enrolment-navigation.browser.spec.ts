@@ -204,7 +204,7 @@ describe('when a file is protected', () => {
 
   it('shows a long file name without overflow on a phone', async () => {
     await page.getByRole('link', { name: 'Go to my backups' }).click();
-    await heading(LONG);
+    await heading(`${LONG} No beneficiary`);
     await reviewer.look(page, 'long-name');
     expect(reviewer.faults).toEqual([]);
   });
