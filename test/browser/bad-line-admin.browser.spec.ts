@@ -1,0 +1,150 @@
+// @tier full
+/** A guardian's journeys on a translated page, with the network cut at every click. */
+import { afterAll, beforeAll, expect, it } from '@jest/globals';
+import type { Browser, Page } from 'playwright-core';
+import { caseOn, claimAs, untilKnown } from '../e2e/claims/index.js';
+import { type GuardianNode, RunningFederation } from '../e2e/harness/index.js';
+import { BadLine } from './harness/bad-line.js';
+import * as steps from './harness/index.js';
+
+const ANNA = { surname: 'Keller', givenNames: 'Anna', dateOfBirth: '1970-02-03' };
+
+let browser: Browser;
+let federation: RunningFederation;
+let founders: GuardianNode[];
+let line: BadLine;
+let page: Page;
+const people: steps.Person[] = [];
+
+const press = (name: string) => page.getByRole('button', { name }).click();
+const expectText = (text: string) => expect(page.getByText(text).first()).toBeVisible();
+
+async function visit(node: GuardianNode): Promise<void> {
+  await page?.close();
+  const person = await steps.Person.with(browser);
+  people.push(person);
+  line = await BadLine.of(person);
+  page = await person.open(node.adminUrl);
+}
+
+beforeAll(async () => {
+  [browser, federation] = await Promise.all([
+    steps.launchChromium(),
+    RunningFederation.found({ inProcess: true, guardians: 3 }),
+  ]);
+  await steps.addOperator(federation.at(1));
+});
+afterAll(async () => {
+  await browser?.close();
+  await federation?.close();
+}, 30_000);
+
+it('signs in with what was typed before the cut', async () => {
+  await visit(federation.at(1));
+  await line.follow(page, async () => {
+    await steps.typeLogin(page);
+    await expect(page.getByRole('navigation')).toBeVisible();
+  });
+  expect(line.repeatedClicks).toBe(1);
+});
+
+it('opens a case without a connection, and approves it once', async () => {
+  const { claimId } = await claimAs(federation, ANNA);
+  await untilKnown(federation, claimId, [1]);
+  line.cut();
+  await steps.goToPath(page, `/cases/${claimId}`);
+  await line.poll(page);
+  await line.restore(page);
+  await line.follow(page, () => steps.approveCase(page, ANNA));
+  const { words, approvals } = await caseOn(federation, 1, claimId);
+  expect(approvals).toBe(1);
+  expect(line.translated.join(' ')).not.toContain(words.join(' '));
+});
+
+it('keeps a new invite on screen, and from the translator', async () => {
+  await steps.goToPath(page, '/invites');
+  await line.follow(page, async () => {
+    await page.getByLabel('Label (optional)').fill('for Anna');
+    await press('Create invite');
+    await expect(page.getByRole('img', { name: 'QR code of the invite' })).toBeVisible();
+  });
+  expect(line.translated.filter((text) => /\w{40}/.test(text))).toEqual([]);
+  await press('Done');
+});
+
+it('proposes a reshare', async () => {
+  const newcomer = await federation.world.makeNode({ name: 'Guardian 4' });
+  await newcomer.start();
+  await steps.goToPath(page, '/federation');
+  await line.follow(page, async () => {
+    await steps.followLink(page, 'Prepare a reshare');
+    await page.getByLabel('Another guardian’s card').fill((await newcomer.get('/admin/v1/card')).card);
+    await press('Add card');
+    await press('Propose reshare');
+    await steps.stepUpIfAsked(page, page.getByText('Reshare proposed by Guardian 1').first());
+  });
+  expect((await federation.at(1).get('/admin/v1/reshares')).reshares).toMatchObject([{ joining: [4] }]);
+});
+
+it('proposes a change of settings', async () => {
+  await steps.goToPath(page, '/federation');
+  await line.follow(page, async () => {
+    await press('Propose a change');
+    await page.getByLabel('Federation name').fill('Harbour mint');
+    await press('Sign and propose');
+    await steps.stepUpIfAsked(page, page.getByText('Your guardian has signed.'));
+  });
+  await expectText('Harbour mint');
+});
+
+it('says that signing out has failed', async () => {
+  line.cut();
+  await page.getByRole('banner').getByRole('button', { name: /maria/ }).click();
+  await page.getByRole('menuitem', { name: 'Sign out' }).click();
+  await expectText('you may still be signed in');
+  await line.restore(page);
+});
+
+it('keeps the dialog of an ended session open until she has signed in', async () => {
+  await page.context().clearCookies();
+  await line.poll(page);
+  await line.follow(page, async () => {
+    await steps.typeLogin(page);
+    await expect(page.getByRole('dialog')).toBeHidden();
+  });
+});
+
+it('creates the first account, and proposes a federation', async () => {
+  founders = await Promise.all(['Ada', 'Bo', 'Cy'].map((name) => federation.world.makeNode({ name })));
+  await Promise.all(founders.map((node) => node.start()));
+  await visit(founders[0]!);
+  await line.follow(page, async () => {
+    await page.getByLabel('Setup code').fill((await founders[0]!.post('/admin/v1/setup/code')).code);
+    await page.getByLabel('Choose a username').fill('ada');
+    await steps.passwordOf(page).fill(steps.PASSWORD);
+    await press('Create account');
+    for (const node of founders.slice(1)) {
+      await page.getByLabel('Another guardian’s card').fill((await node.get('/admin/v1/card')).card);
+      await press('Add card');
+    }
+    await page.getByLabel('Federation name').fill('Hill mint');
+    await press('Propose to all 3 guardians');
+    await expectText('All 3 nodes can reach each other');
+  });
+});
+
+it('signs that proposal as another founder', async () => {
+  await steps.addOperator(founders[1]!);
+  await visit(founders[1]!);
+  await steps.typeLogin(page);
+  await line.follow(page, async () => {
+    await page.getByRole('checkbox', { name: /I have compared/ }).check();
+    await steps.hold(page, 'Hold to sign');
+    await steps.stepUpIfAsked(page, page.getByText('2 of 3 have signed'));
+  });
+  expect(line.repeatedClicks).toBeGreaterThan(0);
+});
+
+it('logged no browser error and contacted no external host', () => {
+  expect(people.flatMap((each) => [...each.pageErrors, ...each.externalRequests])).toEqual([]);
+});
