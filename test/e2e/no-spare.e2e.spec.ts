@@ -27,7 +27,7 @@ import {
   textOf,
   untilReleasable,
 } from './claims/index.js';
-import { COMMIT, fails, faulty, memorable, noticesOf, ONE, secretOf } from './claims/wallets.js';
+import { COMMIT, fails, faulty, memorable, noticesOf, ONE, secretOf, STAGE } from './claims/wallets.js';
 import { RunningFederation, waitFor } from './harness/index.js';
 import { mustSucceed, wardkeep, wardkeepText } from './wardkeep.js';
 
@@ -59,7 +59,16 @@ afterAll(() => federation?.close());
 it('uses every guardian that responds, even with consent to fewer', async () => {
   const { device } = await enrolPerson(federation, { withoutSpare: true });
   expect((await readState(device)).backups[0]!.receipts).toHaveLength(4);
-  expect(await canEnrolWithoutSpare(device)).toBe(false);
+});
+
+it('offers to go without a guardian that responds but takes no parts', async () => {
+  const isFourth = (url: string): boolean => url.startsWith(federation.at(4).url);
+  const device = faulty(
+    await joinedDevice(federation),
+    drop(({ url, path }) => isFourth(url) && path === STAGE),
+  );
+  await fails(enrolPerson(federation, { device }), TOO_FEW);
+  expect(await canEnrolWithoutSpare(device)).toBe(true);
 });
 
 describe('while the guardian is down', () => {

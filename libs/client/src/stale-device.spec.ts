@@ -196,7 +196,7 @@ const EXEMPT: readonly OperationName[] = [
   'restoreWallet',
   // Combines `fetchConditions` and `changePolicy`.
   'chooseConditions',
-  // Begins with `listUnreachableGuardians`.
+  // Only advice, after an enrolment has failed in the current epoch.
   'canEnrolWithoutSpare',
   // Only advice, for a device that has just joined.
   'checkInvite',

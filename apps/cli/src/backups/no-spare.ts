@@ -4,6 +4,7 @@ import {
   readState,
   type StoredEnrolment,
   TooFewGuardiansError,
+  openFederation,
 } from '@wardkeep/client/internal';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';
@@ -51,11 +52,20 @@ export async function withSpareAdvice<T>(
     return await enrolling;
   } catch (error) {
     if (!(error instanceof TooFewGuardiansError) || call.options.withoutSpare !== false || call.isJson) throw error;
-    const pending = resumed ?? (await readState(context)).enrolments.at(-1);
-    if (pending?.backupVersion === 1 && (await canEnrolWithoutSpare(context, pending.federationId)))
+    const pending = (await readState(context)).enrolments.findLast(
+      ({ backupId }) => resumed === undefined || backupId === resumed.backupId,
+    );
+    if (pending !== undefined && (await lacksOnlySpare(context, pending)))
       call.terminal.err(
         `You can finish now, if you keep your own copy until the missing guardians are back: wardkeep enrol --resume --without-spare --backup=${pending.backupId}\n`,
       );
     throw error;
   }
+}
+
+async function lacksOnlySpare(context: ClientContext, pending: StoredEnrolment): Promise<boolean> {
+  const { federationId, backupVersion, receipts, commit } = pending;
+  const { size } = (await openFederation(context, federationId)).config;
+  const isShort = receipts.length >= size.receiptsFor(backupVersion) && receipts.length < size.minReceipts;
+  return commit === null && isShort && canEnrolWithoutSpare(context, federationId);
 }

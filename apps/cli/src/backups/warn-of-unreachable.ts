@@ -16,10 +16,11 @@ export async function warnOfUnreachable(
     const { guardians, size } = (await openFederation(context, federationId)).config;
     const names = guardians.filter(({ index }) => down.includes(index)).map(({ name }) => name);
     const isNew = call.options.withoutSpare !== undefined;
+    const isShort = size.guardians - down.length < size.minReceipts;
     const advice =
-      isNew && (await canEnrolWithoutSpare(context, federationId))
+      isNew && isShort && (await canEnrolWithoutSpare(context, federationId))
         ? 'You can prepare the backup now and wait for them. --without-spare finishes it at once, but you must then keep your own copy.'
-        : size.guardians - down.length < size.minReceipts
+        : isShort
           ? 'The backup cannot be finished until they are back. You can prepare it now: wardkeep check-up then finishes it.'
           : `To finish without them, pass --min-receipts ${String(size.minReceipts)}.`;
     call.terminal.err(`Not responding: ${names.join(', ')}. ${advice}\n`);

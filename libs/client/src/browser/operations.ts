@@ -38,7 +38,7 @@ export const OPERATIONS = {
   /** Indexes of the guardians that do not respond now. */
   checkInvite: shared(1),
   listUnreachableGuardians: shared(1),
-  /** Whether a new backup can be finished now, but only without a spare. */
+  /** Whether a new backup may be finished without a spare. */
   canEnrolWithoutSpare: shared(1),
   joinAndEnrol: exclusive(1),
   inspectVaultShares: shared(1),

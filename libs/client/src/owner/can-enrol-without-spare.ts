@@ -1,13 +1,13 @@
 /** Tells an app whether to offer a new backup without a spare. */
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import type { FederationId } from '@wardkeep/protocol/internal';
+import { acrossEpochs } from '../internal/across-epochs.js';
 import { type ClientContext, openFederation } from '../internal/index.js';
-import { listUnreachableGuardians } from '../list-unreachable-guardians.js';
 import { fewestReceipts } from './enrolment/spare.js';
 
 /**
- * Whether a new backup can be finished now, but only `withoutSpare`: exactly as many guardians respond as a recovery
- * needs, and all guardians run 0.13 or later. The result is advice only.
+ * Whether to offer `withoutSpare` when a new backup fails with `TOO_FEW_GUARDIANS`: as many guardians respond as a
+ * recovery needs, and all guardians run 0.13 or later. False if that many always include a spare. It is advice only.
  *
  * @example
  * ```ts
@@ -19,9 +19,10 @@ import { fewestReceipts } from './enrolment/spare.js';
  */
 export async function canEnrolWithoutSpare(context: ClientContext, federationId?: FederationId): Promise<boolean> {
   await cryptoReady();
-  const down = await listUnreachableGuardians(context, federationId);
-  const federation = await openFederation(context, federationId);
-  const { size } = federation.config;
-  const up = size.guardians - down.length;
-  return up < size.minReceipts && up >= (await fewestReceipts(context, federation));
+  return acrossEpochs(
+    context,
+    await openFederation(context, federationId),
+    async (current) => (await fewestReceipts(context, current)) < current.config.size.minReceipts,
+    (isPossible) => !isPossible,
+  );
 }

@@ -76,7 +76,7 @@ export default function EnrolmentPage(): React.JSX.Element {
   const isWaiting =
     enrolment.isWaiting === true && (error === null || error === undefined || errorCode(error) === 'TOO_FEW_GUARDIANS');
   const isEnough = enrolment.isCommitted || enrolment.receipts.length >= size.minReceipts;
-  const offersNoSpare = canGoWithoutSpare && !isEnough;
+  const offersNoSpare = canGoWithoutSpare && !isEnough && enrolment.receipts.length >= size.approvalThreshold;
   const missing = size.guardians - enrolment.receipts.length;
   return (
     <Page
@@ -110,7 +110,7 @@ export default function EnrolmentPage(): React.JSX.Element {
             </Alert>
           ) : null}
           <Button size="lg" variant={offersNoSpare ? 'light' : 'filled'} onClick={() => resume()}>
-            {t(undoesDeletion ? 'enrolment.undoDeletion' : 'enrolment.resume')}
+            {t(undoesDeletion ? 'enrolment.undoDeletion' : offersNoSpare ? 'noSpare.retry' : 'enrolment.resume')}
           </Button>
           {isWaiting ? <FinishWhenReachable federation={federation} onReachable={resume} /> : null}
           {isEnough && missing > 0 ? (
