@@ -4,7 +4,7 @@ import type { Browser, BrowserContext, BrowserContextOptions, Locator, Page, Req
 const NETWORK = 'Failed to load resource: ';
 
 /** Only ends a wait that would never end, so it allows for a busy machine. */
-const TIMEOUT_MS = Number(process.env.WARDKEEP_BROWSER_TIMEOUT_MS ?? 60_000);
+export const TIMEOUT_MS = Number(process.env.WARDKEEP_BROWSER_TIMEOUT_MS ?? 60_000);
 
 /** Longer than any button must be held. A button compares the times of press and release, so a busy page makes no difference. */
 export const HELD_MS = 1600;
