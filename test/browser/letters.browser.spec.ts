@@ -159,6 +159,13 @@ describe('when an owner leaves two items to one person, and one of them to anoth
     expect(parsePaperCode(await scanCode(opened.getByRole('img'))).beneficiary?.givenNames).toBe('Eva');
     await opened.close();
   });
+
+  it('stops offering that letter for copying once another choice is made', async () => {
+    const copy = page.getByRole('button', { name: 'Copy as text' });
+    await expect(copy).toBeVisible();
+    await page.getByLabel('Letters to print').selectOption({ index: 0 });
+    await expect(copy).toBeHidden();
+  });
 });
 
 describe('when a federation has 50 guardians with long names', () => {

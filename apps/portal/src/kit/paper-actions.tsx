@@ -35,12 +35,17 @@ function asDocument(title: string, language: string): string {
 const asText = (): string | undefined => document.querySelector<HTMLElement>(`.${PAPERS}`)?.innerText;
 
 /** Prints or downloads the page's {@link Papers}. `file` is a name without extension. */
-export function PaperActions({ title, file }: { readonly title: string; readonly file: string }): React.JSX.Element {
+export function PaperActions(props: {
+  readonly title: string;
+  readonly file: string;
+  readonly isSecret?: boolean;
+}): React.JSX.Element {
+  const { title, file, isSecret = false } = props;
   const { t, i18n } = useTranslation('later');
   const saving = useSaving();
   const download = (): void => {
     const content = asDocument(title, i18n.language);
-    saving.download({ name: `${file}.html`, type: 'text/html', content, text: asText(), isSecret: true });
+    saving.download({ name: `${file}.html`, type: 'text/html', content, text: asText(), isSecret });
   };
   return (
     <Group gap="sm">

@@ -78,7 +78,7 @@ function Split({ federation }: { readonly federation: FederationView }): React.J
     const url = portalUrl(federation, window.location.href);
     return (
       <Page key="sheets" title={t('split.doneTitle')} text={t('split.doneText', { needed, count })}>
-        <PaperActions title={t('split.doneTitle')} file="wardkeep-sheets" />
+        <PaperActions title={t('split.doneTitle')} file="wardkeep-sheets" isSecret />
         <Papers>
           {sheets.map((sheet) => (
             <SplitSheet key={sheet.sheet} sheet={sheet} federation={federation.name} url={url} />

@@ -2,7 +2,7 @@
  * The only way in which the apps download or print. A page cannot tell whether either worked: the browsers inside other
  * apps drop both without an error. So each attempt is followed by a notice with other ways, and only the user confirms it.
  */
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { type Attempt, SavingNotice } from './saving-notice.js';
 
 /** Long enough for every browser to start the download. */
@@ -35,6 +35,13 @@ function startDownload(url: string, name: string): void {
 export function useSaving(): Saving {
   const [last, setLast] = useState<{ readonly attempt: Attempt; readonly number: number } | null>(null);
   const show = (attempt: Attempt): void => setLast((before) => ({ attempt, number: (before?.number ?? 0) + 1 }));
+  useEffect(() => {
+    if (last === null || last.attempt.onConfirmed !== undefined) return undefined;
+    // Once she chooses another person's letter, for example, “Share” must not send the earlier one.
+    const forget = (): void => setLast(null);
+    document.addEventListener('change', forget);
+    return () => document.removeEventListener('change', forget);
+  }, [last]);
   return {
     download({ name, type, content, ...rest }) {
       const file = new File([content], name, { type });
