@@ -6,7 +6,7 @@ const EMPTY_MODULE = Uint8Array.of(0, 0x61, 0x73, 0x6d, 1, 0, 0, 0);
 /** Compiles a module, because a browser can have WebAssembly and still forbid it. */
 export function findWebAssemblyError(): BrowserError | null {
   try {
-    void new WebAssembly.Module(EMPTY_MODULE);
+    WebAssembly.Module.exports(new WebAssembly.Module(EMPTY_MODULE));
     return null;
   } catch (error) {
     return new BrowserError('WEBASSEMBLY_UNAVAILABLE', String(error));
