@@ -15,6 +15,9 @@ const MAX_NAMED_WORDS = 3;
 /** From the first quotation mark to the last. Warnings quote words of the seed. */
 const QUOTED = /[“«].*[”»]/s;
 
+/** These verdicts quote a seed word or a passphrase, which a browser must not send to its translation service. */
+const QUOTING: readonly SeedPhraseCheck['status'][] = ['extra', 'stray', 'unclear-start', 'unknown-words'];
+
 function Verdict({ check }: { readonly check: SeedPhraseCheck }): React.JSX.Element | null {
   const { t } = useTranslation('later');
   const count = check.words.length;
@@ -68,7 +71,7 @@ export function SeedNotice(props: SeedNoticeProps): React.JSX.Element {
   const passphrase = check.status === 'extra' ? check.passphrase : null;
   return (
     <Stack gap="sm">
-      <div aria-live="polite">
+      <div aria-live="polite" translate={QUOTING.includes(check.status) ? 'no' : undefined}>
         {check.heading === undefined ? null : <Text size="sm">{t('seed.heading', { text: check.heading })}</Text>}
         <Verdict check={check} />
       </div>
