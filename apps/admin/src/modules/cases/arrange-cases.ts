@@ -25,7 +25,7 @@ export interface Sorting {
 /** The order in which the node returns cases. */
 export const NEWEST_FIRST: Sorting = { by: 'opened', isDescending: true };
 
-/** Lower case without diacritics: stored names use only A–Z, but a search may use the real spelling. */
+/** Lower case without diacritics: Latin names are shown in A–Z, but a search may use the real spelling. */
 const plain = (text: string): string => text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase();
 
 /** Filters and sorts cases. Each term of `typed` must occur in the name, verification words, id, assignee or latest note. */

@@ -1,4 +1,5 @@
 /** The tables for names that have no transliteration. Lookup ids depend on them, so entries may only admit more names. */
+import { memoize } from '@wardkeep/crypto/internal';
 
 /** Letters and marks of Unicode 11, as hexadecimal ranges. They are listed so that no runtime's Unicode version matters. */
 export const OWN_LETTERS: Readonly<Record<string, string>> = {
@@ -61,8 +62,10 @@ export const OWN_SHIFTS: readonly (readonly [from: number, length: number, to: n
 /** A pattern, and the replacement for every match. */
 export type Rewrite = readonly [pattern: string, replacement: string];
 
+const compile = memoize((pattern) => new RegExp(pattern, 'gu'), 256);
+
 export const rewrite = (text: string, rules: readonly Rewrite[]): string =>
-  rules.reduce((result, [pattern, replacement]) => result.replace(new RegExp(pattern, 'gu'), replacement), text);
+  rules.reduce((result, [pattern, replacement]) => result.replace(compile(pattern), replacement), text);
 
 const letterForLetter = (from: string, to: string): Rewrite[] => [...from].map((letter, at) => [letter, to.charAt(at)]);
 
