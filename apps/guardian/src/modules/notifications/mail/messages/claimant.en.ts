@@ -52,7 +52,7 @@ export const claimantEn = {
   'missing-approvals':
     'Your backup requires more approvals than your claim has so far. Contact the guardians who have not approved it yet.',
   'missing-backup':
-    'The waiting period is over, but no backup was found that your claim can open. Your claim page shows whether one was deleted or damaged. If someone else deleted it, keep this claim and call your guardians today. If it shows none, check the name and date of birth in your claim, then contact a guardian.',
+    'The waiting period is over, but no backup was found that your claim can open. If you claimed under several spellings, this concerns only one. Your claim page shows whether one was deleted or damaged. If someone else deleted it, keep this claim and call your guardians today. If it shows none, check the name and date of birth in your claim, then contact a guardian.',
   undecided:
     'Your claim is not complete yet, and it expires on {date}. Contact the guardians now. After that date, you would need to open a new claim.',
   waiting:

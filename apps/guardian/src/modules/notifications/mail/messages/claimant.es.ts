@@ -54,7 +54,7 @@ export const claimantEs: ClaimantMessages = {
   'missing-approvals':
     'Su copia de seguridad exige más aprobaciones de las que tiene su solicitud. Contacte con los guardianes que aún no la han aprobado.',
   'missing-backup':
-    'El plazo de espera ha terminado, pero no se ha encontrado ninguna copia que su solicitud pueda abrir. La página de su solicitud indica si alguna se eliminó o está dañada. Si la eliminó otra persona, conserve esta solicitud y llame hoy a sus guardianes. Si no aparece ninguna, compruebe el nombre y la fecha de nacimiento y contacte con un guardián.',
+    'El plazo de espera ha terminado, pero no se ha encontrado ninguna copia que su solicitud pueda abrir. Si hizo solicitudes con varias grafías, esto se refiere solo a una. La página de su solicitud indica si alguna se eliminó o está dañada. Si la eliminó otra persona, conserve esta solicitud y llame hoy a sus guardianes. Si no aparece ninguna, compruebe el nombre y la fecha de nacimiento y contacte con un guardián.',
   undecided:
     'Su solicitud sigue incompleta y caduca el {date}. Contacte cuanto antes con los guardianes. Pasada esa fecha, tendría que presentar otra.',
   waiting:
