@@ -111,14 +111,14 @@ export { ownerDefaults, type OwnerDefaults, type OwnerDefaultsRequest } from './
 export type { NameChange } from './owner/life-events/same-person.js';
 export { prepareInheritance, previewBeneficiaryChange } from './on-demand.js';
 export { nameExecutors, type ExecutorInput, type NamedExecutors } from './owner/name-executors.js';
-export { rehearse, type RehearsalRequest, type RehearsalResult } from './owner/rehearse.js';
+export type { RehearsalRequest, RehearsalResult } from './owner/rehearse.js';
 export { testSecretPhrase, type SecretPhraseMatch, type SecretPhraseTest } from './owner/test-secret-phrase.js';
 export { readPolicy, type OwnPolicy } from './owner/read-policy.js';
 export type { RenewalObstacle } from './owner/enrolment/stored-enrolment.js';
 export { finishEnrolments, type EnrolmentAttempt } from './owner/finish-enrolments.js';
 export { resumeEnrolment, type ResumeOptions } from './owner/resume-enrolment.js';
-export { changePolicyChecked, previewPolicyChange } from './owner/changes/checked-policy.js';
-export { previewRenewal, renew, type RenewRequest } from './owner/changes/renew.js';
+export { changePolicyChecked, previewPolicyChange, previewRenewal, rehearse, renew } from './on-demand.js';
+export type { RenewRequest } from './owner/changes/renew.js';
 export type { Consent } from './owner/changes/consent.js';
 export type { ChangePreview, Difference, UnknownReason } from './owner/changes/difference.js';
 export { toLabel, withExtension } from './owner/secret-label.js';

@@ -38,6 +38,8 @@ export {
   previewRenewal as previewRotation,
   /** @deprecated Use `renew`. */
   renew as rotateChecked,
+} from './on-demand.js';
+export {
   /** @deprecated Use `RenewRequest`. */
   type RenewRequest as CheckedRotateRequest,
 } from './owner/changes/renew.js';

@@ -1,4 +1,7 @@
 /** The code behind `on-demand.ts`. It is one module, because with several, bundlers split the rest into chunks that compress worse. */
+export { changePolicyChecked, previewPolicyChange } from './owner/changes/checked-policy.js';
+export { previewRenewal, renew } from './owner/changes/renew.js';
+export { rehearse } from './owner/rehearse.js';
 export { previewBeneficiaryChange } from './owner/life-events/change-beneficiaries.js';
 export { prepareInheritance } from './owner/life-events/leave-backup.js';
 export { checkWallets, checkWalletsWith } from './wallet/check-wallets.js';

@@ -1,6 +1,13 @@
 /** The calls whose code loads on first use. Many apps make none of them, and none is needed to draw a first screen. */
 import type { FedimintWallet } from '@wardkeep/protocol/internal';
 import type { ClientContext } from './internal/context.js';
+import type { GuardianOutcome } from './internal/rejections.js';
+import type { PolicyChange } from './owner/change-policy.js';
+import type { Consent } from './owner/changes/consent.js';
+import type { ChangePreview } from './owner/changes/difference.js';
+import type { RenewRequest } from './owner/changes/renew.js';
+import type { EnrolmentResult } from './owner/enrolment/stage-and-commit.js';
+import type { RehearsalRequest, RehearsalResult } from './owner/rehearse.js';
 import type { BeneficiaryChange, BeneficiaryPreview } from './owner/life-events/change-beneficiaries.js';
 import type { InheritanceRequest, PreparedInheritance } from './owner/life-events/leave-backup.js';
 import type { WalletNotice } from './wallet/notices.js';
@@ -116,4 +123,91 @@ export async function protectWallet(context: ClientContext, request: ProtectWall
  */
 export async function restoreWallet(context: ClientContext, request: RestoreWalletRequest): Promise<WalletRestore> {
   return (await onDemand()).restoreWallet(context, request);
+}
+
+/**
+ * Compares a renewal with the newest version. It tests the memorable information with `rehearse`, so guardians mail
+ * the owner, and another text costs one of the version's three rehearsal guesses. If the memorable information is among
+ * the differences, have the owner type it twice.
+ *
+ * @example
+ * ```ts
+ * const { differences } = await previewRenewal(context, { backupId, identity, secrets, memorable });
+ * ```
+ * @throws InputError NOT_JOINED, NOT_ENROLLED, INPUT_INVALID, VAULT_SHARE_REPLACED; RefusedError OWNER_KEY_REPLACED
+ * @throws ProtocolError as `normalizeIdentity` and `normalizeMemorable`
+ */
+export async function previewRenewal(context: ClientContext, request: RenewRequest): Promise<ChangePreview> {
+  return (await onDemand()).previewRenewal(context, request);
+}
+
+/**
+ * Replaces a backup with a new version that has new keys and shards, and optionally new secrets or memorable
+ * information (docs/protocol/backups.md). This also repairs an under-replicated backup and completes the take-over of a
+ * recovered one. The old version stays recoverable until the commit. Guardians then keep it for a time, and reinstate
+ * it only if they override the owner key.
+ *
+ * The owner must have agreed to the differences. Without `consent` it makes the preview itself, and continues only if
+ * nothing can be lost. An omitted label, policy, plan or warning address is kept, even if another of her devices set it.
+ *
+ * @example
+ * ```ts
+ * const request = { backupId, identity, secrets, memorable };
+ * const { differences, consent } = await previewRenewal(context, request);
+ * // Show the differences, and continue only if the owner agrees.
+ * await renew(context, { ...request, consent });
+ * ```
+ * @throws InputError CHANGE_NOT_CONFIRMED, and as `previewRenewal` and `enrol`
+ */
+export async function renew(context: ClientContext, request: RenewRequest & Consent): Promise<EnrolmentResult> {
+  return (await onDemand()).renew(context, request);
+}
+
+/**
+ * Compares a change with the newest policy, even if another device of the owner signed it. Changes nothing.
+ *
+ * @example
+ * ```ts
+ * const { differences } = await previewPolicyChange(context, { backupId, paths: { recovery: {} }, plan: EMPTY_PLAN });
+ * ```
+ * @throws InputError NOT_JOINED, NOT_ENROLLED, BACKUP_DELETED; RefusedError OWNER_KEY_REPLACED
+ */
+export async function previewPolicyChange(context: ClientContext, change: PolicyChange): Promise<ChangePreview> {
+  return (await onDemand()).previewPolicyChange(context, change);
+}
+
+/**
+ * Replaces the policy and plan of a backup, if the owner has agreed to the differences.
+ *
+ * @example
+ * ```ts
+ * const change = { backupId, paths: { recovery: {} }, plan: EMPTY_PLAN };
+ * const { differences, consent } = await previewPolicyChange(context, change);
+ * // Show the differences, and continue only if the owner agrees.
+ * await changePolicyChecked(context, { ...change, consent });
+ * ```
+ * @throws InputError CHANGE_NOT_CONFIRMED, and as `changePolicy`
+ */
+export async function changePolicyChecked(
+  context: ClientContext,
+  change: PolicyChange & Consent,
+): Promise<readonly GuardianOutcome[]> {
+  return (await onDemand()).changePolicyChecked(context, change);
+}
+
+/**
+ * Tests whether the owner still knows a backup's memorable information, without a claim. Each version allows three wrong
+ * guesses, which do not count against a recovery. An interrupted rehearsal can cost one. Guardians mail the owner,
+ * and count it as a check-in.
+ *
+ * @example
+ * ```ts
+ * const { outcome } = await rehearse(context, { backupId, memorable: 'the lake where we met' });
+ * if (outcome === 'wrong') console.log('Renew the backup while you still have the secret.');
+ * ```
+ * @throws InputError NOT_JOINED, NOT_ENROLLED, BACKUP_DELETED; ProtocolError as `normalizeMemorable`
+ * @throws RefusedError such as OWNER_KEY_REPLACED, REHEARSALS_TOO_MANY or REHEARSAL_CONFLICT; TooFewGuardiansError
+ */
+export async function rehearse(context: ClientContext, request: RehearsalRequest): Promise<RehearsalResult> {
+  return (await onDemand()).rehearse(context, request);
 }

@@ -12,15 +12,7 @@ import { comparePolicies } from './compare-policies.js';
 import { consentTo, needsConsent, notConfirmed, previewOf, type Consent } from './consent.js';
 import type { ChangePreview } from './difference.js';
 
-/**
- * Compares a change with the newest policy, even if another device of the owner signed it. Changes nothing.
- *
- * @example
- * ```ts
- * const { differences } = await previewPolicyChange(context, { backupId, paths: { recovery: {} }, plan: EMPTY_PLAN });
- * ```
- * @throws InputError NOT_JOINED, NOT_ENROLLED, BACKUP_DELETED; RefusedError OWNER_KEY_REPLACED
- */
+/** Documented in `on-demand.ts`. */
 export async function previewPolicyChange(context: ClientContext, change: PolicyChange): Promise<ChangePreview> {
   await cryptoReady();
   const { backupId, paths, plan } = change;
@@ -37,18 +29,7 @@ export async function previewPolicyChange(context: ClientContext, change: Policy
   );
 }
 
-/**
- * Replaces the policy and plan of a backup, if the owner has agreed to the differences.
- *
- * @example
- * ```ts
- * const change = { backupId, paths: { recovery: {} }, plan: EMPTY_PLAN };
- * const { differences, consent } = await previewPolicyChange(context, change);
- * // Show the differences, and continue only if the owner agrees.
- * await changePolicyChecked(context, { ...change, consent });
- * ```
- * @throws InputError CHANGE_NOT_CONFIRMED, and as `changePolicy`
- */
+/** Documented in `on-demand.ts`. */
 export async function changePolicyChecked(
   context: ClientContext,
   change: PolicyChange & Consent,
