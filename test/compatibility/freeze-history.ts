@@ -15,8 +15,8 @@ import type { ReleaseSet } from './release-set.js';
 const base64 = (secret: string): string => Buffer.from(secret).toString('base64');
 
 const RENEWED = {
-  identity: { surname: 'Åkesson-Müller', givenNames: 'Anna Sofía', dateOfBirth: '1961-08-12' },
-  memorable: 'The boat we called Märgit sank in 1987!',
+  identity: { surname: 'ገብረማርያም', givenNames: 'ሰላም', dateOfBirth: '1961-08-12' },
+  memorable: 'The boat we called Märgit sank in 1987! ጀልባዋ፡ሰመጠች።',
   secrets: {
     wallet: base64('legal winner thank year wave sausage worth useful legal winner thank yellow'),
     'all bytes': Buffer.from(Array.from({ length: 256 }, (_, byte) => byte)).toString('base64'),

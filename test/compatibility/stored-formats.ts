@@ -24,6 +24,7 @@ const FORMAT_FILES: Readonly<Record<string, string>> = {
   kitSheet: 'libs/protocol/src/recovery/paper-kit/split-kit.ts',
   lookupId: 'libs/protocol/src/encryption/identity/lookup-id.ts',
   manifest: 'libs/protocol/src/statements/backups.ts',
+  memorableSalt: 'libs/protocol/src/encryption/memorable/further-marks.ts',
   paperCode: 'libs/protocol/src/invite/paper-code.ts',
   protocol: 'libs/protocol/src/membership/preflight.ts',
   rescueSheet: 'libs/protocol/src/share-files/rescue-sheet.ts',

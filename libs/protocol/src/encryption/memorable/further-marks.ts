@@ -7,7 +7,8 @@
 import { concatBytes, fromUtf8, SecretBytes, utf8, type Rng } from '@wardkeep/crypto/internal';
 import { dropTypedExtras } from './keyboard-variants.js';
 
-const SALT_PREFIX = [0x77, 0x6b, 0x6d, 0x33];
+const SALT_VERSION = 3;
+const SALT_PREFIX = Array.from(`wkm${String(SALT_VERSION)}`, (letter) => letter.charCodeAt(0));
 
 /** Each entry is a replacement and the characters that it replaces. */
 export const FURTHER_MARKS: readonly (readonly [written: string, typed: string])[] = [
