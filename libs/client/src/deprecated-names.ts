@@ -39,9 +39,9 @@ export {
   /** @deprecated Use `renew`. */
   renew as rotateChecked,
 } from './on-demand.js';
-export {
+export type {
   /** @deprecated Use `RenewRequest`. */
-  type RenewRequest as CheckedRotateRequest,
+  RenewRequest as CheckedRotateRequest,
 } from './owner/changes/renew.js';
 export {
   /** @deprecated Drops any secret that the request omits, without asking. Use `renew`, which needs consent to a loss. */
