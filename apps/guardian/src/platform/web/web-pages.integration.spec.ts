@@ -69,6 +69,15 @@ describe('web apps', () => {
     expect([again.status, again.body]).toEqual([304, '']);
   });
 
+  it.each([
+    ['gzip, deflate, br', 'br'],
+    ['gzip, br;q=0', 'gzip'],
+    ['identity', undefined],
+  ])('answer Accept-Encoding "%s" with %s', async (accepted, encoding) => {
+    const script = await get('public', '/assets/main-AbCdEf12.js', { 'accept-encoding': accepted });
+    expect([script.headers['content-encoding'], script.headers.vary]).toEqual([encoding, 'Accept-Encoding']);
+  });
+
   it('serve no share file that a schedule wrote into their folder', async () => {
     for (const listener of ['public', 'admin'] as const) expect((await get(listener, '/ada.wkshare')).status).toBe(404);
   });

@@ -1,5 +1,5 @@
 import { promisify } from 'node:util';
-import { gzip } from 'node:zlib';
+import { brotliCompress, constants, gzip } from 'node:zlib';
 import { encodeBase64url, type Rng } from '@wardkeep/crypto/internal';
 import { pagePolicy, type PortalFile } from '@wardkeep/protocol/internal';
 import type { Request, RequestHandler, Response } from 'express';
@@ -13,6 +13,11 @@ const HASHED = /^assets\/.*-[A-Za-z0-9_-]{8,}\.[a-z0-9]+$/;
 /** A worker runs under the Content Security Policy that came with its script, so browsers must revalidate it. */
 const WORKER = /worker/i;
 const SMALLEST_COMPRESSED = 1024;
+/** Brotli's higher qualities would keep a file's first visitor waiting for seconds. */
+const ENCODERS = {
+  br: (content: Buffer) => promisify(brotliCompress)(content, { params: { [constants.BROTLI_PARAM_QUALITY]: 9 } }),
+  gzip: (content: Buffer) => promisify(gzip)(content),
+};
 
 const TYPES: Readonly<Record<string, string>> = {
   css: 'text/css; charset=utf-8',
@@ -41,7 +46,7 @@ type PageServices = {
 
 /** Serves the portal on the public listener and the admin app on the admin listener. */
 export class WebPages {
-  readonly #compressed = new Map<string, Buffer>();
+  readonly #compressed = new Map<string, Promise<Buffer>>();
   #services: PageServices | undefined;
 
   constructor(
@@ -100,18 +105,20 @@ export class WebPages {
     const content = await folder.read(file);
     const isText = COMPRESSIBLE.test(response.get('Content-Type') ?? '') && content.length >= SMALLEST_COMPRESSED;
     if (isText) response.set('Vary', 'Accept-Encoding');
-    if (!isText || request.acceptsEncodings('gzip') === false) {
+    const encoding = (['br', 'gzip'] as const).find((name) => request.acceptsEncodings(name) !== false);
+    if (!isText || encoding === undefined) {
       response.send(content);
       return;
     }
-    response.set('Content-Encoding', 'gzip').send(await this.#compress(file, content));
+    response.set('Content-Encoding', encoding).send(await this.#compress(file, content, encoding));
   }
 
-  async #compress({ sha256 }: PortalFile, content: Buffer): Promise<Buffer> {
-    const known = this.#compressed.get(sha256);
-    if (known !== undefined) return known;
-    const compressed = await promisify(gzip)(content);
-    this.#compressed.set(sha256, compressed);
+  /** Compresses each file once, however many visitors ask for it meanwhile. */
+  #compress({ sha256 }: PortalFile, content: Buffer, encoding: keyof typeof ENCODERS): Promise<Buffer> {
+    const key = `${encoding} ${sha256}`;
+    const compressed = this.#compressed.get(key) ?? ENCODERS[encoding](content);
+    this.#compressed.set(key, compressed);
+    compressed.catch(() => this.#compressed.delete(key));
     return compressed;
   }
 }
