@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { ROOT } from '#scripts/processes.mjs';
 
 const ALLOWED = new Set([
+  '.browserslistrc',
   '.ci',
   '.dockerignore',
   '.gitignore',

@@ -8,6 +8,7 @@ import type { Section } from '../frame/section.js';
 import { openChromium } from './chromium-engine.js';
 import { DelayedLink, SET_UP_ROUND_TRIPS, type SeenRequest } from './delayed-link.js';
 import type { Engine, OpenEngine } from './engine.js';
+import { measureFirstVisit } from './first-visit.js';
 import { openPortable } from './portable-engine.js';
 
 const ENGINES: readonly OpenEngine[] = [
@@ -30,13 +31,13 @@ type Round = Record<'enrolment' | 'joining' | 'recovery' | 'afterStatus', Sample
 export const device: Section = {
   name: 'device',
   async measure({ quick, say }) {
+    const rows = await measureFirstVisit({ quick, say });
     const federation = await BenchFederation.found(4);
     const urls = federation.nodes.map(({ url }) => url);
     const link = await DelayedLink.open(urls, ROUND_TRIP_MS);
     let people = 0;
     const newPerson = (): Person => new Person(federation, people++);
     try {
-      const rows: Row[] = [];
       for (const open of ENGINES) {
         const engine = await open(link);
         try {

@@ -2,4 +2,4 @@ import '../../support/argon2-light.mjs';
 
 /* Loaded by `--import` into the guardians of browser tests. See `global-setup.mjs`. */
 
-process.env['WARDKEEP_PORTAL_APP'] = new URL(import.meta.url).searchParams.get('portal');
+process.env['WARDKEEP_PORTAL_APP'] ??= new URL(import.meta.url).searchParams.get('portal');

@@ -54,7 +54,7 @@ function navigate(hash: string): void {
   const state = { idx: 0, ...(history.state as { readonly idx?: number } | null) };
   history.replaceState(state, '');
   history.pushState({ idx: state.idx + 1 }, '', hash);
-  window.dispatchEvent(new PopStateEvent('popstate', { state: history.state }));
+  window.dispatchEvent(new PopStateEvent('popstate', { state: history.state as unknown }));
 }
 
 export function showFirstScreen(root: HTMLElement): void {

@@ -1,5 +1,5 @@
 import { ColorSchemeSwitch, Icon, LanguageSwitch, Boundary } from '@wardkeep/ui';
-import { lazy, type ReactNode, useEffect } from 'react';
+import { lazy, type ReactNode, useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, useLocation } from 'react-router';
 import { isInstalled, isKept } from './installed.js';
@@ -10,9 +10,11 @@ export function Frame({ children }: { readonly children: ReactNode }): React.JSX
   const { t } = useTranslation();
   // Changes with each wizard step too.
   const place = useLocation().key;
+  const shown = useRef(place);
   useEffect(() => {
-    // Needs braces: newer browsers return a promise, which React would take for a cleanup function.
-    window.scrollTo(0, 0);
+    // Not at the start: she may have scrolled the first screen.
+    if (shown.current !== place) window.scrollTo(0, 0);
+    shown.current = place;
   }, [place]);
   return (
     <>

@@ -128,7 +128,7 @@ const SHAPING =
   /\p{Extended_Pictographic}\ufe0f(?:[\u200c\u200d](?=[\p{L}\p{M}\p{Extended_Pictographic}]))?|([\p{M}\p{Script=Arabic}\p{Script=Syriac}\p{Script=Mongolian}\p{Extended_Pictographic}\p{Emoji_Modifier}])[\u200c\u200d](?=[\p{L}\p{M}\p{Extended_Pictographic}])/gu;
 
 /** Whether a text has characters that hide or reorder part of it (UTS 39, UAX 9). */
-function hidesText(text: string): boolean {
+export function hidesText(text: string): boolean {
   return UNSEEN.test(text.replace(SHAPING, ' $1'));
 }
 

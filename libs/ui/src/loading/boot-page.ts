@@ -9,8 +9,14 @@ export { type Language, LANGUAGE_KEY, LANGUAGES, preferredLanguage } from '../te
 
 declare const CHUNK_GRAPH: ChunkGraph;
 
-/** An app that comes from the cache starts sooner than this, and a first screen would only flash. */
-const FIRST_SCREEN_AFTER_MS = 200;
+const SLOW_PAGE_MS = 600;
+const FAST_START_MS = 200;
+
+/** On a fast line the app starts at once, and a first screen would only flash. */
+function firstScreenDelayMs(): number {
+  const [page] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
+  return page !== undefined && page.responseStart > SLOW_PAGE_MS ? 0 : FAST_START_MS;
+}
 
 const loadElement = (element: HTMLElement): Promise<unknown> =>
   new Promise((resolve, reject) => {
@@ -49,7 +55,7 @@ export async function bootPage(showFirstScreen: (root: HTMLElement) => void): Pr
   // The app may have run and still wait for its texts.
   const timer = setTimeout(() => {
     if (!root.hasChildNodes()) showFirstScreen(root);
-  }, FIRST_SCREEN_AFTER_MS);
+  }, firstScreenDelayMs());
   try {
     await loader.load(CHUNK_GRAPH.entry);
   } catch (error) {

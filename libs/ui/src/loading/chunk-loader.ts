@@ -19,7 +19,7 @@ interface ChunkHost {
   /** Fetches a script and runs it. */
   readonly runScript: (url: string) => Promise<unknown>;
   /** Repeats a load until it succeeds. */
-  readonly repeat: (load: () => Promise<void>) => Promise<void>;
+  readonly repeat: (load: () => Promise<unknown>) => Promise<unknown>;
 }
 
 /** Whether the app can go on without this chunk. Its import then rejects instead of waiting for the network. */
@@ -58,7 +58,7 @@ export function chunkLoader({ imports }: ChunkGraph, { base, runScript, repeat }
   async function load(path: string): Promise<unknown> {
     const needed = new Set([path]);
     for (const each of needed) for (const imported of imports[each] ?? []) needed.add(imported);
-    const fetchAll = async (): Promise<void> => void (await Promise.all([...needed].map(fetchChunk)));
+    const fetchAll = () => Promise.all([...needed].map(fetchChunk));
     await (isOptional(path) ? fetchAll() : repeat(fetchAll));
     return run(path);
   }

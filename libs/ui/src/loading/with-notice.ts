@@ -4,6 +4,8 @@ import es from '../messages/loading.es.json';
 import { preferredLanguage } from '../text/preferred-language.js';
 import { untilLoaded } from './until-loaded.js';
 
+const t = (key: keyof typeof en): string => ({ en, es })[preferredLanguage()][key];
+
 /** {@link untilLoaded}, with a notice from the first failure on. The stylesheet hides all notices but the first. */
 export async function loadWithNotice<T>(load: () => Promise<T>): Promise<T> {
   const notice = document.createElement('p');
@@ -11,7 +13,7 @@ export async function loadWithNotice<T>(load: () => Promise<T>): Promise<T> {
   notice.setAttribute('role', 'status');
   const loaded = await untilLoaded(load, () => {
     if (notice.isConnected) return;
-    notice.textContent = { en, es }[preferredLanguage()]['loadWaiting'];
+    notice.textContent = t('loadWaiting');
     document.body.append(notice);
   });
   notice.remove();

@@ -1,0 +1,91 @@
+import { execFile } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { ROOT } from '#scripts/processes.mjs';
+import { launchProfile } from '../../browser/harness/chromium.js';
+import { overSlowLine, type Traffic } from '../../browser/harness/slow-line.js';
+import { buildCommit } from '../../compatibility/build-commit.js';
+import { guardianOf } from '../../compatibility/programs.js';
+import { RunningFederation } from '../../e2e/harness/index.js';
+import { median } from '../frame/median.js';
+import { type Goal, type Row, rowOf } from '../frame/row.js';
+import type { BenchOptions } from '../frame/section.js';
+
+const BASELINE = '6b6911d9';
+
+/** What the page has at each stage, in both versions. */
+const STAGES = {
+  'first screen': 'a[href="#/protect"]',
+  'start page with React': 'main details',
+  'guardians of an invite link': 'main input[type=checkbox]',
+};
+type Stage = keyof typeof STAGES;
+type Sample = Traffic & { readonly stage: Stage; readonly ms: number };
+
+const GOALS = { ms: { atMost: 0.333 }, requests: { atMost: 10 }, bytes: { atMost: 150_000 } };
+
+async function buildBaseline(): Promise<string> {
+  const root = await buildCommit(BASELINE);
+  const cwd = join(root, 'apps/portal');
+  if (existsSync(join(cwd, 'dist/index.html'))) return root;
+  const vite = join(existsSync(join(root, 'node_modules/vite')) ? root : ROOT, 'node_modules/vite/bin/vite.js');
+  await promisify(execFile)(process.execPath, [vite, 'build'], {
+    cwd,
+    env: { ...process.env, NODE_ENV: 'production' },
+  });
+  return root;
+}
+
+function visit(federation: RunningFederation, fragment: string, stages: readonly Stage[]): Promise<Sample[]> {
+  const urls = federation.nodes.map(({ url }) => url);
+  return overSlowLine(urls, launchProfile, async (browser, traffic) => {
+    const page = await browser.newPage();
+    const startedAt = performance.now();
+    await page.goto(`${federation.at(1).url}/${fragment}`, { waitUntil: 'commit' });
+    const samples: Sample[] = [];
+    for (const stage of stages) {
+      // A locator would look only twice a second.
+      const options = { polling: 20, timeout: 120_000 };
+      await page.waitForFunction((selector) => document.querySelector(selector), STAGES[stage], options);
+      samples.push({ stage, ms: performance.now() - startedAt, ...traffic() });
+    }
+    return samples;
+  });
+}
+
+async function measureCheckout(root: string, rounds: number): Promise<Sample[]> {
+  const environment = { WARDKEEP_PORTAL_APP: join(root, 'apps/portal/dist') };
+  const federation = await RunningFederation.found({ guardians: 3, program: guardianOf(root), environment });
+  try {
+    const { code } = await federation.createInvite();
+    const samples: Sample[] = [];
+    for (let round = 0; round < rounds; round += 1) {
+      samples.push(...(await visit(federation, '', ['first screen', 'start page with React'])));
+      samples.push(...(await visit(federation, `#${code}`, ['guardians of an invite link'])));
+    }
+    return samples;
+  } finally {
+    await federation.close();
+  }
+}
+
+/** A first visit to the portal at 400 kbit/s and 400 ms, beside the same visit to the baseline's own nodes. */
+export async function measureFirstVisit({ quick, say }: BenchOptions): Promise<Row[]> {
+  say(`  first visit, at ${BASELINE} and now`);
+  const rounds = quick ? 1 : 3;
+  const before = await measureCheckout(await buildBaseline(), rounds);
+  const now = await measureCheckout(ROOT, rounds);
+  return Object.keys(STAGES).flatMap((stage) =>
+    (['ms', 'requests', 'bytes'] as const).flatMap((unit) => {
+      const figure = (of: string, samples: readonly Sample[]) => ({
+        name: `${of}, ${stage}${unit === 'ms' ? '' : `: ${unit}`}`,
+        unit,
+        value: median(samples.filter((sample) => sample.stage === stage).map((sample) => sample[unit])),
+      });
+      const baseline = figure(`portal of ${BASELINE}`, before);
+      const goal: Goal | null = stage === 'first screen' ? GOALS[unit] : null;
+      return [rowOf(baseline), rowOf(figure('portal', now), unit === 'ms' ? baseline : null, goal)];
+    }),
+  );
+}
