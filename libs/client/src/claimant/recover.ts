@@ -3,7 +3,6 @@ import { cryptoReady } from '@wardkeep/crypto/internal';
 import {
   claimedPath,
   claimRules,
-  isClosedStatus,
   normalizeMemorableText,
   parseEnvelopeOf,
   QUORUM_PHRASE,
@@ -13,24 +12,18 @@ import {
   type StatementId,
 } from '@wardkeep/protocol/internal';
 import { federationTime } from '../internal/clock-correction.js';
-import { buildStatusReport } from './claim-status.js';
 import {
-  ClaimClosedError,
   culpritsOf,
   withProgress,
   InputError,
-  NotApprovedError,
   RefusedError,
-  SeveralVersionsError,
   WrongMemorableError,
-  quorumError,
   type ClientContext,
   type Outcome,
 } from '../internal/index.js';
 import { acrossEpochs } from '../internal/across-epochs.js';
 import { textsToTry } from '../secret-phrase.js';
 import { loadClaim, type OpenedClaim } from './claim/claim-session.js';
-import { preferOwn } from './claim/restore-progress.js';
 import { isCausedByDamage, unavailableError } from './claim/unavailable.js';
 import { toClaimError } from './recovery/claim-error.js';
 import { collectParts, type OpenedBackup } from './recovery/collect-parts.js';
@@ -38,10 +31,10 @@ import { collectTickets } from './recovery/collect-tickets.js';
 import { stretchEarly, type EarlyStretch } from './recovery/early-stretch.js';
 import { evaluateGuess, type CorrectGuess } from './recovery/evaluate-guess.js';
 import { prepareGuess, stretchText, type Guess } from './recovery/guess.js';
-import { deletionOf, describeVersion, selectBackup, withoutExpired } from './claim/select-backup.js';
-import { heirsIn } from './claim/heirs-status.js';
-import { agreedBackups, queryClaim, type AgreedBackup, type QueriedClaim } from './claim/query-claim.js';
+import { deletionOf } from './claim/select-backup.js';
+import { agreedBackups, queryClaim, type AgreedBackup } from './claim/query-claim.js';
 import { settleOwnership, type Ownership, type ReviewConditions } from './recovery/take-over.js';
+import { chooseBackup } from './recovery/choose-backup.js';
 
 /** Input to {@link recover}. */
 export interface RecoverInput {
@@ -235,42 +228,6 @@ function enoughFor(claim: OpenedClaim): NonNullable<Parameters<typeof queryClaim
     const listed = new Set(listing.flatMap(([, response]) => response.backups.map(({ manifest }) => manifest.id)));
     return agreedBackups(responses, config).filter(({ policy }) => policy !== null).length === listed.size;
   };
-}
-
-/** Allows for clock differences: just after the delay ends, some guardians may not list the backups yet. */
-const SETTLING_MS = 2000;
-
-function chooseBackup(
-  claim: OpenedClaim,
-  queried: QueriedClaim,
-  wanted: string | undefined,
-  askedAt: number,
-): AgreedBackup {
-  const { responses, outcomes } = queried;
-  const backups =
-    wanted === undefined
-      ? withoutExpired(preferOwn(claim.stored, queried.backups), heirsIn(responses, claim.federation.config))
-      : queried.backups;
-  const selected = selectBackup(backups, wanted, claim.federation.config.size);
-  if (selected.length > 1) throw new SeveralVersionsError(selected.map((version) => describeVersion(version, backups)));
-  const [chosen] = selected;
-  if (chosen !== undefined) return chosen;
-  // With fewer than q responses, the missing guardians may know of approvals and backups.
-  const { size } = claim.federation.config;
-  if (!size.hasApprovalQuorum(responses.keys())) throw quorumError('query-claim', size.approvalThreshold, outcomes);
-  const report = buildStatusReport(claim, queried);
-  const { status, delayEndsAt, approvalsNeeded, approvals: approvers, heirs, unavailable = [] } = report;
-  if (isClosedStatus(status)) throw new ClaimClosedError(status);
-  const hasOthers = backups.length > 0 || (heirs ?? []).length > 0;
-  const lost = unavailable.find(({ backupId }) => backupId === wanted) ?? (hasOthers ? undefined : unavailable[0]);
-  if (lost !== undefined) throw unavailableError(lost.reason);
-  const approvals = approvers.length;
-  const isOver = backups.length > 0 || (delayEndsAt !== null && delayEndsAt + SETTLING_MS <= askedAt);
-  const standing = { approvals, approvalsNeeded, delayEndsAt, ...(heirs === null ? {} : { heirs }) };
-  const blocked = heirs?.find(({ backupId }) => backupId === wanted);
-  if (blocked !== undefined) throw new NotApprovedError({ ...standing, heirs: [blocked] });
-  if (approvals < approvalsNeeded || !isOver) throw new NotApprovedError(standing);
-  throw new InputError('BACKUP_NOT_FOUND', 'there is no such backup under the claimed identity');
 }
 
 /** Blinds the first form of the text that is not known to be wrong. */

@@ -1,0 +1,53 @@
+/** Picks the version that a recovery opens, or throws the reason why there is none. */
+import { isClosedStatus } from '@wardkeep/protocol/internal';
+import {
+  ClaimClosedError,
+  InputError,
+  NotApprovedError,
+  quorumError,
+  SeveralVersionsError,
+} from '../../internal/index.js';
+import { buildStatusReport } from '../claim-status.js';
+import type { OpenedClaim } from '../claim/claim-session.js';
+import { heirsIn } from '../claim/heirs-status.js';
+import type { AgreedBackup, QueriedClaim } from '../claim/query-claim.js';
+import { preferOwn } from '../claim/restore-progress.js';
+import { describeVersion, selectBackup, withoutExpired } from '../claim/select-backup.js';
+import { unavailableError } from '../claim/unavailable.js';
+
+/** Allows for clock differences: just after the delay ends, some guardians may not list the backups yet. */
+const SETTLING_MS = 2000;
+
+/** @param askedAt - when the query was sent, in the guardians' time */
+export function chooseBackup(
+  claim: OpenedClaim,
+  queried: QueriedClaim,
+  wanted: string | undefined,
+  askedAt: number,
+): AgreedBackup {
+  const { responses, outcomes } = queried;
+  const backups =
+    wanted === undefined
+      ? withoutExpired(preferOwn(claim.stored, queried.backups), heirsIn(responses, claim.federation.config))
+      : queried.backups;
+  const selected = selectBackup(backups, wanted, claim.federation.config.size);
+  if (selected.length > 1) throw new SeveralVersionsError(selected.map((version) => describeVersion(version, backups)));
+  const [chosen] = selected;
+  if (chosen !== undefined) return chosen;
+  // With fewer than q responses, the missing guardians may know of approvals and backups.
+  const { size } = claim.federation.config;
+  if (!size.hasApprovalQuorum(responses.keys())) throw quorumError('query-claim', size.approvalThreshold, outcomes);
+  const report = buildStatusReport(claim, queried);
+  const { status, delayEndsAt, approvalsNeeded, approvals: approvers, heirs, unavailable = [] } = report;
+  if (isClosedStatus(status)) throw new ClaimClosedError(status);
+  const hasOthers = backups.length > 0 || (heirs ?? []).length > 0;
+  const lost = unavailable.find(({ backupId }) => backupId === wanted) ?? (hasOthers ? undefined : unavailable[0]);
+  if (lost !== undefined) throw unavailableError(lost.reason);
+  const approvals = approvers.length;
+  const isOver = backups.length > 0 || (delayEndsAt !== null && delayEndsAt + SETTLING_MS <= askedAt);
+  const standing = { approvals, approvalsNeeded, delayEndsAt, ...(heirs === null ? {} : { heirs }) };
+  const blocked = heirs?.find(({ backupId }) => backupId === wanted);
+  if (blocked !== undefined) throw new NotApprovedError({ ...standing, heirs: [blocked] });
+  if (approvals < approvalsNeeded || !isOver) throw new NotApprovedError(standing);
+  throw new InputError('BACKUP_NOT_FOUND', 'there is no such backup under the claimed identity');
+}
