@@ -12,7 +12,7 @@ import { ROOT } from '#scripts/processes.mjs';
 import { listFiles } from '#scripts/stamp.mjs';
 import { firstLoad } from './harness/first-load.js';
 
-/** What a browser may have to fetch before an app and its worker run, in bytes as a node sends them. */
+/** What a browser may have to fetch before an app and its worker run, in bytes after gzip. */
 const BUDGET = 380_000;
 
 const APPS = readdirSync(join(ROOT, 'apps')).filter((app) => existsSync(join(ROOT, 'apps', app, 'vite.config.js')));
@@ -32,7 +32,7 @@ function digestOf(folder: string): string {
 describe.each(APPS)('when apps/%s is built', (app) => {
   const folder = join(ROOT, 'apps', app, 'dist');
 
-  it('keeps its first load within the size budget', () => {
+  it('keeps its first load within the gzipped size budget', () => {
     const sizes = firstLoad(folder);
     const sum = [...sizes.values()].reduce((a, b) => a + b, 0);
     expect([...sizes.keys()].filter((path) => path.endsWith('.js')).length).toBeGreaterThan(0);

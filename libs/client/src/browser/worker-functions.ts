@@ -33,13 +33,8 @@ export { listUnreachableGuardians } from '../list-unreachable-guardians.js';
 export { canEnrolWithoutSpare } from '../owner/can-enrol-without-spare.js';
 export { changeOwnerContact } from '../owner/change-owner-contact.js';
 export { changePolicy } from '../owner/change-policy.js';
-export { changePolicyChecked, previewPolicyChange } from '../owner/changes/checked-policy.js';
-export {
-  previewRenewal,
-  renew,
-  previewRenewal as previewRotation,
-  renew as rotateChecked,
-} from '../owner/changes/renew.js';
+export { changePolicyChecked, previewPolicyChange } from '../on-demand.js';
+export { previewRenewal, renew, previewRenewal as previewRotation, renew as rotateChecked } from '../on-demand.js';
 import { onDemand } from '../on-demand.js';
 export { checkInForOwner } from '../owner/check-in-for-owner.js';
 export { checkIn } from '../owner/check-in.js';
@@ -56,7 +51,7 @@ export { endNameChange, listNameChanges, startNameChange } from '../owner/life-e
 export { ownerDefaults } from '../owner/life-events/owner-defaults.js';
 export { nameExecutors } from '../owner/name-executors.js';
 export { readPolicy } from '../owner/read-policy.js';
-export { rehearse } from '../owner/rehearse.js';
+export { rehearse } from '../on-demand.js';
 export { resumeEnrolment } from '../owner/resume-enrolment.js';
 export { rotate } from '../owner/rotate.js';
 export { sendMailCode } from '../owner/send-mail-code.js';
