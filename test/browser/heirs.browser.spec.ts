@@ -109,7 +109,7 @@ describe('when two beneficiaries without a letter claim items with different phr
     await page.getByRole('link', { name: /^Claim an inheritance/ }).click();
     await findGuardians(page, url());
     await heading('Who has died?');
-    await expectText('The name must match their passport in full');
+    await expectText('The name must match their ID in full');
     await typeIdentity(page, { ...DEAD, givenNames: 'Ada Mario' });
     await press('Add another name');
     await page.getByRole('group', { name: 'Other name 1' }).getByLabel('Their surname').fill('Meier');
