@@ -3,14 +3,14 @@
  * return a view that can be posted to the page, or load their code on first use.
  */
 import type { FederationId, FedimintWallet, IdentityInput } from '@wardkeep/protocol/internal';
-import { recover as recoverSecrets, type Recovered, type RecoverInput } from '../claimant/recover.js';
-import { importState as importDeviceState } from '../export-state.js';
+import type { Recovered, RecoverInput } from '../claimant/recover.js';
 import type { FedimintMeta } from '../fedimint-invite.js';
 import { findFederation as findMembership } from '../find-federation.js';
 import { InputError, openFederation, type ClientContext } from '../internal/index.js';
 import { join as joinFederation } from '../join.js';
+import { onDemand } from '../on-demand.js';
 import type { EnrolRequest } from '../owner/enrol.js';
-import { joinAndEnrol as joinAndEnrolSecret } from '../owner/join-and-enrol.js';
+import type * as Argon2Functions from './argon2-functions.js';
 import { refreshFederation as refreshMembership } from '../refresh-federation.js';
 import { federationView, membershipView, type FoundFederationView } from './federation-view.js';
 import type { BrowserStore } from './store/browser-store.js';
@@ -21,42 +21,43 @@ export { addEvidence } from '../claimant/add-evidence.js';
 export { claimStatus } from '../claimant/claim-status.js';
 export { dropClaim } from '../claimant/drop-claim.js';
 export { finishRecovery } from '../claimant/finish-recovery.js';
-export { openClaim } from '../claimant/open-claim.js';
-export { recallGuess } from '../claimant/recall-guess.js';
 export { sendEvidence } from '../claimant/send-evidence.js';
 export { takeOverWills } from '../claimant/wills/take-over-wills.js';
 export { withdrawClaim } from '../claimant/withdraw-claim.js';
-export { joinClaim } from '../executor/join-claim.js';
 export { joinStatus } from '../executor/join-status.js';
-export { exportPlainState, exportState } from '../export-state.js';
 export { listUnreachableGuardians } from '../list-unreachable-guardians.js';
 export { canEnrolWithoutSpare } from '../owner/can-enrol-without-spare.js';
 export { changeOwnerContact } from '../owner/change-owner-contact.js';
 export { changePolicy } from '../owner/change-policy.js';
-export { changePolicyChecked, previewPolicyChange } from '../on-demand.js';
-export { previewRenewal, renew, previewRenewal as previewRotation, renew as rotateChecked } from '../on-demand.js';
-import { onDemand } from '../on-demand.js';
+export {
+  changePolicyChecked,
+  prepareInheritance,
+  previewBeneficiaryChange,
+  previewPolicyChange,
+  previewRenewal,
+  previewRenewal as previewRotation,
+  protectWallet,
+  rehearse,
+  renew,
+  renew as rotateChecked,
+  restoreWallet,
+} from '../on-demand.js';
 export { checkInForOwner } from '../owner/check-in-for-owner.js';
 export { checkIn } from '../owner/check-in.js';
 export { checkUp } from '../owner/check-up.js';
 export { confirmMail } from '../owner/confirm-mail.js';
 export { deleteBackup } from '../owner/delete-backup.js';
 export { dropEnrolment } from '../owner/drop-enrolment.js';
-export { enrol } from '../owner/enrol.js';
 export { chooseConditions, fetchConditions } from '../owner/choose-conditions.js';
 export { fetchPolicy } from '../owner/fetch-policy.js';
 export { finishEnrolments } from '../owner/finish-enrolments.js';
 export { inspectVaultShares, inspectVaultShares as lookAtVaultShares } from '../owner/inspect-vault-shares.js';
 export { endNameChange, listNameChanges, startNameChange } from '../owner/life-events/name-change.js';
 export { ownerDefaults } from '../owner/life-events/owner-defaults.js';
-export { nameExecutors } from '../owner/name-executors.js';
 export { readPolicy } from '../owner/read-policy.js';
-export { rehearse } from '../on-demand.js';
 export { resumeEnrolment } from '../owner/resume-enrolment.js';
-export { rotate } from '../owner/rotate.js';
 export { sendMailCode } from '../owner/send-mail-code.js';
 export { subscribeToPush, subscribeToPush as takePushes } from '../owner/subscribe-to-push.js';
-export { testSecretPhrase } from '../owner/test-secret-phrase.js';
 export { veto } from '../owner/veto.js';
 export { deviceOverview as overview };
 
@@ -83,6 +84,22 @@ interface ImportOptions {
   readonly replace?: boolean;
 }
 
+type Later = typeof Argon2Functions;
+
+const later = <Name extends keyof Later>(name: Name) =>
+  (async (...args: unknown[]): Promise<unknown> =>
+    Reflect.apply((await import('./argon2-functions.js'))[name], undefined, args)) as Later[Name];
+
+export const exportState = later('exportState');
+export const exportPlainState = later('exportPlainState');
+export const openClaim = later('openClaim');
+export const recallGuess = later('recallGuess');
+export const joinClaim = later('joinClaim');
+export const enrol = later('enrol');
+export const rotate = later('rotate');
+export const nameExecutors = later('nameExecutors');
+export const testSecretPhrase = later('testSecretPhrase');
+
 export const join = async (context: WorkerContext, invite: string) =>
   federationView(context, await joinFederation(context, invite));
 
@@ -101,23 +118,21 @@ export async function joinAndEnrol(context: WorkerContext, request: JoinAndEnrol
   const { invite, identity, memorable, ...options } = request;
   const [secret] = options.secrets;
   if (secret === undefined) throw new InputError('INPUT_INVALID', 'at least one secret is required');
-  return joinAndEnrolSecret(context, invite, secret, identity, memorable, options);
+  return later('joinAndEnrol')(context, invite, secret, identity, memorable, options);
 }
 
 export async function recover(context: WorkerContext, input: RecoverInput): Promise<Recovered> {
-  const recovered = await recoverSecrets(context, { ...input, onSecrets: context.onSecrets });
+  const recovered = await later('recover')(context, { ...input, onSecrets: context.onSecrets });
   // The page already received them through `onSecrets`.
   for (const { bytes } of recovered.secrets) bytes.wipe();
   return { ...recovered, secrets: [] };
 }
 
-export { prepareInheritance, previewBeneficiaryChange, protectWallet, restoreWallet } from '../on-demand.js';
-
 export const checkWallets = async (context: WorkerContext, wallets: readonly FedimintWallet[]) =>
   (await onDemand()).checkWalletsWith(context, wallets, context.withLock);
 
 export async function importState(context: WorkerContext, text: string, options?: ImportOptions) {
-  await importDeviceState(context, text, options);
+  await later('importState')(context, text, options);
   return deviceOverview(context);
 }
 
