@@ -86,6 +86,9 @@ it('recovers the seed within 15 clicks and without typing, with one guardian swi
     await phone.getByRole('timer').waitFor();
     await page.screenshot({ path: join(pictures, 'playground.png') });
   }
+  await click(page, 'Owner');
+  await expect(frame('owner').getByRole('button', { name: 'Stop this claim' })).toBeVisible();
+  await click(page, 'New phone');
   expect(await shortcut('Skip the wait')).toBe('7 days have passed.');
   expect(await shortcut('Switch a guardian off')).toMatch(/^Dara is switched off/);
   await click(phone, 'Open backup');

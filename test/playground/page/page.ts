@@ -54,6 +54,12 @@ function show(): void {
   }
 }
 
+/** “My backups” checks for claims only once a minute, so the next `show` loads it again. */
+function recheckOwner(): void {
+  const origin = view?.people.find((person) => person.role === 'owner')?.origin ?? '';
+  if (sessionStorage.getItem(origin) === '#/backups') delete byId('owner').dataset.skippedMs;
+}
+
 async function refresh(): Promise<void> {
   const text = await (await fetch('/view')).text();
   if (text === JSON.stringify(view)) return;
@@ -67,6 +73,8 @@ async function act(name: string): Promise<void> {
   try {
     const result = await (await fetch(`/${name}`, { method: 'POST' })).text();
     await refresh();
+    recheckOwner();
+    show();
     byId('result').textContent = result;
   } finally {
     byId('shortcuts').toggleAttribute('disabled', false);
@@ -81,6 +89,7 @@ function showFailure(error: unknown): void {
 for (const button of all('nav button'))
   button.addEventListener('click', () => {
     role = button.dataset.role as Role;
+    recheckOwner();
     show();
   });
 for (const button of all('#shortcuts button'))
