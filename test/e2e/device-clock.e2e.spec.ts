@@ -56,6 +56,14 @@ describe.each([120_000, -120_000, 400 * DAY, -400 * DAY])('when the device is %i
     expect((await client.deleteBackup(wrong(device), backupId)).effectiveAt - 7 * DAY).toEqual(aboutNow());
   });
 
+  it('finishes a waiting enrolment after the clock is corrected, but not after four weeks', async () => {
+    const device = wrong();
+    const away = drop(({ url }) => url.startsWith(federation.at(3).url));
+    await expect(protect({}, faulty(device, away))).rejects.toMatchObject({ code: 'TOO_FEW_GUARDIANS' });
+    expect(await client.finishEnrolments(restarted(device, 29 * DAY))).toMatchObject([{ status: 'needs-owner' }]);
+    expect(await client.finishEnrolments(restarted(device, 0))).toMatchObject([{ status: 'finished' }]);
+  });
+
   it('restores a wallet once the delay is over, and not before', async () => {
     const device = await approvedDevice((await protect()).identity, wrong());
     expect(await client.restoreWallet(wrong(device), { app, memorable })).toMatchObject({ status: 'waiting' });

@@ -1,5 +1,5 @@
 /** Finishes, without asking the owner again, the enrolments that waited for a guardian (docs/adr/devices.md). */
-import { LIMITS, type BackupId } from '@wardkeep/protocol/internal';
+import { LIMITS, parseEnvelopeOf, type BackupId } from '@wardkeep/protocol/internal';
 import {
   ClientError,
   readState,
@@ -10,11 +10,15 @@ import {
 import { findObstacle, type RenewalObstacle } from './enrolment/stored-enrolment.js';
 import { resumeEnrolment } from './resume-enrolment.js';
 
+const DAY_MS = 86_400_000;
 /** Four weeks, which leaves two days before guardians discard the staged parts. */
-const MAX_AGE_MS = (LIMITS.receiptedStagingSeconds - 2 * 86_400) * 1000;
+const MAX_AGE_MS = LIMITS.receiptedStagingSeconds * 1000 - 2 * DAY_MS;
 
-/** Whether guardians still have what was staged. */
-export const isRecent = ({ startedAt }: StoredEnrolment, now: number): boolean => now - startedAt < MAX_AGE_MS;
+/** Whether guardians still have what was staged. The manifest has their time, which fits if a wrong clock was corrected since. */
+export const isRecent = ({ startedAt, manifest }: StoredEnrolment, now: number): boolean =>
+  [startedAt, parseEnvelopeOf(manifest, 'manifest').body.issuedAt].some(
+    (at) => now > at - DAY_MS && now < at + MAX_AGE_MS,
+  );
 
 /** Result of {@link finishEnrolments} for one pending enrolment. */
 export interface EnrolmentAttempt {
