@@ -30,6 +30,7 @@ function KitSheet(props: {
   const kit = kitContent(federation);
   return (
     <PaperSheet
+      clockAheadMs={federation.clockCorrectedMs}
       kind="kit"
       kit={kit}
       code={codeOnPaper(federation, { kind: 'kit', owner: owner ?? undefined }, window.location.href)}

@@ -34,6 +34,7 @@ function fitSheet(sheet: HTMLElement): number | null {
 }
 
 interface PaperSheetProps {
+  readonly clockAheadMs: number | undefined;
   readonly kind: 'kit' | 'letter';
   readonly kit: Omit<KitContent, 'approvals'>;
   readonly code: PrintableCode;
@@ -116,7 +117,7 @@ export function PaperSheet(props: PaperSheetProps): React.JSX.Element {
     <article ref={sheet} className="portal-sheet portal-paper">
       <header>
         <h2>{t(`paper.${kind}.title`)}</h2>
-        <span>Wardkeep · {format.date(printedAt)}</span>
+        <span>Wardkeep · {format.date(printedAt - (props.clockAheadMs ?? 0))}</span>
       </header>
       <div>{intro}</div>
       <Owner kind={kind} owner={owner} />

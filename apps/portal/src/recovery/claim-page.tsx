@@ -33,6 +33,7 @@ import { opensWithNewClaim, UnavailableNotice } from './unavailable-notice.js';
 import { useClaimStatus, reportedAt } from './use-claim-status.js';
 import { VoteList, VoteProgress } from './vote-progress.js';
 import { OtherSpellings } from './other-spellings.js';
+import { readableIdentity } from '../shell/readable-identity.js';
 
 /** Final stages. */
 const ENDED: ReadonlySet<ClaimStage> = new Set(['rejected', 'withdrawn', 'expired', 'nothing-found']);
@@ -96,7 +97,7 @@ function SentClaim({ claim, mayCorrect }: SentClaimProps): React.JSX.Element | n
             [
               t('sent.letters'),
               <span key="person" translate="no">
-                {sent.display}
+                {readableIdentity(sent)}
               </span>,
             ],
             [t('sent.contact'), sent.contact === '' ? t('sent.noContact') : parseClaimContact(sent.contact).text],

@@ -43,6 +43,8 @@ export interface FederationView {
   readonly joinedAt: number | null;
   /** The last time that q guardians confirmed the config as current. */
   readonly checkedAt: number | null;
+  /** In an overview, milliseconds by which the device's clock was last found to be ahead, if it is wrong. */
+  readonly clockCorrectedMs?: number;
   /** True if this device has an enrolment token. */
   readonly canEnrol: boolean;
   /** True once q guardians have declared a wind-down. New enrolments are rejected; everything else still works. */

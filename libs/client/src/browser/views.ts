@@ -31,6 +31,7 @@ import { finishesByItself } from '../owner/finish-enrolments.js';
 import { hasLaterRound } from '../owner/inspect-vault-shares.js';
 import { isUnopenedWill } from '../owner/unopened-will.js';
 import { lacksSpare } from '../owner/enrolment/spare.js';
+import { reportedCorrection } from '../internal/clock-correction.js';
 
 /** The device state without secrets. */
 export interface DeviceOverview {
@@ -138,7 +139,10 @@ export async function deviceOverview(context: ClientContext): Promise<DeviceOver
   const joined = await Promise.all(
     state.federations.map(async (stored) => ({ stored, ...(await openFederation(context, stored.federationId)) })),
   );
-  const federations = joined.map(({ stored, ...each }) => membershipView(each.membership, each, stored));
+  const federations = joined.map(({ stored, ...each }) => ({
+    ...membershipView(each.membership, each, stored),
+    ...reportedCorrection(context, each),
+  }));
   const membershipOf = (backup: StoredBackup): Membership | undefined =>
     joined.find((each) => each.federationId === backup.federationId)?.membership;
   return {

@@ -8,6 +8,7 @@ import { waitingSecondsOf } from '../../inheritance/plan/plans.js';
 import { Facts } from '../../shell/facts.js';
 import { type DraftSecret, sizeOf } from './draft.js';
 import type { OwnerDraft } from './owner-step.js';
+import { readableIdentity } from '../../shell/readable-identity.js';
 
 interface ReviewProps {
   readonly federation: FederationView;
@@ -36,12 +37,14 @@ export function Review(props: ReviewProps): React.JSX.Element {
     ...(secret.kind === 'file' ? [format.bytes(sizeOf(secret))] : []),
   ];
   const template = heirs === null ? null : templateOf(heirs);
-  const people = heirs === null ? [] : peopleOf(heirs).map(({ identity }) => normalizeIdentity(identity, now).display);
+  const readable = ({ identity }: Pick<typeof owner, 'identity'>): string =>
+    readableIdentity({ identity, display: normalizeIdentity(identity, now).display });
+  const people = heirs === null ? [] : peopleOf(heirs).map(readable);
   const informed = template === null ? [] : draftOf(template).informed.map(({ name }) => name);
   const reach = [owner.mail, owner.contact].filter((text) => text !== '');
   const facts: readonly (readonly [string, React.ReactNode] | null)[] = [
     [t('review.secret'), details.length === 0 ? secret.label : `${secret.label} (${details.join(', ')})`],
-    [t('review.identity'), normalizeIdentity(owner.identity, now).display],
+    [t('review.identity'), readable(owner)],
     [t('review.reach'), reach.length === 0 ? t('review.noContact') : lines(reach)],
     [
       t('review.beneficiary', { count: Math.max(1, people.length) }),

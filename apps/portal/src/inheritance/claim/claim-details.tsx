@@ -9,6 +9,7 @@ import { Link } from 'react-router';
 import { portalUrl } from '../../links/portal-url.js';
 import { Facts } from '../../shell/facts.js';
 import { fullName } from './draft.js';
+import { readableIdentity } from '../../shell/readable-identity.js';
 
 /** The identities sent with the claim, so that a typo is noticed before guardians compare them with documents. */
 export function SentDetails(props: {
@@ -30,9 +31,9 @@ export function SentDetails(props: {
       <Stack gap="md">
         <Facts
           facts={[
-            [t('heirs.sent.dead'), sent.display],
+            [t('heirs.sent.dead'), readableIdentity(sent)],
             ...(names.length === 0 ? [] : [[t('heirs.sent.otherNames'), format.list(names)] as const]),
-            [t('heirs.sent.self'), sent.heir.display],
+            [t('heirs.sent.self'), readableIdentity(sent.heir)],
             [t('heirs.sent.contact'), contact === '' ? t('heirs.sent.noContact') : contact],
             [
               t('heirs.words'),

@@ -16,6 +16,7 @@ import { ItemList } from './item-list.js';
 import { hasWallet, SeedGuide } from './seed-guide.js';
 import { UnconfirmedNames } from './unconfirmed-names.js';
 import type { OpenedItem } from './use-opening.js';
+import { readableIdentity } from '../../shell/readable-identity.js';
 
 /** Kinds of secret that can hold a will. */
 const DOCUMENTS: ReadonlySet<string> = new Set(['note', 'file', 'message']);
@@ -117,8 +118,8 @@ function Receipt({ opened, federation, report }: ReceiptProps): React.JSX.Elemen
         <div ref={facts}>
           <Facts
             facts={[
-              [t('left.of'), sent?.display ?? ''],
-              [t('left.to'), sent?.heir?.display ?? ''],
+              [t('left.of'), sent ? readableIdentity(sent) : ''],
+              [t('left.to'), sent?.heir ? readableIdentity(sent.heir) : ''],
               [t('left.what'), lines],
               [t('left.approvedBy'), format.list(names.map(({ name }) => name))],
               [t('left.federation'), federation.name],

@@ -21,6 +21,7 @@ export function LetterSheet({ letter }: { readonly letter: Letter }): React.JSX.
   const warning = needsPhrase ? 'phrase' : 'seed';
   return (
     <PaperSheet
+      clockAheadMs={federation.clockCorrectedMs}
       kind="letter"
       kit={kit}
       code={codeOnPaper(federation, { kind: 'letter', ...names }, window.location.href)}
@@ -82,7 +83,7 @@ export function SummarySheet({ plan }: { readonly plan: InheritancePlan }): Reac
     <article className="portal-sheet portal-paper">
       <header>
         <h2>{t('summary.title')}</h2>
-        <span>Wardkeep · {format.date(printedAt)}</span>
+        <span>Wardkeep · {format.date(printedAt - (plan.federation.clockCorrectedMs ?? 0))}</span>
       </header>
       <p>{names.length === 0 ? t('letter.toAnybody') : t('letter.to', { name: format.list(names) })}</p>
       {plan.items.map((item) => (
