@@ -2,9 +2,10 @@
 /** Names and memorable information from other keyboards, through the command line. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
-import { caseOn, untilKnown } from './claims/index.js';
+import { caseOn, untilKnown, claimAs, newIdentity } from './claims/index.js';
 import { RunningFederation, waitFor } from './harness/index.js';
 import { mustSucceed, wardkeep, wardkeepText } from './wardkeep.js';
+import { approveHeirs, leaveWill } from '../browser/harness/heirs-steps.js';
 
 const person = (givenNames: string, surname: string) =>
   JSON.stringify({ surname, givenNames, dateOfBirth: '1971-06-09' });
@@ -58,6 +59,26 @@ afterAll(() => federation?.close());
 it.each(['words', 'sentence'])('accepts the %s in a rehearsal', async (text) => {
   const result = await mustSucceed('rehearse', '--memorable-file', file(text), ...state('amharic'));
   expect(result).toMatchObject({ outcome: 'right', guessesLeft: 3 });
+});
+
+it('asks the owner to check in when her death is reported in another spelling', async () => {
+  const report = (name: string) =>
+    wardkeep(['case', 'death-notice', '--identity-file', file(name), '--dir', federation.at(1).folder]);
+  expect((await report('joined')).code).toBe(0);
+  expect((await wardkeep(['check-up', ...state('spaced')])).json.deaths).toHaveLength(1);
+  expect((await report('spaced')).json.code).toBe('DEATH_KNOWN');
+  await mustSucceed('check-in', ...state('spaced'));
+});
+
+it('suggests the named heir for a claimant who typed that name on another keyboard, and no other heir', async () => {
+  const [dead, heir] = [newIdentity(), JSON.parse(FILES.arabic)];
+  const executors = [JSON.parse(FILES.persian), { ...heir, dateOfBirth: '1973-06-09' }];
+  await leaveWill(federation, { dead, executors, phrase: null, together: 1, secrets: { Will: 'the boat' } });
+  const { claimId } = await claimAs(federation, dead, { heir: { identity: heir } });
+  await untilKnown(federation, claimId, [1, 2]);
+  for (const index of [1, 2]) await approveHeirs(federation, index, claimId, { dead, heir });
+  const backup = await waitFor('the will', async () => (await caseOn(federation, 2, claimId)).backups[0]);
+  expect(backup.heirs.named).toMatchObject([{ sameAs: claimId }, { sameAs: null }]);
 });
 
 it('searches an heir’s other spelling only once q guardians have confirmed it', async () => {

@@ -2,7 +2,7 @@ import { Button, Stack, Text } from '@mantine/core';
 import type { ClaimStatusReport } from '@wardkeep/client/internal';
 import type { ClaimOverview, FederationView } from '@wardkeep/client/browser';
 import { parseClaimContact } from '@wardkeep/protocol/internal';
-import { Countdown, Hint, Icon, Page, useFormat, Verbatim } from '@wardkeep/ui';
+import { Countdown, Hint, Icon, Page, useFormat, Verbatim, readableIdentity } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, Navigate, useParams } from 'react-router';
@@ -33,7 +33,6 @@ import { opensWithNewClaim, UnavailableNotice } from './unavailable-notice.js';
 import { useClaimStatus, reportedAt } from './use-claim-status.js';
 import { VoteList, VoteProgress } from './vote-progress.js';
 import { OtherSpellings } from './other-spellings.js';
-import { readableIdentity } from '../shell/readable-identity.js';
 
 /** Final stages. */
 const ENDED: ReadonlySet<ClaimStage> = new Set(['rejected', 'withdrawn', 'expired', 'nothing-found']);

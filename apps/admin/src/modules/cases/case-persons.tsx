@@ -5,6 +5,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Fact } from '../../shell/facts.js';
 import { referenceOf } from './appointment.js';
+import { readableName } from './readable-name.js';
 
 interface IdentityFactsProps {
   /** Null if this node cannot decrypt it. */
@@ -78,7 +79,7 @@ export function JoinedHeirs({ one }: Props): React.JSX.Element {
       {one.heirs?.joins.map(({ joinId, identity, words, joinedAt }) => (
         <SectionCard
           key={joinId}
-          title={t('heirs.joined', { name: identity?.display ?? t('case.nameUnreadable') })}
+          title={t('heirs.joined', { name: readableName(identity) ?? t('case.nameUnreadable') })}
           text={t('heirs.joinedText')}
         >
           <IdentityFacts identity={identity}>

@@ -19,6 +19,7 @@ import { useAction } from '../../api/use-action.js';
 import { Loading } from '../../shell/loading.js';
 import { EMPTY_IDENTITY, IdentityFields, identityOf, isIdentityTyped } from './identity-fields.js';
 import { MissingParts } from './missing-parts.js';
+import { readableName } from './readable-name.js';
 
 /** Polled, because an owner's response raises no event for this page. */
 const AGAIN_MS = 30_000;
@@ -89,7 +90,7 @@ function Notice({ notice }: { readonly notice: DeathNoticeView }): React.JSX.Ele
   const { identity, name, toldAt } = notice;
   return (
     <li className="admin-row">
-      <Text fw={650}>{identity?.display ?? t('deaths.unreadable')}</Text>
+      <Text fw={650}>{readableName(identity) ?? t('deaths.unreadable')}</Text>
       <Hint>{t('deaths.by', { name, time: format.time(toldAt) })}</Hint>
       {identity === null || identity.contact === '' ? null : (
         <Text size="sm">{t('deaths.toldBy', { contact: identity.contact })}</Text>

@@ -3,6 +3,7 @@ import type { CaseBackup } from '@wardkeep/protocol/internal';
 import { Icon, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { RenamedNotice } from './renamed-notice.js';
+import { readableName } from './readable-name.js';
 
 /** Shows the named people, a deletion and a pending change, which guardians need before matching or overriding. */
 export function OwnerChanges({ backup }: { readonly backup: CaseBackup }): React.JSX.Element {
@@ -41,7 +42,7 @@ export function OwnerChanges({ backup }: { readonly backup: CaseBackup }): React
           <List size="sm">
             {named.map((each, at) => (
               <List.Item key={each.digest}>
-                {each.identity?.display ?? t('match.namedUnknown', { number: at + 1 })}
+                {readableName(each.identity) ?? t('match.namedUnknown', { number: at + 1 })}
                 {each.change === undefined || each.isSuspect === true ? null : (
                   <strong> ({t(`changes.people.${each.change}`)})</strong>
                 )}

@@ -13,6 +13,8 @@ import {
   findPendingChange,
   namedSince,
   policiesForHeirs,
+  identityInputOf,
+  mayShareMeeting,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';
@@ -145,10 +147,14 @@ export class InheritanceCaseService {
     };
   }
 
-  /** Suggests which heir is the named executor, for the page to preselect. A changed name yields no suggestion. */
+  /** Suggests which heir is the named executor, for the page to preselect, even in another spelling. A changed name yields no suggestion. */
   private named(known: Plan['executors'][number] | null, people: People) {
     if (known === null) return { identity: null, sameAs: null };
-    const same = [...people].find(([, who]) => this.identities.isSame(who.identity, known.identity));
+    const same =
+      [...people].find(([, who]) => this.identities.isSame(who.identity, known.identity)) ??
+      [...people].find(([, who]) =>
+        mayShareMeeting(identityInputOf(who.identity), identityInputOf(known.identity), this.clock.now()),
+      );
     return { identity: this.viewOf(known.identity, contactOf(known)), sameAs: same?.[0] ?? null };
   }
 

@@ -1,6 +1,6 @@
 import type { FederationView } from '@wardkeep/client/browser';
 import { normalizeIdentity } from '@wardkeep/protocol/internal';
-import { useFormat, useNow } from '@wardkeep/ui';
+import { useFormat, useNow, readableIdentity } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { draftOf } from '../../inheritance/plan/family-draft.js';
 import { type Heirs, peopleOf, templateOf } from '../../inheritance/plan/heirs-choice.js';
@@ -8,7 +8,6 @@ import { waitingSecondsOf } from '../../inheritance/plan/plans.js';
 import { Facts } from '../../shell/facts.js';
 import { type DraftSecret, sizeOf } from './draft.js';
 import type { OwnerDraft } from './owner-step.js';
-import { readableIdentity } from '../../shell/readable-identity.js';
 
 interface ReviewProps {
   readonly federation: FederationView;

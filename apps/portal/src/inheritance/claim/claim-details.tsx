@@ -3,13 +3,12 @@ import { Button, Stack, Text } from '@mantine/core';
 import type { JoinedHeir } from '@wardkeep/client/internal';
 import type { ClaimOverview, FederationView } from '@wardkeep/client/browser';
 import { codeLink, encodeClaimCode, parseClaimContact } from '@wardkeep/protocol/internal';
-import { CopyText, QrCode, useFormat, Verbatim } from '@wardkeep/ui';
+import { CopyText, QrCode, useFormat, Verbatim, readableIdentity } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { portalUrl } from '../../links/portal-url.js';
 import { Facts } from '../../shell/facts.js';
 import { fullName } from './draft.js';
-import { readableIdentity } from '../../shell/readable-identity.js';
 
 /** The identities sent with the claim, so that a typo is noticed before guardians compare them with documents. */
 export function SentDetails(props: {

@@ -2,7 +2,7 @@ import { Button, Stack, Text } from '@mantine/core';
 import type { ClaimStatusReport } from '@wardkeep/client/internal';
 import type { FederationView } from '@wardkeep/client/browser';
 import type { BackupSecret } from '@wardkeep/protocol/internal';
-import { Hint, Icon, LeaveQuestion, Page, SectionCard, useFormat, useSaving } from '@wardkeep/ui';
+import { Hint, Icon, LeaveQuestion, Page, SectionCard, useFormat, useSaving, readableIdentity } from '@wardkeep/ui';
 import { type ReactNode, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
@@ -16,7 +16,6 @@ import { ItemList } from './item-list.js';
 import { hasWallet, SeedGuide } from './seed-guide.js';
 import { UnconfirmedNames } from './unconfirmed-names.js';
 import type { OpenedItem } from './use-opening.js';
-import { readableIdentity } from '../../shell/readable-identity.js';
 
 /** Kinds of secret that can hold a will. */
 const DOCUMENTS: ReadonlySet<string> = new Set(['note', 'file', 'message']);

@@ -18,6 +18,7 @@ import {
   STAND_IN,
 } from '../inheritance/match-draft.js';
 import { Signature, type Step, Steps, useSigning } from './steps.js';
+import { readableName } from '../readable-name.js';
 
 /** Asks which participant is which of a backup's named executors. */
 function WhoIsWho(props: {
@@ -36,7 +37,7 @@ function WhoIsWho(props: {
   if (heirs.named.length === 0) return <Text>{t('match.anyHeir')}</Text>;
   const people = heirs.named.map(({ digest, identity }, at) => ({
     value: digest,
-    label: identity?.display ?? t('match.namedUnknown', { number: at + 1 }),
+    label: readableName(identity) ?? t('match.namedUnknown', { number: at + 1 }),
   }));
   const choices = [
     { value: '', label: t('match.nobody') },
@@ -50,7 +51,7 @@ function WhoIsWho(props: {
         <NativeSelect
           key={id}
           size="md"
-          label={t('match.who', { name: identity?.display ?? t('case.nameUnreadable') })}
+          label={t('match.who', { name: readableName(identity) ?? t('case.nameUnreadable') })}
           description={heirs.named.some(({ sameAs }) => sameAs === id) ? null : t('match.whoText')}
           value={draft.persons[id] ?? ''}
           data={choices}

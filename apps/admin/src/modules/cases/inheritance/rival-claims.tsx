@@ -6,6 +6,7 @@ import { Link } from 'react-router';
 import { useCase } from '../../../api/queries.js';
 import { Facts } from '../../../shell/facts.js';
 import { StatusBadges } from '../status-badge.js';
+import { readableName } from '../readable-name.js';
 
 /** Shows the same facts for each claim, for side-by-side comparison. */
 function Claim(props: { readonly one: CaseView; readonly isShown: boolean }): React.JSX.Element {
@@ -13,7 +14,7 @@ function Claim(props: { readonly one: CaseView; readonly isShown: boolean }): Re
   const format = useFormat();
   const { one, isShown } = props;
   const claimant = one.heirs?.claimant;
-  const name = claimant?.display ?? t('case.nameUnreadable');
+  const name = readableName(claimant) ?? t('case.nameUnreadable');
   const facts = [
     [t('case.contact'), parseClaimContact(claimant?.contact ?? '').text || t('case.contactNone')],
     [t('case.opened'), format.time(one.openedAt)],

@@ -1,17 +1,23 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { Rng } from '@wardkeep/crypto/internal';
-import { sealDeathNotice, type DeathNoticeResponse, type DeathNoticeRequest } from '@wardkeep/protocol/internal';
+import {
+  sealDeathNotice,
+  type DeathNoticeResponse,
+  type DeathNoticeRequest,
+  identityInputOf,
+  withOtherSpellings,
+} from '@wardkeep/protocol/internal';
 import { AuditRepository } from '../../../platform/audit/audit.repository.js';
 import { Clock } from '../../../platform/clock/clock.js';
 import { RNG } from '../../../platform/clock/rng.js';
 import type { OperatorCaller } from '../../../platform/http/index.js';
-import { fromInput } from '../../../platform/problem/index.js';
+import { fromInput, ProblemError } from '../../../platform/problem/index.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { KemKeyService } from '../../peers/kem-key.service.js';
 import { ReadinessGuardService } from '../../peers/readiness-guard.service.js';
 import { StatementService } from '../../statements/statement.service.js';
 
-/** Publishes a reported death to all guardians. */
+/** Publishes a reported death to all guardians, once for each spelling of the name. */
 @Injectable()
 export class DeathNoticeService {
   constructor(
@@ -29,7 +35,20 @@ export class DeathNoticeService {
    * @returns The same response whether or not the person has a backup.
    * @throws ProblemError DEATH_KNOWN, NOT_ACTING, or an identity validation error
    */
-  async publish({ identity, contact }: DeathNoticeRequest, operator: OperatorCaller): Promise<DeathNoticeResponse> {
+  async publish(request: DeathNoticeRequest, operator: OperatorCaller): Promise<DeathNoticeResponse> {
+    // The typed spelling comes last, so that an interrupted report can be repeated.
+    for (const identity of withOtherSpellings(identityInputOf(request.identity), [], this.clock.now())) {
+      await this.publishOne({ ...request, identity }, operator).catch((error: unknown) => {
+        if (!(error instanceof ProblemError) || error.code !== 'DEATH_KNOWN') throw error;
+      });
+    }
+    return this.publishOne(request, operator);
+  }
+
+  private async publishOne(
+    { identity, contact }: DeathNoticeRequest,
+    operator: OperatorCaller,
+  ): Promise<DeathNoticeResponse> {
     await this.readiness.ensure();
     const membership = await this.federation.current();
     const { index: guardian } = this.federation.self(membership);

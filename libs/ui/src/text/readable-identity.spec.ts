@@ -1,5 +1,4 @@
 import { expect, it } from '@jest/globals';
-import { normalizeIdentity } from '@wardkeep/protocol/internal';
 import { readableIdentity } from './readable-identity.js';
 
 it.each([
@@ -7,5 +6,5 @@ it.each([
   ['مریم', 'رحیمی', '\u2068مریم رحیمی\u2069, 1984-XX-XX'],
 ])('shows %s %s in letters that she can check', (givenNames, surname, shown) => {
   const identity = { givenNames, surname, dateOfBirth: '1984-XX-XX' };
-  expect(readableIdentity({ identity, display: normalizeIdentity(identity, Date.now()).display })).toBe(shown);
+  expect(readableIdentity({ identity, display: 'BERG, IDA, 1984-XX-XX' })).toBe(shown);
 });
