@@ -32,6 +32,8 @@ import { hasLaterRound } from '../owner/inspect-vault-shares.js';
 import { isUnopenedWill } from '../owner/unopened-will.js';
 import { lacksSpare } from '../owner/enrolment/spare.js';
 import { reportedCorrection } from '../internal/clock-correction.js';
+import { readPlan } from '../owner/read-policy.js';
+import { getOwnerKey } from '../owner/owner-key.js';
 
 /** The device state without secrets. */
 export interface DeviceOverview {
@@ -100,6 +102,8 @@ export interface EnrolmentOverview {
   readonly isCommitted: boolean;
   /** Set if `finishEnrolments` will finish it once the guardians respond. */
   readonly isWaiting?: true;
+  /** The people whom it names. They may have been removed from her other items since. */
+  readonly beneficiaries?: readonly { readonly givenNames: string; readonly surname: string }[] | undefined;
   readonly obstacle?: RenewalObstacle | undefined;
 }
 
@@ -155,17 +159,22 @@ export async function deviceOverview(context: ClientContext): Promise<DeviceOver
         mail: await mailOf(state, backup),
       })),
     ),
-    enrolments: state.enrolments.map((enrolment) => ({
-      federationId: enrolment.federationId,
-      backupId: enrolment.backupId,
-      backupVersion: enrolment.backupVersion,
-      label: enrolment.label,
-      startedAt: enrolment.startedAt,
-      receipts: enrolment.receipts.map(({ index }) => index),
-      isCommitted: enrolment.commit !== null,
-      obstacle: findObstacle(state, enrolment) ?? undefined,
-      ...(finishesByItself(enrolment, state, context.clock.now()) && { isWaiting: true as const }),
-    })),
+    enrolments: await Promise.all(
+      state.enrolments.map(async (enrolment) => ({
+        beneficiaries: (await readPlan(enrolment, getOwnerKey(state, enrolment)))?.executors.map(
+          ({ identity }) => identity,
+        ),
+        federationId: enrolment.federationId,
+        backupId: enrolment.backupId,
+        backupVersion: enrolment.backupVersion,
+        label: enrolment.label,
+        startedAt: enrolment.startedAt,
+        receipts: enrolment.receipts.map(({ index }) => index),
+        isCommitted: enrolment.commit !== null,
+        obstacle: findObstacle(state, enrolment) ?? undefined,
+        ...(finishesByItself(enrolment, state, context.clock.now()) && { isWaiting: true as const }),
+      })),
+    ),
     claims: state.claims.map(claimOverview),
     joins: (state.joins ?? []).map(({ federationId, claimId, join, joinedAt }) => ({
       federationId,

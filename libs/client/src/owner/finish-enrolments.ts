@@ -56,7 +56,7 @@ export async function finishEnrolments(context: ClientContext): Promise<readonly
     const isDue = finishesByItself(pending, state, context.clock.now());
     const obstacle = findObstacle(state, pending);
     try {
-      if (isDue) await resumeEnrolment(context, backupId);
+      if (isDue) await resumeEnrolment(context, backupId, { isUnattended: true });
       attempts.push({
         backupId,
         label,

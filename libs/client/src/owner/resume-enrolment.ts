@@ -14,11 +14,14 @@ import {
   stageAndCommit,
 } from './enrolment/stage-and-commit.js';
 import { getPending, requireNewestPolicy } from './enrolment/stored-enrolment.js';
+import { requireStillWanted } from './enrolment/require-still-wanted.js';
 
 /** Options of {@link resumeEnrolment}. */
 export interface ResumeOptions extends ReceiptOptions {
   /** The owner has been told of `BACKUP_DELETED`, and wants to keep the backup. */
   readonly undoesDeletion?: boolean | undefined;
+  /** The owner did not ask for this call. It throws `CHANGE_NOT_CONFIRMED` after a death notice, a take-over or a change for heirs. */
+  readonly isUnattended?: boolean | undefined;
 }
 
 /**
@@ -50,6 +53,7 @@ export async function resumeEnrolment(
     failWaiting(context, stored, error),
   );
   await requireResumable(context, federation, stored, options.undoesDeletion === true);
+  if (options.isUnattended === true) await requireStillWanted(context, federation, stored);
   return acrossEpochs(context, federation, async (current) =>
     isSealedFor(stored, current.config)
       ? stageAndCommit(context, current, stored, options)

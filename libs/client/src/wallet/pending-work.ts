@@ -34,7 +34,7 @@ export async function finishPending(context: ClientContext, exclusively: Exclusi
     const isDue = isSigned || finishesByItself(pending, state, now);
     const isPending = async () => (await readState(context)).enrolments.some((each) => each.manifest === manifest);
     const code = await exclusively(async () => {
-      if (isDue && (await isPending())) await resumeEnrolment(context, backupId);
+      if (isDue && (await isPending())) await resumeEnrolment(context, backupId, { isUnattended: true });
       return null;
     }).catch(codeOf);
     const isWaiting = code === 'TOO_FEW_GUARDIANS' || code === 'STATE_BUSY';

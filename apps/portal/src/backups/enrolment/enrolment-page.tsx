@@ -1,7 +1,7 @@
 import { Alert, Button, Stack, Text } from '@mantine/core';
 import type { ResumeOptions } from '@wardkeep/client/internal';
 import type { BackupId } from '@wardkeep/protocol/internal';
-import { ConfirmByHold, errorCode, ErrorNotice, Hint, Icon, Page, SectionCard } from '@wardkeep/ui';
+import { ConfirmByHold, errorCode, ErrorNotice, Hint, Icon, Page, SectionCard, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Navigate, useLocation, useNavigate, useParams } from 'react-router';
@@ -21,6 +21,7 @@ interface Arrival {
 /** An interrupted enrolment. The owner resumes it, with all guardians or the reachable ones, or drops it. */
 export default function EnrolmentPage(): React.JSX.Element {
   const { t } = useTranslation(['app', 'later']);
+  const format = useFormat();
   const navigate = useNavigate();
   const { backupId } = useParams();
   const overview = useOverview();
@@ -77,6 +78,7 @@ export default function EnrolmentPage(): React.JSX.Element {
     enrolment.isWaiting === true && (error === null || error === undefined || errorCode(error) === 'TOO_FEW_GUARDIANS');
   const isEnough = enrolment.isCommitted || enrolment.receipts.length >= size.minReceipts;
   const offersNoSpare = canGoWithoutSpare && !isEnough && enrolment.receipts.length >= size.approvalThreshold;
+  const heirs = (enrolment.beneficiaries ?? []).map(({ givenNames, surname }) => `${givenNames} ${surname}`.trim());
   const missing = size.guardians - enrolment.receipts.length;
   return (
     <Page
@@ -104,6 +106,9 @@ export default function EnrolmentPage(): React.JSX.Element {
               })}
             </ul>
           </SectionCard>
+          {heirs.length === 0 || enrolment.isCommitted ? null : (
+            <Text fw={600}>{t('enrolment.heirs', { names: format.list(heirs) })}</Text>
+          )}
           {enrolment.obstacle === 'deleted' ? (
             <Alert color="yellow" variant="light" icon={<Icon name="warning" />}>
               {t('enrolment.deleted')}
@@ -112,7 +117,9 @@ export default function EnrolmentPage(): React.JSX.Element {
           <Button size="lg" variant={offersNoSpare ? 'light' : 'filled'} onClick={() => resume()}>
             {t(undoesDeletion ? 'enrolment.undoDeletion' : offersNoSpare ? 'noSpare.retry' : 'enrolment.resume')}
           </Button>
-          {isWaiting ? <FinishWhenReachable federation={federation} onReachable={resume} /> : null}
+          {isWaiting ? (
+            <FinishWhenReachable federation={federation} onReachable={() => resume({ isUnattended: true })} />
+          ) : null}
           {isEnough && missing > 0 ? (
             <Stack gap="xs">
               <Button size="lg" variant="light" onClick={() => resume({ minReceipts: 'fewest' })}>

@@ -1,6 +1,5 @@
 /** Asks the guardians what has become of a backup since its enrolment or renewal was interrupted. */
 import {
-  changeState,
   quorumError,
   readState,
   type ClientContext,
@@ -12,7 +11,7 @@ import { getOwnerKey } from '../owner-key.js';
 import { fetchBackupReport } from './latest-version.js';
 import { isSameBackup } from './seal-version.js';
 import { failWaiting } from './stage-and-commit.js';
-import { discardPending, saveBackup } from './stored-enrolment.js';
+import { discardPending, saveBackup, stopWaiting } from './stored-enrolment.js';
 
 /**
  * Also ends a pending version that can never be finished, so that the owner is not asked about it for ever.
@@ -39,12 +38,7 @@ export async function requireResumable(
     throw deletedError();
   }
   if (isDeletedElsewhere(standing, replaced ?? {}) && !undoesDeletion) {
-    await changeState(context, (old) => ({
-      ...old,
-      enrolments: old.enrolments.map((each) =>
-        isSameBackup(each, pending) ? { ...each, isWaiting: undefined } : each,
-      ),
-    }));
+    await stopWaiting(context, pending);
     throw deletedError();
   }
   const need = federation.config.size.approvalThreshold;

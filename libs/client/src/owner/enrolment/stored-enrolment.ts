@@ -157,3 +157,11 @@ export async function getPending(context: ClientContext, backupId?: BackupId): P
   }
   return only;
 }
+
+/** From now on, only the owner finishes this version. */
+export async function stopWaiting(context: ClientContext, pending: StoredEnrolment): Promise<void> {
+  await changeState(context, (old) => ({
+    ...old,
+    enrolments: old.enrolments.map((each) => (isSameBackup(each, pending) ? { ...each, isWaiting: undefined } : each)),
+  }));
+}

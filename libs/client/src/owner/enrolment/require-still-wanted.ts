@@ -1,0 +1,59 @@
+/** Keeps a waiting version from being committed unasked once events have overtaken it (docs/adr/devices.md). */
+import { parseEnvelope, parseEnvelopeOf, type CheckUpResponse } from '@wardkeep/protocol/internal';
+import {
+  collect,
+  InputError,
+  quorumError,
+  readState,
+  type ClientContext,
+  type DeviceState,
+  type JoinedFederation,
+  type StoredEnrolment,
+} from '../../internal/index.js';
+import { requestHealth } from '../check-up/request.js';
+import { getOwnerKey } from '../owner-key.js';
+import { stopWaiting } from './stored-enrolment.js';
+
+function isOvertaken(pending: StoredEnrolment, { enrolments }: DeviceState, response: CheckUpResponse): boolean {
+  const { issuedAt: begunAt, paths } = parseEnvelopeOf(pending.policy, 'policy').body;
+  // Someone else may hold the device by now, and a commit would count as her sign of life.
+  if (response.deaths.some(({ isAnswered }) => !isAnswered)) return true;
+  if (response.takeOvers.some(({ at }) => at > begunAt)) return true;
+  if (paths.inheritance === undefined) return false;
+  // She may have taken another item away from an heir whom this one still names.
+  if (response.deleted?.some(({ from }) => from > begunAt) === true) return true;
+  return response.statements
+    .filter((text) => enrolments.every(({ policy }) => policy !== text))
+    .map((text) => parseEnvelope(text).body)
+    .some((body) => body.type === 'policy' && body.number > 1 && body.issuedAt > begunAt);
+}
+
+/**
+ * One guardian's word is enough, because the owner can still finish the version herself.
+ *
+ * @throws InputError CHANGE_NOT_CONFIRMED; TooFewGuardiansError if fewer than q respond
+ */
+export async function requireStillWanted(
+  context: ClientContext,
+  federation: JoinedFederation,
+  pending: StoredEnrolment,
+): Promise<void> {
+  const state = await readState(context);
+  if (pending.commit !== null || state.backups.every(({ ownerKey }) => ownerKey !== pending.ownerKey)) return;
+  const owner = getOwnerKey(state, pending);
+  const need = federation.config.size.approvalThreshold;
+  const { ok, outcomes, enough } = await collect(
+    context,
+    federation.guardians,
+    async (guardian, options) =>
+      isOvertaken(pending, state, (await requestHealth(context, federation, owner, guardian, options)).response),
+    { step: 'check-up', need },
+  );
+  if (!enough) throw quorumError('check-up', need, outcomes);
+  if (ok.every(({ value }) => !value)) return;
+  await stopWaiting(context, pending);
+  throw new InputError(
+    'CHANGE_NOT_CONFIRMED',
+    'things have changed since this backup began: check its heirs, then resume or drop it',
+  );
+}

@@ -1,0 +1,70 @@
+// @tier ci
+/** A backup waits for a guardian while the owner's life goes on. */
+import { afterAll, beforeAll, expect, it } from '@jest/globals';
+import * as client from '@wardkeep/client/internal';
+import { DEFAULT_INHERITANCE, EMPTY_PLAN } from '@wardkeep/protocol/internal';
+import { drop } from '@wardkeep/testing';
+import { claimAs, joinedDevice, newIdentity, untilReleasable } from './claims/index.js';
+import { fails, faulty, memorable, secretOf } from './claims/wallets.js';
+import { RunningFederation, waitFor } from './harness/index.js';
+
+let federation: RunningFederation;
+beforeAll(async () => {
+  federation = await RunningFederation.found({ inProcess: true, guardians: 3 });
+});
+afterAll(() => federation?.close());
+
+/** One finished item and two waiting ones, each for the same two heirs. */
+async function waitingOwner() {
+  const [device, identity, heir] = [await joinedDevice(federation), newIdentity(), newIdentity()];
+  const { named, told } = await client.nameExecutors(device, [{ identity: heir }, { identity: newIdentity() }]);
+  const inheritance = { phrase: 'four lamps on a quay', policy: { ...DEFAULT_INHERITANCE, executors: named } };
+  const request = () => ({
+    identity,
+    memorable,
+    inheritance,
+    plan: { ...EMPTY_PLAN, executors: told },
+    secrets: [secretOf('Note', 'note', 'text')],
+  });
+  const { backupId } = await client.enrol(device, request());
+  const laptop = { ...device, store: client.memoryStore(await device.store.load()) };
+  const cutOff = faulty(
+    device,
+    drop(({ url }) => url.startsWith(federation.at(3).url)),
+  );
+  for (let count = 0; count < 2; count++) await fails(client.enrol(cutOff, request()), 'TOO_FEW_GUARDIANS');
+  return { device, laptop, identity, heir, backupId };
+}
+
+const EVENTS: Record<string, (owner: Awaited<ReturnType<typeof waitingOwner>>) => Promise<unknown>> = {
+  async 'she removes an heir on her laptop'({ laptop, backupId, heir }) {
+    const { change, consent } = await client.previewBeneficiaryChange(laptop, { backupId, remove: [heir] });
+    await client.changePolicyChecked(laptop, { ...change, consent });
+  },
+  'she deletes their other item': ({ device, backupId }) => client.deleteBackup(device, backupId),
+  async 'her death is reported'({ identity }) {
+    await federation.at(1).post('/admin/v1/death-notices', { identity });
+    await waitFor('the notice', async () => (await federation.at(2).get('/admin/v1/death-notices')).notices.length > 0);
+  },
+  async 'she recovers on another device'({ identity }) {
+    const claim = await claimAs(federation, identity, { approvedBy: [1, 2] });
+    await untilReleasable(claim);
+    await client.recover(claim.device, { memorable, afterwards: 'install' });
+  },
+};
+
+it('finishes both by themselves if nothing has happened', async () => {
+  const { device } = await waitingOwner();
+  expect(await client.finishEnrolments(device)).toMatchObject(Array(2).fill({ status: 'finished' }));
+});
+
+it.each(Object.keys(EVENTS))('finishes one only at her request after %s', async (event) => {
+  const owner = await waitingOwner();
+  await EVENTS[event]!(owner);
+  const wallet = { ...owner.device, store: client.memoryStore(await owner.device.store.load()) };
+  await client.checkWallets(wallet, []);
+  expect((await client.readState(wallet)).enrolments).toHaveLength(2);
+  const attempts = await client.finishEnrolments(owner.device);
+  expect(attempts).toMatchObject(Array(2).fill({ status: 'needs-owner', code: 'CHANGE_NOT_CONFIRMED' }));
+  expect(await client.resumeEnrolment(owner.device, attempts[0]!.backupId)).toMatchObject({ missing: [] });
+});
