@@ -73,6 +73,18 @@ it('approves her spellings in one meeting, but not an impostor’s, and leads he
   expect(reviewer.faults).toEqual([]);
 });
 
+it('claims the other spelling again when she corrects her date of birth', async () => {
+  const { url } = federation.at(1);
+  const portal = await (await Person.with(browser)).open(url);
+  const wrong = await openClaim(portal, url, { ...ARABIC, dateOfBirth: '1972-01-01' });
+  await goToPath(portal, `/claims/${wrong}/correct`);
+  await portal.getByLabel('Date of birth').fill('1972-01-02');
+  await portal.locator('button[type=submit]').click();
+  await expect(portal.getByText('Read out these words too')).toBeVisible();
+  const corrected = await caseOn(federation, 1, portal.url().split('/').at(-1)!);
+  expect(corrected.otherSpellings).toMatchObject([{ identity: { ...PERSIAN, dateOfBirth: '1972-01-02' } }]);
+});
+
 it('asks for the name of a deceased once, and offers its other spelling unticked', async () => {
   const { claimId } = await claimAs(federation, ARABIC, { heir: { identity: HEIR, otherNames: [PERSIAN] } });
   await untilKnown(federation, claimId, [1, 2]);

@@ -1,6 +1,6 @@
 import type { OpenClaimInput } from '@wardkeep/client/internal';
 import type { ClaimOverview, FederationView } from '@wardkeep/client/browser';
-import { ErrorNotice, Page, UnsavedInputGuard } from '@wardkeep/ui';
+import { ErrorNotice, Page, UnsavedInputGuard, useNow } from '@wardkeep/ui';
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Navigate, useNavigate, useParams } from 'react-router';
@@ -10,7 +10,7 @@ import { useTask } from '../device/use-task.js';
 import { Problem } from '../shell/problem.js';
 import { Waiting } from '../shell/waiting.js';
 import type { ReplacedClaim } from './replaced-notice.js';
-import { claimsBeside } from './spellings.js';
+import { claimsBeside, likelySpellings, openSpellings } from './spellings.js';
 
 /** A claim with a wrong name, date or contact. */
 export interface WrongClaim {
@@ -34,6 +34,7 @@ export function Correction(props: {
   const { t } = useTranslation();
   const navigate = useNavigate();
   const task = useTask();
+  const now = useNow(60_000);
   const { wrong, at, runText, step, onOpened, children } = props;
   const { claim, federation } = wrong;
   const open: OpenCorrected = (input) => {
@@ -44,7 +45,13 @@ export function Correction(props: {
       // If this fails, the device keeps the old claim and the next page says so.
       for (const old of [claim, ...beside]) await client.withdrawClaim(old.claimId, options).catch(() => undefined);
       const state: ReplacedClaim = { replaced: claim.claimId };
-      if (options.signal?.aborted !== true) await navigate(`${at}/${claimId}`, { replace: true, state });
+      try {
+        const shared = { federationId: federation.federationId, contact: input.contact ?? '' };
+        if (input.heir === undefined) await openSpellings(likelySpellings(input.identity, now), shared);
+      } finally {
+        // The corrected claim stands, and its page offers every spelling that has none.
+        if (options.signal?.aborted !== true) await navigate(`${at}/${claimId}`, { replace: true, state });
+      }
     });
   };
   if (task.isRunning) {

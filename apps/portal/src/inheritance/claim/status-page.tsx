@@ -1,7 +1,7 @@
 import { Text } from '@mantine/core';
 import type { FederationView } from '@wardkeep/client/browser';
-import { type IdentityInput, LIMITS } from '@wardkeep/protocol/internal';
-import { Page, PublicWords, SectionCard, useFormat } from '@wardkeep/ui';
+import { type IdentityInput, LIMITS, mayShareMeeting } from '@wardkeep/protocol/internal';
+import { Page, PublicWords, SectionCard, useFormat, useNow } from '@wardkeep/ui';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { PauseNotice } from '../../recovery/pause-notice.js';
@@ -47,6 +47,9 @@ export function StatusPage(props: {
   // A beneficiary can join after the approvals, and must then still be identified.
   const showsWords = isMeeting(stage) || stage === 'missing' || (hasJoined && stage === 'confirming');
   const listed = canOpen ? items.filter(({ condition }) => condition !== 'READY') : items;
+  const now = useNow(60_000);
+  const [first, ...further] = names;
+  const hasOtherName = first !== undefined && further.some((name) => !mayShareMeeting(first, name, now));
   return (
     <Page key={stage} title={t(`heirs.titles.${stage}`)} text={t(text, facts)}>
       <UnavailableNotice backups={report?.unavailable} />
@@ -59,7 +62,7 @@ export function StatusPage(props: {
         <SectionCard title={t('heirs.meeting')}>
           <Text>{t(hasJoined ? 'joining.bring' : 'heirs.bring')}</Text>
           <PublicWords kind="verification" words={words} label={t('heirs.words')} />
-          {names.length > 1 && isMeeting(stage) ? <Text>{t('heirs.bringNames')}</Text> : null}
+          {hasOtherName && isMeeting(stage) ? <Text>{t('heirs.bringNames')}</Text> : null}
           <PhraseWarning />
         </SectionCard>
       ) : null}

@@ -1,6 +1,6 @@
 import { Alert } from '@mantine/core';
-import type { IdentityInput } from '@wardkeep/protocol/internal';
-import { Icon, useFormat } from '@wardkeep/ui';
+import { mayShareMeeting, type IdentityInput } from '@wardkeep/protocol/internal';
+import { Icon, useFormat, useNow } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import type { HeirsReport } from './claim-status.js';
 import { fullName } from './draft.js';
@@ -13,15 +13,20 @@ export function UnconfirmedNames(props: {
 }): React.JSX.Element | null {
   const { t } = useTranslation();
   const format = useFormat();
+  const now = useNow(60_000);
   const { report } = props;
   if (report?.unconfirmedNames === undefined) return null;
-  const names = report.unconfirmedNames.flatMap((at) => props.names[at] ?? []).map(fullName);
+  const unconfirmed = report.unconfirmedNames.flatMap((at) => props.names[at] ?? []);
+  const confirmed = props.names.filter((name) => !unconfirmed.includes(name));
+  const areSpellings =
+    unconfirmed.length > 0 && unconfirmed.every((name) => confirmed.some((other) => mayShareMeeting(name, other, now)));
+  const names = unconfirmed.map(fullName);
   const title = t(names.length === 0 ? 'heirs.unconfirmed.unnamed' : 'heirs.unconfirmed.title', {
     names: format.list(names),
   });
   return (
     <Alert color="yellow" role="status" icon={<Icon name="info" />} title={title}>
-      {t('heirs.unconfirmed.text', { needed: report.approvalsNeeded })}
+      {t(areSpellings ? 'heirs.unconfirmed.spelling' : 'heirs.unconfirmed.text', { needed: report.approvalsNeeded })}
     </Alert>
   );
 }
