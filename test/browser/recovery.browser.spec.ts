@@ -53,7 +53,7 @@ describe('when somebody loses a device and recovers on another, all in browsers'
     const phone = await owner.open(federation.at(1).url);
     const { code } = await federation.createInvite();
     await enrolNote(phone, code, { identity: IDENTITY, memorable: MEMORABLE, note: NOTE });
-    await expect(phone.getByText('Portal checksum')).toBeVisible();
+    await expect(phone.getByText('a genuine copy of this portal')).toBeVisible();
     await phone.close();
   });
 

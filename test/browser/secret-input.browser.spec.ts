@@ -152,12 +152,12 @@ describe('when a seed is typed', () => {
   });
 
   it("loads the strength meter's word lists only when its field is shown", async () => {
-    const lists = () => requested.filter((url) => /passwords|commonWords/.test(url));
+    const lists = () => requested.filter((url) => url.includes('optional-strength'));
     expect(lists()).toEqual([]);
     await clickContinue(page);
     await memorable().fill(MEMORABLE);
     await expectText('Strong');
-    expect(lists()).toHaveLength(3);
+    expect(lists()).toHaveLength(1);
     await memorable().fill('1qaz2wsx3edc4rfv');
     await expectText('Weak');
     await page.getByText('What this means').click();
