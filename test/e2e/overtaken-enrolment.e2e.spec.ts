@@ -4,8 +4,8 @@ import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import * as client from '@wardkeep/client/internal';
 import { DEFAULT_INHERITANCE, EMPTY_PLAN } from '@wardkeep/protocol/internal';
 import { drop } from '@wardkeep/testing';
-import { claimAs, joinedDevice, newIdentity, untilReleasable } from './claims/index.js';
-import { fails, faulty, memorable, secretOf } from './claims/wallets.js';
+import { claimAs, joinedDevice, newIdentity, untilReleasable, SharedTime } from './claims/index.js';
+import { fails, faulty, memorable, secretOf, COMMIT, DAY } from './claims/wallets.js';
 import { RunningFederation, waitFor } from './harness/index.js';
 
 let federation: RunningFederation;
@@ -67,4 +67,16 @@ it.each(Object.keys(EVENTS))('finishes one only at her request after %s', async 
   const attempts = await client.finishEnrolments(owner.device);
   expect(attempts).toMatchObject(Array(2).fill({ status: 'needs-owner', code: 'CHANGE_NOT_CONFIRMED' }));
   expect(await client.resumeEnrolment(owner.device, attempts[0]!.backupId)).toMatchObject({ missing: [] });
+});
+
+it('throws ENROLMENT_OUTDATED after a month, with or without a signed commit, and lets her drop it', async () => {
+  const { device } = await waitingOwner();
+  const { enrolments } = await client.readState(device);
+  await fails(client.resumeEnrolment(faulty(device, drop(COMMIT)), enrolments[0]!.backupId), 'TOO_FEW_GUARDIANS');
+  await new SharedTime(federation).pass(32 * DAY);
+  for (const { backupId } of enrolments) {
+    await fails(client.resumeEnrolment(device, backupId), 'ENROLMENT_OUTDATED');
+    await client.dropEnrolment(device, backupId);
+  }
+  expect(await client.readState(device)).toMatchObject({ enrolments: [], backups: [{}] });
 });

@@ -34,7 +34,7 @@ export interface ResumeOptions extends ReceiptOptions {
  * ```
  * @param backupId - optional if only one enrolment is pending
  * @throws InputError NOT_ENROLLED if none is pending; ENROLMENT_OUTDATED if the guardians have changed and do not have
- *   the backup, or its policy has changed since: drop it and enrol again
+ *   the backup, its policy has changed since, or it has waited for 30 days: drop it and enrol again
  * @throws InputError BACKUP_DELETED if another device has deleted the backup, or a deletion covers this version too
  * @throws RefusedError OWNER_KEY_REPLACED if another device has taken the backup over, which ends the enrolment
  * @throws TooFewGuardiansError as `enrol`

@@ -61,6 +61,16 @@ export default function EnrolmentPage(): React.JSX.Element {
       await navigate('/');
     });
   };
+  if (errorCode(task.error) === 'ENROLMENT_OUTDATED' && enrolment.obstacle !== 'outdated') {
+    return (
+      <Page title={t('enrolment.title')} text={enrolment.label}>
+        <ErrorNotice error={task.error} />
+        <Button size="lg" onClick={() => drop(enrolment.backupId)}>
+          {t('enrolment.drop')}
+        </Button>
+      </Page>
+    );
+  }
   if (enrolment.obstacle === 'outdated') {
     return (
       <Page title={t('enrolment.outdatedTitle')}>
@@ -89,7 +99,7 @@ export default function EnrolmentPage(): React.JSX.Element {
         <GuardianProgress progress={task.progress} federation={federation} />
       ) : (
         <Stack gap="lg">
-          <ErrorNotice error={error} />
+          <ErrorNotice error={errorCode(error) === 'CHANGE_NOT_CONFIRMED' ? null : error} />
           <SectionCard title={t('enrolment.state', { count: enrolment.receipts.length, all: size.guardians })}>
             <ul className="portal-rows">
               {federation.guardians.map(({ index, name }) => {

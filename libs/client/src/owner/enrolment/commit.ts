@@ -10,8 +10,12 @@ import {
   type StoredEnrolment,
   type JoinedFederation,
   type Outcome,
+  rejectionsWith,
 } from '../../internal/index.js';
 import { stageAgain } from './stage.js';
+import { hasFreshReceipts, parseEnvelopeOf } from '@wardkeep/protocol/internal';
+import { federationTime } from '../../internal/clock-correction.js';
+import { failExpired } from './stored-enrolment.js';
 
 /** Milliseconds to wait for the other holders once q have committed. */
 const GRACE_MS = 3000;
@@ -41,6 +45,11 @@ export async function commit(
   if (lacking.length > 0) {
     await stageAgain(context, federation, stored, lacking);
     committed = await sendCommit(context, federation, stored, need);
+  }
+  if (rejectionsWith(committed.outcomes, 'BACKUP_SUPERSEDED').length === committed.outcomes.length) {
+    const { body } = parseEnvelopeOf(stored.commit ?? '', 'commit');
+    if (!hasFreshReceipts(body, federation.config.size, federationTime(context, federation)))
+      await failExpired(context, stored);
   }
   if (!committed.enough) throw quorumError('commit', need, committed.outcomes);
   const lost = lacking.filter((index) => committed.ok.every((each) => each.index !== index));

@@ -9,6 +9,7 @@ import {
   type BackupVersion,
   type Receipt,
   type StatementId,
+  hasFreshReceipts,
 } from '@wardkeep/protocol/internal';
 import { median } from '../../internal/agree.js';
 import { askTime } from '../../internal/ask-time.js';
@@ -66,11 +67,22 @@ export async function saveCommit(
   const now = federationTime(context, federation);
   const isConfirmed = Math.abs(now - median(receipts.map(({ body }) => body.issuedAt))) <= TOLERANCE_MS;
   const common = { config, ownerKey: owner.key, issuedAt: isConfirmed ? now : await askTime(context, federation) };
+  if (!hasFreshReceipts({ receipts: receipts.map(({ text }) => text) }, config.size, common.issuedAt))
+    return failExpired(context, stored);
   const parcels = new Map(stored.parcels.map(({ index, parcel }) => [index, parcel]));
   const signed = await inSteps(() => signCommit(version, receipts, parcels, common));
   const entry = { ...withReceipts(stored, receipts), commit: signed.text as string };
   await replace(context, entry);
   return entry;
+}
+
+/** For a version whose commit no guardian has or will accept. It stays stored, so that the owner learns of it and can drop it. */
+export async function failExpired(context: ClientContext, stored: StoredEnrolment): Promise<never> {
+  await replace(context, { ...stored, commit: null, isWaiting: undefined });
+  throw new InputError(
+    'ENROLMENT_OUTDATED',
+    'guardians keep an unfinished backup for only 30 days: drop it and enrol again',
+  );
 }
 
 /** Stores receipts, so that a resumed enrolment skips those guardians. A signed commit fixes its receipts. */
