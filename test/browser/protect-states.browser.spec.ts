@@ -83,8 +83,8 @@ describe('when an owner protects a secret step by step', () => {
   it('rejects a name in an unsupported script, and previews the normalised name', async () => {
     await typeNote(page, 'under the third stone');
     await heading('About you');
-    await typeIdentity(page, { ...IDENTITY, surname: '\u738b' });
-    await expectText('Type the name in Latin letters');
+    await typeIdentity(page, { ...IDENTITY, surname: '\u16a0' });
+    await expectText('These letters cannot be read');
     await look('identity-refused');
     await page.getByLabel('Surname').fill('L\u00f6we');
     await expectText('Passports spell letters such as');
