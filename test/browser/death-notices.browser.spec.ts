@@ -159,7 +159,9 @@ describe("when a claim is vetoed with the deceased's owner key", () => {
   it('asks the other approver to sign too, beginning with the evidence', async () => {
     await addOperator(federation.at(2));
     const other = await signIn(people[0]!, federation.at(2), `/cases/${claim.claimId}`);
-    await expect(other.getByText('Another guardian says that the owner key is compromised')).toBeVisible();
+    await expect(
+      other.getByText('The owner key was reported as compromised, in this case or an earlier one'),
+    ).toBeVisible();
     expect(await other.getByRole('heading', { level: 1 }).innerText()).toBe('Override the owner key');
     await reviewer.look(other, 'override-task');
   });
