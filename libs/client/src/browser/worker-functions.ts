@@ -10,24 +10,19 @@ import { InputError, openFederation, type ClientContext } from '../internal/inde
 import { join as joinFederation } from '../join.js';
 import { onDemand } from '../on-demand.js';
 import type { EnrolRequest } from '../owner/enrol.js';
-import type * as Argon2Functions from './argon2-functions.js';
+import type * as LaterFunctions from './later-functions.js';
 import { refreshFederation as refreshMembership } from '../refresh-federation.js';
 import { federationView, membershipView, type FoundFederationView } from './federation-view.js';
 import type { BrowserStore } from './store/browser-store.js';
 import { deviceOverview } from './views.js';
 
 export { checkInvite } from '../check-invite.js';
-export { addEvidence } from '../claimant/add-evidence.js';
 export { claimStatus } from '../claimant/claim-status.js';
 export { dropClaim } from '../claimant/drop-claim.js';
-export { finishRecovery } from '../claimant/finish-recovery.js';
-export { sendEvidence } from '../claimant/send-evidence.js';
 export { takeOverWills } from '../claimant/wills/take-over-wills.js';
-export { withdrawClaim } from '../claimant/withdraw-claim.js';
 export { joinStatus } from '../executor/join-status.js';
 export { listUnreachableGuardians } from '../list-unreachable-guardians.js';
 export { canEnrolWithoutSpare } from '../owner/can-enrol-without-spare.js';
-export { changeOwnerContact } from '../owner/change-owner-contact.js';
 export { changePolicy } from '../owner/change-policy.js';
 export {
   changePolicyChecked,
@@ -46,7 +41,6 @@ export { checkInForOwner } from '../owner/check-in-for-owner.js';
 export { checkIn } from '../owner/check-in.js';
 export { checkUp } from '../owner/check-up.js';
 export { confirmMail } from '../owner/confirm-mail.js';
-export { deleteBackup } from '../owner/delete-backup.js';
 export { dropEnrolment } from '../owner/drop-enrolment.js';
 export { chooseConditions, fetchConditions } from '../owner/choose-conditions.js';
 export { fetchPolicy } from '../owner/fetch-policy.js';
@@ -56,7 +50,6 @@ export { endNameChange, listNameChanges, startNameChange } from '../owner/life-e
 export { ownerDefaults } from '../owner/life-events/owner-defaults.js';
 export { readPolicy } from '../owner/read-policy.js';
 export { resumeEnrolment } from '../owner/resume-enrolment.js';
-export { sendMailCode } from '../owner/send-mail-code.js';
 export { subscribeToPush, subscribeToPush as takePushes } from '../owner/subscribe-to-push.js';
 export { veto } from '../owner/veto.js';
 export { deviceOverview as overview };
@@ -84,12 +77,19 @@ interface ImportOptions {
   readonly replace?: boolean;
 }
 
-type Later = typeof Argon2Functions;
+type Later = typeof LaterFunctions;
 
 const later = <Name extends keyof Later>(name: Name) =>
   (async (...args: unknown[]): Promise<unknown> =>
-    Reflect.apply((await import('./argon2-functions.js'))[name], undefined, args)) as Later[Name];
+    Reflect.apply((await import('./later-functions.js'))[name], undefined, args)) as Later[Name];
 
+export const addEvidence = later('addEvidence');
+export const sendEvidence = later('sendEvidence');
+export const withdrawClaim = later('withdrawClaim');
+export const sendMailCode = later('sendMailCode');
+export const finishRecovery = later('finishRecovery');
+export const deleteBackup = later('deleteBackup');
+export const changeOwnerContact = later('changeOwnerContact');
 export const exportState = later('exportState');
 export const exportPlainState = later('exportPlainState');
 export const openClaim = later('openClaim');
