@@ -91,6 +91,7 @@ it('shows the owner the app, number, words and invites, and saves the whole secr
   await expectText('Backup renewed');
   await expectWallet('owner');
   expect(await textOfDownload(page, 'Save as file')).toBe(text);
+  await press('I have saved it');
 });
 
 it('renews from the pasted text or the saved file without a warning or a difference', async () => {
