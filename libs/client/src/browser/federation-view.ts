@@ -13,6 +13,7 @@ import {
 } from '@wardkeep/protocol/internal';
 import { earlierFingerprints, type EpochFingerprint } from '../fingerprints.js';
 import { readState, type ClientContext, type DeviceState, type JoinedFederation } from '../internal/index.js';
+import { reportedCorrection } from '../internal/clock-correction.js';
 
 /** A federation as plain data. */
 export interface FederationView {
@@ -43,7 +44,7 @@ export interface FederationView {
   readonly joinedAt: number | null;
   /** The last time that q guardians confirmed the config as current. */
   readonly checkedAt: number | null;
-  /** In an overview, milliseconds by which the device's clock was last found to be ahead, if it is wrong. */
+  /** Milliseconds by which the device's clock was last found to be ahead, if it is wrong. */
   readonly clockCorrectedMs?: number;
   /** True if this device has an enrolment token. */
   readonly canEnrol: boolean;
@@ -103,13 +104,14 @@ export function membershipView(
 
 /** Builds the view of a federation that this device has joined. */
 export async function federationView(
-  context: Pick<ClientContext, 'store'>,
+  context: Pick<ClientContext, 'store' | 'clock'>,
   federation: JoinedFederation,
 ): Promise<FederationView> {
   const { federations } = await readState(context);
-  return membershipView(
+  const view = membershipView(
     federation.membership,
     federation,
     federations.find(({ federationId }) => federationId === federation.federationId),
   );
+  return { ...view, ...reportedCorrection(context, federation) };
 }
