@@ -69,7 +69,8 @@ export class LyingProxy {
     readonly port: number,
     private readonly nodePort: number,
   ) {
-    this.#server = createServer((incoming, outgoing) => {
+    // As on a node, whose Keep-Alive header is passed on. Peers would otherwise reuse a connection while it closes.
+    this.#server = createServer({ keepAliveTimeout: 30_000 }, (incoming, outgoing) => {
       this.#answer(incoming)
         .catch(() => null)
         .then((answer) => {
