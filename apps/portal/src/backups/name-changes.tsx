@@ -6,10 +6,10 @@ import { ErrorNotice, SectionCard, useNow } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { useTask } from '../device/use-task.js';
-import { fullName } from '../inheritance/plan/family-draft.js';
 import { withOwnerName } from './enrolment/enrolled-identity.js';
 import { RenewalLinks } from './renewal-links.js';
 import { unrestoredQuery } from './unrestored-notice.js';
+import { fullName } from '../shell/full-name.js';
 
 function NameChangeCard({ identity, renewed, remaining }: NameChange<BackupOverview>): React.JSX.Element {
   const { t } = useTranslation('later');

@@ -7,7 +7,6 @@ import { useTranslation } from 'react-i18next';
 import { useNavigate, useParams } from 'react-router';
 import { useOverview } from '../device/use-overview.js';
 import { useTask } from '../device/use-task.js';
-import { fullName } from '../inheritance/plan/family-draft.js';
 import { Problem } from '../shell/problem.js';
 import { Waiting } from '../shell/waiting.js';
 import { NOBODY } from './enrolment/draft.js';
@@ -15,6 +14,7 @@ import { ownerNameOf, withOwnerName } from './enrolment/enrolled-identity.js';
 import { IdentityForm } from './enrolment/identity-form.js';
 import { presentNameOf } from './enrolment/same-owner.js';
 import { UnrestoredNotice } from './unrestored-notice.js';
+import { fullName } from '../shell/full-name.js';
 
 function NameForm({ backups }: { readonly backups: readonly BackupOverview[] }): React.JSX.Element {
   const { t } = useTranslation(['app', 'later']);

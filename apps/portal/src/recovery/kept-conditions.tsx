@@ -3,8 +3,8 @@ import type { OwnPolicy, RestoreItem } from '@wardkeep/client/internal';
 import { useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { dayOf, startOf } from '../inheritance/plan/days.js';
-import { fullName } from '../inheritance/plan/family-draft.js';
 import { Facts } from '../shell/facts.js';
+import { fullName } from '../shell/full-name.js';
 
 /** Every condition that the owner has set, and what her plan tells guardians. A comparison also needs defaults and others' addresses. */
 export function Conditions({

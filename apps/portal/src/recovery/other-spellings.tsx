@@ -8,11 +8,12 @@ import { useTask } from '../device/use-task.js';
 import { claimStage, type ClaimStage, lastKnownStage } from './claim-stage.js';
 import { claimsBeside, openSpellings } from './spellings.js';
 import { useClaimStatus, reportedAt } from './use-claim-status.js';
+import { fullName } from '../shell/full-name.js';
 
 function Name({ identity }: { readonly identity: IdentityInput }): React.JSX.Element {
   return (
     <Text component="span" display="block" fw={600} translate="no">
-      <bdi>{`${identity.givenNames} ${identity.surname}`}</bdi>
+      <bdi>{fullName(identity)}</bdi>
     </Text>
   );
 }

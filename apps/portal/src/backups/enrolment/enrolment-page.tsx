@@ -12,6 +12,7 @@ import { Problem } from '../../shell/problem.js';
 import { Waiting } from '../../shell/waiting.js';
 import { settlePendingIdentity } from './enrolled-identity.js';
 import { FinishWhenReachable, useCanGoWithoutSpare } from './unreachable-guardians.js';
+import { fullName } from '../../shell/full-name.js';
 
 interface Arrival {
   /** The error from the attempt on the previous page. */
@@ -88,7 +89,7 @@ export default function EnrolmentPage(): React.JSX.Element {
     enrolment.isWaiting === true && (error === null || error === undefined || errorCode(error) === 'TOO_FEW_GUARDIANS');
   const isEnough = enrolment.isCommitted || enrolment.receipts.length >= size.minReceipts;
   const offersNoSpare = canGoWithoutSpare && !isEnough && enrolment.receipts.length >= size.approvalThreshold;
-  const heirs = (enrolment.beneficiaries ?? []).map(({ givenNames, surname }) => `${givenNames} ${surname}`.trim());
+  const heirs = (enrolment.beneficiaries ?? []).map(fullName);
   const missing = size.guardians - enrolment.receipts.length;
   return (
     <Page

@@ -7,7 +7,6 @@ import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useNavigate } from 'react-router';
 import { GuardianProgress } from '../../device/guardian-progress.js';
-import { fullName } from '../../inheritance/plan/family-draft.js';
 import {
   findPeopleFault,
   type Heirs,
@@ -37,6 +36,7 @@ import { useSessionState } from './session-state.js';
 import { BEFORE, placeOf, type Step } from './steps.js';
 import { UnreachableNotice } from './unreachable-guardians.js';
 import { useEnrolment } from './use-enrolment.js';
+import { fullName } from '../../shell/full-name.js';
 
 /** Steps at which the encrypted backup is already stored on the device, so the enrolment can be resumed. */
 const STORED: ReadonlySet<string | null> = new Set(['stage', 'commit']);

@@ -8,7 +8,7 @@ import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { portalUrl } from '../../links/portal-url.js';
 import { Facts } from '../../shell/facts.js';
-import { fullName } from './draft.js';
+import { fullName } from '../../shell/full-name.js';
 
 /** The identities sent with the claim, so that a typo is noticed before guardians compare them with documents. */
 export function SentDetails(props: {

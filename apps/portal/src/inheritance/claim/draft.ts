@@ -11,6 +11,7 @@ import {
 } from '@wardkeep/protocol/internal';
 import { NOBODY } from '../../backups/enrolment/draft.js';
 import type { ScannedPaper } from '../../links/scanned-paper.js';
+import { fullName } from '../../shell/full-name.js';
 
 /** A name other than the one in the deceased's latest documents. */
 export type OtherName = Pick<IdentityInput, 'surname' | 'givenNames'>;
@@ -40,8 +41,6 @@ export const NO_DRAFT: HeirsDraft = Object.freeze({
 });
 
 const isNamed = ({ surname, givenNames }: OtherName): boolean => `${surname}${givenNames}`.trim() !== '';
-
-export const fullName = ({ surname, givenNames }: OtherName): string => `${givenNames} ${surname}`.trim();
 
 /** Fills in the names that a letter or kit carries. What the claimant typed about themselves is kept. */
 export function withPaper(draft: HeirsDraft, paper: Pick<ScannedPaper, 'owner' | 'beneficiary'> | null): HeirsDraft {

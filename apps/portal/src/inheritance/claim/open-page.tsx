@@ -11,10 +11,11 @@ import { useFreshOverview, useOverview } from '../../device/use-overview.js';
 import { useTask } from '../../device/use-task.js';
 import { findPaper } from '../../links/scanned-paper.js';
 import { usePlace } from '../../shell/use-place.js';
-import { claimOf, fullName, type HeirsDraft, NO_DRAFT, withPaper } from './draft.js';
+import { claimOf, type HeirsDraft, NO_DRAFT, withPaper } from './draft.js';
 import { FindGuardians } from './find-guardians.js';
 import { GuardianList } from './guardian-list.js';
 import { DeadForm, SelfForm } from './who-form.js';
+import { fullName } from '../../shell/full-name.js';
 
 /** Empty until a federation is chosen. */
 interface Place {

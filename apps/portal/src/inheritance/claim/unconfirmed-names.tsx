@@ -3,7 +3,7 @@ import { mayShareMeeting, type IdentityInput } from '@wardkeep/protocol/internal
 import { Icon, useFormat, useNow } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import type { HeirsReport } from './claim-status.js';
-import { fullName } from './draft.js';
+import { fullName } from '../../shell/full-name.js';
 
 /** Says under which names of the deceased the guardians have not searched, and what makes them do so. */
 export function UnconfirmedNames(props: {

@@ -11,8 +11,8 @@ import {
   type HeirsDraft,
   type OtherName,
   addedSpellings,
-  fullName,
 } from './draft.js';
+import { fullName } from '../../shell/full-name.js';
 
 function OtherNames(props: {
   readonly names: readonly OtherName[];

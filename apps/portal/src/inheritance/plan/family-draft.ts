@@ -140,5 +140,3 @@ export function pendingChanges(
   }));
   return looserForHeirs({ waitingSeconds, ...asked(draft, named, said) }, { waitingSeconds, ...askedBy(said) });
 }
-
-export const fullName = ({ givenNames, surname }: IdentityInput): string => `${givenNames} ${surname}`.trim();

@@ -10,11 +10,12 @@ import { useHealths } from '../../backups/use-check-up.js';
 import { useOverview } from '../../device/use-overview.js';
 import { StorageWarning } from '../../shell/storage-warning.js';
 import { WindingDownNotice } from '../../shell/winding-down-notice.js';
-import { draftOf, fullName } from './family-draft.js';
+import { draftOf } from './family-draft.js';
 import { OwnPlans, type Plans } from './own-plans.js';
 import { canGrow, idOf, type InheritancePlan, mayBelongTo, waitingSecondsOf } from './plans.js';
 import { changesOf } from './save-plan.js';
 import { usePlanName } from './use-plan-name.js';
+import { fullName } from '../../shell/full-name.js';
 
 /** The outcome of the enrolment that led here. */
 interface Arrival {

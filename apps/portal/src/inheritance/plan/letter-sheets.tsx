@@ -5,9 +5,10 @@ import { useTranslation } from 'react-i18next';
 import { codeOnPaper, kitContent } from '../../kit/kit-content.js';
 import { PaperGuardians, PaperSheet } from '../../kit/paper-sheet.js';
 import { startOf } from './days.js';
-import { draftOf, fullName } from './family-draft.js';
+import { draftOf } from './family-draft.js';
 import { type Letter, letterFacts } from './letters.js';
 import type { InheritancePlan, PlanItem } from './plans.js';
+import { fullName } from '../../shell/full-name.js';
 
 /** It names no items, so a finder learns nothing about them and a further item needs no new letter. */
 export function LetterSheet({ letter }: { readonly letter: Letter }): React.JSX.Element {

@@ -6,11 +6,11 @@ import { Link, Navigate, useLocation, useParams, useSearchParams } from 'react-r
 import { type Arrival, EnrolledNotices } from '../../kit/enrolled-notices.js';
 import { NameOption, useNameChoice } from '../../kit/name-option.js';
 import { PaperActions, Papers } from '../../kit/paper-actions.js';
-import { fullName } from './family-draft.js';
 import { LetterSheet, SummarySheet } from './letter-sheets.js';
 import { type Letter, letterFacts, lettersOf } from './letters.js';
 import { OwnPlans } from './own-plans.js';
 import type { InheritancePlan, PlanItem } from './plans.js';
+import { fullName } from '../../shell/full-name.js';
 
 /** Picks one letter, so that a downloaded file can go to one person. The empty key means all. */
 function LetterChoice(props: {

@@ -2,7 +2,8 @@ import { Button, Checkbox, Group, NativeSelect, Text } from '@mantine/core';
 import { MAX_EXECUTORS } from '@wardkeep/protocol/internal';
 import { Hint, Icon, SectionCard } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
-import { type FamilyDraft, fullName } from './family-draft.js';
+import type { FamilyDraft } from './family-draft.js';
+import { fullName } from '../../shell/full-name.js';
 
 export interface PartProps {
   readonly draft: FamilyDraft;

@@ -8,9 +8,10 @@ import {
 import type { IdentityInput } from '@wardkeep/protocol/internal';
 import { useFormat, useNow } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
-import { type FamilyDraft, fullName } from './family-draft.js';
+import type { FamilyDraft } from './family-draft.js';
 import { type Heirs, peopleOf, togetherOf } from './heirs-choice.js';
 import type { InheritancePlan, PlanItem } from './plans.js';
+import { fullName } from '../../shell/full-name.js';
 
 /** What it does to give some items of the plans these beneficiaries. */
 export function effectsOf(

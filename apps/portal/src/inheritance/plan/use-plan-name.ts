@@ -1,7 +1,8 @@
 import { useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
-import { draftOf, fullName, unreadableExecutors } from './family-draft.js';
+import { draftOf, unreadableExecutors } from './family-draft.js';
 import type { InheritancePlan, PlanItem } from './plans.js';
+import { fullName } from '../../shell/full-name.js';
 
 /** @param unread - describes the people whom another device has named */
 export function beneficiaryNames(policy: PlanItem['policy'], unread: (count: number) => string): readonly string[] {

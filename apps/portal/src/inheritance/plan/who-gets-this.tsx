@@ -5,7 +5,7 @@ import { Icon, SectionCard, useFormat } from '@wardkeep/ui';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { BeneficiaryForm, GuardianSelect } from './beneficiary-form.js';
-import { type ExecutorDraft, fullName } from './family-draft.js';
+import type { ExecutorDraft } from './family-draft.js';
 import {
   choiceOf,
   distinctPeople,
@@ -18,6 +18,7 @@ import {
 import { TogetherSelect } from './people-card.js';
 import { canGrow, findPlan, idOf, mayBelongTo, personKey } from './plans.js';
 import { usePlanName } from './use-plan-name.js';
+import { fullName } from '../../shell/full-name.js';
 
 interface WhoGetsThisProps {
   readonly known: Known;
