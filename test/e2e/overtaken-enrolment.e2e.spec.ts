@@ -14,7 +14,7 @@ beforeAll(async () => {
 });
 afterAll(() => federation?.close());
 
-/** One finished item and two waiting ones, each for the same two heirs. */
+/** One finished item and two waiting ones, each for the same two heirs. The last one's commit is signed, but reached nobody. */
 async function waitingOwner() {
   const [device, identity, heir] = [await joinedDevice(federation), newIdentity(), newIdentity()];
   const { named, told } = await client.nameExecutors(device, [{ identity: heir }, { identity: newIdentity() }]);
@@ -32,7 +32,8 @@ async function waitingOwner() {
     device,
     drop(({ url }) => url.startsWith(federation.at(3).url)),
   );
-  for (let count = 0; count < 2; count++) await fails(client.enrol(cutOff, request()), 'TOO_FEW_GUARDIANS');
+  await fails(client.enrol(cutOff, { ...request(), label: 'Unsigned' }), 'TOO_FEW_GUARDIANS');
+  await fails(client.enrol(faulty(device, drop(COMMIT)), { ...request(), label: 'Signed' }), 'TOO_FEW_GUARDIANS');
   return { device, laptop, identity, heir, backupId };
 }
 
@@ -58,7 +59,7 @@ it('finishes both by themselves if nothing has happened', async () => {
   expect(await client.finishEnrolments(device)).toMatchObject(Array(2).fill({ status: 'finished' }));
 });
 
-it.each(Object.keys(EVENTS))('finishes one only at her request after %s', async (event) => {
+it.each(Object.keys(EVENTS))('finishes them only at her request after %s', async (event) => {
   const owner = await waitingOwner();
   await EVENTS[event]!(owner);
   const wallet = { ...owner.device, store: client.memoryStore(await owner.device.store.load()) };
@@ -66,13 +67,19 @@ it.each(Object.keys(EVENTS))('finishes one only at her request after %s', async 
   expect((await client.readState(wallet)).enrolments).toHaveLength(2);
   const attempts = await client.finishEnrolments(owner.device);
   expect(attempts).toMatchObject(Array(2).fill({ status: 'needs-owner', code: 'CHANGE_NOT_CONFIRMED' }));
-  expect(await client.resumeEnrolment(owner.device, attempts[0]!.backupId)).toMatchObject({ missing: [] });
+  for (const { backupId } of attempts)
+    expect(await client.resumeEnrolment(owner.device, backupId)).toMatchObject({ missing: [] });
+});
+
+it('lists both as still naming an heir whom she removes', async () => {
+  const { device, backupId, heir } = await waitingOwner();
+  const { effects } = await client.previewBeneficiaryChange(device, { backupId, remove: [heir] });
+  expect(effects.stillNamedIn).toEqual(['Unsigned', 'Signed']);
 });
 
 it('throws ENROLMENT_OUTDATED after a month, with or without a signed commit, and lets her drop it', async () => {
   const { device } = await waitingOwner();
   const { enrolments } = await client.readState(device);
-  await fails(client.resumeEnrolment(faulty(device, drop(COMMIT)), enrolments[0]!.backupId), 'TOO_FEW_GUARDIANS');
   await new SharedTime(federation).pass(32 * DAY);
   for (const { backupId } of enrolments) {
     await fails(client.resumeEnrolment(device, backupId), 'ENROLMENT_OUTDATED');

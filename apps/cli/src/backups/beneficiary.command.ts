@@ -18,7 +18,7 @@ function effectLines(effects: BeneficiaryEffects): string[] {
   const when = addedFrom === null ? 'at once' : `in claims opened after ${formatTime(addedFrom)}`;
   return [
     ...removed.map((person) => `${nameOf(person)} stops being a beneficiary at once, also in open claims.`),
-    ...stillNamedIn.map((label) => `They still inherit “${label}”: change that backup separately.`),
+    ...stillNamedIn.map((label) => `They are still named in “${label}”: change that backup separately.`),
     ...(suggestsNewPhrase ? ['They may know the secret phrase: choose a new one with wardkeep renew.'] : []),
     ...added.map((person) => `${nameOf(person)} counts ${when}.`),
     ...(hasGap ? ['Until then, your beneficiaries cannot claim this backup.'] : []),

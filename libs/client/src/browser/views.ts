@@ -12,6 +12,7 @@ import {
   postQuantumProtectionOf,
   suiteOf,
   type PostQuantumProtection,
+  type IdentityInput,
 } from '@wardkeep/protocol/internal';
 import {
   openFederation,
@@ -32,8 +33,7 @@ import { hasLaterRound } from '../owner/inspect-vault-shares.js';
 import { isUnopenedWill } from '../owner/unopened-will.js';
 import { lacksSpare } from '../owner/enrolment/spare.js';
 import { reportedCorrection } from '../internal/clock-correction.js';
-import { readPlan } from '../owner/read-policy.js';
-import { getOwnerKey } from '../owner/owner-key.js';
+import { readPendingBeneficiaries } from '../owner/read-policy.js';
 
 /** The device state without secrets. */
 export interface DeviceOverview {
@@ -103,7 +103,7 @@ export interface EnrolmentOverview {
   /** Set if `finishEnrolments` will finish it once the guardians respond. */
   readonly isWaiting?: true;
   /** The people whom it names. They may have been removed from her other items since. */
-  readonly beneficiaries?: readonly { readonly givenNames: string; readonly surname: string }[] | undefined;
+  readonly beneficiaries?: readonly IdentityInput[] | undefined;
   readonly obstacle?: RenewalObstacle | undefined;
 }
 
@@ -161,9 +161,7 @@ export async function deviceOverview(context: ClientContext): Promise<DeviceOver
     ),
     enrolments: await Promise.all(
       state.enrolments.map(async (enrolment) => ({
-        beneficiaries: (await readPlan(enrolment, getOwnerKey(state, enrolment)))?.executors.map(
-          ({ identity }) => identity,
-        ),
+        beneficiaries: await readPendingBeneficiaries(state, enrolment),
         federationId: enrolment.federationId,
         backupId: enrolment.backupId,
         backupVersion: enrolment.backupVersion,

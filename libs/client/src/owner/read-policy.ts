@@ -9,10 +9,12 @@ import {
   type Body,
   type FederationId,
   type Plan,
+  identityInputOf,
+  type IdentityInput,
 } from '@wardkeep/protocol/internal';
-import type { ClientContext, StoredBackup } from '../internal/index.js';
+import type { ClientContext, DeviceState, StoredBackup, StoredEnrolment } from '../internal/index.js';
 import { findBundlePlanKey } from './bundle-plan-key.js';
-import type { DeviceOwnerKey } from './owner-key.js';
+import { getOwnerKey, type DeviceOwnerKey } from './owner-key.js';
 import { openOwnBackup } from './owner-statement.js';
 
 /** The policy and plan of a backup. */
@@ -40,6 +42,16 @@ export async function readPlan(
   if (stored.formerContentKey !== undefined) return decryptPlan(body, stored.formerContentKey);
   const bundlePlanKey = await findBundlePlanKey(stored, owner);
   return bundlePlanKey === null ? null : openOwnPlan(body, bundlePlanKey).finally(() => bundlePlanKey.wipe());
+}
+
+/** The people whom a pending version names; undefined if it has no plan. */
+export async function readPendingBeneficiaries(
+  state: DeviceState,
+  pending: StoredEnrolment,
+): Promise<IdentityInput[] | undefined> {
+  return (await readPlan(pending, getOwnerKey(state, pending)))?.executors.map(({ identity }) =>
+    identityInputOf(identity),
+  );
 }
 
 export async function policyOf(stored: StoredBackup, owner: DeviceOwnerKey): Promise<OwnPolicy> {

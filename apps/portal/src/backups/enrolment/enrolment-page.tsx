@@ -62,20 +62,11 @@ export default function EnrolmentPage(): React.JSX.Element {
       await navigate('/');
     });
   };
-  if (errorCode(task.error) === 'ENROLMENT_OUTDATED' && enrolment.obstacle !== 'outdated') {
+  const isEndedByChange = enrolment.obstacle === 'outdated';
+  if (isEndedByChange || errorCode(task.error) === 'ENROLMENT_OUTDATED') {
     return (
-      <Page title={t('enrolment.title')} text={enrolment.label}>
-        <ErrorNotice error={task.error} />
-        <Button size="lg" onClick={() => drop(enrolment.backupId)}>
-          {t('enrolment.drop')}
-        </Button>
-      </Page>
-    );
-  }
-  if (enrolment.obstacle === 'outdated') {
-    return (
-      <Page title={t('enrolment.outdatedTitle')}>
-        <SectionCard title={enrolment.label} text={t('enrolment.outdated')} />
+      <Page title={t(isEndedByChange ? 'enrolment.outdatedTitle' : 'enrolment.title')} text={enrolment.label}>
+        {isEndedByChange ? <Text>{t('enrolment.outdated')}</Text> : null}
         <ErrorNotice error={task.error} />
         <Button size="lg" loading={task.isRunning} onClick={() => drop(enrolment.backupId)}>
           {t('enrolment.drop')}
@@ -117,8 +108,10 @@ export default function EnrolmentPage(): React.JSX.Element {
               })}
             </ul>
           </SectionCard>
-          {heirs.length === 0 || enrolment.isCommitted ? null : (
-            <Text fw={600}>{t('enrolment.heirs', { names: format.list(heirs) })}</Text>
+          {heirs.length === 0 ? null : (
+            <Text fw={600}>
+              {t(enrolment.isCommitted ? 'enrolment.heirsSigned' : 'enrolment.heirs', { names: format.list(heirs) })}
+            </Text>
           )}
           {enrolment.obstacle === 'deleted' ? (
             <Alert color="yellow" variant="light" icon={<Icon name="warning" />}>

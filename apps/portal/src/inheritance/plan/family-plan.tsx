@@ -19,7 +19,7 @@ import { faultOf } from './draft-fault.js';
 import { draftOf, type FamilyDraft, pendingChanges, unreadableExecutors } from './family-draft.js';
 import { GuardianNotesCard, InformedCard } from './guardian-notes-card.js';
 import { PeopleCard } from './people-card.js';
-import { effectsOf, PeopleChanges } from './people-changes.js';
+import { PeopleChanges, usePeopleEffects } from './people-changes.js';
 import { PeopleSaved } from './people-saved.js';
 import { backupIdsOf, type InheritancePlan, type PlanItem } from './plans.js';
 import { changesOf, previewChanges, type PreviewedChange, saveChanges } from './save-plan.js';
@@ -136,7 +136,7 @@ export function FamilyPlan({ plans, plan, shown, isPeopleOnly, isOneItem }: Fami
     pendingChanges(change.draft, change.item.policy, federation.policies.inheritanceWaitingSeconds);
   const waits = changes.flatMap(looserIn);
   const unrenewed = changes.filter((each) => each.item.backup.isUnopenedWill === true && looserIn(each).length > 0);
-  const effects = effectsOf(plans, ({ backup }) => chosen.some((each) => each.backup === backup), draft, now);
+  const effects = usePeopleEffects(plans, ({ backup }) => chosen.some((each) => each.backup === backup), draft);
   const fault = faultOf(draft, {
     unreadableCount,
     hasPhrase,

@@ -12,14 +12,16 @@ import type { FamilyDraft } from './family-draft.js';
 import { type Heirs, peopleOf, togetherOf } from './heirs-choice.js';
 import type { InheritancePlan, PlanItem } from './plans.js';
 import { fullName } from '../../shell/full-name.js';
+import { useOverview } from '../../device/use-overview.js';
 
 /** What it does to give some items of the plans these beneficiaries. */
-export function effectsOf(
+export function usePeopleEffects(
   plans: readonly InheritancePlan[],
   isChanged: (item: PlanItem) => boolean,
   { executors, together }: Pick<FamilyDraft, 'executors' | 'together'>,
-  now: number,
 ): BeneficiaryEffects {
+  const now = useNow(60_000);
+  const enrolments = useOverview().data?.enrolments ?? [];
   const left = ({ backup, policy }: PlanItem): LeftItem => ({
     ...backup,
     policy,
@@ -34,6 +36,7 @@ export function effectsOf(
     wanted,
     all.filter((item) => !isChanged(item) && isHers(item)).map(left),
     now,
+    enrolments.filter(({ backupId }) => changed.every(({ backup }) => backup.backupId !== backupId)),
   );
 }
 
@@ -83,7 +86,7 @@ export function RenewedPeople({
   readonly heirs: Heirs;
 }): React.JSX.Element | null {
   const draft = { executors: peopleOf(heirs), together: togetherOf(heirs) };
-  const effects = effectsOf(plans, ({ policy }) => policy === heirs.previous, draft, useNow(60_000));
+  const effects = usePeopleEffects(plans, ({ policy }) => policy === heirs.previous, draft);
   return effects.admitsAnyone ? null : (
     <PeopleChanges effects={{ ...effects, suggestsNewPhrase: false, otherPhraseIn: [] }} />
   );

@@ -29,7 +29,8 @@ function isOvertaken(pending: StoredEnrolment, { enrolments }: DeviceState, resp
 }
 
 /**
- * One guardian's word is enough, because the owner can still finish the version herself.
+ * One guardian's word is enough, because the owner can still finish the version herself. A commit that she signed
+ * earlier is held back too, since it may have reached nobody.
  *
  * @throws InputError CHANGE_NOT_CONFIRMED; TooFewGuardiansError if fewer than q respond
  */
@@ -39,7 +40,7 @@ export async function requireStillWanted(
   pending: StoredEnrolment,
 ): Promise<void> {
   const state = await readState(context);
-  if (pending.commit !== null || state.backups.every(({ ownerKey }) => ownerKey !== pending.ownerKey)) return;
+  if (state.backups.every(({ ownerKey }) => ownerKey !== pending.ownerKey)) return;
   const owner = getOwnerKey(state, pending);
   const need = federation.config.size.approvalThreshold;
   const { ok, outcomes, enough } = await collect(

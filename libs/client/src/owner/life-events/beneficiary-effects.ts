@@ -11,6 +11,12 @@ export interface LeftItem {
   readonly hasPhrase: boolean;
 }
 
+/** A version that this device has not finished. If its commit is signed, guardians may have it all the same. */
+export interface UnfinishedItem {
+  readonly label: string;
+  readonly beneficiaries?: readonly IdentityInput[] | undefined;
+}
+
 /** The consequences of a change of beneficiaries. */
 export interface BeneficiaryEffects {
   /** They stop counting at once, also in open claims, unless `admitsAnyone`. */
@@ -24,7 +30,7 @@ export interface BeneficiaryEffects {
   readonly admitsAnyone: boolean;
   /** A removed person may know the secret phrase, which only a renewal replaces. */
   readonly suggestsNewPhrase: boolean;
-  /** Labels of other items that still name a removed person. */
+  /** Labels of other items that still name a removed person, including unfinished ones. */
   readonly stillNamedIn: readonly string[];
   /** Labels of other items that an added person inherits. Their phrase may not open the changed items. */
   readonly otherPhraseIn: readonly string[];
@@ -50,12 +56,14 @@ function countsFrom({ policy, committedAt }: LeftItem, now: number): number {
  * @param changed - the items that get the list
  * @param wanted - beneficiaries whose names this device cannot read stay as well
  * @param others - the remaining items
+ * @param unfinished - pending versions, except those of the changed items
  */
 export function beneficiaryEffects(
   changed: readonly LeftItem[],
   wanted: { readonly people: readonly IdentityInput[]; readonly together: number },
   others: readonly LeftItem[],
   now: number,
+  unfinished: readonly UnfinishedItem[] = [],
 ): BeneficiaryEffects {
   const { people, together } = wanted;
   const has = (list: readonly IdentityInput[], person: IdentityInput) =>
@@ -72,6 +80,7 @@ export function beneficiaryEffects(
   const hasPhrase = changed.some((item) => item.hasPhrase);
   const isShort = ({ policy }: LeftItem): boolean =>
     namedIn(policy).length > 0 && stayingIn(policy) < Math.max(together, policy.paths.inheritance?.together ?? 1);
+  const pending = unfinished.filter(({ beneficiaries = [] }) => removed.some((person) => has(beneficiaries, person)));
   return {
     removed,
     added,
@@ -79,7 +88,7 @@ export function beneficiaryEffects(
     hasGap: from > now && changed.some(isShort),
     admitsAnyone: removed.length > 0 && people.length === 0 && changed.some(({ policy }) => stayingIn(policy) === 0),
     suggestsNewPhrase: hasPhrase && removed.length > 0,
-    stillNamedIn: naming(others, removed),
+    stillNamedIn: [...new Set([...naming(others, removed), ...pending.map(({ label }) => label)])],
     otherPhraseIn: naming(
       others.filter((item) => hasPhrase && item.hasPhrase),
       added,

@@ -15,7 +15,7 @@ import { nameExecutors, type ExecutorInput } from '../name-executors.js';
 import { openOwnBackup } from '../owner-statement.js';
 import { isUnopenedWill } from '../unopened-will.js';
 import { beneficiariesOf, beneficiaryEffects, type BeneficiaryEffects } from './beneficiary-effects.js';
-import { fetchItem, fetchOtherItems } from './left-items.js';
+import { fetchItem, fetchOtherItems, readUnfinishedItems } from './left-items.js';
 import { isSamePerson } from './same-person.js';
 import { federationTime } from '../../internal/clock-correction.js';
 
@@ -85,7 +85,13 @@ export async function previewBeneficiaryChange(
   return {
     ...(await previewPolicyChange(context, change)),
     change,
-    effects: beneficiaryEffects([item], wanted, await fetchOtherItems(context, stored), now),
+    effects: beneficiaryEffects(
+      [item],
+      wanted,
+      await fetchOtherItems(context, stored),
+      now,
+      await readUnfinishedItems(context, stored),
+    ),
     needsRenewal: add.length > 0 && present.length > 0 && isUnopenedWill({ manifest, ownerKey }),
   };
 }

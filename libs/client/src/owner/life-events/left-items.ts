@@ -2,8 +2,9 @@
 import { parseEnvelopeOf, type BackupId } from '@wardkeep/protocol/internal';
 import { readState, type ClientContext, type StoredBackup } from '../../internal/index.js';
 import { fetchPolicy, type FetchedPolicy } from '../fetch-policy.js';
-import type { LeftItem } from './beneficiary-effects.js';
+import type { LeftItem, UnfinishedItem } from './beneficiary-effects.js';
 import { mayHaveSameOwner } from './same-person.js';
+import { readPendingBeneficiaries } from '../read-policy.js';
 
 interface FetchedItem extends LeftItem {
   readonly backupId: BackupId;
@@ -28,4 +29,20 @@ export async function fetchOtherItems(context: ClientContext, own: StoredBackup)
   const items = await Promise.all(others.map((item) => fetchItem(context, item)));
   // An item that was taken over keeps its heirs, so it still bears on what they inherit.
   return items.filter(({ policy }) => policy.gone !== 'deleted');
+}
+
+/** The pending versions of the other items with the same guardians. */
+export async function readUnfinishedItems(
+  context: ClientContext,
+  own: StoredBackup,
+): Promise<readonly UnfinishedItem[]> {
+  const state = await readState(context);
+  return Promise.all(
+    state.enrolments
+      .filter(({ federationId, backupId }) => federationId === own.federationId && backupId !== own.backupId)
+      .map(async (pending) => ({
+        label: pending.label || pending.backupId,
+        beneficiaries: await readPendingBeneficiaries(state, pending),
+      })),
+  );
 }
