@@ -26,21 +26,29 @@ export function describeMissing(code: string, claimAgainAt?: number): string {
     : `${missing}; for the owner's recent change of conditions to count, ${again}`;
 }
 
-/** One line per backup, with the unmet condition and its date. */
+/** Whether guardians have linked a backup to the claimant. They leave a sibling's or a namesake's unmatched. */
+const isClaimants = ({ missing, claimAgainAt }: HeirsBackupStatus): boolean =>
+  claimAgainAt !== undefined || (missing !== 'NOT_MATCHED' && missing !== 'EXECUTOR_NOT_NAMED');
+
+/** One line for each of the claimant's backups, with the unmet condition and its date. The rest share a line per reason. */
 export function heirsLines(heirs: readonly HeirsBackupStatus[]): string[] {
-  return heirs.map(({ backupId, committedAt, missing, at, joined, together, claimAgainAt }) => {
-    const which = `Backup ${backupId} of ${formatTime(committedAt)}`;
-    if (missing === null) return `${which}: ready to recover.`;
-    const people = joined === null || together === null ? '' : ` (${String(joined)} of ${String(together)})`;
-    return `${which}: ${describeMissing(missing, claimAgainAt)}${people}${at === null ? '.' : `; until ${formatTime(at)}.`}`;
-  });
+  const reasons = new Set(heirs.filter((each) => !isClaimants(each)).flatMap(({ missing }) => missing ?? []));
+  const own = heirs
+    .filter(isClaimants)
+    .map(({ backupId, committedAt, missing, at, joined, together, claimAgainAt }) => {
+      const which = `Backup ${backupId} of ${formatTime(committedAt)}`;
+      if (missing === null) return `${which}: ready to recover.`;
+      const people = joined === null || together === null ? '' : ` (${String(joined)} of ${String(together)})`;
+      return `${which}: ${describeMissing(missing, claimAgainAt)}${people}${at === null ? '.' : `; until ${formatTime(at)}.`}`;
+    });
+  return [
+    ...own,
+    ...[...reasons].map((code) => `At least one backup is not listed, because ${describeMissing(code)}.`),
+  ];
 }
 
 /** How many items are opened. The total includes those that still wait, but not those that are someone else's. */
 export function openedLines(opened: number, ready: number, blocked: readonly HeirsBackupStatus[]): string[] {
-  const hers = blocked.filter(
-    ({ missing, claimAgainAt }) =>
-      missing !== 'NOT_MATCHED' && (missing !== 'EXECUTOR_NOT_NAMED' || claimAgainAt !== undefined),
-  );
+  const hers = blocked.filter(isClaimants);
   return [`${String(opened)} of ${String(ready + hers.length)} opened.`, ...heirsLines(blocked)];
 }
