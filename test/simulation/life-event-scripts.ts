@@ -4,6 +4,7 @@ import { changeName } from './commands/change-name.js';
 import { changePlanChecked, renewChecked } from './commands/checked-changes.js';
 import { replaceBeneficiary } from './commands/replace-beneficiary.js';
 import { restoreAll } from './commands/restore-all.js';
+import { failItem, startAppAfterRemoval } from './commands/unfinished-item.js';
 import { concludeClaims } from './random-life.js';
 import type { Script } from './run-life.js';
 import { addWill, enrolWill, inherit, on, opened, QUORUM, replace, script, terms, wait } from './script-steps.js';
@@ -43,6 +44,21 @@ export const LIFE_EVENT_SCRIPTS: Readonly<Record<string, Script>> = {
     on('Ada', the.die),
     inherit('Ada', 'Finn'),
     inherit('Ada'),
+    concludeClaims,
+    opened([], [1]),
+  ),
+  'heir-removed-while-items-wait': script(
+    '2-of-3',
+    enrolWill('Ada'),
+    on('Ada', failItem, { terms: terms(), step: 'stage' }),
+    on('Ada', failItem, { terms: terms(), step: 'commit' }),
+    wait(1),
+    on('Ada', replaceBeneficiary, { heir: 'Finn' }),
+    on('Ada', startAppAfterRemoval),
+    wait(31),
+    on('Ada', the.die),
+    inherit('Ada'),
+    inherit('Ada', 'Finn'),
     concludeClaims,
     opened([], [1]),
   ),
