@@ -12,6 +12,7 @@ const ANNA = { surname: 'Keller', givenNames: 'Anna', dateOfBirth: '1970-02-03' 
 let browser: Browser;
 let federation: RunningFederation;
 let founders: GuardianNode[];
+let newcomer: GuardianNode;
 let line: BadLine;
 let page: Page;
 const people: steps.Person[] = [];
@@ -73,7 +74,7 @@ it('keeps a new invite on screen, and from the translator', async () => {
 });
 
 it('proposes a reshare', async () => {
-  const newcomer = await federation.world.makeNode({ name: 'Guardian 4' });
+  newcomer = await federation.world.makeNode({ name: 'Guardian 4' });
   await newcomer.start();
   await steps.goToPath(page, '/federation');
   await line.follow(page, async () => {
@@ -113,6 +114,48 @@ it('keeps the dialog of an ended session open until she has signed in', async ()
     await expect(page.getByRole('dialog')).toBeHidden();
   });
 });
+
+it.each(['agree', 'join'])('lets another guardian %s in that reshare', async (action) => {
+  const node = action === 'join' ? newcomer : federation.at(2);
+  await steps.addOperator(node);
+  await visit(node);
+  await steps.typeLogin(page);
+  await line.follow(page, async () => {
+    if (action === 'agree') await steps.followLink(page, 'View the reshare');
+    await page.getByRole('checkbox', { name: /I have compared/ }).check();
+    await steps.hold(page, `Hold to ${action}`);
+    await steps.stepUpIfAsked(page, page.getByText(/You have agreed to join|Waiting for Guardian 3/).first());
+  });
+  expect(line.repeatedClicks).toBeGreaterThan(0);
+});
+
+it('makes unseal keys, seals the node and unseals it', async () => {
+  await visit(federation.at(1));
+  await steps.typeLogin(page);
+  await line.follow(page, async () => {
+    await page.getByRole('navigation').getByRole('link', { name: 'Node key' }).click();
+    await press('Change key protection');
+    await page.getByLabel('Keys needed to unseal').fill('3');
+    await press('Generate keys');
+    await steps.stepUpIfAsked(page, page.getByRole('heading', { level: 1, name: 'New unseal keys' }));
+    const keys = await page.locator('.admin-key-sheet .ward-mono').allInnerTexts();
+    await page.getByRole('button', { name: 'I have handed out all keys' }).click();
+    for (const [at, key] of keys.entries()) {
+      await expectText(`${at} of 3 new keys confirmed`);
+      await page.getByLabel('New unseal key').fill(key);
+      await press('Verify');
+    }
+    await steps.hold(page, 'Hold to seal the node');
+    await steps.stepUpIfAsked(page, page.getByRole('heading', { level: 1, name: 'Guardian 1 is sealed' }));
+    for (const [at, key] of keys.entries()) {
+      await expectText(`${at} of 3 keys entered`);
+      await page.getByLabel('Your unseal key').fill(key);
+      await press('Submit key');
+    }
+    await expectText('Current: 3 of 3 unseal keys');
+    expect(keys.filter((key) => line.translated.join(' ').includes(key))).toEqual([]);
+  });
+}, 240_000);
 
 it('creates the first account, and proposes a federation', async () => {
   founders = await Promise.all(['Ada', 'Bo', 'Cy'].map((name) => federation.world.makeNode({ name })));

@@ -1,9 +1,10 @@
 // @tier full
 /** The journeys of an owner and an heir on a translated page, with the network cut at every click. */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { verificationWords } from '@wardkeep/protocol/internal';
+import { openClaim } from '@wardkeep/client/internal';
+import { encodeClaimCode, verificationWords } from '@wardkeep/protocol/internal';
 import type { Browser, Page } from 'playwright-core';
-import { caseOn, claimAs, untilKnown, untilReplicated } from '../e2e/claims/index.js';
+import { caseOn, claimAs, joinedDevice, untilKnown, untilReplicated } from '../e2e/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
 import { BadLine } from './harness/bad-line.js';
 import * as steps from './harness/index.js';
@@ -224,6 +225,22 @@ describe('when a family has a bad line', () => {
       await press(/^Show$/);
       await expectText(NOTE);
     });
+  });
+
+  it("joins a brother's claim once", async () => {
+    const request = { identity: { ...ANNA, givenNames: 'Rosa' }, heir: { identity: BEN } };
+    const { claimId } = await openClaim(await joinedDevice(federation), request);
+    await untilKnown(federation, claimId, [1, 2, 3]);
+    await newPhone(encodeClaimCode(claimId));
+    await line.follow(page, async () => {
+      await follow('Join this claim');
+      await steps.findGuardians(page, federation.at(1).url);
+      await steps.typeHeir(page, { ...BEN, givenNames: 'Eva' });
+      await press('Join the claim');
+      await expectText('You have joined the claim');
+      await readWords('Verification words');
+    });
+    expect((await caseOn(federation, 1, claimId)).heirs.joins).toHaveLength(1);
   });
 });
 

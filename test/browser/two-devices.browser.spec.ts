@@ -54,7 +54,9 @@ async function newDevice(fragment = '', host = federation): Promise<void> {
 
 /** Waits for a screen, which must be free of jargon. Only words that must be compared keep their caption. */
 async function read(text: string | RegExp, picture?: string): Promise<void> {
-  await steps.skipPollingWaits(page, expectText(text));
+  await steps.skipPollingWaits(page, expectText(text)).catch(async (cause) => {
+    throw new Error(`${String(cause)}\nThe page shows:\n${await page.locator('body').innerText()}`, { cause });
+  });
   const shown = await page.getByRole('main').innerText();
   const rest = shown.includes('Compare these words') ? shown.replace('Public fingerprint', '') : shown;
   expect(rest).not.toMatch(/fingerprint|digest|checksum|version|quantum|epoch/i);
