@@ -1,5 +1,5 @@
 /** Keeps a waiting version from being committed unasked once events have overtaken it (docs/adr/devices.md). */
-import { parseEnvelope, parseEnvelopeOf, type CheckUpResponse } from '@wardkeep/protocol/internal';
+import { parseEnvelopeOf, type CheckUpResponse } from '@wardkeep/protocol/internal';
 import {
   collect,
   InputError,
@@ -22,10 +22,11 @@ function isOvertaken(pending: StoredEnrolment, { enrolments }: DeviceState, resp
   if (paths.inheritance === undefined) return false;
   // She may have taken another item away from an heir whom this one still names.
   if (response.deleted?.some(({ from }) => from > begunAt) === true) return true;
+  // After a reshare, the epoch parts among the statements are not envelopes.
   return response.statements
-    .filter((text) => enrolments.every(({ policy }) => policy !== text))
-    .map((text) => parseEnvelope(text).body)
-    .some((body) => body.type === 'policy' && body.number > 1 && body.issuedAt > begunAt);
+    .filter((text) => text.includes('"type":"policy"') && enrolments.every(({ policy }) => policy !== text))
+    .map((text) => parseEnvelopeOf(text, 'policy').body)
+    .some((body) => body.number > 1 && body.issuedAt > begunAt);
 }
 
 /**
