@@ -3,10 +3,11 @@
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import * as client from '@wardkeep/client/internal';
 import { DEFAULT_INHERITANCE, EMPTY_PLAN } from '@wardkeep/protocol/internal';
-import { drop } from '@wardkeep/testing';
+import { drop, dropResponse } from '@wardkeep/testing';
 import { claimAs, joinedDevice, newIdentity, untilReleasable, SharedTime } from './claims/index.js';
 import { fails, faulty, memorable, secretOf, COMMIT, DAY } from './claims/wallets.js';
 import { RunningFederation, waitFor } from './harness/index.js';
+import { agreeAll, untilStage } from './harness/reshares.js';
 
 let federation: RunningFederation;
 beforeAll(async () => {
@@ -34,7 +35,7 @@ async function waitingOwner() {
   );
   await fails(client.enrol(cutOff, { ...request(), label: 'Unsigned' }), 'TOO_FEW_GUARDIANS');
   await fails(client.enrol(faulty(device, drop(COMMIT)), { ...request(), label: 'Signed' }), 'TOO_FEW_GUARDIANS');
-  return { device, laptop, identity, heir, backupId };
+  return { device, laptop, identity, heir, backupId, request };
 }
 
 const EVENTS: Record<string, (owner: Awaited<ReturnType<typeof waitingOwner>>) => Promise<unknown>> = {
@@ -75,6 +76,34 @@ it('lists both as still naming an heir whom she removes', async () => {
   const { device, backupId, heir } = await waitingOwner();
   const { effects } = await client.previewBeneficiaryChange(device, { backupId, remove: [heir] });
   expect(effects.stillNamedIn).toEqual(['Unsigned', 'Signed']);
+});
+
+it('tells an older copy of her keys of the finished items that it lacks, until they are deleted', async () => {
+  const { device, laptop } = await waitingOwner();
+  const lackedBy = async (each: typeof device) => (await client.checkUp(each)).otherBackups?.toSorted();
+  expect(await lackedBy(laptop)).toBeUndefined();
+  const ids = (await client.finishEnrolments(device)).map(({ backupId }) => backupId);
+  expect([await lackedBy(laptop), await lackedBy(device)]).toEqual([ids.toSorted(), undefined]);
+  await client.deleteBackup(device, ids[0]!);
+  expect(await lackedBy(laptop)).toEqual([ids[1]]);
+});
+
+it('keeps the removal of an heir when she finishes an earlier renewal whose responses were lost', async () => {
+  const { device, backupId, heir, request } = await waitingOwner();
+  expect((await client.checkUp(device)).backups[0]).not.toHaveProperty('hasOtherPolicy');
+  await fails(client.rotate(faulty(device, dropResponse(COMMIT)), { ...request(), backupId }), 'TOO_FEW_GUARDIANS');
+  const { change, consent } = await client.previewBeneficiaryChange(device, { backupId, remove: [heir] });
+  await client.changePolicyChecked(device, { ...change, consent });
+  await client.resumeEnrolment(device, backupId);
+  expect((await client.readPolicy(device, backupId)).plan?.executors).toHaveLength(1);
+});
+
+it('finishes a new one by itself after a reshare, which ends the earlier attempts', async () => {
+  const { device, request } = await waitingOwner();
+  await untilStage(federation.nodes, await agreeAll(federation.nodes, { reason: 'routine' }), 'done');
+  await fails(client.enrol(faulty(device, drop(COMMIT)), request()), 'TOO_FEW_GUARDIANS');
+  const codes = (await client.finishEnrolments(device)).map(({ status, code }) => code ?? status);
+  expect(codes).toEqual(['ENROLMENT_OUTDATED', 'ENROLMENT_OUTDATED', 'finished']);
 });
 
 it('throws ENROLMENT_OUTDATED after a month, with or without a signed commit, and lets her drop it', async () => {

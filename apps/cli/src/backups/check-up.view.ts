@@ -20,6 +20,7 @@ export function checkUpLines(
     backups,
     claims,
     otherReleases = [],
+    otherBackups = [],
     deaths,
     moved,
     attended,
@@ -48,6 +49,9 @@ export function checkUpLines(
       ...backupLines({ ...backup, label: shownLabel(backup, willIds) }),
       ...overrideLines(backup),
     ]),
+    ...otherBackups.map(
+      (id) => `Your item ${id} is not in this folder. To change it, use the device that made it, or recover it.`,
+    ),
     ...postQuantumAdvice(checked),
     ...[...notices.values()].flatMap(deathLines),
     ...otherReleases.flatMap(({ claimId, backupId }) => [
@@ -81,7 +85,7 @@ const ENROLMENT_TEXTS = {
 } as const;
 
 const OVERTAKEN =
-  'held back after a change for your heirs, a recovery or a report of your death. It still names the heirs that you chose before. ';
+  'held back after a change for your heirs, a recovery or a report of your death. It keeps the heirs and conditions that you chose before. ';
 
 /** The outcome of each pending enrolment or renewal. */
 export const enrolmentLines = (
@@ -254,6 +258,7 @@ export function checkUpView({
   backups,
   claims,
   otherReleases,
+  otherBackups,
   deaths,
   outcomes,
   moved,
@@ -273,6 +278,7 @@ export function checkUpView({
       guardians: [...guardians].map(([index, holding]) => ({ index, holding })),
     })),
     claims: claimViews(claims),
+    ...(otherBackups && { otherBackups }),
     ...(otherReleases && { otherReleases }),
     deaths,
     guardians: outcomes,

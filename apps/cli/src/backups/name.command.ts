@@ -35,11 +35,21 @@ function nameChangeLines(
 export async function showNameChanges(context: ClientContext): Promise<CommandOutcome> {
   const unrestored = await fetchUnrestored(context);
   const nameChanges = await listNameChanges(context);
-  const willIds = willIdsOf((await readState(context)).backups);
+  const { backups, enrolments } = await readState(context);
+  const willIds = willIdsOf(backups);
+  const unfinished = enrolments
+    .filter(({ backupVersion }) => backupVersion === 1)
+    .map(
+      ({ label, backupId }) =>
+        `“${label || backupId}” is unfinished and keeps its name. Finish it, then run wardkeep name change for it.`,
+    );
   const lines = nameChanges.flatMap((change) => nameChangeLines(change, unrestored.length > 0, willIds));
   return {
     json: { nameChanges, unrestored },
-    text: lines.length === 0 ? ['No change of name is under way.'] : [...lines, ...unrestoredLines(unrestored)],
+    text:
+      lines.length === 0
+        ? ['No change of name is under way.']
+        : [...lines, ...unfinished, ...unrestoredLines(unrestored)],
   };
 }
 

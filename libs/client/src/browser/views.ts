@@ -21,6 +21,7 @@ import {
   type StoredBackup,
   type ClientContext,
   type DeviceState,
+  type StoredEnrolment,
 } from '../internal/index.js';
 import { isPolicyRecord } from '../owner/bundle-plan-key.js';
 import { mailOf, type OwnMail } from '../owner/confirm-mail.js';
@@ -34,6 +35,7 @@ import { isUnopenedWill } from '../owner/unopened-will.js';
 import { lacksSpare } from '../owner/enrolment/spare.js';
 import { reportedCorrection } from '../internal/clock-correction.js';
 import { readPendingBeneficiaries } from '../owner/read-policy.js';
+import { isSealedFor } from '../owner/enrolment/stage-and-commit.js';
 
 /** The device state without secrets. */
 export interface DeviceOverview {
@@ -104,6 +106,8 @@ export interface EnrolmentOverview {
   readonly isWaiting?: true;
   /** The people whom it names. They may have been removed from her other items since. */
   readonly beneficiaries?: readonly IdentityInput[] | undefined;
+  /** Set if guardians have reshared since. Resuming it then succeeds only if they already have its commit. */
+  readonly isReshared?: true;
   readonly obstacle?: RenewalObstacle | undefined;
 }
 
@@ -147,8 +151,12 @@ export async function deviceOverview(context: ClientContext): Promise<DeviceOver
     ...membershipView(each.membership, each, stored),
     ...reportedCorrection(context, each),
   }));
-  const membershipOf = (backup: StoredBackup): Membership | undefined =>
+  const membershipOf = (backup: Pick<StoredBackup, 'federationId'>): Membership | undefined =>
     joined.find((each) => each.federationId === backup.federationId)?.membership;
+  const isReshared = (enrolment: StoredEnrolment): boolean => {
+    const config = membershipOf(enrolment)?.current;
+    return config !== undefined && !isSealedFor(enrolment, config);
+  };
   return {
     federations,
     backups: await Promise.all(
@@ -169,6 +177,7 @@ export async function deviceOverview(context: ClientContext): Promise<DeviceOver
         startedAt: enrolment.startedAt,
         receipts: enrolment.receipts.map(({ index }) => index),
         isCommitted: enrolment.commit !== null,
+        ...(isReshared(enrolment) && { isReshared: true as const }),
         obstacle: findObstacle(state, enrolment) ?? undefined,
         ...(finishesByItself(enrolment, state, context.clock.now()) && { isWaiting: true as const }),
       })),

@@ -39,6 +39,7 @@ import {
   releasedToHeirs,
   findAttendedRestores,
   deathReports,
+  otherBackupsIn,
   otherReleasesIn,
   versionInForce,
 } from './check-up/findings.js';
@@ -89,7 +90,9 @@ export async function checkUp(context: ClientContext, federationId?: FederationI
   const [one] = perOwnerKey;
   const { size } = (one?.federation ?? known).config;
   const responses = perOwnerKey.flatMap((each) => [...responsesIn(each.outcomes)]);
-  const otherReleases = otherReleasesIn(responses, await readState(context), size);
+  const state = await readState(context);
+  const otherReleases = otherReleasesIn(responses, state, size);
+  const otherBackups = perOwnerKey.flatMap((each) => otherBackupsIn(each.outcomes, state, size));
   await saveReleasedToHeirs(context, known.federationId, releasedToHeirs(claims, size));
   const isHeard = perOwnerKey.every(({ federation, outcomes }) => {
     const answered = outcomes.flatMap(({ kind, index }) => (kind === 'ok' ? [parseGuardianIndex(index)] : []));
@@ -104,6 +107,7 @@ export async function checkUp(context: ClientContext, federationId?: FederationI
     backups: healths.map(({ health }) => health),
     claims,
     ...(otherReleases.length > 0 && { otherReleases }),
+    ...(otherBackups.length > 0 && { otherBackups }),
     deaths: perOwnerKey.flatMap(({ outcomes: each }) => deathReports(responsesIn(each))),
     isHeard,
     clockAheadMs,

@@ -16,6 +16,7 @@ import type { ClientContext, DeviceState, StoredBackup, StoredEnrolment } from '
 import { findBundlePlanKey } from './bundle-plan-key.js';
 import { getOwnerKey, type DeviceOwnerKey } from './owner-key.js';
 import { openOwnBackup } from './owner-statement.js';
+import { latestPolicyOf } from './enrolment/staged-policies.js';
 
 /** The policy and plan of a backup. */
 export interface OwnPolicy {
@@ -49,9 +50,8 @@ export async function readPendingBeneficiaries(
   state: DeviceState,
   pending: StoredEnrolment,
 ): Promise<IdentityInput[] | undefined> {
-  return (await readPlan(pending, getOwnerKey(state, pending)))?.executors.map(({ identity }) =>
-    identityInputOf(identity),
-  );
+  const plan = await readPlan({ ...pending, policy: latestPolicyOf(state, pending) }, getOwnerKey(state, pending));
+  return plan?.executors.map(({ identity }) => identityInputOf(identity));
 }
 
 export async function policyOf(stored: StoredBackup, owner: DeviceOwnerKey): Promise<OwnPolicy> {

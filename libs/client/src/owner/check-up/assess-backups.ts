@@ -84,6 +84,7 @@ export function assessBackups(
     const receipts = await inSteps(() => withLateReceipts(stored, holders, federation.membership));
     const learned = { epochPart: part?.text ?? stored.epochPart, receipts };
     const hasNoSpare = isKept && !isLost && lacksSpare({ backupVersion, ...learned }, federation.membership);
+    const hasOtherPolicy = holders.some(([, { statements }]) => !statements.includes(stored.policy));
     const version = {
       backupId,
       backupVersion,
@@ -94,6 +95,7 @@ export function assessBackups(
       ...(replacedBy > 0 && { replacedBy }),
       ...overrideOf(backupId, reports, size.recoverThreshold),
       ...(hasNoSpare && { hasNoSpare }),
+      ...(hasOtherPolicy && { hasOtherPolicy }),
       ...(isLost && { isLost }),
       ...(isBehind && { hasForgottenChange: isBehind }),
       ...(isKept && recoveryFindingsOf(backupId, [...responses.values()], size)),

@@ -7,10 +7,12 @@ import {
   type CheckUpResponse,
   parseEnvelopeOf,
   type Body,
+  type BackupId,
 } from '@wardkeep/protocol/internal';
-import { groupByAgreement, type StoredBackup, median, type DeviceState } from '../../internal/index.js';
+import { groupByAgreement, type StoredBackup, median, type DeviceState, type Outcome } from '../../internal/index.js';
 import { isSameBackup } from '../enrolment/seal-version.js';
 import type { AttendedRestores, BackupHealth, DeathReport, ReportedClaim, TakeOver } from './result.js';
+import { standingOf, type StandingReport } from './standing.js';
 
 /** Null if the device still owns the backup. Needs t reports, so Byzantine guardians alone cannot fake it. */
 export function takeOverOf(
@@ -49,6 +51,18 @@ export function otherReleasesIn(
     .map(({ value }) => value)
     .filter(({ claimId }) => device.claims.every((own) => own.claimId !== claimId))
     .filter(({ backupId }) => device.backups.every((own) => own.backupId !== backupId));
+}
+
+/** The items that t guardians keep for one owner key, and that this device lacks. */
+export function otherBackupsIn(
+  outcomes: readonly Outcome<StandingReport>[],
+  { backups, enrolments }: Pick<DeviceState, 'backups' | 'enrolments'>,
+  size: FederationSize,
+): BackupId[] {
+  const reports = new Map(outcomes.flatMap((each) => (each.kind === 'ok' ? [[each.index, each.value] as const] : [])));
+  const ids = new Set([...reports.values()].flatMap(({ health }) => health.backups.map(({ backupId }) => backupId)));
+  for (const { backupId } of [...backups, ...enrolments]) ids.delete(backupId);
+  return [...ids].filter((backupId) => standingOf({ backupId, backupVersion: 1 }, reports, size).status === 'kept');
 }
 
 /** Returns one report per backup and death notice, newest first. */

@@ -47,6 +47,8 @@ export interface BackupHealth {
   readonly overriddenFrom?: number;
   /** The newer version that another device has committed with this owner key. The other members describe this device's version. */
   readonly replacedBy?: number;
+  /** Set if a holder reports another policy than this device has. `fetchPolicy` returns the one that counts. */
+  readonly hasOtherPolicy?: true;
   /** When a deletion takes effect, in milliseconds since 1970, whichever device signed it. A renewal undoes it. */
   readonly deletedFrom?: number;
   /** Set if the backup has a new owner. Guardians do not report its health to a former owner. */
@@ -96,6 +98,8 @@ export interface CheckUpResult {
   readonly claims: readonly ReportedClaim[];
   /** Her items that this device lacks, and that another device's claim has opened or taken over. Absent if there are none. */
   readonly otherReleases?: readonly { readonly claimId: string; readonly backupId: string }[];
+  /** Ids of items that another device made with her key. This device cannot change them. Absent if there are none. */
+  readonly otherBackups?: readonly string[];
   /** A living owner should refute these with a check-in. */
   readonly deaths: readonly DeathReport[];
   /** True if the responders intersect every approving quorum. If false, an empty `claims` proves nothing. */

@@ -6,7 +6,7 @@
  * its plan that is never sent.
  */
 import { parseEnvelope, parseEnvelopeOf, signStatement, type Body } from '@wardkeep/protocol/internal';
-import type { DeviceState, StoredBackup } from '../../internal/index.js';
+import type { DeviceState, StoredBackup, StoredEnrolment } from '../../internal/index.js';
 import { getOwnerKey } from '../owner-key.js';
 
 /** The limit applies per backup. */
@@ -28,6 +28,12 @@ export const policyNumberOf = ({ policy }: Pick<StoredBackup, 'policy'>): number
 /** The highest number of the backup's standing and staged policies on this device. */
 export const highestPolicyNumber = (stored: WithWords & Pick<StoredBackup, 'policy'>): number =>
   Math.max(policyNumberOf(stored), ...stagedPoliciesOf(stored).map(({ number }) => number));
+
+/** A pending version's policy, or the change that this device has signed since guardians committed that version. */
+export function latestPolicyOf({ backups }: DeviceState, pending: StoredEnrolment): StoredEnrolment['policy'] {
+  const stored = backups.find(({ backupId }) => backupId === pending.backupId);
+  return (stored !== undefined && policyNumberOf(stored) > policyNumberOf(pending) ? stored : pending).policy;
+}
 
 /** Records the policy of every pending renewal with its backup. */
 export function withStagedPolicies(state: DeviceState): DeviceState {

@@ -27,7 +27,7 @@ import {
 } from '../../internal/index.js';
 import { getOwnerKey } from '../owner-key.js';
 import { isSameBackup } from './seal-version.js';
-import { policyNumberOf, withStagedPolicies } from './staged-policies.js';
+import { policyNumberOf, withStagedPolicies, latestPolicyOf } from './staged-policies.js';
 
 /** A reason not to finish a renewal: a later policy has ended it, or it could undo its backup's deletion. */
 export type RenewalObstacle = 'outdated' | 'deleted';
@@ -125,7 +125,11 @@ export async function saveBackup(context: ClientContext, entry: StoredEnrolment,
   const backup = { ...version, committedAt, ...(endsAt !== undefined && { endsAt }) };
   await changeState(context, (state) => ({
     ...state,
-    backups: withEntry(state.backups, { ...backup, ...carriedOver(state, entry) }, (old) => isSameBackup(old, backup)),
+    backups: withEntry(
+      state.backups,
+      { ...backup, ...carriedOver(state, entry), policy: latestPolicyOf(state, entry) },
+      (old) => isSameBackup(old, backup),
+    ),
     enrolments: state.enrolments.filter((old) => !isSameBackup(old, backup) || old.backupVersion > entry.backupVersion),
   }));
 }
