@@ -20,6 +20,8 @@ import { hasKeysInUse } from './key-address/search.js';
 import { Alarms } from './list/alarms.js';
 import { UnrestoredNotice } from './unrestored-notice.js';
 import { useHealths } from './use-check-up.js';
+import { OtherItemsNotice } from './missing-items-notices.js';
+import { hindranceOf } from './enrolment/hindrance.js';
 
 /** Guardians' contacts, for an owner who was warned of a claim but has no device that can veto it. */
 function CallGuardians(props: { readonly federations: readonly FederationView[] }): React.JSX.Element {
@@ -62,20 +64,26 @@ export default function BackupsPage(): React.JSX.Element {
       ))}
       {canVeto ? <MoveKeysLink federations={withBackups} /> : findKeys}
       <UnrestoredNotice />
+      <OtherItemsNotice />
       <FinishedEnrolments overview={overview.data} />
-      {enrolments.map(({ backupId, label, obstacle }) => (
-        <SectionCard
-          key={backupId}
-          title={label}
-          text={t(obstacle === undefined ? 'backups.cutOff' : `enrolment.${obstacle}`)}
-        >
-          <Group>
-            <Button component={Link} to={`/enrolments/${backupId}`}>
-              {t(obstacle === undefined ? 'enrolment.resume' : 'enrolment.review')}
-            </Button>
-          </Group>
-        </SectionCard>
-      ))}
+      {enrolments.map((enrolment) => {
+        const { backupId, backupVersion, label } = enrolment;
+        const hindrance = hindranceOf(enrolment);
+        const review = backupVersion === 1 ? 'enrolment.reviewAttempt' : 'enrolment.review';
+        return (
+          <SectionCard
+            key={backupId}
+            title={label}
+            text={t(hindrance === undefined ? 'backups.cutOff' : `enrolment.${hindrance}`)}
+          >
+            <Group>
+              <Button component={Link} to={`/enrolments/${backupId}`}>
+                {t(hindrance === undefined ? 'enrolment.resume' : review)}
+              </Button>
+            </Group>
+          </SectionCard>
+        );
+      })}
       {withBackups.map((federation) => (
         <FederationBackups key={federation.federationId} federation={federation} overview={overview.data} />
       ))}

@@ -24,6 +24,7 @@ export function keepWarnings(shown: CheckUpResult | undefined, latest: CheckUpRe
   );
   return {
     ...(shown.otherReleases !== undefined && { otherReleases: shown.otherReleases }),
+    ...(shown.otherBackups !== undefined && { otherBackups: shown.otherBackups }),
     ...latest,
     claims: [...latest.claims, ...claims],
     deaths: [...latest.deaths, ...deaths],

@@ -15,6 +15,7 @@ import { IdentityForm } from './enrolment/identity-form.js';
 import { presentNameOf } from './enrolment/same-owner.js';
 import { UnrestoredNotice } from './unrestored-notice.js';
 import { fullName } from '../shell/full-name.js';
+import { UnfinishedNotice } from './missing-items-notices.js';
 
 function NameForm({ backups }: { readonly backups: readonly BackupOverview[] }): React.JSX.Element {
   const { t } = useTranslation(['app', 'later']);
@@ -27,14 +28,21 @@ function NameForm({ backups }: { readonly backups: readonly BackupOverview[] }):
   const [chosen, setChosen] = useState(() => [
     ...new Set([backupId, ...itemsOfPerson(backups.map(withOwnerName), former, now).map((each) => each.backupId)]),
   ]);
+  // A new item would finish under the former name, and the change would not list it.
+  const unfinished = (useOverview().data?.enrolments ?? []).filter(
+    ({ federationId, backupVersion }) =>
+      backupVersion === 1 &&
+      backups.some((each) => each.federationId === federationId && chosen.includes(each.backupId)),
+  );
   const [isUnchanged, setUnchanged] = useState(false);
   return (
     <Page title={t('backups.rename')} text={t('newName.text')}>
       <UnrestoredNotice />
+      <UnfinishedNotice items={unfinished} />
       <IdentityForm
         whose="own"
         initial={{ ...NOBODY, identity: former ?? NOBODY.identity }}
-        disabled={chosen.length === 0 || task.isRunning}
+        disabled={chosen.length === 0 || unfinished.length > 0 || task.isRunning}
         onBack={() => void navigate('/backups')}
         onDone={({ identity }) => {
           const hers = items.filter(({ id }) => chosen.includes(id));

@@ -42,8 +42,8 @@ const checkUpQuery = (queries: QueryClient, federationId: FederationView['federa
     refetchOnReconnect: 'always',
   });
 
-/** Each backup's health, from this page's check-ups. Makes no request of its own unless `asks`. */
-export function useHealths(federations: readonly FederationView[], { asks = false } = {}): CheckUpResult['backups'] {
+/** This page's check-ups. Makes no request of its own unless `asks`. */
+export function useCheckUps(federations: readonly FederationView[], { asks = false } = {}): CheckUpResult[] {
   const queries = useQueryClient();
   const { pathname } = useLocation();
   return useQueries({
@@ -51,8 +51,12 @@ export function useHealths(federations: readonly FederationView[], { asks = fals
       ...checkUpQuery(queries, federationId, pathname),
       enabled: asks,
     })),
-  }).flatMap(({ data }) => data?.backups ?? []);
+  }).flatMap(({ data }) => data ?? []);
 }
+
+/** Each backup's health, from those check-ups. */
+export const useHealths = (...request: Parameters<typeof useCheckUps>): CheckUpResult['backups'] =>
+  useCheckUps(...request).flatMap(({ backups }) => backups);
 
 /** Asks one federation's guardians about this device's backups, and again every minute. It is not a sign of life. */
 export function useCheckUp(federationId: FederationView['federationId']): CheckUp {

@@ -13,6 +13,7 @@ import { Waiting } from '../../shell/waiting.js';
 import { settlePendingIdentity } from './enrolled-identity.js';
 import { FinishWhenReachable, useCanGoWithoutSpare } from './unreachable-guardians.js';
 import { fullName } from '../../shell/full-name.js';
+import { hindranceOf } from './hindrance.js';
 
 interface Arrival {
   /** The error from the attempt on the previous page. */
@@ -62,14 +63,22 @@ export default function EnrolmentPage(): React.JSX.Element {
       await navigate('/');
     });
   };
-  const isEndedByChange = enrolment.obstacle === 'outdated';
-  if (isEndedByChange || errorCode(task.error) === 'ENROLMENT_OUTDATED') {
+  const heirs = format.list((enrolment.beneficiaries ?? []).map(fullName));
+  const heirsLine =
+    heirs === '' ? null : (
+      <Text fw={600}>{t(enrolment.isCommitted ? 'enrolment.heirsSigned' : 'enrolment.heirs', { names: heirs })}</Text>
+    );
+  const hindrance = hindranceOf(enrolment);
+  const isRefused = errorCode(task.error) === 'ENROLMENT_OUTDATED';
+  if (isRefused || (hindrance !== undefined && hindrance !== 'deleted')) {
+    const mayBeSaved = hindrance === 'resharedSigned' && !isRefused;
     return (
-      <Page title={t(isEndedByChange ? 'enrolment.outdatedTitle' : 'enrolment.title')} text={enrolment.label}>
-        {isEndedByChange ? <Text>{t('enrolment.outdated')}</Text> : null}
+      <Page title={t(hindrance === 'outdated' ? 'enrolment.outdatedTitle' : 'enrolment.title')} text={enrolment.label}>
+        {hindrance === undefined || isRefused ? null : <Text>{t(`enrolment.${hindrance}`)}</Text>}
+        {mayBeSaved ? heirsLine : null}
         <ErrorNotice error={task.error} />
-        <Button size="lg" loading={task.isRunning} onClick={() => drop(enrolment.backupId)}>
-          {t('enrolment.drop')}
+        <Button size="lg" loading={task.isRunning} onClick={() => (mayBeSaved ? resume() : drop(enrolment.backupId))}>
+          {t(mayBeSaved ? 'enrolment.ask' : 'enrolment.drop')}
         </Button>
       </Page>
     );
@@ -80,7 +89,6 @@ export default function EnrolmentPage(): React.JSX.Element {
     enrolment.isWaiting === true && (error === null || error === undefined || errorCode(error) === 'TOO_FEW_GUARDIANS');
   const isEnough = enrolment.isCommitted || enrolment.receipts.length >= size.minReceipts;
   const offersNoSpare = canGoWithoutSpare && !isEnough && enrolment.receipts.length >= size.approvalThreshold;
-  const heirs = (enrolment.beneficiaries ?? []).map(fullName);
   const missing = size.guardians - enrolment.receipts.length;
   return (
     <Page
@@ -108,11 +116,7 @@ export default function EnrolmentPage(): React.JSX.Element {
               })}
             </ul>
           </SectionCard>
-          {heirs.length === 0 ? null : (
-            <Text fw={600}>
-              {t(enrolment.isCommitted ? 'enrolment.heirsSigned' : 'enrolment.heirs', { names: format.list(heirs) })}
-            </Text>
-          )}
+          {heirsLine}
           {enrolment.obstacle === 'deleted' ? (
             <Alert color="yellow" variant="light" icon={<Icon name="warning" />}>
               {t('enrolment.deleted')}

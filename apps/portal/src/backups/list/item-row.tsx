@@ -1,5 +1,4 @@
 import { useQuery } from '@tanstack/react-query';
-import type { BackupOverview } from '@wardkeep/client/browser';
 import { Icon, useFormat } from '@wardkeep/ui';
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -7,19 +6,25 @@ import { portalClient } from '../../device/client.js';
 import { beneficiaryNames } from '../../inheritance/plan/use-plan-name.js';
 import { isTrouble, type Item } from './item-state.js';
 
-/** Who inherits the item, as far as this device knows. */
+/** Who inherits the item. Another device may have changed that, so the guardians' answer replaces the stored one. */
 function Heirs({
   backup: { backupId, federationId, heirs, signedAt },
-}: {
-  readonly backup: BackupOverview;
-}): ReactNode {
+  health,
+}: Pick<Item, 'backup' | 'health'>): ReactNode {
   const { t } = useTranslation('later');
   const format = useFormat();
-  const { data: policy } = useQuery({
+  const { data: stored } = useQuery({
     queryKey: ['stored-policy', backupId, signedAt],
     queryFn: () => portalClient().readPolicy(backupId, federationId),
     enabled: heirs !== null,
     gcTime: 0,
+  });
+  const { data: policy = stored } = useQuery({
+    queryKey: ['newest-policy', backupId, signedAt],
+    queryFn: ({ signal }) => portalClient().fetchPolicy(backupId, federationId, { signal }),
+    enabled: heirs !== null && health?.hasOtherPolicy === true,
+    gcTime: 0,
+    staleTime: Infinity,
   });
   if (heirs === null) return t('list.nobody');
   if (policy === undefined) return t('list.inherited');
@@ -35,7 +40,7 @@ interface ItemRowProps {
 }
 
 /** An item's name, with who gets it or what is wrong with it. Opens in place, so that alarms stay on the page. */
-export function ItemRow({ item: { backup, state }, isMostUrgent, children }: ItemRowProps): React.JSX.Element {
+export function ItemRow({ item: { backup, health, state }, isMostUrgent, children }: ItemRowProps): React.JSX.Element {
   const { t } = useTranslation('later');
   const [isOpen, setOpen] = useState<boolean | null>(null);
   if (isMostUrgent && isOpen === null) setOpen(true);
@@ -48,7 +53,7 @@ export function ItemRow({ item: { backup, state }, isMostUrgent, children }: Ite
           <Icon name={isTrouble(state) ? 'warning' : backup.isWill ? 'file' : 'key'} />
           <span>
             <strong translate="no">{backup.label}</strong>
-            <small>{isOrdinary ? <Heirs backup={backup} /> : t(`list.states.${state}`)}</small>
+            <small>{isOrdinary ? <Heirs backup={backup} health={health} /> : t(`list.states.${state}`)}</small>
           </span>
           <Icon name="next" />
         </button>

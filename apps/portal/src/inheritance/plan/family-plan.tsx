@@ -24,6 +24,8 @@ import { PeopleSaved } from './people-saved.js';
 import { backupIdsOf, type InheritancePlan, type PlanItem } from './plans.js';
 import { changesOf, previewChanges, type PreviewedChange, saveChanges } from './save-plan.js';
 import { usePlanName } from './use-plan-name.js';
+import { UnfinishedNotice } from '../../backups/missing-items-notices.js';
+import { useOverview } from '../../device/use-overview.js';
 
 /** When a change that makes access easier takes effect, in milliseconds since 1970. */
 const looserFrom = (signedAt: number): number => signedAt + LIMITS.looserInheritanceSeconds * 1000;
@@ -108,6 +110,9 @@ export function FamilyPlan({ plans, plan, shown, isPeopleOnly, isOneItem }: Fami
   const now = useNow(60_000);
   const name = usePlanName()(plan);
   const { federation, unlock } = plan;
+  const unfinished = (useOverview().data?.enrolments ?? []).filter(
+    ({ backupId: id, beneficiaries = [] }) => beneficiaries.length > 0 && !backupIdsOf(plan).includes(id),
+  );
   const { policy } = shown;
   const { backupId } = shown.backup;
   const saved = useMemo(() => draftOf(policy), [policy]);
@@ -206,6 +211,7 @@ export function FamilyPlan({ plans, plan, shown, isPeopleOnly, isOneItem }: Fami
             </Alert>
           )}
           <UnrestoredNotice />
+          <UnfinishedNotice items={unfinished} />
           <StillWaits policy={policy} />
           <PeopleCard {...part} unreadableCount={unreadableCount} hasPhrase={hasPhrase} onPerson={goTo} />
           {fault === 'nobody' ? null : <PeopleChanges effects={effects} />}

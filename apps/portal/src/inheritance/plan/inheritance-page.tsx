@@ -16,6 +16,7 @@ import { canGrow, idOf, type InheritancePlan, mayBelongTo, waitingSecondsOf } fr
 import { changesOf } from './save-plan.js';
 import { usePlanName } from './use-plan-name.js';
 import { fullName } from '../../shell/full-name.js';
+import { OtherItemsNotice } from '../../backups/missing-items-notices.js';
 
 /** The outcome of the enrolment that led here. */
 interface Arrival {
@@ -159,6 +160,7 @@ function Inheritance({ overview, plans }: Plans): React.JSX.Element {
         </Alert>
       )}
       <UnrestoredNotice />
+      <OtherItemsNotice />
       {added?.newIdentity === undefined ? null : (
         <NameChanges backups={current?.backups ?? []} federationId={added.federationId} />
       )}

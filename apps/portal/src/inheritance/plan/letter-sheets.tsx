@@ -17,6 +17,7 @@ export function LetterSheet({ letter }: { readonly letter: Letter }): React.JSX.
   const { federation, beneficiary, owner, items } = letter;
   const kit = kitContent(federation);
   const { bring, waitingSeconds, together, needsPhrase } = letterFacts(items, federation);
+  const isAlike = items.every((item) => letterFacts([item], federation).together === together);
   const names = owner === null ? {} : { owner, beneficiary: beneficiary ?? undefined };
   const documents = format.list(bring.map((paper) => t(`letter.bring.${paper}`)));
   const warning = needsPhrase ? 'phrase' : 'seed';
@@ -35,7 +36,7 @@ export function LetterSheet({ letter }: { readonly letter: Letter }): React.JSX.
       }
       steps={[
         t('letter.steps.words', { ...kit.approvals, documents }),
-        ...(together > 1 ? [t('letter.together', { count: together })] : []),
+        ...(together > 1 ? [t(isAlike ? 'letter.together' : 'letter.togetherForSome', { count: together })] : []),
         t('letter.steps.wait', { waiting: format.duration(waitingSeconds * 1000) }),
         t(needsPhrase ? 'letter.steps.phrase' : 'letter.steps.open'),
       ]}

@@ -11,6 +11,8 @@ import { type Letter, letterFacts, lettersOf } from './letters.js';
 import { OwnPlans } from './own-plans.js';
 import type { InheritancePlan, PlanItem } from './plans.js';
 import { fullName } from '../../shell/full-name.js';
+import { MissedConditions } from './missed-conditions.js';
+import { findMissedChange } from './save-plan.js';
 
 /** Picks one letter, so that a downloaded file can go to one person. The empty key means all. */
 function LetterChoice(props: {
@@ -46,6 +48,7 @@ function Letters(props: {
   const [now] = useState(Date.now);
   const [chosen, setChosen] = useState('');
   const [hasSummary, setSummary] = useState(false);
+  const [keepsConditions, setKeepsConditions] = useState(false);
   const isWanted = ({ items }: { readonly items: readonly PlanItem[] }): boolean =>
     backupId === null || items.some(({ backup }) => backup.backupId === backupId);
   const letters = lettersOf(plans, choice.findOwner, now).filter(isWanted);
@@ -57,6 +60,8 @@ function Letters(props: {
   const unnamed = letters.flatMap(({ owner, items }) => (owner === null ? items : []));
   const needsPhrase = letters.some(({ items, federation }) => letterFacts(items, federation).needsPhrase);
   const isNew = arrival.enrolled === true;
+  const missed = isNew && !keepsConditions ? findMissedChange(plans.find(isWanted)?.items ?? [], backupId, now) : null;
+  if (missed !== null) return <MissedConditions {...{ missed, arrival }} onKeep={() => setKeepsConditions(true)} />;
   const recoverable = letters.flatMap(({ items }) => items).find(({ backup }) => !backup.isWill);
   return (
     <Page

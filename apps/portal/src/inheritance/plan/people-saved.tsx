@@ -7,6 +7,7 @@ import { Link } from 'react-router';
 import { RenewalLinks } from '../../backups/renewal-links.js';
 import { UnrestoredNotice } from '../../backups/unrestored-notice.js';
 import { PeopleChanges } from './people-changes.js';
+import { OtherItemsNotice } from '../../backups/missing-items-notices.js';
 
 /** Leads from a change of beneficiaries to a new phrase and new letters. */
 export function PeopleSaved({
@@ -22,6 +23,7 @@ export function PeopleSaved({
     <Page title={t('family.changed.title')}>
       <PeopleChanges effects={effects} isSaved />
       <UnrestoredNotice />
+      <OtherItemsNotice />
       {effects.suggestsNewPhrase || hasOwnPhrase ? (
         <SectionCard
           title={t('family.changed.phrase')}

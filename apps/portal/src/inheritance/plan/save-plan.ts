@@ -50,6 +50,27 @@ export function changesOf(
   });
 }
 
+export interface MissedChange {
+  readonly item: PlanItem;
+  /** The item of the same plan that was changed last. */
+  readonly changed: PlanItem;
+}
+
+/** An item's conditions are signed when it is begun, so it misses a change to its plan while it is unfinished. */
+export function findMissedChange(
+  items: readonly PlanItem[],
+  backupId: string | null,
+  now: number,
+): MissedChange | null {
+  const item = items.find(({ backup }) => backup.backupId === backupId);
+  const [changed] = items
+    .filter(({ policy }) => policy.number > 1)
+    .sort((a, b) => b.policy.issuedAt - a.policy.issuedAt);
+  if (item === undefined || changed === undefined || changed.policy.issuedAt <= item.policy.issuedAt) return null;
+  const saved = draftOf(changed.policy);
+  return changesOf([item], { draft: saved, saved, now }).length === 0 ? null : { item, changed };
+}
+
 export interface PreviewedChange extends ChangePreview {
   readonly backup: PlanItem['backup'];
   readonly change: PolicyChange;
