@@ -2,7 +2,13 @@
 import type { Life } from '../life.js';
 import { quorumAt } from '../oracle/quorums.js';
 import { standingApprovals } from '../oracle/release.js';
-import { ColumnCheckService, Database, ERASURE_GRACE_MS, VersionColumnsService } from '../world/product.js';
+import {
+  ClaimExpiryWorker,
+  ColumnCheckService,
+  Database,
+  ERASURE_GRACE_MS,
+  VersionColumnsService,
+} from '../world/product.js';
 
 /** Call it before time passes too, since the scrub would correct them. */
 export async function checkVersionColumns(life: Life): Promise<void> {
@@ -23,6 +29,8 @@ export async function checkClaimColumns(life: Life): Promise<void> {
   );
   if (!life.isQuiet || approved.length === 0) return;
   for (const guardian of life.federation.up) {
+    // After a jump in time all tasks run at once, so a peer's earlier time of a commit can arrive just after the sweep.
+    await guardian.get(ClaimExpiryWorker).sweep();
     const stale: string[] = await guardian.get(ColumnCheckService).checkClaims();
     for (const { name, claimId } of approved)
       if (stale.includes(claimId)) life.fail('columns', `${guardian.name} has stale columns for ${name}`);

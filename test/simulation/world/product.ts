@@ -27,6 +27,7 @@ export const { SmtpClient } = await load('modules/notifications/mail/smtp.client
 export const { RecordReportService } = await load('modules/records/record-report.service');
 export const { FederationService } = await load('modules/membership/federation.service');
 export const { StatementStoreService } = await load('modules/statements/statement-store.service');
+export const { ClaimExpiryWorker } = await load('modules/claims/retention/claim-expiry.worker');
 export const { Keystore } = await load('platform/keystore/keystore');
 export const { ColumnCheckService } = await load('modules/repair/column-check.service');
 export const { ERASURE_GRACE_MS, VersionColumnsService } = await load(
