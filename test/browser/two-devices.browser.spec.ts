@@ -202,7 +202,10 @@ describe('when the guardians have reshared twice since the papers were printed',
     await steps.clickContinue(page);
     await steps.typeHeir(page, heir);
     await read('Your details');
+    // His phone corrects its clock, so everything that the page has cached is dated ahead.
+    await page.clock.setSystemTime(Date.now() - 600_000);
     await press('Send claim');
+    await expectText('Call one guardian by');
     await read('Call one guardian by');
     const claimId = page.url().split('/').at(-1) ?? '';
     await untilKnown(federation, claimId, [1, 2]);

@@ -6,6 +6,8 @@ import { useTranslation } from 'react-i18next';
 import { portalClient } from './client.js';
 
 const KEY = ['overview'] as const;
+/** Its age never decides whether to read it again: once the clock is put back, a cached result would count as fresh. */
+const QUERY = { queryKey: KEY, queryFn: () => portalClient().overview(), staleTime: 0 };
 
 /** Names the items without a label, such as a recovered will, whose label is encrypted with its content. */
 function useNaming(): (overview: DeviceOverview) => DeviceOverview {
@@ -29,12 +31,15 @@ function useNaming(): (overview: DeviceOverview) => DeviceOverview {
 export function useOverview(): UseQueryResult<DeviceOverview> {
   const queries = useQueryClient();
   useEffect(() => portalClient().onStateChange(() => void queries.invalidateQueries({ queryKey: KEY })), [queries]);
-  return useQuery({ queryKey: KEY, queryFn: () => portalClient().overview(), staleTime: 0, select: useNaming() });
+  return useQuery({ ...QUERY, refetchOnMount: 'always', select: useNaming() });
 }
 
 /** Returns a function that refetches the overview, for callers that must wait for it. */
 export function useFreshOverview(): () => Promise<DeviceOverview> {
   const queries = useQueryClient();
   const withNames = useNaming();
-  return () => queries.query({ queryKey: KEY, queryFn: () => portalClient().overview(), staleTime: 0 }).then(withNames);
+  return async () => {
+    await queries.invalidateQueries({ queryKey: KEY, refetchType: 'none' });
+    return withNames(await queries.query(QUERY));
+  };
 }
