@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import type { BackupId } from '@wardkeep/protocol/internal';
-import { checkUpLines, claimViews, enrolmentLines } from './check-up.view.js';
+import { checkUpLines, claimViews, enrolmentLines, findUnknownClaimsError } from './check-up.view.js';
 
 /** A check-up that reached enough guardians and has no findings. */
 const NO_FINDINGS: Parameters<typeof checkUpLines>[0] = {
@@ -218,4 +218,15 @@ it('reports the release of an item that this device lacks', () => {
   const text = checkUpLines({ ...NO_FINDINGS, claims: [], otherReleases: [{ claimId: 'c', backupId: 'will' }] }).join();
   expect(text).toMatch(/RELEASED: claim c .* item will.*move your funds/);
   expect(text).not.toContain('No claims');
+});
+
+it.each([
+  [null, 'CLAIMS_UNKNOWN'],
+  [7_200_000, 'CLOCK_WRONG'],
+])('fails an unheard check-up whose clock is ahead by %s ms with %s', (clockAheadMs, code) => {
+  expect(findUnknownClaimsError({ isHeard: false, clockAheadMs } as never)).toMatchObject({ code });
+});
+
+it('names the items that the folder lacks', () => {
+  expect(checkUpLines({ ...NO_FINDINGS, otherBackups: ['b'] })[0]).toContain('Your item b is not in this folder');
 });
