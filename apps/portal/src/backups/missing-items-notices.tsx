@@ -1,27 +1,14 @@
-import { Alert, Anchor } from '@mantine/core';
 import type { EnrolmentOverview } from '@wardkeep/client/browser';
-import { Icon } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
-import { Link } from 'react-router';
 import { useOverview } from '../device/use-overview.js';
 import { useCheckUps } from './use-check-up.js';
-
-function Notice(props: { readonly text: string; readonly action: string; readonly to: string }): React.JSX.Element {
-  return (
-    <Alert role="note" color="yellow" variant="light" icon={<Icon name="warning" />}>
-      {props.text}{' '}
-      <Anchor inherit c="inherit" underline="always" component={Link} to={props.to}>
-        {props.action}
-      </Anchor>
-    </Alert>
-  );
-}
+import { LinkedNotice } from './linked-notice.js';
 
 /** Says that a change does not reach these unfinished items. */
 export function UnfinishedNotice({ items }: { readonly items: readonly EnrolmentOverview[] }): React.JSX.Element[] {
   const { t } = useTranslation('later');
   return items.map(({ backupId, label }) => (
-    <Notice
+    <LinkedNotice
       key={backupId}
       text={t('unrestored.unfinished', { label })}
       action={t('unrestored.finish')}
@@ -37,6 +24,6 @@ export function OtherItemsNotice(): React.JSX.Element | null {
   const inUse = federations.filter(({ federationId }) => backups.some((each) => each.federationId === federationId));
   const left = useCheckUps(inUse, { asks: true }).flatMap(({ otherBackups = [] }) => otherBackups).length;
   return left === 0 ? null : (
-    <Notice text={t('unrestored.others', { left })} action={t('start.recover')} to="/recover" />
+    <LinkedNotice text={t('unrestored.others', { left })} action={t('start.recover')} to="/recover" />
   );
 }

@@ -6,7 +6,7 @@ import { useTranslation } from 'react-i18next';
 import { portalClient } from './client.js';
 
 const KEY = ['overview'] as const;
-/** Its age never decides whether to read it again: once the clock is put back, a cached result would count as fresh. */
+/** The overview is read again whatever its age: once the clock is put back, a cached result would count as fresh. */
 const QUERY = { queryKey: KEY, queryFn: () => portalClient().overview(), staleTime: 0 };
 
 /** Names the items without a label, such as a recovered will, whose label is encrypted with its content. */

@@ -6,7 +6,7 @@ import { portalClient } from '../../device/client.js';
 import { beneficiaryNames } from '../../inheritance/plan/use-plan-name.js';
 import { isTrouble, type Item } from './item-state.js';
 
-/** Who inherits the item. Another device may have changed that, so the guardians' answer replaces the stored one. */
+/** Names the item's heirs. Another device may have changed them, so the guardians' policy replaces the stored policy. */
 function Heirs({
   backup: { backupId, federationId, heirs, signedAt },
   health,
