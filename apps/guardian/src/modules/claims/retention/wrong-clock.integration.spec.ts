@@ -25,8 +25,10 @@ const settle = ({ built }: Claim) =>
 const queued = (kind: string) => db().all(selectRows('outbox').where('kind', '=', kind));
 
 it('neither ends nor announces the end of live claims while its clock is ahead, also after a restart', async () => {
-  const owner = await new Owner(life, 'Ada').enrol(willFor('Eva', 30));
-  const [heirs, recovery] = [await owner.claim('Eva'), await owner.claim()];
+  // Two owners, because guardians who meet an owner for her recovery reject the claim of her death (promise 5).
+  const deceased = await new Owner(life, 'Ada').enrol(willFor('Eva', 30));
+  const living = await new Owner(life, 'Cleo').enrol();
+  const [heirs, recovery] = [await deceased.claim('Eva'), await living.claim()];
   aheadMs = 400 * DAY;
   await sweep();
   await life.first.stop();
