@@ -1042,4 +1042,5 @@ export { suiteOf, type PostQuantumProtection, type Suite } from './membership/su
 
 // Fedimint wallets.
 export { FEDIMINT_WALLET_KIND } from './encryption/fedimint/kind.js';
+export { mergeFedimintInvites, type MergedFedimintInvite } from './encryption/fedimint/merge-invites.js';
 export { encodeFedimintWallet, parseFedimintWallet, type FedimintWallet } from './encryption/fedimint/wallet.js';

@@ -142,6 +142,7 @@ export * from './encryption/attached-parcels.js';
 export * from './encryption/bundle.js';
 export * from './encryption/fedimint/invite.js';
 export * from './encryption/fedimint/kind.js';
+export * from './encryption/fedimint/merge-invites.js';
 export * from './encryption/fedimint/wallet.js';
 export * from './encryption/header.js';
 export * from './encryption/hpke-seal.js';

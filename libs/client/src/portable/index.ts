@@ -13,6 +13,7 @@ export {
   EMPTY_PLAN,
   encodeFedimintWallet,
   FEDIMINT_WALLET_KIND,
+  mergeFedimintInvites,
   normalizeIdentity,
   parseFedimintWallet,
   ProtocolError,

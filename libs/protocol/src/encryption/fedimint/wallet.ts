@@ -42,13 +42,17 @@ function parseMnemonic(value: unknown): string {
   return words.join(' ');
 }
 
-function parseInvites(value: unknown): string[] {
+/**
+ * @returns the invites in lower case, in the given order
+ * @throws ProtocolError FEDIMINT_WALLET_INVALID
+ */
+export function parseFedimintInvites(value: unknown): string[] {
   if (!Array.isArray(value) || value.length > MAX_INVITES)
     throw invalid(`invites must be a list of at most ${MAX_INVITES}`);
   const codes = Array.from(value, (invite) => lowerAscii(trimmed(invite)));
   const wrong = codes.findIndex((code) => !isFedimintInvite(code));
   if (wrong >= 0) throw invalid(`invite ${wrong + 1} is altered, cut short or not a fedimint invite`);
-  return [...new Set(codes)].sort();
+  return codes;
 }
 
 /**
@@ -64,7 +68,8 @@ export function canonicalWallet(given: FedimintWallet): FedimintWallet {
     throw invalid(`app must be one line of 1 to ${MAX_APP_LENGTH} characters, without control characters`);
   if (!Number.isSafeInteger(walletNumber) || walletNumber < 0)
     throw invalid('wallet number must be a whole number from 0 to 2^53 - 1');
-  return { mnemonic: parseMnemonic(wallet.mnemonic), invites: parseInvites(wallet.invites), app, walletNumber };
+  const mnemonic = parseMnemonic(wallet.mnemonic);
+  return { mnemonic, invites: [...new Set(parseFedimintInvites(wallet.invites))].sort(), app, walletNumber };
 }
 
 /**
