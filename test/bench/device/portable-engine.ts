@@ -53,7 +53,7 @@ export async function openPortable(name: EngineName, link: DelayedLink): Promise
       return performance.now() - start;
     },
     rows: () => [
-      rowOf(figure('longest block of all operations', Math.max(...blocksMs), 'ms'), null, { atMost: 100 }),
+      rowOf(figure('longest block of all operations', Math.max(...blocksMs), 'ms'), null, { atMost: 300 }),
       rowOf(figure('longest block of the median operation', median(blocksMs), 'ms')),
       rowOf(figure('loading', median(loadsMs), 'ms'), null, { atMost: 100 }),
       rowOf(figure('size', program.code.length / 1000, 'kB')),

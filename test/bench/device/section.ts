@@ -11,10 +11,12 @@ import type { Engine, OpenEngine } from './engine.js';
 import { measureFirstVisit } from './first-visit.js';
 import { openPortable } from './portable-engine.js';
 
-const ENGINES: readonly OpenEngine[] = [
-  openChromium,
-  ...(['Hermes', 'QuickJS', 'JavaScriptCore'] as const).map((name) => (link: DelayedLink) => openPortable(name, link)),
-];
+const ENGINES: Readonly<Record<string, OpenEngine>> = {
+  Chromium: openChromium,
+  Hermes: (link) => openPortable('Hermes', link),
+  QuickJS: (link) => openPortable('QuickJS', link),
+  JavaScriptCore: (link) => openPortable('JavaScriptCore', link),
+};
 const ROUND_TRIP_MS = 100;
 /** The identity and the memorable information are stretched at the same cost. */
 const ARGON2ID = { ...KDF_FLOOR, outputBytes: 64 };
@@ -30,29 +32,30 @@ type Round = Record<'enrolment' | 'joining' | 'recovery' | 'afterStatus', Sample
 /** Enrolment and recovery at 3-of-4 as a user sees them: on a device that has just started, 100 ms from its guardians. */
 export const device: Section = {
   name: 'device',
-  async measure({ quick, say }) {
-    const rows = await measureFirstVisit({ quick, say });
+  async measure({ quick, say }, part) {
+    await part('first visit', () => measureFirstVisit({ quick, say }));
     const federation = await BenchFederation.found(4);
     const urls = federation.nodes.map(({ url }) => url);
     const link = await DelayedLink.open(urls, ROUND_TRIP_MS);
     let people = 0;
     const newPerson = (): Person => new Person(federation, people++);
-    try {
-      for (const open of ENGINES) {
-        const engine = await open(link);
-        try {
-          const rounds: Round[] = [];
-          while (rounds.length < (quick ? 3 : 8)) {
-            say(`  ${engine.name}, round ${String(rounds.length + 1)}`);
-            rounds.push(await runRound(federation, link, engine, newPerson));
-          }
-          // The first round warms up the nodes.
-          rows.push(...judge(engine, rounds.slice(1)), ...(engine.rows?.() ?? []));
-        } finally {
-          await engine.close();
+    const measureEngine = async (open: OpenEngine): Promise<Row[]> => {
+      const engine = await open(link);
+      try {
+        const rounds: Round[] = [];
+        while (rounds.length < (quick ? 3 : 8)) {
+          say(`  ${engine.name}, round ${String(rounds.length + 1)}`);
+          rounds.push(await runRound(federation, link, engine, newPerson));
         }
+        // The first round warms up the nodes.
+        return [...judge(engine, rounds.slice(1)), ...(engine.rows?.() ?? [])];
+      } finally {
+        await engine.close();
       }
-      return rows;
+    };
+    try {
+      for (const [name, open] of Object.entries(ENGINES)) await part(name, () => measureEngine(open));
+      return [];
     } finally {
       await link.close();
       await federation.close();

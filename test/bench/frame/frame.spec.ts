@@ -3,6 +3,7 @@ import { measureInterleaved, sampleInterleaved } from './interleave.js';
 import { median } from './median.js';
 import { rowOf } from './row.js';
 import { runSections } from './run-sections.js';
+import type { Section } from './section.js';
 import { formatTable } from './table.js';
 
 const figure = (value: number, name = 'enrolment', unit = 'ms') => ({ name, value, unit });
@@ -122,6 +123,21 @@ describe('when sections run', () => {
     const { rows, failures } = await runSections(sections, { ...quiet, limitMs: 1000 });
     expect(rows).toHaveLength(1);
     expect(failures).toEqual([{ name: 'broken', reason: 'no such thing' }]);
+  });
+
+  it("keeps the rows of a section's parts when another part and then the section fail", async () => {
+    const measure: Section['measure'] = async (_, part) => {
+      await part('first', async () => [rowOf(figure(1))]);
+      await part('second', () => Promise.reject(new Error('no such engine')));
+      await part('third', async () => [rowOf(figure(3))]);
+      throw new Error('cannot close');
+    };
+    const { rows, failures } = await runSections([{ name: 'device', measure }], { ...quiet, limitMs: 60_000 });
+    expect(rows.map(({ value }) => value)).toEqual([1, 3]);
+    expect(failures).toEqual([
+      { name: 'device, second', reason: 'no such engine' },
+      { name: 'device', reason: 'cannot close' },
+    ]);
   });
 
   it('abandons a section at the time limit, and starts no later one', async () => {

@@ -1,7 +1,7 @@
 import { performance } from 'node:perf_hooks';
 import { watchStealTime } from './cpu-time.js';
 import type { Row } from './row.js';
-import type { BenchOptions, Section } from './section.js';
+import type { BenchOptions, MeasurePart, Section } from './section.js';
 
 /** From this fraction of steal time, a section's figures are noisy, and its last line says so. */
 const NOTABLE_STEAL = 0.05;
@@ -10,7 +10,7 @@ const TIME_IS_UP = 'the time for all figures is up';
 /** What came of all sections. */
 interface Measured {
   readonly rows: readonly Row[];
-  /** Sections that gave no figures, and why. */
+  /** Sections and parts that gave no figures, and why. */
   readonly failures: readonly { readonly name: string; readonly reason: string }[];
 }
 
@@ -26,6 +26,13 @@ export async function runSections(
 ): Promise<Measured> {
   const rows: Row[] = [];
   const failures: { name: string; reason: string }[] = [];
+  const record: MeasurePart = async (name, measure) => {
+    try {
+      rows.push(...(await measure()));
+    } catch (error) {
+      failures.push({ name, reason: error instanceof Error ? error.message : String(error) });
+    }
+  };
   const end = performance.now() + options.limitMs;
   for (const section of sections) {
     const start = performance.now();
@@ -35,11 +42,8 @@ export async function runSections(
     }
     options.say(`${section.name} …`);
     const stolenSoFar = watchStealTime();
-    try {
-      rows.push(...(await within(end - start, section.measure(options))));
-    } catch (error) {
-      failures.push({ name: section.name, reason: error instanceof Error ? error.message : String(error) });
-    }
+    const part: MeasurePart = (name, measure) => record(`${section.name}, ${name}`, measure);
+    await record(section.name, () => within(end - start, section.measure(options, part)));
     const stolen = stolenSoFar();
     const warning = stolen < NOTABLE_STEAL ? '' : `; the host withheld ${(100 * stolen).toFixed(0)} % of the CPU time`;
     options.say(`${section.name}: ${((performance.now() - start) / 1000).toFixed(0)} s${warning}`);

@@ -12,5 +12,8 @@ export interface BenchOptions {
 export interface Section {
   /** By which it is asked for. */
   readonly name: string;
-  readonly measure: (options: BenchOptions) => Promise<readonly Row[]>;
+  readonly measure: (options: BenchOptions, part: MeasurePart) => Promise<readonly Row[]>;
 }
+
+/** Records the rows of an independent part at once, or its failure. Whatever fails later, those rows are reported. */
+export type MeasurePart = (name: string, measure: () => Promise<readonly Row[]>) => Promise<void>;

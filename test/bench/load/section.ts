@@ -41,13 +41,16 @@ const QUICK = { stepMs: 1000, overloadMs: 1000, warmUp: 0.2, roundMs: 500, vetoe
 /** Open-loop load, overload and long histories, on every way to run a node. It also draws the latency plot. */
 export const load: Section = {
   name: 'load',
-  measure: async (options) => {
-    const names = Object.keys(DEPLOYMENTS) as DeploymentName[];
-    const { rows, results } = await measure(names, FULL, options);
-    await mkdir(dirname(PLOT_FILE), { recursive: true });
-    await writeFile(PLOT_FILE, plotOf(results));
-    options.say(`  plot: ${PLOT_FILE}`);
-    return [...rows, ...(await loadMaintenance.measure(options))];
+  measure: async (options, part) => {
+    await part('deployments', async () => {
+      const names = Object.keys(DEPLOYMENTS) as DeploymentName[];
+      const { rows, results } = await measure(names, FULL, options);
+      await mkdir(dirname(PLOT_FILE), { recursive: true });
+      await writeFile(PLOT_FILE, plotOf(results));
+      options.say(`  plot: ${PLOT_FILE}`);
+      return rows;
+    });
+    return loadMaintenance.measure(options, part);
   },
 };
 
