@@ -3,7 +3,6 @@ import { join } from 'node:path';
 import { transform as transformWithSwc } from '@swc/core';
 import { transform } from 'esbuild';
 import { ROOT } from '../processes.mjs';
-import { patchNoble } from './noble-patches.mjs';
 
 /* How esbuild makes the portable build from the compiled libraries. docs/adr/wallets.md gives the reasons. */
 
@@ -33,7 +32,7 @@ const rewriteSources = (scheduler) => ({
     }));
     build.onLoad({ filter: /^/, namespace: 'left-out' }, () => ({ contents: '' }));
     build.onLoad({ filter: /\.js$/ }, async ({ path }) => {
-      let contents = patchNoble(path, await readFile(path, 'utf8'));
+      let contents = await readFile(path, 'utf8');
       if (/\\p\{/i.test(contents)) contents = await withRegExpCalls(contents);
       // Only share files use async iteration, and they are left out.
       if (/\bawait /.test(contents) && !/for await|async function\*/.test(contents))

@@ -3,11 +3,11 @@ import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { constants, createContext, runInContext, Script } from 'node:vm';
-import { describe, expect, it } from '@jest/globals';
+import { describe, expect, it, jest } from '@jest/globals';
 import { hashRaw } from '@node-rs/argon2';
 import * as client from '@wardkeep/client';
 import * as native from '@wardkeep/crypto/internal';
-import { encodeInvite } from '@wardkeep/protocol/internal';
+import { encodeInvite, KDF_FLOOR } from '@wardkeep/protocol/internal';
 import { build } from 'esbuild';
 import { ROOT } from '#scripts/processes.mjs';
 import { noteFailure } from '../support/record-codes.mjs';
@@ -72,6 +72,7 @@ describe('the portable primitives', () => {
   const portable: Promise<typeof native> = import(join(ROOT, 'libs/crypto/dist/portable/bundle.js'));
 
   it("agree with libsodium's X-Wing, also on altered ciphertexts", async () => {
+    (await portable).setCryptoHost(HOST);
     const results = [];
     const inputs = Array.from({ length: 8 }, () => [randomBytes(32), randomBytes(64)] as const);
     for (const { cryptoReady, X_WING_KEM: kem } of [native, await portable]) {
@@ -112,6 +113,7 @@ describe('a faulty host', () => {
     ['a missing function', { http: undefined }],
     ['asynchronous randomness', { randomBytes: async (length: number) => randomBytes(length) }],
     ['short randomness', { randomBytes: () => randomBytes(16) }],
+    ['a wrong primitive', { primitives: { sha256: () => new Uint8Array(32) } }],
     ['zeros', { randomBytes: (length: number) => new Uint8Array(length) }],
     ['one buffer that it never refills', { randomBytes: () => fixed }],
   ])('is refused for %s', (_, host) => {
@@ -124,11 +126,32 @@ describe('a faulty host', () => {
       'reads the salt as text',
       (password, salt, params) => argon2id(password, native.utf8(Buffer.from(salt).toString()), params),
     ],
+    [
+      'caps its memory',
+      (password, salt, params) =>
+        argon2id(password, salt, { ...params, memoryKib: Math.min(params.memoryKib, KDF_FLOOR.memoryKib - 16) }),
+    ],
     ['returns hexadecimal', async (...args) => (await argon2id(...args)).toString('hex')],
   ])('encrypts nothing if its Argon2id %s', async (_, faulty) => {
     expect(await failureOf(Wardkeep.exportState(contextWith({ argon2id: faulty }), 'a passphrase'))).toEqual(
       coded('HOST_INVALID'),
     );
+  });
+
+  it('has its Argon2id tested once at the cost of a backup, and not by the check at start', async () => {
+    const counted = jest.fn(argon2id);
+    const context = contextWith({ argon2id: counted });
+    await Wardkeep.checkWallets(context, []);
+    expect(counted).not.toHaveBeenCalled();
+    await Promise.all([1, 2].map(() => Wardkeep.exportState(context, 'a passphrase')));
+    const full = counted.mock.calls.map((call) => call[2]).filter(({ memoryKib }) => memoryKib > 64);
+    expect(full).toMatchObject([KDF_FLOOR, KDF_FLOOR, KDF_FLOOR]);
+  });
+
+  it('works again after its Argon2id has run out of memory in the test', async () => {
+    const context = contextWith({ argon2id: jest.fn(argon2id).mockRejectedValueOnce(new Error('out of memory')) });
+    await expect(Wardkeep.exportState(context, 'a passphrase')).rejects.toThrow('out of memory');
+    expect(await Wardkeep.exportState(context, 'a passphrase')).toMatch(/^wardkeep/i);
   });
 
   it('encrypts nothing under a passphrase that its engine cannot normalise', async () => {

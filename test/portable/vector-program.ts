@@ -1,19 +1,22 @@
 /** Builds the vector specs like the portable client, on the crypto package's portable build as it is shipped. */
 import { readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
+import { encodeHex } from '@wardkeep/crypto/internal';
 import { build, type BuildOptions, type Plugin } from 'esbuild';
 import { CLIENT_OPTIONS, CRYPTO, SCRIPT_OPTIONS } from '#scripts/portable/options.mjs';
 import { ROOT } from '#scripts/processes.mjs';
 import { listFiles } from '#scripts/stamp.mjs';
+import { ACCEPTED, REJECTED } from '../vectors/ed25519-edge-cases.js';
 import { appWith, BRIDGE, buildApp, type EngineName, type Program } from './programs.js';
 
 const STAND_INS = join(ROOT, 'test/portable/in-engine/node-and-jest.js');
 const VECTORS = join(ROOT, 'test/vectors');
-/** The portable build has no share files, rescue sheets, paper kits or Argon2id of its own. The other two generate their input in Node.js. */
-const LEFT_OUT = /(fedimint-wallet|share-file|rescue-sheet|paper-kit|rfc9106|vultisig)\./;
+/** The portable build has no share files, rescue sheets, paper kits or Argon2id of its own. The others generate their input in Node.js. */
+const LEFT_OUT = /(fedimint-wallet|share-file|rescue-sheet|paper-kit|rfc9106|vultisig|edge-cases)\./;
 const SPECS = [
   ...listFiles(ROOT, ['test/vectors'], /\.spec\.ts$/).filter((path) => !LEFT_OUT.test(path)),
   ...listFiles(ROOT, ['libs/protocol/src/encryption'], /(lookup-id|icao9303)\.spec\.ts$/),
+  'test/portable/in-engine/edge-cases.js',
 ];
 
 const standIns: Plugin = {
@@ -35,13 +38,26 @@ const standIns: Plugin = {
   },
 };
 
+const edgeCases = [ACCEPTED, REJECTED].flatMap((group) =>
+  Object.entries(group).map(([name, cases]) => ({
+    name,
+    isValid: group === ACCEPTED,
+    cases: cases.map(({ publicKey, message, signature }) => [publicKey, message, signature].map(encodeHex)),
+  })),
+);
+
 function vectorFiles(): Record<string, unknown> {
   const read = (folder: string, paths: string[]) =>
     paths.map((path) => [path, readFileSync(join(folder, path), 'utf8')]);
   const own = listFiles(ROOT, ['test/vectors'], /\.json$/).map((path) => relative(VECTORS, join(ROOT, path)));
   const fixtures = process.env['WARDKEEP_FIXTURES'];
   const outside = fixtures ? read(fixtures, ['rfc9497-ristretto255-voprf.json']) : [];
-  return Object.fromEntries([...read(VECTORS, own), ...outside, ['hasFixtures', outside.length > 0]]);
+  return Object.fromEntries([
+    ...read(VECTORS, own),
+    ...outside,
+    ['hasFixtures', outside.length > 0],
+    ['edgeCases', edgeCases],
+  ]);
 }
 
 async function bundle(contents: string, options: BuildOptions): Promise<string> {

@@ -1,6 +1,7 @@
 /*
  * Connects wardkeep.js to a native program through JSON text. Evaluate it after that file.
- * The program defines `nativePost(json)` and `nativeRandom(length)` first, and calls `receive(json)` afterwards.
+ * The program defines `nativePost(json)`, `nativeRandom(length)` and optionally `nativePrimitives` first,
+ * and calls `receive(json)` afterwards.
  */
 (() => {
   const { clientContext, decodeBase64url, encodeBase64url, SecretBytes, setHost } = Wardkeep;
@@ -60,6 +61,7 @@
     clearTimeout: cancel,
     argon2id: (password, salt, params) => ask('argon2id', { password, salt, ...params }),
     http: ({ onCancel, ...input }) => ask('http', input, onCancel),
+    primitives: globalThis.nativePrimitives,
   });
   const context = clientContext({ store: { load: () => ask('load', {}), save: (text) => ask('save', { text }) } });
 

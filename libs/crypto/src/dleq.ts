@@ -2,8 +2,6 @@
  * The DLEQ proof of RFC 9497 §2.2, for mode VOPRF (0x01) of ristretto255-SHA512. Our own implementation, so that
  * servers can run it on libsodium: in JavaScript it takes 5 ms per evaluation.
  */
-import { expand_message_xmd } from '@noble/curves/abstract/hash-to-curve.js';
-import { sha512 as nobleSha512 } from '@noble/hashes/sha2.js';
 import { concatBytes, equalBytes, utf8, type Bytes } from './bytes.js';
 import { CryptoError } from './errors.js';
 import {
@@ -18,6 +16,7 @@ import {
   type PointBytes,
   type ScalarBytes,
 } from './group.js';
+import { expandMessage } from './hash-to-group.js';
 import { sha512 } from './hash.js';
 import type { Rng } from './rng.js';
 
@@ -92,14 +91,9 @@ function challenge(...points: readonly PointBytes[]): ScalarBytes {
   return hashToScalar(concatBytes(...points.map((point) => prefixed(point)), utf8('Challenge')));
 }
 
-/** SHA-512 with the sizes that expand_message_xmd (RFC 9380 §5.3.1) asks for. */
-const { outputLen, blockLen, canXOF } = nobleSha512;
-const create = () => nobleSha512.create();
-const sizedSha512 = Object.assign((message: Uint8Array) => sha512(message), { outputLen, blockLen, canXOF, create });
-
 /** HashToScalar of RFC 9497 §4.1. */
 function hashToScalar(message: Uint8Array): ScalarBytes {
-  return scalarFromWide(expand_message_xmd(message, scalarTag, 64, sizedSha512));
+  return scalarFromWide(expandMessage(message, scalarTag));
 }
 
 /** I2OSP(len, 2) ‖ bytes, for at most 65535 bytes. */

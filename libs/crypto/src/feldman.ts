@@ -4,6 +4,7 @@
  * constant term first. With a blinding polynomial they are Pedersen commitments a·B + b·H, which hide the secret even
  * from someone who can compute logarithms.
  */
+import { isHosted } from '#steps';
 import { inSteps } from '#steps';
 import { equalBytes } from './bytes.js';
 import { CryptoError } from './errors.js';
@@ -105,12 +106,15 @@ export function commitmentAt(commitments: readonly PointBytes[], index: number):
 
 /** {@link commitmentAt} for several indexes. It decodes the commitments only once, which is most of the cost. */
 export function commitmentsAt(commitments: readonly PointBytes[]): (index: number) => PointBytes {
-  const points = commitments.map(decodePublic);
+  const isNative = isHosted('ristrettoMultiply') && isHosted('ristrettoAdd');
+  const points = isNative ? [] : commitments.map(decodePublic);
   return (index) => {
     requireIndexes([index]);
-    if (points.length === 0) throw new CryptoError('PARAMETER_INVALID', 'commitments must not be empty');
+    if (commitments.length === 0) throw new CryptoError('PARAMETER_INVALID', 'commitments must not be empty');
     const factors = [BigInt(index)];
     // Horner's rule. Earlier releases reject the identity at every step, and all guardians must reach one verdict.
+    if (isNative)
+      return commitments.reduceRight((sum, point) => addPoints(multiplyPoint(scalarFromNumber(index), sum), point));
     return encodePublic(
       points.reduceRight((sum, point) => requireNonIdentity(addPublic(sumMultiples(factors, [sum]), point))),
     );

@@ -1,7 +1,6 @@
 /** SHA-2, HMAC and HKDF. */
 import { hkdf } from '@noble/hashes/hkdf.js';
-import { sha512 as nobleSha512 } from '@noble/hashes/sha2.js';
-import { hmacSha256 as macSha256, sha256 as hashSha256, sha512 as hashSha512 } from '#sha2';
+import { hmacSha256 as macSha256, sha256 as hashSha256, sha512 as hashSha512, sha512Hasher } from '#sha2';
 import { concatBytes, type Bytes } from './bytes.js';
 import { CryptoError } from './errors.js';
 
@@ -40,5 +39,5 @@ export function hkdfSha512(ikm: Uint8Array, salt: Uint8Array, info: Uint8Array, 
   if (!Number.isInteger(length) || length < 1 || length > MAX_HKDF_SHA512_BYTES) {
     throw new CryptoError('PARAMETER_INVALID', `hkdf length must be 1 to 16320 bytes, got ${length}`);
   }
-  return hkdf(nobleSha512, ikm, salt, info, length);
+  return hkdf(sha512Hasher, ikm, salt, info, length);
 }

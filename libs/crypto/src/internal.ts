@@ -17,5 +17,7 @@ export * from './kem.js';
 export * from './lru-cache.js';
 export * from './pedersen-generator.js';
 export * from './portable/host.js';
+export type { HostPrimitives } from './portable/primitive-types.js';
+export { setHostPrimitives } from './portable/primitives.js';
 export * from './sealing-key.js';
 export * from './wallet-keys.js';

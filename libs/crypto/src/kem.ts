@@ -1,8 +1,8 @@
 /** The two KEMs of HPKE. Both take their randomness as an argument, because a dealer must be able to repeat its output. */
 import { inSteps } from '#steps';
 import { expand } from '@noble/hashes/hkdf.js';
-import { sha256 } from '@noble/hashes/sha2.js';
 import { LabeledExpand, LabeledExtract, type KDF } from 'hpke';
+import { sha256Hasher } from '#sha2';
 import { xWing } from '#x-wing';
 import { concatBytes, utf8, type Bytes } from './bytes.js';
 import { hmacSha256 } from './hash.js';
@@ -25,7 +25,7 @@ export interface Kem {
 /** HKDF-SHA-256 (RFC 5869). An empty salt needs no special case, because HMAC pads its key with zeros. */
 export const hkdfSha256: Pick<KDF, 'Extract' | 'Expand'> = {
   Extract: async (salt, ikm) => hmacSha256(salt, ikm),
-  Expand: async (prk, info, length) => expand(sha256, prk, info, length),
+  Expand: async (prk, info, length) => expand(sha256Hasher, prk, info, length),
 };
 
 /** DHKEM(X25519, HKDF-SHA256), RFC 9180 §4.1 and §7.1.3. §7.1.4 forbids the all-zero secret of a small-order point. */

@@ -3,7 +3,6 @@
  * Each holder evaluates with its share and proves that against its public share. Lagrange interpolation in the exponent
  * then gives the output of the whole key.
  */
-import { ristretto255_hasher } from '@noble/curves/ed25519.js';
 import { concatBytes, utf8, type Bytes } from './bytes.js';
 import { generateDleqProof, prefixed, verifyDleqProof, voprfContext } from './dleq.js';
 import { CryptoError } from './errors.js';
@@ -13,12 +12,12 @@ import {
   invertScalar,
   multiplyPoint,
   parseScalar,
-  parsePoint,
   randomScalar,
   scalarFromNumber,
   type PointBytes,
   type ScalarBytes,
 } from './group.js';
+import { hashToPoint } from './hash-to-group.js';
 import { sha512 } from './hash.js';
 import { weightsAtZero } from './lagrange.js';
 import type { Rng } from './rng.js';
@@ -130,7 +129,7 @@ export function evaluateWhole(key: ScalarBytes, input: Uint8Array): Bytes {
 
 function hashToGroup(input: Uint8Array): PointBytes {
   requireInput(input);
-  return parsePoint(ristretto255_hasher.hashToCurve(input, { DST: groupTag }).toBytes());
+  return hashToPoint(input, groupTag);
 }
 
 function outputOf(input: Uint8Array, unblinded: PointBytes): Bytes {

@@ -4,8 +4,10 @@ import {
   equalBytes,
   getHost,
   setCryptoHost,
+  setHostPrimitives,
   takeHostBytes,
   type CryptoHost,
+  type HostPrimitives,
 } from '@wardkeep/crypto/internal';
 import { clientContext as defaultContext, type ClientContext } from '../internal/context.js';
 import { hostTransport, type Http } from './host-transport.js';
@@ -14,6 +16,8 @@ import { hostTransport, type Http } from './host-transport.js';
 export interface Host extends CryptoHost {
   /** Resolves with any response, and rejects if none arrives. */
   readonly http: Http;
+  /** Native cryptography, for speed. {@link setHost} tests each function that is present. */
+  readonly primitives?: HostPrimitives;
 }
 
 const FUNCTIONS = ['randomBytes', 'setTimeout', 'clearTimeout', 'argon2id', 'http'] as const;
@@ -33,6 +37,7 @@ export function setHost(host: Host): void {
   // Some engines can be compiled without Unicode data, and then leave text unchanged.
   if ('\uff25\u0301\u1100\u1161'.normalize('NFKC').toLowerCase() !== '\u00e9\uac00')
     throw new CryptoError('HOST_INVALID', 'the JavaScript engine must support Unicode normalisation and case mapping');
+  setHostPrimitives(host.primitives ?? {});
   setCryptoHost(host);
 }
 

@@ -4,6 +4,7 @@
  */
 export * from '../index.js';
 export { clientContext, setHost, type Host } from './host.js';
+export type { HostPrimitives } from '@wardkeep/crypto/internal';
 export type { HttpRequest, HttpResponse } from './host-transport.js';
 // The protocol package has no portable build, and a host that embeds the single file cannot import anything.
 export { CryptoError, decodeBase64url, encodeBase64url, fromUtf8, SecretBytes, utf8 } from '@wardkeep/crypto/internal';

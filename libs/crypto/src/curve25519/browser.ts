@@ -23,17 +23,26 @@ export const curve25519: Curve25519 = Object.freeze({
     } catch {
       return false;
     }
-  }),
+  }, 'ristrettoIsPoint'),
   reduce: (wide: Uint8Array) => Fn.toBytes(Fn.create(littleEndian(wide))) as Bytes,
   addScalars: (a: Uint8Array, b: Uint8Array) => encode(Fn.add(decode(a), decode(b))),
   subtractScalars: (a: Uint8Array, b: Uint8Array) => encode(Fn.sub(decode(a), decode(b))),
   multiplyScalars: (a: Uint8Array, b: Uint8Array) => encode(Fn.mul(decode(a), decode(b))),
   invertScalar: (a: Uint8Array) => encode(Fn.inv(decode(a))),
-  multiplyBase: costly((scalar: Uint8Array) => multiply(Point.BASE, scalar)),
-  multiplyPoint: costly((scalar: Uint8Array, point: Uint8Array) => multiply(Point.fromBytes(point), scalar)),
-  addPoints: costly((a: Uint8Array, b: Uint8Array) => Point.fromBytes(a).add(Point.fromBytes(b)).toBytes() as Bytes),
-  x25519PublicKey: costly((seed: Uint8Array) => x25519.getPublicKey(seed) as Bytes),
-  x25519: costly((seed: Uint8Array, publicKey: Uint8Array) => x25519.getSharedSecret(seed, publicKey) as Bytes),
+  multiplyBase: costly((scalar: Uint8Array) => multiply(Point.BASE, scalar), 'ristrettoMultiplyBase'),
+  multiplyPoint: costly(
+    (scalar: Uint8Array, point: Uint8Array) => multiply(Point.fromBytes(point), scalar),
+    'ristrettoMultiply',
+  ),
+  addPoints: costly(
+    (a: Uint8Array, b: Uint8Array) => Point.fromBytes(a).add(Point.fromBytes(b)).toBytes() as Bytes,
+    'ristrettoAdd',
+  ),
+  x25519PublicKey: costly((seed: Uint8Array) => x25519.getPublicKey(seed) as Bytes, 'x25519PublicKey'),
+  x25519: costly(
+    (seed: Uint8Array, publicKey: Uint8Array) => x25519.getSharedSecret(seed, publicKey) as Bytes,
+    'x25519',
+  ),
 });
 
 /** The library refuses to multiply by zero. */

@@ -10,8 +10,8 @@ import { isStrictlyEncoded } from './strict.js';
 import { KEY_BYTES, type SigningKey } from './types.js';
 
 const { Point } = ed25519;
-const publicKeyOf = costly((seed: Uint8Array) => ed25519.getPublicKey(seed));
-const sign = costly((message: Uint8Array, seed: Uint8Array) => ed25519.sign(message, seed));
+const publicKeyOf = costly((seed: Uint8Array) => ed25519.getPublicKey(seed), 'ed25519PublicKey');
+const sign = costly((seed: Uint8Array, message: Uint8Array) => ed25519.sign(message, seed), 'ed25519Sign');
 
 class PortableSigningKey implements SigningKey {
   readonly publicKey: Bytes;
@@ -23,7 +23,7 @@ class PortableSigningKey implements SigningKey {
   }
 
   sign(message: Uint8Array): Bytes {
-    return sign(message, this.#seed.reveal());
+    return sign(this.#seed.reveal(), message);
   }
 
   seed(): SecretBytes {
@@ -57,10 +57,10 @@ export function generateSigningKeyPair(rng: Rng): SigningKey {
  * @returns whether the signature is good; false, never an error, for malformed bytes
  */
 export function verifyEd25519(publicKey: Uint8Array, message: Uint8Array, signature: Uint8Array): boolean {
-  return isStrictlyEncoded(publicKey, signature) && satisfiesEquation(signature, publicKey, message);
+  return isStrictlyEncoded(publicKey, signature) && satisfiesEquation(publicKey, message, signature);
 }
 
-const satisfiesEquation = costly((signature: Uint8Array, publicKey: Uint8Array, message: Uint8Array): boolean => {
+const satisfiesEquation = costly((publicKey: Uint8Array, message: Uint8Array, signature: Uint8Array): boolean => {
   const a = findPoint(publicKey);
   if (a === null) return false;
   const r = signature.subarray(0, KEY_BYTES);
@@ -68,7 +68,7 @@ const satisfiesEquation = costly((signature: Uint8Array, publicKey: Uint8Array, 
   const k = Point.Fn.create(littleEndian(sha512(r, publicKey, message)));
   // One joint multiplication needs no table of multiples of B, which a node would have to build and keep.
   return equalBytes(mulAddUnsafe(Point, [Point.BASE, a.negate()], [s, k]).toBytes(), r);
-});
+}, 'ed25519Verify');
 
 /** Returns null if the curve has no point with this y, which the library reports only by throwing. */
 function findPoint(encoded: Uint8Array): InstanceType<typeof Point> | null {

@@ -4,6 +4,7 @@
  */
 import './polyfills.js';
 import { ed25519 } from '@noble/curves/ed25519.js';
+import { finishLoading } from './globals.js';
 
 export * from '../internal.js';
 export * from '../deprecated.js';
@@ -20,3 +21,4 @@ export const dearmorAge = undefined;
 
 // The first multiplication builds a table in one piece. The default one is too large for an interpreter.
 ed25519.Point.BASE.precompute(3);
+finishLoading();

@@ -2,6 +2,8 @@
 import { createHash, createHmac, hash } from 'node:crypto';
 import type { Hmac, RunningHash, Sha2 } from './types.js';
 
+export { sha256 as sha256Hasher, sha512 as sha512Hasher } from '@noble/hashes/sha2.js';
+
 /** Uses OpenSSL, which needs no JIT warm-up. */
 export const sha256: Sha2 = (message) => new Uint8Array(hash('sha256', message, 'buffer'));
 export const sha512: Sha2 = (message) => new Uint8Array(hash('sha512', message, 'buffer'));

@@ -1,9 +1,11 @@
 /** Spreads a synchronous computation over several time slices: each attempt reuses the primitives' results from earlier ones. */
 import { equalBytes } from '../bytes.js';
+import type { PrimitiveName } from '../portable/primitive-types.js';
+import { hosted, isHosted } from '../portable/primitives.js';
 import { hasTime } from '../portable/time-slices.js';
 import { pause, type Primitive } from './direct.js';
 
-export { pause };
+export { isHosted, pause };
 
 type Output = ReturnType<Primitive>;
 
@@ -49,8 +51,11 @@ function callOnce(attempt: Attempt, primitive: Primitive, inputs: readonly Uint8
   return output;
 }
 
-export const costly = <F extends Primitive>(primitive: F): F =>
-  ((...inputs) => (running === null ? primitive(...inputs) : callOnce(running, primitive, inputs))) as F;
+/** A host's primitive is too fast to be worth recording or interrupting. */
+export function costly<F extends Primitive>(primitive: F, name?: PrimitiveName): F {
+  const own = ((...inputs) => (running === null ? primitive(...inputs) : callOnce(running, primitive, inputs))) as F;
+  return name === undefined ? own : hosted(name, own);
+}
 
 export async function inSteps<T>(compute: () => T): Promise<T> {
   const calls: Call[] = [];
