@@ -4,6 +4,9 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { protectWallet } from '@wardkeep/client';
+import { encodeBech32m, fromUtf8 } from '@wardkeep/crypto';
+import { encodeFedimintWallet } from '@wardkeep/protocol';
+import { fedimintInvite } from '@wardkeep/testing';
 import type { Browser, Page } from 'playwright-core';
 import { ROOT } from '#scripts/processes.mjs';
 import { claimAs, newIdentity, untilKnown, untilReleasable, untilReplicated } from '../e2e/claims/index.js';
@@ -31,7 +34,10 @@ import {
 } from './harness/index.js';
 import { openBackups } from './harness/restore-steps.js';
 
-const [{ wallet, text }] = FEDIMINT_WALLETS;
+const inviteOf = (...guardians: number[]): string => fedimintInvite({ federation: 7, guardians, secret: 'otter' });
+const UNDECODABLE = encodeBech32m('fed1', new Uint8Array(40));
+const wallet = { ...FEDIMINT_WALLETS[0].wallet, invites: [inviteOf(0), inviteOf(1, 2), inviteOf(3), UNDECODABLE] };
+const text = fromUtf8(encodeFedimintWallet(wallet));
 const memorable = 'the blue boat at Arosa sank in a dry winter';
 const identity = newIdentity();
 const reviewer = new Reviewer();
@@ -50,8 +56,15 @@ async function expectWallet(state: string): Promise<void> {
   await press('Show');
   await expect(page.locator('.ward-secret')).toBeVisible();
   expect((await page.locator('.ward-secret li').allTextContents()).join(' ')).toBe(wallet.mnemonic);
-  await page.getByText('Fedimint invite 2 of 2').first().click();
-  await expectText(wallet.invites[1]!);
+  for (const advice of ['zero at first', 'pays the others', 'any of its guardians']) await expectText(advice);
+  for (const [summary, content] of Object.entries({
+    'Fedimint invite 1 of 2': inviteOf(0, 1, 2, 3),
+    'Fedimint invite 2 of 2': UNDECODABLE,
+    'If the app is gone': 'wardkeep fedimint find FILE',
+  })) {
+    await page.getByText(summary).first().click();
+    await expectText(content);
+  }
   await reviewer.look(page, `fedimint-${state}`);
   expect(reviewer.faults).toEqual([]);
 }

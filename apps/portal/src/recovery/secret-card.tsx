@@ -4,7 +4,7 @@ import { type BackupSecret, FEDIMINT_WALLET_KIND, findFedimintWallet } from '@wa
 import { Hint, Icon, SecretWords, SectionCard, useFormat, useSaving } from '@wardkeep/ui';
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { FedimintAdvice, FedimintInvites } from './fedimint-wallet.js';
+import { FedimintAdvice, FedimintInvites, FedimintWithoutApp } from './fedimint-wallet.js';
 import { asText, fileNameOf, hasHiddenSpace, isFile, seedWordsOf } from './secret-display.js';
 
 export { asText };
@@ -150,7 +150,12 @@ function HiddenCard(props: SecretCardProps): React.JSX.Element {
       <Text size="sm" role="status">
         {copying === null ? '' : t(copying === 'copied' ? 'recovered.copied' : 'recovered.notCopied')}
       </Text>
-      {wallet === null ? null : <FedimintInvites invites={wallet.invites} />}
+      {wallet === null ? null : (
+        <div>
+          <FedimintInvites invites={wallet.invites} />
+          <FedimintWithoutApp />
+        </div>
+      )}
     </SectionCard>
   );
 }
