@@ -1,6 +1,7 @@
 // @tier full
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import {
+  changeState,
   checkIn,
   checkWallets,
   deleteBackup,
@@ -20,7 +21,7 @@ import {
   veto,
   type ClientContext,
 } from '@wardkeep/client/internal';
-import { drop, dropResponse } from '@wardkeep/testing';
+import { drop, dropResponse, fedimintInvite } from '@wardkeep/testing';
 import { newIdentity, SharedTime, textOf } from './claims/index.js';
 import {
   app,
@@ -54,6 +55,12 @@ beforeAll(async () => {
 afterAll(() => federation?.close());
 
 const { newDevice, firstRequest, protect, approvedDevice } = walletSteps(() => ({ federation, time }));
+
+/** A wallet of one federation, with an invite for each list of guardians. */
+const naming = (...lists: number[][]) => ({
+  ...ONE,
+  invites: lists.map((guardians) => fedimintInvite({ federation: 9, guardians })).sort(),
+});
 
 /** A device whose process dies just before its nth write. */
 function dying(device: ClientContext, writes: number): ClientContext {
@@ -124,6 +131,37 @@ describe('protectWallet', () => {
     expect(await protectWallet(device, { wallet, memorable, mayDropInvites: true })).toMatchObject({
       backupVersion: 2,
     });
+  });
+
+  it("takes another guardian's invite for the same federation, also in the state of an earlier release", async () => {
+    const { device } = await protect({ wallet: naming([0]) });
+    await changeState(device, (state) => {
+      state.backups[0]!.contents!.secrets![0]!.keyedCheck = '7vwV4ABpkLM';
+      return state;
+    });
+    await fails(protectWallet(device, { wallet: naming([1]), memorable }), 'INVITES_DROPPED');
+    expect(await noticesOf(device, naming([0]))).toEqual([]);
+    expect(await protectWallet(device, { wallet: naming([1]), memorable })).toMatchObject({ status: 'updated' });
+  });
+
+  it('offers a merged invite after a restore, and keeps all guardians when the app then names only one', async () => {
+    const wallet = naming([0], [1], [2], [3]);
+    const next = await approvedDevice((await protect({ wallet })).identity);
+    const federations = [{ invite: naming([0, 1, 2, 3]).invites[0], guardians: 4 }];
+    expect(await restored(next)).toMatchObject({ wallets: [{ ...wallet, federations }] });
+    expect(await noticesOf(next, naming([2]))).toEqual([]);
+    expect(await protectWallet(next, { wallet: naming([2]), memorable })).toMatchObject({ status: 'unchanged' });
+    const joined = { wallet: { ...ONE, invites: [...naming([2]).invites, ...ONE.invites] }, memorable };
+    await expect(protectWallet(next, joined)).rejects.toThrow('names more guardians');
+    expect(await protectWallet(next, { ...joined, mayDropInvites: true })).toMatchObject({ status: 'updated' });
+  });
+
+  it('converts a seed whose note names one of the guardians of a merged invite', async () => {
+    const [device, identity] = [await time.device(), newIdentity()];
+    const note = secretOf('Fedimint invite', 'note', naming([1]).invites[0]!);
+    await enrol(device, { identity, memorable, secrets: [secretOf('wallet', 'bip39', mnemonic), note] });
+    const request = { wallet: naming([0, 1]), memorable, identity };
+    expect(await protectWallet(device, request)).toMatchObject({ status: 'updated' });
   });
 
   it('keeps conditions, heirs, their phrase and other secrets, also after a restore', async () => {

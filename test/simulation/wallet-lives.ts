@@ -8,14 +8,17 @@ import {
   protectAgain,
   restoreInOtherApp,
   restoreWallets,
+  rewriteInvites,
   startWallet,
+  type InviteChange,
 } from './commands/wallet.js';
 import { concludeClaims } from './random-life.js';
 import type { Script } from './run-life.js';
 import { inherit, on, QUORUM, replace, script, terms, veto, wait } from './script-steps.js';
 
 const [FIRST, SECOND] = ["Ada's item 2", "Ada's item 3"];
-const join = (wallet: string, how = 'right') => on(wallet, joinFederation, { how });
+const join = (wallet: string, how = 'right', change: InviteChange = 'federation') =>
+  on(wallet, joinFederation, { how, change });
 const start = on(FIRST, startWallet);
 const restore = on('Ada', restoreWallets);
 const enrolled = [
@@ -49,6 +52,23 @@ export const WALLET_LIVES: Readonly<Record<string, Script>> = {
     inherit('Ada'),
     wait(31),
     concludeClaims,
+  ),
+  'wallet-with-changing-invites': script(
+    '2-of-3',
+    ...enrolled,
+    join(FIRST),
+    join(FIRST, 'right', 'other-guardian'),
+    join(FIRST, 'typo', 'all-guardians'),
+    join(FIRST, 'interrupted', 'all-guardians'),
+    on(FIRST, rewriteInvites),
+    wait(8),
+    on('Ada', the.loseDevice),
+    on('Ada', the.claimAsOwner, QUORUM),
+    wait(2),
+    restore,
+    on(FIRST, rewriteInvites),
+    join(FIRST),
+    start,
   ),
   'wallet-after-trial-recovery': script(
     '2-of-3',

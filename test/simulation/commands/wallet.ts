@@ -9,7 +9,7 @@ import {
   readState,
   restoreWallet,
 } from '@wardkeep/client/internal';
-import { encodeBech32m, fromUtf8, utf8 } from '@wardkeep/crypto/internal';
+import { fromUtf8, utf8 } from '@wardkeep/crypto/internal';
 import {
   encodeFedimintWallet,
   parseEnvelopeOf,
@@ -17,6 +17,7 @@ import {
   type FedimintWallet,
   hasFedimintWalletTitle,
 } from '@wardkeep/protocol/internal';
+import { fedimintInvite } from '@wardkeep/testing/fedimint-invites';
 import fc from 'fast-check';
 import type { Life } from '../life.js';
 import { expectedRehearsal } from '../oracle/rehearsal.js';
@@ -45,9 +46,30 @@ const textOf = (wallet: FedimintWallet): string => fromUtf8(encodeFedimintWallet
 const walletOf = ({ secret }: RealVersion): FedimintWallet => parseFedimintWallet(utf8(secret));
 const walletItems = (life: Life): RealItem[] =>
   activeItems(life).filter((item) => hasFedimintWalletTitle(utf8(newestOf(item).secret)));
-const withInvite = (wallet: FedimintWallet): FedimintWallet => ({
+
+/** Her federations are numbered from 0, and each has these guardians. */
+const GUARDIANS = [0, 1, 2, 3];
+const inviteOf = (federation: number, guardians: readonly number[], form: 'fed1' | 'fedimint' = 'fed1'): string =>
+  fedimintInvite({ federation, guardians, form, secret: federation === 1 ? 'members only' : undefined });
+
+/** For each federation, the guardians that a stored wallet names. It has an invite for each. */
+const guardiansIn = ({ invites }: FedimintWallet): number[][] =>
+  invites
+    .map((_, federation) => GUARDIANS.filter((peer) => invites.includes(inviteOf(federation, [peer]))))
+    .filter((peers) => peers.length > 0);
+
+/** What the app's invites can become. */
+const CHANGES = {
+  federation: (named: number[][]) => [...named, [0]],
+  'other-guardian': (named: number[][]) => named.map((peers) => peers.map((peer) => (peer + 1) % GUARDIANS.length)),
+  'all-guardians': (named: number[][]) => named.map(() => GUARDIANS),
+  'one-guardian': (named: number[][]) => named.map((peers) => peers.slice(-1)),
+};
+export type InviteChange = keyof typeof CHANGES;
+
+const changed = (wallet: FedimintWallet, change: InviteChange): FedimintWallet => ({
   ...wallet,
-  invites: [...wallet.invites, encodeBech32m('fed1', new Uint8Array(40).fill(wallet.invites.length))],
+  invites: CHANGES[change](guardiansIn(wallet)).flatMap((peers, at) => peers.map((peer) => inviteOf(at, [peer]))),
 });
 
 async function storedVersion({ context }: Device, id: string | null) {
@@ -61,7 +83,10 @@ export const addWallet = command({
   name: 'add-wallet',
   async run(life, owner, { terms, withWill }) {
     const item = newItem(owner, 'usual');
-    const wallet = withInvite({ mnemonic: MNEMONIC, invites: [], app: APP, walletNumber: owner.items.length });
+    const wallet = changed(
+      { mnemonic: MNEMONIC, invites: [], app: APP, walletNumber: owner.items.length },
+      'federation',
+    );
     const { policy, paths, plan } = await draftPolicy(life, item, terms, withWill);
     const { backupId } = await life.onDevice(item.device, async (device) =>
       protectWallet(device, {
@@ -86,11 +111,14 @@ export const addWallet = command({
 export const joinFederation = command({
   name: 'join-federation',
   weight: 0,
-  args: fc.record({ how: fc.constantFrom<string>('right', 'typo', 'interrupted') }),
+  args: fc.record({
+    how: fc.constantFrom<string>('right', 'typo', 'interrupted'),
+    change: fc.constantFrom<InviteChange>('federation', 'other-guardian', 'all-guardians'),
+  }),
   targets: walletItems,
-  async run(life, item, { how }) {
+  async run(life, item, { how, change }) {
     const old = newestOf(item);
-    const wallet = withInvite(walletOf(old));
+    const wallet = changed(walletOf(old), change);
     const memorable = how === 'typo' ? 'a typo in her words' : old.phrases.recovery;
     const request = { wallet, memorable, ...(hasWill(item) && { phrase: old.phrases.inheritance }) };
     const send = () => life.onDevice(item.device, (device) => protectWallet(device, request));
@@ -118,6 +146,39 @@ export const joinFederation = command({
     if (isUpdated)
       addVersion(life, item, { ...old, policy: { ...item.policies.at(-1)!, ...act }, secret: textOf(wallet) }, stored);
     await life.settle();
+  },
+});
+
+/**
+ * The app writes its invites differently, or forgets guardians. Her backup is not called outdated (promise 10), and loses neither
+ * guardians nor a federation unasked (promise 6). It must name several guardians.
+ */
+export const rewriteInvites = command({
+  name: 'rewrite-invites',
+  weight: 0,
+  args: NO_ARGS,
+  targets: walletItems,
+  async run(life, item) {
+    const old = newestOf(item);
+    const held = walletOf(old);
+    const merged = guardiansIn(held).map((peers, at) => inviteOf(at, peers, 'fedimint'));
+    const fewer = changed(held, 'one-guardian');
+    item.owner.contacts.push(Date.now());
+    for (const wallet of [{ ...held, invites: merged }, fewer]) {
+      const notices = await life.onDevice(item.device, (device) => checkWallets(device, [wallet]));
+      if (notices.some(({ type }) => type === 'outdated')) life.fail('status', `${item.name} is called outdated`);
+    }
+    for (const wallet of [{ ...held, invites: merged.slice(1) }, changed(fewer, 'federation')]) {
+      const request = { wallet, memorable: old.phrases.recovery, phrase: old.phrases.inheritance };
+      await life
+        .onDevice(item.device, (device) => protectWallet(device, request))
+        .then(
+          () => life.fail('retention', `${item.name} accepted a wallet that lacks some of its invites`),
+          (error: unknown) => {
+            if (!(error instanceof ClientError && error.code === 'INVITES_DROPPED')) throw error;
+          },
+        );
+    }
   },
 });
 
@@ -169,6 +230,11 @@ export const restoreWallets = command({
       }
       const text = 'secrets' in opened ? fromUtf8(opened.secrets[0]!.bytes.reveal()) : textOf(opened as FedimintWallet);
       if (verdict === 'never' || text !== secret) life.fail('safety', `${claim.name} got ${name} wrongly`);
+      if ('federations' in opened) {
+        const merged = guardiansIn(walletOf(version)).map((peers, id) => inviteOf(id, peers));
+        if (opened.federations.map(({ invite }) => invite).join() !== merged.join())
+          life.fail('liveness', `the merged invites of ${name} lack a guardian or a secret`);
+      }
       claim.releases.push({ at, item, version });
       life.record('recovered', name, claim.owner);
       // A backup without a wallet is taken over only together with a wallet of the same key.

@@ -98,7 +98,7 @@ export const CLIENT_ERROR_CODES = [
   'MEMORABLE_UNCONFIRMED',
   /** The backup has a phrase for heirs, and the same phrase was not given. */
   'PHRASE_UNCONFIRMED',
-  /** The backup may hold a Fedimint invite that the wallet lacks. */
+  /** The backup may hold a Fedimint federation, API secret or guardians that the wallet lacks. */
   'INVITES_DROPPED',
 ] as const;
 

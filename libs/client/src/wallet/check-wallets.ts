@@ -12,6 +12,7 @@ import { openFederation, readState, type ClientContext, type DeviceState } from 
 import { checkUp } from '../owner/check-up.js';
 import { mailOf } from '../owner/confirm-mail.js';
 import { refreshFederation } from '../refresh-federation.js';
+import { addSummaries } from './add-summaries.js';
 import { isGone, withWallet } from './gone-notices.js';
 import { findWalletBackup, isUpToDate } from './held-wallet.js';
 import { inTurn } from './in-turn.js';
@@ -40,6 +41,8 @@ export async function checkWalletsWith(
   const federations = new Set((await readState(context)).backups.map(({ federationId }) => federationId));
   const found = (await Promise.all([...federations].map((id) => checkFederation(context, id)))).flat();
   const state = await readState(context);
+  // A busy store must not hide a claim, and the next start tries again.
+  await addSummaries(context, state, valid).catch(codeOf);
   const gone = found.filter(isGone).map(({ backupId }) => backupId);
   const readable = wallets.map((each) => ('type' in each ? null : each));
   const reported = found.flatMap((each) => withWallet(each, state, readable, gone));

@@ -4,16 +4,15 @@ import { isRenewed } from '../claimant/recovery/take-over.js';
 import type { DeviceState, StoredBackup } from '../internal/index.js';
 import type { StoredSecret } from '../internal/state/contents-state.js';
 import { plainCheckOf } from '../owner/changes/contents.js';
-import { findAddedInvites, isCheckOf } from './wallet-check.js';
+import type { InviteDifference } from './invite-summary.js';
+import { compareInvites, isCheckOf } from './wallet-check.js';
 
 /** A wallet within one version. */
-export interface HeldWallet<Version = StoredBackup> {
+export interface HeldWallet<Version = StoredBackup> extends InviteDifference {
   readonly version: Version;
   /** The wallet's secret, or the seed of a backup that has its invites as notes. */
   readonly secret: StoredSecret;
   readonly others: readonly StoredSecret[];
-  /** The invites that the version lacks; null if it may have one that the wallet lacks. */
-  readonly added: readonly string[] | null;
 }
 
 /** Wallets stored a `bip39` seed and such notes before they had a kind of their own. */
@@ -31,9 +30,9 @@ export function findHeld<Version extends Pick<StoredBackup, 'backupId' | 'conten
       const { kind, check } = secret;
       const held = { version, secret, others: all.filter((each) => each !== secret) };
       if (kind === FEDIMINT_WALLET_KIND && check !== undefined && isCheckOf(check, backupId, wallet))
-        return [{ ...held, added: findAddedInvites(check, backupId, wallet) }];
+        return [{ ...held, ...compareInvites(secret, backupId, wallet) }];
       const isSeed = kind === 'bip39' && all.some(isInviteNote) && check === plainCheckOf(backupId, wallet.mnemonic);
-      return isSeed ? [{ ...held, added: null }] : [];
+      return isSeed ? [{ ...held, added: null, loses: 'federation' }] : [];
     });
   });
   return found.findLast(({ secret }) => secret.kind === FEDIMINT_WALLET_KIND) ?? found.at(-1) ?? null;
@@ -54,5 +53,5 @@ export const findWalletBackup = (
     wallet,
   );
 
-/** Whether the backup has exactly the wallet's invites, and was renewed after any recovery. */
+/** Whether the backup has all that the wallet's invites say, and was renewed after any recovery. */
 export const isUpToDate = ({ added, version }: HeldWallet): boolean => added?.length === 0 && isRenewed(version);

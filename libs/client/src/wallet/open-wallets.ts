@@ -1,5 +1,5 @@
 /** Opens the backups of a restore, and takes over those of this app. */
-import type { BackupSecret } from '@wardkeep/protocol/internal';
+import { mergeFedimintInvites, type BackupSecret } from '@wardkeep/protocol/internal';
 import { claimStatus, type ClaimStatusReport } from '../claimant/claim-status.js';
 import { getStoredClaim } from '../claimant/claim/claim-session.js';
 import { recoverReviewed, type Recovered } from '../claimant/recover.js';
@@ -61,7 +61,12 @@ export async function openWallets(
   return {
     status: 'restored',
     wallets: read.flatMap(({ item, wallets }) =>
-      wallets.map((wallet) => ({ ...item, ...wallet, isSameApp: wallet.app === app })),
+      wallets.map((wallet) => ({
+        ...item,
+        ...wallet,
+        federations: mergeFedimintInvites(wallet.invites),
+        isSameApp: wallet.app === app,
+      })),
     ),
     others: read.flatMap(({ item, others: secrets }) => (secrets.length === 0 ? [] : [{ ...item, secrets }])),
     remaining: report && countRemaining(await getStoredClaim(context, claimId), report, shown),

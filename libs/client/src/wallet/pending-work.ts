@@ -75,8 +75,10 @@ async function finishRestore(context: ClientContext, claim: StoredClaim, saved: 
   return !isLeft && claimOverview(await getStoredClaim(context, claimId)).unsaved?.length === 0;
 }
 
-/** Whether the app has everything that the backup holds, each invite included. */
+/** Whether the app has everything that the backup holds, each federation included. */
 function holdsOnly(backup: StoredBackup, saved: readonly FedimintWallet[]): boolean {
-  const whole = saved.flatMap((wallet) => findHeld([backup], wallet) ?? []).filter(({ added }) => added !== null);
+  const whole = saved
+    .flatMap((wallet) => findHeld([backup], wallet) ?? [])
+    .filter(({ loses }) => loses !== 'federation');
   return backup.contents?.secrets?.every((secret) => whole.some((held) => held.secret === secret)) === true;
 }

@@ -10,7 +10,7 @@ type Settings = Pick<
 
 /** Input to `protectWallet`. Only a first backup uses `invite`, `label`, `mail`, `language`, `policy`, `plan` and `inheritance`. */
 export interface ProtectWalletRequest extends Settings {
-  /** With the invite of every federation that it has joined. */
+  /** With invites for every federation that it has joined, and for every guardian that it can name. */
   readonly wallet: FedimintWallet;
   /** As typed. Without it, the call only finishes an interrupted one. */
   readonly memorable?: string | undefined;
@@ -28,7 +28,7 @@ export interface ProtectWalletRequest extends Settings {
    * warning address unless the request has others, but no heirs or other secrets unless it gives them again.
    */
   readonly insteadOf?: string | undefined;
-  /** The user agrees that the backup loses the invites that `wallet` lacks. */
+  /** The user agrees that the backup loses the federations, API secrets and guardians that `wallet` lacks. */
   readonly mayDropInvites?: boolean | undefined;
 }
 

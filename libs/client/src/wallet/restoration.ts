@@ -1,5 +1,11 @@
 /** The request and results of `restoreWallet`. */
-import type { BackupSecret, ClosedStatus, FedimintWallet, IdentityInput } from '@wardkeep/protocol/internal';
+import type {
+  BackupSecret,
+  ClosedStatus,
+  FedimintWallet,
+  IdentityInput,
+  MergedFedimintInvite,
+} from '@wardkeep/protocol/internal';
 import type { ClaimedBackupStatus } from '../claimant/claim-status.js';
 import type { OpenClaimInput } from '../claimant/open-claim.js';
 import type { RecoverInput } from '../claimant/recover.js';
@@ -46,6 +52,8 @@ export interface OpenedItem {
 
 /** A wallet that `restoreWallet` has opened. `app` and `walletNumber` are null if its backup is only a seed with notes. */
 export interface RestoredWallet extends OpenedItem, Pick<FedimintWallet, 'mnemonic' | 'invites'> {
+  /** One merged invite for each federation, to recover with. Save `invites`, which are as the backup has them. */
+  readonly federations: readonly MergedFedimintInvite[];
   readonly app: string | null;
   readonly walletNumber: number | null;
   /** If false, this app may show a balance of zero. Tell the user which app to use. */

@@ -4,6 +4,7 @@ import {
   FEDIMINT_WALLET_KIND,
   identityInputOf,
   parseEnvelopeOf,
+  usualFedimintInvites,
   type BackupSecret,
   type IdentityInput,
 } from '@wardkeep/protocol/internal';
@@ -26,6 +27,7 @@ import { rehearseWith } from '../owner/rehearse.js';
 import { rotate } from '../owner/rotate.js';
 import { testSecretPhrase } from '../owner/test-secret-phrase.js';
 import { isInviteNote, isUpToDate, type HeldWallet } from './held-wallet.js';
+import { byFederation, factsOf } from './invite-summary.js';
 import type { ProtectWalletRequest } from './protection.js';
 
 const pathsOf = ({ manifest }: StoredBackup) => parseEnvelopeOf(manifest, 'manifest').body.header.paths;
@@ -38,8 +40,11 @@ const wouldLose = (reason: string): InputError =>
 export const renewedElsewhere = (): InputError =>
   wouldLose('another device has renewed it, so this one does not know what it holds');
 
-const invitesDropped = (): InputError =>
-  new InputError('INVITES_DROPPED', 'the backup may hold an invite that the wallet lacks: add it, or allow its loss');
+const LOSSES = {
+  federation: 'the backup may hold a federation or api secret that the wallet lacks: add its invite, or allow its loss',
+  guardians: 'the backup names more guardians of a federation than the wallet: add their invites, or allow their loss',
+};
+const invitesDropped = (loss: keyof typeof LOSSES): InputError => new InputError('INVITES_DROPPED', LOSSES[loss]);
 
 /** @returns null if the backup needs no new version */
 export async function updateWallet(
@@ -61,7 +66,7 @@ export async function updateWallet(
     return null;
   }
   const hasOwnKind = held.secret.kind === FEDIMINT_WALLET_KIND;
-  if (hasOwnKind && held.added === null && request.mayDropInvites !== true) throw invitesDropped();
+  if (hasOwnKind && held.loses !== 'nothing' && request.mayDropInvites !== true) throw invitesDropped(held.loses);
   if (typeof memorable !== 'string')
     throw new InputError('MEMORABLE_MISSING', 'updating the backup needs its memorable information');
   // These fail without costing a rehearsal.
@@ -128,12 +133,14 @@ async function compareOthers(
 ): Promise<Difference[]> {
   const given = await describeSecrets(backupId, otherSecrets, claimKey);
   if (secret.kind === FEDIMINT_WALLET_KIND) return compareSecrets(others, given, 'not-recorded');
+  const groups = byFederation(wallet.invites.map(factsOf));
+  const usual = new Set(groups.flatMap((group) => usualFedimintInvites(group.map(({ code }) => code)).flat()));
   // QR codes are often in upper case.
-  const texts = wallet.invites.flatMap((invite) => [invite, invite.toUpperCase()]);
+  const texts = [...usual].flatMap((invite) => [invite, invite.toUpperCase()]);
   const notes = texts.map((text) => ({ label: '', kind: 'note', bytes: SecretBytes.from(utf8(text)) }));
   const moved = new Set((await describeSecrets(backupId, notes, claimKey)).map(({ keyedCheck }) => keyedCheck));
   const left = others.filter(({ keyedCheck }) => !moved.has(keyedCheck));
-  if (left.some(isInviteNote) && mayDropInvites !== true) throw invitesDropped();
+  if (left.some(isInviteNote) && mayDropInvites !== true) throw invitesDropped('federation');
   const kept = left.filter((each) => !isInviteNote(each));
   return compareSecrets(kept, given, 'not-recorded');
 }

@@ -1,46 +1,75 @@
-/** The check value by which a device recognises a wallet and its invites without storing either (docs/adr/wallets.md). */
-import { concatBytes, decodeBase64url, encodeBase64url, equalBytes, hkdfSha512, utf8 } from '@wardkeep/crypto/internal';
-import { findFedimintWallet, type FedimintWallet } from '@wardkeep/protocol/internal';
+/** The check values by which a device recognises a wallet and its invites without storing either (docs/adr/wallets.md). */
+import { concatBytes, decodeBase64url, encodeBase64url, equalBytes } from '@wardkeep/crypto/internal';
+import { findFedimintWallet, usualFedimintInvites, type FedimintWallet } from '@wardkeep/protocol/internal';
+import type { StoredSecret } from '../internal/state/contents-state.js';
+import { byFederation, compareSummary, factsOf, summariseInvites, type InviteDifference } from './invite-summary.js';
+import { findChanges, TAG_BYTES, tagOf, xor } from './wallet-tags.js';
 
-const HALF_BYTES = 4;
-/** Covers all subsets of 12 invites, and keeps the chance of a false match below one in a million. */
+/** Covers all subsets of 12 invites. */
 const MAX_SUBSETS = 4096;
+/** Covers three federations of four guardians whose invites have all changed. */
+const MAX_REWRITINGS = 2048;
 
-/** Derives half of a wallet's check value. Only someone who has the mnemonic can test it. */
-function tagOf(backupId: string, { mnemonic, app, walletNumber }: FedimintWallet, invite: string | null): Uint8Array {
-  const secret = utf8(JSON.stringify([mnemonic, app, walletNumber, invite]));
-  const tag = hkdfSha512(secret, utf8(backupId), utf8('wardkeep/1/wallet-check'), HALF_BYTES);
-  secret.fill(0);
-  return tag;
-}
+const sumOf = (backupId: string, wallet: FedimintWallet, invites: readonly string[]): Uint8Array =>
+  invites.map((each) => tagOf(backupId, wallet, each)).reduce(xor, new Uint8Array(TAG_BYTES));
 
-const xor = (a: Uint8Array, b: Uint8Array): Uint8Array => a.map((byte, at) => byte ^ (b[at] ?? 0));
-
-/** The wallet's tag, then the XOR of its invites' tags. Null unless the bytes are a valid wallet. */
-export function findWalletCheck(backupId: string, bytes: Uint8Array): string | null {
+/**
+ * `check` is the wallet's tag, then the XOR of the tags of its invites' texts. That already identifies the secret, so `keyedCheck`
+ * is free to hold the summary of the invites.
+ *
+ * @returns null unless the bytes are a valid wallet
+ */
+export function findWalletChecks(backupId: string, bytes: Uint8Array): Record<'check' | 'keyedCheck', string> | null {
   const wallet = findFedimintWallet(bytes);
   if (wallet === null) return null;
-  const invites = wallet.invites.map((each) => tagOf(backupId, wallet, each)).reduce(xor, new Uint8Array(HALF_BYTES));
-  return encodeBase64url(concatBytes(tagOf(backupId, wallet, null), invites));
+  const check = encodeBase64url(concatBytes(tagOf(backupId, wallet, null), sumOf(backupId, wallet, wallet.invites)));
+  return { check, keyedCheck: summariseInvites(backupId, wallet) };
 }
 
 /** Whether the check value is of this mnemonic, app and wallet number. */
 export const isCheckOf = (check: string, backupId: string, wallet: FedimintWallet): boolean =>
-  equalBytes(decodeBase64url(check).subarray(0, HALF_BYTES), tagOf(backupId, wallet, null));
+  equalBytes(decodeBase64url(check).subarray(0, TAG_BYTES), tagOf(backupId, wallet, null));
 
-/**
- * Finds the invites that a wallet has gained since its check value was made, trying the fewest first.
- *
- * @returns null if it has lost one, or gained too many to tell
- */
-export function findAddedInvites(check: string, backupId: string, wallet: FedimintWallet): string[] | null {
-  const tagged = wallet.invites.map((invite, at) => ({ invite, at, tag: tagOf(backupId, wallet, invite) }));
-  const difference = tagged.map(({ tag }) => tag).reduce(xor, decodeBase64url(check).subarray(HALF_BYTES));
-  const queue = [{ added: [] as string[], rest: difference, from: 0 }];
-  for (const { added, rest, from } of queue) {
-    if (rest.every((byte) => byte === 0)) return added;
-    for (const { invite, at, tag } of tagged.slice(from, from + MAX_SUBSETS - queue.length))
-      queue.push({ added: [...added, invite], rest: xor(rest, tag), from: at + 1 });
+/** Finds the backup's invites among the wallet's, or else among the usual ways to name the wallet's guardians. */
+export function findStoredInvites(check: string, backupId: string, wallet: FedimintWallet): string[] | null {
+  const tagged = wallet.invites.map((value) => ({ value, tag: tagOf(backupId, wallet, value) }));
+  const difference = tagged.map(({ tag }) => tag).reduce(xor, decodeBase64url(check).subarray(TAG_BYTES));
+  const without = (others: readonly string[]): string[] => wallet.invites.filter((each) => !others.includes(each));
+  const additions = tagged.map((each) => [each]);
+  const added = findChanges(difference, additions, MAX_SUBSETS);
+  if (added !== null) return without(added);
+
+  const rewritings = byFederation(wallet.invites.map(factsOf)).map((group) => {
+    const now = group.map(({ code }) => code);
+    const sum = sumOf(backupId, wallet, now);
+    return [[], ...usualFedimintInvites(now)].map((before) => ({
+      value: { before, now },
+      tag: xor(sum, sumOf(backupId, wallet, before)),
+    }));
+  });
+  const found = findChanges(difference, rewritings, MAX_REWRITINGS);
+  return found && [...without(found.flatMap(({ now }) => now)), ...found.flatMap(({ before }) => before)];
+}
+
+/** Compares a wallet with its backup by what their invites say, not by their text. */
+export function compareInvites(
+  { check, keyedCheck }: Pick<StoredSecret, 'check' | 'keyedCheck'>,
+  backupId: string,
+  wallet: FedimintWallet,
+): InviteDifference {
+  const stored = check === undefined ? null : findStoredInvites(check, backupId, wallet);
+  if (stored === null) {
+    const summarised = keyedCheck === undefined ? null : compareSummary(keyedCheck, backupId, wallet);
+    return summarised ?? { added: null, loses: 'federation' };
   }
-  return null;
+  const known = new Set(stored.flatMap(allFactsOf));
+  return {
+    added: wallet.invites.filter((code) => allFactsOf(code).some((fact) => !known.has(fact))),
+    loses: 'nothing',
+  };
+}
+
+function allFactsOf(code: string): string[] {
+  const { essentials, details } = factsOf(code);
+  return [...essentials, ...details];
 }

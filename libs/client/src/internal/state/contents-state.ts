@@ -9,7 +9,7 @@ const secretState = z.strictObject({
   kind: z.string(),
   /** Anyone who has the device can test this, so only a valid seed, private key or wallet has one. */
   check: checkField.optional(),
-  /** Testing this takes a right rehearsal. Missing if the version has no recovery path. */
+  /** Testing this takes a right rehearsal. Missing if the version has no recovery path. A wallet's summarises its invites instead. */
   keyedCheck: checkField.optional(),
 });
 export type StoredSecret = z.output<typeof secretState>;

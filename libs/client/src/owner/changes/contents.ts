@@ -31,12 +31,16 @@ function keyedCheckOf(claimKey: SigningKey, { bytes }: BackupSecret): string {
   return encodeBase64url(check);
 }
 
-/** Null for a secret that may be guessable. Also null if a page cannot fetch the code, as in `canonicalSecret`. */
-async function findCheck(backupId: BackupId, { kind, bytes }: BackupSecret): Promise<string | null> {
-  if (kind === FEDIMINT_WALLET_KIND) {
-    const loaded = await import('../../wallet/wallet-check.js').catch(() => null);
-    return loaded?.findWalletCheck(backupId, bytes.reveal()) ?? null;
-  }
+/** Null unless it is a valid wallet. Also null if a page cannot fetch the code, as in `canonicalSecret`. */
+async function findWalletChecks(backupId: BackupId, { kind, bytes }: BackupSecret) {
+  const loaded = kind === FEDIMINT_WALLET_KIND ? await import('../../wallet/wallet-check.js').catch(() => null) : null;
+  return loaded?.findWalletChecks(backupId, bytes.reveal()) ?? null;
+}
+
+/** Null for a secret that may be guessable. */
+async function findCheck(backupId: BackupId, secret: BackupSecret): Promise<string | null> {
+  const { kind, bytes } = secret;
+  if (kind === FEDIMINT_WALLET_KIND) return (await findWalletChecks(backupId, secret))?.check ?? null;
   const mayBeSeed = kind !== 'bip39-passphrase' && bytes.length <= MAX_SEED_BYTES;
   const canonical = mayBeSeed ? await canonicalSecret(new TextDecoder().decode(bytes.reveal())) : null;
   return canonical === null ? null : plainCheckOf(backupId, canonical);
@@ -68,5 +72,11 @@ export async function contentsOf(
   secrets: readonly BackupSecret[],
   claimKey: SigningKey | null,
 ): Promise<StoredContents> {
-  return { identity: identityCheckOf(backupId, lookupId), secrets: await describeSecrets(backupId, secrets, claimKey) };
+  const described = await describeSecrets(backupId, secrets, claimKey);
+  // Only a stored wallet gets a summary. A compared one needs its keyed value, which is all that some earlier releases stored.
+  const wallets = await Promise.all(secrets.map((secret) => findWalletChecks(backupId, secret)));
+  return {
+    identity: identityCheckOf(backupId, lookupId),
+    secrets: described.map((each, at) => ({ ...each, ...wallets[at] })),
+  };
 }

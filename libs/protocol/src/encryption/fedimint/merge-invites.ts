@@ -18,6 +18,7 @@ import { parseFedimintInvites } from './wallet.js';
 /** What fits into 1,023 characters. Fedimint neither reads nor writes a longer `fed1…` invite. */
 const MAX_INVITE_BYTES = 632;
 const MAX_PEER = 0xffff;
+const MAX_USUAL_GUARDIANS = 40;
 const ADDRESS = /^[a-z][a-z\d+.-]*:\/\/[!-~]+$/i;
 
 /** One federation's invites, as {@link mergeFedimintInvites} returns them. */
@@ -117,4 +118,22 @@ export function mergeFedimintInvites(invites: readonly string[]): MergedFedimint
   return [...new Map(decoded.map((each) => [each.federationId, each]))]
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([id, last]) => merge(ofFederation(id), last));
+}
+
+/**
+ * The lists of invites by which programs usually name some of one federation's guardians: one of the given invites, one guardian,
+ * the first few together, or each by himself.
+ *
+ * @param codes - of one federation, in lower case
+ */
+export function usualFedimintInvites(codes: readonly string[]): string[][] {
+  const singles = codes
+    .flatMap((code) => findDecodedFedimintInvite(code) ?? [])
+    .flatMap((invite) => [...invite.guardians].map((guardian) => ({ invite, guardian })))
+    .sort((a, b) => a.guardian[0] - b.guardian[0])
+    .slice(0, MAX_USUAL_GUARDIANS)
+    .map(({ invite, guardian }) => ({ ...invite, guardians: new Map([guardian]) }));
+  const apart = new Set(singles.map((each) => merge([each], each).invite));
+  const together = singles.map((each, at) => merge(singles.slice(0, at + 1), each).invite);
+  return [...[...new Set([...codes, ...apart, ...together])].map((code) => [code]), [...apart]];
 }
