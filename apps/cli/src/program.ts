@@ -19,6 +19,7 @@ import { addInviteCommands } from './federation/invite.command.js';
 import { addJoinCommand } from './membership/join.command.js';
 import { addGuardianCommands } from './node/guardian.command.js';
 import { addConfirmMailCommand, addMailCommands } from './notifications/mail.command.js';
+import { addFedimintCommands } from './fedimint/fedimint.command.js';
 import { addPortalCommands } from './portal/portal.command.js';
 import { addReshareCommands } from './reshare/reshare.command.js';
 import { addEmergencyCommands } from './share-files/emergency.command.js';
@@ -46,6 +47,7 @@ const COMMAND_GROUPS: readonly ((program: Command, session: Session) => void)[] 
   addActivityCommand,
   addClaimCommands,
   addEmergencyCommands,
+  addFedimintCommands,
   addPortalCommands,
 ];
 

@@ -36,6 +36,12 @@ export const CLI_ERROR_CODES = Object.freeze({
   REHEARSAL_UNSUPPORTED: EXIT.refused,
   /** The guardians reject this machine's signatures because its clock is wrong. */
   CLOCK_WRONG: EXIT.failed,
+  /** `fedimint-cli` is not on the PATH, or is too old. */
+  FEDIMINT_CLI_MISSING: EXIT.failed,
+  /** `fedimint-cli` reported an error. */
+  FEDIMINT_CLI_FAILED: EXIT.failed,
+  /** A Fedimint federation could not be asked, so its balance is unknown. */
+  FEDIMINT_UNANSWERED: EXIT.tooFewGuardians,
   /** The user interrupted the command. */ INTERRUPTED: EXIT.failed,
   /** An unexpected error occurred. */
   UNEXPECTED: EXIT.failed,

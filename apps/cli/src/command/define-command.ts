@@ -53,6 +53,8 @@ interface CommandSpec<O> {
   readonly options: Readonly<Record<string, string>>;
   /** Hidden aliases of options, as `{ '--old': '--new' }`. */
   readonly formerFlags?: Readonly<Record<string, string>>;
+  /** Whether the arguments may include the options of another program. */
+  readonly passesOptionsOn?: boolean;
   /** Parses the options under commander's names: `--secret-file` is `secretFile`. */
   readonly schema: z.ZodType<O>;
   /** Returns the result, or null if it has already called `report`. */
@@ -80,7 +82,8 @@ export function defineCommand<O>(parent: Command, session: Session, spec: Comman
   command.allowUnknownOption().allowExcessArguments();
   command.action(async () => {
     const { json, ...rest } = command.opts();
-    requireArguments(command.args, command.registeredArguments.at(-1)?.variadic ? Infinity : placeholders.length);
+    if (spec.passesOptionsOn !== true)
+      requireArguments(command.args, command.registeredArguments.at(-1)?.variadic ? Infinity : placeholders.length);
     const outcome = await spec.run({
       options: parseOptions(spec.schema, rest),
       args: command.args,

@@ -12,6 +12,11 @@ export const STATE_OPTION = {
 
 export const stateField = z.string().min(1).optional();
 
+export function stateFolder(state: string | undefined): string {
+  // WARDKEEP_STATE: The state folder of an owner or claimant, if `--state` is omitted. Defaults to `~/.wardkeep`.
+  return state ?? process.env.WARDKEEP_STATE ?? join(homedir(), '.wardkeep');
+}
+
 /**
  * Runs `work` with the device state locked.
  *
@@ -22,8 +27,7 @@ export async function withDevice<T>(
   state: string | undefined,
   work: (context: ClientContext) => Promise<T>,
 ): Promise<T> {
-  // WARDKEEP_STATE: The state folder of an owner or claimant, if `--state` is omitted. Defaults to `~/.wardkeep`.
-  const store = await fileStore(state ?? process.env.WARDKEEP_STATE ?? join(homedir(), '.wardkeep'));
+  const store = await fileStore(stateFolder(state));
   const progress = progressOn(terminal);
   try {
     return await work(clientContext({ store, signal, onProgress: progress.listener }));

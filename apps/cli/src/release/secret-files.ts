@@ -3,6 +3,7 @@ import { type BackupSecret, FEDIMINT_WALLET_KIND, findFedimintWallet } from '@wa
 import { randomBytes } from 'node:crypto';
 import { rm, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { ONE_HEIR } from '../fedimint/search.view.js';
 import { toFileError } from '../input/file-error.js';
 import { NewFiles, removeTornFiles, requireFreeName, temporaryBeside, writeSynced } from '../input/out-file.js';
 import { freeNamesIn } from './file-names.js';
@@ -115,6 +116,9 @@ const fedimintLines = (walletNumber: number | undefined): string[] => [
   'Open the file in a text editor for the app, the seed words and the invite of each Fedimint federation.',
   'Another app or wallet number can show a balance of zero and no error.',
   'Always recover. Joining as a new wallet with these words can lose the money.',
+  'The invite of any guardian of that federation will do. The balance can be zero at first, until the money arrives.',
+  ONE_HEIR,
+  'If the app is gone, try Ecash App. If that finds nothing, run: wardkeep fedimint find FILE',
 ];
 
 const SHIFTED_SEED =

@@ -1,0 +1,77 @@
+import type { Terminal } from '../terminal/terminal.js';
+import type { WalletPath } from './derivation.js';
+import type { FederationReport, Search } from './search.js';
+
+export const ONE_HEIR =
+  'If there are several heirs, one restores the wallet and pays the others. Each copy shows the whole balance, even after another has spent it.';
+
+/** The command of `fedimint-cli` that hands out e-cash, by the kind of mint. */
+const PAY: Readonly<Record<string, string>> = {
+  mint: 'module mint spend --allow-overpay --include-invite',
+  mintv2: 'module mintv2 send --include-invite',
+};
+
+/** Whole sats and millisatoshis apart, because a point or a comma means different things in different countries. */
+const formatAmount = (msats: number): string =>
+  `${String(Math.floor(msats / 1000))} sats${msats % 1000 === 0 ? '' : ` and ${String(msats % 1000)} msats`}`;
+const describePath = (path: WalletPath): string => (path === 'web' ? 'web wallet' : `wallet number ${String(path)}`);
+const titleOf = (federationId: string): string => `Federation ${federationId.slice(0, 8)}`;
+
+/** Writes one line for each path. */
+export function searchProgress(
+  terminal: Terminal,
+  paths: readonly WalletPath[],
+): Pick<Search, 'onBegin' | 'onProgress' | 'onNextInvite' | 'onEnd'> {
+  let title = '';
+  const redraw = (): string => (terminal.showsProgress ? `\r\u001B[2K${title}` : '');
+  return {
+    onBegin({ federationId, path }) {
+      const place = `${String(paths.indexOf(path) + 1)} of ${String(paths.length)}`;
+      title = `${titleOf(federationId)}, ${describePath(path)} (${place}) … `;
+      terminal.err(title);
+    },
+    onProgress(percent) {
+      if (terminal.showsProgress) terminal.err(`${redraw()}${String(percent)} %`);
+    },
+    onNextInvite: () => terminal.err(`${redraw()}failed, trying another invite\n${title}`),
+    onEnd: (result) => terminal.err(`${redraw()}${result === null ? 'unknown' : formatAmount(result.msats)}\n`),
+  };
+}
+
+function headline({ federationId, msats, failure }: FederationReport): string {
+  if (msats === null) return `${titleOf(federationId)}: could not ask, so the balance is unknown (${failure ?? ''})`;
+  return `${titleOf(federationId)}: ${msats === 0 ? 'nothing found' : formatAmount(msats)}`;
+}
+
+function walletLines(wallet: FederationReport['wallets'][number], runCommand: string): string[] {
+  const { name, path, msats, mints, hasOpenPayment } = wallet;
+  const run = `    ${runCommand} --wallet ${name} --`;
+  const amount = mints.length === 1 ? String(msats) : 'MSATS';
+  const title = `  ${formatAmount(msats)} in ${describePath(path)}.`;
+  if (!hasOpenPayment)
+    return [`${title} To take it out as e-cash:`, ...mints.map((kind) => `${run} ${PAY[kind] ?? ''} ${amount}`)];
+  return [
+    `${title} An earlier payment from here may still be refunded, so its database stays in use. To see what that holds:`,
+    `${run} info`,
+    '  If it shows another amount, search again with a new --state folder, and keep this one.',
+  ];
+}
+
+/** @param runCommand - `wardkeep fedimint run`, with the user's file and state folder */
+export function reportLines(reports: readonly FederationReport[], runCommand: string, folder: string): string[] {
+  const lines = reports.flatMap((report) => [
+    headline(report),
+    ...report.wallets.flatMap((wallet) => walletLines(wallet, runCommand)),
+  ]);
+  if (reports.some(({ wallets }) => wallets.length > 0))
+    lines.push(
+      'This search paid nobody. Receive the e-cash in a Fedimint wallet of your own: until then it still counts here.',
+      ONE_HEIR,
+      `Anyone who can read ${folder} can take the money. Delete that folder once all of it has arrived.`,
+    );
+  if (reports.some(({ msats }) => msats === 0))
+    lines.push(
+      'Where nothing was found, the money may be spent or under a higher wallet number (--last-number). Only e-cash is counted, so keep the words.',
+    );
+  return lines;
+}
