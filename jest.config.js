@@ -47,5 +47,7 @@ export default {
       setupFilesAfterEnv: ['<rootDir>/test/browser/harness/matchers.ts'],
       globalSetup: '<rootDir>/test/browser/harness/global-setup.mjs',
     }),
+    // With real Fedimint guardians, and Argon2id at its real cost, which the Rust crate cannot lower.
+    project('fedimint', { setupFilesAfterEnv: ['<rootDir>/test/browser/harness/matchers.ts'] }),
   ],
 };

@@ -1,7 +1,7 @@
 import { ROOT } from '../processes.mjs';
 import { listFiles } from '../stamp.mjs';
 
-const UNIT = /(?<!\.(integration|e2e|browser))\.spec\.ts$/;
+const UNIT = /(?<!\.(integration|e2e|browser|fedimint))\.spec\.ts$/;
 /** Unit tests of the cryptography and of frozen data, which need Argon2id at its real cost. */
 const REAL_COST = [
   'libs/crypto/',
@@ -27,6 +27,7 @@ export const PROJECTS = Object.freeze({
   integration: (path) => path.endsWith('.integration.spec.ts'),
   e2e: (path) => path.endsWith('.e2e.spec.ts'),
   browser: (path) => path.endsWith('.browser.spec.ts'),
+  fedimint: (path) => path.endsWith('.fedimint.spec.ts'),
 });
 
 /** @returns {string[]} every spec file of the checkout, relative to its root */

@@ -46,6 +46,11 @@ export async function runStep(step, results, { options, resumes }) {
   const resumed = { ...emptyResult(), passed, resumed: done };
   const left = paths.filter((path) => !done.includes(path));
   if (left.length === 0) return [...lacking, resumed];
+  try {
+    await suite.build?.();
+  } catch (error) {
+    return [resumed, failedResult(name, error.message)];
+  }
 
   const args = [
     ...(options.some((option) => option.startsWith('--maxWorkers')) ? [] : ['--maxWorkers', String(suite.workers)]),

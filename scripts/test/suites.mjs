@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { buildFedimint, findMissingForFedimint, ISOLATED_NODE } from '../fedimint.mjs';
 import { ROOT } from '../processes.mjs';
 import { findChromium, findNode, findPostgres } from './prerequisites.mjs';
 import { listSpecs, PROJECTS } from './projects.mjs';
@@ -12,6 +13,7 @@ import { TIERS, tierOf } from './tiers.mjs';
  * @property {(path: string) => boolean} [files] selects among the project's files; all when left out
  * @property {string} [titles] selects tests by their title; each file must have one
  * @property {(paths: string[]) => Needs} [needs] looks for the prerequisites of these files
+ * @property {() => Promise<void>} [build] makes the programs that only this suite needs
  *
  * @typedef {{ env?: NodeJS.ProcessEnv, node?: string, missing?: string, isPartial?: boolean }} Needs
  *   `missing` names an absent prerequisite; with `isPartial` the tests that do not need it still run
@@ -26,6 +28,11 @@ function postgres() {
   const folder = findPostgres();
   if (folder !== null) return { env: { WARDKEEP_POSTGRES_BIN: folder } };
   return { missing: 'PostgreSQL 15 or newer (on the PATH, or its folder in WARDKEEP_POSTGRES_BIN)' };
+}
+
+function fedimint() {
+  const missing = findMissingForFedimint();
+  return missing === null ? { node: ISOLATED_NODE, ...chromium() } : { missing };
 }
 
 const usesPostgres = containing(/\b(describeOnPostgres|isPostgresTested)\(/);
@@ -63,6 +70,7 @@ export const SUITES = Object.freeze({
   integration: { project: 'integration', workers: 3, files: (path) => !isForPostgresOnly(path) },
   e2e: { project: 'e2e', workers: 3, needs: postgresIfUsed },
   browser: { project: 'browser', workers: 3, needs: chromium },
+  fedimint: { project: 'fedimint', workers: 1, needs: fedimint, build: buildFedimint },
   postgresql: {
     project: 'integration',
     workers: 3,
@@ -87,7 +95,7 @@ const groupOf = (...tiers) => ({ checks: tiers.flatMap((tier) => STATIC[tier]), 
 const runtimes = RUNTIMES.map(([name]) => name);
 
 /** These run each spec file in its own tier. */
-export const TIERED = Object.freeze(['unit-node', 'unit-crypto', 'integration', 'e2e', 'browser']);
+export const TIERED = Object.freeze(['unit-node', 'unit-crypto', 'integration', 'e2e', 'browser', 'fedimint']);
 /** These repeat files with other implementations, on another engine or on another runtime, each in the given tier. */
 const REPEATS = { quick: [], ci: ['unit-portable'], full: ['postgresql', ...runtimes] };
 

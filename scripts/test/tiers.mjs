@@ -18,7 +18,7 @@ const TIER_COMMENT = /^[ /*]+@tier\b/gm;
  */
 export function tierOf(path, source = readFileSync(join(ROOT, path), 'utf8')) {
   const comments = source.match(TIER_COMMENT) ?? [];
-  if (comments.length === 0 && !PROJECTS.e2e(path) && !PROJECTS.browser(path)) return 'quick';
+  if (comments.length === 0 && !['e2e', 'browser', 'fedimint'].some((name) => PROJECTS[name](path))) return 'quick';
   const tier = /^\/\/ @tier (\w+)\r?\n/.exec(source)?.[1];
   if (comments.length === 1 && TIERS.includes(tier)) return tier;
   throw new Error(`${path} must name one tier, in its first line: // @tier ${TIERS.join('|')}`);

@@ -3,7 +3,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 
 /** Identities as they appear in passports. */
-const PEOPLE = {
+export const PEOPLE = {
   anna: { surname: 'Eriksson', givenNames: 'Anna Maria', dateOfBirth: '1944-08-12' },
   /** Anna's birth name. */
   born: { surname: 'Lindqvist', givenNames: 'Anna Maria', dateOfBirth: '1944-08-12' },
@@ -13,6 +13,8 @@ const PEOPLE = {
   nils: { surname: 'Berg', givenNames: 'Nils', dateOfBirth: '1968-09-17' },
 } as const;
 export type Relative = keyof typeof PEOPLE;
+
+export const MEMORABLE = 'the boat we called Margit';
 
 /** Inheritance policies: the will goes to the notary, and the wallet to Anna's husband and sister, who must claim jointly. */
 const POLICIES = {
@@ -67,7 +69,7 @@ export async function makeFamily(folder: string): Promise<DemoFamily> {
   await write(family.secret('wallet'), seed);
   for (const [of, policy] of Object.entries(POLICIES)) await write(family.policy(of as Legacy), JSON.stringify(policy));
   for (const [of, person] of Object.entries(PEOPLE)) await write(family.papers(of as Relative), JSON.stringify(person));
-  await write(at('memorable'), 'the boat we called Margit');
+  await write(at('memorable'), MEMORABLE);
   await write(at('phrase'), phrase);
   await write(at('death.pdf'), '%PDF-1.7 death certificate of Anna Maria Eriksson');
   await write(at('probate.pdf'), '%PDF-1.7 probate: Nora Sandberg acts for the late Maja Lindqvist');

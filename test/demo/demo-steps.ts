@@ -16,7 +16,7 @@ const SWITCHED_OFF = [4, 5] as const;
 /** Creates three nodes in the scratch folder and founds a 2-of-3 federation. */
 export async function foundThreeNodeFederation(
   story: Story,
-  scratch: Scratch,
+  scratch: Pick<Scratch, 'folder' | 'atEnd'>,
   delaySeconds: number,
 ): Promise<DevFederation> {
   const sizes = { guardians: 3, recoverThreshold: 2, approvalThreshold: 2 };

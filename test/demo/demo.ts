@@ -1,3 +1,6 @@
+import { BUILD_NOTICE, buildFedimint, findMissingForFedimint, ISOLATED_NODE } from '#scripts/fedimint.mjs';
+import { run } from '#scripts/processes.mjs';
+import { runEcashDemo } from './demo-ecash.js';
 import { runEmergencyDemo } from './demo-emergency.js';
 import { runInheritanceDemo } from './demo-inheritance.js';
 import { runRecoveryDemo } from './demo-recovery.js';
@@ -6,7 +9,7 @@ import { runRestoreDemo } from './demo-restore.js';
 import { makeScratch } from './scratch-folder.js';
 import { Story } from './story.js';
 
-const USAGE = `usage: npm run demo [-- inheritance | restore | emergency | reshare]
+const USAGE = `usage: npm run demo [-- inheritance | restore | emergency | reshare | ecash]
 
 Runs a scenario with real guardian processes on this machine:
 
@@ -15,8 +18,9 @@ Runs a scenario with real guardian processes on this machine:
   restore       restore a guardian on a new machine
   emergency     recover a seed from share files, without any server
   reshare       replace guardians while the federation is in use
+  ecash         get real e-cash back, as owner and heir; needs Linux, Rust and a long first build
 
-Takes about a minute and removes its temporary files. Exits with a non-zero status if a check fails.
+The others take about a minute. Each removes its temporary files. Exits with a non-zero status if a check fails.
 `;
 
 const STORIES = {
@@ -25,6 +29,7 @@ const STORIES = {
   restore: runRestoreDemo,
   emergency: runEmergencyDemo,
   reshare: runReshareDemo,
+  ecash: runEcashDemo,
 } as const;
 type StoryName = keyof typeof STORIES;
 const isStory = (name: string): name is StoryName => Object.hasOwn(STORIES, name);
@@ -38,13 +43,26 @@ async function demo(tell: (typeof STORIES)[StoryName]): Promise<void> {
   story.chapter('All checks passed. Temporary files were removed.');
 }
 
-const [chosen = 'recovery'] = process.argv.slice(2);
+/** Builds with the network, and then starts this program again without it. */
+async function buildAndIsolate(): Promise<number> {
+  process.stdout.write(`${BUILD_NOTICE}\n`);
+  const missing = findMissingForFedimint();
+  if (missing !== null) {
+    process.stderr.write(`This demo needs ${missing}.\n`);
+    return 1;
+  }
+  await buildFedimint();
+  return run(ISOLATED_NODE, [...process.argv.slice(1, 3), 'isolated']);
+}
+
+const [chosen = 'recovery', stage] = process.argv.slice(2);
 if (chosen === '--help') process.stdout.write(USAGE);
 else if (!isStory(chosen)) {
   process.stderr.write(USAGE);
   process.exit(2);
 } else {
   try {
+    if (chosen === 'ecash' && stage !== 'isolated') process.exit(await buildAndIsolate());
     await demo(STORIES[chosen]);
     process.exit(0);
   } catch (error) {

@@ -16,7 +16,6 @@ const NAMES = ['Ada', 'Bruno', 'Chen', 'Dara', 'Elif', 'Farah', 'Goran', 'Hana',
 /** Limits concurrent starts, because each one briefly uses most of a core. */
 const CONCURRENCY = 3;
 const POLL = 250;
-const TIMEOUT_MS = 60_000;
 
 /** Independent guardian nodes on this machine, each a process with its own folder, keys and database. */
 export class DevFederation {
@@ -139,14 +138,14 @@ export class DevFederation {
  * Polls until `look` returns a value.
  *
  * @param look - returns null while the condition does not hold
- * @throws Error after a minute
+ * @throws Error after the given minutes
  */
-export async function until<T>(what: string, look: () => Promise<T | null>): Promise<T> {
-  const end = Date.now() + TIMEOUT_MS;
+export async function until<T>(what: string, look: () => Promise<T | null>, minutes = 1): Promise<T> {
+  const end = Date.now() + minutes * 60_000;
   for (;;) {
     const found = await look();
     if (found !== null) return found;
-    if (Date.now() > end) throw new Error(`timed out after a minute waiting for ${what}`);
+    if (Date.now() > end) throw new Error(`timed out after ${String(minutes)} min waiting for ${what}`);
     await sleep(POLL);
   }
 }

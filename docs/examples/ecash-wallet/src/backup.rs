@@ -1,0 +1,166 @@
+//! Every call to Wardkeep.
+
+use std::{fs, io::Write, path::Path};
+
+use anyhow::{Context, Result, bail, ensure};
+use wardkeep::*;
+
+use crate::ask;
+use crate::money::{Storage, Wallet};
+
+const APP: &str = "Example E-cash Wallet";
+
+pub struct Backup(Client);
+
+impl Backup {
+    pub async fn open(folder: &Path) -> Result<Self> {
+        let store = FileStore::open(folder.join("wardkeep"), &store_key(folder)?).await?;
+        Ok(Self(Client::open(store).await?))
+    }
+
+    /// Makes the first backup, or brings it up to date.
+    pub async fn protect(&self, wallet: &Wallet) -> Result<()> {
+        let meta = wallet.consensus_meta().await?;
+        let invite = self.0.find_fedimint_invite(&meta).await?;
+        let invite = invite.context("this federation names no Wardkeep guardians")?;
+        let identity = ask_identity("Your")?;
+        let memorable = ask("Memorable information")?;
+        ensure!(ask("The same again")? == memorable, "the entries differ");
+        let mut request = ProtectWalletRequest {
+            wallet: describe(wallet).await,
+            invite: Some(Invite::Meta(meta)),
+            identity: Some(identity),
+            memorable: Some(memorable.into()),
+            ..Default::default()
+        };
+        let phrase = ask("Phrase for your heir, or nothing for no heir")?;
+        if !phrase.is_empty() {
+            let identity = ask_identity("Your heir's")?;
+            let heir = ExecutorInput {
+                identity,
+                ..Default::default()
+            };
+            self.0.join(&invite).await?;
+            let heirs = self.0.name_executors(&[heir], None).await?;
+            request.phrase = Some(phrase.into());
+            request.inheritance = Some(InheritanceToEnrol {
+                phrase: request.phrase.clone(),
+                policy: Some(InheritancePolicy {
+                    executors: heirs.named,
+                    ..Default::default()
+                }),
+            });
+            request.plan = Some(Plan {
+                executors: heirs.told,
+                ..Default::default()
+            });
+        }
+        let done = self.0.protect_wallet(&request).await?;
+        println!("Backup: {} ({:?})", done.backup_id, done.status);
+        println!("The memorable information and the heir are those of the first backup.");
+        Ok(())
+    }
+
+    /// Shows what needs the owner's attention. After a restore, it also confirms that the wallet is saved.
+    pub async fn check(&self, wallet: &Wallet) -> Result<()> {
+        for notice in self.0.check_wallets(&[describe(wallet).await]).await? {
+            println!("Notice: {notice:?}");
+            if let WalletNotice::Claim {
+                claim_id,
+                backup_id,
+                federation_id,
+                ..
+            } = notice
+                && ask("Someone claims your backup. Type veto to stop them")? == "veto"
+            {
+                let federation_id = Some(federation_id);
+                self.0
+                    .veto(&VetoInput {
+                        claim_id,
+                        backup_id,
+                        federation_id,
+                    })
+                    .await?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Takes the restore as far as guardians allow. True once the wallet is saved.
+    pub async fn restore(&self, storage: &Storage) -> Result<bool> {
+        let mut request = RestoreWalletRequest {
+            app: APP.into(),
+            invite: Some(ask("Wardkeep invite")?.into()),
+            identity: Some(ask_identity("Your")?),
+            ..Default::default()
+        };
+        let mut step = self.0.restore_wallet(&request).await?;
+        if let WalletRestore::Ready { .. } = step {
+            request.memorable = Some(ask("Memorable information")?.into());
+            step = self.0.restore_wallet(&request).await?;
+        }
+        match step {
+            WalletRestore::Waiting { words, .. } => {
+                println!("Words: {}", words.join(" "));
+                println!("Read them to your guardians. Restore again after their delay.");
+                Ok(false)
+            }
+            WalletRestore::Restored { wallets, .. } => {
+                let ours = wallets.iter().find(|wallet| wallet.is_same_app);
+                let ours = ours.context("another app made this backup: restore it there")?;
+                if let Some(error) = &ours.take_over_error {
+                    println!("The lost device can still change the backup: {error:?}");
+                }
+                self.save(&ours.mnemonic, &ours.invites, storage).await?;
+                Ok(true)
+            }
+            other => bail!("continue in your guardians' portal: {other:?}"),
+        }
+    }
+
+    pub async fn import(&self, file: Vec<u8>, storage: &Storage) -> Result<()> {
+        let saved = self.0.parse_fedimint_wallet(&file.into()).await?;
+        let is_ours = saved.app == APP && saved.wallet_number == 0;
+        ensure!(is_ours, "use {}, or wardkeep fedimint find", saved.app);
+        self.save(&saved.mnemonic, &saved.invites, storage).await
+    }
+
+    async fn save(&self, mnemonic: &Secret, invites: &[Secret], storage: &Storage) -> Result<()> {
+        let [merged] = &self.0.merge_fedimint_invites(invites).await?[..] else {
+            bail!("this app holds exactly one federation: use wardkeep fedimint find");
+        };
+        let in_order = [&merged.invite].into_iter().chain(&merged.fallbacks);
+        let invites = in_order.map(|invite| invite.expose().to_owned()).collect();
+        storage.save_restored(mnemonic.expose(), invites).await
+    }
+}
+
+async fn describe(wallet: &Wallet) -> FedimintWallet {
+    FedimintWallet {
+        mnemonic: wallet.words.as_str().into(),
+        invites: wallet.invites().await.into_iter().map(Into::into).collect(),
+        app: APP.into(),
+        wallet_number: 0,
+    }
+}
+
+fn ask_identity(whose: &str) -> Result<IdentityInput> {
+    Ok(IdentityInput {
+        surname: ask(&format!("{whose} surname"))?,
+        given_names: ask(&format!("{whose} given names"))?,
+        date_of_birth: ask(&format!("{whose} date of birth (YYYY-MM-DD)"))?,
+        ..Default::default()
+    })
+}
+
+/// A real app keeps this key in the system's keychain.
+fn store_key(folder: &Path) -> Result<[u8; 32]> {
+    let (path, draft) = (folder.join("key"), folder.join("key.new"));
+    if !path.try_exists()? {
+        let mut file = fs::File::create(&draft)?;
+        file.write_all(&rand::random::<[u8; 32]>())?;
+        file.sync_all()?;
+        fs::rename(draft, &path)?;
+    }
+    Ok(fs::read(path)?[..].try_into()?)
+}

@@ -1,0 +1,80 @@
+//! An e-cash wallet for one federation. `backup.rs` has every call to Wardkeep, and `money.rs` every call to Fedimint.
+
+mod backup;
+mod money;
+
+use std::{fs, io, path::PathBuf};
+
+use anyhow::{Context, Result};
+use clap::{Parser, Subcommand};
+
+use backup::Backup;
+use money::Storage;
+
+/// An example wallet. It stores its keys unencrypted, so use it only with test money.
+#[derive(Parser)]
+struct Arguments {
+    /// Stands for the device's storage
+    folder: PathBuf,
+    #[command(subcommand)]
+    command: Command,
+}
+
+#[derive(Subcommand)]
+enum Command {
+    /// Create a wallet in a federation
+    Create,
+    /// Back the wallet up with the Wardkeep guardians that its federation names
+    Protect,
+    /// Get the wallet back on a new device; repeat until it is restored
+    Restore,
+    /// Restore from the file that an heir has saved
+    Import { file: PathBuf },
+    /// Check the backup, and show the balance
+    Status,
+    /// Take in e-cash
+    Receive,
+    /// Hand out e-cash
+    Send { sats: u64 },
+}
+
+/// Stands for the app's forms.
+fn ask(question: &str) -> Result<String> {
+    eprint!("{question}: ");
+    let line = io::stdin().lines().next().context("no answer")??;
+    Ok(line.trim().to_owned())
+}
+
+#[tokio::main]
+async fn main() -> Result<()> {
+    let Arguments { folder, command } = Arguments::parse();
+    fs::create_dir_all(&folder)?;
+    let storage = Storage::open(&folder).await?;
+    let backup = Backup::open(&folder).await?;
+
+    if storage.is_empty().await? {
+        match &command {
+            Command::Create => storage.save_new(&ask("Fedimint invite")?).await?,
+            Command::Import { file } => backup.import(fs::read(file)?, &storage).await?,
+            Command::Restore if !backup.restore(&storage).await? => return Ok(()),
+            _ => {}
+        }
+    } else if let Command::Create | Command::Import { .. } = command {
+        anyhow::bail!("this folder already has a wallet: run status");
+    }
+    let wallet = storage.wallet().await?;
+    match command {
+        Command::Protect => backup.protect(&wallet).await?,
+        // An app that stays open does this at every start.
+        Command::Status | Command::Restore => backup.check(&wallet).await?,
+        Command::Receive => wallet.receive(&ask("E-cash")?).await?,
+        Command::Send { sats } => println!("E-cash: {}", wallet.send(sats).await?),
+        Command::Create | Command::Import { .. } => {}
+    }
+    let msats = wallet.settled_balance().await?;
+    println!("Balance: {msats} msats");
+    if msats > 0 && matches!(command, Command::Restore) {
+        println!("If that is all your money, stop using the old device.");
+    }
+    Ok(())
+}
