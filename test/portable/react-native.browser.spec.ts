@@ -1,4 +1,5 @@
 // @tier full
+import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from '@jest/globals';
@@ -7,6 +8,7 @@ import { build, type Plugin } from 'esbuild';
 import Database from 'libsql';
 import { SCRIPT_OPTIONS } from '#scripts/portable/options.mjs';
 import { ROOT } from '#scripts/processes.mjs';
+import { findNode } from '#scripts/test/prerequisites.mjs';
 import { launchChromium } from '../browser/harness/chromium.js';
 import { serveClientPage } from '../browser/harness/client-page.js';
 import { useRealArgon2 } from '../browser/harness/real-argon2.js';
@@ -17,12 +19,14 @@ import type { Json } from './embedded-client.js';
 import { buildApp } from './programs.js';
 
 const ADAPTERS = readFileSync(join(ROOT, 'docs/examples/native-wallet/react-native.js'), 'utf8');
+const PRIMITIVES = readFileSync(join(ROOT, 'docs/examples/native-wallet/quick-crypto.js'), 'utf8');
 const APP = `${ADAPTERS}\nexport * from '@wardkeep/client';`;
-/** Both native modules, on the test page's Argon2id and this process's SQLite. */
+/** Both native modules, on the test page's Argon2id and this process's SQLite. A page has no synchronous primitives. */
 const STAND_IN = `
   export const randomBytes = (length) => crypto.getRandomValues(new Uint8Array(length));
   export const argon2 = (_, { message, nonce, memory, passes, parallelism, tagLength }, done) =>
     stretch(message, nonce, { memoryKib: memory, passes, parallelism, outputBytes: tagLength }).then((hash) => done(null, hash), done);
+  export const primitives = {};
   export const isSQLCipher = () => true;
   export const open = () => ({ execute });`;
 const NATIVE = /react-native-quick-crypto|@op-engineering\/op-sqlite/;
@@ -30,8 +34,8 @@ const NATIVE = /react-native-quick-crypto|@op-engineering\/op-sqlite/;
 const standIn: Plugin = {
   name: 'stand-in',
   setup({ onResolve, onLoad }) {
-    onResolve({ filter: NATIVE }, ({ path }) => ({ path, namespace: 'native' }));
-    onLoad({ filter: NATIVE, namespace: 'native' }, () => ({ contents: STAND_IN }));
+    onResolve({ filter: /quick-crypto|op-sqlite/ }, ({ path }) => ({ path, namespace: 'native' }));
+    onLoad({ filter: /^/, namespace: 'native' }, () => ({ contents: STAND_IN }));
   },
 };
 
@@ -39,9 +43,26 @@ useRealArgon2();
 
 describeWith(['hermes'], 'the React Native adapters', () => {
   it('bundle with Metro and compile for the current Hermes', async () => {
-    const files = { 'index.js': APP.replace(new RegExp(NATIVE, 'g'), './native.js'), 'native.js': STAND_IN };
+    const files = {
+      'index.js': APP.replace(new RegExp(NATIVE, 'g'), './native.js'),
+      'quick-crypto.js': PRIMITIVES.replace(new RegExp(NATIVE, 'g'), './native.js'),
+      'native.js': STAND_IN,
+    };
     expect((await buildApp(files, 'current')).code.includes('protectWallet')).toBe(true);
   }, 900_000);
+
+  it("supply primitives that pass the client's test on OpenSSL", async () => {
+    const contents = `${PRIMITIVES}
+      import { isHosted, setHostPrimitives } from '@wardkeep/crypto/internal';
+      setHostPrimitives(primitives);
+      console.log(Object.keys(primitives).filter(isHosted).length);`;
+    const alias = { 'react-native-quick-crypto': './test/portable/react-native/quick-crypto.mjs' };
+    const stdin = { contents, resolveDir: ROOT };
+    const { outputFiles } = await build({ ...SCRIPT_OPTIONS, stdin, alias, external: ['node:crypto'], write: false });
+    const node = findNode('26');
+    if (node === null) throw new Error('Node.js 26 is missing: run bash .ci/prerequisites');
+    expect(execFileSync(node, { input: outputFiles[0]!.text, env: {}, encoding: 'utf8' })).toBe('11\n');
+  });
 
   it('enrol a secret through XMLHttpRequest and SQLite, which Node.js recovers', async () => {
     const stdin = { contents: APP, resolveDir: ROOT };

@@ -2,6 +2,7 @@
 import { isSQLCipher, open } from '@op-engineering/op-sqlite';
 import { setHost } from '@wardkeep/client/portable';
 import { argon2, randomBytes } from 'react-native-quick-crypto';
+import { primitives } from './quick-crypto.js';
 
 const argon2id = (message, nonce, { memoryKib, passes, parallelism, outputBytes }) =>
   new Promise((resolve, reject) => {
@@ -26,7 +27,7 @@ const http = ({ url, method, headers, body, maxResponseBytes, onCancel }) =>
     request.send(body);
   });
 
-setHost({ randomBytes: (length) => randomBytes(length), setTimeout, clearTimeout, argon2id, http });
+setHost({ randomBytes: (length) => randomBytes(length), setTimeout, clearTimeout, argon2id, http, primitives });
 
 /** Call this once. Keep `encryptionKey` in the platform's key store, like the wallet's seed. */
 export async function openStore(encryptionKey) {
