@@ -1,8 +1,8 @@
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'esbuild';
 import { ROOT } from '../processes.mjs';
-import { CLIENT_OPTIONS, CRYPTO_OPTIONS, SCRIPT_OPTIONS } from './options.mjs';
+import { CLIENT_OPTIONS, COMMON, CRYPTO_OPTIONS, SCRIPT_OPTIONS } from './options.mjs';
 import { unicodeProperties } from './unicode-properties.mjs';
 
 /* Makes the portable build: a module in each of the crypto and client packages, and one script that has both. */
@@ -17,14 +17,30 @@ function licenceOf(folder) {
   return [`# ${name} ${version} (${license})`, ...texts, ''].join('\n\n');
 }
 
+/**
+ * In one pass, esbuild keeps and evaluates every module that an `import()` can reach through an index file, such as the
+ * whole admin API. Splitting drops the unused ones, and a second pass joins the chunks.
+ */
+async function buildThroughChunks({ outfile, ...options }) {
+  const outdir = `${outfile}.chunks`;
+  try {
+    const result = await build({ ...options, outdir, splitting: true });
+    const entryPoints = [`${outdir}/index.js`];
+    await build({ ...COMMON, external: options.external, entryPoints, outfile, ignoreAnnotations: true });
+    return result;
+  } finally {
+    rmSync(join(ROOT, outdir), { recursive: true, force: true });
+  }
+}
+
 /** @param {import('esbuild').BuildOptions} options */
-async function bundle(name, options) {
+async function bundle(name, options, make = build) {
   const folder = `libs/${name}/dist/portable`;
   const outfile = `${folder}/bundle.js`;
-  const { metafile } = await build({ ...options, entryPoints: [`${folder}/index.js`], outfile, metafile: true });
+  const { metafile } = await make({ ...options, entryPoints: [`${folder}/index.js`], outfile, metafile: true });
   const [loop] = /for \(.* of [^)\n]*\byield .*/.exec(readFileSync(join(ROOT, outfile), 'utf8')) ?? [];
   if (loop !== undefined) throw new Error(`QuickJS cannot compile this loop, so await its list before it: ${loop}`);
-  for (const path of Object.keys(metafile.outputs[outfile].inputs)) {
+  for (const path of Object.values(metafile.outputs).flatMap(({ inputs }) => Object.keys(inputs))) {
     const [dependency] = /^.*node_modules\/(@[^/]+\/)?[^/]+/.exec(path) ?? [];
     if (dependency !== undefined) included.add(dependency);
   }
@@ -33,7 +49,7 @@ async function bundle(name, options) {
 
 const define = { ...CRYPTO_OPTIONS.define, UNICODE_PROPERTIES: JSON.stringify(unicodeProperties()) };
 await bundle('crypto', { ...CRYPTO_OPTIONS, define });
-await bundle('client', CLIENT_OPTIONS);
+await bundle('client', CLIENT_OPTIONS, buildThroughChunks);
 const entryPoints = ['libs/client/dist/portable/bundle.js'];
 // Errors take their names from their classes.
 const minify = { minifySyntax: true, minifyWhitespace: true };

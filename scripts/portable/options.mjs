@@ -73,6 +73,7 @@ export const CLIENT_OPTIONS = {
   ...COMMON,
   external: [CRYPTO],
   inject: [join(ROOT, 'scripts/portable/client-globals.mjs')],
+  define: { 'globalThis.__zod_globalConfig': 'zodConfig' },
   plugins: [rewriteSources(CRYPTO)],
 };
 

@@ -83,6 +83,7 @@ export async function vectorProgram(engine: EngineName): Promise<Program> {
     plugins: [standIns, ...(CLIENT_OPTIONS.plugins ?? [])],
     banner: { js: `const VECTOR_FILES = ${JSON.stringify(vectorFiles())};` },
     define: {
+      ...CLIENT_OPTIONS.define,
       'globalThis.crypto': 'crypto',
       'import.meta.dirname': '"/test/vectors"',
       'import.meta.url': '"file:///test/vectors/"',

@@ -5,6 +5,7 @@
 import serialize from 'canonicalize';
 import { CryptoError } from './errors.js';
 
+const LONE_SURROGATE = /\p{Surrogate}/u;
 const MAX_DEPTH = 64;
 const MAX_INTEGER = Number.MAX_SAFE_INTEGER;
 
@@ -76,6 +77,5 @@ function isPlainObject(value: unknown): value is Record<string, unknown> {
 
 /** `isWellFormed` needs ES2024. A Unicode-aware pattern matches only lone surrogates. */
 function requireWellFormed(text: string): void {
-  if (/\p{Surrogate}/u.test(text))
-    throw new CryptoError('JSON_UNSUPPORTED', 'json text must not hold a lone surrogate');
+  if (LONE_SURROGATE.test(text)) throw new CryptoError('JSON_UNSUPPORTED', 'json text must not hold a lone surrogate');
 }

@@ -16,6 +16,11 @@ export class MnemonicList {
   /** @param words - 2048 of them, as published */
   constructor(words: readonly string[]) {
     this.#words = words;
+  }
+
+  /** Runs at the first search, to keep it out of a program's start. */
+  #index(): void {
+    const words = this.#words;
     for (const word of words) {
       const typed = fold(word);
       this.#byTyped.set(typed, word.normalize('NFC'));
@@ -35,6 +40,7 @@ export class MnemonicList {
 
   /** Finds a word typed without accents, or abbreviated to at least four letters; null if none matches. */
   find(typed: string): string | null {
+    if (this.#byTyped.size === 0) this.#index();
     const folded = fold(typed);
     const whole = this.#byTyped.get(folded);
     if (whole !== undefined) return whole;

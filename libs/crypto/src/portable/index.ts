@@ -11,6 +11,7 @@ export * from '../deprecated.js';
 // Both entries have these names, and a name that two `export *` supply would be dropped.
 export { addPoints, invertScalar, multiplyScalars, scalarFromWide, subtractScalars } from '../group.js';
 export { hpkeOverhead } from '../hpke.js';
+export { decodeBase64url, encodeBase64url, utf8 } from './codecs.js';
 export * from './globals.js';
 export { timeSliced } from './time-slices.js';
 

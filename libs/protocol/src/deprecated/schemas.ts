@@ -1,5 +1,5 @@
 /** Schemas that are now reached through the message that contains them. */
-import { z } from 'zod';
+import * as z from 'zod';
 import { casesResponse } from '../api/admin/cases.js';
 import { configView, federationStatus } from '../api/admin/federation.js';
 import { adminEvent, logResponse } from '../api/admin/log.js';

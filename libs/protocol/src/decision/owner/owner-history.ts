@@ -1,5 +1,5 @@
 /** The history of an owner's other items, for guardians that lack them (docs/protocol/owner.md). */
-import { z } from 'zod';
+import * as z from 'zod';
 import type { FederationSize, GuardianIndex } from '../../membership/federation-size.js';
 import { timestampField } from '../../statements/fields.js';
 
