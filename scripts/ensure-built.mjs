@@ -14,7 +14,8 @@ const BUNDLES = ['apps/guardian/dist/bundle', 'apps/cli/dist/bundle'];
 const PORTABLE_BUNDLER = 'scripts/portable/bundle.mjs';
 const PORTABLE = ['libs/crypto/dist/portable/bundle.js', 'libs/client/dist/portable/wardkeep.js'];
 const PROGRAMS = ['apps/guardian', 'apps/cli'];
-const COMPILED = ['libs/crypto', 'libs/protocol', 'libs/client', ...PROGRAMS].map((folder) => `${folder}/dist`);
+const LIBRARIES = ['libs/crypto', 'libs/protocol', 'libs/client'];
+const COMPILED = [...LIBRARIES, ...PROGRAMS].map((folder) => `${folder}/dist`);
 
 /**
  * What each purpose installs (`workspaces`; everything when empty), passes to the compiler and expects from it. Only `all` checks
@@ -38,6 +39,12 @@ const TARGETS = {
     workspaces: PROGRAMS,
     compile: ['--noCheck', 'test/tsconfig.demo.json'],
     outputs: [...COMPILED, 'libs/testing/dist', 'test/dist/demo-only'],
+    pages: false,
+  },
+  portable: {
+    workspaces: LIBRARIES,
+    compile: ['--noCheck', 'libs/client'],
+    outputs: LIBRARIES.map((folder) => `${folder}/dist`),
     pages: false,
   },
 };
@@ -71,7 +78,8 @@ function packageSources() {
 export async function ensureBuilt({ target = 'all', force = false } = {}) {
   const { workspaces, compile, outputs, pages } = TARGETS[target];
   await ensureInstalled(workspaces);
-  await ensureGenerated();
+  const hasPrograms = target !== 'portable';
+  if (hasPrograms) await ensureGenerated();
   const packages = fingerprintTimes(ROOT, packageSources());
   const tests = fingerprintTimes(ROOT, listFiles(ROOT, ['test'], SOURCE));
   const ensure = async (name, wanted, folders, title, work) => {
@@ -83,11 +91,11 @@ export async function ensureBuilt({ target = 'all', force = false } = {}) {
   await ensure(`compiled-${target}`, packages + tests, outputs, 'compiling', () =>
     runCompiler(['-b', ...compile], { stdio: TO_STDERR }),
   );
-  await ensure('bundled', packages, BUNDLES, 'bundling the programs', () => runScript(BUNDLER));
-  if (target === 'all') {
+  if (hasPrograms) await ensure('bundled', packages, BUNDLES, 'bundling the programs', () => runScript(BUNDLER));
+  if (target === 'all' || target === 'portable') {
     const sources = packages + fingerprintTimes(ROOT, listFiles(ROOT, [dirname(PORTABLE_BUNDLER)]));
     await ensure('portable', sources, PORTABLE, 'bundling the portable client', () => runScript(PORTABLE_BUNDLER));
   }
-  recordCommit();
+  if (hasPrograms) recordCommit();
   if (pages) await ensurePages();
 }

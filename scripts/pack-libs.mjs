@@ -9,8 +9,9 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import { packCrate } from './crate/pack.mjs';
 import { ensureBuilt } from './ensure-built.mjs';
 import { ROOT, runNpm } from './processes.mjs';
 import { ERRORS_ONLY, step } from './step.mjs';
@@ -44,11 +45,14 @@ async function packInto(target) {
     await step('packing', () =>
       runNpm(['pack', ...folders, '--pack-destination', archives, '--loglevel', 'error'], ERRORS_ONLY),
     );
+    const crate = await packCrate(stage);
+    if (crate !== null) copyFileSync(crate, join(archives, basename(crate)));
     cpSync(archives, target, { recursive: true });
     // The docs use the names without a version.
     const { version } = readManifest(ROOT);
     for (const name of PACKAGES)
       copyFileSync(join(archives, `wardkeep-${name}-${version}.tgz`), join(target, `wardkeep-${name}.tgz`));
+    if (crate !== null) copyFileSync(crate, join(target, 'wardkeep.crate'));
     return readdirSync(archives).map((name) => join(target, name));
   } finally {
     rmSync(stage, { recursive: true, force: true });

@@ -2,6 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { useRealArgon2 } from '../browser/harness/real-argon2.js';
+import { BUILD_MS } from '../rust/cargo.js';
+import { startInCrate, type ScriptClient } from '../rust/script-client.js';
 import { describeWith } from '../support/prerequisites.js';
 import { EmbeddedClient } from './embedded-client.js';
 import { normalForms } from './normal-forms.js';
@@ -40,13 +42,15 @@ const EVERYDAY = [
 
 useRealArgon2();
 
-for (const engine of ['Hermes', 'QuickJS', 'JavaScriptCore'] as const) {
-  describeWith([ENGINES[engine][0]], `the portable build on ${engine}`, () => {
-    let client: EmbeddedClient;
+for (const engine of ['Hermes', 'QuickJS', 'JavaScriptCore', 'Rust'] as const) {
+  const programs = engine === 'Rust' ? ['cargo', 'clippy-driver'] : [ENGINES[engine][0]];
+  describeWith(programs, `the portable build on ${engine}`, () => {
+    let client: ScriptClient;
 
     beforeAll(async () => {
-      client = await EmbeddedClient.start(await vectorProgram(engine));
-    }, SLOW_MS);
+      if (engine === 'Rust') client = await startInCrate(await vectorProgram('QuickJS'));
+      else client = await EmbeddedClient.start(await vectorProgram(engine));
+    }, BUILD_MS);
     afterAll(() => client?.close());
 
     it(

@@ -1,6 +1,7 @@
-/** `npm run docs:reference`: regenerates docs/reference. */
+/** `npm run docs:reference`: regenerates docs/reference, and the Rust crate's bindings. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { BINDINGS, renderBindings } from '../rust/bindings/modules.js';
 import { PAGES, REFERENCE } from './pages.js';
 
 for (const [name, render] of Object.entries(PAGES)) {
@@ -11,4 +12,5 @@ for (const [name, render] of Object.entries(PAGES)) {
     process.exitCode = 1;
   }
 }
+for (const [name, text] of Object.entries(renderBindings())) writeFileSync(join(BINDINGS, name), text);
 await import('./openapi.js');

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ROOT } from '#scripts/processes.mjs';
 import { PACKAGE_NAMES, PACKAGES } from './import-rules.mjs';
@@ -39,7 +39,7 @@ describe('the import rules', () => {
   it('cover every package of the workspace', () => {
     const folders = ['libs', 'apps'].flatMap((top) =>
       readdirSync(join(ROOT, top))
-        .filter((name) => !name.startsWith('.'))
+        .filter((name) => existsSync(join(ROOT, top, name, 'package.json')))
         .map((name) => `${top}/${name}`),
     );
     expect(Object.keys(PACKAGES).sort()).toEqual(folders.sort());

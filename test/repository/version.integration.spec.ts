@@ -1,7 +1,7 @@
 // @tier ci
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { findCommit } from '#scripts/commit.mjs';
@@ -23,6 +23,29 @@ describe('the version of the root package', () => {
 
   it('is in the lock file', () => {
     expect(JSON.parse(read('package-lock.json'))).toMatchObject({ version, packages: { '': { version } } });
+  });
+
+  const cargoFiles = execFileSync('git', ['grep', '-l', '^name = "wardkeep"', '*Cargo.*'], { cwd: ROOT })
+    .toString()
+    .trim()
+    .split('\n');
+  const entry = (number: string): string => `name = "wardkeep"\nversion = "${number}"`;
+
+  it.each(cargoFiles)('is in %s', (path) => {
+    expect(read(path)).toContain(entry(version));
+  });
+
+  it("is raised in cargo's files by npm version", () => {
+    const cwd = mkdtempSync(join(tmpdir(), 'wardkeep-version-'));
+    try {
+      for (const path of ['package.json', 'scripts/crate/version.mjs', ...cargoFiles])
+        cpSync(join(ROOT, path), join(cwd, path));
+      execFileSync('sh', ['-c', 'git init --quiet && git add . && npm version 99.0.0 --no-git-tag-version'], { cwd });
+      for (const path of cargoFiles)
+        expect(readFileSync(join(cwd, path), 'utf8')).toBe(read(path).replace(entry(version), entry('99.0.0')));
+    } finally {
+      rmSync(cwd, { recursive: true });
+    }
   });
 
   it('is the first in the changelog', () => {

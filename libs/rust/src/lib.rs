@@ -1,1 +1,22 @@
-//! The Wardkeep client.
+#![doc = include_str!("../README.md")]
+#![deny(unsafe_code)]
+
+// `npm run docs:reference` generates this module from the TypeScript.
+#[rustfmt::skip]
+mod api;
+mod client;
+mod engine;
+mod error;
+mod http;
+mod inputs;
+mod secret;
+mod store;
+
+pub use api::*;
+pub use async_trait::async_trait;
+pub use client::Client;
+pub use error::{BoxError, Error};
+pub use http::{Http, HttpRequest, HttpResponse, RustlsHttp};
+pub use inputs::{Invite, MinReceipts};
+pub use secret::{Secret, SecretBytes};
+pub use store::{FileStore, Store};

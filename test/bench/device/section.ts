@@ -6,6 +6,7 @@ import { median } from '../frame/median.js';
 import { rowOf, type Goal, type Row } from '../frame/row.js';
 import type { Section } from '../frame/section.js';
 import { openChromium } from './chromium-engine.js';
+import { measureCrate } from './crate.js';
 import { DelayedLink, SET_UP_ROUND_TRIPS, type SeenRequest } from './delayed-link.js';
 import type { Engine, OpenEngine } from './engine.js';
 import { measureFirstVisit } from './first-visit.js';
@@ -55,6 +56,7 @@ export const device: Section = {
     };
     try {
       for (const [name, open] of Object.entries(ENGINES)) await part(name, () => measureEngine(open));
+      await part('Rust', () => measureCrate(federation, newPerson, { quick, say }));
       return [];
     } finally {
       await link.close();

@@ -59,9 +59,14 @@ export class Person {
   async claim(): Promise<ClientContext> {
     const { device, config } = await this.joined();
     const { claimId } = await openClaim(device, { identity: this.identity });
-    const { approvalThreshold } = config.size;
+    await this.approve(claimId, config.size.approvalThreshold);
+    return device;
+  }
+
+  /** Has this many guardians approve her claim, and waits until all know. */
+  async approve(claimId: string, guardians: number): Promise<void> {
     const findOn = (node: GuardianNode) => node.get(`/admin/v1/cases/${claimId}`).catch(ignoreCodes('CLAIM_NOT_FOUND'));
-    for (const node of this.federation.nodes.slice(0, approvalThreshold)) {
+    for (const node of this.federation.nodes.slice(0, guardians)) {
       await waitFor(`${node.name} to know the claim`, () => findOn(node), HEARD_MS);
       await node.post(`/admin/v1/cases/${claimId}/vote`, { decision: 'approve', identity: this.identity, ...PAPERS });
     }
@@ -69,7 +74,6 @@ export class Person {
       const isApproved = async () => (await findOn(node))?.status === 'approved';
       await waitFor(`${node.name} to know the approvals`, isApproved, HEARD_MS);
     }
-    return device;
   }
 
   /**

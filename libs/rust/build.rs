@@ -1,0 +1,43 @@
+//! Compiles the portable client to QuickJS bytecode, which loads many times faster than source and needs less memory.
+
+use rquickjs::{CatchResultExt, Context, Module, Runtime, WriteOptions, WriteOptionsEndianness};
+use std::{env, error::Error, fs, path::Path, path::PathBuf, process::Command};
+
+/// Only the packed crate has this file.
+const PACKED: &str = "portable/wardkeep.js";
+const BUNDLER: &str = "../../scripts/crate/bundle.mjs";
+const ADVICE: &str = "the crate that `npm run pack:libs` writes needs neither Node.js nor the repository";
+
+fn main() -> Result<(), Box<dyn Error>> {
+    let out = PathBuf::from(env::var_os("OUT_DIR").ok_or("OUT_DIR is not set")?);
+    let script = if Path::new(PACKED).exists() {
+        println!("cargo::rerun-if-changed={PACKED}");
+        fs::read(PACKED)?
+    } else {
+        bundle(&out)?
+    };
+    Ok(fs::write(out.join("wardkeep.bytecode"), compile(script)?)?)
+}
+
+fn bundle(out: &Path) -> Result<Vec<u8>, Box<dyn Error>> {
+    if !Path::new(BUNDLER).exists() {
+        return Err(format!("the crate was copied out of its repository; {ADVICE}").into());
+    }
+    match Command::new("node").arg(BUNDLER).arg(out).status() {
+        Ok(status) if status.success() => Ok(fs::read(out.join("wardkeep.js"))?),
+        Ok(status) => Err(format!("bundling the client failed ({status}); {ADVICE}").into()),
+        Err(error) => Err(format!("cannot run node: {error}; {ADVICE}").into()),
+    }
+}
+
+fn compile(script: Vec<u8>) -> Result<Vec<u8>, Box<dyn Error>> {
+    let endianness = match env::var("CARGO_CFG_TARGET_ENDIAN")?.as_str() {
+        "big" => WriteOptionsEndianness::Big,
+        _ => WriteOptionsEndianness::Little,
+    };
+    let options = WriteOptions { endianness, strip_source: true, strip_debug: true, ..Default::default() };
+    Context::full(&Runtime::new()?)?.with(|ctx| {
+        let bytecode = Module::declare(ctx.clone(), "wardkeep.js", script).and_then(|module| module.write(options));
+        bytecode.catch(&ctx).map_err(|error| error.to_string().into())
+    })
+}

@@ -1,0 +1,198 @@
+// Generated from the TypeScript by `npm run docs:reference`. Do not edit.
+
+use crate::*;
+use serde::{Deserialize, Serialize};
+
+impl Client {
+    /// Finishes pending work, runs a check-up, and returns what the user must be shown, most urgent first. Call it
+    /// whenever the app starts or returns to the foreground: a claim may wait only a day, so a check-up is always
+    /// due. Do not block the app on it, because silent guardians take a while to time out.
+    ///
+    /// Offline, it returns what the device knows and an `unchecked` notice. It never vetoes or checks in by
+    /// itself.
+    pub async fn check_wallets(&self, wallets: &[FedimintWallet]) -> Result<Vec<WalletNotice>, Error> {
+        self.call("checkWallets", (wallets,)).await
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+#[serde(rename_all = "kebab-case")]
+pub enum ClaimKind {
+    Inheritance,
+    Recovery,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+#[serde(rename_all = "kebab-case")]
+pub enum NoWarningReason {
+    NoAddress,
+    NoSender,
+}
+
+/// Something that the user must be shown. Times are in milliseconds since 1970. Later releases may add types.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+#[serde(tag = "type", rename_all = "kebab-case", rename_all_fields = "camelCase")]
+pub enum WalletNotice {
+    /// A thief may have changed the conditions of a restored item. Show `fetch_conditions`, then call
+    /// `choose_conditions`.
+    #[non_exhaustive]
+    ChooseConditions {
+        backup_id: String,
+        federation_id: String,
+    },
+    /// Another device claims the backup. Unless the user made the claim, pass this notice to `veto`.
+    #[non_exhaustive]
+    Claim {
+        approvals: u64,
+        backup_id: String,
+        claim_id: String,
+        federation_id: String,
+        kind: ClaimKind,
+        releasable_at: Option<u64>,
+        words: Vec<String>,
+    },
+    /// The client corrects for it while t guardians agree on the time. Times in notices are the guardians'.
+    #[non_exhaustive]
+    ClockWrong {
+        ahead_ms: i64,
+        federation_id: String,
+    },
+    /// Someone has reported her death. `check_in` refutes it.
+    #[non_exhaustive]
+    DeathNotice {
+        answer_by: u64,
+        backup_id: String,
+        federation_id: String,
+    },
+    /// Another device with the same owner key has deleted or renewed the backup.
+    #[non_exhaustive]
+    Deleted {
+        backup_id: String,
+        federation_id: String,
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        wallet: Option<usize>,
+    },
+    /// A restore made the guardians forget her deletion, or her last change of conditions. She must repeat it.
+    #[non_exhaustive]
+    Forgotten {
+        backup_id: String,
+        federation_id: String,
+    },
+    /// What the lost device did can keep her heirs from a restored item until she renews it.
+    #[non_exhaustive]
+    HeirsBlocked {
+        backup_id: String,
+        federation_id: String,
+    },
+    /// `wallets[wallet]` is malformed, so its backup cannot be found or updated. The `message` names the field.
+    #[non_exhaustive]
+    Invalid {
+        message: String,
+        wallet: usize,
+    },
+    /// The backup was made `without_spare`, and still has none. She must keep her own copy.
+    #[non_exhaustive]
+    NoSpare {
+        backup_id: String,
+        federation_id: String,
+    },
+    /// No mail would warn her of a claim.
+    #[non_exhaustive]
+    NoWarning {
+        backup_id: String,
+        federation_id: String,
+        reason: NoWarningReason,
+    },
+    /// The backup of `wallets[wallet]` needs `protect_wallet`. It lacks `invites`; `None` if the device cannot
+    /// tell which.
+    #[non_exhaustive]
+    Outdated {
+        backup_id: String,
+        federation_id: String,
+        invites: Option<Vec<Secret>>,
+        needs_phrase: bool,
+        wallet: usize,
+    },
+    /// Guardians believe that this device is stolen. She must call them, and can pause a claim from its warning
+    /// mail.
+    #[non_exhaustive]
+    Overridden {
+        backup_id: String,
+        federation_id: String,
+        from: u64,
+    },
+    /// An interrupted backup or update. Unless it `is_waiting` for guardians, it needs `protect_wallet`.
+    #[non_exhaustive]
+    Pending {
+        backup_id: String,
+        code: Option<ErrorCode>,
+        federation_id: String,
+        is_waiting: bool,
+    },
+    /// Another device now owns the backup, or has opened it. Unless that was the user, she should move her funds.
+    #[non_exhaustive]
+    Released {
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<u64>,
+        backup_id: String,
+        federation_id: String,
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        wallet: Option<usize>,
+    },
+    /// Another device with the same owner key has deleted or renewed the backup.
+    #[non_exhaustive]
+    Replaced {
+        backup_id: String,
+        federation_id: String,
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        wallet: Option<usize>,
+    },
+    /// Continue with `restore_wallet`, or end it with `withdraw_claim` or `drop_claim`.
+    #[non_exhaustive]
+    RestoreUnfinished {
+        claim_id: String,
+        federation_id: String,
+    },
+    /// Another device now owns the backup, or has opened it. Unless that was the user, she should move her funds.
+    #[non_exhaustive]
+    TakenOver {
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<u64>,
+        backup_id: String,
+        federation_id: String,
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        wallet: Option<usize>,
+    },
+    /// Claims and health are unknown, usually because the device is offline. Earlier notices may still hold.
+    #[non_exhaustive]
+    Unchecked {
+        code: ErrorCode,
+        federation_id: String,
+    },
+    /// Only `healthy` of the `guardians` proved that they hold their parts.
+    #[non_exhaustive]
+    Unhealthy {
+        backup_id: String,
+        federation_id: String,
+        guardians: u64,
+        healthy: u64,
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        is_lost: bool,
+        is_recoverable: bool,
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        wallet: Option<usize>,
+    },
+    /// `wallets[wallet]` has no backup.
+    #[non_exhaustive]
+    Unprotected {
+        wallet: usize,
+    },
+    /// The guardians are closing their federation, so she needs a backup elsewhere.
+    #[non_exhaustive]
+    WindingDown {
+        federation_id: String,
+    },
+}

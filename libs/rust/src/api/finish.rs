@@ -1,0 +1,52 @@
+// Generated from the TypeScript by `npm run docs:reference`. Do not edit.
+
+use crate::*;
+use serde::{Deserialize, Serialize};
+
+impl Client {
+    /// Call this once the user has saved the recovered secrets. It erases the blinds of all guesses, with which a
+    /// thief of the device could test memorable information offline.
+    ///
+    /// It also erases the claim's session keys, if q guardians confirm that the claim has no other backup to open,
+    /// and all that it opened are saved and rotated. While a will waits they stay, and the `check_up` after its
+    /// take-over erases them. An inheritance claim is left as it is.
+    ///
+    /// Returns whether the session keys are erased; `drop_claim` erases them in any case.
+    pub async fn finish_recovery(&self, input: &FinishRecoveryInput) -> Result<bool, Error> {
+        self.call("finishRecovery", (input,)).await
+    }
+
+    /// Withdraws a claim permanently, without spending a guess. Once q guardians accept, the device deletes the
+    /// claim and its keys. Until then it keeps the claim, and a retry resends the same statement.
+    pub async fn withdraw_claim(&self, claim_id: Option<&str>) -> Result<ClaimWithdrawn, Error> {
+        self.call("withdrawClaim", (claim_id,)).await
+    }
+
+    /// Deletes an opened or joined claim and its keys from this device. Guardians are not notified and let the
+    /// claim expire; `withdraw_claim` closes it. A new owner key that guardians may have accepted stays on the
+    /// device.
+    pub async fn drop_claim(&self, claim_id: &str) -> Result<(), Error> {
+        self.call("dropClaim", (claim_id,)).await
+    }
+}
+
+/// Input to `finish_recovery`. The backup's ids are those that `recover` returned.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct FinishRecoveryInput {
+    pub backup_id: String,
+    /// Defaults to the newest claim of this device.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub claim_id: Option<String>,
+    pub manifest_id: String,
+}
+
+/// Result of `withdraw_claim`.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+#[serde(rename_all = "camelCase")]
+pub struct ClaimWithdrawn {
+    pub claim_id: String,
+    /// Guardians that were offline get the withdrawal by replication.
+    pub guardians: Vec<GuardianOutcome>,
+}

@@ -1,0 +1,188 @@
+// Generated from the TypeScript by `npm run docs:reference`. Do not edit.
+
+use crate::*;
+use serde::{Deserialize, Serialize};
+
+impl Client {
+    /// Backs up a Fedimint wallet. Call it whenever the wallet has joined a federation, and again after a failure.
+    /// If it succeeds, guardians have confirmed that they hold this wallet for this device, and any `memorable`
+    /// that was given opens it.
+    ///
+    /// The first call enrols, so have the user type the memorable information twice. Later calls rehearse it,
+    /// which mails her, and then update that backup with the same guardians, conditions and heirs. Another
+    /// mnemonic, app or wallet number gets a backup of its own.
+    pub async fn protect_wallet(&self, request: &ProtectWalletRequest) -> Result<ProtectedWallet, Error> {
+        self.call("protectWallet", (request,)).await
+    }
+
+    /// Whether to offer `without_spare` when a new backup fails with `TOO_FEW_GUARDIANS`: as many guardians
+    /// respond as a recovery needs, and all guardians run 0.13 or later. False if that many always include a
+    /// spare. It is advice only.
+    pub async fn can_enrol_without_spare(&self, federation_id: Option<&str>) -> Result<bool, Error> {
+        self.call("canEnrolWithoutSpare", (federation_id,)).await
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+#[serde(rename_all = "kebab-case")]
+pub enum Paper {
+    Appointment,
+    CourtOrder,
+    Other,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct InheritancePolicy {
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub approvals: Option<u64>,
+    pub executors: Vec<PolicyExecutor>,
+    pub not_before: Option<u64>,
+    pub papers: Vec<Paper>,
+    pub silence_seconds: u64,
+    pub stand_in: bool,
+    pub together: u64,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub waiting_seconds: Option<u64>,
+}
+
+impl Default for InheritancePolicy {
+    fn default() -> Self {
+        Self {
+            approvals: None,
+            executors: vec![],
+            not_before: None,
+            papers: vec![],
+            silence_seconds: 0,
+            stand_in: true,
+            together: 1,
+            waiting_seconds: None,
+        }
+    }
+}
+
+/// The unlock method and release conditions for heirs.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct InheritanceToEnrol {
+    /// The executor phrase; `None` if the guardians' approval alone opens the backup.
+    pub phrase: Option<Secret>,
+    /// Release conditions. Its executors come from `name_executors`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub policy: Option<InheritancePolicy>,
+}
+
+/// A secret to include in a backup.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct SecretToEnrol {
+    pub bytes: SecretBytes,
+    /// Name of the file that the secret was read from, which identifies an encrypted vault share.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub file_name: Option<String>,
+    /// A machine-readable type, such as "bip39", "vault-share", "nsec", "file" or "will".
+    pub kind: String,
+    /// A display name, such as "hardware wallet".
+    pub label: String,
+    /// Password of an encrypted vault share, used only to identify it. It is not stored; the file stays encrypted.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub password: Option<Secret>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct RecoveryPolicy {
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub approvals: Option<u64>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub delay_seconds: Option<u64>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub heirs: Option<bool>,
+}
+
+/// Input to `protect_wallet`. Only a first backup uses `invite`, `label`, `mail`, `language`, `policy`, `plan`
+/// and `inheritance`.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct ProtectWalletRequest {
+    /// As written in the owner's identity document. The device remembers it for updates.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub identity: Option<IdentityInput>,
+    /// The inheritance path.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub inheritance: Option<InheritanceToEnrol>,
+    /// Enrols anew if this backup of the wallet is taken over, deleted or lost. First tell the user that the old
+    /// backup keeps its heirs, and to move her funds unless she did that herself. The new one gets the same
+    /// guardians, name, recovery conditions and warning address unless the request has others, but no heirs or
+    /// other secrets unless it gives them again.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub instead_of: Option<String>,
+    /// A Wardkeep invite, or Fedimint consensus meta that contains one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub invite: Option<Invite>,
+    /// The user's name for the backup. Defaults to the label of the first secret.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub label: Option<String>,
+    /// The language of warnings, ISO 639-1. Defaults to the previous one, or English.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub language: Option<String>,
+    /// The address at which guardians warn the owner of a claim. It overrides the one in `contact`, `plan` or the
+    /// previous version.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub mail: Option<String>,
+    /// The user agrees that the backup loses the federations, API secrets and guardians that `wallet` lacks.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub may_drop_invites: bool,
+    /// As typed. Without it, the call only finishes an interrupted one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub memorable: Option<Secret>,
+    /// Receipts required to commit. Defaults to all guardians. The minimum, `fewest`, is
+    /// `FederationSize.minReceipts`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub min_receipts: Option<MinReceipts>,
+    /// The backup's secrets besides the wallet. The device does not store them, so an update needs them again.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub other_secrets: Option<Vec<SecretToEnrol>>,
+    /// The phrase for heirs, if the backup has one. The device does not store it, so an update needs it again.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub phrase: Option<Secret>,
+    /// Information that guardians need to handle a claim, sealed to each of them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub plan: Option<Plan>,
+    /// Release conditions of the recovery path. Missing fields default to the federation's policies.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub policy: Option<RecoveryPolicy>,
+    /// With invites for every federation that it has joined, and for every guardian that it can name.
+    pub wallet: FedimintWallet,
+    /// The owner agrees to finish a new backup with only q guardians, and to keep her own copy while it
+    /// `has_no_spare`. It has no effect on a renewal, or if `min_receipts` is a number. Until all guardians run
+    /// 0.13, it means `fewest`.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub without_spare: bool,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+#[serde(rename_all = "kebab-case")]
+pub enum ProtectedWalletStatus {
+    Enrolled,
+    Unchanged,
+    Updated,
+}
+
+/// Result of `protect_wallet`.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+#[serde(rename_all = "camelCase")]
+pub struct ProtectedWallet {
+    pub backup_id: String,
+    pub backup_version: u64,
+    /// The Wardkeep federation, not a Fedimint one.
+    pub federation_id: String,
+    /// Set until a check-up finds the spare of a backup that was made `without_spare`. The owner must keep her own
+    /// copy.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub has_no_spare: bool,
+    pub status: ProtectedWalletStatus,
+}

@@ -1,0 +1,141 @@
+// Generated from the TypeScript by `npm run docs:reference`. Do not edit.
+
+use crate::*;
+use serde::{Deserialize, Serialize};
+
+impl Client {
+    /// Tells the guardians that the owner is alive. Succeeds once q guardians accept. It does not stop a claim;
+    /// use `veto` for that.
+    pub async fn check_in(&self, backup_id: &str, federation_id: Option<&str>) -> Result<CheckInResult, Error> {
+        self.call("checkIn", (backup_id, federation_id,)).await
+    }
+
+    /// Stops a claim on all of this owner's backups, also after it has opened one. Succeeds once q guardians
+    /// accept; the rest are then too few to issue tickets. Send one for each listed backup: a device can hold
+    /// unrelated keys, and guardians that run 0.2.0 apply it only to the named one.
+    ///
+    /// Returns each guardian's outcome; those that were offline get the veto by replication. With `is_void`, the
+    /// claim is not stopped.
+    pub async fn veto(&self, input: &VetoInput) -> Result<Vec<VetoOutcome>, Error> {
+        self.call("veto", (input,)).await
+    }
+
+    /// Lists the conditions among which the owner of a recovered backup or will must choose: those that an
+    /// override covers, those that changed since 30 days before her claim, and the ones before them. Each is
+    /// reported by t guardians.
+    ///
+    /// Returns oldest first; empty if there is nothing to choose.
+    pub async fn fetch_conditions(&self, backup_id: &str, federation_id: Option<&str>) -> Result<Vec<OfferedConditions>, Error> {
+        self.call("fetchConditions", (backup_id, federation_id,)).await
+    }
+
+    /// Signs the conditions that the owner has picked from `fetch_conditions`. She should then renew the item:
+    /// until she does, a will also keeps the conditions that she did not pick. If none are hers, use
+    /// `change_policy`.
+    pub async fn choose_conditions(&self, choice: &ConditionsChoice) -> Result<Vec<GuardianOutcome>, Error> {
+        self.call("chooseConditions", (choice,)).await
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+#[serde(rename_all = "kebab-case")]
+pub enum OutcomeKind {
+    Invalid,
+    Moved,
+    Ok,
+    Refused,
+    Skipped,
+    Unreachable,
+}
+
+/// One guardian's outcome, without its response.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+#[serde(rename_all = "camelCase")]
+pub struct GuardianOutcome {
+    /// The guardian's error code, or the code of the failed check.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub code: Option<ErrorCode>,
+    pub index: i64,
+    pub outcome: OutcomeKind,
+}
+
+/// Result of `check_in`.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+#[serde(rename_all = "camelCase")]
+pub struct CheckInResult {
+    /// Time of the check-in as guardians recorded it, in milliseconds since 1970.
+    pub at: u64,
+    pub outcomes: Vec<GuardianOutcome>,
+}
+
+/// Input to `veto`, as `check_up` reports it.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct VetoInput {
+    pub backup_id: String,
+    pub claim_id: String,
+    /// Optional if the device has joined only one federation.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub federation_id: Option<String>,
+}
+
+/// One guardian's outcome of a `veto`.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+#[serde(rename_all = "camelCase")]
+pub struct VetoOutcome {
+    /// The guardian's error code, or the code of the failed check.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub code: Option<ErrorCode>,
+    pub index: i64,
+    /// Set on every outcome if guardians have overridden this key. The veto is stored, but stops the claim only if
+    /// they revoke that.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_void: bool,
+    pub outcome: OutcomeKind,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+#[serde(rename_all = "camelCase")]
+pub struct OfferedConditionsPaths {
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub inheritance: Option<InheritancePolicy>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub recovery: Option<RecoveryPolicy>,
+}
+
+/// Conditions that an item had before its recovery. Only the owner knows whether she set them.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+#[serde(rename_all = "camelCase")]
+pub struct OfferedConditions {
+    /// Pass it as `conditions` to `recover` or `choose_conditions`.
+    pub id: String,
+    /// Set if they were saved together with the version that this device has taken over.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_of_version: bool,
+    /// Whether an override covers them. Its date can be too early, so they may still be hers.
+    pub is_void: bool,
+    /// Time of signing, in milliseconds since 1970.
+    pub issued_at: u64,
+    pub number: u64,
+    pub paths: OfferedConditionsPaths,
+    /// `None` if there is no plan or this device cannot decrypt it.
+    pub plan: Option<Plan>,
+}
+
+/// Input to `choose_conditions`.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct ConditionsChoice {
+    pub backup_id: String,
+    /// The `id` of the conditions that the user has picked.
+    pub conditions: String,
+    /// Optional if the device has joined only one federation.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub federation_id: Option<String>,
+}

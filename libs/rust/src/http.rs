@@ -1,0 +1,67 @@
+//! How requests reach the guardians.
+
+use crate::{BoxError, Error, ErrorCode, SecretBytes, async_trait};
+use std::collections::HashMap;
+
+/// Sends requests to guardians. Implement it for Tor, or for other root certificates.
+#[async_trait]
+pub trait Http: Send + Sync + 'static {
+    /// Returns a response of any status unchanged, because guardians sign them. Use no cookies, cache or redirects.
+    /// It needs no timeout: the client drops the future when it stops waiting.
+    async fn send(&self, request: HttpRequest) -> Result<HttpResponse, BoxError>;
+}
+
+/// A request to one guardian.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct HttpRequest {
+    pub url: String,
+    /// `GET` or `POST`.
+    pub method: String,
+    pub headers: HashMap<String, String>,
+    pub body: Option<SecretBytes>,
+    /// Stop reading a longer body, and fail.
+    pub max_response_bytes: usize,
+}
+
+/// A response with any status.
+#[derive(Clone, Debug)]
+pub struct HttpResponse {
+    pub status: u16,
+    /// At least `Content-Type` and `Retry-After`, if the response has them. The case of names does not matter.
+    pub headers: HashMap<String, String>,
+    pub body: SecretBytes,
+}
+
+/// The default [`Http`]: reqwest with rustls and Mozilla's root certificates. It obeys `HTTPS_PROXY` and its relatives.
+#[derive(Clone)]
+pub struct RustlsHttp(reqwest::Client);
+
+impl RustlsHttp {
+    /// Fails with [`ErrorCode::HttpFailed`] if TLS cannot be set up.
+    pub fn new() -> Result<Self, Error> {
+        let builder = reqwest::Client::builder().use_rustls_tls().redirect(reqwest::redirect::Policy::none());
+        builder.build().map(Self).map_err(|error| Error::wrap(ErrorCode::HttpFailed, error))
+    }
+}
+
+#[async_trait]
+impl Http for RustlsHttp {
+    async fn send(&self, request: HttpRequest) -> Result<HttpResponse, BoxError> {
+        let mut outgoing = self.0.request(request.method.parse()?, request.url).headers((&request.headers).try_into()?);
+        if let Some(body) = request.body {
+            outgoing = outgoing.body(body.expose().to_vec());
+        }
+        let mut response = outgoing.send().await.map_err(reqwest::Error::without_url)?;
+        let mut body = Vec::new();
+        while let Some(chunk) = response.chunk().await.map_err(reqwest::Error::without_url)? {
+            if body.len() + chunk.len() > request.max_response_bytes {
+                return Err(format!("response must be at most {} bytes", request.max_response_bytes).into());
+            }
+            body.extend_from_slice(&chunk);
+        }
+        let headers = response.headers().iter();
+        let headers = headers.map(|(name, value)| (name.to_string(), String::from_utf8_lossy(value.as_bytes()).into()));
+        Ok(HttpResponse { status: response.status().as_u16(), headers: headers.collect(), body: body.into() })
+    }
+}

@@ -1,0 +1,34 @@
+// @tier ci
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from '@jest/globals';
+import { ROOT } from '#scripts/processes.mjs';
+import { listFiles } from '#scripts/stamp.mjs';
+import { CALLS, CRATE_ERRORS } from './bindings/choices.js';
+import { BINDINGS, renderBindings } from './bindings/modules.js';
+import { pascal } from './bindings/text.js';
+
+const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
+const [section] = /^## A Fedimint wallet$.*?^## /ms.exec(read('libs/client/README.md'))!;
+
+describe("the crate's bindings", () => {
+  it('match the TypeScript (run `npm run docs:reference` if not)', () => {
+    const files = readdirSync(BINDINGS).map((name) => [name, readFileSync(join(BINDINGS, name), 'utf8')]);
+    expect(Object.fromEntries(files)).toEqual(renderBindings());
+  });
+
+  it("have a typed call for each operation of the client README's wallet", () => {
+    const imported = [...section.matchAll(/^import \{ (.*) \}/gm)].flatMap(([, names]) => names!.split(', '));
+    expect(imported.filter((name) => !Object.values(CALLS).flat().includes(name))).toEqual(['clientContext']);
+  });
+
+  it('have a variant for each error that it names', () => {
+    const codes = read('libs/rust/src/api/codes.rs');
+    const constants = section.match(/(?<=`)[A-Z]+(_[A-Z]+)+(?=`)/g)!;
+    expect(constants.filter((name) => !codes.includes(`"${name}"`))).toEqual(['FEDIMINT_WALLET_KIND']);
+  });
+
+  it.each(Object.keys(CRATE_ERRORS))('have a Rust test that expects %s', (code) => {
+    expect(listFiles(ROOT, ['libs/rust/tests']).map(read).join()).toContain(`ErrorCode::${pascal(code.toLowerCase())}`);
+  });
+});
