@@ -10,7 +10,7 @@ use ml_kem::{EncapsulateDeterministic, EncodedSizeUser, KemCore, MlKem768, kem::
 use rquickjs::{Ctx, Exception, Object, Result, prelude::Func};
 use sha2::{Digest, Sha256, Sha512};
 use sha3::{Sha3_256, Shake256, digest::ExtendableOutput};
-use zeroize::Zeroizing;
+use zeroize::Zeroize;
 
 type KemSecretKey = <MlKem768 as KemCore>::DecapsulationKey;
 type KemPublicKey = <MlKem768 as KemCore>::EncapsulationKey;
@@ -58,13 +58,15 @@ pub fn argon2id(password: Bytes, salt: Bytes, cost: [u32; 3], length: usize) -> 
     let [memory_kib, passes, lanes] = cost;
     let params = Params::new(memory_kib, passes, lanes, Some(length)).map_err(|error| error.to_string())?;
     // The library would abort the app if memory is short, and would not wipe it.
-    let mut memory = Zeroizing::new(Vec::new());
+    let mut memory = Vec::new();
     memory.try_reserve_exact(params.block_count())?;
     memory.resize(params.block_count(), Block::default());
     let mut hash = vec![0; length];
     Argon2::new(Algorithm::Argon2id, Version::V0x13, params)
         .hash_password_into_with_memory(password.as_ref(), salt.as_ref(), &mut hash, memory.as_mut_slice())
         .map_err(|error| error.to_string())?;
+    // Wiping the `Vec` itself would go over it again byte by byte. The library fails only before it writes.
+    memory.iter_mut().zeroize();
     Ok(Bytes(hash.into()))
 }
 
