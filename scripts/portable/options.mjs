@@ -7,6 +7,7 @@ import { ROOT } from '../processes.mjs';
 /* How esbuild makes the portable build from the compiled libraries. docs/adr/wallets.md gives the reasons. */
 
 const RUNTIME = join(ROOT, 'libs/crypto/dist/portable');
+const CODEC_GLOBALS = JSON.stringify(join(ROOT, 'scripts/portable/codec-globals.mjs'));
 export const CRYPTO = '@wardkeep/crypto/internal';
 
 async function withTimeSlices(code, scheduler) {
@@ -33,6 +34,8 @@ const rewriteSources = (scheduler) => ({
     build.onLoad({ filter: /^/, namespace: 'left-out' }, () => ({ contents: '' }));
     build.onLoad({ filter: /\.js$/ }, async ({ path }) => {
       let contents = await readFile(path, 'utf8');
+      if (/@exodus.bytes/.test(path))
+        contents = `import { codecGlobals as globalThis } from ${CODEC_GLOBALS};\n${contents}`;
       if (/\\p\{/i.test(contents)) contents = await withRegExpCalls(contents);
       // Only share files use async iteration, and they are left out.
       if (/\bawait /.test(contents) && !/for await|async function\*/.test(contents))

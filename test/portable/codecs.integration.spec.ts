@@ -37,6 +37,12 @@ function outcomesOf({ decodeBase64url, encodeBase64url, utf8 }: Json): string[] 
 }
 
 describe("the portable build's codecs", () => {
+  it("give the results of Node.js beside an app's own Buffer and TextDecoder", () => {
+    const realm: Json = Object.assign(createContext(constants.DONT_CONTEXTIFY), { Buffer, TextDecoder });
+    script.runInContext(realm);
+    expect(outcomesOf(realm.Wardkeep)).toEqual(outcomesOf(node));
+  });
+
   // Buffer is more lenient than the standard allows.
   it.each([
     ['is lenient', 'options.alphabet', true],
