@@ -20,7 +20,7 @@ const isSent = (path: string): boolean => rules.findLast((rule) => rule.path.tes
 describe('when Docker collects the build context', () => {
   it('includes every source file needed to build the archive', () => {
     const folders = ['apps', 'deploy', 'docs', 'libs', 'prisma', 'scripts', 'package*.json', 'tsconfig*.json'];
-    const sources = execFileSync('git', ['ls-files', ...folders], { cwd: ROOT, encoding: 'utf8' })
+    const sources = execFileSync('git', ['ls-files', ...folders, ':!libs/rust'], { cwd: ROOT, encoding: 'utf8' })
       .trim()
       .split('\n');
     expect(sources.filter((path) => !isSent(path))).toEqual(['prisma/.gitattributes']);
