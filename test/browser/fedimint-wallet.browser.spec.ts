@@ -1,31 +1,31 @@
 // @tier full
 /**
  * The example wallet, with Fedimint's real wasm client and real Wardkeep nodes. The Fedimint guardians are mocks without
- * e-cash, so the test compares the keys that two clients derive, not their balances.
+ * e-cash, so the test compares the keys that two clients derive, not their balances. `test/fedimint` has real ones.
  */
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { changeOwnerContact, claimStatus, protectWallet, recover } from '@wardkeep/client';
-import { verificationWords, type IdentityInput } from '@wardkeep/protocol/internal';
 import type { Browser, Page } from 'playwright-core';
 import encodeQR from 'qr';
-import { approve, claimAs, newIdentity, untilKnown, untilReleasable, untilReplicated } from '../e2e/claims/index.js';
+import { claimAs, newIdentity, untilReleasable, untilReplicated } from '../e2e/claims/index.js';
 import { RunningFederation, waitFor, type Answer } from '../e2e/harness/index.js';
 import { FEDIMINT_WALLETS } from '../vectors/fedimint-wallets.js';
-import { ROOT, runTool } from '#scripts/processes.mjs';
 import { launchFullChromium } from './harness/chromium.js';
 import { serveFedimint, type RunningFedimint } from './harness/fedimint.js';
 import { qrVideo } from './harness/qr-video.js';
 import { useRealArgon2 } from './harness/real-argon2.js';
-import { serveFolder, type ServedFolder } from './harness/serve-folder.js';
+import type { ServedFolder } from './harness/serve-folder.js';
 import { Person, SIZES } from './harness/tab.js';
+import { LOOPBACK_ONLY, MEMORABLE, serveWebWallet, webWalletSteps } from './harness/web-wallet.js';
 
-const MEMORABLE = 'the boat we called Margit';
 /** Only a recovering client asks for the mint's history. */
 const HISTORY = 'module_1_recovery_count';
 const founded = { federation_name: 'Harbour' };
+/** The only mint from which the SDK can recover. */
+const UNUSED = { mint: 'mint', isUnused: true } as const;
 const running: RunningFedimint[] = [];
 let folder = '';
 let site: ServedFolder;
@@ -51,19 +51,14 @@ useRealArgon2();
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'wardkeep-example-'));
   const [built, film] = [join(folder, 'built'), join(folder, 'invite.y4m')];
-  const example = join(ROOT, 'docs/examples/fedimint-wallet');
-  const options = ['--outDir', built, '--emptyOutDir', '--logLevel', 'warn'];
-  expect(await runTool('vite/bin/vite.js', ['build', example, ...options], { stdio: ['ignore', 2, 2] })).toBe(0);
-  site = await serveFolder(built, ['ws://127.0.0.1:*']);
+  site = await serveWebWallet(built);
   federation = await RunningFederation.found({ inProcess: true, guardians: 3, policies: { recoveryDelaySeconds: 0 } });
   ({ code } = await federation.createInvite({ uses: 100 }));
   const agreed = { ...founded, 'wardkeep:invite': code };
-  filmed = await fedimint({ founded, since: [{ 'wardkeep:invite': 'wk1false' }, agreed, agreed, agreed] });
+  filmed = await fedimint({ ...UNUSED, founded, since: [{ 'wardkeep:invite': 'wk1false' }, agreed, agreed, agreed] });
   await writeFile(film, qrVideo(filmed.invite));
   browser = await launchFullChromium([
-    // Fedimint's client has public iroh servers built in.
-    '--no-proxy-server',
-    '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1',
+    ...LOOPBACK_ONLY,
     '--use-fake-device-for-media-stream',
     `--use-file-for-fake-video-capture=${film}`,
   ]);
@@ -79,13 +74,10 @@ afterAll(async () => {
 const result = () => page.getByRole('status');
 const guardians = () => page.getByText(/^Valley mint: Guardian 1, Guardian 2, Guardian 3$/);
 
-async function paste(text: string): Promise<void> {
-  await page.getByLabel('paste its text').fill(text);
-  await page.getByRole('button', { name: 'Continue' }).click();
-}
-
-const press = (name: string): Promise<void> => page.getByRole('button', { name }).click();
-const expectText = (text: string): Promise<void> => expect(page.getByText(text)).toBeVisible();
+const { press, expectText, paste, submit, claimInPage, createAndBackUp, restoreToFile } = webWalletSteps(() => ({
+  page,
+  federation,
+}));
 const asked = ({ requests }: RunningFedimint, name: string) => requests.filter(({ method }) => method === name);
 /** Before it joins or recovers, a client asks for its snapshot under a public key that it derives from its secret. */
 const lastKey = (mock: RunningFedimint): unknown => asked(mock, 'recover').at(-1)?.params[0].params;
@@ -115,31 +107,6 @@ async function newDevice(permissions: string[] = []): Promise<void> {
   page = await person.open(site.url);
 }
 
-async function submit(name: string, fields: object): Promise<void> {
-  const form = page.getByRole('form', { name });
-  for (const [field, value] of Object.entries(fields)) await form.locator(`[name=${field}]`).fill(value);
-  await form.getByRole('button').click();
-}
-
-/** Claims, reloads, and has two guardians approve the case with the words that the page shows. */
-async function claimInPage(identity: IdentityInput): Promise<void> {
-  await submit('Claim', identity);
-  await expectText('Approvals: 0 of 2');
-  await page.reload();
-  const shown = await page.getByText('Approvals: 0 of 2').innerText();
-  const { claimId } = await waitFor('the case', async () => {
-    const { cases } = await federation.at(1).get('/admin/v1/cases');
-    return cases.find((each: Answer) => shown.includes(verificationWords(each.claimId).join(' ')));
-  });
-  await untilKnown(federation, claimId, [1, 2]);
-  for (const index of [1, 2]) await approve(federation, index, claimId, identity);
-  await waitFor('the restore to be ready', async () => {
-    await press('Check again');
-    await expect(result().getByText('One moment')).toBeDetached();
-    return page.getByRole('form', { name: 'Restore' }).isVisible();
-  });
-}
-
 describe('when a wallet is created, backed up, lost and restored', () => {
   const identity = newIdentity();
   let further: RunningFedimint;
@@ -150,13 +117,14 @@ describe('when a wallet is created, backed up, lost and restored', () => {
     await newDevice(['camera']);
     await press('Use the camera');
     await expect(guardians()).toBeVisible();
-    // The throwaway client that read the meta has joined, and a join reads no history.
+    // The throwaway client that read the meta has joined.
     expect(joins.splice(0)).toEqual([{ isForced: false }]);
-    expect(asked(filmed, HISTORY)).toEqual([]);
     await press('Create a new wallet');
     await expectText('Harbour: 0 sats');
     mnemonic = joins[0]?.mnemonic;
     expect(mnemonic?.split(' ')).toHaveLength(12);
+    expect(joins).toEqual([{ mnemonic, isForced: false }]);
+    expect(asked(filmed, HISTORY)).toEqual([]);
     await submit('Back up', { ...identity, memorable: MEMORABLE, again: 'the boat' });
     await expectText('differ');
     await submit('Back up', { again: MEMORABLE });
@@ -164,7 +132,7 @@ describe('when a wallet is created, backed up, lost and restored', () => {
   });
 
   it('adds a further federation to the backup, but not under mistyped memorable information', async () => {
-    further = await fedimint({ founded: { federation_name: 'Orchard' }, since: [null] });
+    further = await fedimint({ ...UNUSED, founded: { federation_name: 'Orchard' }, since: [null] });
     await paste(further.invite.toUpperCase());
     await expectText('Orchard: 0 sats');
     await submit('Update', { memorable: 'the boat we called Margot' });
@@ -203,7 +171,7 @@ describe('when a wallet is created, backed up, lost and restored', () => {
     filmed.ignored.add(HISTORY);
     further.ignored.add('client_config');
     await submit('Restore', { memorable: MEMORABLE });
-    await expectText('Your wallet is restored. Stop');
+    await expectText('Your keys are back. Keep');
     await waitFor(
       'both clients to stall',
       async () => asked(filmed, HISTORY).length > 0 && further.requests.length > 0,
@@ -216,10 +184,10 @@ describe('when a wallet is created, backed up, lost and restored', () => {
       ignored.clear();
     }
     await page.goto(site.url);
-    await expectText('Harbour: 0 sats');
-    await expectText('Orchard: 0 sats');
-    // The repeated join finds its mnemonic in the database.
-    expect(joins).toEqual([{ mnemonic, isForced: true }, { mnemonic, isForced: true }, { isForced: true }]);
+    await expectText('Harbour: no money has arrived yet');
+    await expectText('Orchard: no money has arrived yet');
+    // The second join is Orchard's throwaway client.
+    expect(joins).toEqual([{ mnemonic, isForced: true }, { isForced: false }, { mnemonic, isForced: true }]);
     for (const mock of [filmed, further]) expect(asked(mock, HISTORY)).not.toEqual([]);
     expect([firstKey, lastKey(further)]).toEqual(keys);
     await expectText('No email would warn you');
@@ -242,6 +210,43 @@ describe('when a wallet is created, backed up, lost and restored', () => {
     expect(logged.filter((line) => line.includes('RPC received'))).toEqual([]);
   });
 });
+
+it.each(['mintv2', 'mint'] as const)(
+  'restores without the guardian of its invite, says why it cannot read a used %s, and offers the file',
+  async (mint) => {
+    const [identity, agreed] = [newIdentity(), { 'wardkeep:invite': code }];
+    const mock = await fedimint({ mint, founded, since: [agreed, agreed, agreed, agreed] });
+    await newDevice();
+    await createAndBackUp(mint, mock.invite, identity);
+    await newDevice();
+    await mock.stopGuardian(0);
+    expect((await restoreToFile(mint, identity)).wallet.invites).toEqual(mock.invites.toSorted());
+    // A database that joined without the mint would never recover it, even with a later SDK.
+    expect(joins.filter(({ mnemonic }) => mnemonic !== undefined)).toHaveLength(mint === 'mint' ? 1 : 0);
+  },
+  240_000,
+);
+
+it("calls the balance unknown while an old backup's only guardian is gone, and goes on with another's invite", async () => {
+  const [identity, mock] = [newIdentity(), await fedimint({ ...UNUSED, founded, since: [null, null, null, null] })];
+  const wallet = {
+    ...FEDIMINT_WALLETS[0].wallet,
+    invites: [mock.invite],
+    app: 'Wardkeep example wallet',
+    walletNumber: 0,
+  };
+  await protectWallet(federation.device(), { wallet, invite: code, identity, memorable: MEMORABLE });
+  await mock.stopGuardian(0);
+  await newDevice();
+  await paste(code);
+  await claimInPage(identity);
+  await submit('Restore', { memorable: MEMORABLE });
+  await expectText(/balance unknown.*other guardian/);
+  await paste(mock.invites[2]!);
+  await expectText('Harbour: no money has arrived yet');
+  await submit('Update', { memorable: MEMORABLE });
+  await expectText('Your backup is up to date.');
+}, 240_000);
 
 it("names the app of another wallet's backup, and does not import it", async () => {
   const identity = newIdentity();

@@ -35,9 +35,30 @@ export function onSubmit(id, work) {
 export const element = (tag, textContent, more = {}) =>
   Object.assign(document.createElement(tag), { textContent }, more);
 
+export function download(name, bytes) {
+  const href = URL.createObjectURL(new Blob([bytes], { type: 'text/plain' }));
+  element('a', '', { href, download: name }).click();
+  setTimeout(() => URL.revokeObjectURL(href), 60_000);
+}
+
+const PROBLEMS = {
+  'no-response': 'Its guardians have not responded. An invite from any other guardian of it may help.',
+  unsupported: 'Fedimint’s web SDK has only the module “mint”, and cannot see the e-cash of another, such as “mintv2”.',
+  stalled: 'The recovery has not finished. Fedimint’s web SDK is known to stall when it reads a mint’s history.',
+};
+
+/** The SDK does not say when a recovery's last note has arrived, so that balance is only a lower bound. */
+export function describeBalance({ name = 'Federation', problem, error, msats, mustRecover }) {
+  if (msats === undefined) return `${name}: balance unknown. ${PROBLEMS[problem] ?? describeError(error)}`;
+  const sats = Math.floor(msats / 1000);
+  if (!mustRecover) return `${name}: ${sats} sats`;
+  if (sats === 0) return `${name}: no money has arrived yet.`;
+  return `${name}: ${sats} sats so far. Once you see all your money, stop using the old device.`;
+}
+
 const NOTICES = {
   'taken-over':
-    'Another device has restored this wallet. If it is yours, use only one of the two. If not, move your money.',
+    'Another device has restored this wallet. If it is yours, keep this one until you see your money there, and spend from only one. If not, move your money.',
   overridden: 'Your guardians have blocked this device. Call them today, and pause any claim from its warning email.',
   released: 'Someone has opened your backup. Unless that was you, move your money.',
   'death-notice': 'Someone has reported your death.',

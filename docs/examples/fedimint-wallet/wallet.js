@@ -2,21 +2,25 @@
 import '@wardkeep/client/browser/no-eval';
 import { findFedimintInvite } from '@wardkeep/client';
 import { startClient } from '@wardkeep/client/browser';
+import { encodeFedimintWallet, mergeFedimintInvites } from '@wardkeep/protocol';
 import {
-  addFederation,
+  addInvites,
+  allInvites,
   APP,
   consensusMeta,
   findWallet,
-  openFederation,
   saveWallet,
   WALLET_NUMBER,
+  watchFederation,
 } from './fedimint.js';
 import {
   dateOf,
+  describeBalance,
   describeConditions,
   describeError,
   describeNotice,
   describeRestore,
+  download,
   element,
   onSubmit,
   part,
@@ -25,7 +29,9 @@ import {
 import { film, readPicture } from './scanner.js';
 
 const wardkeep = startClient();
-const listed = new Set();
+/** The list item of each federation, by its ID. */
+const listed = new Map();
+const watched = new Set();
 /** The invites that the last scan gave. */
 let scanned = { fedimint: null, guardians: null };
 let needsGuardians = true;
@@ -35,7 +41,7 @@ let stopFilming = () => {};
 async function refresh() {
   const wallet = await findWallet();
   // An unreachable federation must not delay the others, or a warning of a claim.
-  for (const invite of wallet?.invites ?? []) if (!listed.has(invite)) void listFederation(invite, wallet.mnemonic);
+  for (const federation of mergeFedimintInvites(wallet?.invites ?? [])) listFederation(federation, wallet.mnemonic);
   const notices = await wardkeep.checkWallets(wallet === null ? [] : [wallet]);
   const has = (type) => notices.some((notice) => notice.type === type);
   needsGuardians = wallet === null || has('unprotected');
@@ -52,11 +58,21 @@ async function refresh() {
   if (isRestoring) showRestore(await wardkeep.restoreWallet({ app: APP }));
 }
 
-async function listFederation(invite, mnemonic) {
-  listed.add(invite);
-  const item = part('federations').appendChild(element('li', 'Looking for your money…'));
-  const describe = ({ name, msats }) => `${name}: ${Math.floor(msats / 1000)} sats`;
-  item.textContent = await openFederation(invite, mnemonic).then(describe, describeError);
+function listFederation({ federationId: id, invite, fallbacks }, mnemonic) {
+  if (watched.has(id)) return;
+  watched.add(id);
+  if (!listed.has(id)) listed.set(id, part('federations').appendChild(element('li', 'Looking for your money…')));
+  const show = (state) => {
+    const isUnknown = state.msats === undefined || (state.mustRecover && state.msats === 0);
+    Object.assign(listed.get(id), { textContent: describeBalance(state), className: isUnknown ? 'unknown' : '' });
+    part('rescue').hidden = part('federations').querySelector('.unknown') === null;
+  };
+  const onGuardians = () => refresh().catch((error) => part('notices').append(element('li', describeError(error))));
+  watchFederation([invite, ...fallbacks], mnemonic, { show, onGuardians }).catch((error) => {
+    show({ error });
+    // The next refresh tries again, with any invite that was scanned since.
+    watched.delete(id);
+  });
 }
 
 function noticeItem(notice) {
@@ -119,11 +135,12 @@ async function useInvite(text) {
         : `${found.name}: ${found.guardians.map(({ name }) => name).join(', ')}`;
     scanned = { fedimint, guardians: invite };
   } else if (fedimint === null) throw new Error('This is not a Fedimint invite.');
-  if (fedimint !== null && (await findWallet()) !== null) await addFederation(fedimint);
+  if (fedimint !== null && (await findWallet()) !== null) await addInvites(await allInvites(fedimint));
   await refresh();
 }
 
-onSubmit('create', () => saveWallet({ invites: [scanned.fedimint] }).then(refresh));
+onSubmit('create', async () => saveWallet({ invites: await allInvites(scanned.fedimint) }).then(refresh));
+onSubmit('rescue', async () => download('wallet.txt', encodeFedimintWallet(await findWallet())));
 
 onSubmit('protect', async ({ memorable, again, mail, ...identity }) => {
   if (memorable !== again) throw new Error('The two entries of your memorable information differ.');
@@ -171,8 +188,8 @@ onSubmit('open', async ({ memorable, backup }) => {
   await saveWallet(wallet);
   await refresh();
   return wallet.takeOverError === undefined
-    ? 'Your wallet is restored. Stop using the old device.'
-    : 'Your wallet is restored, but the old device may still control its backup.';
+    ? 'Your keys are back. Keep the old device until you see your money here.'
+    : 'Your keys are back, but the old device may still control the backup. Keep it until you see your money here.';
 });
 
 onSubmit('recheck', refresh);

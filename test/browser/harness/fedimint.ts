@@ -1,32 +1,36 @@
 /**
- * A mock of a Fedimint federation: each guardian's websocket API, in the formats of fedimintd, and an invite to them all.
- * Fedimint's own client reads both, so a mistake in a format fails the test. Its mint has no keys, history or snapshots,
- * so a client can join and recover, but never has e-cash.
+ * A mock of a Fedimint federation: each guardian's websocket API, in the formats of fedimintd, and each one's invite.
+ * Its mint has a history but no keys, so no client has e-cash. `test/fedimint/web-wallet.fedimint.spec.ts` compares it with real guardians.
  */
 import { createHash } from 'node:crypto';
 import type { AddressInfo } from 'node:net';
-import { encodeBech32m } from '@wardkeep/crypto';
+import { fedimintInvite } from '@wardkeep/testing';
 import { WebSocketServer } from 'ws';
 
 const [MINT_MODULE, META_MODULE] = [1, 3];
 const CORE_VERSION = { major: 2, minor: 0 };
-/** A config is its module's number, its length and its fields. The mint's has no keys or fees. */
-const MODULES = {
-  [MINT_MODULE]: { kind: 'mint', version: { major: 2, minor: 0 }, config: '01050000000003' },
-  [META_MODULE]: { kind: 'meta', version: { major: 0, minor: 0 }, config: '0300' },
+/**
+ * A config is its module's number, its length and its fields; a mint's has no keys or fees. A history is one spent note: a count,
+ * then the item's type, length and nonce.
+ */
+const MINTS = {
+  mintv2: { kind: 'mintv2', version: { major: 1, minor: 0 }, config: '01050000000000' },
+  mint: { kind: 'mint', version: { major: 2, minor: 0 }, config: '01050000000003' },
 };
+const META = { kind: 'meta', version: { major: 0, minor: 0 }, config: '0300' };
+const HISTORY = Buffer.from([1, 1, 20, ...Buffer.alloc(20, 7)]);
 const API = { core_consensus: CORE_VERSION, api: [{ major: 0, minor: 1 }] };
-const VERSIONS = {
-  core: API,
-  modules: Object.fromEntries(
-    Object.entries(MODULES).map(([id, { version }]) => [id, { ...API, module_consensus: version }]),
-  ),
-};
 /** The generator of secp256k1. Nothing is signed with it. */
 const BROADCAST_KEY = '0279be667ef9dcbbac55a06295ce870b07029bfcdb2dce28d959f2815b16f81798';
 
+export type MintKind = keyof typeof MINTS;
+
 /** What the federation says of itself. */
 interface FedimintSetting {
+  /** By default `mintv2`, as in fedimintd. */
+  readonly mint?: MintKind;
+  /** The mint has never issued a note, unlike any that people use. */
+  readonly isUnused?: boolean;
   /** Meta that it was founded with. */
   readonly founded: Readonly<Record<string, string>>;
   /** What each guardian gives out as the meta that was agreed on since; null where nothing was. */
@@ -41,11 +45,16 @@ interface FedimintRequest {
 
 /** A running federation. */
 export interface RunningFedimint {
+  /** The first of `invites`. */
   readonly invite: string;
+  /** Each names one guardian. */
+  readonly invites: readonly string[];
+  readonly urls: readonly string[];
   /** Requests that any guardian has received. */
   readonly requests: FedimintRequest[];
   /** Methods that get no response. */
   readonly ignored: Set<string>;
+  stopGuardian(peer: number): Promise<void>;
   close(): Promise<void>;
 }
 
@@ -53,8 +62,16 @@ export interface RunningFedimint {
 const counted = (bytes: Uint8Array): Buffer => Buffer.from([bytes.length, ...bytes]);
 const text = (value: string): Buffer => counted(Buffer.from(value));
 
+async function stop(server: WebSocketServer): Promise<void> {
+  for (const socket of server.clients) socket.terminate();
+  await new Promise((resolve) => server.close(resolve));
+}
+
 /** Starts a federation with as many guardians as `since` has answers. */
-export async function serveFedimint({ founded, since }: FedimintSetting): Promise<RunningFedimint> {
+export async function serveFedimint(setting: FedimintSetting): Promise<RunningFedimint> {
+  const { mint = 'mintv2', isUnused = false, founded, since } = setting;
+  const modules = { [MINT_MODULE]: MINTS[mint], [META_MODULE]: META };
+  const versions = Object.entries(modules).map(([id, { version }]) => [id, { ...API, module_consensus: version }]);
   const servers = since.map(() => new WebSocketServer({ host: '127.0.0.1', port: 0 }));
   await Promise.all(servers.map((server) => new Promise((resolve) => server.once('listening', resolve))));
   const guardians = servers.map((server, index) => ({
@@ -66,7 +83,7 @@ export async function serveFedimint({ founded, since }: FedimintSetting): Promis
     broadcast_public_keys: Object.fromEntries(guardians.map((_, index) => [index, BROADCAST_KEY])),
     consensus_version: CORE_VERSION,
     meta: founded,
-    modules: MODULES,
+    modules,
   };
   const requests: FedimintRequest[] = [];
   const ignored = new Set<string>();
@@ -75,10 +92,12 @@ export async function serveFedimint({ founded, since }: FedimintSetting): Promis
     const consensus = value && { revision: 1, value: Buffer.from(JSON.stringify(value)).toString('hex') };
     const answers = new Map<string, unknown>([
       ['client_config', config],
-      ['version', VERSIONS],
+      ['version', { core: API, modules: Object.fromEntries(versions) }],
       ['api_announcements', {}],
       ['recover', null],
-      [`module_${String(MINT_MODULE)}_recovery_count`, 0],
+      [`module_${String(MINT_MODULE)}_recovery_count`, isUnused ? 0 : 1],
+      [`module_${String(MINT_MODULE)}_recovery_slice_hash`, createHash('sha256').update(HISTORY).digest('hex')],
+      [`module_${String(MINT_MODULE)}_recovery_slice`, HISTORY.toString('base64url')],
       [`module_${String(META_MODULE)}_get_consensus`, consensus],
     ]);
     server.on('connection', (socket) => {
@@ -98,16 +117,16 @@ export async function serveFedimint({ founded, since }: FedimintSetting): Promis
   const id = createHash('sha256')
     .update(Buffer.concat([Buffer.from([guardians.length]), ...endpoints]))
     .digest();
-  // As many guardians as make sure that one of them is honest and up, then the federation's id.
-  const named = guardians.slice(0, Math.floor((guardians.length - 1) / 3) + 1);
-  const parts = named.map(({ url }, index) => [0, ...counted(Buffer.concat([text(url), Buffer.from([index])]))]);
+  const invites = guardians.map(({ url }, peer) => fedimintInvite({ federation: id, guardians: [[peer, url]] }));
   return {
-    invite: encodeBech32m('fed1', Uint8Array.from([parts.length + 1, ...parts.flat(), 1, ...counted(id)])),
+    invite: invites[0]!,
+    invites,
+    urls: guardians.map(({ url }) => url),
     requests,
     ignored,
+    stopGuardian: (peer) => stop(servers[peer]!),
     async close() {
-      for (const server of servers) for (const socket of server.clients) socket.terminate();
-      await Promise.all(servers.map((server) => new Promise((resolve) => server.close(resolve))));
+      await Promise.all(servers.map(stop));
     },
   };
 }
