@@ -98,7 +98,7 @@ export default {
     },
     {
       files: ['docs/examples/fedimint-wallet/*.js'],
-      globals: globals('FormData', 'createImageBitmap', 'document', 'navigator'),
+      globals: globals('Blob', 'FormData', 'createImageBitmap', 'document', 'navigator'),
     },
     {
       files: ['docs/examples/native-wallet/*.js'],

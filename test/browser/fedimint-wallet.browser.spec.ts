@@ -221,6 +221,8 @@ it.each(['mintv2', 'mint'] as const)(
     await newDevice();
     await mock.stopGuardian(0);
     expect((await restoreToFile(mint, identity)).wallet.invites).toEqual(mock.invites.toSorted());
+    // The stall is the SDK's own: it never asks for the slice.
+    expect(asked(mock, 'module_1_recovery_slice')).toEqual([]);
     // A database that joined without the mint would never recover it, even with a later SDK.
     expect(joins.filter(({ mnemonic }) => mnemonic !== undefined)).toHaveLength(mint === 'mint' ? 1 : 0);
   },

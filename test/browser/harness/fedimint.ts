@@ -8,18 +8,22 @@ import { fedimintInvite } from '@wardkeep/testing';
 import { WebSocketServer } from 'ws';
 
 const [MINT_MODULE, META_MODULE] = [1, 3];
-const CORE_VERSION = { major: 2, minor: 0 };
-/**
- * A config is its module's number, its length and its fields; a mint's has no keys or fees. A history is one spent note: a count,
- * then the item's type, length and nonce.
- */
+const CORE_VERSION = { major: 2, minor: 1 };
+/** A config is its module's number, its length and its fields. A mint's has no keys or fees. */
 const MINTS = {
   mintv2: { kind: 'mintv2', version: { major: 1, minor: 0 }, config: '01050000000000' },
   mint: { kind: 'mint', version: { major: 2, minor: 0 }, config: '01050000000003' },
 };
 const META = { kind: 'meta', version: { major: 0, minor: 0 }, config: '0300' };
-const HISTORY = Buffer.from([1, 1, 20, ...Buffer.alloc(20, 7)]);
-const API = { core_consensus: CORE_VERSION, api: [{ major: 0, minor: 1 }] };
+const NONCE = Buffer.alloc(20, 7);
+/** One spent note: a count, then the item's type, length and nonce. */
+const HISTORY = Buffer.from([1, 1, NONCE.length, ...NONCE]);
+const SLICES = {
+  mintv2: [{ Input: { nonce_hash: NONCE.toString('hex') } }],
+  mint: [Buffer.from([HISTORY.length, ...HISTORY]).toString('base64url')],
+};
+const API_MINORS: Readonly<Record<string, number>> = { core: 1, mintv2: 2, mint: 1, meta: 0 };
+const apiOf = (kind: string) => ({ core_consensus: CORE_VERSION, api: [{ major: 0, minor: API_MINORS[kind] }] });
 /** The generator of secp256k1. Nothing is signed with it. */
 const BROADCAST_KEY = '0279be667ef9dcbbac55a06295ce870b07029bfcdb2dce28d959f2815b16f81798';
 
@@ -71,7 +75,10 @@ async function stop(server: WebSocketServer): Promise<void> {
 export async function serveFedimint(setting: FedimintSetting): Promise<RunningFedimint> {
   const { mint = 'mintv2', isUnused = false, founded, since } = setting;
   const modules = { [MINT_MODULE]: MINTS[mint], [META_MODULE]: META };
-  const versions = Object.entries(modules).map(([id, { version }]) => [id, { ...API, module_consensus: version }]);
+  const versions = Object.entries(modules).map(([id, { kind, version }]) => [
+    id,
+    { ...apiOf(kind), module_consensus: version },
+  ]);
   const servers = since.map(() => new WebSocketServer({ host: '127.0.0.1', port: 0 }));
   await Promise.all(servers.map((server) => new Promise((resolve) => server.once('listening', resolve))));
   const guardians = servers.map((server, index) => ({
@@ -92,12 +99,12 @@ export async function serveFedimint(setting: FedimintSetting): Promise<RunningFe
     const consensus = value && { revision: 1, value: Buffer.from(JSON.stringify(value)).toString('hex') };
     const answers = new Map<string, unknown>([
       ['client_config', config],
-      ['version', { core: API, modules: Object.fromEntries(versions) }],
+      ['version', { core: apiOf('core'), modules: Object.fromEntries(versions) }],
       ['api_announcements', {}],
       ['recover', null],
       [`module_${String(MINT_MODULE)}_recovery_count`, isUnused ? 0 : 1],
       [`module_${String(MINT_MODULE)}_recovery_slice_hash`, createHash('sha256').update(HISTORY).digest('hex')],
-      [`module_${String(MINT_MODULE)}_recovery_slice`, HISTORY.toString('base64url')],
+      [`module_${String(MINT_MODULE)}_recovery_slice`, SLICES[mint]],
       [`module_${String(META_MODULE)}_get_consensus`, consensus],
     ]);
     server.on('connection', (socket) => {
