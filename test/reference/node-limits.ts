@@ -39,7 +39,7 @@ export const HTTP: Constants = {
     'POOL_BYTES.known': 'Bodies in memory of peers and operators together',
     FREE_BYTES: 'Start of each body that is not counted',
   },
-  'timeout.interceptor.ts': {
+  'handler.interceptor.ts': {
     HANDLER_TIMEOUT: 'Time until a response starts, plus the time to send a body if it has a payload',
   },
   'stream-response.ts': { IDLE_TIMEOUT_MS: 'Time that a streamed response may make no progress' },

@@ -1,7 +1,6 @@
 import type { DynamicModule, INestApplication } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import { ExpressAdapter } from '@nestjs/platform-express';
-import express from 'express';
 import { AppModule, SealedAppModule } from '../app.module.js';
 import { EventStreamService } from '../modules/events/event-stream.service.js';
 import { FederationService } from '../modules/membership/federation.service.js';
@@ -13,6 +12,7 @@ import { RestoringModule } from '../modules/share-files/upload/restore-upload.mo
 import type { RestoreUploadService } from '../modules/share-files/upload/restore-upload.service.js';
 import { DatabaseReadiness } from '../platform/health/database-readiness.js';
 import { ReadinessService } from '../platform/health/readiness.service.js';
+import { createExpress } from '../platform/http/express-messages.js';
 import { cors, ownHost, requestLog, securityHeaders } from '../platform/http/middleware.js';
 import { OpenApiController } from '../platform/http/openapi.controller.js';
 import { RequestRateService } from '../platform/http/request-rate.service.js';
@@ -83,7 +83,7 @@ export async function createRestoringApp(
 
 async function build(module: DynamicModule, pages: WebPages, resources: NodeResources): Promise<INestApplication> {
   const { config, log } = resources;
-  const server = express();
+  const server = createExpress();
   server.set('trust proxy', trustProxy(config.file, log));
   server.set('query parser', 'simple');
   server.set('etag', false);

@@ -4,13 +4,12 @@ import { AccessGuard } from './access.guard.js';
 import { AuthenticationService } from './authentication.service.js';
 import { BodyBudgetService } from './body-budget.service.js';
 import { BodyReaderService } from './body-reader.service.js';
-import { QueueInterceptor } from './load-shedding.js';
+import { HandlerInterceptor } from './handler.interceptor.js';
 import { LoginCookieService } from './login-cookie.service.js';
 import { ProblemFilter } from './problem.filter.js';
 import { RateLimitService } from './rate-limit.service.js';
 import { RequestRateService } from './request-rate.service.js';
 import { ResponseSigner } from './response-signer.js';
-import { TimeoutInterceptor } from './timeout.interceptor.js';
 
 /** Access control, limits and error handling for every route. */
 @Global()
@@ -26,9 +25,7 @@ import { TimeoutInterceptor } from './timeout.interceptor.js';
     ResponseSigner,
     { provide: APP_GUARD, useClass: AccessGuard },
     { provide: APP_FILTER, useClass: ProblemFilter },
-    { provide: APP_INTERCEPTOR, useExisting: ResponseSigner },
-    { provide: APP_INTERCEPTOR, useClass: TimeoutInterceptor },
-    { provide: APP_INTERCEPTOR, useClass: QueueInterceptor },
+    { provide: APP_INTERCEPTOR, useClass: HandlerInterceptor },
   ],
   exports: [AuthenticationService, LoginCookieService, RateLimitService],
 })

@@ -7,12 +7,14 @@ import { withPrivateFiles } from '../files/private-files.js';
 import { loadCertificate } from '../config/tls-files.js';
 import { MAX_BODY_MS } from './body-stream.js';
 import type { ConnectionLimits } from './connection-limits.js';
+import { EXPRESS_MESSAGES } from './express-messages.js';
 import { shedEarly } from './load-shedding.js';
 import { listen } from './listen.js';
 import { type ListenerName, tagRequest } from './request-context.js';
 import type { RequestQueue } from './request-queue.js';
 
 const SERVER_OPTIONS: ServerOptions = {
+  ...EXPRESS_MESSAGES,
   // Above the limits of `BodyStream`, so that a slow client gets an error response instead of a closed connection.
   requestTimeout: MAX_BODY_MS + 10_000,
   headersTimeout: 15_000,

@@ -1,10 +1,8 @@
 // Applies the `RequestQueue` to HTTP: which requests wait in it, with what priority, and how the rest are rejected.
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { performance } from 'node:perf_hooks';
-import { type CallHandler, type ExecutionContext, Injectable, type NestInterceptor } from '@nestjs/common';
 import { PUBLIC_API } from '@wardkeep/protocol/internal';
 import type { Request } from 'express';
-import { from, lastValueFrom, type Observable } from 'rxjs';
 import * as z from 'zod';
 import type { Log } from '../logging/logger.js';
 import type { Payload } from './body-reader.service.js';
@@ -75,24 +73,19 @@ export function warnOfShedding(log: Log): () => void {
   };
 }
 
-/** Runs handlers through the queue. The access guard has read the JSON by then, so a slow sender holds no slot. */
-@Injectable()
-export class QueueInterceptor implements NestInterceptor {
-  intercept(execution: ExecutionContext, next: CallHandler): Observable<unknown> {
-    const request = execution.switchToHttp().getRequest<Request>();
-    const context = contextOf(request);
-    // The route's own path, because Express also matches other spellings of it.
-    const { path } = request.route as { readonly path: string };
-    const priority = priorityOf(request.method, path);
-    if (priority === null || context.queue === undefined) return next.handle();
-    const isVeto = path === carry.path && VETO_REQUEST.safeParse(request.body).success;
-    return from(
-      context.queue.run(isVeto ? 'veto' : priority, callerOf(request), (slot) => {
-        if (context.payload !== undefined && !request.complete) context.payload = receiveOutside(slot, context.payload);
-        return lastValueFrom(next.handle());
-      }),
-    );
-  }
+/** Runs a handler through the queue. The access guard has read the JSON by then, so a slow sender holds no slot. */
+export function runQueued(request: Request, handle: () => Promise<unknown>): Promise<unknown> {
+  const context = contextOf(request);
+  if (context.queue === undefined) return handle();
+  // The route's own path, because Express also matches other spellings of it.
+  const { path } = request.route as { readonly path: string };
+  const priority = priorityOf(request.method, path);
+  if (priority === null) return handle();
+  const isVeto = path === carry.path && VETO_REQUEST.safeParse(request.body).success;
+  return context.queue.run(isVeto ? 'veto' : priority, callerOf(request), (slot) => {
+    if (context.payload !== undefined && !request.complete) context.payload = receiveOutside(slot, context.payload);
+    return handle();
+  });
 }
 
 function receiveOutside(slot: Slot, payload: Payload): Payload {

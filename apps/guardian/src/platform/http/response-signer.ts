@@ -1,8 +1,7 @@
-import { type CallHandler, type ExecutionContext, Injectable, type NestInterceptor } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import { encodeBase64url } from '@wardkeep/crypto/internal';
 import { signatureRequest, signResponse } from '@wardkeep/protocol/internal';
-import type { Request, Response } from 'express';
-import { map, type Observable } from 'rxjs';
+import type { Request } from 'express';
 import { Keystore } from '../keystore/keystore.js';
 import { contextOf, type RequestContext } from './request-context.js';
 import { framedResponse } from './stream-response.js';
@@ -31,18 +30,12 @@ export function takeSignatureRequest(request: Request, path: string): void {
 
 /** Signs and frames the responses of the public listener (docs/protocol/responses.md). */
 @Injectable()
-export class ResponseSigner implements NestInterceptor {
+export class ResponseSigner {
   constructor(private readonly keystore: Keystore) {}
 
-  intercept(execution: ExecutionContext, next: CallHandler): Observable<unknown> {
-    const http = execution.switchToHttp();
-    const context = contextOf(http.getRequest<Request>());
-    if (context.listener !== 'public') return next.handle();
-    const finish = (body: unknown): unknown =>
-      typeof body === 'object' && body !== null
-        ? framedResponse(this.#sign(context, http.getResponse<Response>().statusCode, body))
-        : body;
-    return next.handle().pipe(map(finish));
+  signResult(context: RequestContext, status: number, body: unknown): unknown {
+    if (context.listener !== 'public' || typeof body !== 'object' || body === null) return body;
+    return framedResponse(this.#sign(context, status, body));
   }
 
   signProblem(context: RequestContext, body: { readonly status: number; readonly code: string }): object {

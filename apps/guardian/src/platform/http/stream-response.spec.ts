@@ -1,7 +1,10 @@
 import { Writable } from 'node:stream';
+import { buffer } from 'node:stream/consumers';
 import { describe, expect, it } from '@jest/globals';
+import type { StreamableFile } from '@nestjs/common';
+import { encodeBodyWhole } from '@wardkeep/protocol/internal';
 import type { Response } from 'express';
-import { streamResponse } from './stream-response.js';
+import { framedResponse, streamResponse } from './stream-response.js';
 
 /** A response whose client reads one piece per `take()`; `stall()` fires its socket timeout. */
 function slowResponse() {
@@ -53,5 +56,13 @@ describe('when a response is streamed', () => {
     stall();
     await expect(sent).resolves.toBe(false);
     expect([taken, isSourceClosed]).toEqual([['0'], true]);
+  });
+});
+
+describe('framedResponse', () => {
+  it.each([0, 1, 100_000])('streams the whole frame of a payload of %i bytes', async (length) => {
+    const body = { release: 'text', payload: new Uint8Array(length).fill(7) };
+    const streamed = await buffer((framedResponse(body) as StreamableFile).getStream());
+    expect(streamed.equals(encodeBodyWhole(body).bytes)).toBe(true);
   });
 });

@@ -39,5 +39,6 @@ export function framedResponse<T extends object>(value: T): T | StreamableFile {
   if (!hasPayload(value)) return value;
   const { type, parts } = encodeBody(value);
   const length = parts.reduce((sum, part) => sum + part.length, 0);
-  return new StreamableFile(Readable.from(parts), { type, length });
+  // Nest would pipe a stream of objects through a second stream.
+  return new StreamableFile(Readable.from(parts, { objectMode: false }), { type, length });
 }

@@ -1,15 +1,23 @@
+import type { IncomingMessage } from 'node:http';
 import { afterEach, describe, expect, it, jest } from '@jest/globals';
 import type { ExecutionContext } from '@nestjs/common';
 import { firstValueFrom, NEVER, of, Subject } from 'rxjs';
 import { PUBLIC_API } from '@wardkeep/protocol/internal';
 import { MAX_BODY_MS } from './body-stream.js';
-import { HANDLER_TIMEOUT, TimeoutInterceptor } from './timeout.interceptor.js';
+import { HANDLER_TIMEOUT, HandlerInterceptor } from './handler.interceptor.js';
+import { tagRequest } from './request-context.js';
+import { ResponseSigner } from './response-signer.js';
 import { Route } from './route.js';
 
+const request = {} as IncomingMessage;
+tagRequest(request, { id: 'request', listener: 'admin' });
 const contextOf = (handler: object, headersSent = false): ExecutionContext =>
-  ({ getHandler: () => handler, switchToHttp: () => ({ getResponse: () => ({ headersSent }) }) }) as never;
+  ({
+    getHandler: () => handler,
+    switchToHttp: () => ({ getRequest: () => request, getResponse: () => ({ headersSent }) }),
+  }) as never;
 const context = contextOf({});
-const interceptor = new TimeoutInterceptor();
+const interceptor = new HandlerInterceptor(new ResponseSigner({} as never));
 
 afterEach(() => {
   jest.useRealTimers();
@@ -50,6 +58,8 @@ describe('when a handler takes too long', () => {
     await jest.advanceTimersByTimeAsync(100 * HANDLER_TIMEOUT);
     expect(outcome).toBeNull();
     done.next('all sent');
+    done.complete();
+    await jest.advanceTimersByTimeAsync(0);
     expect(outcome).toBe('all sent');
   });
 
