@@ -61,6 +61,12 @@ describe.each(settings)('when a version is committed in epoch $epoch', ({ federa
     const some = indexes.slice(-fewest);
     expect(verifyCommit(commitOf(some.toReversed()).text, membership, expected()).holders).toEqual(some);
   });
+  it("returns the receipts of the body parsed, the caller's own included", () => {
+    const { text, body } = commitOf(indexes);
+    const commit = verifyCommit(text, membership, expected(), body.receipts[0]);
+    expect(commit.receipts.map((receipt) => receipt.text)).toEqual(body.receipts);
+    expect(commit.holders).toEqual(indexes);
+  });
   it('throws RECEIPTS_TOO_FEW below q for version 1, counting each guardian once', () => {
     const few = indexes.slice(0, config.size.approvalThreshold - 1);
     expect(() => commitOf(few)).toThrow(expect.objectContaining({ code: 'RECEIPTS_TOO_FEW' }));

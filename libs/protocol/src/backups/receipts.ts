@@ -38,6 +38,8 @@ export interface Commit extends VerifiedStatement<'commit'> {
   readonly [verified]: 'commit';
   /** The distinct guardians whose receipts it contains. */
   readonly holders: readonly GuardianIndex[];
+  /** The receipts of its body, parsed. */
+  readonly receipts: readonly ParsedStatement<'receipt'>[];
 }
 
 /** @throws ProtocolError as `verifyGuardianStatement`, and RECEIPT_INVALID when it is for another version */
@@ -76,16 +78,14 @@ export function verifyCommit(
     if (body[name] !== expected[name])
       throw new ProtocolError('WRONG_SUBJECT', `${name} of the commit does not match the expected version`);
   }
-  const holders = new Set<GuardianIndex>();
-  for (const receipt of body.receipts) {
-    holders.add(
-      receipt === known
-        ? ownIndex(receipt, expected)
-        : verifyReceipt(receipt, membership, expected, { configId: config.id, superseded: true }).by.index,
-    );
-  }
+  const receipts = body.receipts.map((text) =>
+    text === known
+      ? parseOwnReceipt(text, expected)
+      : verifyReceipt(text, membership, expected, { configId: config.id, superseded: true }),
+  );
+  const holders = new Set(receipts.map((receipt) => parseGuardianIndex(receipt.body.signer.index)));
   requireReceipts(holders.size, size.receiptsFor(expected.backupVersion));
-  return Object.assign(statement, { holders: [...holders].toSorted((a, b) => a - b) }) as unknown as Commit;
+  return Object.assign(statement, { receipts, holders: [...holders].toSorted((a, b) => a - b) }) as unknown as Commit;
 }
 
 /**
@@ -154,10 +154,10 @@ function requireReceipts(got: number, needed: number): void {
 }
 
 /** Skips the signature check for the caller's own receipt, but still checks the version. */
-function ownIndex(receipt: string, version: BackupVersion): GuardianIndex {
-  const { body } = parseEnvelopeOf(receipt, 'receipt');
-  requireVersion(body, version);
-  return parseGuardianIndex(body.signer.index);
+function parseOwnReceipt(text: string, version: BackupVersion): ParsedStatement<'receipt'> {
+  const receipt = parseEnvelopeOf(text, 'receipt');
+  requireVersion(receipt.body, version);
+  return receipt;
 }
 
 function requireVersion(body: Body<'receipt'>, version: BackupVersion): void {

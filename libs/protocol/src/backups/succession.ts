@@ -3,7 +3,7 @@ import { LIMITS } from '../limits.js';
 import type { FederationSize, GuardianIndex } from '../membership/federation-size.js';
 import type { GuardianStatement } from '../membership/guardian-statement.js';
 import type { Membership } from '../membership/membership.js';
-import { parseEnvelopeOf } from '../statements/envelope.js';
+import { type ParsedStatement, statementOf } from '../statements/envelope.js';
 import type { Body } from '../statements/registry.js';
 
 /** The responses of current guardians, the asking one included. */
@@ -17,11 +17,11 @@ const MARGIN_MS = 3_600_000;
  * without a spare needs all of its own; one with a spare must not lose it unnoticed.
  */
 export function hasFreshReceipts(
-  { receipts }: Pick<Body<'commit'>, 'receipts'>,
+  { receipts }: { readonly receipts: readonly (string | ParsedStatement<'receipt'>)[] },
   size: FederationSize,
   now: number,
 ): boolean {
-  const all = receipts.map((text) => parseEnvelopeOf(text, 'receipt').body);
+  const all = receipts.map((receipt) => statementOf(receipt, 'receipt').body);
   const fresh = all.filter(({ issuedAt }) => now < issuedAt + LIMITS.receiptedStagingSeconds * 1000 - MARGIN_MS);
   return countSigners(fresh) >= Math.min(size.minReceipts, countSigners(all));
 }

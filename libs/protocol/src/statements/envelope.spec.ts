@@ -146,6 +146,7 @@ describe('parseEnvelope', () => {
       canonicalize({ body: { ...body, type: 'toString' }, signatures: signed.signatures }),
       'WRONG_TYPE',
     ],
+    ['more than 64 KiB in the fewest characters', '€'.repeat(Math.ceil((64 * 1024) / 3)), 'STATEMENT_TOO_LARGE'],
     ['more than 64 KiB', `"${'a'.repeat(64 * 1024)}"`, 'STATEMENT_TOO_LARGE'],
   ])('rejects %s', (_, text, code) => {
     expect(codeOf(() => parseEnvelope(text))).toBe(code);

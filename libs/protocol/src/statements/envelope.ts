@@ -56,8 +56,10 @@ export interface VerifiedStatement<T extends StatementType = StatementType> exte
 
 /** The signed bytes: `"wardkeep/1/" + type + "\n" + JCS(body)`. */
 export function signingBytes(body: AnyBody): Uint8Array {
-  return utf8(`wardkeep/1/${body.type}\n${canonicalize(body)}`);
+  return signingBytesOf(body.type, canonicalize(body));
 }
+
+const signingBytesOf = (type: StatementType, bodyText: string): Uint8Array => utf8(`wardkeep/1/${type}\n${bodyText}`);
 
 /** Identifier of a statement: SHA-256 of its signing bytes, signatures excluded. */
 export function statementId(body: AnyBody): StatementId {
@@ -85,12 +87,13 @@ export function signStatement<T extends StatementType>(
   ...keys: readonly SigningKey[]
 ): ParsedStatement<T> {
   const checked = checkBody(body);
-  const bytes = signingBytes(checked);
+  const bodyText = canonicalize(checked);
+  const bytes = signingBytesOf(checked.type, bodyText);
   const signatures = keys.map((key) => ({
     key: publicKeyText(key),
     signature: encodeBase64url(key.sign(bytes)),
   }));
-  return assembleEnvelope(checked as Body<T>, signatures);
+  return envelopeOf(checked as Body<T>, bodyText, signatures);
 }
 
 /**
@@ -102,11 +105,17 @@ export function assembleEnvelope<T extends StatementType>(
   body: Body<T>,
   signatures: readonly Signature[],
 ): ParsedStatement<T> {
-  const text = canonicalize({ body, signatures });
-  if (utf8(text).length > LIMITS.statementBytes) {
-    throw new ProtocolError('STATEMENT_TOO_LARGE', `statement must be at most ${LIMITS.statementBytes} bytes`);
-  }
-  const id = encodeBase64url(sha256(signingBytesIn(text, body.type)));
+  return envelopeOf(body, canonicalize(body), signatures);
+}
+
+function envelopeOf<T extends StatementType>(
+  body: Body<T>,
+  bodyText: string,
+  signatures: readonly Signature[],
+): ParsedStatement<T> {
+  const text = `{"body":${bodyText},"signatures":${canonicalize(signatures)}}`;
+  requireSize(text);
+  const id = encodeBase64url(sha256(signingBytesOf(body.type, bodyText)));
   return { id, body, signatures, text } as unknown as ParsedStatement<T>;
 }
 
@@ -117,9 +126,7 @@ export function assembleEnvelope<T extends StatementType>(
  *   WRONG_TYPE
  */
 export function parseEnvelope(text: string): ParsedStatement {
-  if (text.length > LIMITS.statementBytes || utf8(text).length > LIMITS.statementBytes) {
-    throw new ProtocolError('STATEMENT_TOO_LARGE', `statement must be at most ${LIMITS.statementBytes} bytes`);
-  }
+  requireSize(text);
   let raw: unknown;
   try {
     raw = parseCanonical(text);
@@ -181,7 +188,14 @@ function memoizeSigningBytes(statement: ParsedStatement, bytes: Uint8Array): Par
 
 /** Slices {@link signingBytes} out of a canonical envelope. `body` sorts first, and no signature can contain the delimiter. */
 function signingBytesIn(canonical: string, type: StatementType): Uint8Array {
-  return utf8(`wardkeep/1/${type}\n${canonical.slice('{"body":'.length, canonical.lastIndexOf(',"signatures":['))}`);
+  return signingBytesOf(type, canonical.slice('{"body":'.length, canonical.lastIndexOf(',"signatures":[')));
+}
+
+/** A UTF-16 code unit takes one to three bytes, so few texts must be encoded to be measured. */
+function requireSize(text: string): void {
+  const limit = LIMITS.statementBytes;
+  if (text.length > limit || (3 * text.length > limit && utf8(text).length > limit))
+    throw new ProtocolError('STATEMENT_TOO_LARGE', `statement must be at most ${limit} bytes`);
 }
 
 function checkBody(body: { type: string }): AnyBody {

@@ -69,7 +69,7 @@ export class CommitHandler implements StatementHandler<'commit'> {
     const isFirst = context !== undefined && !isFromPeer(context.origin) && row.status === 'staged';
     const { current } = membership;
     if (!isFirst || epoch !== current.epoch) return commit;
-    if (!hasFreshReceipts(commit.body, current.size, context.receivedAt))
+    if (!hasFreshReceipts(commit, current.size, context.receivedAt))
       throw backupProblem('BACKUP_SUPERSEDED', 'the receipts of this commit have expired: enrol a new version');
     if (commit.holders.length < current.size.minReceipts && !(await this.features.listShared()).includes('noSpare'))
       throw backupProblem('SPARE_REQUIRED', 'a commit without a spare needs every guardian on Wardkeep 0.13 or later');
@@ -129,7 +129,7 @@ export class CommitHandler implements StatementHandler<'commit'> {
 
   private async requireParts(reader: Reads, manifestId: string): Promise<void> {
     const { current } = await this.federation.current();
-    if ((await this.epochParts.find(reader, manifestId, current.epoch)) === null) throw notStaged();
+    if (!(await this.epochParts.has(reader, manifestId, current.epoch))) throw notStaged();
   }
 
   private async find(manifestId: string): Promise<BackupRow> {

@@ -125,7 +125,7 @@ export class DroppedVersionService {
   /** The number of the newest committed version that exists in an epoch. */
   async #newestHeld(versions: readonly VersionRow[], epoch: number): Promise<number | null> {
     for (const { status, manifest_id: id, backup_version: number } of versions)
-      if (status === 'committed' && (await this.epochParts.find(this.db, id, epoch)) !== null) return number;
+      if (status === 'committed' && (await this.epochParts.has(this.db, id, epoch))) return number;
     return null;
   }
 

@@ -8,6 +8,9 @@ export type EpochPartRow = Row<'epoch_parts'>;
 
 const partsOf = (manifestId: string) => selectRows('epoch_parts').where('manifest_id', '=', manifestId);
 const selectPart = precompile((manifestId: string, epoch: number) => partsOf(manifestId).where('epoch', '=', epoch));
+const selectKey = precompile((manifestId: string, epoch: number) =>
+  partsOf(manifestId).clearSelect().select('epoch').where('epoch', '=', epoch),
+);
 const selectParts = precompile((manifestId: string) => partsOf(manifestId).orderBy('epoch'));
 const insertPart = precompile((row: EpochPartRow) => kysely.insertInto('epoch_parts').values(row));
 const upsertPart = precompile((row: EpochPartRow) => upsert('epoch_parts', row));
@@ -28,6 +31,10 @@ const hasPart = (epoch: number) => (eb: ExpressionBuilder<Tables, 'backups'>) =>
 export class EpochPartRepository {
   find(reader: Reads, manifestId: string, epoch: number): Promise<EpochPartRow | null> {
     return reader.first(selectPart(manifestId, epoch));
+  }
+
+  has(reader: Reads, manifestId: string, epoch: number): Promise<boolean> {
+    return reader.exists(selectKey(manifestId, epoch));
   }
 
   list(reader: Reads, manifestIds: readonly string[], epoch: number): Promise<EpochPartRow[]> {
