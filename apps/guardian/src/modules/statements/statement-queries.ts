@@ -1,6 +1,7 @@
 // Row shapes and select queries of `StatementRepository`, whose methods document them.
+import { memoize } from '@wardkeep/crypto/internal';
 import { type StatementType, TAKE_OVER_TYPES } from '@wardkeep/protocol/internal';
-import type { ExpressionBuilder } from 'kysely';
+import { type ExpressionBuilder, sql } from 'kysely';
 import { countRows, kysely, precompile, selectRows } from '../../platform/database/index.js';
 import type { Row, RowOf, Tables } from '../../platform/database/index.js';
 
@@ -59,6 +60,21 @@ const sharedBetween = (from: number, size: number, limit: number) =>
     .orderBy('log_index')
     .limit(limit);
 
+const inOrder = (about: About, types: StatementType | undefined, limit: number | undefined) => {
+  const query = selectRows('statements', STATEMENT).where(matches(about, types)).orderBy('seq');
+  return limit === undefined ? query : query.limit(limit);
+};
+const listOfType = precompile(inOrder);
+
+const MAX_TYPE_LISTS = 128;
+/** Lists of types are constants of the code, so they go into the SQL. Binding a long list takes as long as the search. */
+const listOfTypes = memoize((joined) => {
+  const types = joined.split(',').map((type) => sql.lit(type));
+  return precompile((about: About, limit: number | undefined) =>
+    inOrder(about, undefined, limit).where('type', 'in', types),
+  );
+}, MAX_TYPE_LISTS);
+
 export const queries = {
   conflicting: precompile((keys: readonly string[]) =>
     kysely.selectFrom('statements').select(['id', 'conflict_key']).where('conflict_key', 'in', keys).orderBy('seq'),
@@ -75,10 +91,8 @@ export const queries = {
         .$if(isUnreferenced, (query) => query.where((eb) => eb.not(eb.exists(referrers(eb))))),
   ),
 
-  list: precompile((about: About, types: StatementType | Types | undefined, limit: number | undefined) => {
-    const query = selectRows('statements', STATEMENT).where(matches(about, types)).orderBy('seq');
-    return limit === undefined ? query : query.limit(limit);
-  }),
+  list: (about: About, types: StatementType | Types | undefined, limit: number | undefined) =>
+    typeof types === 'object' ? listOfTypes(types.join())(about, limit) : listOfType(about, types, limit),
   whole: (about: About, types: Types) =>
     selectRows('statements', STATEMENT).select('attachments').where(matches(about, types)).orderBy('seq'),
   onBackup: precompile((backupId: string, manifestId: string, types: Types) =>

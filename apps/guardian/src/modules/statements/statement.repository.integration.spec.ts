@@ -16,6 +16,25 @@ const statementOf = (id: string, changes: Partial<NewRow<'statements'>>): NewRow
 });
 
 describeOnBothEngines('StatementRepository', (databases) => {
+  it('lists the same statements for a list of types as a query that is compiled afresh', async () => {
+    const database = await databases.open();
+    await database.write(async (tx) => {
+      for (const type of ['vote', 'veto', 'ticket'])
+        for (const claim of ['a', 'b'])
+          await insertRow(tx, 'statements', statementOf(`${type} ${claim}`, { type, claim_id: claim }));
+    });
+    const statements = new StatementRepository();
+    for (const claims of [['a'], ['b'], ['a', 'b']]) {
+      for (const types of [[], ['veto'], ['ticket', 'vote'], ['veto', 'vote']] as const) {
+        const about = { claim_id: claims };
+        const listed = await statements.list(database, about, types);
+        expect(listed).toHaveLength(claims.length * types.length);
+        expect(await statements.listWhole(database, about, types)).toMatchObject(listed);
+        expect(await statements.list(database, about, types, { limit: 1 })).toEqual(listed.slice(0, 1));
+      }
+    }
+  });
+
   it('lists federation statements by type, also under a collation that ignores punctuation', async () => {
     const database = await databases.open();
     if (databases.provider === 'postgresql') {

@@ -1,4 +1,5 @@
 import {
+  encodeBase64url,
   type SealingKeyPair,
   sealingKeyPairFromSeed,
   SecretBytes,
@@ -29,6 +30,15 @@ export type HeldKeys = {
   readonly own: SecretBytes;
   readonly epochs: Map<number, EpochKeys>;
 };
+
+const publicTexts = new WeakMap<SigningKey, string>();
+
+/** A public key in base64url. It is encoded once, because most requests look for this node among the guardians many times. */
+export function publicTextOf(key: SigningKey): string {
+  const text = publicTexts.get(key) ?? encodeBase64url(key.publicKey);
+  publicTexts.set(key, text);
+  return text;
+}
 
 /** Adds an unwrapped key. Call it in ascending order of generation. */
 export function holdKey(

@@ -2,7 +2,7 @@ import { chmod, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promis
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { cryptoReady, SecretBytes, systemRng, utf8, verifyEd25519 } from '@wardkeep/crypto/internal';
+import { cryptoReady, encodeBase64url, SecretBytes, systemRng, utf8, verifyEd25519 } from '@wardkeep/crypto/internal';
 import { describeOnBothEngines } from '../../testing/databases.js';
 import { listRows } from '../../testing/tables.js';
 import type { Database } from '../database/index.js';
@@ -105,6 +105,15 @@ describeOnBothEngines('Keystore', (databases) => {
     expect(keystore.generationOf(1)).toBe(11);
     expect(keystore.signingKey(1).publicKey).not.toEqual(first);
     expect(keystore.signingKeyTexts(1)).toHaveLength(3);
+  });
+
+  it('gives the public keys that it holds as text, before and after it gets another', async () => {
+    const { database, keystore } = await create();
+    const encode = () => keystore.signingKeys(1).map(({ publicKey }) => encodeBase64url(publicKey));
+    expect([keystore.signingKeyTexts(1), keystore.signingKeyTexts(1)]).toEqual([encode(), encode()]);
+    await database.write((tx) => keystore.createSigningKey(tx, { epoch: 1, generation: 2 }, 9));
+    await keystore.refresh();
+    expect(keystore.signingKeyTexts(1)).toEqual(encode());
   });
 
   it('signs with the generation in force, or the nearest earlier one whose key it has', async () => {

@@ -1,5 +1,4 @@
 import {
-  encodeBase64url,
   fromUtf8,
   generateSealingKeyPair,
   hmacSha256,
@@ -16,7 +15,7 @@ import { atRestAad, nodeKeyAad } from '@wardkeep/protocol/internal';
 import type { Reads, Tx } from '../database/index.js';
 import { problem } from '../problem/index.js';
 import { StartError } from '../start-error.js';
-import { type EpochKeys, type HeldKeys, holdKey } from './held-keys.js';
+import { type EpochKeys, type HeldKeys, holdKey, publicTextOf } from './held-keys.js';
 import {
   deleteEpochKeys,
   insertNodeKey,
@@ -159,7 +158,7 @@ export class Keystore {
 
   /** @returns The public keys of {@link signingKeys}, base64url. */
   signingKeyTexts(epoch: number): readonly string[] {
-    return this.signingKeys(epoch).map(({ publicKey }) => encodeBase64url(publicKey));
+    return this.signingKeys(epoch).map(publicTextOf);
   }
 
   /** @returns The X25519 key pair for data sealed to this node in an epoch, or in the reshare that leads to it. */
