@@ -6,6 +6,7 @@ import { json } from 'node:stream/consumers';
 import { isSignedPeerRequest, parsePeerHeader } from '@wardkeep/guardian/dist/modules/peers/peer-header.js';
 import { PEER_HEADER, signResponse } from '@wardkeep/protocol/internal';
 import { type GuardianNode, World } from '../../e2e/harness/index.js';
+import { finishFirstScrub } from '../frame/first-scrub.js';
 import { foundSolo, NODE_INDEX, type SoloFederation } from '../solo/solo-federation.js';
 import { copyDatabase } from '../throughput/databases.js';
 
@@ -43,6 +44,7 @@ export async function withDeployment<T>(
   try {
     const solo = await foundSolo(world, DEPLOYMENTS[name].database);
     const { node } = solo;
+    await finishFirstScrub(node);
     await node.stop();
     const floorDatabase = await copyDatabase(world, node, 'floor');
     node.plan = { ...node.plan, environment: shiftsClock ? NO_FAULTS : { ...NO_FAULTS, WARDKEEP_TEST_CLOCK_FILE: '' } };

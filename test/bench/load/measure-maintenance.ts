@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { finished } from 'node:stream/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { agreeAll, type GuardianNode, reshareViewOn, waitFor } from '../../e2e/harness/index.js';
+import { finishFirstScrub } from '../frame/first-scrub.js';
 import { CorruptGuardian } from '../../faults/corrupt-guardian.js';
 import { BenchFederation } from '../federation/bench-federation.js';
 import { fillNodes } from '../reshare/fill-nodes.js';
@@ -63,9 +64,7 @@ export async function measureMaintenance(plan: MaintenancePlan): Promise<Mainten
 
 async function prepare({ nodes }: BenchFederation, { backups, vetoes }: MaintenancePlan): Promise<Workloads> {
   for (const node of nodes) {
-    // The first scrub would otherwise start during the measurement.
-    await node.post('/admin/v1/backup-health/scrub');
-    await waitFor('the scrub', async () => (await node.get('/admin/v1/backup-health')).scrub?.finishedAt);
+    await finishFirstScrub(node);
     await node.stop();
     await liftRateLimits(node);
   }

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import { World } from '../../e2e/harness/index.js';
+import { finishFirstScrub } from '../frame/first-scrub.js';
 import { median } from '../frame/median.js';
 import { type Figure, rowOf, type Row } from '../frame/row.js';
 import type { BenchOptions } from '../frame/section.js';
@@ -55,6 +56,7 @@ export async function measureEngine(engine: Engine, turns: Turns, say: BenchOpti
     say(`  ${engine}: preparing ${String(count)} enrolments`);
     process.env.WARDKEEP_POSTGRES_DURABLE = durable;
     const solo = await foundSolo(world, database);
+    await finishFirstScrub(solo.node);
     await solo.node.stop();
     const floorDatabase = await copyDatabase(world, solo.node, 'floor_a');
     const [requestFile] = await Promise.all([prepareAll(world, solo, count), solo.node.start()]);
