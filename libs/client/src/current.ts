@@ -124,7 +124,8 @@ export type { ChangePreview, Difference, UnknownReason } from './owner/changes/d
 export { toLabel, withExtension } from './owner/secret-label.js';
 export { checkSecret, type SecretToCheck, WALLET_APP_KIND } from './secret-check/check-secret.js';
 export type { SecretWarning } from './secret-check/secret-warning.js';
-export { sendMailCode, type MailCodeSent } from './owner/send-mail-code.js';
+export { sendMailCode } from './on-demand.js';
+export type { MailCodeSent } from './owner/send-mail-code.js';
 export { subscribeToPush, type PushInput } from './owner/subscribe-to-push.js';
 export type { VaultOfShare, VaultShare } from './owner/vault-share/read-vault-share.js';
 export { veto, type VetoInput, type VetoOutcome } from './owner/veto.js';
@@ -150,7 +151,8 @@ export { sendEvidence } from './claimant/send-evidence.js';
 export { withdrawClaim, type ClaimWithdrawn } from './claimant/withdraw-claim.js';
 
 // Executors who join an open inheritance claim
-export { joinClaim, type ClaimJoined, type JoinClaimInput } from './executor/join-claim.js';
+export { joinClaim } from './on-demand.js';
+export type { ClaimJoined, JoinClaimInput } from './executor/join-claim.js';
 export { joinStatus, type JoinStatusReport } from './executor/join-status.js';
 
 // Fedimint wallets

@@ -7,3 +7,5 @@ export { prepareInheritance } from './owner/life-events/leave-backup.js';
 export { checkWallets, checkWalletsWith } from './wallet/check-wallets.js';
 export { protectWallet } from './wallet/protect-wallet.js';
 export { restoreWallet } from './wallet/restore-wallet.js';
+export { sendMailCode } from './owner/send-mail-code.js';
+export { joinClaim } from './executor/join-claim.js';

@@ -1,5 +1,5 @@
 /** The calls whose code loads on first use. Many apps make none of them, and none is needed to draw a first screen. */
-import type { FedimintWallet } from '@wardkeep/protocol/internal';
+import type { BackupId, FederationId, FedimintWallet } from '@wardkeep/protocol/internal';
 import type { ClientContext } from './internal/context.js';
 import type { GuardianOutcome } from './internal/rejections.js';
 import type { PolicyChange } from './owner/change-policy.js';
@@ -10,6 +10,8 @@ import type { EnrolmentResult } from './owner/enrolment/stage-and-commit.js';
 import type { RehearsalRequest, RehearsalResult } from './owner/rehearse.js';
 import type { BeneficiaryChange, BeneficiaryPreview } from './owner/life-events/change-beneficiaries.js';
 import type { InheritanceRequest, PreparedInheritance } from './owner/life-events/leave-backup.js';
+import type { MailCodeSent } from './owner/send-mail-code.js';
+import type { ClaimJoined, JoinClaimInput } from './executor/join-claim.js';
 import type { WalletNotice } from './wallet/notices.js';
 import type { ProtectWalletRequest, ProtectedWallet } from './wallet/protection.js';
 import type { RestoreWalletRequest, WalletRestore } from './wallet/restoration.js';
@@ -210,4 +212,42 @@ export async function changePolicyChecked(
  */
 export async function rehearse(context: ClientContext, request: RehearsalRequest): Promise<RehearsalResult> {
   return (await onDemand()).rehearse(context, request);
+}
+
+/**
+ * Has a guardian mail a new code to the owner's warning address. Guardians are tried in turn until one sends it. The
+ * code is stored on the device for {@link confirmMail}.
+ *
+ * @example
+ * ```ts
+ * const { address, guardian } = await sendMailCode(context, backupId);
+ * console.log(guardian === null ? 'no guardian can send mail' : `code sent to ${address}`);
+ * ```
+ * @param federationId - optional if the device has joined only one
+ * @throws InputError NOT_JOINED, NOT_ENROLLED; INPUT_INVALID if the owner gave no address
+ */
+export async function sendMailCode(
+  context: ClientContext,
+  backupId: BackupId,
+  federationId?: FederationId,
+): Promise<MailCodeSent> {
+  return (await onDemand()).sendMailCode(context, backupId, federationId);
+}
+
+/**
+ * Joins an inheritance claim as a further heir. Guardians verify each person who joins and compare the verification
+ * words. A repeated call resends the same join, unless the guardians changed before accepting it; then a new join with
+ * new words replaces it.
+ *
+ * @example
+ * ```ts
+ * const identity = { surname: 'Eriksson', givenNames: 'Lars', dateOfBirth: '2001-03-05' };
+ * const { words } = await joinClaim(context, { claim: codeFromClaimant, identity });
+ * ```
+ * @throws InputError INPUT_INVALID for a malformed claim code; NOT_JOINED
+ * @throws ProtocolError as `normalizeIdentity`; RefusedError such as CLAIM_NOT_FOUND, CLAIM_CLOSED, JOINS_FULL;
+ *   TooFewGuardiansError
+ */
+export async function joinClaim(context: ClientContext, input: JoinClaimInput): Promise<ClaimJoined> {
+  return (await onDemand()).joinClaim(context, input);
 }
