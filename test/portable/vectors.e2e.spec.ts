@@ -75,7 +75,9 @@ for (const engine of ['Hermes', 'QuickJS', 'JavaScriptCore', 'Rust'] as const) {
     it(
       'normalises any character like Node.js, or refuses it',
       async () => {
-        const texts = characters().flatMap(inContext);
+        // A Rust string cannot hold an unpaired surrogate.
+        const given = characters().filter((one) => engine !== 'Rust' || !/\p{Cs}/u.test(one));
+        const texts = given.flatMap(inContext);
         const [actual, wanted] = [await client.callPlain('normalForms', texts), normalForms(texts)];
         const differing = (isRefused: boolean): string[] =>
           texts.filter((_, at) =>
