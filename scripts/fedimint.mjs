@@ -33,7 +33,7 @@ export async function buildFedimint() {
   const prebuilt = existsSync(rocksdb) && { ROCKSDB_LIB_DIR: rocksdb };
   // As a wrapper, clippy checks our packages during the build. `cargo clippy` would go through all dependencies again.
   const clippy = findProgram('clippy-driver') !== null && { RUSTC_WORKSPACE_WRAPPER: 'clippy-driver' };
-  const env = { ...prebuilt, ...clippy, ...process.env, CARGO_TARGET_DIR: FEDIMINT_CACHE };
+  const env = { ...prebuilt, ...clippy, ...process.env, CARGO_TARGET_DIR: FEDIMINT_CACHE, WARDKEEP_CHECKOUT: ROOT };
   await step(`building Fedimint and the example wallet in ${FEDIMINT_CACHE}`, () =>
     run('cargo', ['build', '--workspace', '--locked'], { cwd: FEDIMINT_WORKSPACE, env, stdio: TO_STDERR }),
   );

@@ -39,6 +39,7 @@ describe.each(MINTS)('with real guardians on %s', (mint) => {
     writeFileSync(join(folder, 'wallet.txt'), encodeFedimintWallet(wallet));
   }
   let federation: RealFederation;
+  const federationId = () => mergeFedimintInvites([federation.invite(0)])[0]!.federationId;
   const funded: { path: number | 'web'; msats: number }[] = [];
 
   beforeAll(async () => {
@@ -66,9 +67,8 @@ describe.each(MINTS)('with real guardians on %s', (mint) => {
   it(
     'finds the exact balance on each path, after a kill and without the first guardian',
     async () => {
-      const { federationId } = mergeFedimintInvites([federation.invite(0)])[0]!;
       for (const path of [0, 'web', 1] as const) {
-        const wallet = await federation.newWallet(deriveFederationSecret(mnemonic, federationId, path));
+        const wallet = await federation.newWallet(deriveFederationSecret(mnemonic, federationId(), path));
         funded.push({ path, msats: await wallet.receive(await federation.bank.send(1_000_000 * (funded.length + 1))) });
       }
       expect(Math.min(...funded.map(({ msats }) => msats))).toBeGreaterThan(900_000);
@@ -110,6 +110,10 @@ describe.each(MINTS)('with real guardians on %s', (mint) => {
       await federation.stopGuardians(PEERS);
       await federation.startGuardians(PEERS, { FM_FORCE_API_SECRETS: 'sesame' });
       expect((await find('--timeout 10 --state private')).msats).toBeNull();
+      // The files date from the founding, so Fedimint's own encoder adds the secret to one of them.
+      const where = ['--url', federation.apiUrl(2), '--peer', '2', '--federation_id', federationId()];
+      const encoded = await federation.bank.run('dev', 'encode', 'invite-code', ...where, 'sesame');
+      writeFileSync(federation.inviteFile(2), encoded.invite_code);
       await saveWithMergedInvite();
       expect((await find('--state private')).wallets).toMatchObject(funded.slice(1));
     },

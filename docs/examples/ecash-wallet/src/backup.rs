@@ -36,24 +36,15 @@ impl Backup {
         let phrase = ask("Phrase for your heir, or nothing for no heir")?;
         if !phrase.is_empty() {
             let identity = ask_identity("Your heir's")?;
-            let heir = ExecutorInput {
-                identity,
-                ..Default::default()
-            };
+            let heir = ExecutorInput { identity, ..Default::default() };
             self.0.join(&invite).await?;
             let heirs = self.0.name_executors(&[heir], None).await?;
             request.phrase = Some(phrase.into());
             request.inheritance = Some(InheritanceToEnrol {
                 phrase: request.phrase.clone(),
-                policy: Some(InheritancePolicy {
-                    executors: heirs.named,
-                    ..Default::default()
-                }),
+                policy: Some(InheritancePolicy { executors: heirs.named, ..Default::default() }),
             });
-            request.plan = Some(Plan {
-                executors: heirs.told,
-                ..Default::default()
-            });
+            request.plan = Some(Plan { executors: heirs.told, ..Default::default() });
         }
         let done = self.0.protect_wallet(&request).await?;
         println!("Backup: {} ({:?})", done.backup_id, done.status);
@@ -65,22 +56,11 @@ impl Backup {
     pub async fn check(&self, wallet: &Wallet) -> Result<()> {
         for notice in self.0.check_wallets(&[describe(wallet).await]).await? {
             println!("Notice: {notice:?}");
-            if let WalletNotice::Claim {
-                claim_id,
-                backup_id,
-                federation_id,
-                ..
-            } = notice
+            if let WalletNotice::Claim { claim_id, backup_id, federation_id, .. } = notice
                 && ask("Someone claims your backup. Type veto to stop them")? == "veto"
             {
                 let federation_id = Some(federation_id);
-                self.0
-                    .veto(&VetoInput {
-                        claim_id,
-                        backup_id,
-                        federation_id,
-                    })
-                    .await?;
+                self.0.veto(&VetoInput { claim_id, backup_id, federation_id }).await?;
             }
         }
         Ok(())

@@ -58,10 +58,7 @@ impl Storage {
         let (words, invites, was_used) = saved.context("create or restore a wallet first")?;
         let root = Bip39RootSecretStrategy::<12>::to_root_secret(&words.parse()?);
         loop {
-            let (db, secret) = (
-                self.0.clone(),
-                RootSecret::StandardDoubleDerive(root.clone()),
-            );
+            let (db, secret) = (self.0.clone(), RootSecret::StandardDoubleDerive(root.clone()));
             let client = if Client::is_initialized(&db).await {
                 builder().await.open(connectors().await, db, secret).await?
             } else if was_used {
@@ -95,11 +92,7 @@ async fn connectors() -> ConnectorRegistry {
 
 async fn preview(invites: &[String]) -> Result<ClientPreview> {
     for invite in invites {
-        match builder()
-            .await
-            .preview(connectors().await, &invite.parse()?)
-            .await
-        {
+        match builder().await.preview(connectors().await, &invite.parse()?).await {
             Ok(preview) => return Ok(preview),
             Err(error) => eprintln!("An invite failed: {error}"),
         }
@@ -117,12 +110,7 @@ impl Wallet {
     pub async fn invites(&self) -> Vec<String> {
         let mut invites = Vec::new();
         for peer in self.client.get_peer_urls().await.into_keys() {
-            invites.extend(
-                self.client
-                    .invite_code(peer)
-                    .await
-                    .map(|invite| invite.to_string()),
-            );
+            invites.extend(self.client.invite_code(peer).await.map(|invite| invite.to_string()));
         }
         invites
     }
@@ -145,16 +133,12 @@ impl Wallet {
     pub async fn receive(&self, ecash: &str) -> Result<()> {
         let before = self.settled_balance().await?;
         if let Ok(mint) = self.client.get_first_module::<mintv2::MintClientModule>() {
-            mint.receive(decode_prefixed(FEDIMINT_PREFIX, ecash)?, Value::Null)
-                .await?;
+            mint.receive(decode_prefixed(FEDIMINT_PREFIX, ecash)?, Value::Null).await?;
         } else {
             let mint = self.client.get_first_module::<mint::MintClientModule>()?;
             mint.reissue_external_notes(ecash.parse()?, ()).await?;
         }
-        anyhow::ensure!(
-            self.settled_balance().await? > before,
-            "the e-cash was rejected"
-        );
+        anyhow::ensure!(self.settled_balance().await? > before, "the e-cash was rejected");
         Ok(())
     }
 
