@@ -62,7 +62,7 @@ export async function decideOn(
       '--deceased-file',
       ...dead,
       '--date-of-death',
-      '2026-03-01',
+      new Date().toISOString().slice(0, 10),
       '--death-check',
       'register',
       '--independent',
