@@ -1,16 +1,14 @@
 import { existsSync } from 'node:fs';
-import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { spawnSync } from 'node:child_process';
 import { ROOT, run } from './processes.mjs';
 import { step, TO_STDERR } from './step.mjs';
-import { findProgram } from './test/prerequisites.mjs';
+import { cacheFolder, findProgram } from './test/prerequisites.mjs';
 
 /* Builds Fedimint's programs and the example wallet, for `npm run test:fedimint` and `npm run demo -- ecash`. */
 
-const CACHE = join(process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache'), 'wardkeep');
 /** Holds the build and the funded federations. */
-export const FEDIMINT_CACHE = join(CACHE, 'fedimint');
+export const FEDIMINT_CACHE = cacheFolder('fedimint');
 export const FEDIMINT_PROGRAMS = join(FEDIMINT_CACHE, 'debug');
 export const FEDIMINT_WORKSPACE = join(ROOT, 'test/fedimint/programs');
 /** Node.js in a network namespace that has only loopback. */
@@ -29,7 +27,7 @@ export function findMissingForFedimint() {
  * @throws Error if cargo fails
  */
 export async function buildFedimint() {
-  const rocksdb = join(CACHE, 'tools/rocksdb/lib');
+  const rocksdb = cacheFolder('tools/rocksdb/lib');
   const prebuilt = existsSync(rocksdb) && { ROCKSDB_LIB_DIR: rocksdb };
   // As a wrapper, clippy checks our packages during the build. `cargo clippy` would go through all dependencies again.
   const clippy = findProgram('clippy-driver') !== null && { RUSTC_WORKSPACE_WRAPPER: 'clippy-driver' };

@@ -13,12 +13,16 @@ const OLDEST_POSTGRES = 15;
 /** Set by `.ci/run` and `npm run test:full`: a missing prerequisite fails the run instead of skipping its tests. */
 export const arePrerequisitesRequired = () => process.env['WARDKEEP_REQUIRE_PREREQUISITES'] === '1';
 
+/** A folder that all checkouts share, for tools and long builds. */
+export const cacheFolder = (name, env = process.env) =>
+  join(env['XDG_CACHE_HOME'] || join(homedir(), '.cache'), 'wardkeep', name);
+
 /**
  * Lets tests find what `.ci/prerequisites` has installed, and the outside test vectors beside the checkout.
  * @param {NodeJS.ProcessEnv} env is changed, except where it already names a folder
  */
 export function useInstalledPrerequisites(env) {
-  const tools = join(env['XDG_CACHE_HOME'] || join(homedir(), '.cache'), 'wardkeep/tools');
+  const tools = cacheFolder('tools', env);
   const fixtures = join(ROOT, '../shared/fixtures');
   env['PATH'] = [...pathOf(env), join(tools, 'bin')].join(delimiter);
   env['WARDKEEP_NODES'] ||= join(tools, 'nodes');

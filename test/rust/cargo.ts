@@ -1,12 +1,12 @@
 /** Runs cargo and the crate's test program. All builds share a target folder outside the checkout. */
 import { execFile } from 'node:child_process';
-import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { ROOT } from '#scripts/processes.mjs';
+import { cacheFolder } from '#scripts/test/prerequisites.mjs';
 import type { Json } from '../portable/embedded-client.js';
 
 export const CRATE = join(ROOT, 'libs/rust');
-export const TARGET = join(process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache'), 'wardkeep/crate');
+export const TARGET = cacheFolder('crate');
 /** Covers a first build on a busy machine. */
 export const BUILD_MS = 1_200_000;
 
