@@ -10,7 +10,7 @@ export const PACKAGES = Object.freeze({
   'libs/testing': { may: ['protocol', 'crypto'], tests: [] },
   'libs/client': { may: ['protocol', 'crypto'], tests: ['testing'] },
   'apps/guardian': { may: ['protocol', 'crypto'], tests: ['testing'] },
-  'apps/cli': { may: ['client', 'protocol', 'crypto'], tests: [] },
+  'apps/cli': { may: ['client', 'protocol', 'crypto'], tests: ['testing'] },
   'libs/ui': { may: [], tests: [] },
   'apps/admin': { may: ['protocol', 'crypto', 'ui'], tests: [] },
   'apps/portal': { may: ['client', 'protocol', 'crypto', 'ui'], tests: [] },

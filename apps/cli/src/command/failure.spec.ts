@@ -114,6 +114,9 @@ describe('when the command line itself fails', () => {
     ['REHEARSALS_USED_UP', 5],
     ['REHEARSAL_UNSUPPORTED', 7],
     ['CLOCK_WRONG', 1],
+    ['FEDIMINT_CLI_MISSING', 1],
+    ['FEDIMINT_CLI_FAILED', 1],
+    ['FEDIMINT_UNANSWERED', 6],
     ['UNEXPECTED', 1],
     ['FINGERPRINT_DIFFERS', 7],
   ];

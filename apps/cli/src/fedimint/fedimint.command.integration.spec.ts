@@ -76,19 +76,20 @@ describe('fedimint find', () => {
     expect(out + err).not.toContain('fed11');
   });
 
-  it('leaves the balance unknown if one path stalls, and then asks only for that path', async () => {
+  it('leaves the balance unknown if one path stalls, and then skips the empty paths', async () => {
     fund(1, 1, 'silent');
     const federations = [{ msats: null, wallets: [{ msats: 3072 }] }];
     expect(await find('--timeout', '3')).toMatchObject({ code: 'FEDIMINT_UNANSWERED', federations });
     fund(1, 1, 1);
-    expect([await balance(), restores()]).toEqual([4096, 7]);
+    expect([await balance(), restores()]).toEqual([4096, 8]);
   });
 
-  it('continues after an interruption', async () => {
+  it('continues after an interruption, and sees what was spent meanwhile', async () => {
     const interrupt = new AbortController();
     const terminal = { ...fakeTerminal(), err: (text: string) => void (text.includes('3 of 6') && interrupt.abort()) };
     expect((await wardkeep(onWallet('find', '--json'), terminal, interrupt.signal)).out).toContain('INTERRUPTED');
-    expect([await balance(), restores()]).toEqual([3072, 6]);
+    fund(1, 0, 2);
+    expect([await balance(), restores()]).toEqual([2048, 7]);
   });
 
   it.each([

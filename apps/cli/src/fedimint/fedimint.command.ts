@@ -96,7 +96,8 @@ async function findMoney(call: Call<z.infer<typeof FIND_OPTIONS>>): Promise<Comm
     const text = reportLines(federations, `wardkeep fedimint run ${same.join(' ')}`, wallets.folder);
     if (federations.every(({ failure }) => failure === null)) return { json: { federations }, text };
     if (!call.isJson) terminal.out(joinLines(text));
-    const advice = 'check the connection and run this again, or pass --invite-file with the invite of another guardian';
+    const advice =
+      'check the connection and run this again, with a longer --timeout or another guardian’s --invite-file';
     throw new CliError('FEDIMINT_UNANSWERED', `the search is not complete: ${advice}`, { extras: { federations } });
   });
 }
@@ -115,7 +116,6 @@ async function runOnWallet(call: Call<z.infer<typeof RUN_OPTIONS>>): Promise<Com
   const { mnemonic } = await readWallet(file, terminal);
   return FoundWallets.use(stateFolder(options.state), mnemonic, async (wallets) => {
     const id = selectWallet(await wallets.list(), options.wallet);
-    await wallets.forgetResults([id]);
     const output = await runFedimintCli(args, {
       wallet: wallets.access(id),
       signal,

@@ -1,4 +1,4 @@
-/** The folder of one seed's wallets: a database of `fedimint-cli` for each, and the results of an unfinished search. */
+/** The folder of one seed's wallets: a database of `fedimint-cli` for each, and the empty paths of an unfinished search. */
 import { fileStore } from '@wardkeep/client/node';
 import { createHmac, randomUUID } from 'node:crypto';
 import { existsSync } from 'node:fs';
@@ -13,11 +13,9 @@ export interface WalletId {
   readonly path: WalletPath;
 }
 
-const RESULT = z.object({ msats: z.number(), mints: z.array(z.string()), hasOpenPayment: z.boolean() });
-export type Result = z.infer<typeof RESULT>;
-const RESULTS = z.record(z.string(), z.object({ at: z.number(), result: RESULT }));
-/** An older result is asked for again, because someone else may have spent the money. */
-const RESULT_LIFETIME_MS = 24 * 3_600_000;
+/** When each path was found empty. */
+const EMPTY_PATHS = z.record(z.string(), z.number());
+const EMPTY_LIFETIME_MS = 24 * 3_600_000;
 const TRIAL = 'trial-';
 
 const folderName = ({ federationId, path }: WalletId): string => `${federationId}-${String(path)}`;
@@ -84,24 +82,22 @@ export class FoundWallets {
     await rename(trial.folder, folder);
   }
 
-  async findResult(id: WalletId): Promise<Result | null> {
-    const saved = (await this.results())[folderName(id)];
-    if (saved === undefined || Math.abs(Date.now() - saved.at) > RESULT_LIFETIME_MS) return null;
-    return saved.result.msats === 0 || this.has(id) ? saved.result : null;
+  async wasEmpty(id: WalletId): Promise<boolean> {
+    const at = (await this.emptyPaths())[folderName(id)];
+    return at !== undefined && Math.abs(Date.now() - at) < EMPTY_LIFETIME_MS && !this.has(id);
   }
 
-  async saveResult(id: WalletId, result: Result): Promise<void> {
-    await this.store.save(JSON.stringify({ ...(await this.results()), [folderName(id)]: { at: Date.now(), result } }));
+  async markEmpty(id: WalletId): Promise<void> {
+    await this.store.save(JSON.stringify({ ...(await this.emptyPaths()), [folderName(id)]: Date.now() }));
   }
 
-  async forgetResults(ids: readonly WalletId[]): Promise<void> {
-    const names = ids.map(folderName);
-    const kept = Object.entries(await this.results()).filter(([name]) => !names.includes(name));
+  async forgetEmpty(federationId: string): Promise<void> {
+    const kept = Object.entries(await this.emptyPaths()).filter(([name]) => !name.startsWith(federationId));
     await this.store.save(JSON.stringify(Object.fromEntries(kept)));
   }
 
-  /** Results only save time, so unreadable ones count as none. */
-  private async results(): Promise<z.infer<typeof RESULTS>> {
-    return findJson((await this.store.load()) ?? '{}', RESULTS) ?? {};
+  /** The record only saves time, so an unreadable one counts as none. */
+  private async emptyPaths(): Promise<z.infer<typeof EMPTY_PATHS>> {
+    return findJson((await this.store.load()) ?? '{}', EMPTY_PATHS) ?? {};
   }
 }

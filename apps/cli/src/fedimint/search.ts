@@ -1,11 +1,18 @@
 /** Tries every known path of a seed in every federation (docs/adr/wallets.md). */
 import type { MergedFedimintInvite } from '@wardkeep/protocol/internal';
 import type { WalletPath } from './derivation.js';
-import { nameOf, type FoundWallets, type Result, type WalletId } from './found-wallets.js';
+import { nameOf, type FoundWallets, type WalletId } from './found-wallets.js';
 import { finishPayments, isUnanswered, recoverBalance, type Patience } from './settled-balance.js';
 
 /** One failure may be the path's own. After a second in a row, the federation is given up. */
 const MAX_FAILURES = 2;
+
+interface Result {
+  readonly msats: number;
+  /** The kinds of the mints that hold the money. */
+  readonly mints: readonly string[];
+  readonly hasOpenPayment: boolean;
+}
 
 export interface Search extends Patience {
   readonly wallets: FoundWallets;
@@ -34,11 +41,12 @@ export const pathsToTry = (savedNumber: number, lastNumber: number): WalletPath[
 /** Always recovers into a new database, because an existing one never learns what another heir has spent. */
 async function tryPath(search: Search, id: WalletId, invite: string): Promise<Result> {
   const { wallets } = search;
+  if (await wallets.wasEmpty(id)) return { msats: 0, mints: [], hasOpenPayment: false };
   const hasOpenPayment = wallets.has(id) && !(await finishPayments(wallets.access(id), search));
   return wallets.withTrial(id, async (trial) => {
     const result = { ...(await recoverBalance(trial, invite, search)), hasOpenPayment };
-    if (!hasOpenPayment && (result.msats > 0 || wallets.has(id))) await wallets.keep(id, trial);
-    await wallets.saveResult(id, result);
+    if (result.msats === 0 && !wallets.has(id)) await wallets.markEmpty(id);
+    else if (!hasOpenPayment) await wallets.keep(id, trial);
     return result;
   });
 }
@@ -64,7 +72,7 @@ async function searchFederation(search: Search, federationId: string, invites: s
     const id = { federationId, path };
     search.onBegin(id);
     try {
-      const result = (await search.wallets.findResult(id)) ?? (await tryInvites(search, id, invites));
+      const result = await tryInvites(search, id, invites);
       if (result.msats > 0 || result.hasOpenPayment) wallets.push({ name: nameOf(id), path, ...result });
       failuresInRow = 0;
       search.onEnd(result);
@@ -79,7 +87,7 @@ async function searchFederation(search: Search, federationId: string, invites: s
   return { federationId, msats, wallets, failure };
 }
 
-/** Resumes an interrupted search. A federation whose balance has been reported is searched afresh the next time. */
+/** Skips the paths that an unfinished search found empty. Money is always counted again, because it may be spent by now. */
 export async function searchFederations(
   search: Search,
   all: readonly MergedFedimintInvite[],
@@ -90,6 +98,6 @@ export async function searchFederations(
     reports.push(await searchFederation(search, id, [...new Set(invites)]));
   }
   for (const { federationId } of reports.filter(({ failure }) => failure === null))
-    await search.wallets.forgetResults(search.paths.map((path) => ({ federationId, path })));
+    await search.wallets.forgetEmpty(federationId);
   return reports;
 }
