@@ -87,6 +87,7 @@ describe.each(MINTS)('with real guardians on %s', (mint) => {
     async () => {
       const [other, own] = [join(folder, 'other-heir'), await federation.newWallet()];
       expect((await exampleWallet(other, ['import', join(folder, 'wallet.txt')])).msats()).toBe(funded[0]!.msats);
+      await expect(exampleWallet(other, ['restore'])).rejects.toThrow('already has a wallet');
       const sent = await exampleWallet(other, ['send', '400']);
       const before = await own.receive(sent.field('E-cash'));
       const [command] = /wardkeep fedimint run .*/.exec(await runProgram(inShell(FIND)))!;

@@ -20,35 +20,42 @@ impl Backup {
 
     /// Makes the first backup, or brings it up to date.
     pub async fn protect(&self, wallet: &Wallet) -> Result<()> {
+        let mut request = ProtectWalletRequest { wallet: describe(wallet).await, ..Default::default() };
+        let notices = self.0.check_wallets(std::slice::from_ref(&request.wallet)).await?;
+        if notices.iter().any(|notice| matches!(notice, WalletNotice::Unprotected { .. })) {
+            self.ask_for_first_backup(wallet, &mut request).await?;
+        } else {
+            println!("This wallet has a backup. An update keeps its memorable information and heirs.");
+            request.memorable = Some(ask("Its memorable information")?.into());
+            let phrase = ask("Its phrase for heirs, if it has one")?;
+            request.phrase = (!phrase.is_empty()).then(|| phrase.into());
+        }
+        let done = self.0.protect_wallet(&request).await?;
+        println!("Backup: {} ({:?})", done.backup_id, done.status);
+        Ok(())
+    }
+
+    async fn ask_for_first_backup(&self, wallet: &Wallet, request: &mut ProtectWalletRequest) -> Result<()> {
         let meta = wallet.consensus_meta().await?;
         let invite = self.0.find_fedimint_invite(&meta).await?;
         let invite = invite.context("this federation names no Wardkeep guardians")?;
-        let identity = ask_identity("Your")?;
+        request.invite = Some(Invite::Meta(meta));
+        request.identity = Some(ask_identity("Your")?);
         let memorable = ask("Memorable information")?;
         ensure!(ask("The same again")? == memorable, "the entries differ");
-        let mut request = ProtectWalletRequest {
-            wallet: describe(wallet).await,
-            invite: Some(Invite::Meta(meta)),
-            identity: Some(identity),
-            memorable: Some(memorable.into()),
-            ..Default::default()
-        };
+        request.memorable = Some(memorable.into());
         let phrase = ask("Phrase for your heir, or nothing for no heir")?;
         if !phrase.is_empty() {
             let identity = ask_identity("Your heir's")?;
             let heir = ExecutorInput { identity, ..Default::default() };
             self.0.join(&invite).await?;
             let heirs = self.0.name_executors(&[heir], None).await?;
-            request.phrase = Some(phrase.into());
             request.inheritance = Some(InheritanceToEnrol {
-                phrase: request.phrase.clone(),
+                phrase: Some(phrase.into()),
                 policy: Some(InheritancePolicy { executors: heirs.named, ..Default::default() }),
             });
             request.plan = Some(Plan { executors: heirs.told, ..Default::default() });
         }
-        let done = self.0.protect_wallet(&request).await?;
-        println!("Backup: {} ({:?})", done.backup_id, done.status);
-        println!("The memorable information and the heir are those of the first backup.");
         Ok(())
     }
 

@@ -59,8 +59,8 @@ async fn main() -> Result<()> {
             Command::Restore if !backup.restore(&storage).await? => return Ok(()),
             _ => {}
         }
-    } else if let Command::Create | Command::Import { .. } = command {
-        anyhow::bail!("this folder already has a wallet: run status");
+    } else if let Command::Create | Command::Restore | Command::Import { .. } = command {
+        anyhow::bail!("this folder already has a wallet: run status, or use a new folder");
     }
     let wallet = storage.wallet().await?;
     match command {
@@ -73,8 +73,9 @@ async fn main() -> Result<()> {
     }
     let msats = wallet.settled_balance().await?;
     println!("Balance: {msats} msats");
-    if msats > 0 && matches!(command, Command::Restore) {
+    if msats > 0 && matches!(command, Command::Restore | Command::Import { .. }) {
         println!("If that is all your money, stop using the old device.");
+        println!("If another copy of this wallet pays, this balance is wrong: restore again in a new folder.");
     }
     Ok(())
 }
