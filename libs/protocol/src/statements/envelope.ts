@@ -59,6 +59,7 @@ export function signingBytes(body: AnyBody): Uint8Array {
   return signingBytesOf(body.type, canonicalize(body));
 }
 
+/** The bytes that the signatures of a statement cover. */
 const signingBytesOf = (type: StatementType, bodyText: string): Uint8Array => utf8(`wardkeep/1/${type}\n${bodyText}`);
 
 /** Identifier of a statement: SHA-256 of its signing bytes, signatures excluded. */

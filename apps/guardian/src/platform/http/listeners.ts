@@ -14,7 +14,6 @@ import { type ListenerName, tagRequest } from './request-context.js';
 import type { RequestQueue } from './request-queue.js';
 
 const SERVER_OPTIONS: ServerOptions = {
-  ...EXPRESS_MESSAGES,
   // Above the limits of `BodyStream`, so that a slow client gets an error response instead of a closed connection.
   requestTimeout: MAX_BODY_MS + 10_000,
   headersTimeout: 15_000,
@@ -107,7 +106,9 @@ export class Listeners {
       if (queue !== undefined && shedEarly(queue, request, response)) return;
       this.handler(request, response);
     };
-    const server = withTls ? this.#createTls(listener) : createServer(SERVER_OPTIONS, listener);
+    const server = withTls
+      ? this.#createTls(listener)
+      : createServer({ ...SERVER_OPTIONS, ...EXPRESS_MESSAGES }, listener);
     if (name !== 'console') this.limits.guard(server);
     if (queue !== undefined) server.on('connection', () => queue.noteConnection());
     const port = await listen(server, name, where);
@@ -117,7 +118,12 @@ export class Listeners {
 
   #createTls(listener: RequestListener): TlsServer {
     const server = createTlsServer(
-      { ...SERVER_OPTIONS, ...loadCertificate(this.config), handshakeTimeout: SERVER_OPTIONS.headersTimeout },
+      {
+        ...SERVER_OPTIONS,
+        ...EXPRESS_MESSAGES,
+        ...loadCertificate(this.config),
+        handshakeTimeout: SERVER_OPTIONS.headersTimeout,
+      },
       listener,
     );
     this.#tlsServers.push(server);
