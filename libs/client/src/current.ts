@@ -151,9 +151,9 @@ export { sendEvidence } from './claimant/send-evidence.js';
 export { withdrawClaim, type ClaimWithdrawn } from './claimant/withdraw-claim.js';
 
 // Executors who join an open inheritance claim
-export { joinClaim } from './on-demand.js';
+export { joinClaim, joinStatus } from './on-demand.js';
 export type { ClaimJoined, JoinClaimInput } from './executor/join-claim.js';
-export { joinStatus, type JoinStatusReport } from './executor/join-status.js';
+export type { JoinStatusReport } from './executor/join-status.js';
 
 // Fedimint wallets
 export { checkWallets, protectWallet, restoreWallet } from './on-demand.js';

@@ -9,3 +9,4 @@ export { protectWallet } from './wallet/protect-wallet.js';
 export { restoreWallet } from './wallet/restore-wallet.js';
 export { sendMailCode } from './owner/send-mail-code.js';
 export { joinClaim } from './executor/join-claim.js';
+export { joinStatus } from './executor/join-status.js';

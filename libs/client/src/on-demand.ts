@@ -12,6 +12,7 @@ import type { BeneficiaryChange, BeneficiaryPreview } from './owner/life-events/
 import type { InheritanceRequest, PreparedInheritance } from './owner/life-events/leave-backup.js';
 import type { MailCodeSent } from './owner/send-mail-code.js';
 import type { ClaimJoined, JoinClaimInput } from './executor/join-claim.js';
+import type { JoinStatusReport } from './executor/join-status.js';
 import type { WalletNotice } from './wallet/notices.js';
 import type { ProtectWalletRequest, ProtectedWallet } from './wallet/protection.js';
 import type { RestoreWalletRequest, WalletRestore } from './wallet/restoration.js';
@@ -250,4 +251,20 @@ export async function sendMailCode(
  */
 export async function joinClaim(context: ClientContext, input: JoinClaimInput): Promise<ClaimJoined> {
   return (await onDemand()).joinClaim(context, input);
+}
+
+/**
+ * Asks the guardians for the status of a claim that this device joined.
+ *
+ * @example
+ * ```ts
+ * const { status, joins } = await joinStatus(context);
+ * console.log(`claim is ${status}; ${joins.length} joined`);
+ * ```
+ * @param claimId - defaults to the most recently joined claim
+ * @throws InputError NOT_CLAIMED
+ * @throws TooFewGuardiansError if no guardian responds; RefusedError if they agree on a rejection
+ */
+export async function joinStatus(context: ClientContext, claimId?: string): Promise<JoinStatusReport> {
+  return (await onDemand()).joinStatus(context, claimId);
 }
