@@ -109,6 +109,14 @@ describe('fedimint find', () => {
     expect(await balance('--invite-file', write('other', inviteOf(1, 2)))).toBe(3072);
   });
 
+  it('still uses a working invite after one path has stalled with it', async () => {
+    write('dead', inviteOf(1, 0));
+    fund(1, 'web', 'silent');
+    fund(1, 1, 1);
+    const { federations } = await find('--timeout', '3', '--invite-file', write('other', inviteOf(1, 2)));
+    expect(federations).toMatchObject([{ msats: null, wallets: [{ msats: 3072 }, { msats: 1024 }] }]);
+  });
+
   it('sees what another heir has spent, and keeps the wallet while the federation is away', async () => {
     await find();
     fund(1, 0, 1);

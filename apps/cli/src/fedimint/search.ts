@@ -51,13 +51,15 @@ async function tryPath(search: Search, id: WalletId, invite: string): Promise<Re
   });
 }
 
-/** Tries the invites in turn, and drops each that fails from the list, except the last. */
+/** Tries the invites in turn, and moves the one that works to the front. None is dropped, because the path may be at fault. */
 async function tryInvites(search: Search, id: WalletId, invites: string[]): Promise<Result> {
-  for (; ; invites.shift()) {
+  for (let at = 0; ; at += 1) {
     try {
-      return await tryPath(search, id, invites[0] ?? '');
+      const result = await tryPath(search, id, invites[at] ?? '');
+      invites.unshift(...invites.splice(at, 1));
+      return result;
     } catch (error) {
-      if (!isUnanswered(error) || invites.length === 1) throw error;
+      if (!isUnanswered(error) || at === invites.length - 1) throw error;
       search.onNextInvite();
     }
   }
