@@ -1,7 +1,9 @@
 // @tier full
 /** Everything that one address gets through a recovery, a reshare and a quiet year. */
+import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
 import { changeOwnerContact, recover } from '@wardkeep/client/internal';
+import Sqlite from 'libsql';
 import { approveOn, claimAs, enrolPerson, SharedTime, untilReleasable } from './claims/index.js';
 import {
   acceptAll,
@@ -39,7 +41,19 @@ afterAll(async () => {
 
 const untilMailed = (subject: string) => waitFor(subject, () => inbox.textsTo(MAIL, subject)[0], 90_000);
 
+/** A message stays due until its delivery has ended. */
+function hasDueMessage({ folder }: GuardianNode): boolean {
+  const database = new Sqlite(join(folder, 'guardian.db'), { readonly: true });
+  try {
+    return database.prepare('SELECT id FROM outbox WHERE due_at <= ?').all(time.clock.now()).length > 0;
+  } finally {
+    database.close();
+  }
+}
+
+/** A peer rejects a request that was signed before the clocks jumped. The asking guardian would then repeat that peer's mail. */
 async function pass(ms: number): Promise<void> {
+  await waitFor('deliveries to end', () => !guardians.some(hasDueMessage));
   for (const node of guardians) node.shiftClock(time.shiftMs + ms);
   await time.pass(ms);
 }
@@ -47,10 +61,8 @@ async function pass(ms: number): Promise<void> {
 /** Lets every guardian have its turn. */
 async function drain(): Promise<void> {
   for (const { folder } of guardians)
-    await waitFor('an empty queue', async () => {
-      await pass(HOUR / 6);
-      return (await mustSucceed('guardian', 'mail', '--dir', folder)).waiting === 0;
-    });
+    do await pass(HOUR / 6);
+    while ((await mustSucceed('guardian', 'mail', '--dir', folder)).waiting > 0);
 }
 
 it('sends at most 2n + 3 mails for her recovery, those to the claimant included', async () => {
