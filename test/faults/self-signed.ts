@@ -25,26 +25,35 @@ const sequence = (...parts: readonly Buffer[]): Buffer => der(TAG.sequence, ...p
 const oid = (hex: string): Buffer => Buffer.from(hex, 'hex');
 const time = (ms: number): Buffer => der(TAG.time, Buffer.from(new Date(ms).toISOString().replace(/[-:T]|\.\d+/g, '')));
 
+/** The subject and issuer of every certificate, in DER without the outer sequence. */
+export const SUBJECT = der(
+  TAG.set,
+  sequence(oid(OID.commonName), der(TAG.text, Buffer.from('loopback of a wardkeep test'))),
+);
+
 /**
  * Makes a certificate for loopback (RFC 5280, P-256), as an operator would with a tool, and writes it and its key as PEM.
  *
  * @param path - beginning of both paths
+ * @param isAuthority - true by default, as with OpenSSL. Rustls refuses such a certificate from a server
  */
 export async function makeCertificate(
   path: string,
   hosts: readonly string[] = ['localhost'],
+  isAuthority = true,
 ): Promise<CertificateFiles> {
   const { publicKey, privateKey } = generateKeyPairSync('ec', { namedCurve: 'prime256v1' });
   const algorithm = sequence(oid(OID.ecdsaWithSha256));
-  const name = sequence(
-    der(TAG.set, sequence(oid(OID.commonName), der(TAG.text, Buffer.from('loopback of a wardkeep test')))),
-  );
+  const name = sequence(SUBJECT);
   const day = 86_400_000;
   const address = der(0x87, Buffer.from([127, 0, 0, 1]));
   const names = hosts.map((host) => der(0x82, Buffer.from(host)));
   const extensions = sequence(
     sequence(oid(OID.subjectAltName), der(TAG.bytes, sequence(address, ...names))),
-    sequence(oid(OID.basicConstraints), der(TAG.bytes, sequence(der(0x01, Buffer.from([0xff]))))),
+    sequence(
+      oid(OID.basicConstraints),
+      der(TAG.bytes, isAuthority ? sequence(der(0x01, Buffer.from([0xff]))) : sequence()),
+    ),
   );
   const body = sequence(
     der(0xa0, der(TAG.integer, Buffer.from([2]))),

@@ -3,16 +3,18 @@ import { cp, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/pr
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
+import { afterAll, afterEach, beforeAll, expect, it, jest } from '@jest/globals';
 import { ROOT } from '#scripts/processes.mjs';
 import { useRealArgon2 } from '../browser/harness/real-argon2.js';
 import { approveOn, newIdentity } from '../e2e/claims/index.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
 import { copyCheckout, linkBuiltClone, runAsUser, runScriptAsUser } from '../e2e/packaging/as-a-user.js';
 import { getInstallBlock } from '../e2e/packaging/documented-commands.js';
+import type { CertificateFiles } from '../faults/self-signed.js';
 import { describeWith } from '../support/prerequisites.js';
 import { FEDIMINT_WALLETS } from '../vectors/fedimint-wallets.js';
 import { BUILD_MS, CRATE, outputOf, TARGET } from './cargo.js';
+import { trustNewCertificate } from './root-certificate.js';
 
 jest.setTimeout(BUILD_MS);
 useRealArgon2();
@@ -39,16 +41,16 @@ tokio = { version = "1", features = ["macros", "rt-multi-thread"] }
 describeWith(['cargo'], 'the crate outside the checkout', () => {
   let folder: string;
   let clone: string;
-  let federation: RunningFederation;
+  const federations: RunningFederation[] = [];
 
   beforeAll(async () => {
     folder = await mkdtemp(join(tmpdir(), 'wardkeep-crate-'));
     clone = join(folder, 'clone');
     linkBuiltClone(clone);
     await outputOf('cargo', ['fetch', '--locked']);
-    federation = await RunningFederation.found({ guardians: 3, policies: { recoveryDelaySeconds: 0 } });
   });
-  afterAll(() => Promise.all([federation?.close(), rm(folder, { recursive: true })]));
+  afterEach(() => federations.pop()?.close());
+  afterAll(() => rm(folder, { recursive: true }));
 
   /** Runs a script as a user, with each of `programs` replaced by a line of shell. */
   async function shell(cwd: string, script: string, programs: Record<string, string> = {}) {
@@ -68,7 +70,10 @@ describeWith(['cargo'], 'the crate outside the checkout', () => {
     return project;
   }
 
-  async function expectWorkingWallet(cwd: string): Promise<void> {
+  async function expectWorkingWallet(cwd: string, tls?: CertificateFiles): Promise<void> {
+    const https = tls && { tls, environment: { NODE_EXTRA_CA_CERTS: tls.cert } };
+    const federation = await RunningFederation.found({ guardians: 3, policies: { recoveryDelaySeconds: 0 }, ...https });
+    federations.push(federation);
     const [{ code: invite }, identity] = [await federation.createInvite({ uses: 1 }), newIdentity()];
     const run = async (step: string, device: string) => {
       const input = JSON.stringify([step, device, { wallet, invite, identity, memorable: 'the blue boat at Arosa' }]);
@@ -97,14 +102,15 @@ describeWith(['cargo'], 'the crate outside the checkout', () => {
     expect(stderr).toContain('the Rust crate is left out');
   });
 
-  it("builds from its archive without Node.js, and runs the README's example", async () => {
+  it("builds from its archive without Node.js, and runs the README's example over TLS", async () => {
     await shell(clone, 'npm run pack:libs');
     const project = await newProject();
+    const tls = await trustNewCertificate(project);
     const install = blockWith('cargo add').replace('/path/to/clone', clone);
     await shell(project, `${install}\ncargo build`, { node: 'exit 127', npm: 'exit 127' });
     const files = await readdir(join(project, 'vendor/wardkeep'), { recursive: true });
     expect(files).toEqual(expect.arrayContaining(['LICENSE', 'portable/LICENSES.txt']));
-    await expectWorkingWallet(project);
+    await expectWorkingWallet(project, tls);
   });
 
   it("builds from git only with Node.js, leaves cargo's checkout clean, and runs the README's example", async () => {
