@@ -31,7 +31,7 @@ describeWith(['cargo', 'clippy-driver', 'rustfmt'], 'the Rust crate', () => {
     return `127.0.0.1:${(server.address() as AddressInfo).port}`;
   }
 
-  /** What `ask` in the Rust tests can have done. */
+  /** The Rust tests request these with `ask`. */
   const actions: Record<string, (input: Json) => Promise<unknown>> = {
     introduce: async (request) => {
       const { code } = await federation.createInvite({ uses: 10 });

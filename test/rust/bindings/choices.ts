@@ -1,4 +1,4 @@
-/** What the crate's bindings need and TypeScript's types do not say. */
+/** Choices for the crate's bindings that TypeScript's types leave open. */
 import { DEFAULT_INHERITANCE, EMPTY_PLAN } from '@wardkeep/protocol/internal';
 
 /** The typed calls, by Rust module. A type is declared in the first module that needs it. */

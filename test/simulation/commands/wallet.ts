@@ -58,7 +58,7 @@ const guardiansIn = ({ invites }: FedimintWallet): number[][] =>
     .map((_, federation) => GUARDIANS.filter((peer) => invites.includes(inviteOf(federation, [peer]))))
     .filter((peers) => peers.length > 0);
 
-/** What the app's invites can become. */
+/** The possible changes to the app's invites. */
 const CHANGES = {
   federation: (named: number[][]) => [...named, [0]],
   'other-guardian': (named: number[][]) => named.map((peers) => peers.map((peer) => (peer + 1) % GUARDIANS.length)),
