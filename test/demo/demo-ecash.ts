@@ -7,7 +7,7 @@ import { RealFederation } from '../fedimint/real-federation.js';
 import { ecashIn, sendCommand, type Mint, type StockWallet } from '../fedimint/stock-wallet.js';
 import { claimAsHeir, decideOn } from './demo-claims.js';
 import { makeFamily, MEMORABLE, PEOPLE, type DemoFamily } from './demo-family.js';
-import { foundThreeNodeFederation, inviteFrom } from './demo-steps.js';
+import { foundThreeNodeFederation } from './demo-steps.js';
 import { until, type DevFederation } from './dev-federation.js';
 import type { Scratch } from './scratch-folder.js';
 import type { Story } from './story.js';
@@ -36,7 +36,8 @@ export async function runEcashDemo(story: Story, scratch: Pick<Scratch, 'folder'
   const guardians = await foundThreeNodeFederation(story, scratch, 3);
   const fedimint = await story.time('start the mint', () => RealFederation.start(mint, scratch.folder));
   try {
-    const { code: invite } = await inviteFrom(guardians);
+    const limits = ['--uses', '1000', '--expires-in', '31536000'];
+    const { code: invite } = await mustSucceed('invite', 'create', ...limits, '--dir', guardians.first.plan.folder);
     await fedimint.setMeta({ 'wardkeep:invite': invite });
     const family = await makeFamily(join(scratch.folder, 'family'));
     const scene = { story, fedimint, guardians, invite, family, shop: await fedimint.newWallet() };
