@@ -11,8 +11,11 @@ import { MINTS, StockWallet, type Mint } from './stock-wallet.js';
 export const PEERS = [0, 1, 2, 3];
 export const GUARDIAN_PASSWORD = 'a test password';
 const DEPOSIT_SATS = 10_000_000;
-/** The ports are fixed, because they are part of a federation's identity. The network namespace keeps them free. */
-const PORTS = { P2P: 18_000, API: 18_010, UI: 18_020, METRICS: 18_030, ESPLORA: 18_040 };
+/**
+ * The ports are fixed, because they are part of a federation's identity. They lie below those of `findFreePort`, which
+ * Wardkeep's guardians use in the same network namespace.
+ */
+const PORTS = { P2P: 11_000, API: 11_010, UI: 11_020, METRICS: 11_030, ESPLORA: 11_040 };
 const EARLIER_MODULES = { MINT: 'true', WALLET: 'true', MINTV2: 'false', WALLETV2: 'false' };
 
 export class RealFederation {
@@ -44,7 +47,10 @@ export class RealFederation {
     cpSync(original, federation.folder, { recursive: true });
     federation.#chain.mine(JSON.parse(readFileSync(join(original, 'chain.json'), 'utf8')));
     await federation.#chain.listen(federation.#port('ESPLORA'));
-    await federation.startGuardians(PEERS);
+    await federation.startGuardians(PEERS).catch(async (error: unknown) => {
+      await federation.stop();
+      throw error;
+    });
     return federation;
   }
 
