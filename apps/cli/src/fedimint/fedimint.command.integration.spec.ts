@@ -132,6 +132,15 @@ describe('fedimint find', () => {
     expect(await info()).toBe(0);
   });
 
+  it("waits once for a found wallet's payments, however many invites fail", async () => {
+    await find();
+    save([inviteOf(1, 0), inviteOf(1, 1)]);
+    write('dead', inviteOf(1, 0, 1) + inviteOf(1, 0) + inviteOf(1, 1));
+    write('calls', '');
+    expect(await balance()).toBeNull();
+    expect(calls().match(/^dev wait-complete/gm)).toHaveLength(1);
+  });
+
   it('asks for numbered words and an invite', async () => {
     const numbered = mnemonic.split(' ').map((word, at) => `${at + 1}. ${word.toUpperCase()}`);
     const terminal = fakeTerminal('', [numbered.join('\n'), inviteOf(1, 2)]);

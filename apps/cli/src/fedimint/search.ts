@@ -38,24 +38,11 @@ export const pathsToTry = (savedNumber: number, lastNumber: number): WalletPath[
   ...new Set<WalletPath>([savedNumber, 0, 'web', ...Array.from({ length: lastNumber }, (_, at) => at + 1)]),
 ];
 
-/** Always recovers into a new database, because an existing one never learns what another heir has spent. */
-async function tryPath(search: Search, id: WalletId, invite: string): Promise<Result> {
-  const { wallets } = search;
-  if (await wallets.wasEmpty(id)) return { msats: 0, mints: [], hasOpenPayment: false };
-  const hasOpenPayment = wallets.has(id) && !(await finishPayments(wallets.access(id), search));
-  return wallets.withTrial(id, async (trial) => {
-    const result = { ...(await recoverBalance(trial, invite, search)), hasOpenPayment };
-    if (result.msats === 0 && !wallets.has(id)) await wallets.markEmpty(id);
-    else if (!hasOpenPayment) await wallets.keep(id, trial);
-    return result;
-  });
-}
-
 /** Tries the invites in turn, and moves the one that works to the front. None is dropped, because the path may be at fault. */
-async function tryInvites(search: Search, id: WalletId, invites: string[]): Promise<Result> {
+async function tryInvites<T>(search: Search, invites: string[], work: (invite: string) => Promise<T>): Promise<T> {
   for (let at = 0; ; at += 1) {
     try {
-      const result = await tryPath(search, id, invites[at] ?? '');
+      const result = await work(invites[at] ?? '');
       invites.unshift(...invites.splice(at, 1));
       return result;
     } catch (error) {
@@ -63,6 +50,21 @@ async function tryInvites(search: Search, id: WalletId, invites: string[]): Prom
       search.onNextInvite();
     }
   }
+}
+
+/** Always recovers into a new database, because an existing one never learns what another heir has spent. */
+async function tryPath(search: Search, id: WalletId, invites: string[]): Promise<Result> {
+  const { wallets } = search;
+  if (await wallets.wasEmpty(id)) return { msats: 0, mints: [], hasOpenPayment: false };
+  const hasOpenPayment = wallets.has(id) && !(await finishPayments(wallets.access(id), search));
+  return tryInvites(search, invites, (invite) =>
+    wallets.withTrial(id, async (trial) => {
+      const result = { ...(await recoverBalance(trial, invite, search)), hasOpenPayment };
+      if (result.msats === 0 && !wallets.has(id)) await wallets.markEmpty(id);
+      else if (!hasOpenPayment) await wallets.keep(id, trial);
+      return result;
+    }),
+  );
 }
 
 async function searchFederation(search: Search, federationId: string, invites: string[]): Promise<FederationReport> {
@@ -74,7 +76,7 @@ async function searchFederation(search: Search, federationId: string, invites: s
     const id = { federationId, path };
     search.onBegin(id);
     try {
-      const result = await tryInvites(search, id, invites);
+      const result = await tryPath(search, id, invites);
       if (result.msats > 0 || result.hasOpenPayment) wallets.push({ name: nameOf(id), path, ...result });
       failuresInRow = 0;
       search.onEnd(result);
