@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { SecretBytes } from '@wardkeep/crypto/internal';
 import { LIMITS, maxSecretBytes } from '@wardkeep/protocol/internal';
@@ -7,6 +8,9 @@ import { toFileError } from './file-error.js';
 
 /** The largest payload plus a margin. */
 const MAX_INPUT_BYTES = 17 * 1024 * 1024;
+
+/** People also pass the secret itself in place of its file, and an error must not repeat it. */
+const isSurelyPath = (file: string): boolean => existsSync(file) || /\S\.[a-z]{2,8}$/i.test(file);
 
 /**
  * Reads a file, or standard input for `-`.
@@ -25,7 +29,7 @@ export async function readInput(
     file === '-'
       ? await terminal.readStandardInput(MAX_INPUT_BYTES)
       : await readFile(file).catch((cause: unknown) => {
-          throw toFileError(cause, `cannot read ${what} file ${file}`) ?? cause;
+          throw toFileError(cause, `cannot read ${what} file${isSurelyPath(file) ? ` ${file}` : ''}`) ?? cause;
         });
   if (bytes.length > MAX_INPUT_BYTES) {
     bytes.fill(0);

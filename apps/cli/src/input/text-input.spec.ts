@@ -1,6 +1,20 @@
 import { describe, expect, it } from '@jest/globals';
+import { tmpdir } from 'node:os';
 import { fakeTerminal } from '../terminal/fake-terminal.fixture.js';
-import { readCards } from './text-input.js';
+import { readCards, readText } from './text-input.js';
+
+describe('when a file cannot be read', () => {
+  it.each(['legal winner thank year', '1. legal 2. winner', 'fed11qgqpkxthwden5', 'x'.repeat(300), 'born 1/2/1980'])(
+    'does not repeat a secret that was given as its name: %s',
+    async (secret) => {
+      await expect(readText(secret, fakeTerminal(), 'wallet')).rejects.toThrow(/^cannot read wallet file: [a-z ]+$/);
+    },
+  );
+
+  it.each(['/nowhere/wallet.txt', tmpdir()])('names the path %s', async (path) => {
+    await expect(readText(path, fakeTerminal(), 'wallet')).rejects.toThrow(`cannot read wallet file ${path}: `);
+  });
+});
 
 describe('when cards are read', () => {
   it('reads the UTF-16 that Windows PowerShell writes', async () => {
