@@ -83,17 +83,19 @@ describe.each(MINTS)('with real guardians on %s', (mint) => {
   );
 
   it(
-    'sees what another heir has spent, and pays out the rest with the printed command',
+    'sees what another heir has spent, and pays out a part and then the rest with the printed commands',
     async () => {
       const [other, own] = [join(folder, 'other-heir'), await federation.newWallet()];
       expect((await exampleWallet(other, ['import', join(folder, 'wallet.txt')])).msats()).toBe(funded[0]!.msats);
       await expect(exampleWallet(other, ['restore'])).rejects.toThrow('already has a wallet');
       const sent = await exampleWallet(other, ['send', '400']);
       const before = await own.receive(sent.field('E-cash'));
-      const [command] = /wardkeep fedimint run .*/.exec(await runProgram(inShell(FIND)))!;
+      const printedCommand = async () => /wardkeep fedimint run .*/.exec(await runProgram(inShell(FIND)))![0];
+      const payOut = async (command: string) => own.receive(ecashIn(JSON.parse(await runProgram(inShell(command)))));
+      const command = await printedCommand();
       expect(command.split(' ').at(-1)).toBe(`${sent.msats()}`);
-      const after = await own.receive(ecashIn(JSON.parse(await runProgram(inShell(command)))));
-      expect(after - before).toBeGreaterThan(0.95 * sent.msats());
+      await payOut(command.replace(/\d+$/, '200000'));
+      expect((await payOut(await printedCommand())) - before).toBeGreaterThan(0.95 * sent.msats());
       const emptied = mint === 'mint' ? [{ path: 0, msats: 0, hasOpenPayment: true }] : [];
       expect((await find()).wallets).toMatchObject([...emptied, ...funded.slice(1)]);
     },

@@ -132,6 +132,15 @@ describe('fedimint find', () => {
     expect(await info()).toBe(0);
   });
 
+  it('prints the command for the rest while an earlier payment is open', async () => {
+    setMint('mint');
+    await find();
+    await wardkeep(onWallet('run', '--', 'module', 'mint', 'spend', '--allow-overpay', '1024'));
+    fund(1, 0, 2);
+    const { out } = await wardkeep(onWallet('find', '--timeout', '3'));
+    expect(out).toMatch(/-- module mint spend .* 2048\n.*earlier payment.*without its quotation marks/s);
+  });
+
   it("waits once for a found wallet's payments, however many invites fail", async () => {
     await find();
     save([inviteOf(1, 0), inviteOf(1, 1)]);
@@ -145,6 +154,12 @@ describe('fedimint find', () => {
     const numbered = mnemonic.split(' ').map((word, at) => `${at + 1}. ${word.toUpperCase()}`);
     const terminal = fakeTerminal('', [numbered.join('\n'), inviteOf(1, 2)]);
     expect((await wardkeep(['find', '-', '--state', folder], terminal)).out).toContain('3 sats and 72 msats');
+  });
+
+  it('takes words and invites from one text', async () => {
+    const terminal = fakeTerminal(`${mnemonic}\r\n${inviteOf(1, 2)}\r\n${inviteOf(2, 0).replace(/.{50}/g, '$&\n')}\n`);
+    const { out } = await wardkeep(['find', '-', '--state', folder, '--json'], terminal);
+    expect(JSON.parse(out).federations).toMatchObject([{ msats: 3072 }, { msats: 0 }]);
   });
 
   it('refuses a mistyped word, and words without an invite', async () => {

@@ -14,7 +14,7 @@ import { isReadable, readInvites, readWallet } from './wallet-input.js';
 
 const LAST_NUMBER = 4;
 const TIMEOUT_SECONDS = 180;
-const WALLET_FILE = 'the saved wallet, a file with only its seed words, or - to type them';
+const WALLET_FILE = 'the saved wallet, a file with its seed words and any invites, or - to type them';
 const FIND_OPTIONS = z.strictObject({
   inviteFile: z.string().min(1).optional(),
   lastNumber: wholeNumber(0, 1000).default(LAST_NUMBER),

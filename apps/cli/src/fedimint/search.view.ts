@@ -11,6 +11,11 @@ const PAY: Readonly<Record<string, string>> = {
   mintv2: 'module mintv2 send --include-invite',
 };
 
+const OPEN_PAYMENT = [
+  '  fedimint-cli still watches an earlier payment from here for a refund, so it keeps using its earlier records.',
+  '  If those show too little money, or their e-cash is refused, search again with a new --state folder, and keep this one.',
+];
+
 /** Whole sats and millisatoshis apart, because a point or a comma means different things in different countries. */
 const formatAmount = (msats: number): string =>
   `${String(Math.floor(msats / 1000))} sats${msats % 1000 === 0 ? '' : ` and ${String(msats % 1000)} msats`}`;
@@ -47,13 +52,10 @@ function walletLines(wallet: FederationReport['wallets'][number], runCommand: st
   const { name, path, msats, mints, hasOpenPayment } = wallet;
   const run = `    ${runCommand} --wallet ${name} --`;
   const amount = mints.length === 1 ? String(msats) : 'MSATS';
-  const title = `  ${formatAmount(msats)} in ${describePath(path)}.`;
-  if (!hasOpenPayment)
-    return [`${title} To take it out as e-cash:`, ...mints.map((kind) => `${run} ${PAY[kind] ?? ''} ${amount}`)];
   return [
-    `${title} An earlier payment from here may still be refunded, so its database stays in use. To see what that holds:`,
-    `${run} info`,
-    '  If it shows another amount, search again with a new --state folder, and keep this one.',
+    `  ${formatAmount(msats)} in ${describePath(path)}.${msats === 0 ? '' : ' To take it out as e-cash:'}`,
+    ...mints.map((kind) => `${run} ${PAY[kind] ?? ''} ${amount}`),
+    ...(hasOpenPayment ? OPEN_PAYMENT : []),
   ];
 }
 
@@ -65,7 +67,8 @@ export function reportLines(reports: readonly FederationReport[], runCommand: st
   ]);
   if (reports.some(({ wallets }) => wallets.length > 0))
     lines.push(
-      'This search paid nobody. Receive the e-cash in a Fedimint wallet of your own: until then it still counts here.',
+      'This search paid nobody. The e-cash is a long text: paste it, without its quotation marks, into a Fedimint wallet of your own.',
+      'Until it arrives there it still counts here, so search again if you lose the text.',
       ONE_HEIR,
       `Anyone who can read ${folder} can take the money. Delete that folder once all of it has arrived.`,
     );

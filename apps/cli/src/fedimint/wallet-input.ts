@@ -18,6 +18,17 @@ import type { Terminal } from '../terminal/terminal.js';
 /** A backup checks only an invite's checksum, so it may hold one that Fedimint cannot decode. */
 export const isReadable = (invite: string): boolean => mergeFedimintInvites([invite]).length > 0;
 
+const INVITE_START = /\s+(?=fed11|fedimint)/i;
+
+/** Splits a text before each invite, also if a mail program has broken its lines. */
+const splitAtInvites = (text: string): string[] => visibleLines(text).join(' ').trim().split(INVITE_START);
+
+function parseInvites(pieces: readonly string[]): string[] {
+  const codes = parseFedimintInvites(pieces.map((piece) => piece.replace(/\s+/g, '')));
+  if (!codes.every(isReadable)) throw new CliError('FILE_INVALID', 'an invite names no guardian or no federation');
+  return codes;
+}
+
 /** Like {@link readText}, but `-` at a terminal is a hidden prompt. */
 async function readOrAsk<T>(
   file: string,
@@ -36,28 +47,20 @@ async function readOrAsk<T>(
 }
 
 /**
- * Reads a saved wallet, or only its words, which may be numbered.
+ * Reads a saved wallet, or its words, which may be numbered and followed by invites.
  *
  * @throws CliError FILE_UNREADABLE, FILE_INVALID
  */
 export const readWallet = (file: string, terminal: Terminal): Promise<Omit<FedimintWallet, 'app'>> =>
   readOrAsk(file, terminal, 'wallet', 'Seed words (hidden): ', (text) => {
     if (text.includes(FEDIMINT_WALLET_TITLE)) return parseFedimintWallet(utf8(text));
-    return canonicalWallet({ mnemonic: text.replace(/\P{L}+/gu, ' '), invites: [], app: 'unknown', walletNumber: 0 });
+    const [words = '', ...invites] = splitAtInvites(text);
+    const mnemonic = words.replace(/\P{L}+/gu, ' ');
+    return canonicalWallet({ mnemonic, invites: parseInvites(invites), app: 'unknown', walletNumber: 0 });
   });
 
-/**
- * Reads invites, also if a mail program has broken their lines.
- *
- * @throws CliError FILE_UNREADABLE, FILE_INVALID
- */
+/** @throws CliError FILE_UNREADABLE, FILE_INVALID */
 export const readInvites = (file: string, terminal: Terminal): Promise<string[]> =>
-  readOrAsk(file, terminal, 'invite', 'Invite of any Fedimint guardian (hidden): ', (text) => {
-    const invites = visibleLines(text)
-      .join(' ')
-      .trim()
-      .split(/\s+(?=fed11|fedimint)/i);
-    const codes = parseFedimintInvites(invites.map((invite) => invite.replace(/\s+/g, '')));
-    if (!codes.every(isReadable)) throw new CliError('FILE_INVALID', 'an invite names no guardian or no federation');
-    return codes;
-  });
+  readOrAsk(file, terminal, 'invite', 'Invite of any Fedimint guardian (hidden): ', (text) =>
+    parseInvites(splitAtInvites(text)),
+  );
