@@ -3,7 +3,7 @@
 mod backup;
 mod money;
 
-use std::{fs, io, path::PathBuf};
+use std::{fs, io, num::NonZeroU64, path::PathBuf};
 
 use anyhow::{Context, Result};
 use clap::{Parser, Subcommand};
@@ -35,7 +35,7 @@ enum Command {
     /// Take in e-cash
     Receive,
     /// Hand out e-cash
-    Send { sats: u64 },
+    Send { sats: NonZeroU64 },
 }
 
 /// Stands for the app's forms.
@@ -68,7 +68,7 @@ async fn main() -> Result<()> {
         // An app that stays open does this at every start.
         Command::Status | Command::Restore => backup.check(&wallet).await?,
         Command::Receive => wallet.receive(&ask("E-cash")?).await?,
-        Command::Send { sats } => println!("E-cash: {}", wallet.send(sats).await?),
+        Command::Send { sats } => println!("E-cash: {}", wallet.send(sats.get()).await?),
         Command::Create | Command::Import { .. } => {}
     }
     let msats = wallet.settled_balance().await?;

@@ -54,6 +54,10 @@ impl Storage {
 
     /// Opens the wallet. If its first start or its recovery was interrupted, this continues it.
     pub async fn wallet(&self) -> Result<Wallet> {
+        timeout(PATIENCE, self.open_wallet()).await.context(UNKNOWN)?
+    }
+
+    async fn open_wallet(&self) -> Result<Wallet> {
         let saved = self.load().await?;
         let (words, invites, was_used) = saved.context("create or restore a wallet first")?;
         let root = Bip39RootSecretStrategy::<12>::to_root_secret(&words.parse()?);
@@ -62,13 +66,13 @@ impl Storage {
             let client = if Client::is_initialized(&db).await {
                 builder().await.open(connectors().await, db, secret).await?
             } else if was_used {
+                eprintln!("Looking for your money, which can take minutes");
                 // Joining with used words can lose the money.
                 preview(&invites).await?.recover(db, secret, None).await?
             } else {
                 preview(&invites).await?.join(db, secret).await?
             };
-            let recovered = timeout(PATIENCE, client.wait_for_all_recoveries());
-            recovered.await.context(UNKNOWN)??;
+            client.wait_for_all_recoveries().await?;
             if client.all_modules_usable() {
                 return Ok(Wallet { words, client });
             }
