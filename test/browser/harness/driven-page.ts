@@ -1,5 +1,6 @@
+import { expect } from '@jest/globals';
 import type { IdentityInput } from '@wardkeep/protocol/internal';
-import type { WebDriver, WebElement } from 'selenium-webdriver';
+import { Key, type WebDriver, type WebElement } from 'selenium-webdriver';
 import type { Engine } from './engines.js';
 import { HELD_MS, TIMEOUT_MS } from './tab.js';
 
@@ -55,9 +56,14 @@ export class DrivenPage {
     await this.type('surname', surname);
     await this.type('given names', givenNames);
     const [year, month, day] = dateOfBirth.split('-');
-    // Drivers disagree on sending text to a date field, so press the keys in the order of American dates.
-    await this.driver.executeScript('arguments[0].focus()', await this.#find('label', 'date of birth'));
-    await this.driver.actions().sendKeys([month, day, year].join(this.engine.dateSeparator)).perform();
+    const field = await this.#find('label', 'date of birth');
+    // Drivers disagree on sending text to a date field, so press the keys for an American date. WebKit starts a part anew
+    // after a second between two digits, and each digit of a complete date makes the page render. So the year comes first.
+    for (const keys of [`${Key.TAB}${Key.TAB}${year}`, [month, day].join(this.engine.dateSeparator)]) {
+      await this.driver.executeScript('arguments[0].blur(); arguments[0].focus()', field);
+      await this.driver.actions().sendKeys(keys).perform();
+    }
+    expect(await this.driver.executeScript('return arguments[0].value', field)).toBe(dateOfBirth);
   }
 
   async #find(selector: string, text: string, filter = ':not(:disabled)'): Promise<WebElement> {
