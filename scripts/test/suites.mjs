@@ -57,7 +57,11 @@ const RUNTIMES = ['20', '22', '24', '26']
         project: 'integration',
         files: (path) => /^apps\/guardian\/src\/platform\/(database|config)\//.test(path) && !isForPostgresOnly(path),
       },
-      demo: { project: 'e2e', files: matching(/^test\/e2e\/demo\./), titles: 'recovers the seed, prints timings' },
+      demo: {
+        project: 'e2e',
+        files: matching(/^test\/e2e\/packaging\/demo\./),
+        titles: 'recovers the seed, prints timings',
+      },
     };
     return Object.entries(suites).map(([name, suite]) => [`node-${major}-${name}`, { ...suite, workers: 2, needs }]);
   });
@@ -84,7 +88,9 @@ export const SUITES = Object.freeze({
   kills: {
     project: 'e2e',
     workers: 3,
-    files: matching(/^test\/e2e\/((heirs-)?restarts|killed-|interrupted-enrolment|cloned-|partitioned-|many-epochs)/),
+    files: matching(
+      /^test\/e2e\/[^/]+\/((heirs-)?restarts|killed-|interrupted-enrolment|cloned-|partitioned-|many-epochs)/,
+    ),
     needs: () => ({ env: { WARDKEEP_KILLS: 'all' } }),
   },
 });

@@ -1,7 +1,7 @@
 // @tier full
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';
-import { claimAs, newIdentity } from '../e2e/claims/index.js';
+import { claimAs, newIdentity } from '../e2e/support/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
 import {
   addOperator,

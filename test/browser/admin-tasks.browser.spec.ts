@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net';
 import Sqlite from 'libsql';
 import type { Browser, Locator, Page } from 'playwright-core';
 import { SMTPServer } from 'smtp-server';
-import { enrolPerson, untilKnown } from '../e2e/claims/index.js';
+import { enrolPerson, untilKnown } from '../e2e/support/claims/index.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
 import { ROOT } from '#scripts/processes.mjs';
 import {

@@ -2,7 +2,7 @@
 /** The admin app keeps form input until the operator discards it. */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';
-import { claimAs, newIdentity, untilKnown } from '../e2e/claims/index.js';
+import { claimAs, newIdentity, untilKnown } from '../e2e/support/claims/index.js';
 import { collectCards, type GuardianNode, RunningFederation, startNewcomers } from '../e2e/harness/index.js';
 import {
   addOperator,

@@ -4,9 +4,9 @@ import { rm } from 'node:fs/promises';
 import { rotate } from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import type { Browser, Page } from 'playwright-core';
-import { enrolPerson } from '../e2e/claims/index.js';
+import { enrolPerson } from '../e2e/support/claims/index.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
-import { mustSucceed, wardkeepText } from '../e2e/wardkeep.js';
+import { mustSucceed, wardkeepText } from '../e2e/support/wardkeep.js';
 import { addOperator, findUntranslated, launchChromium, Person, Reviewer, signIn, stepUp } from './harness/index.js';
 
 const ALL = [1, 2, 3];

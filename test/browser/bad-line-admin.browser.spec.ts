@@ -2,7 +2,7 @@
 /** A guardian's journeys on a translated page, with the network cut at every click. */
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';
-import { caseOn, claimAs, untilKnown } from '../e2e/claims/index.js';
+import { caseOn, claimAs, untilKnown } from '../e2e/support/claims/index.js';
 import { type GuardianNode, RunningFederation } from '../e2e/harness/index.js';
 import { BadLine } from './harness/bad-line.js';
 import * as steps from './harness/index.js';

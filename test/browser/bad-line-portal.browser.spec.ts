@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { openClaim } from '@wardkeep/client/internal';
 import { encodeClaimCode, verificationWords } from '@wardkeep/protocol/internal';
 import type { Browser, Page } from 'playwright-core';
-import { caseOn, claimAs, joinedDevice, untilKnown, untilReplicated } from '../e2e/claims/index.js';
+import { caseOn, claimAs, joinedDevice, untilKnown, untilReplicated } from '../e2e/support/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
 import { BadLine } from './harness/bad-line.js';
 import * as steps from './harness/index.js';

@@ -12,7 +12,7 @@ import {
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { type BackupId, DEFAULT_INHERITANCE, EMPTY_PLAN, type IdentityInput } from '@wardkeep/protocol/internal';
 import type { Browser, Page } from 'playwright-core';
-import { caseOn, claimAs, joinedDevice, untilKnown } from '../e2e/claims/index.js';
+import { caseOn, claimAs, joinedDevice, untilKnown } from '../e2e/support/claims/index.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
 import { DEAD, HEIR, MARRIED } from './harness/estate.js';
 import { addOperator, Journey, launchChromium, Person, Reviewer, SIZES, stepUp, typeLogin } from './harness/index.js';

@@ -2,7 +2,7 @@
 /** After an override whose date is too early, the owner picks her own beneficiary, for a backup and for a will. */
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';
-import { MEMORABLE, stealPhone } from '../e2e/claims/stolen-phone.js';
+import { MEMORABLE, stealPhone } from '../e2e/support/claims/stolen-phone.js';
 import { RunningFederation } from '../e2e/harness/index.js';
 import {
   BrowserTime,

@@ -15,7 +15,7 @@ import {
   untilKnown,
   type ClaimChoices,
   type Person as Enrolled,
-} from '../e2e/claims/index.js';
+} from '../e2e/support/claims/index.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
 import {
   BrowserTime,

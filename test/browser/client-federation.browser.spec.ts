@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { BrowserClient } from '@wardkeep/client/browser';
 import type { SecretBytes, utf8 } from '@wardkeep/crypto';
 import type { Browser, Page } from 'playwright-core';
-import { approve, untilKnown } from '../e2e/claims/index.js';
+import { approve, untilKnown } from '../e2e/support/claims/index.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
 import { launchChromium } from './harness/chromium.js';
 import { serveClientPage, type ClientPage } from './harness/client-page.js';

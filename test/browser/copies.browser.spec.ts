@@ -4,7 +4,7 @@ import { ADMIN_API, parseRescueSheet, readShareFileHeader } from '@wardkeep/prot
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
-import { SharedTime } from '../e2e/claims/index.js';
+import { SharedTime } from '../e2e/support/claims/index.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
 import { callConsole } from '../e2e/harness/node-console.js';
 import { copiesOf, startS3, startWebdav, STORAGE_SECRET, type StorageServer } from '../e2e/harness/storage-servers.js';

@@ -3,10 +3,10 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { changeOwnerContact, exportPlainState } from '@wardkeep/client/internal';
 import type { Browser, Page } from 'playwright-core';
-import { enrolPerson } from '../e2e/claims/index.js';
-import { destroy, rebuild, saveShareFile, statusOf } from '../e2e/fire.js';
+import { enrolPerson } from '../e2e/support/claims/index.js';
+import { destroy, rebuild, saveShareFile, statusOf } from '../e2e/support/fire.js';
 import { type GuardianNode, RunningFederation, waitFor } from '../e2e/harness/index.js';
-import { MailInbox } from '../e2e/mail-inbox.js';
+import { MailInbox } from '../e2e/support/mail-inbox.js';
 import {
   addOperator,
   findUntranslated,

@@ -6,7 +6,7 @@ import type { BackupId } from '@wardkeep/protocol/internal';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Browser, Locator, Page } from 'playwright-core';
-import { caseOn, type TestClaim } from '../e2e/claims/index.js';
+import { caseOn, type TestClaim } from '../e2e/support/claims/index.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
 import {
   addOperator,

@@ -4,8 +4,8 @@ import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { deleteBackup, enrol, fetchPolicy, memoryStore, rotate } from '@wardkeep/client/internal';
 import { drop } from '@wardkeep/testing';
 import type { Browser } from 'playwright-core';
-import { newIdentity, SharedTime } from '../e2e/claims/index.js';
-import { fails, faulty, memorable, secretOf, STAGE } from '../e2e/claims/wallets.js';
+import { newIdentity, SharedTime } from '../e2e/support/claims/index.js';
+import { fails, faulty, memorable, secretOf, STAGE } from '../e2e/support/claims/wallets.js';
 import { RunningFederation } from '../e2e/harness/index.js';
 import { goToPath, importDeviceState, launchChromium, Person, Reviewer } from './harness/index.js';
 

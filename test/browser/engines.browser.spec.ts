@@ -2,7 +2,7 @@
 /** The main journeys in the engines other than Chromium, with the portal as it was built. */
 import { afterAll, afterEach, beforeAll, expect, it } from '@jest/globals';
 import { Key } from 'selenium-webdriver';
-import { approve, newIdentity, untilKnown, untilReplicated } from '../e2e/claims/index.js';
+import { approve, newIdentity, untilKnown, untilReplicated } from '../e2e/support/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
 import { describeWith } from '../support/prerequisites.js';
 import { DrivenPage } from './harness/driven-page.js';

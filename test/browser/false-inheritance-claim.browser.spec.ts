@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { openClaim, recover, type ClientContext } from '@wardkeep/client/internal';
 import type { IdentityInput } from '@wardkeep/protocol/internal';
 import type { Browser, Page } from 'playwright-core';
-import { joinedDevice, newIdentity, untilKnown, untilReleasable } from '../e2e/claims/index.js';
+import { joinedDevice, newIdentity, untilKnown, untilReleasable } from '../e2e/support/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
 import {
   findUntranslated,

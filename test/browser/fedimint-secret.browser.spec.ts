@@ -9,9 +9,9 @@ import { encodeFedimintWallet } from '@wardkeep/protocol';
 import { fedimintInvite } from '@wardkeep/testing';
 import type { Browser, Page } from 'playwright-core';
 import { ROOT } from '#scripts/processes.mjs';
-import { claimAs, newIdentity, untilKnown, untilReleasable, untilReplicated } from '../e2e/claims/index.js';
+import { claimAs, newIdentity, untilKnown, untilReleasable, untilReplicated } from '../e2e/support/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
-import { mustSucceed } from '../e2e/wardkeep.js';
+import { mustSucceed } from '../e2e/support/wardkeep.js';
 import { FEDIMINT_WALLETS } from '../vectors/fedimint-wallets.js';
 import {
   approveHeirs,

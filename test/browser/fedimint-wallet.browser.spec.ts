@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { changeOwnerContact, claimStatus, protectWallet, recover } from '@wardkeep/client';
 import type { Browser, Page } from 'playwright-core';
 import encodeQR from 'qr';
-import { claimAs, newIdentity, untilReleasable, untilReplicated } from '../e2e/claims/index.js';
+import { claimAs, newIdentity, untilReleasable, untilReplicated } from '../e2e/support/claims/index.js';
 import { RunningFederation, waitFor, type Answer } from '../e2e/harness/index.js';
 import { FEDIMINT_WALLETS } from '../vectors/fedimint-wallets.js';
 import { launchFullChromium } from './harness/chromium.js';

@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser, Locator, Page } from 'playwright-core';
 import { startWebdav, type StorageServer } from '../e2e/harness/storage-servers.js';
-import { kill, spawnGuardian } from '../e2e/interrupted/guardian-command.js';
+import { kill, spawnGuardian } from '../e2e/support/interrupted/guardian-command.js';
 import { describeWith } from '../support/prerequisites.js';
 import {
   dismissNotifications,

@@ -5,9 +5,9 @@ import { changePolicy, deleteBackup, fetchPolicy, rotate } from '@wardkeep/clien
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { EMPTY_PLAN } from '@wardkeep/protocol/internal';
 import type { Browser, Page } from 'playwright-core';
-import { enrolPerson, type Person as Owner } from '../e2e/claims/index.js';
+import { enrolPerson, type Person as Owner } from '../e2e/support/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
-import { forgetInFire } from '../e2e/forget-in-fire.js';
+import { forgetInFire } from '../e2e/support/forget-in-fire.js';
 import {
   clickContinue,
   confirmRenewal,

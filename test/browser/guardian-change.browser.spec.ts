@@ -1,7 +1,7 @@
 // @tier full
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';
-import { enrolPerson } from '../e2e/claims/index.js';
+import { enrolPerson } from '../e2e/support/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
 import { findUntranslated, launchChromium, Person, pressOn, Reviewer, importDeviceState } from './harness/index.js';
 import { overrideResponseOnce, type ResponseOverride } from './harness/override-worker-response.js';

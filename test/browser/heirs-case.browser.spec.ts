@@ -2,9 +2,9 @@
 /** An inheritance claim in the admin app, from admission to the waiting period. */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Locator, Page } from 'playwright-core';
-import { caseOn, findCase, type TestClaim } from '../e2e/claims/index.js';
+import { caseOn, findCase, type TestClaim } from '../e2e/support/claims/index.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
-import { MailInbox } from '../e2e/mail-inbox.js';
+import { MailInbox } from '../e2e/support/mail-inbox.js';
 import {
   addOperator,
   fillApproval,

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { generateSecretPhrase, type ClientContext } from '@wardkeep/client/internal';
 import { encodeClaimCode } from '@wardkeep/protocol/internal';
 import type { Browser, Page } from 'playwright-core';
-import { caseOn, findCase, joinedDevice, untilKnown, untilReplicated } from '../e2e/claims/index.js';
+import { caseOn, findCase, joinedDevice, untilKnown, untilReplicated } from '../e2e/support/claims/index.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
 import {
   approveHeirs,

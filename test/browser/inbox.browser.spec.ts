@@ -1,7 +1,7 @@
 // @tier full
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Locator, Page } from 'playwright-core';
-import { claimAs, newIdentity, untilKnown } from '../e2e/claims/index.js';
+import { claimAs, newIdentity, untilKnown } from '../e2e/support/claims/index.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
 import {
   addOperator,

@@ -1,7 +1,7 @@
 // @tier full
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';
-import { newIdentity } from '../e2e/claims/index.js';
+import { newIdentity } from '../e2e/support/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
 import {
   findUntranslated,

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { parseEnvelopeOf, portalDigest, type PortalResponse } from '@wardkeep/protocol/internal';
 import type { Browser, Page, Worker } from 'playwright-core';
-import { enrolPerson } from '../e2e/claims/index.js';
+import { enrolPerson } from '../e2e/support/claims/index.js';
 import { agreeAll, RunningFederation, untilStage, waitFor } from '../e2e/harness/index.js';
 import { ROOT } from '#scripts/processes.mjs';
 import { launchFullChromium, Person, Reviewer, importDeviceState, openItem } from './harness/index.js';

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import type { Browser, Page } from 'playwright-core';
-import { claimAs, newIdentity } from '../e2e/claims/index.js';
+import { claimAs, newIdentity } from '../e2e/support/claims/index.js';
 import { type GuardianNode, RunningFederation } from '../e2e/harness/index.js';
-import { wardkeep } from '../e2e/wardkeep.js';
+import { wardkeep } from '../e2e/support/wardkeep.js';
 import { launchChromium, passwordOf, Person, Reviewer, SIZES } from './harness/index.js';
 
 const SECRET = 'the passphrase of this very node';

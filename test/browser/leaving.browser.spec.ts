@@ -2,9 +2,9 @@
 import { mkdir, readdir } from 'node:fs/promises';
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';
-import { enrolPerson } from '../e2e/claims/index.js';
+import { enrolPerson } from '../e2e/support/claims/index.js';
 import { callConsole, RunningFederation, waitFor } from '../e2e/harness/index.js';
-import { wardkeepText } from '../e2e/wardkeep.js';
+import { wardkeepText } from '../e2e/support/wardkeep.js';
 import {
   addOperator,
   dismissNotifications,

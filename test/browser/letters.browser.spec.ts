@@ -5,7 +5,7 @@ import type { FederationView } from '@wardkeep/client/browser';
 import { encodeBase64url } from '@wardkeep/crypto/internal';
 import { parsePaperCode } from '@wardkeep/protocol/internal';
 import type { Browser, Page } from 'playwright-core';
-import { joinedDevice } from '../e2e/claims/index.js';
+import { joinedDevice } from '../e2e/support/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
 import {
   goHome,

@@ -15,7 +15,7 @@ import {
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { DEFAULT_INHERITANCE, EMPTY_PLAN } from '@wardkeep/protocol/internal';
 import type { Browser, Page } from 'playwright-core';
-import { claimAs, joinedDevice, untilApproved } from '../e2e/claims/index.js';
+import { claimAs, joinedDevice, untilApproved } from '../e2e/support/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
 import {
   BrowserTime,

@@ -3,7 +3,14 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { exportPlainState, openFederation } from '@wardkeep/client/internal';
 import type { Browser, Page } from 'playwright-core';
-import { caseOn, claimAs, enrolPerson, newIdentity, untilReleasable, untilReplicated } from '../e2e/claims/index.js';
+import {
+  caseOn,
+  claimAs,
+  enrolPerson,
+  newIdentity,
+  untilReleasable,
+  untilReplicated,
+} from '../e2e/support/claims/index.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
 import {
   addOperator,

@@ -4,10 +4,10 @@ import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import type { ChildProcess } from 'node:child_process';
 import { mkdir, rename } from 'node:fs/promises';
 import type { Browser } from 'playwright-core';
-import { enrolPerson } from '../e2e/claims/index.js';
+import { enrolPerson } from '../e2e/support/claims/index.js';
 import { type GuardianNode, ignoreCodes, RunningFederation, waitFor } from '../e2e/harness/index.js';
-import { kill, spawnGuardian } from '../e2e/interrupted/guardian-command.js';
-import { restoreElsewhere } from '../e2e/wardkeep.js';
+import { kill, spawnGuardian } from '../e2e/support/interrupted/guardian-command.js';
+import { restoreElsewhere } from '../e2e/support/wardkeep.js';
 import { launchChromium, Reviewer } from './harness/index.js';
 import { openPhone, type Phone } from './harness/passkey-phone.js';
 

@@ -2,7 +2,7 @@
 /** "My backups" on a phone, for an owner with three items and several things left to do. */
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';
-import { claimAs, newIdentity, untilReplicated } from '../e2e/claims/index.js';
+import { claimAs, newIdentity, untilReplicated } from '../e2e/support/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
 import * as steps from './harness/index.js';
 import { leaveItem } from './harness/leave-item.js';

@@ -2,7 +2,7 @@
 /** A married owner's recovery, and an inheritance under her former name. */
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import type { Browser, Locator, Page } from 'playwright-core';
-import { caseOn, claimAs, untilKnown } from '../e2e/claims/index.js';
+import { caseOn, claimAs, untilKnown } from '../e2e/support/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
 import { DEAD as MAIDEN, enrolEstate, HEIR } from './harness/estate.js';
 import {

@@ -4,11 +4,11 @@ import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { changeOwnerContact } from '@wardkeep/client/internal';
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import type { Browser, Page } from 'playwright-core';
-import { claimAs, enrolPerson } from '../e2e/claims/index.js';
-import { statusOf } from '../e2e/fire.js';
+import { claimAs, enrolPerson } from '../e2e/support/claims/index.js';
+import { statusOf } from '../e2e/support/fire.js';
 import { type GuardianNode, RunningFederation, waitFor } from '../e2e/harness/index.js';
-import { MailInbox } from '../e2e/mail-inbox.js';
-import { mustSucceed, wardkeep } from '../e2e/wardkeep.js';
+import { MailInbox } from '../e2e/support/mail-inbox.js';
+import { mustSucceed, wardkeep } from '../e2e/support/wardkeep.js';
 import { addOperator, launchChromium, Person, Reviewer, signIn, stepUp } from './harness/index.js';
 
 let browser: Browser;

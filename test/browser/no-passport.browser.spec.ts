@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { enrol } from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import type { Browser, Locator, Page } from 'playwright-core';
-import { caseOn, claimAs, joinedDevice, untilKnown, untilReleasable } from '../e2e/claims/index.js';
+import { caseOn, claimAs, joinedDevice, untilKnown, untilReleasable } from '../e2e/support/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
 import {
   addOperator,

@@ -2,10 +2,10 @@
 /** An operator sets up ntfy and mail, and follows a notification to its case. */
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';
-import { claimAs, newIdentity } from '../e2e/claims/index.js';
+import { claimAs, newIdentity } from '../e2e/support/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
-import { MailInbox } from '../e2e/mail-inbox.js';
-import { NtfyServer } from '../e2e/ntfy-server.js';
+import { MailInbox } from '../e2e/support/mail-inbox.js';
+import { NtfyServer } from '../e2e/support/ntfy-server.js';
 import { describeWith } from '../support/prerequisites.js';
 import {
   addOperator,

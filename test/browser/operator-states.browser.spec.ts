@@ -17,7 +17,7 @@ import {
   SharedTime,
   type TestClaim,
   untilKnown,
-} from '../e2e/claims/index.js';
+} from '../e2e/support/claims/index.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
 import {
   addOperator,

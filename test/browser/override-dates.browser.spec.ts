@@ -3,8 +3,15 @@
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { veto } from '@wardkeep/client/internal';
 import type { Browser, Page } from 'playwright-core';
-import { caseOn, claimAs, enrolPerson, newIdentity, type Person as Owner, untilApproved } from '../e2e/claims/index.js';
-import { claimRecentDeath } from '../e2e/claims/recent-death.js';
+import {
+  caseOn,
+  claimAs,
+  enrolPerson,
+  newIdentity,
+  type Person as Owner,
+  untilApproved,
+} from '../e2e/support/claims/index.js';
+import { claimRecentDeath } from '../e2e/support/claims/recent-death.js';
 import { RunningFederation } from '../e2e/harness/index.js';
 import {
   addOperator,

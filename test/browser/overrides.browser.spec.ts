@@ -4,7 +4,13 @@ import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { finishRecovery, recover, rotate, veto } from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import type { Browser, Page } from 'playwright-core';
-import { claimAs, enrolPerson, untilApproved, type Person as Owner, type TestClaim } from '../e2e/claims/index.js';
+import {
+  claimAs,
+  enrolPerson,
+  untilApproved,
+  type Person as Owner,
+  type TestClaim,
+} from '../e2e/support/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
 import {
   addOperator,

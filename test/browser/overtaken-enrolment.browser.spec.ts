@@ -11,8 +11,8 @@ import {
 import { DEFAULT_INHERITANCE, EMPTY_PLAN } from '@wardkeep/protocol/internal';
 import { drop, dropResponse, type Fault } from '@wardkeep/testing';
 import type { Browser, Page } from 'playwright-core';
-import { joinedDevice, newIdentity } from '../e2e/claims/index.js';
-import { COMMIT, fails, faulty, memorable, secretOf, STAGE } from '../e2e/claims/wallets.js';
+import { joinedDevice, newIdentity } from '../e2e/support/claims/index.js';
+import { COMMIT, fails, faulty, memorable, secretOf, STAGE } from '../e2e/support/claims/wallets.js';
 import { RunningFederation } from '../e2e/harness/index.js';
 import * as steps from './harness/index.js';
 import { saveBeneficiaries } from './harness/life-event-steps.js';

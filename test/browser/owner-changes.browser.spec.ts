@@ -4,8 +4,8 @@ import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { changePolicy, deleteBackup, nameExecutors, recover, withdrawClaim } from '@wardkeep/client/internal';
 import { DEFAULT_INHERITANCE, EMPTY_PLAN } from '@wardkeep/protocol/internal';
 import type { Browser, Page } from 'playwright-core';
-import { approveHeirs, matchHeirs } from '../e2e/claims/heirs.js';
-import { claimAs, type TestClaim } from '../e2e/claims/index.js';
+import { approveHeirs, matchHeirs } from '../e2e/support/claims/heirs.js';
+import { claimAs, type TestClaim } from '../e2e/support/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
 import { DEAD, enrolEstate } from './harness/estate.js';
 import {

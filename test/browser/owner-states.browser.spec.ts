@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { systemRng } from '@wardkeep/crypto/internal';
 import { encodeInvite, encodePaperCode, parseInvite } from '@wardkeep/protocol/internal';
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
-import { approve, claimAs, enrolPerson, newIdentity, untilKnown } from '../e2e/claims/index.js';
+import { approve, claimAs, enrolPerson, newIdentity, untilKnown } from '../e2e/support/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
 import {
   findUntranslated,

@@ -4,11 +4,11 @@ import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { claimStatus, enrol, recover } from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import type { Browser, Page } from 'playwright-core';
-import { caseOn, claimAs, joinedDevice, newIdentity, reject, untilReleasable } from '../e2e/claims/index.js';
-import { forgetInFire } from '../e2e/forget-in-fire.js';
+import { caseOn, claimAs, joinedDevice, newIdentity, reject, untilReleasable } from '../e2e/support/claims/index.js';
+import { forgetInFire } from '../e2e/support/forget-in-fire.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
-import { MailInbox } from '../e2e/mail-inbox.js';
-import { mustSucceed, wardkeepText } from '../e2e/wardkeep.js';
+import { MailInbox } from '../e2e/support/mail-inbox.js';
+import { mustSucceed, wardkeepText } from '../e2e/support/wardkeep.js';
 import {
   addOperator,
   followLink,

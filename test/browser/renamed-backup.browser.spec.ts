@@ -11,7 +11,7 @@ import {
   untilApproved,
   type Person as Owner,
   type TestClaim,
-} from '../e2e/claims/index.js';
+} from '../e2e/support/claims/index.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
 import {
   addOperator,

@@ -3,9 +3,9 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { ReshareView } from '@wardkeep/protocol/internal';
 import { readFile } from 'node:fs/promises';
 import type { Browser, Locator, Page, Route } from 'playwright-core';
-import { enrolPerson } from '../e2e/claims/index.js';
+import { enrolPerson } from '../e2e/support/claims/index.js';
 import { type GuardianNode, RunningFederation, waitFor } from '../e2e/harness/index.js';
-import { mustSucceed } from '../e2e/wardkeep.js';
+import { mustSucceed } from '../e2e/support/wardkeep.js';
 import {
   addOperator,
   dismissNotifications,

@@ -9,9 +9,9 @@ import { systemRng } from '@wardkeep/crypto/internal';
 import { encodePaperKit, openShareFile, splitKit } from '@wardkeep/protocol/internal';
 import { drop, withFaults } from '@wardkeep/testing';
 import type { Browser, Locator, Page } from 'playwright-core';
-import { enrolPerson } from '../e2e/claims/index.js';
+import { enrolPerson } from '../e2e/support/claims/index.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
-import { mustSucceed } from '../e2e/wardkeep.js';
+import { mustSucceed } from '../e2e/support/wardkeep.js';
 import { ROOT } from '#scripts/processes.mjs';
 import {
   addOperator,

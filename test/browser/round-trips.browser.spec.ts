@@ -5,7 +5,7 @@ import { openChromium } from '../bench/device/chromium-engine.js';
 import { DelayedLink } from '../bench/device/delayed-link.js';
 import type { Engine } from '../bench/device/engine.js';
 import { clientContext, join, memoryStore } from '@wardkeep/client/internal';
-import { claimAs, newIdentity, untilReleasable } from '../e2e/claims/index.js';
+import { claimAs, newIdentity, untilReleasable } from '../e2e/support/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
 import { useRealArgon2 } from './harness/real-argon2.js';
 

@@ -5,7 +5,7 @@ import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { recover } from '@wardkeep/client/internal';
 import type { Browser, Page } from 'playwright-core';
-import { claimAs, enrolPerson, newIdentity, untilReleasable } from '../e2e/claims/index.js';
+import { claimAs, enrolPerson, newIdentity, untilReleasable } from '../e2e/support/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
 import {
   findUntranslated,

@@ -2,7 +2,7 @@
 /** Transferring the device state by QR codes: one browser's codes are photographed and read by another. */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';
-import { enrolPerson } from '../e2e/claims/index.js';
+import { enrolPerson } from '../e2e/support/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
 import {
   findUntranslated,

@@ -19,7 +19,7 @@ import {
   untilApproved,
   untilKnown,
   untilReplicated,
-} from '../e2e/claims/index.js';
+} from '../e2e/support/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
 import { agreeAll, untilStage } from '../e2e/harness/reshares.js';
 import * as steps from './harness/index.js';

@@ -4,10 +4,10 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { enrol, recover } from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import type { Browser, Page } from 'playwright-core';
-import { approveOn, claimAs, joinedDevice, newIdentity, untilReleasable } from '../e2e/claims/index.js';
+import { approveOn, claimAs, joinedDevice, newIdentity, untilReleasable } from '../e2e/support/claims/index.js';
 import { type GuardianNode, RunningFederation, waitFor } from '../e2e/harness/index.js';
 import { acceptAll, agreeAll, startNewcomers, untilStage } from '../e2e/harness/reshares.js';
-import { MailInbox } from '../e2e/mail-inbox.js';
+import { MailInbox } from '../e2e/support/mail-inbox.js';
 import {
   enterInvite,
   findUntranslated,

@@ -4,10 +4,10 @@ import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { termsRequest } from '@wardkeep/protocol/internal';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
-import { claimAs, enrolPerson, newIdentity } from '../e2e/claims/index.js';
+import { claimAs, enrolPerson, newIdentity } from '../e2e/support/claims/index.js';
 import { callConsole, type GuardianNode, RunningFederation, waitFor } from '../e2e/harness/index.js';
 import { agreeAll, reshareViewOn, startNewcomers, untilStage } from '../e2e/harness/reshares.js';
-import { NtfyServer } from '../e2e/ntfy-server.js';
+import { NtfyServer } from '../e2e/support/ntfy-server.js';
 import { describeWith } from '../support/prerequisites.js';
 import { addOperator, approveCase, hold, launchChromium, Person, SIZES, stepUp, typeLogin } from './harness/index.js';
 

@@ -2,9 +2,9 @@
 /** Warning emails: the owner sets an address in the portal, and operators see why delivery fails. */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';
-import { claimAs, newIdentity } from '../e2e/claims/index.js';
+import { claimAs, newIdentity } from '../e2e/support/claims/index.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
-import { MailInbox } from '../e2e/mail-inbox.js';
+import { MailInbox } from '../e2e/support/mail-inbox.js';
 import {
   addOperator,
   findUntranslated,

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { openClaim, recover } from '@wardkeep/client/internal';
 import { PUBLIC_ROUTES } from '@wardkeep/protocol/internal';
 import type { Browser, Page } from 'playwright-core';
-import { caseOn, untilKnown, untilReplicated } from '../e2e/claims/index.js';
+import { caseOn, untilKnown, untilReplicated } from '../e2e/support/claims/index.js';
 import { type Answer, RunningFederation } from '../e2e/harness/index.js';
 import * as steps from './harness/index.js';
 

@@ -4,10 +4,10 @@ import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import type { IdentityInput } from '@wardkeep/protocol/internal';
 import { readFileSync } from 'node:fs';
 import type { Browser, Page } from 'playwright-core';
-import { caseOn, claimAs, untilKnown, untilReplicated } from '../e2e/claims/index.js';
+import { caseOn, claimAs, untilKnown, untilReplicated } from '../e2e/support/claims/index.js';
 import { RunningFederation, waitFor, type Answer, type GuardianNode } from '../e2e/harness/index.js';
 import { acceptAll, agreeAll, startNewcomers, untilStage } from '../e2e/harness/reshares.js';
-import { MailInbox } from '../e2e/mail-inbox.js';
+import { MailInbox } from '../e2e/support/mail-inbox.js';
 import * as steps from './harness/index.js';
 import { scanCode } from './harness/scan.js';
 

@@ -2,7 +2,7 @@
 /** A guardian matches the will of an owner who has nothing else. */
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import type { Browser } from 'playwright-core';
-import { claimAs, untilApproved } from '../e2e/claims/index.js';
+import { claimAs, untilApproved } from '../e2e/support/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
 import { DEAD as ADA, enrolEstate } from './harness/estate.js';
 import {

@@ -1,7 +1,7 @@
 // @tier full
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser } from 'playwright-core';
-import { approveOn, claimAs, enrolPerson, untilApproved } from '../e2e/claims/index.js';
+import { approveOn, claimAs, enrolPerson, untilApproved } from '../e2e/support/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
 import { BrowserTime, launchChromium, openClaim, Person, hold, importDeviceState, goToPath } from './harness/index.js';
 

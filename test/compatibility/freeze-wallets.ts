@@ -2,7 +2,7 @@
 import { strictEqual } from 'node:assert';
 import { join } from 'node:path';
 import { encodeBech32m } from '@wardkeep/crypto/internal';
-import { approveOn } from '../e2e/claims/people.js';
+import { approveOn } from '../e2e/support/claims/people.js';
 import type { GuardianNode } from '../e2e/harness/guardian-node.js';
 import type { Cli } from './programs.js';
 import type { FrozenWallets } from './release-set.js';

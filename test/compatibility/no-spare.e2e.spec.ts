@@ -3,7 +3,7 @@
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { canEnrolWithoutSpare, checkUp, readState } from '@wardkeep/client/internal';
 import { arePrerequisitesRequired } from '#scripts/test/prerequisites.mjs';
-import { approveOn, enrolPerson, joinedDevice, type Person } from '../e2e/claims/index.js';
+import { approveOn, enrolPerson, joinedDevice, type Person } from '../e2e/support/claims/index.js';
 import type { GuardianNode } from '../e2e/harness/guardian-node.js';
 import { RunningFederation } from '../e2e/harness/index.js';
 import { acceptAll, agreeAll, startNewcomers, untilStage } from '../e2e/harness/reshares.js';

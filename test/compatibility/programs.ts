@@ -7,7 +7,7 @@ import { text } from 'node:stream/consumers';
 import { pathToFileURL } from 'node:url';
 import { ROOT } from '#scripts/processes.mjs';
 import type { Answer } from '../e2e/harness/node-console.js';
-import { recordingTerminal } from '../e2e/wardkeep.js';
+import { recordingTerminal } from '../e2e/support/wardkeep.js';
 
 const COMMAND_TIMEOUT_MS = 180_000;
 

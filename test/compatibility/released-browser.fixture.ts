@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';
 import { ROOT } from '#scripts/processes.mjs';
 import { launchChromium } from '../browser/harness/chromium.js';
-import { approveOn } from '../e2e/claims/people.js';
+import { approveOn } from '../e2e/support/claims/people.js';
 import { FrozenFederation } from './frozen-federation.js';
 import { loadIndexedDb } from './indexed-db.js';
 import type { Release } from './release-set.js';

@@ -8,7 +8,7 @@ import {
   parsePaperKit,
   readKitLines,
 } from '@wardkeep/protocol';
-import { caseOn } from '../e2e/claims/people.js';
+import { caseOn } from '../e2e/support/claims/people.js';
 import { FrozenFederation } from './frozen-federation.js';
 import { readSecrets } from './programs.js';
 import { type Release, RESCUED_GUARDIAN } from './release-set.js';

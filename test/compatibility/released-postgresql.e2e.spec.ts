@@ -1,7 +1,7 @@
 // @tier full
 import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
 import { describeOnPostgres } from '@wardkeep/testing/describe-postgres';
-import { caseOn } from '../e2e/claims/people.js';
+import { caseOn } from '../e2e/support/claims/people.js';
 import { FrozenFederation } from './frozen-federation.js';
 import { listReleases } from './release-set.js';
 

@@ -4,7 +4,7 @@ import { afterEach, describe, expect, it, jest } from '@jest/globals';
 import { checkUp, readState, recover } from '@wardkeep/client/internal';
 import { suiteOfManifest } from '@wardkeep/protocol/internal';
 import { arePrerequisitesRequired } from '#scripts/test/prerequisites.mjs';
-import { claimAs, enrolPerson, textOf, untilReleasable, untilReplicated } from '../e2e/claims/index.js';
+import { claimAs, enrolPerson, textOf, untilReleasable, untilReplicated } from '../e2e/support/claims/index.js';
 import { agreeAll, RunningFederation, untilStage } from '../e2e/harness/index.js';
 import { buildCommit, hasCommit } from './build-commit.js';
 import { guardianOf } from './programs.js';

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { supportsFeature, verificationWords } from '@wardkeep/protocol/internal';
 import { ROOT } from '#scripts/processes.mjs';
 import { arePrerequisitesRequired } from '#scripts/test/prerequisites.mjs';
-import { approveOn, newIdentity } from '../e2e/claims/people.js';
+import { approveOn, newIdentity } from '../e2e/support/claims/people.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
 import { agreeAll, untilStage } from '../e2e/harness/reshares.js';
 import { buildCommit, hasCommit } from './build-commit.js';

@@ -1,4 +1,4 @@
-import { mustSucceed } from '../e2e/wardkeep.js';
+import { mustSucceed } from '../e2e/support/wardkeep.js';
 import type { DemoFamily, Relative } from './demo-family.js';
 import { until, type DevFederation } from './dev-federation.js';
 

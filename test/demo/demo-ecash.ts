@@ -1,6 +1,6 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { mustSucceed, WARDKEEP } from '../e2e/wardkeep.js';
+import { mustSucceed, WARDKEEP } from '../e2e/support/wardkeep.js';
 import { exampleWallet } from '../fedimint/example-wallet.js';
 import { runProgram } from '../fedimint/programs.js';
 import { RealFederation } from '../fedimint/real-federation.js';

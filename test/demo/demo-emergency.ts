@@ -1,6 +1,6 @@
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { mustSucceed, wardkeep } from '../e2e/wardkeep.js';
+import { mustSucceed, wardkeep } from '../e2e/support/wardkeep.js';
 import { foundThreeNodeFederation, inviteFrom, enrolSeed } from './demo-steps.js';
 import { makePerson } from './demo-person.js';
 import type { Scratch } from './scratch-folder.js';

@@ -3,7 +3,7 @@ import { fileStore } from '@wardkeep/client/node';
 import { EXIT } from '@wardkeep/cli/dist/command/exit-codes.js';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { mustSucceed, wardkeep } from '../e2e/wardkeep.js';
+import { mustSucceed, wardkeep } from '../e2e/support/wardkeep.js';
 import { findSecrets, readFolder } from '../faults/secret-scan.js';
 import { foundThreeNodeFederation, inviteFrom } from './demo-steps.js';
 import { claimAsHeir, decideOn } from './demo-claims.js';

@@ -2,7 +2,7 @@ import type { ReshareView } from '@wardkeep/protocol/internal';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { findFreePort } from '@wardkeep/testing/free-ports';
-import { mustSucceed, wardkeep } from '../e2e/wardkeep.js';
+import { mustSucceed, wardkeep } from '../e2e/support/wardkeep.js';
 import { inviteFrom, enrolSeed } from './demo-steps.js';
 import { makePerson, type DemoPerson } from './demo-person.js';
 import { DevFederation, until } from './dev-federation.js';

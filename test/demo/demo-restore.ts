@@ -1,7 +1,7 @@
 import { cp, mkdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { findFreePort } from '@wardkeep/testing/free-ports';
-import { mustSucceed } from '../e2e/wardkeep.js';
+import { mustSucceed } from '../e2e/support/wardkeep.js';
 import { foundThreeNodeFederation, inviteFrom, enrolSeed } from './demo-steps.js';
 import { makePerson } from './demo-person.js';
 import { until } from './dev-federation.js';

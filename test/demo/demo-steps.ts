@@ -2,7 +2,7 @@ import { EXIT } from '@wardkeep/cli/dist/command/exit-codes.js';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { mustSucceed, wardkeep, type CommandResult } from '../e2e/wardkeep.js';
+import { mustSucceed, wardkeep, type CommandResult } from '../e2e/support/wardkeep.js';
 import type { DemoPerson } from './demo-person.js';
 import { DevFederation } from './dev-federation.js';
 import type { Scratch } from './scratch-folder.js';

@@ -7,7 +7,7 @@ import { deriveFederationSecret } from '@wardkeep/cli/dist/fedimint/derivation.j
 import { encodeFedimintWallet, mergeFedimintInvites } from '@wardkeep/protocol/internal';
 import { until } from '../demo/dev-federation.js';
 import { codeBlocksOf } from '../e2e/packaging/documented-commands.js';
-import { WARDKEEP } from '../e2e/wardkeep.js';
+import { WARDKEEP } from '../e2e/support/wardkeep.js';
 import { exampleWallet } from './example-wallet.js';
 import { runProgram, startProgram, TIMEOUT_MS } from './programs.js';
 import { GUARDIAN_PASSWORD, PEERS, RealFederation } from './real-federation.js';

@@ -1,4 +1,4 @@
-import type { Json } from '../e2e/wardkeep.js';
+import type { Json } from '../e2e/support/wardkeep.js';
 import { runProgram } from './programs.js';
 
 /** The kind of a federation's mint: today's default, or that of the earlier modules. */

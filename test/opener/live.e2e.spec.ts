@@ -7,10 +7,10 @@ import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { DEFAULT_INHERITANCE, EMPTY_PLAN, PUBLIC_ROUTES } from '@wardkeep/protocol/internal';
 import { drop, withFaults } from '@wardkeep/testing';
 import { useRealArgon2 } from '../browser/harness/real-argon2.js';
-import { enrolPerson, joinedDevice, textOf } from '../e2e/claims/index.js';
+import { enrolPerson, joinedDevice, textOf } from '../e2e/support/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
 import { agreeAll, untilStage } from '../e2e/harness/reshares.js';
-import { mustSucceed } from '../e2e/wardkeep.js';
+import { mustSucceed } from '../e2e/support/wardkeep.js';
 import { describeWith } from '../support/prerequisites.js';
 import { runOpener, textsOf } from './run-opener.js';
 

@@ -5,7 +5,7 @@ import type { Browser } from 'playwright-core';
 import { launchChromium } from '../browser/harness/chromium.js';
 import { serveClientPage, type ClientPage } from '../browser/harness/client-page.js';
 import { useRealArgon2 } from '../browser/harness/real-argon2.js';
-import { approveOn, newIdentity } from '../e2e/claims/index.js';
+import { approveOn, newIdentity } from '../e2e/support/claims/index.js';
 import { agreeAll, RunningFederation, untilStage, waitFor } from '../e2e/harness/index.js';
 import { describeWith } from '../support/prerequisites.js';
 import { FEDIMINT_WALLETS } from '../vectors/fedimint-wallets.js';

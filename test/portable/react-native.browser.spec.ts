@@ -12,7 +12,7 @@ import { findNode } from '#scripts/test/prerequisites.mjs';
 import { launchChromium } from '../browser/harness/chromium.js';
 import { serveClientPage } from '../browser/harness/client-page.js';
 import { useRealArgon2 } from '../browser/harness/real-argon2.js';
-import { claimAs, newIdentity, textOf, untilReleasable } from '../e2e/claims/index.js';
+import { claimAs, newIdentity, textOf, untilReleasable } from '../e2e/support/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
 import { describeWith } from '../support/prerequisites.js';
 import type { Json } from './embedded-client.js';

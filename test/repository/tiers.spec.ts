@@ -65,7 +65,7 @@ describe('the specs that test:changed selects', () => {
   const [TICKET, LIMIT] = ['ticket', 'guess-limit'].map((name) => `libs/protocol/src/release/${name}.spec.ts`);
   const NODE = 'apps/guardian/src/modules/release/attempts/new.integration.spec.ts';
   const CLAIM = 'libs/protocol/src/claims/claim.spec.ts';
-  const VETOES = 'test/e2e/vetoes.e2e.spec.ts';
+  const VETOES = 'test/e2e/owner/vetoes.e2e.spec.ts';
   const [DOCS, LINT] = ['test/repository/docs.spec.ts', 'test/repository/new.spec.ts'];
   const select = (...changed: string[]) =>
     selectSpecs(changed, [TICKET!, LIMIT!, NODE, CLAIM, VETOES, DOCS, LINT], (path) =>
@@ -93,8 +93,8 @@ describe('the specs that test:changed selects', () => {
   });
 
   it('leave out the slow end-to-end specs beside a changed file, unless the spec is named after it', () => {
-    expect(select('test/e2e/wardkeep.ts')).toEqual([]);
-    expect(select('test/e2e/vetoes.ts')).toEqual([VETOES]);
+    expect(select('test/e2e/support/wardkeep.ts')).toEqual([]);
+    expect(select('test/e2e/owner/vetoes.ts')).toEqual([VETOES]);
   });
 
   it('are the repository checks for a page or a script', () => {

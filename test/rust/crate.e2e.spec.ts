@@ -10,7 +10,7 @@ import { json } from 'node:stream/consumers';
 import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
 import { protectWallet, restoreWallet } from '@wardkeep/client/internal';
 import { useRealArgon2 } from '../browser/harness/real-argon2.js';
-import { approveOn, newIdentity } from '../e2e/claims/index.js';
+import { approveOn, newIdentity } from '../e2e/support/claims/index.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
 import { makeCertificate } from '../faults/self-signed.js';
 import type { Json } from '../portable/embedded-client.js';

@@ -6,7 +6,7 @@ import { pathToFileURL } from 'node:url';
 import { afterAll, afterEach, beforeAll, expect, it, jest } from '@jest/globals';
 import { ROOT } from '#scripts/processes.mjs';
 import { useRealArgon2 } from '../browser/harness/real-argon2.js';
-import { approveOn, newIdentity } from '../e2e/claims/index.js';
+import { approveOn, newIdentity } from '../e2e/support/claims/index.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
 import { copyCheckout, linkBuiltClone, runAsUser, runScriptAsUser } from '../e2e/packaging/as-a-user.js';
 import { getInstallBlock } from '../e2e/packaging/documented-commands.js';

@@ -3,9 +3,9 @@ import { SHARE_FILE_FORMAT } from '@wardkeep/protocol/internal';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { enrolPerson } from '../e2e/claims/index.js';
+import { enrolPerson } from '../e2e/support/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
-import { mustSucceed } from '../e2e/wardkeep.js';
+import { mustSucceed } from '../e2e/support/wardkeep.js';
 import { ROOT } from '#scripts/processes.mjs';
 
 /**

@@ -1,6 +1,6 @@
 import { checkUp, type ClientContext, openFederation } from '@wardkeep/client/internal';
 import { checkResponse, type Suite, withSignatureRequest } from '@wardkeep/protocol/internal';
-import { enrolPerson } from '../../e2e/claims/people.js';
+import { enrolPerson } from '../../e2e/support/claims/people.js';
 import { RunningFederation } from '../../e2e/harness/index.js';
 import { ENVIRONMENT } from '../federation/bench-federation.js';
 import { measureInterleaved } from '../frame/interleave.js';

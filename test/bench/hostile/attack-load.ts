@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { encodeBase64url } from '@wardkeep/crypto/internal';
 import { type PeerStatement, PUBLIC_ROUTES } from '@wardkeep/protocol/internal';
-import { enrolPerson, StolenKey } from '../../e2e/claims/index.js';
+import { enrolPerson, StolenKey } from '../../e2e/support/claims/index.js';
 import { type FederationUnderAttack, CORRUPT } from '../../e2e/hostile/federation-under-attack.js';
 import { fakeClaim, fakeId, voteOf } from '../../e2e/hostile/fake-statements.js';
 import { Worker } from '../frame/worker.js';

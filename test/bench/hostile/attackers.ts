@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { cryptoReady, decodeBase64url, signingKeyPairFromSeed } from '@wardkeep/crypto/internal';
 import { CORRUPT } from '../../e2e/hostile/federation-under-attack.js';
 import { holdOpen, Outsider } from '../../e2e/hostile/outsider.js';
-import { sendRaw } from '../../e2e/enrolling/index.js';
+import { sendRaw } from '../../e2e/support/enrolling/index.js';
 import { signPeerRequest } from '../../faults/peer-request.js';
 import type { AttackPlan, Flood } from './attack-load.js';
 

@@ -1,6 +1,6 @@
 import { performance } from 'node:perf_hooks';
 import { recover, systemClock } from '@wardkeep/client/internal';
-import { claimAs, enrolPerson, joinedDevice, untilReleasable } from '../../e2e/claims/index.js';
+import { claimAs, enrolPerson, joinedDevice, untilReleasable } from '../../e2e/support/claims/index.js';
 import { FederationUnderAttack, HONEST } from '../../e2e/hostile/federation-under-attack.js';
 import { collectGarbage } from '../frame/collect-garbage.js';
 import { median } from '../frame/median.js';

@@ -10,7 +10,7 @@ import {
 } from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { DEFAULT_INHERITANCE, EMPTY_PLAN, type BackupId, type IdentityInput } from '@wardkeep/protocol/internal';
-import { approveHeirs, matchHeirs, newIdentity, textOf } from '../../e2e/claims/index.js';
+import { approveHeirs, matchHeirs, newIdentity, textOf } from '../../e2e/support/claims/index.js';
 import { waitFor } from '../../e2e/harness/index.js';
 import type { BenchFederation } from '../federation/bench-federation.js';
 

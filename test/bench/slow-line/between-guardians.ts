@@ -4,7 +4,7 @@ import { clientContext, enrol, join, memoryStore } from '@wardkeep/client/intern
 import { SecretBytes } from '@wardkeep/crypto/internal';
 import { SqliteDatabase } from '@wardkeep/guardian/dist/platform/database/sqlite-database.js';
 import { LIMITS, maxSecretBytes } from '@wardkeep/protocol/internal';
-import { newIdentity } from '../../e2e/claims/index.js';
+import { newIdentity } from '../../e2e/support/claims/index.js';
 import {
   acceptAll,
   agreeAll,

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { clientContext, enrol, join, memoryStore, recover, type ClientContext } from '@wardkeep/client/internal';
 import { SecretBytes } from '@wardkeep/crypto/internal';
 import { LIMITS, maxSecretBytes } from '@wardkeep/protocol/internal';
-import { claimAs, newIdentity, untilReleasable } from '../../e2e/claims/index.js';
+import { claimAs, newIdentity, untilReleasable } from '../../e2e/support/claims/index.js';
 import { RunningFederation } from '../../e2e/harness/index.js';
 import { ThrottledLink } from '../../faults/throttled-link.js';
 import { rowOf, type Row } from '../frame/row.js';

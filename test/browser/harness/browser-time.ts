@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { BrowserContext, Page } from 'playwright-core';
-import { SharedTime } from '../../e2e/claims/index.js';
+import { SharedTime } from '../../e2e/support/claims/index.js';
 import type { Person } from './tab.js';
 
 /** Runs in a page or its worker. Shifts add up. */

@@ -10,7 +10,7 @@ import {
 } from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { DEFAULT_INHERITANCE, EMPTY_PLAN, type BackupId, type IdentityInput } from '@wardkeep/protocol/internal';
-import { claimAs, findCase, joinedDevice, untilKnown, type TestClaim } from '../../e2e/claims/index.js';
+import { claimAs, findCase, joinedDevice, untilKnown, type TestClaim } from '../../e2e/support/claims/index.js';
 import { waitFor, type RunningFederation } from '../../e2e/harness/index.js';
 
 export const DEAD = { surname: 'Sample', givenNames: 'Ada Maria', dateOfBirth: '1934-02-28' };

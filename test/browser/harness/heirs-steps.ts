@@ -2,7 +2,7 @@ import { enrol, nameExecutors, type ClientContext } from '@wardkeep/client/inter
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { DEFAULT_INHERITANCE, EMPTY_PLAN, type BackupId, type IdentityInput } from '@wardkeep/protocol/internal';
 import type { Page } from 'playwright-core';
-import { joinedDevice } from '../../e2e/claims/index.js';
+import { joinedDevice } from '../../e2e/support/claims/index.js';
 import type { RunningFederation } from '../../e2e/harness/index.js';
 import { clickContinue, typeIdentity } from './portal-steps.js';
 

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { ROOT } from '#scripts/processes.mjs';
 import { ignoreCodes, waitFor } from '../../e2e/harness/index.js';
 import { read } from '../../e2e/home/shipped.js';
-import { kill } from '../../e2e/interrupted/guardian-command.js';
+import { kill } from '../../e2e/support/interrupted/guardian-command.js';
 
 export const INSTALLATIONS = ['package', 'archive', 'checkout', 'docker', 'umbrel', 'startos'] as const;
 type Kind = (typeof INSTALLATIONS)[number];

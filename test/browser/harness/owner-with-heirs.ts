@@ -2,7 +2,7 @@ import { enrol } from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { DEFAULT_INHERITANCE, type IdentityInput } from '@wardkeep/protocol/internal';
 import type { Browser, Page } from 'playwright-core';
-import { joinedDevice } from '../../e2e/claims/index.js';
+import { joinedDevice } from '../../e2e/support/claims/index.js';
 import type { RunningFederation } from '../../e2e/harness/index.js';
 import { importDeviceState } from './portal-steps.js';
 import { Person } from './tab.js';

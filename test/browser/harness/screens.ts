@@ -4,7 +4,7 @@ import { encodeBase64url } from '@wardkeep/crypto/internal';
 import { parseInvite } from '@wardkeep/protocol/internal';
 import type Axe from 'axe-core';
 import type { Browser, Page } from 'playwright-core';
-import { claimAs, joinedDevice } from '../../e2e/claims/index.js';
+import { claimAs, joinedDevice } from '../../e2e/support/claims/index.js';
 import type { RunningFederation } from '../../e2e/harness/index.js';
 import { addOperator, signIn } from './admin-steps.js';
 import { addNameToSheet, leaveItem } from './leave-item.js';

@@ -10,7 +10,7 @@ import {
 } from '@wardkeep/protocol/internal';
 import type { Page } from 'playwright-core';
 import { ROOT, runTool } from '#scripts/processes.mjs';
-import { approve, untilKnown } from '../../e2e/claims/index.js';
+import { approve, untilKnown } from '../../e2e/support/claims/index.js';
 import { waitFor, type Answer, type RunningFederation } from '../../e2e/harness/index.js';
 import type { MintKind } from './fedimint.js';
 import { textOfDownload } from './index.js';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import type { IdentityInput } from '@wardkeep/protocol';
 import { ROOT } from '#scripts/processes.mjs';
-import { WARDKEEP, type CommandResult } from '../../e2e/wardkeep.js';
+import { WARDKEEP, type CommandResult } from '../../e2e/support/wardkeep.js';
 
 const FOLDER = join(ROOT, 'test/compatibility/early-format');
 

@@ -2,8 +2,8 @@ import { openFederation, recover } from '@wardkeep/client/internal';
 import type { PeerStatement, SealedConfig } from '@wardkeep/protocol/internal';
 import type { CorruptGuardian } from '../../faults/corrupt-guardian.js';
 import { signPeerRequest } from '../../faults/peer-request.js';
-import { claimAs, enrolPerson, joinedDevice, textOf, untilReleasable } from '../claims/index.js';
-import { sendRaw } from '../enrolling/index.js';
+import { claimAs, enrolPerson, joinedDevice, textOf, untilReleasable } from '../support/claims/index.js';
+import { sendRaw } from '../support/enrolling/index.js';
 import { RunningFederation } from '../harness/index.js';
 
 /** The guardian whose keys an attacker has; its node goes on as its software would. */

@@ -14,7 +14,7 @@ import {
   textOf,
   untilApproved,
   untilReleasable,
-} from '../claims/index.js';
+} from '../support/claims/index.js';
 import { CORRUPT, EVERYBODY, HONEST, type FederationUnderAttack } from './federation-under-attack.js';
 import { fakeClaim, fakeId, voteOf } from './fake-statements.js';
 

@@ -1,6 +1,6 @@
 import { request } from 'node:http';
 import { connect, type Socket } from 'node:net';
-import { sendRaw, type RawAnswer, type RawRequest } from '../enrolling/index.js';
+import { sendRaw, type RawAnswer, type RawRequest } from '../support/enrolling/index.js';
 
 /** Somebody on the internet, as the proxy before a guardian names them. */
 export class Outsider {

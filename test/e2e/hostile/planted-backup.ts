@@ -23,7 +23,7 @@ import {
   type SigningKeyText,
   type StageRequest,
 } from '@wardkeep/protocol/internal';
-import { contentOf } from '../enrolling/index.js';
+import { contentOf } from '../support/enrolling/index.js';
 import { type FederationUnderAttack, CORRUPT } from './federation-under-attack.js';
 import { Outsider } from './outsider.js';
 

@@ -4,10 +4,10 @@ import { checkUp, claimStatus } from '@wardkeep/client/internal';
 import { decodeBase64url, generateSigningKeyPair, systemRng } from '@wardkeep/crypto/internal';
 import { LIMITS, lookupId, normalizeIdentity, type IdentityInput, type LookupId } from '@wardkeep/protocol/internal';
 import { connect } from 'node:net';
-import { approve, claimAs, enrolPerson, joinedDevice, newIdentity, untilApproved } from '../claims/index.js';
-import { sendRaw } from '../enrolling/index.js';
+import { approve, claimAs, enrolPerson, joinedDevice, newIdentity, untilApproved } from '../support/claims/index.js';
+import { sendRaw } from '../support/enrolling/index.js';
 import { callConsole, collectCards } from '../harness/index.js';
-import { kill, runGuardian, startGuardian } from '../interrupted/guardian-command.js';
+import { kill, runGuardian, startGuardian } from '../support/interrupted/guardian-command.js';
 import { CORRUPT, HONEST, type FederationUnderAttack } from './federation-under-attack.js';
 import { copyOf, sealAs, stageOn } from './planted-backup.js';
 

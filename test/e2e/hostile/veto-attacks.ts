@@ -13,7 +13,7 @@ import {
   RawClaimant,
   untilApproved,
   untilKnown,
-} from '../claims/index.js';
+} from '../support/claims/index.js';
 import { ignoreCodes, waitFor } from '../harness/index.js';
 import { CORRUPT, EVERYBODY, HONEST, type FederationUnderAttack } from './federation-under-attack.js';
 import { fakeClaim } from './fake-statements.js';

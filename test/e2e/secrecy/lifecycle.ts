@@ -14,7 +14,7 @@ import { readFile } from 'node:fs/promises';
 import { join as joinPath } from 'node:path';
 import { stealFiles } from '../../faults/thief.js';
 import type { Place, Secret } from '../../faults/secret-scan.js';
-import { approve, replicatedInvite, untilKnown, untilReleasable } from '../claims/index.js';
+import { approve, replicatedInvite, untilKnown, untilReleasable } from '../support/claims/index.js';
 import { RunningFederation } from '../harness/index.js';
 
 export const identity = {
