@@ -99,8 +99,16 @@ export {
 } from './owner/inspect-vault-shares.js';
 export { joinAndEnrol } from './owner/join-and-enrol.js';
 export type { BeneficiaryEffects } from './owner/life-events/beneficiary-effects.js';
-export type { BeneficiaryChange, BeneficiaryPreview } from './owner/life-events/change-beneficiaries.js';
-export type { InheritanceRequest, PreparedInheritance } from './owner/life-events/leave-backup.js';
+export {
+  previewBeneficiaryChange,
+  type BeneficiaryChange,
+  type BeneficiaryPreview,
+} from './owner/life-events/change-beneficiaries.js';
+export {
+  prepareInheritance,
+  type InheritanceRequest,
+  type PreparedInheritance,
+} from './owner/life-events/leave-backup.js';
 export {
   endNameChange,
   listNameChanges,
@@ -109,23 +117,21 @@ export {
 } from './owner/life-events/name-change.js';
 export { ownerDefaults, type OwnerDefaults, type OwnerDefaultsRequest } from './owner/life-events/owner-defaults.js';
 export type { NameChange } from './owner/life-events/same-person.js';
-export { prepareInheritance, previewBeneficiaryChange } from './on-demand.js';
 export { nameExecutors, type ExecutorInput, type NamedExecutors } from './owner/name-executors.js';
-export type { RehearsalRequest, RehearsalResult } from './owner/rehearse.js';
+export { rehearse, type RehearsalRequest, type RehearsalResult } from './owner/rehearse.js';
 export { testSecretPhrase, type SecretPhraseMatch, type SecretPhraseTest } from './owner/test-secret-phrase.js';
 export { readPolicy, type OwnPolicy } from './owner/read-policy.js';
 export type { RenewalObstacle } from './owner/enrolment/stored-enrolment.js';
 export { finishEnrolments, type EnrolmentAttempt } from './owner/finish-enrolments.js';
 export { resumeEnrolment, type ResumeOptions } from './owner/resume-enrolment.js';
-export { changePolicyChecked, previewPolicyChange, previewRenewal, rehearse, renew } from './on-demand.js';
-export type { RenewRequest } from './owner/changes/renew.js';
+export { previewRenewal, renew, type RenewRequest } from './owner/changes/renew.js';
+export { previewPolicyChange, changePolicyChecked } from './owner/changes/checked-policy.js';
 export type { Consent } from './owner/changes/consent.js';
 export type { ChangePreview, Difference, UnknownReason } from './owner/changes/difference.js';
 export { toLabel, withExtension } from './owner/secret-label.js';
 export { checkSecret, type SecretToCheck, WALLET_APP_KIND } from './secret-check/check-secret.js';
 export type { SecretWarning } from './secret-check/secret-warning.js';
-export { sendMailCode } from './on-demand.js';
-export type { MailCodeSent } from './owner/send-mail-code.js';
+export { sendMailCode, type MailCodeSent } from './owner/send-mail-code.js';
 export { subscribeToPush, type PushInput } from './owner/subscribe-to-push.js';
 export type { VaultOfShare, VaultShare } from './owner/vault-share/read-vault-share.js';
 export { veto, type VetoInput, type VetoOutcome } from './owner/veto.js';
@@ -151,12 +157,13 @@ export { sendEvidence } from './claimant/send-evidence.js';
 export { withdrawClaim, type ClaimWithdrawn } from './claimant/withdraw-claim.js';
 
 // Executors who join an open inheritance claim
-export { joinClaim, joinStatus } from './on-demand.js';
-export type { ClaimJoined, JoinClaimInput } from './executor/join-claim.js';
-export type { JoinStatusReport } from './executor/join-status.js';
+export { joinClaim, type ClaimJoined, type JoinClaimInput } from './executor/join-claim.js';
+export { joinStatus, type JoinStatusReport } from './executor/join-status.js';
 
 // Fedimint wallets
-export { checkWallets, protectWallet, restoreWallet } from './on-demand.js';
+export { checkWallets } from './wallet/check-wallets.js';
+export { protectWallet } from './wallet/protect-wallet.js';
+export { restoreWallet } from './wallet/restore-wallet.js';
 export type { WalletNotice } from './wallet/notices.js';
 export type { ProtectedWallet, ProtectWalletRequest } from './wallet/protection.js';
 export type { RestoredWallet, RestoreWalletRequest, WalletRestore } from './wallet/restoration.js';

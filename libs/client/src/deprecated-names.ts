@@ -38,10 +38,8 @@ export {
   previewRenewal as previewRotation,
   /** @deprecated Use `renew`. */
   renew as rotateChecked,
-} from './on-demand.js';
-export type {
   /** @deprecated Use `RenewRequest`. */
-  RenewRequest as CheckedRotateRequest,
+  type RenewRequest as CheckedRotateRequest,
 } from './owner/changes/renew.js';
 export {
   /** @deprecated Drops any secret that the request omits, without asking. Use `renew`, which needs consent to a loss. */

@@ -8,7 +8,6 @@ import type { FedimintMeta } from '../fedimint-invite.js';
 import { findFederation as findMembership } from '../find-federation.js';
 import { InputError, openFederation, type ClientContext } from '../internal/index.js';
 import { join as joinFederation } from '../join.js';
-import { onDemand } from '../on-demand.js';
 import type { EnrolRequest } from '../owner/enrol.js';
 import type * as LaterFunctions from './later-functions.js';
 import { refreshFederation as refreshMembership } from '../refresh-federation.js';
@@ -24,19 +23,6 @@ export { joinStatus } from '../executor/join-status.js';
 export { listUnreachableGuardians } from '../list-unreachable-guardians.js';
 export { canEnrolWithoutSpare } from '../owner/can-enrol-without-spare.js';
 export { changePolicy } from '../owner/change-policy.js';
-export {
-  changePolicyChecked,
-  prepareInheritance,
-  previewBeneficiaryChange,
-  previewPolicyChange,
-  previewRenewal,
-  previewRenewal as previewRotation,
-  protectWallet,
-  rehearse,
-  renew,
-  renew as rotateChecked,
-  restoreWallet,
-} from '../on-demand.js';
 export { checkInForOwner } from '../owner/check-in-for-owner.js';
 export { checkIn } from '../owner/check-in.js';
 export { checkUp } from '../owner/check-up.js';
@@ -99,6 +85,16 @@ export const enrol = later('enrol');
 export const rotate = later('rotate');
 export const nameExecutors = later('nameExecutors');
 export const testSecretPhrase = later('testSecretPhrase');
+export const previewPolicyChange = later('previewPolicyChange');
+export const changePolicyChecked = later('changePolicyChecked');
+export const previewRenewal = later('previewRenewal');
+export const renew = later('renew');
+export const previewBeneficiaryChange = later('previewBeneficiaryChange');
+export const prepareInheritance = later('prepareInheritance');
+export const rehearse = later('rehearse');
+export const protectWallet = later('protectWallet');
+export const restoreWallet = later('restoreWallet');
+export { previewRenewal as previewRotation, renew as rotateChecked };
 
 export const join = async (context: WorkerContext, invite: string) =>
   federationView(context, await joinFederation(context, invite));
@@ -129,7 +125,7 @@ export async function recover(context: WorkerContext, input: RecoverInput): Prom
 }
 
 export const checkWallets = async (context: WorkerContext, wallets: readonly FedimintWallet[]) =>
-  (await onDemand()).checkWalletsWith(context, wallets, context.withLock);
+  later('checkWalletsWith')(context, wallets, context.withLock);
 
 export async function importState(context: WorkerContext, text: string, options?: ImportOptions) {
   await later('importState')(context, text, options);

@@ -28,7 +28,7 @@ import { submitToQuorum } from '../internal/submit.js';
 import { openForClaim } from '../refresh-federation.js';
 import { requireReadableNames } from '../own-scripts.js';
 
-/** Input to `joinClaim`. */
+/** Input to {@link joinClaim}. */
 export interface JoinClaimInput {
   /** The claim's code or id, from the claimant. */
   readonly claim: string;
@@ -39,7 +39,7 @@ export interface JoinClaimInput {
   readonly federationId?: FederationId;
 }
 
-/** Result of `joinClaim`. */
+/** Result of {@link joinClaim}. */
 export interface ClaimJoined {
   readonly claimId: StatementId;
   /** Six verification words to read aloud to each guardian. They differ from the claim's words. */
@@ -47,7 +47,20 @@ export interface ClaimJoined {
   readonly guardians: readonly GuardianOutcome[];
 }
 
-/** Documented in `on-demand.ts`. */
+/**
+ * Joins an inheritance claim as a further heir. Guardians verify each person who joins and compare the verification
+ * words. A repeated call resends the same join, unless the guardians changed before accepting it; then a new join with
+ * new words replaces it.
+ *
+ * @example
+ * ```ts
+ * const identity = { surname: 'Eriksson', givenNames: 'Lars', dateOfBirth: '2001-03-05' };
+ * const { words } = await joinClaim(context, { claim: codeFromClaimant, identity });
+ * ```
+ * @throws InputError INPUT_INVALID for a malformed claim code; NOT_JOINED
+ * @throws ProtocolError as `normalizeIdentity`; RefusedError such as CLAIM_NOT_FOUND, CLAIM_CLOSED, JOINS_FULL;
+ *   TooFewGuardiansError
+ */
 export async function joinClaim(context: ClientContext, input: JoinClaimInput): Promise<ClaimJoined> {
   await cryptoReady();
   const claimId = findClaimCode(input.claim) ?? statementIdField.safeParse(input.claim.trim()).data;

@@ -15,13 +15,24 @@ import { queryClaim } from '../claimant/claim/query-claim.js';
 import { acrossEpochs } from '../internal/across-epochs.js';
 import { reportedCorrection } from '../internal/clock-correction.js';
 
-/** Result of `joinStatus`. A joined heir sees the progress but receives no secrets. */
+/** Result of {@link joinStatus}. A joined heir sees the progress but receives no secrets. */
 export interface JoinStatusReport extends ClaimSummary {
   /** Six verification words to read aloud to each guardian. They differ from the claim's words. */
   readonly words: readonly string[];
 }
 
-/** Documented in `on-demand.ts`. */
+/**
+ * Asks the guardians for the status of a claim that this device joined.
+ *
+ * @example
+ * ```ts
+ * const { status, joins } = await joinStatus(context);
+ * console.log(`claim is ${status}; ${joins.length} joined`);
+ * ```
+ * @param claimId - defaults to the most recently joined claim
+ * @throws InputError NOT_CLAIMED
+ * @throws TooFewGuardiansError if no guardian responds; RefusedError if they agree on a rejection
+ */
 export async function joinStatus(context: ClientContext, claimId?: string): Promise<JoinStatusReport> {
   await cryptoReady();
   const { joins = [] } = await readState(context);

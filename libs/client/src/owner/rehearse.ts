@@ -53,7 +53,19 @@ export interface RehearsalResult {
   readonly guessesLeft: number;
 }
 
-/** Documented in `on-demand.ts`. */
+/**
+ * Tests whether the owner still knows a backup's memorable information, without a claim. Each version allows three wrong
+ * guesses, which do not count against a recovery. An interrupted rehearsal can cost one. Guardians mail the owner,
+ * and count it as a check-in.
+ *
+ * @example
+ * ```ts
+ * const { outcome } = await rehearse(context, { backupId, memorable: 'the lake where we met' });
+ * if (outcome === 'wrong') console.log('Renew the backup while you still have the secret.');
+ * ```
+ * @throws InputError NOT_JOINED, NOT_ENROLLED, BACKUP_DELETED; ProtocolError as `normalizeMemorable`
+ * @throws RefusedError such as OWNER_KEY_REPLACED, REHEARSALS_TOO_MANY or REHEARSAL_CONFLICT; TooFewGuardiansError
+ */
 export function rehearse(context: ClientContext, request: RehearsalRequest): Promise<RehearsalResult> {
   return rehearseWith(context, request);
 }

@@ -20,7 +20,7 @@ const MAX_MAIL_ADDRESSES = 16;
 /** A guardian gives its mail server 45 seconds. Asking the next guardian earlier would mail the code twice. */
 const TIMEOUT_PER_URL_MS = 50_000;
 
-/** Result of `sendMailCode`. */
+/** Result of {@link sendMailCode}. */
 export interface MailCodeSent {
   readonly address: string;
   /** Index of the guardian that sent the code; null if none could. */
@@ -59,7 +59,18 @@ async function requestMailCode(
   return { guardian: null, results };
 }
 
-/** Documented in `on-demand.ts`. */
+/**
+ * Has a guardian mail a new code to the owner's warning address. Guardians are tried in turn until one sends it. The
+ * code is stored on the device for {@link confirmMail}.
+ *
+ * @example
+ * ```ts
+ * const { address, guardian } = await sendMailCode(context, backupId);
+ * console.log(guardian === null ? 'no guardian can send mail' : `code sent to ${address}`);
+ * ```
+ * @param federationId - optional if the device has joined only one
+ * @throws InputError NOT_JOINED, NOT_ENROLLED; INPUT_INVALID if the owner gave no address
+ */
 export async function sendMailCode(
   context: ClientContext,
   backupId: BackupId,

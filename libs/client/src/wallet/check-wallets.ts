@@ -20,7 +20,22 @@ import { byUrgency, checkUpNotices, type WalletNotice } from './notices.js';
 import { codeOf, finishPending, finishRestores, type Exclusively } from './pending-work.js';
 import { hasPhrase } from './update-wallet.js';
 
-/** Documented in `on-demand.ts`. */
+/**
+ * Finishes pending work, runs a check-up, and returns what the user must be shown, most urgent first. Call it whenever
+ * the app starts or returns to the foreground: a claim may wait only a day, so a check-up is always due. Do not block the
+ * app on it, because silent guardians take a while to time out.
+ *
+ * Offline, it returns what the device knows and an `unchecked` notice. It never vetoes or checks in by itself.
+ *
+ * @example
+ * ```ts
+ * for (const notice of await checkWallets(context, [{ mnemonic, invites: [], app: 'Harbour', walletNumber: 0 }])) {
+ *   if (notice.type === 'claim' && (await ownerDisowns(notice.claimId))) await veto(context, notice);
+ * }
+ * ```
+ * @param wallets - those that the app has saved durably; their restore ends with this call
+ * @throws InputError STATE_MALFORMED, STATE_UNSUPPORTED
+ */
 export function checkWallets(
   context: ClientContext,
   wallets: readonly FedimintWallet[],

@@ -36,7 +36,25 @@ import type { ProtectedWallet, ProtectWalletRequest } from './protection.js';
 import { renewedElsewhere, updateWallet } from './update-wallet.js';
 import { lacksSpare } from '../owner/enrolment/spare.js';
 
-/** Documented in `on-demand.ts`. */
+/**
+ * Backs up a Fedimint wallet. Call it whenever the wallet has joined a federation, and again after a failure. If it
+ * succeeds, guardians have confirmed that they hold this wallet for this device, and any `memorable` that was given opens it.
+ *
+ * The first call enrols, so have the user type the memorable information twice. Later calls rehearse it, which mails
+ * her, and then update that backup with the same guardians, conditions and heirs. Another mnemonic, app or wallet number
+ * gets a backup of its own.
+ *
+ * @example
+ * ```ts
+ * const wallet = { mnemonic, invites: ['fed1…'], app: 'Harbour Wallet', walletNumber: 0 };
+ * await protectWallet(context, { wallet, invite: consensusMeta, identity, memorable, mail: 'anna@example.org' });
+ * ```
+ * @throws WrongMemorableError with the rehearsals left; InputError MEMORABLE_MISSING, MEMORABLE_UNCONFIRMED,
+ *   PHRASE_UNCONFIRMED; CONDITIONS_UNCONFIRMED after a restore, until `chooseConditions`
+ * @throws InputError INVITES_DROPPED; CHANGE_NOT_CONFIRMED if the backup could lose anything else; INPUT_INVALID
+ * @throws RefusedError OWNER_KEY_REPLACED; InputError BACKUP_DELETED, BACKUP_NOT_FOUND: see `insteadOf`
+ * @throws ProtocolError FEDIMINT_WALLET_INVALID; as `joinAndEnrol` and `rehearse`
+ */
 export async function protectWallet(context: ClientContext, request: ProtectWalletRequest): Promise<ProtectedWallet> {
   await cryptoReady();
   const wallet = canonicalWallet(request.wallet);

@@ -26,7 +26,23 @@ import { leftBackups } from './other-apps.js';
 import type { RestoreStep, RestoreWalletRequest, WalletRestore } from './restoration.js';
 import { restoreStepOf } from './restore-step.js';
 
-/** Documented in `on-demand.ts`. */
+/**
+ * Opens or continues the user's claim, and returns what to show. Call it until the status is `restored`, also after a
+ * restart. Once the claim is ready and `memorable` is given, it opens her backups as `restoreBackups` does. It takes over
+ * this app's, and another app's only with `takesOver`.
+ *
+ * It returns a wallet again until `checkWallets` is given that wallet or `finishRecovery` is called, so nothing is lost
+ * if the app dies before it has saved the mnemonic.
+ *
+ * @example
+ * ```ts
+ * const step = await restoreWallet(context, { app: 'Harbour Wallet', invite, identity, memorable });
+ * if (step.status === 'waiting') console.log(`read these words to each guardian: ${step.words.join(' ')}`);
+ * if (step.status === 'restored') console.log(`${step.wallets.length} wallets`);
+ * ```
+ * @throws InputError NOT_CLAIMED if there is no claim to continue, and no identity to open one; INPUT_INVALID
+ * @throws WrongMemorableError; as `join`, `openClaim`, `claimStatus` and `recover`
+ */
 export async function restoreWallet(context: ClientContext, request: RestoreWalletRequest): Promise<WalletRestore> {
   await cryptoReady();
   if (typeof request.app !== 'string') throw new InputError('INPUT_INVALID', 'app must be the name of this app');

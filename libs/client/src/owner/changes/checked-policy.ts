@@ -12,7 +12,15 @@ import { comparePolicies } from './compare-policies.js';
 import { consentTo, needsConsent, notConfirmed, previewOf, type Consent } from './consent.js';
 import type { ChangePreview } from './difference.js';
 
-/** Documented in `on-demand.ts`. */
+/**
+ * Compares a change with the newest policy, even if another device of the owner signed it. Changes nothing.
+ *
+ * @example
+ * ```ts
+ * const { differences } = await previewPolicyChange(context, { backupId, paths: { recovery: {} }, plan: EMPTY_PLAN });
+ * ```
+ * @throws InputError NOT_JOINED, NOT_ENROLLED, BACKUP_DELETED; RefusedError OWNER_KEY_REPLACED
+ */
 export async function previewPolicyChange(context: ClientContext, change: PolicyChange): Promise<ChangePreview> {
   await cryptoReady();
   const { backupId, paths, plan } = change;
@@ -29,7 +37,18 @@ export async function previewPolicyChange(context: ClientContext, change: Policy
   );
 }
 
-/** Documented in `on-demand.ts`. */
+/**
+ * Replaces the policy and plan of a backup, if the owner has agreed to the differences.
+ *
+ * @example
+ * ```ts
+ * const change = { backupId, paths: { recovery: {} }, plan: EMPTY_PLAN };
+ * const { differences, consent } = await previewPolicyChange(context, change);
+ * // Show the differences, and continue only if the owner agrees.
+ * await changePolicyChecked(context, { ...change, consent });
+ * ```
+ * @throws InputError CHANGE_NOT_CONFIRMED, and as `changePolicy`
+ */
 export async function changePolicyChecked(
   context: ClientContext,
   change: PolicyChange & Consent,

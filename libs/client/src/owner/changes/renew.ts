@@ -26,13 +26,41 @@ export interface RenewRequest extends RotateRequest {
   readonly isNewMemorable?: boolean | undefined;
 }
 
-/** Documented in `on-demand.ts`. */
+/**
+ * Compares a renewal with the newest version. It tests the memorable information with `rehearse`, so guardians mail
+ * the owner, and another text costs one of the version's three rehearsal guesses. If the memorable information is among
+ * the differences, have the owner type it twice.
+ *
+ * @example
+ * ```ts
+ * const { differences } = await previewRenewal(context, { backupId, identity, secrets, memorable });
+ * ```
+ * @throws InputError NOT_JOINED, NOT_ENROLLED, INPUT_INVALID, VAULT_SHARE_REPLACED; RefusedError OWNER_KEY_REPLACED
+ * @throws ProtocolError as `normalizeIdentity` and `normalizeMemorable`
+ */
 export async function previewRenewal(context: ClientContext, request: RenewRequest): Promise<ChangePreview> {
   const renewal = await prepareRenewal(context, request);
   return previewOf(await compareRenewal(context, renewal), renewal.consent);
 }
 
-/** Documented in `on-demand.ts`. */
+/**
+ * Replaces a backup with a new version that has new keys and shards, and optionally new secrets or memorable
+ * information (docs/protocol/backups.md). This also repairs an under-replicated backup and completes the take-over of a
+ * recovered one. The old version stays recoverable until the commit. Guardians then keep it for a time, and reinstate
+ * it only if they override the owner key.
+ *
+ * The owner must have agreed to the differences. Without `consent` it makes the preview itself, and continues only if
+ * nothing can be lost. An omitted label, policy, plan or warning address is kept, even if another of her devices set it.
+ *
+ * @example
+ * ```ts
+ * const request = { backupId, identity, secrets, memorable };
+ * const { differences, consent } = await previewRenewal(context, request);
+ * // Show the differences, and continue only if the owner agrees.
+ * await renew(context, { ...request, consent });
+ * ```
+ * @throws InputError CHANGE_NOT_CONFIRMED, and as `previewRenewal` and `enrol`
+ */
 export async function renew(
   context: ClientContext,
   { consent, ...request }: RenewRequest & Consent,

@@ -45,7 +45,18 @@ export function requireDistinct(people: readonly IdentityInput[], now: number): 
     throw invalid('the person to add is already a beneficiary');
 }
 
-/** Documented in `on-demand.ts`. */
+/**
+ * Prepares a policy with other beneficiaries, and says when it would take effect. Changes nothing.
+ *
+ * @example
+ * ```ts
+ * const { effects, change, consent } = await previewBeneficiaryChange(context, { backupId, add: [{ identity: sister }] });
+ * // Show the effects, and continue only if the owner agrees.
+ * await changePolicyChecked(context, { ...change, consent });
+ * ```
+ * @throws InputError INPUT_INVALID if the people do not fit the present list, or if too few would remain
+ * @throws InputError NOT_JOINED, NOT_ENROLLED; ProtocolError as `normalizeIdentity`
+ */
 export async function previewBeneficiaryChange(
   context: ClientContext,
   request: BeneficiaryChange,

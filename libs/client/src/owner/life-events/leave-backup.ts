@@ -36,7 +36,21 @@ export interface PreparedInheritance {
   readonly isPhraseUntested: boolean;
 }
 
-/** Documented in `on-demand.ts`. */
+/**
+ * Prepares the renewal that leaves a backup to someone. If the same people inherit other items, it takes the conditions of
+ * the oldest, and needs their phrase. The backup keeps its warning address and notes. Changes nothing.
+ *
+ * @example
+ * ```ts
+ * const left = await prepareInheritance(context, { backupId, beneficiaries: [{ identity: sister }], phrase });
+ * const request = { backupId, identity, secrets, memorable, ...left };
+ * const { differences, consent } = await previewRenewal(context, request);
+ * // Show the differences, and continue only if the owner agrees.
+ * await renew(context, { ...request, consent });
+ * ```
+ * @throws InputError INPUT_INVALID if the backup has heirs, or the beneficiaries have another phrase
+ * @throws InputError NOT_JOINED, NOT_ENROLLED; ProtocolError as `normalizeIdentity`
+ */
 export async function prepareInheritance(
   context: ClientContext,
   request: InheritanceRequest,
