@@ -24,7 +24,7 @@ export function listChanged(since) {
 /** The folder below a package's `src` or `src/modules`. A protocol chapter has the same name in every package. */
 const chapterOf = (path) => /^(?:libs|apps)\/[^/]+\/src\/(?:modules\/)?([^/]+)\//.exec(path)?.[1];
 /** Folder names that several packages use for unrelated things. */
-const NOT_CHAPTERS = new Set(['node', 'testing', 'internal']);
+const NOT_CHAPTERS = new Set(['node', 'testing']);
 const stemOf = (path) => `${dirname(path)}/${basename(path).split('.')[0]}`;
 
 /** The specs that check files outside the packages' sources. */

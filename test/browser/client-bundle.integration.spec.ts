@@ -79,7 +79,7 @@ describe('when the client is bundled for browsers', () => {
   });
 
   it('loads the secret checker on demand', () => {
-    expect(Object.keys(bundle.metafile.inputs).some((path) => path.endsWith('secret-check/checksums.ts'))).toBe(true);
+    expect(Object.keys(bundle.metafile.inputs).some((path) => path.endsWith('secrets/checksums.ts'))).toBe(true);
     expect(bundle.text.match(/shamir_extendable|ncryptsec|InternetShortcut|academic acid/g)).toBeNull();
   });
 

@@ -44,6 +44,7 @@ it('reports cycles, upward imports and unlisted modules, and exempts specs', () 
   expect(violationsIn('apps/guardian/src', IMPORTS)).toEqual([
     'module-imports-only-lower modules/backups/c.ts',
     'module-imports-only-lower modules/claims/a.ts',
+    'module-is-listed modules/unlisted/h.ts',
     'module-is-listed platform/g.ts',
     'no-cycle modules/log/e.ts',
     'platform-imports-no-module platform/g.ts',
@@ -62,5 +63,25 @@ it("reports a cycle between the protocol's folders although no file is in a cycl
     'folder-imports-only-lower decision/b.ts',
     'folder-is-listed limits.ts',
     'shared-file-imports-no-folder limits.ts',
+  ]);
+});
+
+it("reports the client's upward imports, unlisted folders, loose files and imports of an entry point", () => {
+  const imports = {
+    'core/a': 'zod',
+    'claimant/b': '../core/a',
+    'owner/c': '../claimant/b',
+    'unlisted/d': '../core/a',
+    loose: './core/a',
+    current: './loose',
+    index: './claimant/b',
+    'owner/e': '../index',
+    'portable/index': '../index',
+  };
+  expect(violationsIn('libs/client/src', imports)).toEqual([
+    'folder-imports-no-entry-point owner/e.ts',
+    'folder-imports-only-lower owner/c.ts',
+    'folder-is-listed unlisted/d.ts',
+    'loose-file-is-entry-point current.ts',
   ]);
 });

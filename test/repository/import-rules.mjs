@@ -75,3 +75,21 @@ export const PROTOCOL_FOLDERS = Object.freeze([
   'early-format',
   'deprecated',
 ]);
+
+/** The folders of `libs/client/src`, lowest first. Only entry points lie beside them. */
+export const CLIENT_FOLDERS = Object.freeze([
+  'core',
+  'federation',
+  'secrets',
+  'owner',
+  'claimant',
+  'executor',
+  'device',
+  'check-up',
+  'wallet',
+  'emergency',
+  'deprecated',
+  'browser',
+  'node',
+  'portable',
+]);

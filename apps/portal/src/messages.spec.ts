@@ -12,7 +12,7 @@ const NOT_SHOWN_IN_PORTAL =
 
 /** Codes that the client, its browser side and guardians declare. */
 function declaredCodes(): string[] {
-  const client = ['internal/error-codes.ts', 'browser/errors.ts'].flatMap((path) => {
+  const client = ['core/error-codes.ts', 'browser/errors.ts'].flatMap((path) => {
     const text = readFileSync(join(FOLDER, '../../../libs/client/src', path), 'utf8');
     return [...text.matchAll(/^ {2}'([A-Z_]+)',$/gm)].map(([, code = '']) => code);
   });

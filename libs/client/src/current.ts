@@ -1,8 +1,8 @@
 /** The public API under its current names. Add a name only if wallets need it. */
 
 // Context and device state
-export { clientContext, systemClock, type ClientContext, type Clock, type RetryPolicy } from './internal/context.js';
-export type { ProgressEvent, ProgressListener, ProgressStep } from './internal/progress.js';
+export { clientContext, systemClock, type ClientContext, type Clock, type RetryPolicy } from './core/context.js';
+export type { ProgressEvent, ProgressListener, ProgressStep } from './core/progress.js';
 export {
   fetchTransport,
   TransportError,
@@ -10,21 +10,21 @@ export {
   type TransferWatch,
   type TransportRequest,
   type TransportResponse,
-} from './internal/transport.js';
-export { changeState, memoryStore, readState, type DeviceStore } from './internal/state/store.js';
-export type { DeviceState, FederationState } from './internal/state/device-state.js';
+} from './core/transport.js';
+export { changeState, memoryStore, readState, type DeviceStore } from './core/state/store.js';
+export type { DeviceState, FederationState } from './core/state/device-state.js';
 export type {
   StoredAttempt,
   StoredClaim,
   StoredDocument,
   StoredEvidenceList,
   StoredJoin,
-} from './internal/state/claim-state.js';
-export type { StoredBackup, StoredEnrolment, StoredOwner, StoredVaultShare } from './internal/state/enrolment-state.js';
-export { exportPlainState, exportState, importState } from './export-state.js';
+} from './core/state/claim-state.js';
+export type { StoredBackup, StoredEnrolment, StoredOwner, StoredVaultShare } from './core/state/enrolment-state.js';
+export { exportPlainState, exportState, importState } from './device/export-state.js';
 
 // Errors and outcomes
-export { CLIENT_ERROR_CODES } from './internal/error-codes.js';
+export { CLIENT_ERROR_CODES } from './core/error-codes.js';
 export {
   ClaimClosedError,
   FederationSplitError,
@@ -35,39 +35,33 @@ export {
   TooFewGuardiansError,
   WrongMemorableError,
   type ClaimableVersion,
-} from './internal/errors.js';
-export {
-  ClientError,
-  InvalidAnswerError,
-  MovedError,
-  RefusedError,
-  UnreachableError,
-} from './internal/guardian-errors.js';
-export type { OkOutcome, Outcome, OutcomeKind } from './internal/outcome.js';
-export type { GuardianOutcome } from './internal/rejections.js';
+} from './core/errors.js';
+export { ClientError, InvalidAnswerError, MovedError, RefusedError, UnreachableError } from './core/guardian-errors.js';
+export type { OkOutcome, Outcome, OutcomeKind } from './core/outcome.js';
+export type { GuardianOutcome } from './core/rejections.js';
 
 // Federations, for every role
-export { findFedimintInvite, type FedimintMeta } from './fedimint-invite.js';
-export { findFederation } from './find-federation.js';
-export { earlierFingerprints, findFingerprint, type EpochFingerprint } from './fingerprints.js';
-export { openFederation, type JoinedFederation } from './internal/federation.js';
-export { GuardianApi, type RequestOptions } from './internal/guardian-api.js';
-export { inviteVia } from './invite-via.js';
-export { join } from './join.js';
-export { refreshFederation } from './refresh-federation.js';
+export { findFedimintInvite, type FedimintMeta } from './federation/fedimint-invite.js';
+export { findFederation } from './federation/find-federation.js';
+export { earlierFingerprints, findFingerprint, type EpochFingerprint } from './federation/fingerprints.js';
+export { openFederation, type JoinedFederation } from './core/federation.js';
+export { GuardianApi, type RequestOptions } from './core/guardian-api.js';
+export { inviteVia } from './federation/invite-via.js';
+export { join } from './federation/join.js';
+export { refreshFederation } from './core/refresh-federation.js';
 
 // Secret phrases, for owners and executors
-export { checkSecretPhrase, generateSecretPhrase, type SecretPhraseCheck } from './secret-phrase.js';
+export { checkSecretPhrase, generateSecretPhrase, type SecretPhraseCheck } from './secrets/secret-phrase.js';
 
 // Owners
 export { changeOwnerContact, type ChangeOwnerContactInput } from './owner/change-owner-contact.js';
 export { changePolicy, type PolicyChange } from './owner/change-policy.js';
-export { checkInvite } from './check-invite.js';
-export { listUnreachableGuardians } from './list-unreachable-guardians.js';
+export { checkInvite } from './federation/check-invite.js';
+export { listUnreachableGuardians } from './federation/list-unreachable-guardians.js';
 export { canEnrolWithoutSpare } from './owner/can-enrol-without-spare.js';
 export { checkInForOwner, type OwnerCheckInResult } from './owner/check-in-for-owner.js';
 export { checkIn, type CheckInResult } from './owner/check-in.js';
-export { checkUp } from './owner/check-up.js';
+export { checkUp } from './check-up/check-up.js';
 export type {
   AttendedRestores,
   BackupHealth,
@@ -76,7 +70,7 @@ export type {
   EpochTransition,
   HoldingStatus,
   TakeOver,
-} from './owner/check-up/result.js';
+} from './owner/health/result.js';
 export { confirmMail, mailOf, type OwnMail } from './owner/confirm-mail.js';
 export { deleteBackup, type DeletionResult } from './owner/delete-backup.js';
 export { dropEnrolment } from './owner/drop-enrolment.js';
@@ -129,8 +123,8 @@ export { previewPolicyChange, changePolicyChecked } from './owner/changes/checke
 export type { Consent } from './owner/changes/consent.js';
 export type { ChangePreview, Difference, UnknownReason } from './owner/changes/difference.js';
 export { toLabel, withExtension } from './owner/secret-label.js';
-export { checkSecret, type SecretToCheck, WALLET_APP_KIND } from './secret-check/check-secret.js';
-export type { SecretWarning } from './secret-check/secret-warning.js';
+export { checkSecret, type SecretToCheck, WALLET_APP_KIND } from './secrets/check-secret.js';
+export type { SecretWarning } from './secrets/secret-warning.js';
 export { sendMailCode, type MailCodeSent } from './owner/send-mail-code.js';
 export { subscribeToPush, type PushInput } from './owner/subscribe-to-push.js';
 export type { VaultOfShare, VaultShare } from './owner/vault-share/read-vault-share.js';

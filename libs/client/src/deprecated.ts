@@ -7,40 +7,40 @@ import {
   type SealedConfig,
   type UrlAnnouncement,
 } from '@wardkeep/protocol/internal';
-import * as submitting from './internal/submit.js';
-import { groupByAgreement } from './internal/agree.js';
-import { collect, type Collected, type CollectOptions, type GuardianCall } from './internal/collect.js';
-import { clientContext, type ClientContext, type RetryPolicy } from './internal/context.js';
-import type * as codes from './internal/error-codes.js';
-import { type InputError, TooFewGuardiansError } from './internal/errors.js';
-import * as federation from './internal/federation.js';
-import type { GuardianApi } from './internal/guardian-api.js';
-import * as deviceState from './internal/state/device-state.js';
-import { memoryStore } from './internal/state/store.js';
-import type { findFederation } from './find-federation.js';
+import * as submitting from './core/submit.js';
+import { groupByAgreement } from './core/agree.js';
+import { collect, type Collected, type CollectOptions, type GuardianCall } from './core/collect.js';
+import { clientContext, type ClientContext, type RetryPolicy } from './core/context.js';
+import type * as codes from './core/error-codes.js';
+import { type InputError, TooFewGuardiansError } from './core/errors.js';
+import * as federation from './core/federation.js';
+import type { GuardianApi } from './core/guardian-api.js';
+import * as deviceState from './core/state/device-state.js';
+import { memoryStore } from './core/state/store.js';
+import type { findFederation } from './federation/find-federation.js';
 import type { Recovered } from './claimant/recover.js';
 import type { Ownership } from './claimant/recovery/take-over.js';
-import type { CheckUpResult } from './owner/check-up/result.js';
-import type { StoredAttempt, StoredClaim } from './internal/state/claim-state.js';
-import type { StoredBackup, StoredEnrolment, StoredOwner } from './internal/state/enrolment-state.js';
-import * as announcing from './internal/announcements.js';
+import type { CheckUpResult } from './owner/health/result.js';
+import type { StoredAttempt, StoredClaim } from './core/state/claim-state.js';
+import type { StoredBackup, StoredEnrolment, StoredOwner } from './core/state/enrolment-state.js';
+import * as announcing from './core/announcements.js';
 
-export * from './deprecated-names.js';
+export * from './deprecated/names.js';
 
 export {
   /** @deprecated Internal. */
   acrossEpochs,
-} from './internal/across-epochs.js';
+} from './core/across-epochs.js';
 export {
   /** @deprecated Internal. */
   groupByAgreement as agree,
   /** @deprecated Internal. */
   thresholdTime as reachedBy,
-} from './internal/agree.js';
+} from './core/agree.js';
 export {
   /** @deprecated Internal. */
   guardianUrlsOf as placesOf,
-} from './internal/announcements.js';
+} from './core/announcements.js';
 export {
   /** @deprecated Internal. */
   collect,
@@ -50,17 +50,17 @@ export {
   type CollectOptions,
   /** @deprecated Internal. */
   type GuardianCall,
-} from './internal/collect.js';
+} from './core/collect.js';
 export {
   /** @deprecated Internal. */
   reportProgress as report,
   /** @deprecated Internal. */
   withProgress as during,
-} from './internal/context.js';
+} from './core/context.js';
 export {
   /** @deprecated Internal. */
   findClockSkew as findClockError,
-} from './internal/device-clock.js';
+} from './core/device-clock.js';
 export {
   /** @deprecated Internal. */
   getFederationState,
@@ -68,11 +68,11 @@ export {
   guardiansOf,
   /** @deprecated Internal. */
   requireNotSplit as requireWhole,
-} from './internal/federation.js';
+} from './core/federation.js';
 export {
   /** @deprecated Internal. */
   requireManifestMac as requireVouched,
-} from './internal/manifest-mac.js';
+} from './core/manifest-mac.js';
 export {
   /** @deprecated Internal. */
   announcerKeys,
@@ -82,7 +82,7 @@ export {
   splitError as splitBetween,
   /** @deprecated Internal. */
   verifiedMembership,
-} from './internal/merge-memberships.js';
+} from './core/merge-memberships.js';
 export {
   /** @deprecated Internal. */
   culpritsOf,
@@ -90,7 +90,7 @@ export {
   hasEpochMismatch as sayMoved,
   /** @deprecated Internal. */
   outcomeOfError,
-} from './internal/outcome.js';
+} from './core/outcome.js';
 export {
   /** @deprecated Internal. */
   quorumError as tooFewOrRefused,
@@ -98,11 +98,11 @@ export {
   rejectionsWith as refusalsWith,
   /** @deprecated Internal. */
   summarizeOutcomes,
-} from './internal/rejections.js';
+} from './core/rejections.js';
 export {
   /** @deprecated Internal. */
   withEntry,
-} from './internal/state/store.js';
+} from './core/state/store.js';
 
 type Route = {
   [Name in keyof GuardianApi]: GuardianApi[Name] extends (...args: never[]) => Promise<unknown> ? Name : never;

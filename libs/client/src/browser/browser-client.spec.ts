@@ -2,7 +2,7 @@ import { describe, expect, it, jest } from '@jest/globals';
 import { decodeBase64url } from '@wardkeep/crypto/internal';
 import { encodeInvite } from '@wardkeep/protocol/internal';
 import { buildFederation, guardianAt, honestNodes, scriptedTransport } from '@wardkeep/testing';
-import { memoryStore, InvalidAnswerError, type GuardianTransport, type ProgressEvent } from '../internal/index.js';
+import { memoryStore, InvalidAnswerError, type GuardianTransport, type ProgressEvent } from '../core/index.js';
 import { connectClient, type WorkerEnd } from './browser-client.js';
 import { cloneStrictly } from './channel/structured-clone.fixture.js';
 import type { ChannelEnd } from './channel/rpc.js';

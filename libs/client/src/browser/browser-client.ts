@@ -2,7 +2,7 @@
 import type { BackupSecret } from '@wardkeep/protocol/internal';
 import { expose, wrap } from 'comlink';
 import type { Recovered, RecoverInput } from '../claimant/recover.js';
-import type { ProgressListener } from '../internal/index.js';
+import type { ProgressListener } from '../core/index.js';
 import { decodeValue } from './channel/codec.js';
 import { type ChannelEnd, type PageApi, type Settled, toEndpoint, toMessage, type WorkerApi } from './channel/rpc.js';
 import { BrowserError } from './errors.js';

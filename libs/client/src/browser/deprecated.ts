@@ -2,7 +2,7 @@
 import * as errors from './errors.js';
 import type { Operations } from './operations.js';
 import type { browserSupport } from './support.js';
-import type { FederationView } from './federation-view.js';
+import type { FederationView } from '../device/federation-view.js';
 
 /** @deprecated Use the type `BrowserErrorCode`. */
 export const BROWSER_ERROR_CODES = errors.BROWSER_ERROR_CODES;

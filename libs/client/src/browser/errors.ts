@@ -1,5 +1,5 @@
 /** Errors caused by the browser environment. */
-import { ClientError } from '../internal/index.js';
+import { ClientError } from '../core/index.js';
 
 /** Every code of a {@link BrowserError}. */
 export const BROWSER_ERROR_CODES = [

@@ -2,14 +2,20 @@
 export { withoutMetadata } from '../claimant/image-metadata.js';
 export { restoreBackups } from '../claimant/restore-backups.js';
 export { openItems } from '../executor/open-items.js';
-export { inviteVia } from '../invite-via.js';
+export { inviteVia } from '../federation/invite-via.js';
 export { MAX_LABEL_LENGTH, toLabel } from '../owner/secret-label.js';
-export { checkSecret } from '../secret-check/check-secret.js';
-export { checkSecretPhrase, generateSecretPhrase, type SecretPhraseCheck } from '../secret-phrase.js';
+export { checkSecret } from '../secrets/check-secret.js';
+export { checkSecretPhrase, generateSecretPhrase, type SecretPhraseCheck } from '../secrets/secret-phrase.js';
 export { connectClient, startClient, type BrowserClient, type CallOptions, type WorkerEnd } from './browser-client.js';
 export { BrowserError, type BrowserErrorCode } from './errors.js';
 export { type OperationName, type Operations } from './operations.js';
 export { browserSupport, isModernBrowser, requestPersistence } from './support.js';
-export type { BackupOverview, ClaimOverview, DeviceOverview, EnrolmentOverview, JoinOverview } from './views.js';
-export type { FederationView, FoundFederationView } from './federation-view.js';
+export type {
+  BackupOverview,
+  ClaimOverview,
+  DeviceOverview,
+  EnrolmentOverview,
+  JoinOverview,
+} from '../device/views.js';
+export type { FederationView, FoundFederationView } from '../device/federation-view.js';
 export * from './deprecated.js';

@@ -1,6 +1,6 @@
 /** Runs one operation in the worker. */
 import { cryptoReady } from '@wardkeep/crypto/internal';
-import { clientContext, type ClientContext } from '../internal/index.js';
+import { clientContext, type ClientContext } from '../core/index.js';
 import { OPERATIONS, type OperationName } from './operations.js';
 import * as functions from './worker-functions.js';
 

@@ -1,7 +1,7 @@
 /** The worker's side of the browser client. */
 import type { SecretBytes } from '@wardkeep/crypto/internal';
 import { expose, wrap } from 'comlink';
-import type { ClientContext } from '../internal/index.js';
+import type { ClientContext } from '../core/index.js';
 import { decodeValue } from './channel/codec.js';
 import { type ChannelEnd, type PageApi, toEndpoint, toMessage, type WorkerApi } from './channel/rpc.js';
 import { BrowserError } from './errors.js';

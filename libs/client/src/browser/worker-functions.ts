@@ -4,28 +4,28 @@
  */
 import type { FederationId, FedimintWallet, IdentityInput } from '@wardkeep/protocol/internal';
 import type { Recovered, RecoverInput } from '../claimant/recover.js';
-import type { FedimintMeta } from '../fedimint-invite.js';
-import { findFederation as findMembership } from '../find-federation.js';
-import { InputError, openFederation, type ClientContext } from '../internal/index.js';
-import { join as joinFederation } from '../join.js';
+import type { FedimintMeta } from '../federation/fedimint-invite.js';
+import { findFederation as findMembership } from '../federation/find-federation.js';
+import { InputError, openFederation, type ClientContext } from '../core/index.js';
+import { join as joinFederation } from '../federation/join.js';
 import type { EnrolRequest } from '../owner/enrol.js';
 import type * as LaterFunctions from './later-functions.js';
-import { refreshFederation as refreshMembership } from '../refresh-federation.js';
-import { federationView, membershipView, type FoundFederationView } from './federation-view.js';
+import { refreshFederation as refreshMembership } from '../core/refresh-federation.js';
+import { federationView, membershipView, type FoundFederationView } from '../device/federation-view.js';
 import type { BrowserStore } from './store/browser-store.js';
-import { deviceOverview } from './views.js';
+import { deviceOverview } from '../device/views.js';
 
-export { checkInvite } from '../check-invite.js';
+export { checkInvite } from '../federation/check-invite.js';
 export { claimStatus } from '../claimant/claim-status.js';
 export { dropClaim } from '../claimant/drop-claim.js';
 export { takeOverWills } from '../claimant/wills/take-over-wills.js';
 export { joinStatus } from '../executor/join-status.js';
-export { listUnreachableGuardians } from '../list-unreachable-guardians.js';
+export { listUnreachableGuardians } from '../federation/list-unreachable-guardians.js';
 export { canEnrolWithoutSpare } from '../owner/can-enrol-without-spare.js';
 export { changePolicy } from '../owner/change-policy.js';
 export { checkInForOwner } from '../owner/check-in-for-owner.js';
 export { checkIn } from '../owner/check-in.js';
-export { checkUp } from '../owner/check-up.js';
+export { checkUp } from '../check-up/check-up.js';
 export { confirmMail } from '../owner/confirm-mail.js';
 export { dropEnrolment } from '../owner/drop-enrolment.js';
 export { chooseConditions, fetchConditions } from '../owner/choose-conditions.js';

@@ -1,6 +1,6 @@
 /** Adds documents to an open claim. */
 import { cryptoReady } from '@wardkeep/crypto/internal';
-import type { ClientContext } from '../internal/index.js';
+import type { ClientContext } from '../core/index.js';
 import { loadClaim } from './claim/claim-session.js';
 import { type DocumentInput, type EvidenceReport, saveDocuments, sealDocuments } from './claim/documents.js';
 import { sendEvidence } from './send-evidence.js';

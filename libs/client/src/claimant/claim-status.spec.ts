@@ -3,8 +3,8 @@ import { beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { parseEnvelopeOf, toMembershipRecord, verificationWords, type StatementId } from '@wardkeep/protocol/internal';
 import { EPOCHS, guardianAt, nextGeneration, problem, signAsGuardian } from '@wardkeep/testing';
 import { claimStatus } from './claim-status.js';
-import { changeState, memoryStore, readState, type DeviceStore } from '../internal/index.js';
-import { deviceOf } from '../epoch-transition.fixture.js';
+import { changeState, memoryStore, readState, type DeviceStore } from '../core/index.js';
+import { deviceOf } from '../federation/epoch-transition.fixture.js';
 import { approvalOf, IDENTITY, releasingNodes, type ReleasingNodes } from './recovery/releasing-nodes.fixture.js';
 import { storeBackup, openedClaim, type StoredBackup } from './opened-claim.fixture.js';
 

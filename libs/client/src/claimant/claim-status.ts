@@ -7,8 +7,8 @@ import {
   type ClaimKind,
   type PathHeader,
 } from '@wardkeep/protocol/internal';
-import { reportedCorrection, federationTime } from '../internal/clock-correction.js';
-import { acrossEpochs } from '../internal/across-epochs.js';
+import { reportedCorrection, federationTime } from '../core/clock-correction.js';
+import { acrossEpochs } from '../core/across-epochs.js';
 import {
   openFederation,
   readState,
@@ -19,7 +19,7 @@ import {
   type ClientContext,
   type StoredClaim,
   median,
-} from '../internal/index.js';
+} from '../core/index.js';
 import { changeClaim, getStoredClaim, loadClaim, type OpenedClaim } from './claim/claim-session.js';
 import { summarizeClaim, type ClaimSummary } from './claim/claim-summary.js';
 import { evidenceReport, type EvidenceReport } from './claim/documents.js';

@@ -1,5 +1,5 @@
 /** Removes a claim from the device. */
-import { changeState, InputError, type ClientContext } from '../internal/index.js';
+import { changeState, InputError, type ClientContext } from '../core/index.js';
 import { uninstalledKeys } from './claim/erased-secrets.js';
 
 /**

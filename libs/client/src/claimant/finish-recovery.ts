@@ -1,7 +1,7 @@
 /** Erases what a recovery has left on the device. */
 import { cryptoReady } from '@wardkeep/crypto/internal';
-import { federationTime } from '../internal/clock-correction.js';
-import { changeState, readState, type ClientContext, type DeviceState, type StoredClaim } from '../internal/index.js';
+import { federationTime } from '../core/clock-correction.js';
+import { changeState, readState, type ClientContext, type DeviceState, type StoredClaim } from '../core/index.js';
 import { getStoredClaim, loadClaim, type OpenedClaim } from './claim/claim-session.js';
 import { eraseBlinds, isFinished, isRecovery, isSaved, marker, takeOversOf } from './claim/erased-secrets.js';
 import { queryClaim } from './claim/query-claim.js';

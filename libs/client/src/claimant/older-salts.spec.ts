@@ -2,8 +2,8 @@
 import { expect, it } from '@jest/globals';
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import { buildFederation } from '@wardkeep/testing';
-import { deviceOf } from '../epoch-transition.fixture.js';
-import { readState } from '../internal/index.js';
+import { deviceOf } from '../federation/epoch-transition.fixture.js';
+import { readState } from '../core/index.js';
 import { openedClaim } from './opened-claim.fixture.js';
 import { recover } from './recover.js';
 import { sealFor } from './recovery/releasing-nodes.fixture.js';

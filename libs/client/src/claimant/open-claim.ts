@@ -11,8 +11,8 @@ import {
   type IdentityInput,
   type StatementId,
 } from '@wardkeep/protocol/internal';
-import { federationTime } from '../internal/clock-correction.js';
-import { askTime } from '../internal/ask-time.js';
+import { federationTime } from '../core/clock-correction.js';
+import { askTime } from '../core/ask-time.js';
 import {
   changeState,
   collect,
@@ -27,13 +27,13 @@ import {
   type Outcome,
   type StoredClaim,
   membershipForSealing,
-} from '../internal/index.js';
-import { openForClaim } from '../refresh-federation.js';
+} from '../core/index.js';
+import { openForClaim } from '../core/refresh-federation.js';
 import { dropClaim } from './drop-claim.js';
 import { saveDocuments, requireDocumentLimit, sealDocuments, type DocumentInput } from './claim/documents.js';
-import { acrossEpochs } from '../internal/across-epochs.js';
+import { acrossEpochs } from '../core/across-epochs.js';
 import { sendEvidence } from './send-evidence.js';
-import { requireReadableNames } from '../own-scripts.js';
+import { requireReadableNames } from '../federation/own-scripts.js';
 
 /** Input to {@link openClaim}. */
 export interface OpenClaimInput {

@@ -2,9 +2,9 @@
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import type { SealedBackup, StatementId } from '@wardkeep/protocol/internal';
 import type { BuildFederation, TestFederation } from '@wardkeep/testing';
-import { memoryStore, type DeviceStore } from '../internal/index.js';
-import { join } from '../join.js';
-import { deviceOf, inviteTo } from '../epoch-transition.fixture.js';
+import { memoryStore, type DeviceStore } from '../core/index.js';
+import { join } from '../federation/join.js';
+import { deviceOf, inviteTo } from '../federation/epoch-transition.fixture.js';
 import { openClaim } from './open-claim.js';
 import { IDENTITY, releasingNodes, sealFor, type ReleasingNodes } from './recovery/releasing-nodes.fixture.js';
 

@@ -1,15 +1,9 @@
 /** Compares a phrase with the guesses that this device has stored, without spending one. */
 import { blind, cryptoReady, encodeBase64url } from '@wardkeep/crypto/internal';
 import { wipeStretched } from '@wardkeep/protocol/internal';
-import { acrossEpochs } from '../internal/across-epochs.js';
-import {
-  hasEpochMismatch,
-  quorumError,
-  withProgress,
-  type ClientContext,
-  type StoredAttempt,
-} from '../internal/index.js';
-import { textsToTry } from '../secret-phrase.js';
+import { acrossEpochs } from '../core/across-epochs.js';
+import { hasEpochMismatch, quorumError, withProgress, type ClientContext, type StoredAttempt } from '../core/index.js';
+import { textsToTry } from '../secrets/secret-phrase.js';
 import { loadClaim } from './claim/claim-session.js';
 import { isErased } from './claim/erased-secrets.js';
 import { queryClaim } from './claim/query-claim.js';

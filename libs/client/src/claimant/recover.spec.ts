@@ -18,8 +18,8 @@ import {
 import { EPOCHS, problem, type TestFederation } from '@wardkeep/testing';
 import argon2 from 'argon2';
 import { claimStatus } from './claim-status.js';
-import { clientContext, memoryStore, readState, type ClientContext, type DeviceStore } from '../internal/index.js';
-import { join } from '../join.js';
+import { clientContext, memoryStore, readState, type ClientContext, type DeviceStore } from '../core/index.js';
+import { join } from '../federation/join.js';
 import { openClaim } from './open-claim.js';
 import { recover } from './recover.js';
 import {

@@ -11,7 +11,7 @@ import {
   type ManifestHeader,
   type StatementId,
 } from '@wardkeep/protocol/internal';
-import { federationTime } from '../internal/clock-correction.js';
+import { federationTime } from '../core/clock-correction.js';
 import {
   culpritsOf,
   withProgress,
@@ -20,9 +20,9 @@ import {
   WrongMemorableError,
   type ClientContext,
   type Outcome,
-} from '../internal/index.js';
-import { acrossEpochs } from '../internal/across-epochs.js';
-import { textsToTry } from '../secret-phrase.js';
+} from '../core/index.js';
+import { acrossEpochs } from '../core/across-epochs.js';
+import { textsToTry } from '../secrets/secret-phrase.js';
 import { loadClaim, type OpenedClaim } from './claim/claim-session.js';
 import { isCausedByDamage, unavailableError } from './claim/unavailable.js';
 import { toClaimError } from './recovery/claim-error.js';

@@ -4,9 +4,9 @@ import { openEvidence, parseEnvelopeOf, type NameEvidenceRequest } from '@wardke
 import { buildFederation, problem, signAsGuardian } from '@wardkeep/testing';
 import { encodeBase64url } from '@wardkeep/crypto/internal';
 import { claimStatus } from './claim-status.js';
-import { memoryStore, readState, type DeviceStore } from '../internal/index.js';
-import { deviceOf, inviteTo } from '../epoch-transition.fixture.js';
-import { join } from '../join.js';
+import { memoryStore, readState, type DeviceStore } from '../core/index.js';
+import { deviceOf, inviteTo } from '../federation/epoch-transition.fixture.js';
+import { join } from '../federation/join.js';
 import { openClaim } from './open-claim.js';
 import { storeBackup, type StoredBackup } from './opened-claim.fixture.js';
 import { IDENTITY, releasingNodes, type ReleasingNodes } from './recovery/releasing-nodes.fixture.js';

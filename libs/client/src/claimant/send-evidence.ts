@@ -11,7 +11,7 @@ import {
   type RequestOptions,
   type StoredClaim,
   type StoredDocument,
-} from '../internal/index.js';
+} from '../core/index.js';
 import { changeClaim, loadClaim, type OpenedClaim } from './claim/claim-session.js';
 import {
   evidenceReport,
@@ -22,7 +22,7 @@ import {
   type MissingEvidence,
 } from './claim/documents.js';
 import { queryClaim, type QueriedClaim } from './claim/query-claim.js';
-import { acrossEpochs } from '../internal/across-epochs.js';
+import { acrossEpochs } from '../core/across-epochs.js';
 
 /**
  * Sends each reachable guardian the evidence lists that it lacks, and the files once it knows that the claim is

@@ -2,8 +2,8 @@
 import { beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { parseEnvelopeOf, verifyWithdrawal } from '@wardkeep/protocol/internal';
 import { drop, EPOCHS, type Fault } from '@wardkeep/testing';
-import { readState, type DeviceStore } from '../internal/index.js';
-import { deviceOf } from '../epoch-transition.fixture.js';
+import { readState, type DeviceStore } from '../core/index.js';
+import { deviceOf } from '../federation/epoch-transition.fixture.js';
 import { storeBackup, openedClaim, type StoredBackup } from './opened-claim.fixture.js';
 import { recover } from './recover.js';
 import { MEMORABLE, type ReleasingNodes } from './recovery/releasing-nodes.fixture.js';

@@ -1,9 +1,9 @@
 /** Withdraws a claim. */
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import { parseEnvelopeOf, signStatement, type StatementId } from '@wardkeep/protocol/internal';
-import { federationTime } from '../internal/clock-correction.js';
-import { InputError, readState, type ClientContext, type GuardianOutcome } from '../internal/index.js';
-import { submitToQuorum } from '../internal/submit.js';
+import { federationTime } from '../core/clock-correction.js';
+import { InputError, readState, type ClientContext, type GuardianOutcome } from '../core/index.js';
+import { submitToQuorum } from '../core/submit.js';
 import { changeClaim, loadClaim, type OpenedClaim } from './claim/claim-session.js';
 import { uninstalledKeys } from './claim/erased-secrets.js';
 import { dropClaim } from './drop-claim.js';

@@ -32,7 +32,7 @@ import {
   type StretchedMemorable,
   wipeParts,
 } from '@wardkeep/protocol/internal';
-import { InputError, requireManifestMac } from '../internal/index.js';
+import { InputError, requireManifestMac } from '../core/index.js';
 import { findCautions, type VersionCaution } from './cautions.js';
 import { groupBy, lackingIn } from './read-pile.js';
 import type { HeldVersion, ReadShare } from './read-share.js';

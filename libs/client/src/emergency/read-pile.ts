@@ -1,7 +1,7 @@
 /** Reads any number of files, and sorts the share files among them into sets that combine (docs/protocol/opening.md). */
 import { equalBytes } from '@wardkeep/crypto/internal';
 import { isProtocolError, SHARE_FILE_SUFFIX } from '@wardkeep/protocol/internal';
-import { InputError } from '../internal/index.js';
+import { InputError } from '../core/index.js';
 import type { LookupIds } from './lookup-ids.js';
 import { type AnyShare, readShare, type ShareToRead } from './read-share.js';
 import type { ShareKeys } from './unlock-share.js';

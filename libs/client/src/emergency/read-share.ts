@@ -23,7 +23,7 @@ import {
   type ShareRow,
 } from '@wardkeep/protocol/internal';
 import { isEarlyExport, readEarlyExport, type EarlyExport } from '@wardkeep/protocol/early-format';
-import { InputError } from '../internal/index.js';
+import { InputError } from '../core/index.js';
 import type { LookupIds } from './lookup-ids.js';
 import { type ShareKeys, unlockShare } from './unlock-share.js';
 

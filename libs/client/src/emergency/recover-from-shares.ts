@@ -13,8 +13,8 @@ import {
   isEarlyIdentity,
   openEarlyBackups,
 } from '@wardkeep/protocol/early-format';
-import { ClientError, InputError } from '../internal/index.js';
-import { textsToTry } from '../secret-phrase.js';
+import { ClientError, InputError } from '../core/index.js';
+import { textsToTry } from '../secrets/secret-phrase.js';
 import {
   findVersions,
   incompleteAmong,

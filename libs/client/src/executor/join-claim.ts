@@ -10,7 +10,7 @@ import {
   type IdentityInput,
   type StatementId,
 } from '@wardkeep/protocol/internal';
-import { askTime } from '../internal/ask-time.js';
+import { askTime } from '../core/ask-time.js';
 import {
   changeState,
   InputError,
@@ -23,10 +23,10 @@ import {
   type JoinedFederation,
   type StoredJoin,
   membershipForSealing,
-} from '../internal/index.js';
-import { submitToQuorum } from '../internal/submit.js';
-import { openForClaim } from '../refresh-federation.js';
-import { requireReadableNames } from '../own-scripts.js';
+} from '../core/index.js';
+import { submitToQuorum } from '../core/submit.js';
+import { openForClaim } from '../core/refresh-federation.js';
+import { requireReadableNames } from '../federation/own-scripts.js';
 
 /** Input to {@link joinClaim}. */
 export interface JoinClaimInput {

@@ -2,12 +2,12 @@ import { beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { encodeClaimCode, parseEnvelopeOf, verificationWords } from '@wardkeep/protocol/internal';
 import { EPOCHS } from '@wardkeep/testing';
 import { claimStatus } from '../claimant/claim-status.js';
-import { memoryStore, readState, type DeviceStore } from '../internal/index.js';
+import { memoryStore, readState, type DeviceStore } from '../core/index.js';
 import { dropClaim } from '../claimant/drop-claim.js';
 import { joinClaim } from './join-claim.js';
 import { joinStatus } from './join-status.js';
-import { join } from '../join.js';
-import { deviceOf, inviteTo } from '../epoch-transition.fixture.js';
+import { join } from '../federation/join.js';
+import { deviceOf, inviteTo } from '../federation/epoch-transition.fixture.js';
 import { storeBackup, openedClaim, type StoredBackup } from '../claimant/opened-claim.fixture.js';
 import type { ReleasingNodes } from '../claimant/recovery/releasing-nodes.fixture.js';
 

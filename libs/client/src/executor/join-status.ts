@@ -9,11 +9,11 @@ import {
   hasEpochMismatch,
   type ClientContext,
   type JoinedFederation,
-} from '../internal/index.js';
+} from '../core/index.js';
 import { summarizeClaim, type ClaimSummary } from '../claimant/claim/claim-summary.js';
 import { queryClaim } from '../claimant/claim/query-claim.js';
-import { acrossEpochs } from '../internal/across-epochs.js';
-import { reportedCorrection } from '../internal/clock-correction.js';
+import { acrossEpochs } from '../core/across-epochs.js';
+import { reportedCorrection } from '../core/clock-correction.js';
 
 /** Result of {@link joinStatus}. A joined heir sees the progress but receives no secrets. */
 export interface JoinStatusReport extends ClaimSummary {

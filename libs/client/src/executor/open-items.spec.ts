@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import type { StatementId } from '@wardkeep/protocol/internal';
 import type { RecalledGuess } from '../claimant/recall-guess.js';
-import { WrongMemorableError } from '../internal/index.js';
+import { WrongMemorableError } from '../core/index.js';
 import { openItems, type InheritedItem } from './open-items.js';
 
 const item = (name: string, guessesLeft = 10, unlock: InheritedItem['unlock'] = 'phrase'): InheritedItem => ({

@@ -1,7 +1,7 @@
 /** Opens all backups of an inheritance with one phrase, and stops at the first that it does not open. */
 import type { ClaimedBackupStatus } from '../claimant/claim-status.js';
 import type { RecalledGuess } from '../claimant/recall-guess.js';
-import { WrongMemorableError } from '../internal/errors.js';
+import { WrongMemorableError } from '../core/errors.js';
 
 /** A releasable backup, from `claimStatus`. */
 export type InheritedItem = Pick<ClaimedBackupStatus, 'manifestId' | 'unlock' | 'guessesLeft'>;

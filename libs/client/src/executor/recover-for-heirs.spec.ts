@@ -3,8 +3,8 @@ import { cryptoReady, decodeBase64url, fromUtf8 } from '@wardkeep/crypto/interna
 import { encodeInvite } from '@wardkeep/protocol/internal';
 import { EPOCHS } from '@wardkeep/testing';
 import { claimStatus } from '../claimant/claim-status.js';
-import { clientContext, memoryStore } from '../internal/index.js';
-import { join } from '../join.js';
+import { clientContext, memoryStore } from '../core/index.js';
+import { join } from '../federation/join.js';
 import { openClaim } from '../claimant/open-claim.js';
 import { recallGuess } from '../claimant/recall-guess.js';
 import { recover } from '../claimant/recover.js';

@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import { open, readdir, readFile, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { DeviceStore } from '../internal/index.js';
+import type { DeviceStore } from '../core/index.js';
 import { acquireFolder } from './folder-lock.js';
 import { makeFolder } from './make-folder.js';
 

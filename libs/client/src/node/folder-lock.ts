@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import { mkdir, readFile, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { InputError } from '../internal/index.js';
+import { InputError } from '../core/index.js';
 import { findProcessStart } from './process-start.js';
 
 const LOCK = 'state.lock';

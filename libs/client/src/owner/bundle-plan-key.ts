@@ -15,7 +15,7 @@ import {
   type Body,
   type Membership,
 } from '@wardkeep/protocol/internal';
-import type { StoredBackup } from '../internal/index.js';
+import type { StoredBackup } from '../core/index.js';
 import type { DeviceOwnerKey } from './owner-key.js';
 
 interface KeyToRecord {

@@ -1,8 +1,8 @@
 /** Tells an app whether to offer a new backup without a spare. */
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import type { FederationId } from '@wardkeep/protocol/internal';
-import { acrossEpochs } from '../internal/across-epochs.js';
-import { type ClientContext, openFederation } from '../internal/index.js';
+import { acrossEpochs } from '../core/across-epochs.js';
+import { type ClientContext, openFederation } from '../core/index.js';
 import { fewestReceipts } from './enrolment/spare.js';
 
 /**

@@ -4,9 +4,9 @@ import { generateSigningKeyPair, SecretBytes, systemRng, utf8 } from '@wardkeep/
 import { buildPolicy, DEFAULT_INHERITANCE, EMPTY_PLAN, type BackupId } from '@wardkeep/protocol/internal';
 import { buildFederation, drop, inMemoryNodes, type Fault } from '@wardkeep/testing';
 import { changeOwnerContact } from './change-owner-contact.js';
-import { changeState, memoryStore, type ClientContext } from '../internal/index.js';
+import { changeState, memoryStore, type ClientContext } from '../core/index.js';
 import { enrolledOwner } from './enrolled-owner.fixture.js';
-import { deviceOf } from '../epoch-transition.fixture.js';
+import { deviceOf } from '../federation/epoch-transition.fixture.js';
 import { fetchPolicy } from './fetch-policy.js';
 import { readPolicy } from './read-policy.js';
 import { rotate, type RotateRequest } from './rotate.js';

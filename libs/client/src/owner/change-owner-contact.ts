@@ -6,7 +6,7 @@ import {
   type FederationId,
   type OwnerContactChange,
 } from '@wardkeep/protocol/internal';
-import { InputError, type ClientContext, type GuardianOutcome } from '../internal/index.js';
+import { InputError, type ClientContext, type GuardianOutcome } from '../core/index.js';
 import { amendPolicy } from './change-policy.js';
 
 /** Input to {@link changeOwnerContact}. */

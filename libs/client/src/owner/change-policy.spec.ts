@@ -8,10 +8,10 @@ import {
   type Plan,
 } from '@wardkeep/protocol/internal';
 import { buildFederation, inMemoryNodes, type InMemoryNodes, type TestFederation } from '@wardkeep/testing';
-import { memoryStore, readState, type ClientContext, type DeviceStore, type StoredBackup } from '../internal/index.js';
+import { memoryStore, readState, type ClientContext, type DeviceStore, type StoredBackup } from '../core/index.js';
 import { enrol } from './enrol.js';
-import { join } from '../join.js';
-import { deviceOf, inviteTo } from '../epoch-transition.fixture.js';
+import { join } from '../federation/join.js';
+import { deviceOf, inviteTo } from '../federation/epoch-transition.fixture.js';
 import { nameExecutors } from './name-executors.js';
 import { changePolicy } from './change-policy.js';
 import { readPolicy } from './read-policy.js';

@@ -9,8 +9,8 @@ import {
   type Plan,
   type PolicyToSign,
 } from '@wardkeep/protocol/internal';
-import { federationTime } from '../internal/clock-correction.js';
-import { acrossEpochs } from '../internal/across-epochs.js';
+import { federationTime } from '../core/clock-correction.js';
+import { acrossEpochs } from '../core/across-epochs.js';
 import {
   changeState,
   InputError,
@@ -19,11 +19,11 @@ import {
   type GuardianOutcome,
   type StoredBackup,
   membershipForSealing,
-} from '../internal/index.js';
-import { submitToQuorum } from '../internal/submit.js';
+} from '../core/index.js';
+import { submitToQuorum } from '../core/submit.js';
 import { findContentKey } from './bundle-plan-key.js';
-import { requireChosen } from './check-up/open-choice.js';
-import { requireStillOwn } from './check-up/standing.js';
+import { requireChosen } from './health/open-choice.js';
+import { requireStillOwn } from './health/standing.js';
 import { fetchBackupReport, withNewest } from './enrolment/latest-version.js';
 import { prepareForHeirs } from './enrolment/policy-for-heirs.js';
 import { isSameBackup } from './enrolment/seal-version.js';

@@ -1,6 +1,6 @@
 /** One check-in for all of a person's items. */
 import type { BackupId, FederationId } from '@wardkeep/protocol/internal';
-import { InputError, readState, RefusedError, type ClientContext } from '../internal/index.js';
+import { InputError, readState, RefusedError, type ClientContext } from '../core/index.js';
 import { checkIn, type CheckInResult } from './check-in.js';
 import { haveSameOwner } from './life-events/same-person.js';
 

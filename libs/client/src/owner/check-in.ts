@@ -1,8 +1,8 @@
 /** Records an owner's sign of life. */
 import { cryptoReady, encodeBase64url } from '@wardkeep/crypto/internal';
 import { signStatement, type BackupId, type FederationId } from '@wardkeep/protocol/internal';
-import { askTime } from '../internal/ask-time.js';
-import type { ClientContext, GuardianOutcome } from '../internal/index.js';
+import { askTime } from '../core/ask-time.js';
+import type { ClientContext, GuardianOutcome } from '../core/index.js';
 import { submitOwnerStatement, openOwnBackup, ownerStatementFields } from './owner-statement.js';
 
 const NONCE_BYTES = 32;

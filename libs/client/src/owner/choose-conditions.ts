@@ -20,10 +20,10 @@ import {
   quorumError,
   type ClientContext,
   type GuardianOutcome,
-} from '../internal/index.js';
+} from '../core/index.js';
 import { amendPolicy } from './change-policy.js';
-import { recoveredEntryOf } from './check-up/open-choice.js';
-import { requestHealth } from './check-up/request.js';
+import { recoveredEntryOf } from './health/open-choice.js';
+import { requestHealth } from './health/request.js';
 import { fetchLatestVersion, withNewest } from './enrolment/latest-version.js';
 import { changeBackup, openOwnBackup } from './owner-statement.js';
 import { readPlan, type OwnPolicy } from './read-policy.js';

@@ -1,6 +1,6 @@
 /** Verifies the owner's warning address: the device makes a code, a guardian mails it, and the owner types it in. */
 import { EMPTY_PLAN, findOwnerMail, toAsciiDigits } from '@wardkeep/protocol/internal';
-import { changeState, readState, type ClientContext, type DeviceState, type StoredBackup } from '../internal/index.js';
+import { changeState, readState, type ClientContext, type DeviceState, type StoredBackup } from '../core/index.js';
 import { getOwnerKey } from './owner-key.js';
 import { readPlan } from './read-policy.js';
 

@@ -7,8 +7,8 @@ import {
   type FederationId,
   deletionTakesEffectAt,
 } from '@wardkeep/protocol/internal';
-import { askTime } from '../internal/ask-time.js';
-import type { ClientContext, GuardianOutcome } from '../internal/index.js';
+import { askTime } from '../core/ask-time.js';
+import type { ClientContext, GuardianOutcome } from '../core/index.js';
 import { submitOwnerStatement, openOwnBackup, ownerStatementFields, changeBackup } from './owner-statement.js';
 
 /** Result of {@link deleteBackup}. */

@@ -1,7 +1,7 @@
 /** Discards an interrupted enrolment. */
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import type { BackupId } from '@wardkeep/protocol/internal';
-import { type ClientContext, InputError, openFederation } from '../internal/index.js';
+import { type ClientContext, InputError, openFederation } from '../core/index.js';
 import { isSealedFor } from './enrolment/stage-and-commit.js';
 import { discardPending, getPending } from './enrolment/stored-enrolment.js';
 import { reaffirmPolicy } from './reaffirm-policy.js';

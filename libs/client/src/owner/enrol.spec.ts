@@ -15,7 +15,7 @@ import {
   type Fault,
   type InMemoryNodes,
 } from '@wardkeep/testing';
-import { checkUp } from './check-up.js';
+import { checkUp } from '../check-up/check-up.js';
 import {
   clientContext,
   memoryStore,
@@ -23,13 +23,13 @@ import {
   type ClientContext,
   type DeviceStore,
   type ProgressEvent,
-} from '../internal/index.js';
+} from '../core/index.js';
 import { deleteBackup } from './delete-backup.js';
 import { enrol, type EnrolRequest } from './enrol.js';
 import { dropEnrolment } from './drop-enrolment.js';
 import { resumeEnrolment } from './resume-enrolment.js';
 import { joinAndEnrol } from './join-and-enrol.js';
-import { join } from '../join.js';
+import { join } from '../federation/join.js';
 import { rotate } from './rotate.js';
 
 const IDENTITY = { surname: 'Müller', givenNames: 'Anna', dateOfBirth: '1980-02-03' };

@@ -1,8 +1,8 @@
 /** Enrols a backup: encrypts it on the device, stages it with every guardian, then commits it. */
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import { backupIdOf, type FederationId } from '@wardkeep/protocol/internal';
-import { clockCorrection, TOLERANCE_MS } from '../internal/clock-correction.js';
-import { openFederation, TooFewGuardiansError, type ClientContext, type JoinedFederation } from '../internal/index.js';
+import { clockCorrection, TOLERANCE_MS } from '../core/clock-correction.js';
+import { openFederation, TooFewGuardiansError, type ClientContext, type JoinedFederation } from '../core/index.js';
 import {
   stageAndCommit,
   clampReceipts,
@@ -20,9 +20,9 @@ import {
 } from './enrolment/seal-version.js';
 import { nameVaultShares } from './inspect-vault-shares.js';
 import { resumeEnrolment } from './resume-enrolment.js';
-import { refreshFederation, refreshIfStale } from '../refresh-federation.js';
-import { isEpochMismatch } from '../internal/across-epochs.js';
-import { preconnect } from '../internal/transport.js';
+import { refreshFederation, refreshIfStale } from '../core/refresh-federation.js';
+import { isEpochMismatch } from '../core/across-epochs.js';
+import { preconnect } from '../core/transport.js';
 
 /** Input to {@link enrol}. */
 export interface EnrolRequest extends VersionToEnrol, ReceiptOptions {

@@ -2,10 +2,10 @@
 import { cryptoReady, SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import type { BackupId } from '@wardkeep/protocol/internal';
 import type { InMemoryNodes, TestFederation } from '@wardkeep/testing';
-import { memoryStore } from '../internal/index.js';
+import { memoryStore } from '../core/index.js';
 import { enrol } from './enrol.js';
-import { join } from '../join.js';
-import { deviceOf, inviteTo } from '../epoch-transition.fixture.js';
+import { join } from '../federation/join.js';
+import { deviceOf, inviteTo } from '../federation/epoch-transition.fixture.js';
 
 /** Enrols at guardians; what the device remembers then begins each test. */
 export async function enrolledOwner(

@@ -1,7 +1,7 @@
 /** Fetches the newest policy of a backup from the guardians. */
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import type { BackupId, FederationId } from '@wardkeep/protocol/internal';
-import type { ClientContext } from '../internal/index.js';
+import type { ClientContext } from '../core/index.js';
 import { withNewest, fetchBackupReport } from './enrolment/latest-version.js';
 import { openOwnBackup } from './owner-statement.js';
 import { type OwnPolicy, policyOf } from './read-policy.js';

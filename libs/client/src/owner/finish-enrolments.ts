@@ -1,12 +1,6 @@
 /** Finishes, without asking the owner again, the enrolments that waited for a guardian (docs/adr/devices.md). */
 import { LIMITS, parseEnvelopeOf, type BackupId } from '@wardkeep/protocol/internal';
-import {
-  ClientError,
-  readState,
-  type ClientContext,
-  type DeviceState,
-  type StoredEnrolment,
-} from '../internal/index.js';
+import { ClientError, readState, type ClientContext, type DeviceState, type StoredEnrolment } from '../core/index.js';
 import { findObstacle, type RenewalObstacle } from './enrolment/stored-enrolment.js';
 import { resumeEnrolment } from './resume-enrolment.js';
 

@@ -12,7 +12,7 @@ import {
   type DeviceState,
   type StoredBackup,
   type StoredVaultShare,
-} from '../internal/index.js';
+} from '../core/index.js';
 import type {
   ComparedShare,
   SecretToEnrol,

@@ -1,12 +1,12 @@
 /** Joins a federation and enrols a backup in one call. */
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import type { BackupSecret, IdentityInput } from '@wardkeep/protocol/internal';
-import { federationOf, type ClientContext } from '../internal/index.js';
+import { federationOf, type ClientContext } from '../core/index.js';
 import { type EnrolRequest, sealAndEnrol } from './enrol.js';
 import { FIRST_NUMBERS } from './enrolment/seal-version.js';
 import type { EnrolmentResult } from './enrolment/stage-and-commit.js';
-import { inviteCodeOf, type FedimintMeta } from '../fedimint-invite.js';
-import { confirmAndStore, discover } from '../join.js';
+import { inviteCodeOf, type FedimintMeta } from '../federation/fedimint-invite.js';
+import { confirmAndStore, discover } from '../federation/join.js';
 
 /**
  * Joins a federation and enrols a secret with it. This is the only call that a wallet needs for a first backup. The

@@ -13,8 +13,8 @@ import {
   type InheritancePolicy,
   type Plan,
 } from '@wardkeep/protocol/internal';
-import { openFederation, type ClientContext } from '../internal/index.js';
-import { requireReadableNames } from '../own-scripts.js';
+import { openFederation, type ClientContext } from '../core/index.js';
+import { requireReadableNames } from '../federation/own-scripts.js';
 
 /** A person whom the owner names as executor. */
 export interface ExecutorInput {

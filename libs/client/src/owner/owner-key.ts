@@ -1,14 +1,14 @@
 /** Selects and creates owner keys. */
 import { generateSigningKeyPair, signingKeyPairFromSeed, type SigningKey } from '@wardkeep/crypto/internal';
 import { type FederationId, publicKeyText } from '@wardkeep/protocol/internal';
-import { federationTime } from '../internal/clock-correction.js';
+import { federationTime } from '../core/clock-correction.js';
 import {
   InputError,
   type ClientContext,
   type DeviceState,
   type StoredOwner,
   type StoredBackup,
-} from '../internal/index.js';
+} from '../core/index.js';
 
 /** An owner key of this device with its signing key pair. */
 export interface DeviceOwnerKey {

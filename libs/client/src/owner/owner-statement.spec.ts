@@ -21,11 +21,11 @@ import {
   systemClock,
   type ClientContext,
   type DeviceStore,
-} from '../internal/index.js';
+} from '../core/index.js';
 import { deleteBackup } from './delete-backup.js';
 import { enrolledOwner } from './enrolled-owner.fixture.js';
-import { deviceOf, changeEpochAt } from '../epoch-transition.fixture.js';
-import { withClocks } from '../internal/guardian-clocks.fixture.js';
+import { deviceOf, changeEpochAt } from '../federation/epoch-transition.fixture.js';
+import { withClocks } from '../core/guardian-clocks.fixture.js';
 
 const OWNER_STATEMENTS = [
   ['check-in', checkIn],

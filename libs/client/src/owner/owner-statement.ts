@@ -15,8 +15,8 @@ import {
   type GuardianOutcome,
   type JoinedFederation,
   type StoredBackup,
-} from '../internal/index.js';
-import { submitToQuorum } from '../internal/submit.js';
+} from '../core/index.js';
+import { submitToQuorum } from '../core/submit.js';
 import { isPolicyRecord } from './bundle-plan-key.js';
 import { isSameBackup } from './enrolment/seal-version.js';
 import { type DeviceOwnerKey, getOwnerKey } from './owner-key.js';

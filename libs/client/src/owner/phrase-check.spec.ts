@@ -25,9 +25,9 @@ import { buildFederation, EPOCHS, inMemoryNodes, type InMemoryNodes } from '@war
 import { openedClaim } from '../claimant/opened-claim.fixture.js';
 import { recover } from '../claimant/recover.js';
 import { IDENTITY, MEMORABLE } from '../claimant/recovery/releasing-nodes.fixture.js';
-import { deviceOf, inviteTo } from '../epoch-transition.fixture.js';
-import { memoryStore, type ClientContext } from '../internal/index.js';
-import { join } from '../join.js';
+import { deviceOf, inviteTo } from '../federation/epoch-transition.fixture.js';
+import { memoryStore, type ClientContext } from '../core/index.js';
+import { join } from '../federation/join.js';
 import { enrol } from './enrol.js';
 import { buildCheckedSalt } from './phrase-check.js';
 import { testSecretPhrase } from './test-secret-phrase.js';

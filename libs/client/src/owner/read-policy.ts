@@ -12,7 +12,7 @@ import {
   identityInputOf,
   type IdentityInput,
 } from '@wardkeep/protocol/internal';
-import type { ClientContext, DeviceState, StoredBackup, StoredEnrolment } from '../internal/index.js';
+import type { ClientContext, DeviceState, StoredBackup, StoredEnrolment } from '../core/index.js';
 import { findBundlePlanKey } from './bundle-plan-key.js';
 import { getOwnerKey, type DeviceOwnerKey } from './owner-key.js';
 import { openOwnBackup } from './owner-statement.js';

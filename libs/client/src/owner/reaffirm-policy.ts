@@ -1,14 +1,8 @@
 /** Signs a backup's standing policy again, so that a void or merely staged one does not have the highest number. */
 import { parseEnvelopeOf } from '@wardkeep/protocol/internal';
-import {
-  readState,
-  RefusedError,
-  TooFewGuardiansError,
-  type ClientContext,
-  type StoredBackup,
-} from '../internal/index.js';
+import { readState, RefusedError, TooFewGuardiansError, type ClientContext, type StoredBackup } from '../core/index.js';
 import { amendPolicy } from './change-policy.js';
-import { isDeletedElsewhere } from './check-up/standing.js';
+import { isDeletedElsewhere } from './health/standing.js';
 import { fetchBackupReport, hasStagedPolicy, withNewest } from './enrolment/latest-version.js';
 import { isSameBackup } from './enrolment/seal-version.js';
 import { highestPolicyNumber, policyNumberOf, stagedPoliciesOf } from './enrolment/staged-policies.js';

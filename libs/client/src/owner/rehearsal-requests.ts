@@ -10,7 +10,7 @@ import {
   verifyRehearsalTicket,
   type VerifiedManifest,
 } from '@wardkeep/protocol/internal';
-import { federationTime } from '../internal/clock-correction.js';
+import { federationTime } from '../core/clock-correction.js';
 import {
   collect,
   groupByAgreement,
@@ -18,7 +18,7 @@ import {
   type ClientContext,
   type JoinedFederation,
   type Outcome,
-} from '../internal/index.js';
+} from '../core/index.js';
 import type { DeviceOwnerKey } from './owner-key.js';
 import { ownerStatementFields } from './owner-statement.js';
 

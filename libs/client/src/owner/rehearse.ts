@@ -22,13 +22,13 @@ import {
   type PathHeader,
   type StretchedMemorable,
 } from '@wardkeep/protocol/internal';
-import { federationTime } from '../internal/clock-correction.js';
-import { acrossEpochs } from '../internal/across-epochs.js';
-import { RefusedError, type ClientContext } from '../internal/index.js';
-import { submitStatements } from '../internal/submit.js';
-import { refreshFederation } from '../refresh-federation.js';
+import { federationTime } from '../core/clock-correction.js';
+import { acrossEpochs } from '../core/across-epochs.js';
+import { RefusedError, type ClientContext } from '../core/index.js';
+import { submitStatements } from '../core/submit.js';
+import { refreshFederation } from '../core/refresh-federation.js';
 import { checkIn } from './check-in.js';
-import { requireStillOwn } from './check-up/standing.js';
+import { requireStillOwn } from './health/standing.js';
 import { fetchBackupReport, withNewest } from './enrolment/latest-version.js';
 import { openOwnBackup } from './owner-statement.js';
 import { evaluateRehearsal, queryRehearsal, type RehearsalTarget } from './rehearsal-requests.js';

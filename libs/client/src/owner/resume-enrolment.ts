@@ -1,9 +1,9 @@
 /** Resumes an interrupted enrolment. */
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import type { BackupId } from '@wardkeep/protocol/internal';
-import { acrossEpochs } from '../internal/across-epochs.js';
-import { type ClientContext, readState } from '../internal/index.js';
-import { refreshFederation } from '../refresh-federation.js';
+import { acrossEpochs } from '../core/across-epochs.js';
+import { type ClientContext, readState } from '../core/index.js';
+import { refreshFederation } from '../core/refresh-federation.js';
 import { findCommitted } from './enrolment/find-committed.js';
 import { requireResumable } from './enrolment/require-resumable.js';
 import {

@@ -1,9 +1,9 @@
 /** Replaces a backup with a new version. */
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import { parseEnvelopeOf, withOwnerContact, type BackupId, type Plan } from '@wardkeep/protocol/internal';
-import { InputError, openFederation, readState, type ClientContext, type StoredBackup } from '../internal/index.js';
-import { requireChosen } from './check-up/open-choice.js';
-import { requireNotTakenOver } from './check-up/standing.js';
+import { InputError, openFederation, readState, type ClientContext, type StoredBackup } from '../core/index.js';
+import { requireChosen } from './health/open-choice.js';
+import { requireNotTakenOver } from './health/standing.js';
 import { enrolVersion, type EnrolRequest } from './enrol.js';
 import { fetchBackupReport, fetchLatestVersion, withNewest } from './enrolment/latest-version.js';
 import { isSameBackup, nextNumbers } from './enrolment/seal-version.js';

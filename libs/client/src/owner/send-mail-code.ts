@@ -9,9 +9,9 @@ import {
   type FederationId,
   type MailCodeResult,
 } from '@wardkeep/protocol/internal';
-import { acrossEpochs } from '../internal/across-epochs.js';
-import { type ClientContext, InputError, ClientError, type JoinedFederation, changeState } from '../internal/index.js';
-import { sendCheckUp } from './check-up/request.js';
+import { acrossEpochs } from '../core/across-epochs.js';
+import { type ClientContext, InputError, ClientError, type JoinedFederation, changeState } from '../core/index.js';
+import { sendCheckUp } from './health/request.js';
 import type { DeviceOwnerKey } from './owner-key.js';
 import { openOwnBackup } from './owner-statement.js';
 import { readPlan } from './read-policy.js';

@@ -1,9 +1,9 @@
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { parseEnvelopeOf } from '@wardkeep/protocol/internal';
 import { buildFederation, inMemoryNodes, type Fault, type InMemoryNodes, type TestFederation } from '@wardkeep/testing';
-import { memoryStore } from '../internal/index.js';
+import { memoryStore } from '../core/index.js';
 import { enrolledOwner } from './enrolled-owner.fixture.js';
-import { deviceOf } from '../epoch-transition.fixture.js';
+import { deviceOf } from '../federation/epoch-transition.fixture.js';
 import { subscribeToPush } from './subscribe-to-push.js';
 
 const endpoint = 'https://push.example/send/abc';

@@ -1,5 +1,5 @@
 /** Subscribes a browser to push notifications about claims on its backups. */
-import { acrossEpochs } from '../internal/across-epochs.js';
+import { acrossEpochs } from '../core/across-epochs.js';
 import {
   withProgress,
   InputError,
@@ -7,8 +7,8 @@ import {
   readState,
   type ClientContext,
   type JoinedFederation,
-} from '../internal/index.js';
-import { requestHealth } from './check-up/request.js';
+} from '../core/index.js';
+import { requestHealth } from './health/request.js';
 import { getOwnerKey } from './owner-key.js';
 
 /** Input to {@link subscribeToPush}. */

@@ -8,8 +8,8 @@ import {
   type FederationId,
   suiteOfManifest,
 } from '@wardkeep/protocol/internal';
-import type { ClientContext } from '../internal/index.js';
-import { textsToTry } from '../secret-phrase.js';
+import type { ClientContext } from '../core/index.js';
+import { textsToTry } from '../secrets/secret-phrase.js';
 import { findBundlePlanKey } from './bundle-plan-key.js';
 import { fetchLatestVersion, withNewest } from './enrolment/latest-version.js';
 import { openOwnBackup } from './owner-statement.js';

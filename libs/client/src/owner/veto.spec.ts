@@ -19,9 +19,9 @@ import {
   systemClock,
   type ClientContext,
   type DeviceStore,
-} from '../internal/index.js';
+} from '../core/index.js';
 import { enrolledOwner } from './enrolled-owner.fixture.js';
-import { deviceOf, changeEpochAt } from '../epoch-transition.fixture.js';
+import { deviceOf, changeEpochAt } from '../federation/epoch-transition.fixture.js';
 import { veto } from './veto.js';
 
 const CLAIM = 'A'.repeat(43);

@@ -1,8 +1,8 @@
 /** Lets an owner stop a claim. */
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import { backupIdField, signStatement, statementIdField, type FederationId } from '@wardkeep/protocol/internal';
-import { federationTime } from '../internal/clock-correction.js';
-import { InputError, type ClientContext, type GuardianOutcome } from '../internal/index.js';
+import { federationTime } from '../core/clock-correction.js';
+import { InputError, type ClientContext, type GuardianOutcome } from '../core/index.js';
 import { submitOwnerStatement, openOwnBackup, ownerStatementFields } from './owner-statement.js';
 
 /** Input to {@link veto}, as `checkUp` reports it. */

@@ -1,8 +1,8 @@
 /** HTTP transport through the host of the portable build. */
 import { CryptoError } from '@wardkeep/crypto/internal';
 import { encodeBodyWhole } from '@wardkeep/protocol/internal';
-import { ACCEPTED, decodeResponse, MAX_RESPONSE_BYTES } from '../internal/response-body.js';
-import { TransportError, type GuardianTransport } from '../internal/transport.js';
+import { ACCEPTED, decodeResponse, MAX_RESPONSE_BYTES } from '../core/response-body.js';
+import { TransportError, type GuardianTransport } from '../core/transport.js';
 
 /** A request that the host sends as it is, without cookies or a cache. It should not follow redirects. */
 export interface HttpRequest {

@@ -9,7 +9,7 @@ import {
   type CryptoHost,
   type HostPrimitives,
 } from '@wardkeep/crypto/internal';
-import { clientContext as defaultContext, type ClientContext } from '../internal/context.js';
+import { clientContext as defaultContext, type ClientContext } from '../core/context.js';
 import { hostTransport, type Http } from './host-transport.js';
 
 /** The host functions of the portable build. Each context also needs a store. */

@@ -1,9 +1,9 @@
 /** Earlier releases stored no summary of a wallet's invites. It can be added while the app still names the same guardians. */
 import type { FedimintWallet } from '@wardkeep/protocol/internal';
-import { changeState, type ClientContext, type DeviceState, type StoredBackup } from '../internal/index.js';
-import type { StoredSecret } from '../internal/state/contents-state.js';
-import { summariseInvites } from './invite-summary.js';
-import { findStoredInvites, isCheckOf } from './wallet-check.js';
+import { changeState, type ClientContext, type DeviceState, type StoredBackup } from '../core/index.js';
+import type { StoredSecret } from '../core/state/contents-state.js';
+import { summariseInvites } from '../secrets/fedimint/invite-summary.js';
+import { findStoredInvites, isCheckOf } from '../secrets/fedimint/wallet-check.js';
 
 /** @returns the same object if there is nothing to add */
 function summarised(secret: StoredSecret, backupId: string, wallets: readonly FedimintWallet[]): StoredSecret {

@@ -8,10 +8,10 @@ import {
   type FedimintWallet,
   isProtocolError,
 } from '@wardkeep/protocol/internal';
-import { openFederation, readState, type ClientContext, type DeviceState } from '../internal/index.js';
-import { checkUp } from '../owner/check-up.js';
+import { openFederation, readState, type ClientContext, type DeviceState } from '../core/index.js';
+import { checkUp } from '../check-up/check-up.js';
 import { mailOf } from '../owner/confirm-mail.js';
-import { refreshFederation } from '../refresh-federation.js';
+import { refreshFederation } from '../core/refresh-federation.js';
 import { addSummaries } from './add-summaries.js';
 import { isGone, withWallet } from './gone-notices.js';
 import { findWalletBackup, isUpToDate } from './held-wallet.js';

@@ -1,6 +1,6 @@
 /** Relates the notices of deleted, taken-over and lost backups to the app's wallets. */
 import { parseEnvelopeOf, type FedimintWallet } from '@wardkeep/protocol/internal';
-import { median, type DeviceState, type StoredBackup } from '../internal/index.js';
+import { median, type DeviceState, type StoredBackup } from '../core/index.js';
 import { findHeld, findWalletBackup } from './held-wallet.js';
 import type { WalletNotice } from './notices.js';
 

@@ -1,11 +1,11 @@
 /** Finds the backup or pending enrolment that holds a wallet. Makes no request. */
 import { FEDIMINT_WALLET_KIND, parseEnvelopeOf, type FedimintWallet } from '@wardkeep/protocol/internal';
 import { isRenewed } from '../claimant/recovery/take-over.js';
-import type { DeviceState, StoredBackup } from '../internal/index.js';
-import type { StoredSecret } from '../internal/state/contents-state.js';
+import type { DeviceState, StoredBackup } from '../core/index.js';
+import type { StoredSecret } from '../core/state/contents-state.js';
 import { plainCheckOf } from '../owner/changes/contents.js';
-import type { InviteDifference } from './invite-summary.js';
-import { compareInvites, isCheckOf } from './wallet-check.js';
+import type { InviteDifference } from '../secrets/fedimint/invite-summary.js';
+import { compareInvites, isCheckOf } from '../secrets/fedimint/wallet-check.js';
 
 /** A wallet within one version. */
 export interface HeldWallet<Version = StoredBackup> extends InviteDifference {

@@ -1,7 +1,7 @@
 /** Asks the guardians which of a wallet's backups is still this device's. */
 import { findOwnerMail, parseEnvelopeOf, type BackupId, type FedimintWallet } from '@wardkeep/protocol/internal';
-import { InputError, quorumError, readState, type ClientContext, type StoredBackup } from '../internal/index.js';
-import { requireStillOwn, type Standing } from '../owner/check-up/standing.js';
+import { InputError, quorumError, readState, type ClientContext, type StoredBackup } from '../core/index.js';
+import { requireStillOwn, type Standing } from '../owner/health/standing.js';
 import { fetchBackupReport, withNewest } from '../owner/enrolment/latest-version.js';
 import { openOwnBackup } from '../owner/owner-statement.js';
 import { readPolicy } from '../owner/read-policy.js';

@@ -1,9 +1,9 @@
 /** Notices for a wallet to show, and their derivation from a check-up. */
 import { type BackupId, type FederationId, type FederationSize, backupIdField } from '@wardkeep/protocol/internal';
-import { claimOverview } from '../browser/views.js';
-import type { DeviceState, StoredBackup } from '../internal/index.js';
-import { lacksMailSender, type BackupHealth, type CheckUpResult } from '../owner/check-up/result.js';
-import { liveClaims, recoveredElsewhere } from '../owner/check-up/seen-claims.js';
+import { claimOverview } from '../device/views.js';
+import type { DeviceState, StoredBackup } from '../core/index.js';
+import { lacksMailSender, type BackupHealth, type CheckUpResult } from '../owner/health/result.js';
+import { liveClaims, recoveredElsewhere } from '../check-up/seen-claims.js';
 import { hasRecoveryPath } from './held-wallet.js';
 
 /** If a taken-over, deleted or lost backup has a `wallet`, then `wallets[wallet]` needs `protectWallet` with `insteadOf`. */

@@ -4,7 +4,7 @@ import { claimStatus, type ClaimStatusReport } from '../claimant/claim-status.js
 import { getStoredClaim } from '../claimant/claim/claim-session.js';
 import { recoverReviewed, type Recovered } from '../claimant/recover.js';
 import { restoreBackups } from '../claimant/restore-backups.js';
-import type { ClientContext } from '../internal/index.js';
+import type { ClientContext } from '../core/index.js';
 import { isInviteNote } from './held-wallet.js';
 import { appsIn, countRemaining, leftBackups } from './other-apps.js';
 import { readWallets } from './read-wallets.js';

@@ -2,7 +2,7 @@
 import { FEDIMINT_WALLET_KIND, findFedimintWallet, type BackupSecret } from '@wardkeep/protocol/internal';
 import type { ClaimStatusReport } from '../claimant/claim-status.js';
 import { isSaved, takeOversOf } from '../claimant/claim/erased-secrets.js';
-import type { StoredClaim } from '../internal/index.js';
+import type { StoredClaim } from '../core/index.js';
 
 /** The app of each wallet; null for one that this release cannot parse. */
 export const appsIn = (secrets: readonly BackupSecret[]): (string | null)[] =>

@@ -1,11 +1,11 @@
 /** Finishes the enrolments and restores that an earlier run of the wallet began. */
 import type { FedimintWallet } from '@wardkeep/protocol/internal';
-import { claimOverview } from '../browser/views.js';
+import { claimOverview } from '../device/views.js';
 import { claimStatus } from '../claimant/claim-status.js';
 import { getStoredClaim } from '../claimant/claim/claim-session.js';
 import { isFinished, isRecovery, takeOversOf } from '../claimant/claim/erased-secrets.js';
 import { finishRecovery } from '../claimant/finish-recovery.js';
-import { ClientError, readState, type ClientContext, type StoredBackup, type StoredClaim } from '../internal/index.js';
+import { ClientError, readState, type ClientContext, type StoredBackup, type StoredClaim } from '../core/index.js';
 import { findObstacle } from '../owner/enrolment/stored-enrolment.js';
 import { finishesByItself, isRecent } from '../owner/finish-enrolments.js';
 import { isSamePerson } from '../owner/life-events/same-person.js';

@@ -9,7 +9,7 @@ import {
   type BackupSecret,
   federationIdField,
 } from '@wardkeep/protocol/internal';
-import { inviteCodeOf } from '../fedimint-invite.js';
+import { inviteCodeOf } from '../federation/fedimint-invite.js';
 import {
   changeState,
   InputError,
@@ -18,8 +18,8 @@ import {
   type DeviceState,
   type StoredEnrolment,
   openFederation,
-} from '../internal/index.js';
-import { conditionsUnconfirmed } from '../owner/check-up/open-choice.js';
+} from '../core/index.js';
+import { conditionsUnconfirmed } from '../owner/health/open-choice.js';
 import { enrol } from '../owner/enrol.js';
 import { findCommitted } from '../owner/enrolment/find-committed.js';
 import { isSameBackup } from '../owner/enrolment/seal-version.js';
@@ -28,7 +28,7 @@ import { isRecent } from '../owner/finish-enrolments.js';
 import { joinAndEnrol } from '../owner/join-and-enrol.js';
 import { resumeEnrolment } from '../owner/resume-enrolment.js';
 import { distinctLabel, toLabel } from '../owner/secret-label.js';
-import { refreshFederation } from '../refresh-federation.js';
+import { refreshFederation } from '../core/refresh-federation.js';
 import { findHeld, findWalletBackup, hasRecoveryPath } from './held-wallet.js';
 import { inTurn } from './in-turn.js';
 import { fetchWalletBackup, formerSettings, requireConsent, type GoneBackup } from './kept-backup.js';

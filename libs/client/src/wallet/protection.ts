@@ -1,6 +1,6 @@
 /** The request and result of `protectWallet`. */
 import type { BackupId, FederationId, FedimintWallet, IdentityInput } from '@wardkeep/protocol/internal';
-import type { FedimintMeta } from '../fedimint-invite.js';
+import type { FedimintMeta } from '../federation/fedimint-invite.js';
 import type { EnrolRequest } from '../owner/enrol.js';
 
 type Settings = Pick<

@@ -9,7 +9,7 @@ import type {
 import type { ClaimedBackupStatus } from '../claimant/claim-status.js';
 import type { OpenClaimInput } from '../claimant/open-claim.js';
 import type { RecoverInput } from '../claimant/recover.js';
-import type { FedimintMeta } from '../fedimint-invite.js';
+import type { FedimintMeta } from '../federation/fedimint-invite.js';
 import type { OfferedConditions } from '../owner/choose-conditions.js';
 
 /** Input to `restoreWallet`. Only the first call needs `invite` and `identity`. */

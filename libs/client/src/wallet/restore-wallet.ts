@@ -1,13 +1,13 @@
 /** Restores Fedimint wallets on a new device, one step for each call (docs/adr/wallets.md). */
 import { cryptoReady, encodeBase64url } from '@wardkeep/crypto/internal';
 import { identityInputOf, parseInvite, verificationWords } from '@wardkeep/protocol/internal';
-import { federationTime } from '../internal/clock-correction.js';
+import { federationTime } from '../core/clock-correction.js';
 import { claimStatus, type ClaimStatusReport } from '../claimant/claim-status.js';
 import { getStoredClaim } from '../claimant/claim/claim-session.js';
 import { isRecovery } from '../claimant/claim/erased-secrets.js';
 import { dropClaim } from '../claimant/drop-claim.js';
 import { openClaim } from '../claimant/open-claim.js';
-import { inviteCodeOf } from '../fedimint-invite.js';
+import { inviteCodeOf } from '../federation/fedimint-invite.js';
 import {
   InputError,
   openFederation,
@@ -17,8 +17,8 @@ import {
   TooFewGuardiansError,
   type ClientContext,
   type StoredClaim,
-} from '../internal/index.js';
-import { join } from '../join.js';
+} from '../core/index.js';
+import { join } from '../federation/join.js';
 import { isSamePerson } from '../owner/life-events/same-person.js';
 import { inTurn } from './in-turn.js';
 import { openWallets } from './open-wallets.js';

@@ -15,7 +15,7 @@ import {
   type ClientContext,
   type JoinedFederation,
   type StoredBackup,
-} from '../internal/index.js';
+} from '../core/index.js';
 import { compareSecrets } from '../owner/changes/compare-secrets.js';
 import { describeSecrets, identityCheckOf } from '../owner/changes/contents.js';
 import type { Difference } from '../owner/changes/difference.js';
@@ -27,7 +27,7 @@ import { rehearseWith } from '../owner/rehearse.js';
 import { rotate } from '../owner/rotate.js';
 import { testSecretPhrase } from '../owner/test-secret-phrase.js';
 import { isInviteNote, isUpToDate, type HeldWallet } from './held-wallet.js';
-import { byFederation, factsOf } from './invite-summary.js';
+import { byFederation, factsOf } from '../secrets/fedimint/invite-summary.js';
 import type { ProtectWalletRequest } from './protection.js';
 
 const pathsOf = ({ manifest }: StoredBackup) => parseEnvelopeOf(manifest, 'manifest').body.header.paths;

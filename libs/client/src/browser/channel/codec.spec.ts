@@ -13,7 +13,7 @@ import {
   TooFewGuardiansError,
   UnreachableError,
   WrongMemorableError,
-} from '../../internal/index.js';
+} from '../../core/index.js';
 import { BrowserError } from '../errors.js';
 import { decodeValue, encodeValue } from './codec.js';
 import { cloneStrictly } from './structured-clone.fixture.js';

@@ -15,7 +15,7 @@ import {
   UnreachableError,
   WrongMemorableError,
   type Outcome,
-} from '../../internal/index.js';
+} from '../../core/index.js';
 import { BrowserError } from '../errors.js';
 
 /** Error classes that survive the channel. Keyed explicitly, because bundlers rename classes. */

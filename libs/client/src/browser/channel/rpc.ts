@@ -3,7 +3,7 @@
  * result. `Comlink.proxy` callbacks would each get a separate channel, without that ordering.
  */
 import { type Endpoint, transfer } from 'comlink';
-import type { ProgressEvent } from '../../internal/index.js';
+import type { ProgressEvent } from '../../core/index.js';
 import type { OperationName } from '../operations.js';
 import { encodeValue } from './codec.js';
 

@@ -1,7 +1,7 @@
 /** Device state in IndexedDB, encrypted with a non-extractable key. */
 import { fromUtf8, utf8 } from '@wardkeep/crypto/internal';
 import { type IDBPDatabase, type IDBPObjectStore, openDB } from 'idb';
-import { InputError, type DeviceStore } from '../../internal/index.js';
+import { InputError, type DeviceStore } from '../../core/index.js';
 import { BrowserError } from '../errors.js';
 import { browserSupport, type BrowserGlobals } from '../support.js';
 import { announceChange, STORE_NAME } from './changes.js';

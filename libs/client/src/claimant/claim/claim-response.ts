@@ -18,7 +18,7 @@ import {
   type VerifiedEpochPart,
   type VerifiedManifest,
 } from '@wardkeep/protocol/internal';
-import type { JoinedFederation } from '../../internal/index.js';
+import type { JoinedFederation } from '../../core/index.js';
 
 /** One guardian's response, with its statements verified. */
 export interface VerifiedClaimResponse extends Omit<

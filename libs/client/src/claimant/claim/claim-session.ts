@@ -18,7 +18,7 @@ import {
   type StoredClaim,
   type ClientContext,
   type JoinedFederation,
-} from '../../internal/index.js';
+} from '../../core/index.js';
 import { isFinished } from './erased-secrets.js';
 
 /** A device that opened or joined a claim, with the key that authorises its queries. */

@@ -17,7 +17,7 @@ import {
   summarizeOutcomes,
   quorumError,
   type GuardianOutcome,
-} from '../../internal/index.js';
+} from '../../core/index.js';
 import type { ClaimParticipant } from './claim-session.js';
 import { type HeirsBackupStatus, type JoinedHeir, unconfirmedNamesIn } from './heirs-status.js';
 import type { QueriedClaim } from './query-claim.js';

@@ -12,14 +12,14 @@ import {
   type GuardianIndex,
   type SealedEvidence,
 } from '@wardkeep/protocol/internal';
-import { federationTime } from '../../internal/clock-correction.js';
+import { federationTime } from '../../core/clock-correction.js';
 import {
   type ClientContext,
   type StoredClaim,
   type StoredDocument,
   type StoredEvidenceList,
   membershipForSealing,
-} from '../../internal/index.js';
+} from '../../core/index.js';
 import { changeClaim, type OpenedClaim } from './claim-session.js';
 import type { QueriedClaim } from './query-claim.js';
 import type { VerifiedClaimResponse } from './claim-response.js';

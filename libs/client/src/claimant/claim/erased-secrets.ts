@@ -12,7 +12,7 @@ import {
   type DeviceState,
   type StoredAttempt,
   type StoredClaim,
-} from '../../internal/index.js';
+} from '../../core/index.js';
 
 /** `saved`: the user has also saved the secrets that the guess or claim opened. */
 type Marker = 'erased' | 'saved';

@@ -7,7 +7,7 @@ import {
   type SealedConfig,
   parseGuardianIndex,
 } from '@wardkeep/protocol/internal';
-import { groupByAgreement, thresholdTime, median } from '../../internal/index.js';
+import { groupByAgreement, thresholdTime, median } from '../../core/index.js';
 import type { VerifiedClaimResponse } from './claim-response.js';
 
 /** The release conditions of one backup under an inheritance claim. */

@@ -13,15 +13,8 @@ import {
   sessionKemKeyPair,
   suiteOf,
 } from '@wardkeep/protocol/internal';
-import { sendDated } from '../../internal/ask-time.js';
-import {
-  groupByAgreement,
-  collect,
-  MovedError,
-  type ClientContext,
-  type Outcome,
-  median,
-} from '../../internal/index.js';
+import { sendDated } from '../../core/ask-time.js';
+import { groupByAgreement, collect, MovedError, type ClientContext, type Outcome, median } from '../../core/index.js';
 import { responseVerifier, type ReportedBackup, type VerifiedClaimResponse } from './claim-response.js';
 import { buildClaimQuery, type ClaimParticipant } from './claim-session.js';
 import { heirsIn, joinsIn, type HeirsBackupStatus, type JoinedHeir } from './heirs-status.js';

@@ -6,7 +6,7 @@ import {
   type FederationSize,
   type ParsedStatement,
 } from '@wardkeep/protocol/internal';
-import type { DeviceState, StoredClaim } from '../../internal/index.js';
+import type { DeviceState, StoredClaim } from '../../core/index.js';
 import type { ClaimedWill } from '../wills/will-status.js';
 import type { ClaimSummary } from './claim-summary.js';
 import { isRecovery, isSaved, takeOversOf, uninstalledKeys } from './erased-secrets.js';

@@ -1,6 +1,6 @@
 /** Selects the backup to recover when guardians list several. */
 import type { FederationSize } from '@wardkeep/protocol/internal';
-import { median, type ClaimableVersion } from '../../internal/index.js';
+import { median, type ClaimableVersion } from '../../core/index.js';
 import type { HeirsBackupStatus } from './heirs-status.js';
 import type { AgreedBackup } from './query-claim.js';
 

@@ -1,6 +1,6 @@
 /** The claimant details that were sent to guardians. */
 import { identityInputOf, normalizeIdentity, type IdentityInput } from '@wardkeep/protocol/internal';
-import type { StoredClaim } from '../../internal/index.js';
+import type { StoredClaim } from '../../core/index.js';
 
 /** The details in a claim, for the claimant to review. */
 export interface SentDetails {

@@ -1,7 +1,7 @@
 // @tier ci
 import { beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { EPOCHS } from '@wardkeep/testing';
-import { deviceOf } from '../../epoch-transition.fixture.js';
+import { deviceOf } from '../../federation/epoch-transition.fixture.js';
 import { claimStatus } from '../claim-status.js';
 import { openedClaim, storeBackup, type StoredBackup } from '../opened-claim.fixture.js';
 import { recover } from '../recover.js';

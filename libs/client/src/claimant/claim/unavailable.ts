@@ -1,6 +1,6 @@
 /** Combines the guardians' reports of backups that a claim cannot open. */
 import { type FederationSize, UNAVAILABLE_REASONS, type UnavailableBackup } from '@wardkeep/protocol/internal';
-import { InputError, RefusedError, TooFewGuardiansError, type Outcome } from '../../internal/index.js';
+import { InputError, RefusedError, TooFewGuardiansError, type Outcome } from '../../core/index.js';
 import type { QueriedClaim } from './query-claim.js';
 
 type Reason = UnavailableBackup['reason'];

@@ -1,12 +1,6 @@
 /** Picks the version that a recovery opens, or throws the reason why there is none. */
 import { isClosedStatus } from '@wardkeep/protocol/internal';
-import {
-  ClaimClosedError,
-  InputError,
-  NotApprovedError,
-  quorumError,
-  SeveralVersionsError,
-} from '../../internal/index.js';
+import { ClaimClosedError, InputError, NotApprovedError, quorumError, SeveralVersionsError } from '../../core/index.js';
 import { buildStatusReport } from '../claim-status.js';
 import type { OpenedClaim } from '../claim/claim-session.js';
 import { heirsIn } from '../claim/heirs-status.js';

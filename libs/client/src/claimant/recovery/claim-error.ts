@@ -1,5 +1,5 @@
 /** Turns the guardians' refusal of a release into the error that `recover` documents. */
-import { ClaimClosedError, NotApprovedError, type RefusedError } from '../../internal/index.js';
+import { ClaimClosedError, NotApprovedError, type RefusedError } from '../../core/index.js';
 
 /** Maps an agreed rejection to a more specific error class, if there is one. */
 export function toClaimError(error: RefusedError): Error {

@@ -11,7 +11,7 @@ import {
   buildKemOffer,
   suiteOf,
 } from '@wardkeep/protocol/internal';
-import { federationTime } from '../../internal/clock-correction.js';
+import { federationTime } from '../../core/clock-correction.js';
 import {
   collect,
   InputError,
@@ -21,7 +21,7 @@ import {
   type GuardianApi,
   type Outcome,
   type RequestOptions,
-} from '../../internal/index.js';
+} from '../../core/index.js';
 import { respondersFirst } from './collect-tickets.js';
 import type { CorrectGuess } from './evaluate-guess.js';
 

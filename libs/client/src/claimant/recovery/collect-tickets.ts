@@ -11,7 +11,7 @@ import {
   type GuardianIndex,
   type Ticket,
 } from '@wardkeep/protocol/internal';
-import { federationTime } from '../../internal/clock-correction.js';
+import { federationTime } from '../../core/clock-correction.js';
 import {
   collect,
   PathLockedError,
@@ -23,7 +23,7 @@ import {
   type Outcome,
   type RefusedError,
   median,
-} from '../../internal/index.js';
+} from '../../core/index.js';
 import { attemptOf, storeGuess, type Guess } from './guess.js';
 
 /** A guess that q guardians have counted. */

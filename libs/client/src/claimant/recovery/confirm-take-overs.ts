@@ -1,7 +1,7 @@
 /** Completes take-overs whose responses were lost. It asks as the new owner, so the claim may have expired. */
 import { signingKeyPairFromSeed } from '@wardkeep/crypto/internal';
 import { parseEnvelope, parseGuardianIndex, verifyEpochPart, verifyManifest } from '@wardkeep/protocol/internal';
-import { acrossEpochs } from '../../internal/across-epochs.js';
+import { acrossEpochs } from '../../core/across-epochs.js';
 import {
   collect,
   groupByAgreement,
@@ -9,8 +9,8 @@ import {
   readState,
   type ClientContext,
   type JoinedFederation,
-} from '../../internal/index.js';
-import { requestHealth } from '../../owner/check-up/request.js';
+} from '../../core/index.js';
+import { requestHealth } from '../../owner/health/request.js';
 import { eraseBlinds, isPlanKeyFor, uninstalledKeys } from '../claim/erased-secrets.js';
 import { storeTakeOver } from './store-take-over.js';
 

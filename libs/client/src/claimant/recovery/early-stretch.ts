@@ -1,7 +1,7 @@
 /** Runs a recovery's Argon2id during its query, with the salt that the last status check showed (docs/adr/devices.md). */
 import { claimedPath, parseEnvelopeOf, wipeStretched, type StretchedMemorable } from '@wardkeep/protocol/internal';
-import type { ClientContext, DeviceStore } from '../../internal/index.js';
-import { textsToTry } from '../../secret-phrase.js';
+import type { ClientContext, DeviceStore } from '../../core/index.js';
+import { textsToTry } from '../../secrets/secret-phrase.js';
 import type { OpenedClaim } from '../claim/claim-session.js';
 import type { AgreedBackup } from '../claim/query-claim.js';
 import { preferOwn } from '../claim/restore-progress.js';

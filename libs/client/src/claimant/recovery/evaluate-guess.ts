@@ -14,7 +14,7 @@ import {
   WrongMemorableError,
   type ClientContext,
   type Outcome,
-} from '../../internal/index.js';
+} from '../../core/index.js';
 import { respondersFirst, type CountedGuess } from './collect-tickets.js';
 import { attemptOf, guessesLeftOf, storeGuess } from './guess.js';
 

@@ -20,13 +20,7 @@ import {
   type PathHeader,
   type StretchedMemorable,
 } from '@wardkeep/protocol/internal';
-import {
-  readState,
-  WrongMemorableError,
-  type StoredAttempt,
-  type ClientContext,
-  median,
-} from '../../internal/index.js';
+import { readState, WrongMemorableError, type StoredAttempt, type ClientContext, median } from '../../core/index.js';
 import { changeClaim, type OpenedClaim } from '../claim/claim-session.js';
 import { isErased } from '../claim/erased-secrets.js';
 import type { AgreedBackup } from '../claim/query-claim.js';

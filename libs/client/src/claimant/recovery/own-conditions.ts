@@ -1,7 +1,7 @@
 /** Keeps a recovery from signing conditions that a thief may have set, or that his theft has brought back (promise 1). */
 import type { SecretBytes } from '@wardkeep/crypto/internal';
 import { openOwnPlan } from '@wardkeep/protocol/internal';
-import type { ClientContext } from '../../internal/index.js';
+import type { ClientContext } from '../../core/index.js';
 import { fetchConditions, offerOf, signChoice, type OfferedConditions } from '../../owner/choose-conditions.js';
 import { policyNumberOf } from '../../owner/enrolment/staged-policies.js';
 import { changeBackup, openOwnBackup } from '../../owner/owner-statement.js';

@@ -1,7 +1,7 @@
 /** Records on the device that guardians have installed its new owner key. */
 import type { SecretBytes } from '@wardkeep/crypto/internal';
 import { parseEnvelopeOf, type SigningKeyText } from '@wardkeep/protocol/internal';
-import { federationTime } from '../../internal/clock-correction.js';
+import { federationTime } from '../../core/clock-correction.js';
 import {
   changeState,
   withEntry,
@@ -9,7 +9,7 @@ import {
   type DeviceState,
   type JoinedFederation,
   type StoredBackup,
-} from '../../internal/index.js';
+} from '../../core/index.js';
 import { buildKeyRecord } from '../../owner/bundle-plan-key.js';
 import { recoveredNames } from '../../owner/life-events/stored-identity.js';
 import { isPlanKeyFor, isUnconfirmed } from '../claim/erased-secrets.js';

@@ -13,8 +13,8 @@ import {
 import { drop, EPOCHS, problem, type Fault } from '@wardkeep/testing';
 import { changePolicy } from '../../owner/change-policy.js';
 import { checkIn } from '../../owner/check-in.js';
-import { changeState, readState, type DeviceStore } from '../../internal/index.js';
-import { deviceOf } from '../../epoch-transition.fixture.js';
+import { changeState, readState, type DeviceStore } from '../../core/index.js';
+import { deviceOf } from '../../federation/epoch-transition.fixture.js';
 import { openOwnBackup, ownerStatementFields } from '../../owner/owner-statement.js';
 import { recover, type RecoverInput } from '../recover.js';
 import { MEMORABLE, sealFor, SECRET, type ReleasingNodes } from './releasing-nodes.fixture.js';

@@ -9,8 +9,8 @@ import {
   type SigningKeyText,
   publicKeyText,
 } from '@wardkeep/protocol/internal';
-import { federationTime } from '../../internal/clock-correction.js';
-import { submitStatements } from '../../internal/submit.js';
+import { federationTime } from '../../core/clock-correction.js';
+import { submitStatements } from '../../core/submit.js';
 import {
   changeState,
   withProgress,
@@ -23,9 +23,9 @@ import {
   type ClientContext,
   type DeviceState,
   type GuardianOutcome,
-} from '../../internal/index.js';
+} from '../../core/index.js';
 import { contentsOf } from '../../owner/changes/contents.js';
-import { conditionsUnconfirmed } from '../../owner/check-up/open-choice.js';
+import { conditionsUnconfirmed } from '../../owner/health/open-choice.js';
 import type { OfferedConditions } from '../../owner/choose-conditions.js';
 import { isSealedFor, type EnrolmentResult } from '../../owner/enrolment/stage-and-commit.js';
 import { openOwnBackup } from '../../owner/owner-statement.js';

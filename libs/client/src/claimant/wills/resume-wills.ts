@@ -1,6 +1,6 @@
 /** Continues the take-over of wills during a check-up, weeks after the owner last looked at her claim. */
 import type { FederationId } from '@wardkeep/protocol/internal';
-import { readState, type ClientContext, type StoredClaim } from '../../internal/index.js';
+import { readState, type ClientContext, type StoredClaim } from '../../core/index.js';
 import { changeClaim, loadClaim } from '../claim/claim-session.js';
 import { isFinished, isRecovery } from '../claim/erased-secrets.js';
 import { eraseSessionKeys } from '../finish-recovery.js';

@@ -15,14 +15,8 @@ import {
   verifyManifest,
   sessionKemKeyPair,
 } from '@wardkeep/protocol/internal';
-import { federationTime } from '../../internal/clock-correction.js';
-import {
-  changeState,
-  groupByAgreement,
-  withEntry,
-  type ClientContext,
-  type StoredBackup,
-} from '../../internal/index.js';
+import { federationTime } from '../../core/clock-correction.js';
+import { changeState, groupByAgreement, withEntry, type ClientContext, type StoredBackup } from '../../core/index.js';
 import { identityCheckOf } from '../../owner/changes/contents.js';
 import { recoveredNames } from '../../owner/life-events/stored-identity.js';
 import { changeClaim, type OpenedClaim } from '../claim/claim-session.js';

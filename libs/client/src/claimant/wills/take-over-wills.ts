@@ -1,8 +1,8 @@
 /** Takes over the wills of a recovery once their wait is over (docs/protocol/recovery.md). */
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import { buildWillOwnerKey, statementIdField } from '@wardkeep/protocol/internal';
-import { federationTime } from '../../internal/clock-correction.js';
-import { acrossEpochs } from '../../internal/across-epochs.js';
+import { federationTime } from '../../core/clock-correction.js';
+import { acrossEpochs } from '../../core/across-epochs.js';
 import {
   hasEpochMismatch,
   openFederation,
@@ -11,8 +11,8 @@ import {
   TooFewGuardiansError,
   withProgress,
   type ClientContext,
-} from '../../internal/index.js';
-import { submitStatements } from '../../internal/submit.js';
+} from '../../core/index.js';
+import { submitStatements } from '../../core/submit.js';
 import { loadClaim, type OpenedClaim } from '../claim/claim-session.js';
 import { queryClaim } from '../claim/query-claim.js';
 import { prepareOwnerKey, storeWill } from './store-will.js';

@@ -9,7 +9,7 @@ import {
   type SealedConfig,
   type WillStatus,
 } from '@wardkeep/protocol/internal';
-import { groupByAgreement, median, thresholdTime } from '../../internal/index.js';
+import { groupByAgreement, median, thresholdTime } from '../../core/index.js';
 
 /** An item that only heirs can open. A recovery takes it over unopened. Times are milliseconds since 1970. */
 export interface ClaimedWill {

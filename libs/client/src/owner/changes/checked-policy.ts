@@ -1,9 +1,9 @@
 /** Changes a policy only with the owner's consent to what it loosens, replaces or drops. */
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import { parseEnvelopeOf } from '@wardkeep/protocol/internal';
-import { readState, type ClientContext, type GuardianOutcome } from '../../internal/index.js';
+import { readState, type ClientContext, type GuardianOutcome } from '../../core/index.js';
 import { amendPolicy, type PolicyChange } from '../change-policy.js';
-import { requireStillOwn } from '../check-up/standing.js';
+import { requireStillOwn } from '../health/standing.js';
 import { fetchBackupReport, withNewest } from '../enrolment/latest-version.js';
 import { findRenewalAtStake } from '../enrolment/stored-enrolment.js';
 import { openOwnBackup } from '../owner-statement.js';

@@ -7,7 +7,7 @@ import {
   type PolicyToSign,
   type RecoveryPolicy,
 } from '@wardkeep/protocol/internal';
-import type { JoinedFederation } from '../../internal/index.js';
+import type { JoinedFederation } from '../../core/index.js';
 import type { Difference } from './difference.js';
 
 type Subject = Difference['subject'];

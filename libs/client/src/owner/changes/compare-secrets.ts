@@ -1,5 +1,5 @@
 /** Compares the secrets of two versions by their labels and check values. */
-import type { StoredSecret } from '../../internal/state/contents-state.js';
+import type { StoredSecret } from '../../core/state/contents-state.js';
 import type { Difference, UnknownReason } from './difference.js';
 
 /** Apps label these in the user's language. */

@@ -1,6 +1,6 @@
 /** Ties an owner's consent to exactly the change that she was shown. */
 import { canonicalizeSent, encodeBase64url, hmacSha256, SecretBytes, sha256, utf8 } from '@wardkeep/crypto/internal';
-import { InputError, type ClientContext } from '../../internal/index.js';
+import { InputError, type ClientContext } from '../../core/index.js';
 import type { ChangePreview, Difference } from './difference.js';
 
 /** The owner's agreement to a preview. */

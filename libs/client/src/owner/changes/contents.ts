@@ -4,8 +4,8 @@
  */
 import { encodeBase64url, hkdfSha512, sha256, utf8, type SigningKey } from '@wardkeep/crypto/internal';
 import { FEDIMINT_WALLET_KIND, type BackupId, type BackupSecret } from '@wardkeep/protocol/internal';
-import type { StoredContents, StoredSecret } from '../../internal/state/contents-state.js';
-import { canonicalSecret } from '../../secret-check/check-secret.js';
+import type { StoredContents, StoredSecret } from '../../core/state/contents-state.js';
+import { canonicalSecret } from '../../secrets/check-secret.js';
 
 const CHECK_BYTES = 8;
 const MAX_SEED_BYTES = 1024;
@@ -33,7 +33,8 @@ function keyedCheckOf(claimKey: SigningKey, { bytes }: BackupSecret): string {
 
 /** Null unless it is a valid wallet. Also null if a page cannot fetch the code, as in `canonicalSecret`. */
 async function findWalletChecks(backupId: BackupId, { kind, bytes }: BackupSecret) {
-  const loaded = kind === FEDIMINT_WALLET_KIND ? await import('../../wallet/wallet-check.js').catch(() => null) : null;
+  const loaded =
+    kind === FEDIMINT_WALLET_KIND ? await import('../../secrets/fedimint/wallet-check.js').catch(() => null) : null;
   return loaded?.findWalletChecks(backupId, bytes.reveal()) ?? null;
 }
 

@@ -1,9 +1,9 @@
 /** Renews a backup only with the owner's consent to what the new version may lose. */
 import { cryptoReady, fromUtf8, type SigningKey } from '@wardkeep/crypto/internal';
 import { DEFAULT_INHERITANCE, parseEnvelopeOf } from '@wardkeep/protocol/internal';
-import { readState, RefusedError, TooFewGuardiansError, type ClientContext } from '../../internal/index.js';
-import { requireChosen } from '../check-up/open-choice.js';
-import { isDeletedElsewhere, requireNotTakenOver } from '../check-up/standing.js';
+import { readState, RefusedError, TooFewGuardiansError, type ClientContext } from '../../core/index.js';
+import { requireChosen } from '../health/open-choice.js';
+import { isDeletedElsewhere, requireNotTakenOver } from '../health/standing.js';
 import { fetchBackupReport, withNewest } from '../enrolment/latest-version.js';
 import { lookupIdOf, policyOf } from '../enrolment/seal-version.js';
 import type { EnrolmentResult } from '../enrolment/stage-and-commit.js';

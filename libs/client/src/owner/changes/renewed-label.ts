@@ -1,5 +1,5 @@
 /** Keeps a renewed backup from bearing the name of a secret that it no longer holds. */
-import type { DeviceState, StoredBackup } from '../../internal/index.js';
+import type { DeviceState, StoredBackup } from '../../core/index.js';
 import { distinctLabel } from '../secret-label.js';
 
 type Labelled = readonly { readonly label: string }[];

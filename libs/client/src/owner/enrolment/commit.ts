@@ -11,10 +11,10 @@ import {
   type JoinedFederation,
   type Outcome,
   rejectionsWith,
-} from '../../internal/index.js';
+} from '../../core/index.js';
 import { stageAgain } from './stage.js';
 import { hasFreshReceipts, parseEnvelopeOf } from '@wardkeep/protocol/internal';
-import { federationTime } from '../../internal/clock-correction.js';
+import { federationTime } from '../../core/clock-correction.js';
 import { failExpired } from './stored-enrolment.js';
 
 /** Milliseconds to wait for the other holders once q have committed. */

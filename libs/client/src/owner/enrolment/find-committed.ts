@@ -8,8 +8,8 @@ import {
   type ClientContext,
   type StoredEnrolment,
   type JoinedFederation,
-} from '../../internal/index.js';
-import { requestHealth } from '../check-up/request.js';
+} from '../../core/index.js';
+import { requestHealth } from '../health/request.js';
 import { getOwnerKey } from '../owner-key.js';
 import type { EnrolmentResult } from './stage-and-commit.js';
 import { saveBackup, versionOf } from './stored-enrolment.js';

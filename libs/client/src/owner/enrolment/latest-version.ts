@@ -9,7 +9,7 @@ import {
   type Body,
   type CheckUpResponse,
 } from '@wardkeep/protocol/internal';
-import { acrossEpochs } from '../../internal/across-epochs.js';
+import { acrossEpochs } from '../../core/across-epochs.js';
 import {
   groupByAgreement,
   collect,
@@ -18,10 +18,10 @@ import {
   type JoinedFederation,
   type Outcome,
   type StoredBackup,
-} from '../../internal/index.js';
-import { openChoiceOf, type OpenChoice } from '../check-up/open-choice.js';
-import { requestHealthOf } from '../check-up/request.js';
-import { standingOf, type Standing, type StandingReport } from '../check-up/standing.js';
+} from '../../core/index.js';
+import { openChoiceOf, type OpenChoice } from '../health/open-choice.js';
+import { requestHealthOf } from '../health/request.js';
+import { standingOf, type Standing, type StandingReport } from '../health/standing.js';
 import type { DeviceOwnerKey } from '../owner-key.js';
 import type { VersionNumbers } from './seal-version.js';
 import { policyNumberOf, stagedPoliciesOf } from './staged-policies.js';

@@ -6,7 +6,7 @@ import {
   type InheritancePolicy,
   type SealedConfig,
 } from '@wardkeep/protocol/internal';
-import { InputError } from '../../internal/index.js';
+import { InputError } from '../../core/index.js';
 
 /**
  * Fits conditions that the owner has signed before to the current guardians, and validates the result.

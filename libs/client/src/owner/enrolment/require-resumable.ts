@@ -5,8 +5,8 @@ import {
   type ClientContext,
   type JoinedFederation,
   type StoredEnrolment,
-} from '../../internal/index.js';
-import { deletedError, isDeletedElsewhere, requireNotTakenOver } from '../check-up/standing.js';
+} from '../../core/index.js';
+import { deletedError, isDeletedElsewhere, requireNotTakenOver } from '../health/standing.js';
 import { getOwnerKey } from '../owner-key.js';
 import { fetchBackupReport } from './latest-version.js';
 import { isSameBackup } from './seal-version.js';

@@ -9,8 +9,8 @@ import {
   type DeviceState,
   type JoinedFederation,
   type StoredEnrolment,
-} from '../../internal/index.js';
-import { requestHealth } from '../check-up/request.js';
+} from '../../core/index.js';
+import { requestHealth } from '../health/request.js';
 import { getOwnerKey } from '../owner-key.js';
 import { stopWaiting } from './stored-enrolment.js';
 

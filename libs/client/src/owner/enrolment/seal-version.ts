@@ -28,7 +28,7 @@ import {
   type Suite,
   foldingSalts,
 } from '@wardkeep/protocol/internal';
-import { federationTime } from '../../internal/clock-correction.js';
+import { federationTime } from '../../core/clock-correction.js';
 import {
   changeState,
   withProgress,
@@ -40,8 +40,8 @@ import {
   type StoredEnrolment,
   type JoinedFederation,
   membershipForSealing,
-} from '../../internal/index.js';
-import { canonicalPhrase } from '../../secret-phrase.js';
+} from '../../core/index.js';
+import { canonicalPhrase } from '../../secrets/secret-phrase.js';
 import { contentsOf } from '../changes/contents.js';
 import type { NamedSecrets, SecretToEnrol, VaultShareConflict } from '../inspect-vault-shares.js';
 import { hasName, storedIdentityOf } from '../life-events/stored-identity.js';
@@ -50,7 +50,7 @@ import { buildCheckedSalt } from '../phrase-check.js';
 import { toLabel } from '../secret-label.js';
 import { prepareForHeirs } from './policy-for-heirs.js';
 import { highestPolicyNumber, withStagedPolicies } from './staged-policies.js';
-import { requireReadableNames } from '../../own-scripts.js';
+import { requireReadableNames } from '../../federation/own-scripts.js';
 
 const SALT_BYTES = 16;
 

@@ -1,7 +1,7 @@
 /** New backups that have no spare until an absent guardian gets its parcel (docs/protocol/backups.md). */
 import { parseEnvelopeOf, type Membership } from '@wardkeep/protocol/internal';
-import { hasFeature } from '../../has-feature.js';
-import type { ClientContext, JoinedFederation, StoredBackup } from '../../internal/index.js';
+import { hasFeature } from '../../federation/has-feature.js';
+import type { ClientContext, JoinedFederation, StoredBackup } from '../../core/index.js';
 
 /** The fewest receipts that the guardians accept for version 1. Ask before signing: a commit cannot be taken back. */
 export async function fewestReceipts(context: ClientContext, federation: JoinedFederation): Promise<number> {

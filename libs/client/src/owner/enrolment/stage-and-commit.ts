@@ -9,7 +9,7 @@ import {
   type StoredEnrolment,
   type GuardianOutcome,
   type JoinedFederation,
-} from '../../internal/index.js';
+} from '../../core/index.js';
 import { commit } from './commit.js';
 import { stage } from './stage.js';
 import { saveBackup, saveCommit, saveWaiting } from './stored-enrolment.js';

@@ -20,7 +20,7 @@ import {
   type StoredEnrolment,
   type JoinedFederation,
   type Outcome,
-} from '../../internal/index.js';
+} from '../../core/index.js';
 import { saveReceipts, versionOf } from './stored-enrolment.js';
 
 /** Milliseconds to wait for other guardians once there are enough receipts. */

@@ -6,7 +6,7 @@
  * its plan that is never sent.
  */
 import { parseEnvelope, parseEnvelopeOf, signStatement, type Body } from '@wardkeep/protocol/internal';
-import type { DeviceState, StoredBackup, StoredEnrolment } from '../../internal/index.js';
+import type { DeviceState, StoredBackup, StoredEnrolment } from '../../core/index.js';
 import { getOwnerKey } from '../owner-key.js';
 
 /** The limit applies per backup. */

@@ -11,9 +11,9 @@ import {
   type StatementId,
   hasFreshReceipts,
 } from '@wardkeep/protocol/internal';
-import { median } from '../../internal/agree.js';
-import { askTime } from '../../internal/ask-time.js';
-import { federationTime, TOLERANCE_MS } from '../../internal/clock-correction.js';
+import { median } from '../../core/agree.js';
+import { askTime } from '../../core/ask-time.js';
+import { federationTime, TOLERANCE_MS } from '../../core/clock-correction.js';
 import {
   changeState,
   InputError,
@@ -24,7 +24,7 @@ import {
   type StoredBackup,
   type StoredEnrolment,
   type JoinedFederation,
-} from '../../internal/index.js';
+} from '../../core/index.js';
 import { getOwnerKey } from '../owner-key.js';
 import { isSameBackup } from './seal-version.js';
 import { policyNumberOf, withStagedPolicies, latestPolicyOf } from './staged-policies.js';

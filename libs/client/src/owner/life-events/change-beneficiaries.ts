@@ -7,7 +7,7 @@ import {
   type FederationId,
   type IdentityInput,
 } from '@wardkeep/protocol/internal';
-import { InputError, type ClientContext } from '../../internal/index.js';
+import { InputError, type ClientContext } from '../../core/index.js';
 import type { PolicyChange } from '../change-policy.js';
 import { previewPolicyChange } from '../changes/checked-policy.js';
 import type { ChangePreview } from '../changes/difference.js';
@@ -17,7 +17,7 @@ import { isUnopenedWill } from '../unopened-will.js';
 import { beneficiariesOf, beneficiaryEffects, type BeneficiaryEffects } from './beneficiary-effects.js';
 import { fetchItem, fetchOtherItems, readUnfinishedItems } from './left-items.js';
 import { isSamePerson } from './same-person.js';
-import { federationTime } from '../../internal/clock-correction.js';
+import { federationTime } from '../../core/clock-correction.js';
 
 /** Input to {@link previewBeneficiaryChange}. */
 export interface BeneficiaryChange {

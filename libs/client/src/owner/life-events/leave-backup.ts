@@ -7,7 +7,7 @@ import {
   type FederationId,
   type Plan,
 } from '@wardkeep/protocol/internal';
-import { InputError, type ClientContext } from '../../internal/index.js';
+import { InputError, type ClientContext } from '../../core/index.js';
 import type { InheritanceToEnrol } from '../enrolment/seal-version.js';
 import { nameExecutors, type ExecutorInput } from '../name-executors.js';
 import { openOwnBackup } from '../owner-statement.js';

@@ -1,6 +1,6 @@
 /** Loads items with their newest conditions for heirs. */
 import { parseEnvelopeOf, type BackupId } from '@wardkeep/protocol/internal';
-import { readState, type ClientContext, type StoredBackup } from '../../internal/index.js';
+import { readState, type ClientContext, type StoredBackup } from '../../core/index.js';
 import { fetchPolicy, type FetchedPolicy } from '../fetch-policy.js';
 import type { LeftItem, UnfinishedItem } from './beneficiary-effects.js';
 import { mayHaveSameOwner } from './same-person.js';

@@ -13,8 +13,8 @@ import {
 } from '@wardkeep/protocol/internal';
 import { buildFederation, drop, inMemoryNodes, type InMemoryNodes } from '@wardkeep/testing';
 import * as client from '../../internal.js';
-import { deviceOf, inviteTo } from '../../epoch-transition.fixture.js';
-import { changeState } from '../../internal/index.js';
+import { deviceOf, inviteTo } from '../../federation/epoch-transition.fixture.js';
+import { changeState } from '../../core/index.js';
 
 const DAY = 86_400_000;
 const PHRASE = 'under the old oak';

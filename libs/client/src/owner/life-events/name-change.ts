@@ -7,7 +7,7 @@ import {
   type ClientContext,
   type DeviceState,
   type StoredBackup,
-} from '../../internal/index.js';
+} from '../../core/index.js';
 import { haveSameOwner, isSamePerson, nameChangesOf, type NameChange } from './same-person.js';
 import { storedIdentityOf } from './stored-identity.js';
 

@@ -1,7 +1,7 @@
 /** Derives a new item's label and warning address from the earlier items. */
 import { cryptoReady } from '@wardkeep/crypto/internal';
 import { findMailAddress, findOwnerMail } from '@wardkeep/protocol/internal';
-import { openFederation, readState, type ClientContext } from '../../internal/index.js';
+import { openFederation, readState, type ClientContext } from '../../core/index.js';
 import type { EnrolRequest } from '../enrol.js';
 import { fetchPolicy } from '../fetch-policy.js';
 import { finishesByItself } from '../finish-enrolments.js';

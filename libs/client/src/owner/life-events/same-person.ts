@@ -1,6 +1,6 @@
 /** Tells one person's items from the others on a device, which may be a spouse's or under a former name. */
 import { identityInputOf, isProtocolError, normalizeIdentity, type IdentityInput } from '@wardkeep/protocol/internal';
-import type { StoredBackup } from '../../internal/index.js';
+import type { StoredBackup } from '../../core/index.js';
 
 /** The names of a stored backup, or of its overview. */
 export type ItemNames = Pick<StoredBackup, 'identity' | 'newIdentity'>;

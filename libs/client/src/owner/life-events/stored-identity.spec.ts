@@ -1,5 +1,5 @@
 import { expect, it } from '@jest/globals';
-import type { DeviceState } from '../../internal/index.js';
+import type { DeviceState } from '../../core/index.js';
 import { recoveredNames } from './stored-identity.js';
 
 const ANNA = { surname: 'Keller', givenNames: 'Anna', dateOfBirth: '1980-02-03' };

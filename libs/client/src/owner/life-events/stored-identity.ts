@@ -1,7 +1,7 @@
 /** The name that a device remembers with a version (docs/adr/devices.md). */
 import { equalBytes } from '@wardkeep/crypto/internal';
 import { plainIdentity, typedIdentity, type IdentityInput, type LookupId } from '@wardkeep/protocol/internal';
-import type { DeviceState, StoredBackup } from '../../internal/index.js';
+import type { DeviceState, StoredBackup } from '../../core/index.js';
 import { isSamePerson, type ItemNames } from './same-person.js';
 
 /** The names of an item that a claim takes over. A will arrives weeks later, when its owner may have changed hers. */

@@ -1,6 +1,6 @@
 /** Compares the vault shares of a new version with each other and with those that the guardians already hold. */
 import type { BackupSecret } from '@wardkeep/protocol/internal';
-import type { StoredVaultShare } from '../../internal/state/enrolment-state.js';
+import type { StoredVaultShare } from '../../core/state/enrolment-state.js';
 import { findShares, isShareName, type FoundShare } from './find-shares.js';
 import type { VaultShare } from './read-vault-share.js';
 import { mayShareVault } from './vault-file-name.js';

@@ -1,0 +1,214 @@
+/** The owner's check-up: proofs of possession, open claims and epoch transitions. */
+import { cryptoReady } from '@wardkeep/crypto/internal';
+import {
+  hasGuardian,
+  parseEnvelopeOf,
+  parseGuardianIndex,
+  pathEntries,
+  ProtocolError,
+  type FederationId,
+  type PathHeader,
+} from '@wardkeep/protocol/internal';
+import { reportedCorrection, federationTime } from '../core/clock-correction.js';
+import { eraseLeftoverBlinds } from '../claimant/claim/erased-secrets.js';
+import { confirmTakeOvers } from '../claimant/recovery/confirm-take-overs.js';
+import { resumeWills } from '../claimant/wills/resume-wills.js';
+import { acrossEpochs } from '../core/across-epochs.js';
+import {
+  groupByAgreement,
+  changeState,
+  collect,
+  withProgress,
+  findClockSkew,
+  InputError,
+  openFederation,
+  readState,
+  hasEpochMismatch,
+  summarizeOutcomes,
+  type ClientContext,
+  type JoinedFederation,
+} from '../core/index.js';
+import {
+  assessBackups,
+  type CheckedBackup,
+  type OwnerKeyResponses,
+  responsesIn,
+  type VerifiedHealth,
+} from './assess-backups.js';
+import {
+  releasedToHeirs,
+  findAttendedRestores,
+  deathReports,
+  otherBackupsIn,
+  otherReleasesIn,
+  versionInForce,
+} from './findings.js';
+import { requestHealthOf } from '../owner/health/request.js';
+import type { CheckUpResult, EpochTransition, ReportedClaim } from '../owner/health/result.js';
+import { isSameBackup } from '../owner/enrolment/seal-version.js';
+import { getOwnerKey } from '../owner/owner-key.js';
+import { changeBackup } from '../owner/owner-statement.js';
+import { mayBeOutranked, reaffirmPolicy } from '../owner/reaffirm-policy.js';
+
+/**
+ * Challenges every guardian, with a fresh nonce, to prove that it holds its parts of this device's backups, and
+ * collects the claims on them. After an epoch transition it asks the new guardians and stores the new epoch parts.
+ * It also signs the standing policy again where `dropEnrolment` or `recover` could not, and completes a take-over
+ * whose responses were lost, or of a will whose wait is over.
+ *
+ * @example
+ * ```ts
+ * const { backups, claims, isHeard } = await checkUp(context);
+ * for (const { label, isRecoverable } of backups) if (!isRecoverable) console.warn(`${label} is at risk`);
+ * if (isHeard && claims.length === 0) console.log('no claims');
+ * ```
+ * @param federationId - optional if the device has joined only one
+ * @throws InputError NOT_JOINED, NOT_ENROLLED
+ */
+export async function checkUp(context: ClientContext, federationId?: FederationId): Promise<CheckUpResult> {
+  await cryptoReady();
+  const known = await openFederation(context, federationId);
+  await eraseLeftoverBlinds(context);
+  await confirmTakeOvers(context, known);
+  await resumeWills(context, known.federationId);
+  const perOwnerKey = await acrossEpochs(
+    context,
+    known,
+    (federation) => withProgress(context, 'check-up', () => queryAllGuardians(context, federation)),
+    (perKey) => perKey.some(({ outcomes }) => hasEpochMismatch(outcomes)),
+  );
+  const healths = (
+    await Promise.all(perOwnerKey.map((each) => assessBackups(each, federationTime(context, known))))
+  ).flat();
+  await saveLearned(context, healths);
+  for (const { stored, health } of healths) {
+    if (health.isRecoverable && mayBeOutranked(stored)) await reaffirmPolicy(context, stored);
+    const { deletedFrom = Infinity } = health;
+    if (deletedFrom < (stored.endsAt ?? 0)) await changeBackup(context, stored, { endsAt: deletedFrom });
+  }
+  const claims = perOwnerKey.flatMap(claimsIn);
+  const [one] = perOwnerKey;
+  const { size } = (one?.federation ?? known).config;
+  const responses = perOwnerKey.flatMap((each) => [...responsesIn(each.outcomes)]);
+  const state = await readState(context);
+  const otherReleases = otherReleasesIn(responses, state, size);
+  const otherBackups = perOwnerKey.flatMap((each) => otherBackupsIn(each.outcomes, state, size));
+  await saveReleasedToHeirs(context, known.federationId, releasedToHeirs(claims, size));
+  const isHeard = perOwnerKey.every(({ federation, outcomes }) => {
+    const answered = outcomes.flatMap(({ kind, index }) => (kind === 'ok' ? [parseGuardianIndex(index)] : []));
+    // A set large enough to reject a claim intersects every approving quorum.
+    return federation.config.size.hasClosingRejections(answered);
+  });
+  const outcomes = perOwnerKey.flatMap((each) => each.outcomes);
+  // If enough guardians responded, a clock complaint from another one is ignored.
+  const clockAheadMs =
+    one === undefined || isHeard ? null : await findClockSkew(context, one.federation.guardians, outcomes);
+  return {
+    backups: healths.map(({ health }) => health),
+    claims,
+    ...(otherReleases.length > 0 && { otherReleases }),
+    ...(otherBackups.length > 0 && { otherBackups }),
+    deaths: perOwnerKey.flatMap(({ outcomes: each }) => deathReports(responsesIn(each))),
+    isHeard,
+    clockAheadMs,
+    ...reportedCorrection(context, known),
+    outcomes: summarizeOutcomes(outcomes),
+    moved: findEpochTransition(healths),
+    attended: one === undefined ? null : findAttendedRestores(one.federation.membership, healths.flatMap(pathsOf)),
+  };
+}
+
+const pathsOf = ({ manifest }: CheckedBackup): readonly PathHeader[] =>
+  pathEntries(manifest.body.header.paths).map(([, path]) => path);
+
+/** Queries once per owner key, because each key sees only its own backups. */
+async function queryAllGuardians(
+  context: ClientContext,
+  federation: JoinedFederation,
+): Promise<readonly OwnerKeyResponses[]> {
+  const state = await readState(context);
+  const mine = state.backups.filter((backup) => backup.federationId === federation.federationId);
+  if (mine.length === 0) throw new InputError('NOT_ENROLLED', 'this device has no backup with that federation');
+  const keys = [...new Set(mine.map(({ ownerKey }) => ownerKey))];
+  return Promise.all(
+    keys.map(async (text) => {
+      const owner = getOwnerKey(state, { federationId: federation.federationId, ownerKey: text });
+      const own = mine.filter(({ ownerKey }) => ownerKey === text);
+      const ids = own.map(({ backupId }) => backupId);
+      const { outcomes } = await collect(
+        context,
+        federation.guardians,
+        (guardian, options) => queryGuardian(ids, context, federation, owner, guardian, options),
+        { step: 'check-up' },
+      );
+      const reports = outcomes.flatMap((each) => (each.kind === 'ok' ? [each.value.health] : []));
+      const backups = own.map((stored) => versionInForce(stored, state.enrolments, reports, federation.config.size));
+      return { federation, outcomes, backups };
+    }),
+  );
+}
+
+async function queryGuardian(...request: Parameters<typeof requestHealthOf>): Promise<VerifiedHealth> {
+  const { response, body, isFresh } = await requestHealthOf(...request);
+  if (!isFresh) throw new ProtocolError('WRONG_NONCE', 'health statement has the nonce of another check-up');
+  // The owner sees claims by id, so each must at least parse.
+  for (const { claim } of response.claims) parseEnvelopeOf(claim, 'claim');
+  return { health: body, response };
+}
+
+function claimsIn({ outcomes }: OwnerKeyResponses): readonly ReportedClaim[] {
+  const reports = outcomes.flatMap((outcome) =>
+    outcome.kind === 'ok' ? outcome.value.response.claims.map((value) => ({ index: outcome.index, value })) : [],
+  );
+  return groupByAgreement(reports, ({ claim, backupId }) => `${backupId}/${claim}`).map(({ value, values }) => {
+    const { id, body } = parseEnvelopeOf(value.claim, 'claim');
+    return { claimId: id, backupId: value.backupId, kind: body.kind, reports: values };
+  });
+}
+
+/** Stores the current epoch parts and late receipts as the starting point of the next check-up. */
+async function saveLearned(context: ClientContext, checked: readonly CheckedBackup[]): Promise<void> {
+  const changed = checked.filter(
+    ({ stored, learned }) => learned.epochPart !== stored.epochPart || learned.receipts.length > stored.receipts.length,
+  );
+  if (changed.length === 0) return;
+  await changeState(context, (state) => ({
+    ...state,
+    backups: state.backups.map((backup) => {
+      const found = changed.find(({ stored }) => isSameBackup(stored, backup) && stored.manifest === backup.manifest);
+      return found === undefined ? backup : { ...backup, ...found.learned };
+    }),
+  }));
+}
+
+/** Stored locally, because guardians eventually delete their claims while the heirs still have the secrets. */
+async function saveReleasedToHeirs(
+  context: ClientContext,
+  federationId: FederationId,
+  handed: ReadonlySet<string>,
+): Promise<void> {
+  if (handed.size === 0) return;
+  const heirsSince = federationTime(context, { federationId });
+  await changeState(context, (state) => ({
+    ...state,
+    backups: state.backups.map((backup) =>
+      handed.has(backup.backupId) && backup.federationId === federationId ? { heirsSince, ...backup } : backup,
+    ),
+  }));
+}
+
+/** Compares the current config with the oldest epoch of any backup. */
+function findEpochTransition(checked: readonly CheckedBackup[]): EpochTransition | null {
+  const [oldest] = checked.toSorted((a, b) => a.before.epoch - b.before.epoch);
+  if (oldest === undefined) return null;
+  const { before, federation } = oldest;
+  const { membership, config: now } = federation;
+  const { config: previous } = membership.getConfig(before.configId);
+  if (previous.id === now.id) return null;
+  return {
+    from: previous.epoch,
+    to: now.epoch,
+    left: previous.guardians.map(({ index }) => index).filter((index) => !hasGuardian(now, index)),
+    joined: now.guardians.map(({ index }) => index).filter((index) => !hasGuardian(previous, index)),
+  };
+}

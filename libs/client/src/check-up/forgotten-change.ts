@@ -1,0 +1,35 @@
+/** Finds a deletion or change of conditions that the guardians had accepted, and then lost in a restore. */
+import { type FederationSize, isProtocolError, parseEnvelopeOf } from '@wardkeep/protocol/internal';
+import type { StoredBackup } from '../core/index.js';
+import { policyNumberOf } from '../owner/enrolment/staged-policies.js';
+import type { HealthReport } from './replacement.js';
+
+/** Whether t guardians hold the backup without this device's last change. */
+export function hasForgottenChange(
+  stored: StoredBackup,
+  reports: readonly HealthReport[],
+  size: FederationSize,
+): boolean {
+  const lacking = reports.filter(({ health, response: { statements, deleted = [] } }) => {
+    const held = health.backups.filter(
+      ({ backupId, status }) => backupId === stored.backupId && status === 'committed',
+    );
+    const hasChange =
+      stored.endsAt === undefined
+        ? statements.some((text) => isSameOrLaterPolicy(text, stored))
+        : deleted.some(({ manifestId }) => held.some((each) => each.manifestId === manifestId));
+    return held.length > 0 && !hasChange;
+  });
+  return lacking.length >= size.recoverThreshold;
+}
+
+function isSameOrLaterPolicy(text: string, stored: StoredBackup): boolean {
+  try {
+    const { backupId, number } = parseEnvelopeOf(text, 'policy').body;
+    return backupId === stored.backupId && number >= policyNumberOf(stored);
+  } catch (error) {
+    // Responses contain other statements too.
+    if (isProtocolError(error)) return false;
+    throw error;
+  }
+}

@@ -1,0 +1,106 @@
+/** Tells from a check-up which claims an owner can still veto, and which have opened her backups. */
+import { isClosedStatus, verificationWords, type FederationSize } from '@wardkeep/protocol/internal';
+import type { BackupOverview, DeviceOverview } from '../device/views.js';
+import type { CheckUpResult } from '../owner/health/result.js';
+
+/** A claim that may still open some of the owner's backups. */
+export interface LiveClaim {
+  readonly claimId: string;
+  /** Guardians of earlier releases need a veto for each. */
+  readonly backupIds: readonly string[];
+  /** Whether it has already opened a backup. */
+  readonly hasOpened: boolean;
+  /** Whether it can reach an item that a former device holds. */
+  readonly hasOtherItem: boolean;
+  readonly kind: CheckUpResult['claims'][number]['kind'];
+  readonly words: readonly string[];
+  readonly openedAt: number;
+  readonly approvals: number;
+  /** The earliest release, in milliseconds since 1970; null while approvals are missing. */
+  readonly releasableAt: number | null;
+  /** Whether this device opened the claim. */
+  readonly isOwn: boolean;
+}
+
+type Size = Pick<FederationSize, 'recoverThreshold'>;
+
+/** `status` is that of the claim, or of this backup within the claim. */
+const isOver = (status: string): boolean => isClosedStatus(status) || status === 'released';
+
+type Reported = CheckUpResult['claims'][number];
+
+const isReleased = ({ reports }: Reported, { recoverThreshold }: Size): boolean =>
+  [...reports.values()].filter(({ status }) => status === 'released').length >= recoverThreshold;
+
+/** The reports about everything that a veto through this backup would still protect. */
+function liveReports(item: Reported, size: Size) {
+  const reports = [...item.reports.values()];
+  const others = reports.flatMap((each) =>
+    each.otherItem ? [{ ...each, ...each.otherItem, isForOtherItem: true }] : [],
+  );
+  return [...(isReleased(item, size) ? [] : reports), ...others].filter(({ status }) => !isOver(status));
+}
+
+/**
+ * Claims that a veto can still stop, each once, other devices' first. Omits claims that this device has recovered, and
+ * released backups, although surplus guardians may still report them as open.
+ *
+ * @param opened - claims opened on this device
+ */
+export function liveClaims(
+  claims: CheckUpResult['claims'],
+  opened: DeviceOverview['claims'],
+  size: Size,
+): readonly LiveClaim[] {
+  const own = new Set<string>(opened.map(({ claimId }) => claimId));
+  const recovered = new Set<string>(opened.filter(isRecovered).map(({ claimId }) => claimId));
+  return [...new Map(claims.map(({ claimId, kind }) => [claimId, kind]))]
+    .flatMap(([claimId, kind]): LiveClaim[] => {
+      const items = claims.filter((each) => each.claimId === claimId);
+      const waiting = items.filter((each) => liveReports(each, size).length > 0);
+      // A guardian that reports fewer approvals may just be behind.
+      const reports = waiting.flatMap((each) => liveReports(each, size)).sort((a, b) => b.approvals - a.approvals);
+      const [most] = reports;
+      if (most === undefined || recovered.has(claimId)) return [];
+      const times = reports.flatMap(({ releasableAt }) => releasableAt ?? []);
+      const claim = {
+        claimId,
+        kind,
+        openedAt: most.openedAt,
+        approvals: most.approvals,
+        backupIds: waiting.map(({ backupId }) => backupId),
+        hasOpened: items.some((each) => isReleased(each, size)),
+        hasOtherItem: reports.some(({ isForOtherItem }) => isForOtherItem === true),
+        words: verificationWords(claimId),
+        releasableAt: times.length === 0 ? null : Math.min(...times),
+        isOwn: own.has(claimId),
+      };
+      return [claim];
+    })
+    .sort((a, b) => Number(a.isOwn) - Number(b.isOwn) || b.openedAt - a.openedAt);
+}
+
+/**
+ * The backups that another device's recovery has opened. Without a take-over, nothing else tells the owner. A backup
+ * renewed since is omitted: she has reacted, or the recovery was hers. A recovery never opens a will.
+ */
+export function recoveredElsewhere(
+  claims: CheckUpResult['claims'],
+  device: Pick<DeviceOverview, 'claims'> & {
+    readonly backups: readonly Pick<BackupOverview, 'backupId' | 'committedAt' | 'isWill'>[];
+  },
+  size: Size,
+): readonly string[] {
+  const isRenewed = ({ backupId, reports }: Reported): boolean => {
+    const readyAt = Math.max(...[...reports.values()].map(({ releasableAt, openedAt }) => releasableAt ?? openedAt));
+    return device.backups.some((backup) => backup.backupId === backupId && backup.committedAt > readyAt);
+  };
+  return claims
+    .filter((each) => each.kind === 'recovery' && isReleased(each, size) && !isRenewed(each))
+    .filter((each) => device.claims.every(({ claimId }) => claimId !== each.claimId))
+    .filter((each) => !device.backups.some(({ backupId, isWill }) => isWill && backupId === each.backupId))
+    .map(({ backupId }) => backupId);
+}
+
+const isRecovered = ({ guesses }: DeviceOverview['claims'][number]): boolean =>
+  guesses.some(({ status }) => status === 'right');

@@ -1,0 +1,190 @@
+import { describe, expect, it } from '@jest/globals';
+import { argon2id, encodeBase64url, padPadme, sealAead, SecretBytes, systemRng, utf8 } from '@wardkeep/crypto/internal';
+import { KDF_FLOOR, toMembershipRecord } from '@wardkeep/protocol/internal';
+import { buildFederation, sampleStatements, seededRng } from '@wardkeep/testing';
+import { EMPTY_STATE, encodeDeviceState, parseDeviceState, type DeviceState } from './device-state.js';
+import { exportPlainState, exportState, importState } from '../../device/export-state.js';
+import { changeState, memoryStore, readState, withEntry } from './store.js';
+
+const federation = buildFederation({ guardians: 3 });
+const samples = sampleStatements(federation);
+const { federationId } = federation.config;
+const secret = SecretBytes.random(seededRng('state'), 32);
+const secretText = encodeBase64url(secret.reveal());
+
+const full: DeviceState = {
+  ...EMPTY_STATE,
+  federations: [
+    {
+      federationId,
+      membership: toMembershipRecord(federation.membership),
+      announcements: federation.guardians.map(({ announcement }) => announcement.text),
+      highestEpoch: 1,
+      joinedAt: 1,
+      checkedAt: 2,
+      token: SecretBytes.random(seededRng('token'), 16),
+    },
+  ],
+  owners: [{ federationId, key: samples.manifest.body.header.ownerKey, seed: secret, createdAt: 3 }],
+};
+const full2 = { ...full, federations: full.federations.map((entry) => ({ ...entry, highestEpoch: 2 })) };
+
+describe('when a device state is stored', () => {
+  it('round-trips through encoding and parsing', () => {
+    const text = encodeDeviceState(full);
+    expect(encodeDeviceState(parseDeviceState(text))).toBe(text);
+    expect(parseDeviceState(text).owners[0]?.seed.equals(secret)).toBe(true);
+  });
+
+  it.each([
+    [1, {}],
+    [2, { contents: { identity: 'AAAAAAAAAAA' } }],
+    [2, { newIdentity: { surname: 'Berg', givenNames: 'Anna', dateOfBirth: '1970-02-03' } }],
+  ])('writes version %i for a backup with %j, and reads it back', (version, members) => {
+    const { ownerKey } = samples.manifest.body.header;
+    const texts = { manifest: samples.manifest.text, epochPart: samples.manifest.text, policy: samples.policy.text };
+    const backup = {
+      federationId,
+      backupId: samples.policy.body.backupId,
+      backupVersion: 1,
+      ownerKey,
+      label: '',
+      ...texts,
+      receipts: [],
+      committedAt: 4,
+      ...members,
+    };
+    const text = encodeDeviceState({ ...full, backups: [backup] });
+    expect(JSON.parse(text).version).toBe(version);
+    expect(parseDeviceState(text).backups).toEqual([backup]);
+  });
+
+  it('hides secrets from JSON.stringify, but includes them in the encoded state', () => {
+    expect(JSON.stringify(full)).not.toContain(secretText);
+    expect(encodeDeviceState(full)).toContain(secretText);
+  });
+
+  it.each([
+    ['no json', '{"version":1', 'STATE_MALFORMED'],
+    ['a missing list', JSON.stringify({ ...EMPTY_STATE, claims: undefined }), 'STATE_MALFORMED'],
+    ['an unknown member', JSON.stringify({ ...EMPTY_STATE, more: 1 }), 'STATE_MALFORMED'],
+    ['a later version', JSON.stringify({ version: 3 }), 'STATE_UNSUPPORTED'],
+  ])('throws for %s', (_name, text, code) => {
+    expect(() => parseDeviceState(text)).toThrowCode(code, 'InputError');
+  });
+
+  it('reports the path of a malformed key', () => {
+    const text = encodeDeviceState(full).replace(secretText, `${secretText.slice(0, -2)}!!`);
+    expect(() => parseDeviceState(text)).toThrow('device state is malformed at "owners.0.seed"');
+  });
+});
+
+describe('when a state is changed', () => {
+  it('serialises concurrent changes, so that none is lost', async () => {
+    const store = memoryStore();
+    const entry = (createdAt: number) => ({ ...full.owners[0], createdAt }) as DeviceState['owners'][number];
+    await Promise.all(
+      [1, 2, 3].map((at) => changeState({ store }, (state) => ({ ...state, owners: [...state.owners, entry(at)] }))),
+    );
+    expect((await readState({ store })).owners.map(({ createdAt }) => createdAt)).toEqual([1, 2, 3]);
+  });
+
+  it('applies the next change after one that threw', async () => {
+    const store = memoryStore();
+    const failing = changeState({ store }, () => {
+      throw new Error('no');
+    });
+    const next = changeState({ store }, () => full);
+    await expect(failing).rejects.toThrow('no');
+    expect(await next).toBe(full);
+  });
+
+  it('replaces a matching entry in place, and otherwise adds it', () => {
+    const list = [{ id: 1 }, { id: 2, old: true }, { id: 3 }];
+    expect(withEntry(list, { id: 2 }, ({ id }) => id === 2)).toEqual([{ id: 1 }, { id: 2 }, { id: 3 }]);
+    expect(withEntry(list, { id: 4 }, ({ id }) => id === 4)).toHaveLength(4);
+  });
+});
+
+describe('when a state is exported', () => {
+  const context = { store: memoryStore(encodeDeviceState(full)), rng: systemRng };
+  const passphrase = 'a rather long passphrase';
+
+  it('is imported on another device with the passphrase', async () => {
+    const text = await exportState(context, passphrase);
+    expect(text).toMatch(/^wardkeep-state:1:[\w-]{22}:[\w-]+$/);
+    const store = memoryStore();
+    await importState({ store }, `\n${text} `, { passphrase });
+    expect(await store.load()).toBe(encodeDeviceState(full));
+    await expect(importState({ store: memoryStore() }, text, { passphrase: 'another one' })).rejects.toThrowCode(
+      'PASSPHRASE_WRONG',
+    );
+    await expect(importState({ store: memoryStore() }, text)).rejects.toThrowCode('PASSPHRASE_MISSING');
+    const altered = `${text.slice(0, -4)}AAAA`;
+    await expect(importState({ store: memoryStore() }, altered, { passphrase })).rejects.toThrowCode(
+      'PASSPHRASE_WRONG',
+    );
+  });
+
+  it('opens as typed if its passphrase was pasted with invisible characters', async () => {
+    const store = memoryStore();
+    await importState({ store }, await exportState(context, `\u200b${passphrase} `), { passphrase });
+    expect(await store.load()).toBe(encodeDeviceState(full));
+  });
+
+  it("opens an earlier release's export, whose key covers those characters", async () => {
+    const [pasted, salt] = [`\u200b${passphrase} `, systemRng.bytes(16)];
+    const key = await argon2id(utf8(pasted), salt, { ...KDF_FLOOR, outputBytes: 32 });
+    const sealed = sealAead(key, padPadme(utf8(encodeDeviceState(full))), utf8('wardkeep/1/device-state'), systemRng);
+    const store = memoryStore();
+    const text = `wardkeep-state:1:${encodeBase64url(salt)}:${encodeBase64url(sealed)}`;
+    await importState({ store }, text, { passphrase: pasted });
+    expect(await store.load()).toBe(encodeDeviceState(full));
+  });
+
+  it('is imported without a passphrase if it was exported as plain text', async () => {
+    const store = memoryStore();
+    await importState({ store }, await exportPlainState(context));
+    expect(await store.load()).toBe(encodeDeviceState(full));
+  });
+
+  it('throws PASSPHRASE_MISSING for a short passphrase', async () => {
+    await expect(exportState(context, 'seven77')).rejects.toThrowCode('PASSPHRASE_MISSING', 'InputError');
+  });
+
+  it.each(['wardkeep-state:1:AAAA', 'wardkeep-state-plain:1:A', 'wardkeep-state:1:AA:AA:AA', 'hello', ''])(
+    'throws STATE_MALFORMED for "%s"',
+    async (text) => {
+      await expect(importState({ store: memoryStore() }, text, { passphrase })).rejects.toThrowCode('STATE_MALFORMED');
+    },
+  );
+
+  it('gives the keys to a device that has only joined, which keeps its invite and its later epoch', async () => {
+    const federations = full2.federations.map((entry) => ({ ...entry, token: SecretBytes.random(systemRng, 16) }));
+    const store = memoryStore(encodeDeviceState({ ...EMPTY_STATE, federations }));
+    await importState({ store }, await exportPlainState(context));
+    expect(await store.load()).toBe(encodeDeviceState({ ...full, federations }));
+  });
+
+  it("takes the export's epoch if that is later, and its invite if the device has none", async () => {
+    const federations = full.federations.map((entry) => ({ ...entry, token: null }));
+    const store = memoryStore(encodeDeviceState({ ...EMPTY_STATE, federations }));
+    await importState({ store }, await exportPlainState({ store: memoryStore(encodeDeviceState(full2)) }));
+    expect(await store.load()).toBe(encodeDeviceState(full2));
+  });
+
+  it("throws STATE_NOT_EMPTY if the device's only key is that of a joined claim", async () => {
+    const { id: claimId, text: join } = samples.manifest;
+    const joins = [{ federationId, claimId, join, parcels: [], signingSeed: secret, joinedAt: 1 }];
+    const store = memoryStore(encodeDeviceState({ ...full, owners: [], joins }));
+    await expect(importState({ store }, await exportPlainState(context))).rejects.toThrowCode('STATE_NOT_EMPTY');
+  });
+
+  it('does not replace a state unless asked to, and never forgets the highest epoch', async () => {
+    const store = memoryStore(encodeDeviceState(full2));
+    const text = await exportPlainState(context);
+    await expect(importState({ store }, text)).rejects.toThrowCode('STATE_NOT_EMPTY');
+    const { federations } = await importState({ store }, text, { replace: true });
+    expect(federations.map(({ highestEpoch }) => highestEpoch)).toEqual([2]);
+  });
+});

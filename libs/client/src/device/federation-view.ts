@@ -1,0 +1,117 @@
+/** The view of a federation for pages. */
+import {
+  collectWindingDown,
+  fingerprintOf,
+  isWindingDown,
+  maxSecretBytes,
+  type FederationId,
+  type FederationPolicies,
+  type Membership,
+  type StatementId,
+  suiteOf,
+  type Suite,
+} from '@wardkeep/protocol/internal';
+import { earlierFingerprints, type EpochFingerprint } from '../federation/fingerprints.js';
+import { readState, type ClientContext, type DeviceState, type JoinedFederation } from '../core/index.js';
+import { reportedCorrection } from '../core/clock-correction.js';
+
+/** A federation as plain data. */
+export interface FederationView {
+  readonly federationId: FederationId;
+  readonly configId: StatementId;
+  readonly epoch: number;
+  readonly name: string;
+  /** The suite of new backups and renewals. */
+  readonly suite?: Suite;
+  readonly size: {
+    readonly guardians: number;
+    readonly recoverThreshold: number;
+    readonly approvalThreshold: number;
+    readonly rejectionsToClose: number;
+    readonly minReceipts: number;
+  };
+  readonly policies: FederationPolicies;
+  /** Maximum size of a single secret, in bytes. */
+  readonly mostSecretBytes: number;
+  readonly guardians: readonly GuardianContactView[];
+  /** Those who left in the last epoch transition. An owner's keys may still be stored under their addresses. */
+  readonly formerGuardians?: readonly Pick<GuardianContactView, 'name' | 'urls'>[];
+  /** Twelve words that the user can compare with any guardian. */
+  readonly fingerprint: readonly string[];
+  /** The words on papers from before a reshare, newest first. They identify the same federation. */
+  readonly earlierFingerprints?: readonly EpochFingerprint[];
+  /** Milliseconds since 1970; null for a federation that this device has not joined. */
+  readonly joinedAt: number | null;
+  /** The last time that q guardians confirmed the config as current. */
+  readonly checkedAt: number | null;
+  /** Milliseconds by which the device's clock was last found to be ahead, if it is wrong. */
+  readonly clockCorrectedMs?: number;
+  /** True if this device has an enrolment token. */
+  readonly canEnrol: boolean;
+  /** True once q guardians have declared a wind-down. New enrolments are rejected; everything else still works. */
+  readonly isWindingDown: boolean;
+}
+
+interface GuardianContactView {
+  readonly index: number;
+  readonly name: string;
+  readonly contact: string;
+  readonly signingKey: string;
+  readonly urls: readonly string[];
+}
+
+/** The federation that a node claims to belong to. */
+export interface FoundFederationView {
+  readonly federation: FederationView;
+  readonly invite: string;
+}
+
+interface Addresses extends Pick<JoinedFederation, 'urls' | 'contacts'> {
+  readonly former?: readonly Pick<GuardianContactView, 'index' | 'urls'>[];
+}
+
+/** @param stored - the device's entry for the federation, if it has joined */
+export function membershipView(
+  membership: Membership,
+  { urls, contacts, former = [] }: Addresses,
+  stored?: DeviceState['federations'][number],
+): FederationView {
+  const { current: config, size, name, policies } = membership;
+  const declared = collectWindingDown(stored?.windingDown ?? [], membership);
+  return {
+    federationId: config.federationId,
+    configId: config.id,
+    epoch: config.epoch,
+    name,
+    suite: suiteOf(config),
+    size: { ...size.toJSON(), rejectionsToClose: size.rejectionsToClose, minReceipts: size.minReceipts },
+    policies,
+    mostSecretBytes: maxSecretBytes(policies.payloadBytes),
+    guardians: config.guardians.map(({ index, name, contact, signingKey }) => {
+      return { index, name, contact: contacts.get(index) ?? contact, signingKey, urls: urls.get(index) ?? [] };
+    }),
+    formerGuardians: (membership.chain.at(-2)?.config.guardians ?? []).flatMap(({ index, name }) =>
+      former.filter((each) => each.index === index).map((each) => ({ name, urls: each.urls })),
+    ),
+    fingerprint: fingerprintOf(config.id),
+    earlierFingerprints: earlierFingerprints(membership),
+    joinedAt: stored?.joinedAt ?? null,
+    checkedAt: stored?.checkedAt ?? null,
+    canEnrol: stored !== undefined && stored.token !== null,
+    isWindingDown: isWindingDown(declared.keys(), membership),
+  };
+}
+
+/** Builds the view of a federation that this device has joined. */
+export async function federationView(
+  context: Pick<ClientContext, 'store' | 'clock'>,
+  federation: JoinedFederation,
+): Promise<FederationView> {
+  const { federations } = await readState(context);
+  const view = membershipView(
+    federation.membership,
+    federation,
+    federations.find(({ federationId }) => federationId === federation.federationId),
+  );
+  return { ...view, ...reportedCorrection(context, federation) };
+}

@@ -1,0 +1,254 @@
+/** Views of the device state for pages: plain data without secrets. */
+import {
+  parseEnvelope,
+  parseEnvelopeOf,
+  verificationWords,
+  type BackupId,
+  type ClaimStatus,
+  type FederationId,
+  type Membership,
+  type PathHeader,
+  type StatementId,
+  postQuantumProtectionOf,
+  suiteOf,
+  type PostQuantumProtection,
+  type IdentityInput,
+} from '@wardkeep/protocol/internal';
+import {
+  openFederation,
+  readState,
+  type StoredAttempt,
+  type StoredBackup,
+  type ClientContext,
+  type DeviceState,
+  type StoredEnrolment,
+} from '../core/index.js';
+import { isPolicyRecord } from '../owner/bundle-plan-key.js';
+import { mailOf, type OwnMail } from '../owner/confirm-mail.js';
+import { membershipView, type FederationView } from './federation-view.js';
+import { isFinished, isSaved } from '../claimant/claim/erased-secrets.js';
+import { sentDetailsOf, type SentDetails } from '../claimant/claim/sent-details.js';
+import { findObstacle, type RenewalObstacle } from '../owner/enrolment/stored-enrolment.js';
+import { finishesByItself } from '../owner/finish-enrolments.js';
+import { hasLaterRound } from '../owner/inspect-vault-shares.js';
+import { isUnopenedWill } from '../owner/unopened-will.js';
+import { lacksSpare } from '../owner/enrolment/spare.js';
+import { reportedCorrection } from '../core/clock-correction.js';
+import { readPendingBeneficiaries } from '../owner/read-policy.js';
+import { isSealedFor } from '../owner/enrolment/stage-and-commit.js';
+
+/** The device state without secrets. */
+export interface DeviceOverview {
+  readonly federations: readonly FederationView[];
+  readonly backups: readonly BackupOverview[];
+  /** Interrupted enrolments. */
+  readonly enrolments: readonly EnrolmentOverview[];
+  readonly claims: readonly ClaimOverview[];
+  /** Other people's claims that were joined from this device. */
+  readonly joins: readonly JoinOverview[];
+}
+
+export interface BackupOverview extends Readonly<Pick<StoredBackup, 'identity' | 'newIdentity'>> {
+  readonly federationId: FederationId;
+  readonly backupId: BackupId;
+  readonly backupVersion: number;
+  readonly label: string;
+  /** The labels of its secrets. Missing if this device has not seen them. */
+  readonly holds?: readonly string[];
+  /** Its post-quantum protection, and whether a renewal would add it. */
+  readonly postQuantum?: PostQuantumProtection;
+  readonly committedAt: number;
+  /** Guardians whose receipts this device has. Empty for a backup that was recovered but not yet rotated. */
+  readonly holders: readonly number[];
+  /** Number of guardians in the epoch of those receipts, or in the current epoch if there are none. */
+  readonly guardians: number;
+  readonly isUnderHeld: boolean;
+  /** Set until a check-up finds the spare of a backup that was made `withoutSpare`. The owner must keep her own copy. */
+  readonly hasNoSpare?: true;
+  /** Time at which a deletion takes effect, in milliseconds since 1970; null unless the owner deleted the backup. */
+  readonly endsAt: number | null;
+  /** The owner's own waiting period for a recovery. Missing if the federation's applies. */
+  readonly delaySeconds?: number;
+  /** The inheritance path; null if the backup has none. */
+  readonly heirs: HeirsOverview | null;
+  /** True if only heirs can open the backup. */
+  readonly isWill: boolean;
+  /** Set if a recovery took over this will. It must be renewed before its conditions can be loosened. */
+  readonly isUnopenedWill?: true;
+  /** The owner's last sign of life from this device (any statement, or the take-over), in milliseconds since 1970. */
+  readonly signedAt: number;
+  /** Time at which this device learned that the backup was released to heirs; null if it was not. */
+  readonly heirsSince: number | null;
+  /** True if another backup holds the same device's vault share from a later round. */
+  readonly hasLaterRound: boolean;
+  /** The owner's warning address; null if there is none. */
+  readonly mail: OwnMail | null;
+}
+
+interface HeirsOverview {
+  /** `phrase`, or `quorum` if the guardians' approval alone opens the backup. */
+  readonly unlock: PathHeader['unlock'];
+  /** Required period of owner inactivity; 0 for none. */
+  readonly silenceSeconds: number;
+}
+
+export interface EnrolmentOverview {
+  readonly federationId: FederationId;
+  readonly backupId: BackupId;
+  readonly backupVersion: number;
+  readonly label: string;
+  readonly startedAt: number;
+  /** Guardians that have signed a receipt so far. */
+  readonly receipts: readonly number[];
+  /** True once the commit is signed. The enrolment can then be resumed but not dropped. */
+  readonly isCommitted: boolean;
+  /** Set if `finishEnrolments` will finish it once the guardians respond. */
+  readonly isWaiting?: true;
+  /** The people whom it names. They may have been removed from her other items since. */
+  readonly beneficiaries?: readonly IdentityInput[] | undefined;
+  /** Set if guardians have reshared since. Resuming it then succeeds only if they already have its commit. */
+  readonly isReshared?: true;
+  readonly obstacle?: RenewalObstacle | undefined;
+}
+
+export interface ClaimOverview {
+  readonly federationId: FederationId;
+  readonly claimId: StatementId;
+  readonly words: readonly string[];
+  readonly openedAt: number;
+  /** The last status that guardians reported; `open` before the first query. */
+  readonly status: ClaimStatus;
+  readonly guesses: readonly Pick<StoredAttempt, 'manifestId' | 'attempt' | 'status' | 'at'>[];
+  /** The claimant details sent to guardians; null for a claim opened by an older release. */
+  readonly sent: SentDetails | null;
+  /** Manifest ids of the versions that it opened, and for which `finishRecovery` was not called. */
+  readonly unsaved?: readonly string[];
+  /** Whether `finishRecovery` has erased its keys. */
+  readonly isFinished?: boolean;
+  /** Set if it has taken over a backup, and may have more to open or renew. */
+  readonly isPartlyRestored?: true;
+}
+
+export interface JoinOverview {
+  readonly federationId: FederationId;
+  readonly claimId: StatementId;
+  /** Verification words of the join, not of the claim. */
+  readonly words: readonly string[];
+  readonly joinedAt: number;
+}
+
+/**
+ * Summarises the stored state. Makes no request.
+ *
+ * @throws BrowserError, InputError or ProtocolError if the stored state is damaged
+ */
+export async function deviceOverview(context: ClientContext): Promise<DeviceOverview> {
+  const state = await readState(context);
+  const joined = await Promise.all(
+    state.federations.map(async (stored) => ({ stored, ...(await openFederation(context, stored.federationId)) })),
+  );
+  const federations = joined.map(({ stored, ...each }) => ({
+    ...membershipView(each.membership, each, stored),
+    ...reportedCorrection(context, each),
+  }));
+  const membershipOf = (backup: Pick<StoredBackup, 'federationId'>): Membership | undefined =>
+    joined.find((each) => each.federationId === backup.federationId)?.membership;
+  const isReshared = (enrolment: StoredEnrolment): boolean => {
+    const config = membershipOf(enrolment)?.current;
+    return config !== undefined && !isSealedFor(enrolment, config);
+  };
+  return {
+    federations,
+    backups: await Promise.all(
+      state.backups.map(async (backup) => ({
+        ...backupOverview(backup, membershipOf(backup)),
+        signedAt: lastSignedAt(backup, state),
+        hasLaterRound: hasLaterRound(backup, state.backups),
+        mail: await mailOf(state, backup),
+      })),
+    ),
+    enrolments: await Promise.all(
+      state.enrolments.map(async (enrolment) => ({
+        beneficiaries: await readPendingBeneficiaries(state, enrolment),
+        federationId: enrolment.federationId,
+        backupId: enrolment.backupId,
+        backupVersion: enrolment.backupVersion,
+        label: enrolment.label,
+        startedAt: enrolment.startedAt,
+        receipts: enrolment.receipts.map(({ index }) => index),
+        isCommitted: enrolment.commit !== null,
+        ...(isReshared(enrolment) && { isReshared: true as const }),
+        obstacle: findObstacle(state, enrolment) ?? undefined,
+        ...(finishesByItself(enrolment, state, context.clock.now()) && { isWaiting: true as const }),
+      })),
+    ),
+    claims: state.claims.map(claimOverview),
+    joins: (state.joins ?? []).map(({ federationId, claimId, join, joinedAt }) => ({
+      federationId,
+      claimId,
+      words: verificationWords(parseEnvelopeOf(join, 'join').id),
+      joinedAt,
+    })),
+  };
+}
+
+export function claimOverview(claim: DeviceState['claims'][number]): ClaimOverview {
+  const { federationId, claimId, openedAt, status = 'open', attempts } = claim;
+  return {
+    ...{ federationId, claimId, openedAt, status },
+    words: verificationWords(claimId),
+    guesses: attempts.map(({ manifestId, attempt, status, at }) => ({ manifestId, attempt, status, at })),
+    sent: sentDetailsOf(claim),
+    unsaved: attempts.filter((each) => each.status === 'right' && !isSaved(each)).map(({ manifestId }) => manifestId),
+    isFinished: isFinished(claim),
+    ...(claim.takeOvers.length > 0 && { isPartlyRestored: true }),
+  };
+}
+
+/** Receipts are compared with their own epoch's guardian count. Only a check-up shows what later guardians hold. */
+function guardianCountAtEnrolment({ receipts: [first] }: StoredBackup, membership: Membership): number {
+  const then = first === undefined ? null : membership.findEpoch(parseEnvelopeOf(first.receipt, 'receipt').body.epoch);
+  return (then ?? membership.current).size.guardians;
+}
+
+function backupOverview(
+  backup: StoredBackup,
+  membership: Membership | undefined,
+): Omit<BackupOverview, 'mail' | 'hasLaterRound' | 'signedAt'> {
+  const { federationId, backupId, backupVersion, label, committedAt, receipts } = backup;
+  const holders = receipts.map(({ index }) => index);
+  const guardians = membership === undefined ? 0 : guardianCountAtEnrolment(backup, membership);
+  const { header } = parseEnvelopeOf(backup.manifest, 'manifest').body;
+  const { recovery, inheritance } = header.paths;
+  const policy = parseEnvelopeOf(backup.policy, 'policy').body;
+  const { silenceSeconds = 0 } = policy.paths.inheritance ?? {};
+  const { delaySeconds } = policy.paths.recovery ?? {};
+  return {
+    federationId,
+    backupId,
+    backupVersion,
+    label,
+    identity: backup.identity,
+    newIdentity: backup.newIdentity,
+    ...(backup.contents?.secrets && { holds: backup.contents.secrets.map((secret) => secret.label) }),
+    ...(membership && { postQuantum: postQuantumProtectionOf(header, suiteOf(membership.current)) }),
+    committedAt,
+    holders,
+    guardians,
+    isUnderHeld: holders.length < guardians,
+    ...(membership && lacksSpare(backup, membership) && { hasNoSpare: true }),
+    endsAt: backup.endsAt ?? null,
+    ...(delaySeconds !== undefined && { delaySeconds }),
+    heirs: inheritance === undefined ? null : { unlock: inheritance.unlock, silenceSeconds },
+    isWill: recovery === undefined,
+    ...(isUnopenedWill(backup) && { isUnopenedWill: true }),
+    heirsSince: backup.heirsSince ?? null,
+  };
+}
+
+/** A take-over dates from its key. The policies among `words` are records that were never sent. */
+function lastSignedAt({ committedAt, ownerKey, policy, words = [] }: StoredBackup, { owners }: DeviceState): number {
+  const sent = [policy, ...words.filter((text) => !isPolicyRecord(text))];
+  const heldSince = owners.find(({ key }) => key === ownerKey)?.createdAt ?? 0;
+  return Math.max(committedAt, heldSince, ...sent.map((text) => parseEnvelope(text).body.issuedAt));
+}

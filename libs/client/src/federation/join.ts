@@ -1,0 +1,166 @@
+/** Joins a federation with an invite. */
+import { cryptoReady, encodeBase64url, SecretBytes, inSteps } from '@wardkeep/crypto/internal';
+import {
+  ProtocolError,
+  parseInvite,
+  type FederationId,
+  type Invite,
+  type Membership,
+  type ProtocolErrorCode,
+  type UrlAnnouncement,
+  federationIdField,
+} from '@wardkeep/protocol/internal';
+import { EarlyNodeError } from '@wardkeep/protocol/early-format';
+import { confirmCurrent } from '../core/confirm-current.js';
+import {
+  changeState,
+  collect,
+  withProgress,
+  GuardianApi,
+  mergeMemberships,
+  learnAnnouncements,
+  readState,
+  requireNotSplit,
+  TooFewGuardiansError,
+  type ClientContext,
+  type JoinedFederation,
+  type Outcome,
+} from '../core/index.js';
+import { verifiedMembershipInSteps } from '../core/merge-memberships.js';
+import { recordingSplits, stateOf, withFederation } from '../core/refresh-federation.js';
+
+/** Number of an invite's nodes to ask at first. Others are added when one is slow or fails. */
+const FIRST_WAVE = 3;
+
+/**
+ * Joins the federation of an invite: fetches its membership, verifies the chain from the federation id, and collects
+ * freshness proofs from q guardians. Offline, faulty and foreign nodes are skipped. Joining again updates the stored
+ * federation. An expired or used-up invite can still join, but cannot enrol.
+ *
+ * @example
+ * ```ts
+ * const { federationId, membership } = await join(context, invite);
+ * console.log(`joined ${membership.name}`);
+ * ```
+ * @throws ProtocolError INVITE_…; WRONG_FEDERATION, WRONG_CONFIG or EPOCH_STALE if every node of the invite fails that
+ *   way; NODE_EARLY_FORMAT
+ * @throws TooFewGuardiansError if no node has the config, or fewer than q guardians confirm it
+ * @throws FederationSplitError if two configs are current
+ */
+export async function join(context: ClientContext, inviteText: string): Promise<JoinedFederation> {
+  await cryptoReady();
+  return confirmAndStore(context, await discover(context, inviteText));
+}
+
+/** A federation with a verified membership that is not yet confirmed as current. */
+interface DiscoveredFederation extends FoundMembership {
+  readonly federationId: FederationId;
+  readonly invite: Invite;
+}
+
+/** Fetches and verifies the membership of an invite's federation. Throws as {@link join}. */
+export async function discover(context: ClientContext, inviteText: string): Promise<DiscoveredFederation> {
+  const invite = parseInvite(inviteText);
+  const federationId = federationIdField.parse(encodeBase64url(invite.federationId));
+  const stored = (await readState(context)).federations.find((federation) => federation.federationId === federationId);
+  if (stored !== undefined) requireNotSplit(stored);
+  const floor = Math.max(invite.epoch, stored?.highestEpoch ?? 1);
+  const found = await withProgress(context, 'find-federation', () =>
+    findMembership(context, invite, federationId, floor),
+  );
+  const known = stored === undefined ? [] : [await verifiedMembershipInSteps(stored.membership, federationId)];
+  const membership = await recordingSplits(context, async () => [...known, found.membership].reduce(mergeMemberships));
+  await inSteps(() => learnAnnouncements(found.announcements, stored?.announcements ?? [], membership));
+  return { ...found, membership, federationId, invite };
+}
+
+/**
+ * Confirms a discovered config with q guardians and stores the federation as joined.
+ *
+ * @throws TooFewGuardiansError if fewer than q guardians confirm it
+ */
+export async function confirmAndStore(context: ClientContext, found: DiscoveredFederation): Promise<JoinedFederation> {
+  const { federationId, invite } = found;
+  const federation = await withProgress(context, 'check-currency', () =>
+    recordingSplits(context, () => confirmCurrent(context, found.membership, found.announcements, found.nodes)),
+  );
+  await changeState(context, (state) => {
+    const before = state.federations.find((entry) => entry.federationId === federationId);
+    const token =
+      invite.enrolmentToken === undefined ? (before?.token ?? null) : SecretBytes.from(invite.enrolmentToken);
+    return withFederation(state, {
+      federationId,
+      joinedAt: before?.joinedAt ?? context.clock.now(),
+      token,
+      ...stateOf(context, federation, found.announcements, before),
+    });
+  });
+  return federation;
+}
+
+interface FoundMembership {
+  readonly membership: Membership;
+  readonly announcements: Map<string, UrlAnnouncement>;
+  /** Clients for the URLs in the invite. */
+  readonly nodes: readonly GuardianApi[];
+}
+
+/** Merges every membership whose chain verifies from the federation id. Freshness is checked afterwards. */
+async function findMembership(
+  context: ClientContext,
+  invite: Invite,
+  federationId: FederationId,
+  floor: number,
+): Promise<FoundMembership> {
+  const nodes = invite.guardianUrls.map((url, at) => new GuardianApi(-(at + 1), [url], context.transport));
+  const { ok, outcomes } = await collect(
+    context,
+    nodes,
+    async (node, options) => {
+      const response = await node.federation(options);
+      const membership = await verifiedMembershipInSteps(response.membership, federationId);
+      requireNewEnough(membership, invite, floor);
+      return { membership, announcements: response.announcements };
+    },
+    { step: 'find-federation', need: 1, firstWave: FIRST_WAVE },
+  );
+  const [first, ...others] = ok.map(({ value }) => value.membership);
+  if (first === undefined) {
+    const reason = earlyFormatOf(outcomes, federationId) ?? sharedReason(outcomes);
+    throw reason ?? new TooFewGuardiansError('find-federation', 1, 0, outcomes);
+  }
+  const membership = others.reduce(mergeMemberships, first);
+  const known = new Map<string, UrlAnnouncement>();
+  for (const { value } of ok) await inSteps(() => learnAnnouncements(known, value.announcements, membership));
+  return { membership, announcements: known, nodes };
+}
+
+function requireNewEnough(membership: Membership, invite: Invite, floor: number): void {
+  const { current } = membership;
+  if (current.epoch < floor) {
+    throw new ProtocolError(
+      'EPOCH_STALE',
+      `config must be of epoch ${String(floor)} at least, got ${String(current.epoch)}`,
+    );
+  }
+  if (membership.findEpoch(invite.epoch)?.id !== encodeBase64url(invite.configHash)) {
+    throw new ProtocolError('WRONG_CONFIG', 'config is not the one that the invite names');
+  }
+}
+
+/** One node is sufficient proof, because its config hashes to the id in the invite. */
+function earlyFormatOf(outcomes: readonly Outcome<unknown>[], federationId: FederationId): EarlyNodeError | null {
+  const causes = outcomes.map((outcome) => (outcome.kind === 'invalid' ? outcome.error.cause : null));
+  const early = causes.filter((cause) => cause instanceof EarlyNodeError);
+  return early.find((error) => error.federationId === federationId) ?? null;
+}
+
+/** If every node of the invite fails the same check, the invite is at fault and a retry cannot help. */
+function sharedReason(outcomes: readonly Outcome<unknown>[]): ProtocolError | null {
+  const reasons = new Set(outcomes.map((outcome) => (outcome.kind === 'invalid' ? outcome.error.reason : 'OTHER')));
+  const [reason] = reasons;
+  if (reasons.size !== 1 || !INVITE_FAULT_CODES.some((code) => code === reason)) return null;
+  return new ProtocolError(reason as ProtocolErrorCode, 'no node in the invite has the expected config');
+}
+
+const INVITE_FAULT_CODES: readonly ProtocolErrorCode[] = ['WRONG_FEDERATION', 'WRONG_CONFIG', 'EPOCH_STALE'];

@@ -1,0 +1,89 @@
+/** Signs and sends check-up requests. */
+import {
+  requestNonce,
+  signStatement,
+  type PoliciesRequest,
+  verifyGuardianStatement,
+  MAX_MISSING_BACKUPS,
+  type BackupId,
+  type Body,
+  suiteOf,
+} from '@wardkeep/protocol/internal';
+import { sendDated } from '../../core/ask-time.js';
+import {
+  RefusedError,
+  type ClientContext,
+  type GuardianApi,
+  type JoinedFederation,
+  type RequestOptions,
+} from '../../core/index.js';
+import type { DeviceOwnerKey } from '../owner-key.js';
+
+/** What a check-up request may carry: signed, a push endpoint or mail code; beside it, further questions. */
+interface CheckUpExtras extends Pick<Body<'check-up-request'>, 'push' | 'mailCode'> {
+  readonly missing?: BackupId[];
+  readonly policiesOf?: PoliciesRequest;
+}
+
+/** Signs a check-up request for one guardian, so that it cannot be replayed, and sends it. */
+export function sendCheckUp(
+  context: ClientContext,
+  federation: JoinedFederation,
+  owner: DeviceOwnerKey,
+  guardian: GuardianApi,
+  options: RequestOptions,
+  { missing, policiesOf, ...signed }: CheckUpExtras = {},
+) {
+  const { config } = federation;
+  const withSuite2 = suiteOf(config) === 'wardkeep-2';
+  return sendDated(context, federation, { index: guardian.index, mayUseOwnTime: true }, async (issuedAt) => {
+    const nonce = requestNonce(policiesOf?.kem, context.rng);
+    const { text: request } = signStatement<'check-up-request'>(
+      {
+        type: 'check-up-request',
+        version: 1,
+        federationId: config.federationId,
+        epoch: config.epoch,
+        signer: { role: 'owner', key: owner.stored.key },
+        issuedAt,
+        guardianIndex: guardian.index,
+        nonce,
+        ...signed,
+      },
+      owner.key,
+    );
+    const response = await guardian.checkUp(
+      { request, ...(withSuite2 && { withSuite2 }), ...(missing && { missing }), ...(policiesOf && { policiesOf }) },
+      options,
+    );
+    return { response, nonce };
+  });
+}
+
+/** Sends a check-up request and verifies the health statement. The caller decides what a wrong nonce (`isFresh`) means. */
+export async function requestHealth(...request: Parameters<typeof sendCheckUp>) {
+  const [, { config, membership }, , guardian] = request;
+  const { response, nonce } = await sendCheckUp(...request);
+  const expected = { index: guardian.index, configId: config.id };
+  const { body } = verifyGuardianStatement(response.health, 'health', membership, expected);
+  return { response, body, isFresh: body.nonce === nonce };
+}
+
+/**
+ * As {@link requestHealth}, and asks again about the expected backups that the response omits. From the key alone, a guardian
+ * finds a take-over only if it has that key's commit.
+ */
+export async function requestHealthOf(
+  expected: readonly BackupId[],
+  ...request: [ClientContext, JoinedFederation, DeviceOwnerKey, GuardianApi, RequestOptions]
+): ReturnType<typeof requestHealth> {
+  const first = await requestHealth(...request);
+  const listed = [...first.body.backups, ...first.response.takeOvers];
+  const missing = expected.filter((id) => listed.every(({ backupId }) => backupId !== id)).slice(-MAX_MISSING_BACKUPS);
+  if (missing.length === 0) return first;
+  return requestHealth(...request, { missing }).catch((error: unknown) => {
+    // Guardians before 0.12 reject the member.
+    if (error instanceof RefusedError) return first;
+    throw error;
+  });
+}
