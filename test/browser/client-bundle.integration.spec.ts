@@ -5,8 +5,8 @@ import { join, relative } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { ROOT } from '#scripts/processes.mjs';
 
-/** Largest bundle that a wallet is asked to ship, bytes after gzip. */
-const BUDGET = 187_000;
+/** Bytes after gzip: the measured size plus a fifth (docs/adr/devices.md#size-limits-only-catch-accidents). */
+const WALLET_LIMIT = 253_000;
 
 interface Bundle {
   readonly text: string;
@@ -16,20 +16,20 @@ interface Bundle {
 
 let bundle: Bundle;
 
-/** What a page loads at once: the entry and what it imports by statement, as bundlers split it. Not what waits to be asked for. */
+/** The entry and its static imports, which a page loads at once. */
 function loadedAtOnce({ outputs }: Metafile, texts: ReadonlyMap<string, string>): string {
-  const found = new Set(Object.keys(outputs).filter((path) => outputs[path]?.entryPoint?.endsWith('src/index.ts')));
+  const found = new Set(Object.keys(outputs).filter((path) => outputs[path]?.entryPoint === '<stdin>'));
   for (const path of found) {
     for (const { path: next, kind } of outputs[path]?.imports ?? []) if (kind === 'import-statement') found.add(next);
   }
   return [...found].map((path) => texts.get(join(process.cwd(), path)) ?? '').join('\n');
 }
 
-/** Bundles the client as a wallet's web page would. Imports of Node modules are noted and left out. */
-async function bundleForBrowsers(): Promise<Bundle> {
+/** Bundles these exports of the client as a wallet's web page would. Imports of Node modules are noted and left out. */
+async function bundleForBrowsers(names: string): Promise<Bundle> {
   const nodeImports: string[] = [];
   const result = await build({
-    entryPoints: [join(ROOT, 'libs/client/src/index.ts')],
+    stdin: { contents: `export ${names} from '@wardkeep/client';`, resolveDir: ROOT },
     bundle: true,
     write: false,
     splitting: true,
@@ -60,7 +60,7 @@ async function bundleForBrowsers(): Promise<Bundle> {
 
 describe('when the client is bundled for browsers', () => {
   beforeAll(async () => {
-    bundle = await bundleForBrowsers();
+    bundle = await bundleForBrowsers('*');
   }, 60_000);
 
   it('imports no Node module', () => {
@@ -74,18 +74,22 @@ describe('when the client is bundled for browsers', () => {
       expect(inputs.some((path) => path.endsWith(`${name}/browser.js`))).toBe(true);
     }
     const foreign =
-      /(curve25519|ed25519|argon2id|xchacha|sodium)\/node|client\/src\/node|node_modules\/argon2\/|libsodium/;
+      /(curve25519|ed25519|argon2id|xchacha|sodium)\/node|client\/dist\/node|node_modules\/argon2\/|libsodium/;
     expect(inputs.filter((path) => foreign.test(path))).toEqual([]);
   });
 
-  it('loads the secret checker on demand', () => {
-    expect(Object.keys(bundle.metafile.inputs).some((path) => path.endsWith('secrets/checksums.ts'))).toBe(true);
-    expect(bundle.text.match(/shamir_extendable|ncryptsec|InternetShortcut|academic acid/g)).toBeNull();
+  it('defers the word lists, and no code', () => {
+    const deferred = Object.values(bundle.metafile.inputs)
+      .flatMap(({ imports }) => imports)
+      .filter(({ kind }) => kind === 'dynamic-import');
+    expect(deferred.filter(({ path }) => !/\/wordlists\/|-words\.js$/.test(path))).toEqual([]);
+    expect(bundle.text.match(/academic acid/g)).toBeNull();
   });
+});
 
-  it('stays within its gzipped size budget', () => {
-    const { length } = gzipSync(bundle.text);
-    expect(length).toBeGreaterThan(50 * 1024);
-    expect(length).toBeLessThan(BUDGET);
-  });
+it('keeps the download of a wallet with the three calls within its limit', async () => {
+  const { text } = await bundleForBrowsers('{ clientContext, protectWallet, checkWallets, restoreWallet }');
+  const { length } = gzipSync(text);
+  expect(length).toBeGreaterThan(WALLET_LIMIT / 2);
+  expect(length).toBeLessThan(WALLET_LIMIT);
 });

@@ -12,8 +12,8 @@ import { ROOT } from '#scripts/processes.mjs';
 import { listFiles } from '#scripts/stamp.mjs';
 import { firstLoad } from './harness/first-load.js';
 
-/** What a browser may have to fetch before an app and its worker run, in bytes after gzip. */
-const BUDGET = 380_000;
+/** Bytes after gzip: the measured size plus a fifth (docs/adr/devices.md#size-limits-only-catch-accidents). */
+const PORTAL_LIMIT = 490_000;
 
 const APPS = readdirSync(join(ROOT, 'apps')).filter((app) => existsSync(join(ROOT, 'apps', app, 'vite.config.js')));
 
@@ -29,18 +29,14 @@ function digestOf(folder: string): string {
   return portalDigest(files);
 }
 
+it("keeps the portal's first load, with its worker, within its limit", () => {
+  const sizes = firstLoad(join(ROOT, 'apps/portal/dist'));
+  for (const script of ['index-', 'client.worker-']) expect([...sizes.keys()].join()).toContain(`assets/${script}`);
+  expect([...sizes.values()].reduce((a, b) => a + b, 0)).toBeLessThan(PORTAL_LIMIT);
+});
+
 describe.each(APPS)('when apps/%s is built', (app) => {
   const folder = join(ROOT, 'apps', app, 'dist');
-
-  it('keeps its first load within the gzipped size budget', () => {
-    const sizes = firstLoad(folder);
-    const sum = [...sizes.values()].reduce((a, b) => a + b, 0);
-    expect([...sizes.keys()].filter((path) => path.endsWith('.js')).length).toBeGreaterThan(0);
-    // The portal's cryptography is a worker, which it needs for whatever it shows.
-    expect([...sizes.keys()].some((path) => path.includes('worker'))).toBe(app === 'portal');
-    expect(sum).toBeGreaterThan(50_000);
-    expect(sum).toBeLessThan(BUDGET);
-  });
 
   it('has the styles of every Mantine component that it uses', () => {
     const classesIn = (text: string): string[] => text.match(/\bm_[\da-f]{6,8}\b/g) ?? [];

@@ -1,5 +1,5 @@
 /** All error codes of this package. */
-export const cryptoErrorCodes = /* @__PURE__ */ Object.freeze([
+export const cryptoErrorCodes = Object.freeze([
   /** The ciphertext does not authenticate under this key and associated data. */
   'AEAD_FAILED',
   /** The identity does not decrypt the age file, or its header is altered. */

@@ -73,10 +73,10 @@ export function assessBackups(
     const isUnderHeld = healthy.length < size.guardians;
     const deletedFrom = findDeletion(backupId, reports, size)?.from ?? null;
     const replacedBy = findReplacement({ ...manifest.body.header, ownerKey: stored.ownerKey }, reports, size);
-    const isInForce = replacedBy === 0 && now < (deletedFrom ?? Infinity);
+    const isInForce = replacedBy === null && now < (deletedFrom ?? Infinity);
     const isRecoverable = isInForce && size.hasApprovalQuorum(healthy.map(parseGuardianIndex));
     const takenOver = takeOverOf(backupId, responses, size);
-    const isKept = replacedBy === 0 && (deletedFrom ?? stored.endsAt ?? takenOver) === null;
+    const isKept = replacedBy === null && (deletedFrom ?? stored.endsAt ?? takenOver) === null;
     const isLost = isKept && !size.hasRecoverQuorum(possibleHolders(guardians, responses));
     const isBehind = wasRestored && !isLost && hasForgottenChange(stored, reports, size);
     const holds = stored.contents?.secrets?.map((secret) => secret.label);
@@ -92,7 +92,7 @@ export function assessBackups(
       postQuantum: postQuantumProtectionOf(manifest.body.header, suiteOf(federation.config)),
       ...(holds && { holds }),
       ...(deletedFrom !== null && { deletedFrom }),
-      ...(replacedBy > 0 && { replacedBy }),
+      ...(replacedBy !== null && { replacedBy }),
       ...overrideOf(backupId, reports, size.recoverThreshold),
       ...(hasNoSpare && { hasNoSpare }),
       ...(hasOtherPolicy && { hasOtherPolicy }),

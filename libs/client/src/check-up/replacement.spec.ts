@@ -12,10 +12,10 @@ beforeAll(async () => {
 
 it.each([
   ['two guardians have committed it', ['committed', 'committed'], {}, 2],
-  ['one guardian has committed it', ['committed', 'staged', 'staged'], {}, 0],
-  ["it is this device's", ['committed', 'committed'], { backupVersion: 2 }, 0],
-  ['it is of another backup', ['committed', 'committed'], { backupId: 'other' as never }, 0],
-  ['a former key made it', ['committed', 'committed'], { ownerKey: 'successor' as never }, 0],
+  ['one guardian has committed it', ['committed', 'staged', 'staged'], {}, null],
+  ["it is this device's", ['committed', 'committed'], { backupVersion: 2 }, null],
+  ['it is of another backup', ['committed', 'committed'], { backupId: 'other' as never }, null],
+  ['a former key made it', ['committed', 'committed'], { ownerKey: 'successor' as never }, null],
 ] as const)('judges version 2 if %s', (_, statuses, own, expected) => {
   const { header } = second.body;
   const reports = statuses.map((status) => ({

@@ -16,9 +16,13 @@ export interface HealthReport {
 
 type OwnVersion = Pick<ManifestHeader, 'backupId' | 'backupVersion' | 'ownerKey'>;
 
-/** The number of the newer version; 0 unless t guardians have committed one. A former key's later versions are void. */
-export function findReplacement(own: OwnVersion, reports: readonly HealthReport[], size: FederationSize): number {
-  const newest = reports.map(({ health, response }) => {
+/** The number of the newer version; null unless t guardians have committed one. A former key's later versions are void. */
+export function findReplacement(
+  own: OwnVersion,
+  reports: readonly HealthReport[],
+  size: FederationSize,
+): number | null {
+  const newest = reports.flatMap(({ health, response }) => {
     const later = health.backups.filter(
       ({ backupId, backupVersion, manifestId, status }) =>
         backupId === own.backupId &&
@@ -26,9 +30,9 @@ export function findReplacement(own: OwnVersion, reports: readonly HealthReport[
         backupVersion > own.backupVersion &&
         response.statements.some((text) => findManifestId(text, own.ownerKey) === manifestId),
     );
-    return Math.max(0, ...later.map(({ backupVersion }) => backupVersion));
+    return later.length === 0 ? [] : [Math.max(...later.map(({ backupVersion }) => backupVersion))];
   });
-  return size.highestWithRecoverQuorum(newest) ?? 0;
+  return size.highestWithRecoverQuorum(newest);
 }
 
 /** @returns null unless the text is a manifest of that key; responses contain other statements too */

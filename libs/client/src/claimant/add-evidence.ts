@@ -27,6 +27,6 @@ export interface AddEvidenceInput {
 export async function addEvidence(context: ClientContext, input: AddEvidenceInput): Promise<EvidenceReport> {
   await cryptoReady();
   const { claimId } = await loadClaim(context, input.claimId);
-  await saveDocuments(context, claimId, await sealDocuments(context, input.evidence));
+  await saveDocuments(context, claimId, sealDocuments(context, input.evidence));
   return sendEvidence(context, claimId);
 }

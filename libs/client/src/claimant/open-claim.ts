@@ -79,7 +79,7 @@ const GRACE_MS = 1000;
 export async function openClaim(context: ClientContext, input: OpenClaimInput): Promise<ClaimOpened> {
   await cryptoReady();
   const federation = await openForClaim(context, input.federationId);
-  const documents = await sealDocuments(context, input.evidence ?? []);
+  const documents = sealDocuments(context, input.evidence ?? []);
   requireDocumentLimit(documents.length);
   let abandoned: StatementId | null = null;
   const { opened } = await acrossEpochs(

@@ -13,12 +13,12 @@ import {
   type StoredBackup,
   type StoredVaultShare,
 } from '../core/index.js';
-import type {
-  ComparedShare,
-  SecretToEnrol,
-  StoredShares,
-  VaultShareConflict,
-  VaultShareInspection,
+import {
+  compareShares,
+  type SecretToEnrol,
+  type StoredShares,
+  type VaultShareConflict,
+  type VaultShareInspection,
 } from './vault-share/compare-shares.js';
 
 export type { SecretToEnrol, VaultShareConflict, VaultShareInspection };
@@ -51,7 +51,7 @@ export async function inspectVaultShares(
 ): Promise<readonly VaultShareInspection[]> {
   const federation = await openFederation(context, federationId);
   const existing = storedSharesOf(await readState(context), federation.federationId, backupId ?? null);
-  return (await compare(secrets, existing)).map(({ inspection }) => inspection);
+  return (await compareShares(secrets, existing)).map(({ inspection }) => inspection);
 }
 
 /** The secrets for the bundle, and the vault share records for the device state. */
@@ -80,7 +80,7 @@ export async function nameVaultShares(
     readonly despite?: readonly VaultShareConflict[] | undefined;
   },
 ): Promise<NamedSecrets> {
-  const shares = await compare(secrets, storedSharesOf(await readState(context), federationId, backupId));
+  const shares = await compareShares(secrets, storedSharesOf(await readState(context), federationId, backupId));
   for (const { inspection } of shares) {
     const { doubt, otherDevice } = inspection;
     if (doubt !== null && !despite.includes(doubt)) throw new InputError(doubt, CONFLICT_MESSAGES[doubt](otherDevice));
@@ -106,20 +106,6 @@ const CONFLICT_MESSAGES: Readonly<Record<VaultShareConflict, (device: string | n
 
 const otherShare = (device: string | null): string =>
   device === null ? 'a share that may belong to the same vault (a password hides it)' : `the share of ${device}`;
-
-/** A cheap test that spares seeds the download of the parsers. */
-const mayHoldShare = ({ bytes, label, fileName = label }: SecretToEnrol): boolean =>
-  // A container's base64 starts with "C", possibly after white space. "P" starts a zip and 0x1f a gzip file.
-  bytes.length > 512 ||
-  [label, fileName].some((name) => /\.vult$/i.test(name)) ||
-  [0x43, 0x50, 0x1f].some((byte) => bytes.reveal().includes(byte));
-
-async function compare(secrets: readonly SecretToEnrol[], existing: StoredShares): Promise<readonly ComparedShare[]> {
-  if (!secrets.some(mayHoldShare)) return [];
-  // Loaded lazily, because most users have no vault share.
-  const { compareShares } = await import('./vault-share/compare-shares.js');
-  return compareShares(secrets, existing);
-}
 
 function storedSharesOf(
   { backups, enrolments }: DeviceState,

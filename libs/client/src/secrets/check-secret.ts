@@ -1,5 +1,7 @@
-/** Checks a secret before it is stored (docs/adr/versions.md). The checks and their word lists are loaded on first use. */
+/** Checks a secret before it is stored (docs/adr/versions.md). */
 import '@wardkeep/protocol/polyfills';
+import { findFileWarning } from './check-file.js';
+import { checkFedimintWallet, checkText, findCanonicalText, loadListsFor, MAX_TEXT_LENGTH } from './check-text.js';
 import type { SecretWarning } from './secret-warning.js';
 
 /** The kind of the secret that names, in UTF-8, the app that restores a backup's seed. */
@@ -29,10 +31,6 @@ function decode(bytes: Uint8Array): string {
 export async function checkSecret(secret: SecretToCheck): Promise<SecretWarning[]> {
   const { kind, bytes } = secret;
   if (kind === 'bip39-passphrase' || kind === WALLET_APP_KIND) return [];
-  const [{ findFileWarning }, { checkFedimintWallet, checkText, loadListsFor, MAX_TEXT_LENGTH }] = await Promise.all([
-    import('./check-file.js'),
-    import('./check-text.js'),
-  ]);
   const text = decode(bytes.subarray(0, MAX_TEXT_LENGTH * MAX_CHARACTER_BYTES));
   const warning = findFileWarning(secret, text);
   if (warning !== null) return [warning];
@@ -42,12 +40,10 @@ export async function checkSecret(secret: SecretToCheck): Promise<SecretWarning[
 
 /**
  * The standard form of one valid seed or private key with nothing around it. Null for any other text, which may be
- * guessable. Also null if a page cannot fetch the checker: that must not stop an enrolment or a recovery.
+ * guessable. Also null if a page cannot fetch the word lists: that must not stop an enrolment or a recovery.
  */
 export async function canonicalSecret(text: string): Promise<string | null> {
   if (text.length < SHORTEST_SEED) return null;
-  const loaded = await import('./check-text.js')
-    .then(async ({ findCanonicalText, loadListsFor }) => ({ findCanonicalText, lists: await loadListsFor(text) }))
-    .catch(() => null);
-  return loaded?.findCanonicalText(text, loaded.lists) ?? null;
+  const lists = await loadListsFor(text).catch(() => null);
+  return lists === null ? null : findCanonicalText(text, lists);
 }

@@ -1,11 +1,10 @@
 /** Argon2id for browsers. */
+import { argon2id } from 'hash-wasm';
 import type { Bytes } from '../bytes.js';
 import type { Argon2idParams } from './params.js';
 
 /** Runs in WebAssembly, one lane after another, so it is slower than natively. The caller checks the arguments. */
 export async function argon2idRaw(password: Uint8Array, salt: Uint8Array, params: Argon2idParams): Promise<Bytes> {
-  // Loaded on first use: it is 12 kB, and check-ups and vetoes do not need it.
-  const { argon2id } = await import('./wasm.js');
   const hash = await argon2id({
     password,
     salt,

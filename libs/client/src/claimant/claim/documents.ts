@@ -20,6 +20,7 @@ import {
   type StoredEvidenceList,
   membershipForSealing,
 } from '../../core/index.js';
+import { withoutMetadata } from '../image-metadata.js';
 import { changeClaim, type OpenedClaim } from './claim-session.js';
 import type { QueriedClaim } from './query-claim.js';
 import type { VerifiedClaimResponse } from './claim-response.js';
@@ -57,13 +58,7 @@ export interface EvidenceReport {
  *
  * @throws ProtocolError EVIDENCE_TOO_LARGE
  */
-export async function sealDocuments(
-  { rng }: Pick<ClientContext, 'rng'>,
-  inputs: readonly DocumentInput[],
-): Promise<SealedDocument[]> {
-  if (inputs.length === 0) return [];
-  // Loaded lazily, because most uses of the client send no documents.
-  const { withoutMetadata } = await import('../image-metadata.js');
+export function sealDocuments({ rng }: Pick<ClientContext, 'rng'>, inputs: readonly DocumentInput[]): SealedDocument[] {
   return inputs.map(({ name = '', ...input }) => {
     const bytes = withoutMetadata(input.mediaType, input.bytes) ?? input.bytes;
     return { sealed: sealEvidence({ ...input, bytes }, rng), name: name.slice(0, 200) };

@@ -6,6 +6,7 @@ import { encodeBase64url, hkdfSha512, sha256, utf8, type SigningKey } from '@war
 import { FEDIMINT_WALLET_KIND, type BackupId, type BackupSecret } from '@wardkeep/protocol/internal';
 import type { StoredContents, StoredSecret } from '../../core/state/contents-state.js';
 import { canonicalSecret } from '../../secrets/check-secret.js';
+import { findWalletChecks } from '../../secrets/fedimint/wallet-check.js';
 
 const CHECK_BYTES = 8;
 const MAX_SEED_BYTES = 1024;
@@ -31,17 +32,14 @@ function keyedCheckOf(claimKey: SigningKey, { bytes }: BackupSecret): string {
   return encodeBase64url(check);
 }
 
-/** Null unless it is a valid wallet. Also null if a page cannot fetch the code, as in `canonicalSecret`. */
-async function findWalletChecks(backupId: BackupId, { kind, bytes }: BackupSecret) {
-  const loaded =
-    kind === FEDIMINT_WALLET_KIND ? await import('../../secrets/fedimint/wallet-check.js').catch(() => null) : null;
-  return loaded?.findWalletChecks(backupId, bytes.reveal()) ?? null;
-}
+/** Null unless the secret is a valid wallet. */
+const walletChecksOf = (backupId: BackupId, { kind, bytes }: BackupSecret) =>
+  kind === FEDIMINT_WALLET_KIND ? findWalletChecks(backupId, bytes.reveal()) : null;
 
 /** Null for a secret that may be guessable. */
 async function findCheck(backupId: BackupId, secret: BackupSecret): Promise<string | null> {
   const { kind, bytes } = secret;
-  if (kind === FEDIMINT_WALLET_KIND) return (await findWalletChecks(backupId, secret))?.check ?? null;
+  if (kind === FEDIMINT_WALLET_KIND) return walletChecksOf(backupId, secret)?.check ?? null;
   const mayBeSeed = kind !== 'bip39-passphrase' && bytes.length <= MAX_SEED_BYTES;
   const canonical = mayBeSeed ? await canonicalSecret(new TextDecoder().decode(bytes.reveal())) : null;
   return canonical === null ? null : plainCheckOf(backupId, canonical);
@@ -75,7 +73,7 @@ export async function contentsOf(
 ): Promise<StoredContents> {
   const described = await describeSecrets(backupId, secrets, claimKey);
   // Only a stored wallet gets a summary. A compared one needs its keyed value, which is all that some earlier releases stored.
-  const wallets = await Promise.all(secrets.map((secret) => findWalletChecks(backupId, secret)));
+  const wallets = secrets.map((secret) => walletChecksOf(backupId, secret));
   return {
     identity: identityCheckOf(backupId, lookupId),
     secrets: described.map((each, at) => ({ ...each, ...wallets[at] })),

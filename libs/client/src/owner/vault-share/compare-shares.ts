@@ -39,7 +39,7 @@ export interface StoredShares {
   readonly beside: readonly StoredVaultShare[];
 }
 
-export interface ComparedShare {
+interface ComparedShare {
   readonly secret: SecretToEnrol;
   readonly stored: StoredVaultShare;
   readonly inspection: VaultShareInspection;

@@ -1,8 +1,6 @@
 /** Finds the vault shares in a secret: the secret itself, or files inside it if it is an archive. */
 import { encodeBase64url, sha256, utf8 } from '@wardkeep/crypto/internal';
-// Not through the index: bundlers would move all that it exports into a chunk shared with this lazily loaded file.
-import { InputError } from '../../core/errors.js';
-import type { StoredVaultShare } from '../../core/state/enrolment-state.js';
+import { InputError, type StoredVaultShare } from '../../core/index.js';
 import { listArchive, newArchiveBudget, type ArchiveBudget, type ArchivedFile } from './read-archive.js';
 import { readVaultShare, type VaultShare } from './read-vault-share.js';
 import { keptFileName } from './vault-file-name.js';

@@ -11,8 +11,7 @@ import {
   utf8,
   type Bytes,
 } from '@wardkeep/crypto/internal';
-// Not through the index: bundlers would move all that it exports into a chunk shared with this lazily loaded file.
-import { InputError } from '../../core/errors.js';
+import { InputError } from '../../core/index.js';
 import { vaultFileName } from './vault-file-name.js';
 
 /** The metadata of a vault share file. */
