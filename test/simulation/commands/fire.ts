@@ -7,7 +7,7 @@ import type { Guardian } from '../world/guardian.js';
 import { skip, sleep } from '../world/virtual-time.js';
 import { command, EVERYBODY, NO_ARGS } from './command.js';
 
-const isPaused = async (guardian: Guardian): Promise<boolean> =>
+const hasRecordGap = async (guardian: Guardian): Promise<boolean> =>
   (await guardian.operate('GET', '/afresh')).paused !== null;
 
 /** Lets the jobs run that nodes repeat every minute. */
@@ -68,11 +68,12 @@ export async function noteLosses(life: Life, restored: readonly Guardian[]): Pro
 export async function resume(life: Life): Promise<void> {
   const { up, size, history } = life.federation;
   const paused: Guardian[] = [];
-  for (const guardian of up) if (await isPaused(guardian)) paused.push(guardian);
+  for (const guardian of up) if (await hasRecordGap(guardian)) paused.push(guardian);
   for (const guardian of paused.slice(0, size.n - size.q + 1)) await guardian.operate('POST', '/afresh');
   for (const each of history.fires ?? []) each.to = Math.min(each.to, Date.now());
   await passMinutes(3);
-  for (const guardian of up) if (await isPaused(guardian)) life.fail('liveness', `${guardian.name} is still paused`);
+  for (const guardian of up)
+    if (await hasRecordGap(guardian)) life.fail('liveness', `${guardian.name} is still paused`);
 }
 
 /** Restores guardians by declaration, and starts afresh. */

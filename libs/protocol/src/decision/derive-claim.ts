@@ -10,14 +10,14 @@
  * docs/protocol/owner.md names the function for each question. Times are milliseconds since 1970.
  */
 import type { Membership } from '../membership/membership.js';
-import { isPaused, memoryOf } from '../membership/memory.js';
+import { hasRecordGap, memoryOf } from '../membership/memory.js';
 import { isAtStake, lineageOf, versionsUnder, type ClaimedVersion } from './claimed-versions.js';
 import { approvalsVoidedAt, deadlineOf, defaultsSince } from './owner/federation-history.js';
 import { isOfOwner, openingsOf, type Opening } from './owner/fresh-start.js';
 import { takeOversOf } from './owner/key-chain.js';
 import { deriveOwners, type OwnerState } from './owner/owner-state.js';
 import type { ClaimRecord, ItemRecord, ReleaseRecord } from './owner/records.js';
-import { whilePaused } from './paused.js';
+import { duringRecordGap } from './record-gap.js';
 import { claimState, isFinalClaimStatus, type ClaimState, isClosedByRejections } from './status/claim-state.js';
 import type { Viewpoint } from './target.js';
 import { claimRules } from './votes/claim-rules.js';
@@ -77,8 +77,8 @@ export function deriveClaim(record: ClaimRecord, identity: IdentityRecord, viewp
   return {
     state: withStoredEnd({ ...state, status }, claim, now),
     ...decisiveBallot(claim),
-    versions: isPaused(memory) ? versions.map((each) => whilePaused(each, state, now)) : versions,
-    wills: isPaused(memory) ? wills.map((each) => whilePaused(each, state, now)) : wills,
+    versions: hasRecordGap(memory) ? versions.map((each) => duringRecordGap(each, state, now)) : versions,
+    wills: hasRecordGap(memory) ? wills.map((each) => duringRecordGap(each, state, now)) : wills,
   };
 }
 

@@ -1,5 +1,5 @@
 /** When a version may be erased (docs/protocol/owner.md). Times are milliseconds since 1970. */
-import { isPaused, type Memory } from '../membership/memory.js';
+import { hasRecordGap, type Memory } from '../membership/memory.js';
 import { earliest, isReached, latest, addSeconds } from '../times.js';
 import type { DerivedClaim } from './derive-claim.js';
 import { deletionsOf } from './owner/deletions.js';
@@ -27,7 +27,7 @@ export function erasureDueAt(item: ItemRecord, version: VersionRecord): number |
  */
 export function isKeptAfterRestore(memory: Memory, now: number, version?: VersionRecord): boolean {
   const afreshAt = latest(...memory.restarts);
-  if (isPaused(memory)) return true;
+  if (hasRecordGap(memory)) return true;
   if (afreshAt === null) return false;
   return !isReached(latest(afreshNoticeEnd(afreshAt), version && retirementDueAt(afreshAt)), now);
 }

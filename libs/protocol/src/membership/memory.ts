@@ -22,7 +22,8 @@ export const MAX_RESTARTS = 16;
 /** The memory in a node's membership. */
 export const memoryOf = ({ own }: { readonly own: { readonly memory?: Memory } }): Memory => own.memory ?? WHOLE_MEMORY;
 
-export const isPaused = ({ knownUntil }: Memory): boolean => knownUntil !== null;
+/** Whether the node may have forgotten a statement, such as a veto. It then releases and erases nothing (promise 11). */
+export const hasRecordGap = ({ knownUntil }: Memory): boolean => knownUntil !== null;
 
 /** Adds restarts. One in the future counts as now, so that a peer's wrong clock cannot lengthen a wait. */
 export function withRestarts({ restarts }: Memory, added: readonly number[], now: number): Memory {
@@ -41,6 +42,6 @@ export function findInheritedRestarts(
   reports: ReadonlyMap<GuardianIndex, Memory>,
   size: FederationSize,
 ): readonly number[] | null {
-  const whole = [...reports.values()].filter((each) => !isPaused(each)).map(({ restarts }) => restarts);
+  const whole = [...reports.values()].filter((each) => !hasRecordGap(each)).map(({ restarts }) => restarts);
   return whole.sort((a, b) => latest(0, ...a) - latest(0, ...b))[size.rejectionsToClose - 1] ?? null;
 }

@@ -1,5 +1,11 @@
 import { Injectable } from '@nestjs/common';
-import { type FederationStatus, type Membership, type PeerView, isPaused, memoryOf } from '@wardkeep/protocol/internal';
+import {
+  type FederationStatus,
+  type Membership,
+  type PeerView,
+  hasRecordGap,
+  memoryOf,
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { DatabaseReadiness } from '../../platform/health/database-readiness.js';
 import { FreezeService } from '../membership/freeze.service.js';
@@ -104,7 +110,7 @@ export class FederationStatusService {
     const putBack = await this.instance.describe(membership);
     const status = { acting, putBack, superseded: putBack === null && this.federation.isSuperseded };
     if (!acting) return status;
-    if (isPaused(memoryOf(membership))) return { ...status, pausedBy: 'restore' };
+    if (hasRecordGap(memoryOf(membership))) return { ...status, pausedBy: 'restore' };
     return (await this.freeze.find()) === null ? status : { ...status, pausedBy: 'reshare' };
   }
 

@@ -4,7 +4,7 @@ import {
   earliest,
   findInheritedRestarts,
   type GuardianIndex,
-  isPaused,
+  hasRecordGap,
   latest,
   type Membership,
   type Memory,
@@ -98,7 +98,7 @@ export class MemoryService {
     const gaps = [...reports.values()].flatMap(({ knownUntil }) => knownUntil ?? []);
     if (findInheritedRestarts(reports, size) === null) return gaps;
     // The records are fetched after the reports, because a guardian may have closed its own gap only just now.
-    const whole = [...reports].filter(([, memory]) => !isPaused(memory));
+    const whole = [...reports].filter(([, memory]) => !hasRecordGap(memory));
     const fetched = await this.transfer.fetchFrom({ ...witnesses, awaited: whole.map(([index]) => index) });
     const restarts = findInheritedRestarts(new Map(whole.filter(([index]) => fetched.has(index))), size);
     if (restarts === null) return gaps;
@@ -119,7 +119,7 @@ export class MemoryService {
     const now = await this.agreedClock.confirm();
     if (now === null) throw claimProblem('NOT_ACTING', 'too few guardians have confirmed the clock of this node');
     await this.#update(async (tx, stored) => {
-      if (!isPaused(stored)) return stored;
+      if (!hasRecordGap(stored)) return stored;
       await this.audit.record(tx, operator, 'node.start-afresh', '');
       return this.#resume(tx, { ...stored, declarations: declarationsOf(membership) }, [now]);
     });
@@ -130,7 +130,7 @@ export class MemoryService {
     const declared = declarationsOf(membership);
     if (declared.length === 0) return false;
     const stored = await this.memories.get();
-    return isPaused(stored) || declared.some((key) => !stored.declarations.includes(key));
+    return hasRecordGap(stored) || declared.some((key) => !stored.declarations.includes(key));
   }
 
   /** A database that was rolled back has no date, but is no older than its config. */
@@ -160,7 +160,7 @@ export class MemoryService {
       await this.memories.save(tx, changed);
       const { knownUntil, restarts } = changed;
       await this.memberships.mark(tx, ['memory', this.clock.now(), knownUntil, ...restarts].join('/'));
-      const message = isPaused(changed) ? 'releases are paused: records may be missing' : 'records have no gap';
+      const message = hasRecordGap(changed) ? 'releases are paused: records may be missing' : 'records have no gap';
       tx.afterCommit(() => this.log.info({ knownUntil, restarts }, message));
     });
     await this.federation.refreshIfChanged();

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { isPaused, memoryOf } from '@wardkeep/protocol/internal';
+import { hasRecordGap, memoryOf } from '@wardkeep/protocol/internal';
 import { FederationService } from '../../membership/federation.service.js';
 import { LostRenewalService } from '../../repair/afresh/lost-renewal.service.js';
 import { type ConditionCheck, finding, type Observations } from './condition-state.js';
@@ -18,7 +18,7 @@ export class AfreshCheckService implements ConditionCheck {
     if (membership === null) return { 'releases-paused': null, 'renewals-lost': null };
     const { count } = await this.renewals.describe();
     return {
-      'releases-paused': isPaused(memoryOf(membership)) ? finding('This node may have forgotten a veto.') : null,
+      'releases-paused': hasRecordGap(memoryOf(membership)) ? finding('This node may have forgotten a veto.') : null,
       'renewals-lost':
         count === 0 ? null : finding(`Backups with an intact older version: ${String(count)}.`, { count }),
     };

@@ -12,7 +12,7 @@ import {
   shownDelayEnd,
   visibleWills,
   willStatusOf,
-  isPaused,
+  hasRecordGap,
   memoryOf,
 } from '@wardkeep/protocol/internal';
 import { isPauseShown } from '../../claims/pause/objections.js';
@@ -59,7 +59,7 @@ export function claimantFactsOf(snapshot: ClaimSnapshot, now: number): ClaimantF
 
 function findRestore({ membership, state: { approvedAt } }: ClaimSnapshot): ClaimantFacts['afterRestore'] {
   const memory = memoryOf(membership);
-  if (isPaused(memory)) return 'paused';
+  if (hasRecordGap(memory)) return 'paused';
   return memory.restarts.findLast((at) => approvedAt !== null && at > approvedAt);
 }
 

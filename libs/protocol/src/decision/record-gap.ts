@@ -9,7 +9,7 @@ import { hasExpiredFor, type ClaimState } from './status/claim-state.js';
  * A wait that is over opens nothing on a paused node, so it still shows as running (promises 10 and 11). Its date is the
  * earliest that starting afresh now would allow.
  */
-export function whilePaused<Item extends { readonly state: BackupState; readonly readyAt?: number | null }>(
+export function duringRecordGap<Item extends { readonly state: BackupState; readonly readyAt?: number | null }>(
   item: Item,
   claim: ClaimState,
   now: number,
