@@ -41,7 +41,7 @@ describe('the status of each item', () => {
   });
 
   it('is that of the claimable version that opens first, until another is released', () => {
-    const story = new Story().enrol('a').renew('a', delayOf(9)).override('a', 'phone');
+    const story = new Story().enrol('a').renew('a', delayOf(9)).undatedOverride('a', 'phone');
     const claim = story.claim().approve();
     expect(statusesOf(claim)).toEqual({ a1: 'waiting' });
     expect(statusesOf(claim.open('a2'))).toEqual({ a2: 'released' });
@@ -50,7 +50,7 @@ describe('the status of each item', () => {
   it('is not reported for a deleted will, whose wait starts when a renewal brings it back', () => {
     const story = new Story().enrol('a').enrol('b').enrol('c').delete('a').delete('b').wait(30);
     const claim = story.heirs();
-    story.delete('c').wait(29).renew('c').wait(11).override('b', 'phone', null, 90);
+    story.delete('c').wait(29).renew('c').wait(11).undatedOverride('b', 'phone', null, 90);
     expect(statusesOf(claim)).toEqual({ b1: 'releasable', c2: 'releasable' });
     story.renew('a').wait(1).renew('a');
     expect(claim.outlook()).toMatchObject({ a3: 100, c2: 60 });
@@ -61,7 +61,7 @@ describe('the status of each item', () => {
   });
 
   it('is that of the restored version while heirs lack a certificate', () => {
-    const story = new Story().enrol('a').wait(1).renew('a').override('a', 'phone', START);
+    const story = new Story().enrol('a').wait(1).renew('a').undatedOverride('a', 'phone', START);
     expect(statusesOf(story.claim('inheritance').approve())).toEqual({ a1: 'waiting' });
   });
 
@@ -116,7 +116,7 @@ describe('the versions under a claim', () => {
 
   it('are superseded by a commit whose version is lost, but not hidden by an erased older one', () => {
     const story = new Story().enrol('a').renew('a').erase('a2').enrol('b').wait(1).renew('b').erase('b1');
-    expect(story.override('b', 'phone', START).heirs().outlook()).toEqual({ a1: 'BACKUP_SUPERSEDED', b2: 31 });
+    expect(story.undatedOverride('b', 'phone', START).heirs().outlook()).toEqual({ a1: 'BACKUP_SUPERSEDED', b2: 31 });
   });
 
   it('take the time and policy of a copied version from its commit', () => {
@@ -124,7 +124,7 @@ describe('the versions under a claim', () => {
     const { versions, deletions, policies } = story.item('a');
     Object.assign(versions[1]!, { source: { copiedAt: story.now }, committedAt: story.now });
     Object.assign(deletions[0]!, { receivedAt: story.now });
-    const claim = story.override('a', 'phone', START + 3 * DAY).heirs();
+    const claim = story.undatedOverride('a', 'phone', START + 3 * DAY).heirs();
     expect(claim.version('a2')).toMatchObject({
       unclaimable: 'deleted',
       deletedAt: START + 2 * DAY,
@@ -147,7 +147,7 @@ describe('the versions under a claim', () => {
   it.each<[string, (story: Story) => Story]>([
     ['a renewal', (story) => story.renew('a')],
     ['a recovery', (story) => story.recover('a', 'new')],
-    ['an override', (story) => story.override('a', 'phone')],
+    ['an override', (story) => story.undatedOverride('a', 'phone')],
   ])('are not deleted after %s', (_, undo) => {
     const story = undo(new Story().enrol('a').delete('a').wait(1)).wait(40);
     expect(story.claim().derive().versions.at(-1)).toMatchObject({ deletedAt: null, isClaimable: true });

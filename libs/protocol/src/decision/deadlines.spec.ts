@@ -140,7 +140,7 @@ describe('an inheritance claim', () => {
     const story = new Story().enrol('a');
     const claim = story.heirs();
     story.wait(100);
-    claim.veto('a').story.recover('a', 'new').override('a', 'phone', START, 90).wait(180);
+    claim.veto('a').story.recover('a', 'new').undatedOverride('a', 'phone', START, 90).wait(180);
     expect([claim.outlook().a1, statusOf(claim, 'a1')]).toEqual([30, 'releasable']);
     story.wait(1);
     expect(claim.outlook().a1).toBe(EXPIRED);
@@ -160,7 +160,7 @@ describe('an inheritance claim', () => {
     const claim = story.heirs();
     story.wait(1).delete('a').wait(30).renew('a');
     expect(claim.outlook().a2).toBe(61);
-    story.override('a', 'phone', START);
+    story.undatedOverride('a', 'phone', START);
     expect(claim.outlook().a1).toBe(30);
   });
 

@@ -30,7 +30,7 @@ describe('promise 1: her conditions', () => {
 
   it('drops the policies of an overridden key, except the one enrolled with the version', () => {
     const story = new Story().enrol('a', 'phone', delayOf(5)).change('a', delayOf(20));
-    const claim = story.override('a', 'phone', null, 7).claim().approve();
+    const claim = story.undatedOverride('a', 'phone', null, 7).claim().approve();
     expect(claim.outlook()).toEqual({ a1: 20 });
     story.wait(7);
     expect(claim.outlook()).toEqual({ a1: 5 });
@@ -39,7 +39,7 @@ describe('promise 1: her conditions', () => {
   it('lets a policy that a thief may have signed add conditions, but remove none', () => {
     const story = new Story().enrol('a').wait(10).change('a', willFor('thief'));
     Object.assign(story.item('a').policies[1]!, { notBefore: START });
-    story.override('a', 'phone', START + DAY).wait(100);
+    story.undatedOverride('a', 'phone', START + DAY).wait(100);
     expect(story.heirs().version('a1').terms).toMatchObject({ asksNamed: true, named: [] });
   });
 
@@ -173,7 +173,7 @@ describe('promise 3: a veto is final', () => {
     const story = twoItems().enrol('c');
     const claim = story.claim().approve().veto('a');
     expect(claim.version('b1')).toMatchObject({ vetoedBy: ['phone'], overriddenAt: null });
-    story.override(id, 'phone', null, 7).wait(6);
+    story.undatedOverride(id, 'phone', null, 7).wait(6);
     expect(claim.version(`${id}1`)).toMatchObject({ vetoedBy: ['phone'], overriddenAt: START + 7 * DAY });
     story.wait(1);
     expect(claim.outlook()).toEqual(outlook);
@@ -182,9 +182,9 @@ describe('promise 3: a veto is final', () => {
   it('needs an override of each key that vetoed', () => {
     const story = twoItems();
     const claim = story.claim().approve().veto('a');
-    story.recover('a', 'new').override('a', 'phone', null, 7);
+    story.recover('a', 'new').undatedOverride('a', 'phone', null, 7);
     expect(claim.veto('a').version('a1')).toMatchObject({ vetoedBy: ['new', 'phone'], overriddenAt: null });
-    story.override('a', 'new', null, 9).override('b', 'new', null, 20);
+    story.undatedOverride('a', 'new', null, 9).undatedOverride('b', 'new', null, 20);
     expect([claim.version('a1').overriddenAt, claim.version('b1').overriddenAt]).toEqual([START + 9 * DAY, null]);
   });
 });
@@ -241,7 +241,7 @@ describe('promise 4: a fresh start', () => {
 
   it('restores the earlier version once the committing key is overridden', () => {
     const story = new Story().enrol('a').recover('a', 'thief').renew('a').wait(1);
-    const claim = story.override('a', 'thief').claim().approve().open('a1');
+    const claim = story.undatedOverride('a', 'thief').claim().approve().open('a1');
     expect(claim.outlook()).toEqual({ a1: 2, a2: 2 });
     expect(claim.version('a2')).toMatchObject({ alongside: ['a1'], state: { status: 'waiting' } });
   });
@@ -259,8 +259,8 @@ describe('promise 5: a sign of life', () => {
       380,
     ],
     ['a late check-in', (story) => story.item('b').otherActs.push({ ...story.act('b'), issuedAt: START }), 230],
-    ['a void check-in', (story) => story.checkIn('b').override('a', 'phone', START), 230],
-    ['a check-in that is void there', (story) => story.checkIn('b').override('b', 'phone', START), 230],
+    ['a void check-in', (story) => story.checkIn('b').undatedOverride('a', 'phone', START), 230],
+    ['a check-in that is void there', (story) => story.checkIn('b').undatedOverride('b', 'phone', START), 230],
     ['a stranger’s backup', (story) => story.enrol('z', 'stranger'), 230],
   ])('dates the silence for a will after %s on another item', (_, sign, opens) => {
     const story = new Story().enrol('a', 'phone', willFor('notary', { silenceSeconds: 180 * 86_400 })).enrol('b');

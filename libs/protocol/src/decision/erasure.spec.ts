@@ -60,12 +60,12 @@ describe('an item’s versions', () => {
   it('are kept by an override of the key in force, also during its delay', () => {
     const story = backup();
     expect(isKeptByOverride(story.item('a'), story.now)).toBe(false);
-    expect(isKeptByOverride(story.override('a', 'phone', null, 7).item('a'), story.now)).toBe(true);
+    expect(isKeptByOverride(story.undatedOverride('a', 'phone', null, 7).item('a'), story.now)).toBe(true);
     expect(isKeptByOverride(story.wait(7).recover('a', 'new').item('a'), story.now)).toBe(false);
   });
 
   it('are kept for 30 days after that override has ended', () => {
-    const item = backup().override('a', 'phone', null, 7).item('a');
+    const item = backup().undatedOverride('a', 'phone', null, 7).item('a');
     const ended = { ...item, overrides: item.overrides.map((each) => ({ ...each, endedAt: 0 })) };
     expect([30 * DAY - 1, 30 * DAY].map((now) => isKeptByOverride(ended, now))).toEqual([true, false]);
   });

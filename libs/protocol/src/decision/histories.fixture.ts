@@ -201,7 +201,8 @@ export const EVENTS: Record<string, { can(h: History): boolean; play(h: History)
     can: (h) => h.approvedAt !== null && (h.canSign || h.vetoes.some(h.stands)),
     play(h) {
       const { key } = h.vetoes.find(h.stands) ?? h;
-      for (const item of h.items) h.story.override(item, key, h.isHeirs ? START + TICK * DAY : null, h.days.override);
+      for (const item of h.items)
+        h.story.undatedOverride(item, key, h.isHeirs ? START + TICK * DAY : null, h.days.override);
       h.overridden.set(key, h.today);
       h.story.wait(h.days.override);
     },

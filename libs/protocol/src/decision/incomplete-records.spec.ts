@@ -25,7 +25,7 @@ describe('a node that lacks records', () => {
 
   it('restores no version that she had replaced by a lost one before the thief renewed', () => {
     const story = new Story().enrol('a').renew('a').recover('a', 'thief').renew('a').erase('a2');
-    expect(story.override('a', 'thief').claim().version('a1').unclaimable).toBe('replaced');
+    expect(story.undatedOverride('a', 'thief').claim().version('a1').unclaimable).toBe('replaced');
   });
 });
 
@@ -87,7 +87,7 @@ describe('a node that receives records late', () => {
   it('serves a void version again whose release reached it before its commit', () => {
     const story = new Story();
     const claim = story.claim().approve().open('a1', ['claimant']);
-    story.wait(1).enrol('a').override('a', 'phone');
+    story.wait(1).enrol('a').undatedOverride('a', 'phone');
     expect(claim.version('a1').isClaimable).toBe(true);
   });
 

@@ -54,7 +54,7 @@ describe('the examples in docs/promises.md and docs/concepts.md', () => {
   it("restores the owner's version seven days after an override", () => {
     const story = on(new Story().enrol('a'), '1 June').renew('a');
     const claim = on(story, '3 June').claim().approve().veto('a');
-    on(on(story, '5 June').override('a', 'phone', null, 7), '11 June');
+    on(on(story, '5 June').undatedOverride('a', 'phone', null, 7), '11 June');
     expect(claim.outlook().a1).toBe('BACKUP_SUPERSEDED');
     on(story, '12 June');
     expect(claim.version('a1')).toMatchObject({ isClaimable: true, state: { status: 'releasable' } });
@@ -66,7 +66,7 @@ describe('the examples in docs/promises.md and docs/concepts.md', () => {
     const second = on(story, '28 March').heirs(first);
     expect(second.outlook()).toEqual({ a1: day('4 April') });
     second.veto('a');
-    on(on(story, '1 April').override('a', 'phone', START + day('20 February') * DAY, 90), '29 June');
+    on(on(story, '1 April').undatedOverride('a', 'phone', START + day('20 February') * DAY, 90), '29 June');
     expect(second.outlook()).toEqual({ a1: 'CLAIM_VETOED' });
     on(story, '30 June');
     expect(second.version('a1').state.status).toBe('releasable');

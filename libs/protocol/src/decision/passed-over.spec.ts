@@ -27,7 +27,7 @@ describe('when an owner takes over the version before a thief’s, and does not 
   it.each([
     ['she has signed none', () => recovered()],
     ['hers are only staged', () => recovered().stage('a', willFor())],
-    ['hers are void', () => reaffirmed().override('a', 'second', recovered().now - 1)],
+    ['hers are void', () => reaffirmed().undatedOverride('a', 'second', recovered().now - 1)],
     [
       'he had taken it over before',
       () => recovered(takeOver(new Story().enrol('a'), 'his').change('a', willFor('thief'))),
@@ -39,7 +39,7 @@ describe('when an owner takes over the version before a thief’s, and does not 
   it('follows later take-overs, unless they are void', () => {
     expect(claimable(takeOver(reaffirmed(), 'third'))).toEqual(['a1']);
     expect(claimable(takeOver(reaffirmed(), 'third', 'a2'))).toEqual(['a2']);
-    expect(claimable(takeOver(reaffirmed(), 'third', 'a2').override('a', 'third', START))).toEqual(['a1']);
+    expect(claimable(takeOver(reaffirmed(), 'third', 'a2').undatedOverride('a', 'third', START))).toEqual(['a1']);
   });
 
   it('is replaced by a renewal of any later key, even one that is dated before the take-over', () => {
@@ -48,6 +48,6 @@ describe('when an owner takes over the version before a thief’s, and does not 
   });
 
   it('leaves both versions to a recovery, for which the override counts', () => {
-    expect(claimable(reaffirmed().override('a', 'phone'), 'recovery')).toEqual(['a1', 'a2']);
+    expect(claimable(reaffirmed().undatedOverride('a', 'phone'), 'recovery')).toEqual(['a1', 'a2']);
   });
 });

@@ -21,7 +21,11 @@ it.each<[string, (story: Story) => Story, number[]]>([
   ['two renewals whose old versions are retained', (story) => story.renew('a').renew('a'), []],
   ['an uncommitted renewal', (story) => story.stage('a', PATHS), []],
   ['a change after an abandoned renewal', (story) => story.stage('a', PATHS).change('a', PATHS), [1, 2]],
-  ['a change that an override has voided', (story) => story.change('a', PATHS).override('a', 'phone', START + 1), []],
+  [
+    'a change that an override has voided',
+    (story) => story.change('a', PATHS).undatedOverride('a', 'phone', START + 1),
+    [],
+  ],
 ])('erases only unneeded plans, 120 days after %s', (_, act, numbers) => {
   const story = act(enrolled()).wait(120);
   expect(erasableIn(story)).toEqual(numbers);

@@ -47,7 +47,7 @@ describe('the conditions on offer after a take-over', () => {
     expect(choiceOf(takeOver(overridden(stolen(), 50).wait(days)))).toBe('void 1 2? 3?');
     expect(choiceOf(takeOver(overridden(stolen(), -1).wait(days)))).toBe('void 1? 2? 3?');
     expect(choiceOf(takeOver(overridden(stolen(), 150, 'inheritance').wait(days)))).toBe('void 2 3?');
-    expect(choiceOf(takeOver(stolen().override('a', 'phone', null, 7).wait(days)))).toBe('void 1 2? 3?');
+    expect(choiceOf(takeOver(stolen().undatedOverride('a', 'phone', null, 7).wait(days)))).toBe('void 1 2? 3?');
   });
 
   it('include the policy from before an override that has lapsed', () => {
@@ -75,7 +75,7 @@ describe('the conditions on offer after a take-over', () => {
   it('are none if an override covers no change', () => {
     expect(choiceOf(takeOver(overridden(changed(), 150)))).toBeNull();
     expect(choiceOf(takeOver(overridden(changed().change('a', willFor('cara')), 150)))).toBeNull();
-    expect(choiceOf(takeOver(new Story().enrol('a').override('a', 'phone')))).toBeNull();
+    expect(choiceOf(takeOver(new Story().enrol('a').undatedOverride('a', 'phone')))).toBeNull();
   });
 
   it('are the last of several equal ones if all are void', () => {
@@ -84,7 +84,7 @@ describe('the conditions on offer after a take-over', () => {
   });
 
   it('start with the oldest version under an undated override, in any order of arrival', () => {
-    const renewed = (days = 0) => changed().renew('a', willFor('dora')).override('a', 'phone', null, days);
+    const renewed = (days = 0) => changed().renew('a', willFor('dora')).undatedOverride('a', 'phone', null, days);
     const reversed = renewed();
     reversed.item('a').versions.reverse();
     reversed.item('a').policies.reverse();

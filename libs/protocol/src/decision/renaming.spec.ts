@@ -44,7 +44,7 @@ describe('a backup that was renewed on days 1 and 2', () => {
       daysOf(
         naming(
           renewed()
-            .override('a', 'phone', START + DAY)
+            .undatedOverride('a', 'phone', START + DAY)
             .heirs(),
           'a3',
         ),

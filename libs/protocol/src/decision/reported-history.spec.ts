@@ -51,7 +51,7 @@ describe.each([
   });
 
   it('disregards that deletion once its key is overridden', () => {
-    const story = erased().override('w', 'second', START);
+    const story = erased().undatedOverride('w', 'second', START);
     expect(story.heirs().outlook().w1).toBe(100);
   });
 });
@@ -84,13 +84,13 @@ describe('an owner’s reported history', () => {
     story.item('a').otherActs = [];
     expect(story.heirs().outlook().w1).toBe(100);
     expect(story.erase('a').heirs().outlook().w1).toBe(109);
-    expect(story.override('a', 'phone', START).heirs().outlook().w1).toBe(100);
+    expect(story.undatedOverride('a', 'phone', START).heirs().outlook().w1).toBe(100);
     story.items.delete('a');
     expect(story.heirs().outlook().w1).toBe(109);
   });
 
   it('gives way to the record of the item, in which the deletion may be void', () => {
     const story = join(new Story().enrol('a').enrol('w', 'phone', SILENT).wait(9).delete('a'));
-    expect(story.override('a', 'phone', START).heirs().outlook().w1).toBe(100);
+    expect(story.undatedOverride('a', 'phone', START).heirs().outlook().w1).toBe(100);
   });
 });

@@ -124,7 +124,7 @@ export class Story {
   }
 
   /** A quorum of `override` statements that takes effect after some days, for whichever kind of claim is derived. */
-  override(id: string, key: string, since: number | null = null, days = 0): this {
+  undatedOverride(id: string, key: string, since: number | null = null, days = 0): this {
     const item = this.item(id);
     const times = { since, signedAt: this.now, effectiveAt: this.now + days * DAY, endedAt: null };
     const kind = since === null ? 'recovery' : 'inheritance';

@@ -76,7 +76,7 @@ export class Theft {
     const since = START + STOLEN_AT * DAY;
     if (this.isDated) claim.override('phone', since, ['a']);
     else if (kind === this.kind)
-      this.story.override('a', 'phone', kind === 'recovery' ? null : since, DAYS[kind].override);
+      this.story.undatedOverride('a', 'phone', kind === 'recovery' ? null : since, DAYS[kind].override);
     this.overrides.set(kind, { claim, at: this.today });
   }
 

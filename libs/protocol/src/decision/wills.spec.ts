@@ -106,7 +106,7 @@ describe('a will of the key that made a recovered backup', () => {
     const { story, claim } = recovered();
     story.wait(1);
     object(claim);
-    story.override('seed', 'phone').override('will', 'phone', null, 7).wait(6);
+    story.undatedOverride('seed', 'phone').undatedOverride('will', 'phone', null, 7).wait(6);
     expect(outlook(claim)).toBe(status);
     story.wait(1);
     expect(outlook(claim)).toBe(35);
@@ -290,7 +290,7 @@ describe('the wills under a claim', () => {
     const story = new Story().enrol('seed').wait(1).renew('seed', will()).wait(1);
     const claim = story.claim().approve();
     expect(listed(claim)).toEqual(['seed2']);
-    story.override('seed', 'phone').wait(1);
+    story.undatedOverride('seed', 'phone').wait(1);
     expect(listed(claim)).toEqual([]);
   });
 
@@ -300,7 +300,7 @@ describe('the wills under a claim', () => {
     expect(claim.derive().wills).toMatchObject([
       { vetoedBy: ['phone'], objectedAt: story.now, state: { status: 'vetoed' } },
     ]);
-    story.override('will', 'phone').wait(1);
+    story.undatedOverride('will', 'phone').wait(1);
     expect([listed(claim), outlook(claim)]).toEqual([['will2'], 35]);
   });
 

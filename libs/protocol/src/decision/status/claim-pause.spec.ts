@@ -61,7 +61,7 @@ describe('a paused recovery', () => {
 
   it('spends none of the week during a veto that is later overridden', () => {
     const claim = on(1, pause(0, recovery())).veto('a');
-    on(10, claim).story.override('a', 'phone', null, 7).override('b', 'laptop', null, 50);
+    on(10, claim).story.undatedOverride('a', 'phone', null, 7).undatedOverride('b', 'laptop', null, 50);
     expect(on(17, claim).outlook()).toEqual({ a1: 24, b1: 27 });
   });
 
