@@ -133,8 +133,10 @@ function scriptOf(federation: TestFederation, index: number, played: PlayedGuard
     },
     checkUp: ({ request }: { request: string }) => {
       const { nonce, signer } = parseEnvelopeOf(request, 'check-up-request').body;
-      const mine = [...played.staged.values()].filter(({ manifest }) => manifest.body.header.ownerKey === signer.key);
-      const backups = mine.map(({ manifest, epochPart, parcel }) => ({
+      const ownerVersions = [...played.staged.values()].filter(
+        ({ manifest }) => manifest.body.header.ownerKey === signer.key,
+      );
+      const backups = ownerVersions.map(({ manifest, epochPart, parcel }) => ({
         backupId: manifest.body.header.backupId,
         backupVersion: manifest.body.header.backupVersion,
         manifestId: manifest.id,
@@ -146,7 +148,11 @@ function scriptOf(federation: TestFederation, index: number, played: PlayedGuard
         }),
       }));
       const health = signAsGuardian(federation, index, 'health', { nonce, backups });
-      const statements = mine.flatMap(({ manifest, epochPart, policy }) => [manifest.text, epochPart.text, policy]);
+      const statements = ownerVersions.flatMap(({ manifest, epochPart, policy }) => [
+        manifest.text,
+        epochPart.text,
+        policy,
+      ]);
       return { health: health.text, statements, claims: [], takeOvers: [] };
     },
     carry: ({ statements }: SubmitStatementsRequest) => {

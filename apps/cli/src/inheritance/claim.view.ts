@@ -49,6 +49,6 @@ export function heirsLines(heirs: readonly HeirsBackupStatus[]): string[] {
 
 /** How many items are opened. The total includes those that still wait, but not those that are someone else's. */
 export function openedLines(opened: number, ready: number, blocked: readonly HeirsBackupStatus[]): string[] {
-  const hers = blocked.filter(isClaimants);
-  return [`${String(opened)} of ${String(ready + hers.length)} opened.`, ...heirsLines(blocked)];
+  const blockedForClaimant = blocked.filter(isClaimants);
+  return [`${String(opened)} of ${String(ready + blockedForClaimant.length)} opened.`, ...heirsLines(blocked)];
 }

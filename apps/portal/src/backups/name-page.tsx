@@ -45,14 +45,14 @@ function NameForm({ backups }: { readonly backups: readonly BackupOverview[] }):
         disabled={chosen.length === 0 || unfinished.length > 0 || task.isRunning}
         onBack={() => void navigate('/backups')}
         onDone={({ identity }) => {
-          const hers = items.filter(({ id }) => chosen.includes(id));
-          const isSame = hers.every(({ under }) => isSamePerson(under, identity, now));
+          const chosenItems = items.filter(({ id }) => chosen.includes(id));
+          const isSame = chosenItems.every(({ under }) => isSamePerson(under, identity, now));
           setUnchanged(isSame);
           if (isSame) return;
           void task.run(async (client, options) => {
-            await client.startNameChange({ identity, backupIds: hers.map(({ id }) => id) }, options);
+            await client.startNameChange({ identity, backupIds: chosenItems.map(({ id }) => id) }, options);
             // The draft of an abandoned renewal has the former name.
-            for (const { id } of hers) sessionStorage.removeItem(`wardkeep-owner${id}`);
+            for (const { id } of chosenItems) sessionStorage.removeItem(`wardkeep-owner${id}`);
             await navigate('/backups');
           });
         }}

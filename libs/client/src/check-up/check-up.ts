@@ -87,8 +87,8 @@ export async function checkUp(context: ClientContext, federationId?: FederationI
     if (deletedFrom < (stored.endsAt ?? 0)) await changeBackup(context, stored, { endsAt: deletedFrom });
   }
   const claims = perOwnerKey.flatMap(claimsIn);
-  const [one] = perOwnerKey;
-  const { size } = (one?.federation ?? known).config;
+  const [firstKey] = perOwnerKey;
+  const { size } = (firstKey?.federation ?? known).config;
   const responses = perOwnerKey.flatMap((each) => [...responsesIn(each.outcomes)]);
   const state = await readState(context);
   const otherReleases = otherReleasesIn(responses, state, size);
@@ -102,7 +102,7 @@ export async function checkUp(context: ClientContext, federationId?: FederationI
   const outcomes = perOwnerKey.flatMap((each) => each.outcomes);
   // If enough guardians responded, a clock complaint from another one is ignored.
   const clockAheadMs =
-    one === undefined || isHeard ? null : await findClockSkew(context, one.federation.guardians, outcomes);
+    firstKey === undefined || isHeard ? null : await findClockSkew(context, firstKey.federation.guardians, outcomes);
   return {
     backups: healths.map(({ health }) => health),
     claims,
@@ -114,7 +114,8 @@ export async function checkUp(context: ClientContext, federationId?: FederationI
     ...reportedCorrection(context, known),
     outcomes: summarizeOutcomes(outcomes),
     moved: findEpochTransition(healths),
-    attended: one === undefined ? null : findAttendedRestores(one.federation.membership, healths.flatMap(pathsOf)),
+    attended:
+      firstKey === undefined ? null : findAttendedRestores(firstKey.federation.membership, healths.flatMap(pathsOf)),
   };
 }
 
@@ -127,13 +128,14 @@ async function queryAllGuardians(
   federation: JoinedFederation,
 ): Promise<readonly OwnerKeyResponses[]> {
   const state = await readState(context);
-  const mine = state.backups.filter((backup) => backup.federationId === federation.federationId);
-  if (mine.length === 0) throw new InputError('NOT_ENROLLED', 'this device has no backup with that federation');
-  const keys = [...new Set(mine.map(({ ownerKey }) => ownerKey))];
+  const storedBackups = state.backups.filter((backup) => backup.federationId === federation.federationId);
+  if (storedBackups.length === 0)
+    throw new InputError('NOT_ENROLLED', 'this device has no backup with that federation');
+  const keys = [...new Set(storedBackups.map(({ ownerKey }) => ownerKey))];
   return Promise.all(
     keys.map(async (text) => {
       const owner = getOwnerKey(state, { federationId: federation.federationId, ownerKey: text });
-      const own = mine.filter(({ ownerKey }) => ownerKey === text);
+      const own = storedBackups.filter(({ ownerKey }) => ownerKey === text);
       const ids = own.map(({ backupId }) => backupId);
       const { outcomes } = await collect(
         context,

@@ -221,10 +221,10 @@ function findWillStep({ wills = [], items }: ClaimantFacts): ClaimantStep | null
   const ends = withStatus('waiting').flatMap(({ readyAt }) => readyAt ?? []);
   if (ends.length > 0) return step('will-waiting', { repeat, date: Math.min(...ends) });
   // If she has backups, a will that nothing ties to her may well be a stranger's.
-  const hers = items.length === 0 && linked.length === 0 ? wills : linked;
-  if (hers.some(({ status }) => status === 'needs-meeting' || status === 'needs-approvals'))
+  const claimantWills = items.length === 0 && linked.length === 0 ? wills : linked;
+  if (claimantWills.some(({ status }) => status === 'needs-meeting' || status === 'needs-approvals'))
     return step('will-meeting');
-  return hers.some(({ status }) => status === 'vetoed' || status === 'deleted') ? step('will-stopped') : null;
+  return claimantWills.some(({ status }) => status === 'vetoed' || status === 'deleted') ? step('will-stopped') : null;
 }
 
 function findUndecidedStep({ expiresAt }: ClaimantFacts, now: number): ClaimantStep | null {

@@ -37,8 +37,8 @@ export function overrideDate(
   { ownerKey, overrides, death }: DatingFacts,
   now: number,
 ): Verdict<'SINCE_INVALID', OverrideDate> {
-  const hers = adoptableOverrides(overrides).filter((each) => each.ownerKey === ownerKey);
-  const stolenAt = earliest(...hers.map(({ since }) => since));
+  const overridesOfKey = adoptableOverrides(overrides).filter((each) => each.ownerKey === ownerKey);
+  const stolenAt = earliest(...overridesOfKey.map(({ since }) => since));
   const diedAt = death && Date.parse(death.date);
   const since = asked ?? diedAt;
   if (since === undefined) return { allowed: true, since, needsDatedType: false };

@@ -29,6 +29,6 @@ export function erasablePlans({ record, versions }: ItemState, now: number): str
 /** A replaced version comes back with the plan that it last had, if its renewal is voided or dropped (promise 1). */
 function policiesUntilRenewal(item: ItemRecord, { backupVersion, policies }: VersionState): StandingPolicy[] {
   const renewals = item.commits.filter((each) => each.backupVersion > backupVersion);
-  const theirs = item.policies.filter(({ id }) => renewals.some(({ policyId }) => policyId === id));
-  return policies.filter(({ body }) => theirs.every((renewal) => body.number < renewal.body.number));
+  const renewalPolicies = item.policies.filter(({ id }) => renewals.some(({ policyId }) => policyId === id));
+  return policies.filter(({ body }) => renewalPolicies.every((renewal) => body.number < renewal.body.number));
 }

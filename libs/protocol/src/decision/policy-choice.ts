@@ -38,10 +38,11 @@ const NEWEST_KEPT = 8;
 export function candidatePolicies(item: ItemState, version: VersionState, claimOpenedAt: number): CandidatePolicy[] {
   const { policies, ownerKey } = item.record;
   const marked = markedPolicies(item, version);
-  const isHers = ({ id }: CandidatePolicy): boolean => policies.some((act) => act.id === id && act.by === ownerKey);
-  const hers = marked.findLast(isHers);
-  const all = marked.filter((each) => !isHers(each));
-  if (hers !== undefined && !isOverriddenAfter(item, hers, all)) return [];
+  const isOwnerPolicy = ({ id }: CandidatePolicy): boolean =>
+    policies.some((act) => act.id === id && act.by === ownerKey);
+  const ownerPolicy = marked.findLast(isOwnerPolicy);
+  const all = marked.filter((each) => !isOwnerPolicy(each));
+  if (ownerPolicy !== undefined && !isOverriddenAfter(item, ownerPolicy, all)) return [];
   const standing = all.filter(({ isVoid }) => !isVoid);
   // An override can lapse although the theft was real, so she is also asked about a policy that one used to cover.
   const doubted = policies.filter(({ by, notBefore }) => clearedAt(item.record, by, notBefore) !== null);
@@ -51,17 +52,21 @@ export function candidatePolicies(item: ItemState, version: VersionState, claimO
   const found = [
     ...recent,
     ...all.slice(all.findLastIndex(({ isVoid }) => !isVoid) + 1),
-    ...(hers === undefined ? [] : [{ ...hers, isCarried: true }]),
+    ...(ownerPolicy === undefined ? [] : [{ ...ownerPolicy, isCarried: true }]),
   ];
   return found.filter((_, at) => at < LIMITS.offeredPolicies - NEWEST_KEPT || at >= found.length - NEWEST_KEPT);
 }
 
 /** She may notice the theft only after her recovery has carried the thief's conditions over. */
-function isOverriddenAfter({ record }: ItemState, hers: CandidatePolicy, former: readonly CandidatePolicy[]): boolean {
+function isOverriddenAfter(
+  { record }: ItemState,
+  ownerPolicy: CandidatePolicy,
+  former: readonly CandidatePolicy[],
+): boolean {
   return (
     former.at(-1)?.isVoid === true &&
     standingOverrides(record).some(
-      ({ ownerKey, signedAt }) => ownerKey !== record.ownerKey && signedAt > hers.receivedAt,
+      ({ ownerKey, signedAt }) => ownerKey !== record.ownerKey && signedAt > ownerPolicy.receivedAt,
     )
   );
 }
@@ -114,11 +119,11 @@ export function areHeirsBlocked(
   now: number,
 ): boolean {
   const on = own.paths.inheritance === undefined ? 'recovery' : 'inheritance';
-  const [path, hers] = [own.paths[on], findCarriedPolicy(own.policies, own.paths)];
-  if (path === undefined || hers === null) return false;
+  const [path, ownerPolicy] = [own.paths[on], findCarriedPolicy(own.policies, own.paths)];
+  if (path === undefined || ownerPolicy === null) return false;
   const termsOf = (version: VersionState) =>
     termsForHeirs({ version, on, path }, addSeconds(now, LIMITS.looserInheritanceSeconds), membership);
-  const wanted = termsOf({ ...own, policies: [hers], keptPolicies: [] });
+  const wanted = termsOf({ ...own, policies: [ownerPolicy], keptPolicies: [] });
   if (wanted === null) return false;
   const actual = termsOf(forHeirs);
   if (actual === null || !forHeirs.isCurrent || forHeirs.isSuspect) return true;

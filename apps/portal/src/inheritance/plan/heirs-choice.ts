@@ -76,10 +76,10 @@ export function heirsOf(choice: HeirsChoice, { plans, backupId, owner = {}, now 
   const { people, together } = choice;
   const keyOf = (some: readonly ExecutorDraft[]): string =>
     JSON.stringify(some.map(({ identity }) => personKey(identity, now)).sort());
-  const theirs = plans.filter(
+  const matchingPlans = plans.filter(
     (each) => canGrow(each) && mayBelongTo(each, owner, now) && keyOf(each.people) === keyOf(people),
   );
-  const plan = findPlan(theirs, backupId) ?? theirs[0];
+  const plan = findPlan(matchingPlans, backupId) ?? matchingPlans[0];
   return plan === undefined ? { plan: null, people, together, previous } : { plan, people: [], together, previous };
 }
 

@@ -29,12 +29,13 @@ export function usePeopleEffects(
   });
   const all = plans.flatMap(({ items }) => items);
   const changed = all.filter(isChanged);
-  const isHers = ({ backup }: PlanItem): boolean => changed.some((each) => mayHaveSameOwner(each.backup, backup, now));
+  const isOfSameOwner = ({ backup }: PlanItem): boolean =>
+    changed.some((each) => mayHaveSameOwner(each.backup, backup, now));
   const wanted = { people: executors.map(({ identity }) => identity), together };
   return beneficiaryEffects(
     changed.map(left),
     wanted,
-    all.filter((item) => !isChanged(item) && isHers(item)).map(left),
+    all.filter((item) => !isChanged(item) && isOfSameOwner(item)).map(left),
     now,
     enrolments.filter(({ backupId }) => changed.every(({ backup }) => backup.backupId !== backupId)),
   );

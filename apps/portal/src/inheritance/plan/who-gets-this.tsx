@@ -89,12 +89,12 @@ export function WhoGetsThis(props: WhoGetsThisProps): React.JSX.Element {
       </SectionCard>
     );
   }
-  const hers = plans.filter((plan) => plan === own || mayBelongTo(plan, owner, now));
-  const named = hers.flatMap((plan) => plan.people);
+  const ownerPlans = plans.filter((plan) => plan === own || mayBelongTo(plan, owner, now));
+  const named = ownerPlans.flatMap((plan) => plan.people);
   const isFull = people.length >= MAX_EXECUTORS;
   const newPlan = heirs?.people ?? [];
   const withPhrase = newPlan.filter((person) =>
-    hers.some((plan) => plan.unlock === 'phrase' && isIn(plan.people, person)),
+    ownerPlans.some((plan) => plan.unlock === 'phrase' && isIn(plan.people, person)),
   );
   return (
     <>

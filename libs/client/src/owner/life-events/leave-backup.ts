@@ -66,7 +66,7 @@ export async function prepareInheritance(
   const { policy: own } = await fetchItem(context, stored);
   if (own.paths.inheritance !== undefined)
     throw new InputError('INPUT_INVALID', 'this backup already has heirs: change its beneficiaries instead');
-  const theirs = (await fetchOtherItems(context, stored)).filter(
+  const itemsOfSameHeirs = (await fetchOtherItems(context, stored)).filter(
     ({ policy, hasPhrase }) =>
       hasPhrase === (phrase !== null) &&
       policy.paths.inheritance?.executors.length === people.length &&
@@ -74,14 +74,14 @@ export async function prepareInheritance(
   );
   const results: SecretPhraseMatch[] = [];
   if (phrase !== null)
-    for (const { backupId } of theirs)
+    for (const { backupId } of itemsOfSameHeirs)
       results.push(await testSecretPhrase(context, { backupId, federationId, phrase }));
   if (results.includes('mismatch') && !results.includes('match'))
     throw new InputError(
       'INPUT_INVALID',
       'these beneficiaries have another secret phrase: give that of their other items',
     );
-  const template = theirs[0]?.policy;
+  const template = itemsOfSameHeirs[0]?.policy;
   const detailed = beneficiaries.map((person) => withKnownDetails(person, template, now));
   const { named, told } = await nameExecutors(context, detailed, { federationId });
   const copied = template?.plan ?? EMPTY_PLAN;

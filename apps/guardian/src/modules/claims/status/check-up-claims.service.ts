@@ -139,8 +139,8 @@ export class CheckUpClaimsService implements OnModuleInit {
     const items = await this.listItems(snapshot);
     const held = items.filter(({ backupId }) => own.some((each) => each.backup_id === backupId));
     const rest = items.filter((item) => !held.includes(item) && !isClosedStatus(item.status));
-    const hers = rest.length === 0 ? [] : await this.related.listVetoable(reads, row, tag, snapshot.claim.kind);
-    return { held, others: rest.filter(({ backupId }) => hers.includes(backupId)) };
+    const vetoableIds = rest.length === 0 ? [] : await this.related.listVetoable(reads, row, tag, snapshot.claim.kind);
+    return { held, others: rest.filter(({ backupId }) => vetoableIds.includes(backupId)) };
   }
 
   private async listItems(snapshot: ClaimSnapshot): Promise<Item[]> {

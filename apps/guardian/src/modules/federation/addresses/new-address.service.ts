@@ -66,24 +66,28 @@ export class NewAddressService {
    * @throws ProblemError ADDRESS_UNREACHABLE, ADDRESS_NOT_OF_PEER, NOT_SEALED.
    */
   async findPeer(operator: OperatorCaller, url: string): Promise<FoundPeer> {
-    const ours = await this.federation.current();
+    const ownMembership = await this.federation.current();
     const response = await this.#get(url, PUBLIC_API.federation, 'ADDRESS_NOT_OF_PEER');
-    const { theirs, announced } = verifyResponse(response, ours, url);
+    const { peerMembership, announced } = verifyResponse(response, ownMembership, url);
     const { index } = response.node;
-    const own = this.federation.ownPosition(ours).index;
+    const own = this.federation.ownPosition(ownMembership).index;
     if (index === own) throw reject('ADDRESS_NOT_OF_PEER', `${url} leads to this guardian itself`);
     const here = announced.filter(
       ({ body }) =>
-        theirs.keysOfMember(index).includes(body.signer.key) && body.urls.some((each) => isSameUrl(each, url)),
+        peerMembership.keysOfMember(index).includes(body.signer.key) && body.urls.some((each) => isSameUrl(each, url)),
     );
     if (here.length === 0) throw reject('ADDRESS_NOT_OF_PEER', `the node at ${url} has announced another address`);
-    const found = { index, name: theirs.getMember(index).guardian.name };
+    const found = { index, name: peerMembership.getMember(index).guardian.name };
     // A node that hears of a reshare for which it has no keys is outdated for good, so the two must not meet yet.
-    if (theirs.current.epoch > ours.current.epoch && this.federation.findSelf(theirs.current) === null)
+    if (
+      peerMembership.current.epoch > ownMembership.current.epoch &&
+      this.federation.findSelf(peerMembership.current) === null
+    )
       return { ...found, outcome: 'peer-is-newer' };
-    if (here.every(({ body }) => body.epoch < ours.current.epoch)) return { ...found, outcome: 'peer-is-older' };
-    const keys = ours.members.flatMap(({ guardian }) =>
-      guardian.index === own ? [] : ours.keysOfMember(guardian.index),
+    if (here.every(({ body }) => body.epoch < ownMembership.current.epoch))
+      return { ...found, outcome: 'peer-is-older' };
+    const keys = ownMembership.members.flatMap(({ guardian }) =>
+      guardian.index === own ? [] : ownMembership.keysOfMember(guardian.index),
     );
     const usable = announced.filter(({ body }) => keys.includes(body.signer.key));
     if (!here.some((each) => usable.includes(each)))
@@ -116,13 +120,13 @@ function verifyResponse(
   response: FederationResponse,
   { federationId }: Membership,
   url: string,
-): { readonly theirs: Membership; readonly announced: readonly UrlAnnouncement[] } {
+): { readonly peerMembership: Membership; readonly announced: readonly UrlAnnouncement[] } {
   try {
-    const theirs = verifyMembership(response.membership, federationId);
+    const peerMembership = verifyMembership(response.membership, federationId);
     const announced = response.announcements.map((text) =>
       verifyUrlAnnouncement(text, parseEnvelopeOf(text, 'url-announcement').body.signer.key),
     );
-    return { theirs, announced };
+    return { peerMembership, announced };
   } catch (error) {
     if (!isProtocolError(error)) throw error;
     throw reject('ADDRESS_NOT_OF_PEER', `${url} is not a guardian of this federation: ${error.message}`);
