@@ -1,4 +1,5 @@
 import type { ClaimedWill, ClaimStatusReport, RestoreItem } from '@wardkeep/client/internal';
+import { earliest } from '@wardkeep/protocol/internal';
 import { UNAVAILABLE_ADVICE } from '../command/advice.js';
 import { formatTime } from '../terminal/time.js';
 
@@ -59,14 +60,14 @@ export function restoreLines({
     return `Backup of ${formatTime(item.committedAt)}${note}: ${deleted}${backupStep(item)}`;
   };
   const wanted = items.filter((item) => item.status === 'ready' && item.deletedAt === undefined);
-  const deadline = Math.min(...wanted.map(({ expiresAt = Infinity }) => expiresAt));
+  const deadline = earliest(...wanted.map(({ expiresAt }) => expiresAt));
   const others = progress.others?.length ?? 0;
   const question = `Items from other devices: ${String(others)}. Are these yours too? Leave any that you do not recognise: a namesake may have made them.`;
   return [
     `${String(progress.restored)} of ${String(Math.max(1, progress.total + others))} restored.`,
     ...(others > 0 ? [question] : []),
     ...items.filter(({ status }) => status !== 'restored').map(backupLine),
-    ...(deadline === Infinity ? [] : [`Open what is left by ${formatTime(deadline)}, or you need a new claim.`]),
+    ...(deadline === null ? [] : [`Open what is left by ${formatTime(deadline)}, or you need a new claim.`]),
     ...willLines,
     progress.isLockedOut
       ? 'The lost device is locked out of everything under this name.'

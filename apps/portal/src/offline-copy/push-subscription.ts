@@ -17,7 +17,7 @@ export async function freshEndpoint(
   const known = await manager.getSubscription();
   if (known !== null) {
     const isSameKey = equalBytes(new Uint8Array(known.options.applicationServerKey ?? new ArrayBuffer(0)), key);
-    if (isSameKey && (known.expirationTime ?? Infinity) > now + RENEW_BEFORE_MS) return known.endpoint;
+    if (isSameKey && !isReached(known.expirationTime, now + RENEW_BEFORE_MS)) return known.endpoint;
     // Browsers allow one subscription, and refuse another key while it exists.
     await known.unsubscribe();
   }

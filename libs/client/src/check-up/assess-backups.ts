@@ -2,6 +2,7 @@
 import { CryptoError, inSteps } from '@wardkeep/crypto/internal';
 import {
   isHeld,
+  isReached,
   parseGuardianIndex,
   pathEntries,
   ProtocolError,
@@ -73,7 +74,7 @@ export function assessBackups(
     const isUnderHeld = healthy.length < size.guardians;
     const deletedFrom = findDeletion(backupId, reports, size)?.from ?? null;
     const replacedBy = findReplacement({ ...manifest.body.header, ownerKey: stored.ownerKey }, reports, size);
-    const isInForce = replacedBy === null && now < (deletedFrom ?? Infinity);
+    const isInForce = replacedBy === null && !isReached(deletedFrom, now);
     const isRecoverable = isInForce && size.hasApprovalQuorum(healthy.map(parseGuardianIndex));
     const takenOver = takeOverOf(backupId, responses, size);
     const isKept = replacedBy === null && (deletedFrom ?? stored.endsAt ?? takenOver) === null;

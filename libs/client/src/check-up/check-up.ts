@@ -83,8 +83,9 @@ export async function checkUp(context: ClientContext, federationId?: FederationI
   await saveLearned(context, healths);
   for (const { stored, health } of healths) {
     if (health.isRecoverable && mayBeOutranked(stored)) await reaffirmPolicy(context, stored);
-    const { deletedFrom = Infinity } = health;
-    if (deletedFrom < (stored.endsAt ?? 0)) await changeBackup(context, stored, { endsAt: deletedFrom });
+    const { deletedFrom } = health;
+    if (deletedFrom !== undefined && stored.endsAt !== undefined && deletedFrom < stored.endsAt)
+      await changeBackup(context, stored, { endsAt: deletedFrom });
   }
   const claims = perOwnerKey.flatMap(claimsIn);
   const [firstKey] = perOwnerKey;

@@ -1,5 +1,6 @@
 /** Erases what a recovery has left on the device. */
 import { cryptoReady } from '@wardkeep/crypto/internal';
+import { isReached } from '@wardkeep/protocol/internal';
 import { federationTime } from '../core/clock-correction.js';
 import { changeState, readState, type ClientContext, type DeviceState, type StoredClaim } from '../core/index.js';
 import { getStoredClaim, loadClaim, type OpenedClaim } from './claim/claim-session.js';
@@ -73,7 +74,7 @@ async function mayOpenMore(context: ClientContext, claim: OpenedClaim): Promise<
   const held = new Set<string>([...taken, ...idsOfNewKeys(await readState(context), claim.stored)]);
   const complete = [...responses].filter(
     ([, { delayEndsAt, backups, unavailable = [], wills = [] }]) =>
-      (delayEndsAt ?? Infinity) <= federationTime(context, claim.federation, askedAt) &&
+      isReached(delayEndsAt, federationTime(context, claim.federation, askedAt)) &&
       wills.every(({ backupId }) => claim.stored.wills?.stored.some((id) => id === backupId)) &&
       unavailable.every(
         ({ reason, backupId }) =>

@@ -1,5 +1,5 @@
 /** Keeps a restore from taking over, or waiting for, the backups of other apps (docs/adr/wallets.md). */
-import { FEDIMINT_WALLET_KIND, findFedimintWallet, type BackupSecret } from '@wardkeep/protocol/internal';
+import { FEDIMINT_WALLET_KIND, findFedimintWallet, isReached, type BackupSecret } from '@wardkeep/protocol/internal';
 import type { ClaimStatusReport } from '../claimant/claim-status.js';
 import { isSaved, takeOversOf } from '../claimant/claim/erased-secrets.js';
 import type { StoredClaim } from '../core/index.js';
@@ -37,7 +37,7 @@ export function countRemaining(
   if (progress === undefined) return null;
   const left = [...leftBackups(claim, report), ...opened];
   const listed = items.filter(
-    ({ backupId, deletedAt = Infinity }) => left.includes(backupId) && deletedAt > claim.openedAt,
+    ({ backupId, deletedAt }) => left.includes(backupId) && !isReached(deletedAt, claim.openedAt),
   );
   // Once its app has renewed it or the claim has expired, a left backup is among the unavailable ones, which name no version.
   const unlisted = [...leftVersions(claim)].filter((id) => backups.every(({ manifestId }) => manifestId !== id));

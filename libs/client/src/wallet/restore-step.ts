@@ -1,5 +1,5 @@
 /** Derives the next step of a wallet's restore from the status of its claim. */
-import { isClosedStatus, LIMITS, earliest } from '@wardkeep/protocol/internal';
+import { addSeconds, isClosedStatus, isReached, LIMITS, earliest } from '@wardkeep/protocol/internal';
 import type { ClaimStatusReport } from '../claimant/claim-status.js';
 import type { RestoreItem } from '../claimant/claim/restore-progress.js';
 import type { RestoreStep } from './restoration.js';
@@ -23,7 +23,7 @@ export function restoreStepOf(report: ClaimStatusReport, askedAt: number, left: 
   if (ready !== null) return ready;
   const later = items.filter((item) => item.status === 'waiting');
   // Guardians list backups only once the delay has ended by their own clocks.
-  const isListed = (delayEndsAt ?? Infinity) + LIMITS.clockSkewSeconds * 1000 <= askedAt;
+  const isListed = isReached(addSeconds(delayEndsAt, LIMITS.clockSkewSeconds), askedAt);
   if (later.length > 0 || (!isListed && items.length + unavailable.length === 0)) {
     const times = later.length > 0 ? later.flatMap((item) => item.releasableAt ?? []) : [delayEndsAt ?? []].flat();
     return { ...waiting, releasableAt: times.length === 0 ? null : Math.min(...times) };

@@ -120,6 +120,6 @@ function lapsesOf({ votes, calledOffAt, usedAt, endedAt }: OverridingClaim, { ch
       return at === null ? [] : [lapseAt(at, ({ by }) => by.epoch < theft.config.epoch)];
     });
   if (calledOffAt === null) return [...rejections, ...thefts];
-  const isUpheld = isReached(usedAt, calledOffAt) || (endedAt ?? Infinity) < calledOffAt;
+  const isUpheld = isReached(usedAt, calledOffAt) || (endedAt !== null && endedAt < calledOffAt);
   return [...rejections, ...thefts, lapseAt(calledOffAt, () => true, !isUpheld)];
 }

@@ -64,6 +64,7 @@ export function withRenewalAsVeto({ item, version }: Target, claim: ClaimRecord)
 export function findRepairedAt({ item: { record }, version }: Pick<Target, 'item' | 'version'>): number | null {
   const commits = record.commits.filter(({ backupVersion }) => backupVersion <= version.backupVersion);
   const suspectCommits = commits.filter(({ by, notBefore }) => isSuspect(record, by, notBefore));
-  const last = latest(...suspectCommits.map(({ backupVersion }) => backupVersion)) ?? Infinity;
+  const last = latest(...suspectCommits.map(({ backupVersion }) => backupVersion));
+  if (last === null) return null;
   return earliest(...commits.filter(({ backupVersion }) => backupVersion > last).map(({ receivedAt }) => receivedAt));
 }

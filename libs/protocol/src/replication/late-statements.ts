@@ -51,17 +51,17 @@ export function countsWhenReported(
 ): boolean {
   if (isCorroborated) return true;
   const { by, body } = statement;
-  if (membership.isSuperseded(by) && firstReportedAt > supersededAt(statement, membership)) return false;
+  if (membership.isSuperseded(by) && !wasReportedInOffice(statement, firstReportedAt, membership)) return false;
   // A ticket spends a guess only together with q − 1 others.
   if (by.epoch >= witnessEpoch || body.type === 'ticket' || body.type === 'rehearsal-ticket') return true;
   return claimEpoch !== null && isRestriction(statement, claimEpoch);
 }
 
-/** Time of the last acknowledgement of the signer's next generation; -Infinity while there are too few. */
-function supersededAt({ by }: GuardianStatement, { instances }: Membership): number {
+/** Whether the report came no later than the last acknowledgement of the signer's next generation. False while there are too few. */
+function wasReportedInOffice({ by }: GuardianStatement, reportedAt: number, { instances }: Membership): boolean {
   const [next] = instances
     .filter(({ epoch, index, generation }) => epoch === by.epoch && index === by.index && generation > by.generation)
     .toSorted((a, b) => a.generation - b.generation);
   const acknowledgements = next?.proof.slice(1) ?? [];
-  return Math.max(...acknowledgements.map((text) => parseEnvelopeOf(text, 'instance-acknowledgement').body.issuedAt));
+  return acknowledgements.some((text) => reportedAt <= parseEnvelopeOf(text, 'instance-acknowledgement').body.issuedAt);
 }

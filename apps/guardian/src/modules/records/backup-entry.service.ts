@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { LIMITS, isTakeOver, TAKE_OVER_TYPES } from '@wardkeep/protocol/internal';
+import { isReached, LIMITS, isTakeOver, TAKE_OVER_TYPES } from '@wardkeep/protocol/internal';
 import type { Tx } from '../../platform/database/index.js';
 import { BackupRepository, type VersionRow } from '../backups/storage/backup.repository.js';
 import { OwnerKeyOverrideRepository } from '../backups/policies/owner-key-override.repository.js';
@@ -44,7 +44,7 @@ export class BackupEntryService {
     versions: readonly VersionRow[],
     now: number,
   ): Promise<CheckedEntry[]> {
-    const isOverridden = now >= ((await this.overrides.findEffectiveAt(tx, subject.id, ownerKey)) ?? Infinity);
+    const isOverridden = isReached(await this.overrides.findEffectiveAt(tx, subject.id, ownerKey), now);
     const commits = listCommits(await this.statements.list(tx, { backup_id: subject.id }, 'commit'));
     /** By policy id: when the version that came with the policy had all its receipts. */
     const stagedBy = new Map<string, number>(commits.map((commit) => [commit.policyId, commit.stagedBy]));

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { statementOf, hasRecordGap, memoryOf } from '@wardkeep/protocol/internal';
+import { earliest, statementOf, hasRecordGap, memoryOf } from '@wardkeep/protocol/internal';
 import { Database, type Tx } from '../../platform/database/index.js';
 import { Keystore } from '../../platform/keystore/keystore.js';
 import type { PlanKeyRow } from '../backups/policies/plan-key.repository.js';
@@ -139,7 +139,7 @@ export class BackupRecordService {
       }
       lacksPolicy ??= stored.every(({ id }) => id !== commit.policyId);
       await this.backups.amend(tx, manifestId, {
-        committed_at: Math.min(committedAt ?? Infinity, receipt === null ? commit.committedAt : acceptedAt),
+        committed_at: earliest(receipt === null ? commit.committedAt : acceptedAt, committedAt),
       });
     }
     return lacksPolicy ?? false;

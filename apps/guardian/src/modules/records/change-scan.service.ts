@@ -1,5 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { type RecordChanges, RELATED_LIMITS } from '@wardkeep/protocol/internal';
+import { earliest, type RecordChanges, RELATED_LIMITS } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { Database, type Reads, type Tx } from '../../platform/database/index.js';
 import { LOG, type Log } from '../../platform/logging/logger.js';
@@ -137,7 +137,7 @@ export class ChangeScanService {
     const own = new Map((await this.records.listTimes(reader, ids)).map((row) => [row.id, row]));
     return entries.filter(({ id, receivedAt }) => {
       const row = own.get(id);
-      return row === undefined || row.received_at - Math.min(receivedAt, row.not_before ?? Infinity) > SLACK_MS;
+      return row === undefined || row.received_at - earliest(receivedAt, row.not_before) > SLACK_MS;
     });
   }
 

@@ -1,5 +1,11 @@
 import { Injectable } from '@nestjs/common';
-import { type FederationSize, type ReportedStatus, statementOf, isTakeOver } from '@wardkeep/protocol/internal';
+import {
+  earliest,
+  type FederationSize,
+  type ReportedStatus,
+  statementOf,
+  isTakeOver,
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database, type Tx } from '../../platform/database/index.js';
 import { ClaimRepository } from '../claims/claim.repository.js';
@@ -99,6 +105,6 @@ export class ClaimRecordService {
     // A claim that ended early keeps versions until its expiry, here as on the nodes that saw it end.
     const expiresAt = status === 'expired' ? Math.min(claim.expires_at, closedAt) : dueAt;
     const ended = { status, approvedAt: claim.approved_at, expiresAt };
-    await this.claims.move(tx, claimId, claim.status, ended, Math.min(claim.closed_at ?? Infinity, closedAt));
+    await this.claims.move(tx, claimId, claim.status, ended, earliest(closedAt, claim.closed_at));
   }
 }

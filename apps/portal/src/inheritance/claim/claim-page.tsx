@@ -4,6 +4,7 @@ import { mayBeBlockedByRejection } from '@wardkeep/client/internal';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, Navigate, useParams } from 'react-router';
+import { isReached } from '@wardkeep/protocol/internal';
 import { useOverview } from '../../device/use-overview.js';
 import { ClaimDocuments } from '../../recovery/claim-documents.js';
 import { EndClaim } from '../../recovery/end-claim.js';
@@ -50,7 +51,7 @@ function ClaimOfHeirs(props: {
   const mayBeBlocked = report !== undefined && mayBeBlockedByRejection(report);
   const needsNewClaim =
     mayBeBlocked ||
-    items.some(({ claimAgainAt = Infinity }) => claimAgainAt <= reportedAt(query)) ||
+    items.some(({ claimAgainAt }) => isReached(claimAgainAt, reportedAt(query))) ||
     opensWithNewClaim(report?.unavailable);
   const isComplete = (stage === 'waiting' || stage === 'open') && items.every((item) => item.isComplete);
   return (

@@ -1,6 +1,7 @@
 /** Lists which backups of a recovery claim this device has taken over, and what the others need. */
 import {
   isClosedStatus,
+  isReached,
   parseEnvelopeOf,
   recoveryDeadline,
   type FederationSize,
@@ -216,7 +217,7 @@ export function restoreProgress(
   const held = new Set([...restored, ...idsOfNewKeys(state, claim)]);
   const isLeft = ({ backupId }: { readonly backupId: string }): boolean => !held.has(backupId);
   // A deletion after the claim opened comes from the lost device.
-  const wanted = items.filter(({ deletedAt = Infinity }) => deletedAt > claim.openedAt);
+  const wanted = items.filter(({ deletedAt }) => !isReached(deletedAt, claim.openedAt));
   const others = [
     ...wanted.filter(({ isOfOtherKey }) => isOfOtherKey),
     ...wills.filter(({ status }) => unproven.includes(status)),
@@ -243,7 +244,7 @@ export function restoreProgress(
  */
 function isNothingLeft(held: ReadonlySet<string>, { responses, size, askedAt }: Responses): boolean {
   const confirming = [...responses].filter(([, { status, delayEndsAt, backups, wills, unavailable = [] }]) => {
-    if (wills === undefined || (delayEndsAt ?? Infinity) > askedAt || isClosedStatus(status)) return false;
+    if (wills === undefined || !isReached(delayEndsAt, askedAt) || isClosedStatus(status)) return false;
     const others = [...wills, ...unavailable.filter(({ reason }) => reason !== 'left-behind')];
     return [...backups.map(idOf), ...others.map(({ backupId }) => backupId)].every((id) => held.has(id));
   });

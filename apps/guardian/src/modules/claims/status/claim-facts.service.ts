@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { datedSignatureOf, overrideOf, voteOf } from '@wardkeep/protocol/internal';
+import { datedSignatureOf, earliest, overrideOf, voteOf } from '@wardkeep/protocol/internal';
 import type { Reads } from '../../../platform/database/index.js';
 import { memoizeAccepted } from '../../statements/accepted-statements.js';
 import { StatementRepository, type StatementRow } from '../../statements/statement.repository.js';
@@ -59,13 +59,13 @@ export class ClaimFactsService {
     const votes = ofType('vote').map((row) => ({ vote: readVote(row), knownAt: row.received_at }));
     const admissions = ofType('admission').map((row) => ({ admission: readAdmission(row), knownAt: row.received_at }));
     const approvals = votes.filter(({ vote }) => vote.decision === 'approve');
-    const admittedAt = Math.min(
+    const admittedAt = earliest(
       ...admissions.map(({ admission, knownAt }) => Math.min(admission.body.issuedAt, knownAt)),
       ...approvals.map(({ vote, knownAt }) => Math.min(vote.statement.body.issuedAt, knownAt)),
     );
     return {
       votes,
-      admittedAt: admittedAt === Infinity ? null : admittedAt,
+      admittedAt,
       vouches: ofType('vouch').map((row) => ({ vouch: readVouch(row), knownAt: row.received_at })),
       admissions: admissions.map(({ admission }) => admission),
       overrides: [

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import {
+  isReached,
   type ClaimantFacts,
   claimantMailTurns,
   type ClaimantStep,
@@ -127,7 +128,7 @@ function isContradicted({ event }: ClaimantStep, { backups }: ClaimSnapshot, rep
 }
 
 function findReadyAt(own: ClaimantFacts['items'], agreed: ClaimantFacts['items'], now: number): number | null {
-  const isOverHere = (at: number): boolean => (own[at]?.opensAt ?? Infinity) <= now;
+  const isOverHere = (at: number): boolean => isReached(own[at]?.opensAt, now);
   const times = agreed.flatMap(({ opensAt }, at) =>
     opensAt !== null && opensAt > now && isOverHere(at) ? opensAt : [],
   );
