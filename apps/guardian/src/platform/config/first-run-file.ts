@@ -27,5 +27,6 @@ export const saveFirstRun = (folder: string, firstRun: FirstRun): Promise<void> 
 export async function saveFirstRunStep(folder: string, step: FirstRunStep | null): Promise<void> {
   const firstRun = await findFirstRun(folder);
   if (firstRun === null) return;
-  await (step === null ? removeFile(join(folder, FIRST_RUN_FILE)) : saveFirstRun(folder, { ...firstRun, step }));
+  if (step === null) await removeFile(join(folder, FIRST_RUN_FILE));
+  else await saveFirstRun(folder, { ...firstRun, step });
 }

@@ -29,12 +29,16 @@ export async function requireResumable(
   if (replaced === undefined && pending.commit === null) return;
   const { standing, outcomes } = await fetchBackupReport(context, federation, getOwnerKey(state, pending), pending);
   // A first version that was taken over must have been committed. Once it is stored, check-ups report its fate.
-  if (standing.status === 'taken-over') await (replaced ? discardPending : saveBackup)(context, pending);
+  if (standing.status === 'taken-over') {
+    if (replaced === undefined) await saveBackup(context, pending);
+    else await discardPending(context, pending);
+  }
   requireNotTakenOver(standing);
   if (standing.status === 'deleted' && standing.backupVersion >= pending.backupVersion) {
     // The deletion covers this version too, so its commit would succeed and yet save nothing.
     const isCommitted = pending.commit !== null && (!replaced || standing.backupVersion === pending.backupVersion);
-    await (isCommitted ? saveBackup(context, pending, replaced?.endsAt) : discardPending(context, pending));
+    if (isCommitted) await saveBackup(context, pending, replaced?.endsAt);
+    else await discardPending(context, pending);
     throw deletedError();
   }
   if (isDeletedElsewhere(standing, replaced ?? {}) && !undoesDeletion) {
