@@ -93,7 +93,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: This node releases nothing after a restore
-          description: Bring back the guardians that kept their data. If there are too few, start afresh in the admin app, or with "wardkeep guardian start-afresh".
+          description: Bring back the guardians that kept their data. If there are too few, restart all waits in the admin app, or with "wardkeep guardian restart-all-waits".
 
       - alert: WardkeepRenewalsLost
         expr: wardkeep_condition{condition="renewals-lost"} == 1

@@ -1,7 +1,7 @@
 // Short lives in which more guardians are restored than the federation tolerates (promise 11).
 import { claimStatus, checkUp, previewRenewal, renew } from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
-import { dropRenewals, fire, noteLosses, passMinutes, restoreByDeclaration, startAfresh } from './commands/fire.js';
+import { dropRenewals, fire, noteLosses, passMinutes, restoreByDeclaration, restartAllWaits } from './commands/fire.js';
 import * as the from './commands/index.js';
 import { addVersion, draftPolicy } from './commands/owner-key.js';
 import { beginReshare } from './commands/reshare.js';
@@ -13,7 +13,7 @@ import { addWill, enrol, enrolWill, inherit, on, QUORUM, replace, script, terms,
 import { until } from './world/federation.js';
 
 const burn = on('everybody', fire);
-const afresh = on('everybody', startAfresh);
+const restartWaits = on('everybody', restartAllWaits);
 const drop = on('everybody', dropRenewals);
 const claim = (name: string) => on(name, the.claimAsOwner, QUORUM);
 
@@ -108,7 +108,7 @@ export const FIRE_LIVES: Readonly<Record<string, Script>> = {
     shows('releases-paused', 4),
     isTold(''),
     wait(10),
-    afresh,
+    restartWaits,
     shows('releases-paused', 0),
     isMailed('ada.1.', 'please repeat'),
     isMailed('ada.1.', 'believe that you have died'),
@@ -129,14 +129,14 @@ export const FIRE_LIVES: Readonly<Record<string, Script>> = {
     burn,
     isTold('waiting'),
     wait(25),
-    afresh,
+    restartWaits,
     wait(5),
     save(),
     burn,
     save(),
     restoreInTurn(1),
     wait(3),
-    afresh,
+    restartWaits,
     restoreInTurn(1),
     replace(2),
     claim('Ben'),
@@ -158,7 +158,7 @@ export const FIRE_LIVES: Readonly<Record<string, Script>> = {
     wait(10),
     wait(1),
     shows('releases-paused', 3),
-    afresh,
+    restartWaits,
     wait(6),
     wait(2),
     concludeClaims,
@@ -172,13 +172,13 @@ export const FIRE_LIVES: Readonly<Record<string, Script>> = {
     wait(2),
     save(),
     burn,
-    afresh,
+    restartWaits,
     wait(2),
     replace(2),
     save(),
     burn,
     shows('releases-paused', 3),
-    afresh,
+    restartWaits,
     isMailed('ada.1.', 'please repeat'),
     wait(6),
     isMailed('', 'has started again'),
@@ -191,7 +191,7 @@ export const FIRE_LIVES: Readonly<Record<string, Script>> = {
     save(),
     on('Ada', the.checkIn),
     burn,
-    afresh,
+    restartWaits,
     wait(20),
     replace(2),
     inherit('Ada'),
@@ -217,7 +217,7 @@ export const FIRE_LIVES: Readonly<Record<string, Script>> = {
     wait(2),
     burnFirst(2),
     shows('releases-paused', 2),
-    afresh,
+    restartWaits,
     wait(6),
     wait(2),
     concludeClaims,
@@ -231,7 +231,7 @@ export const FIRE_LIVES: Readonly<Record<string, Script>> = {
     on('Ben', the.renew, terms()),
     save(1),
     burn,
-    afresh,
+    restartWaits,
     shows('renewals-lost', 4),
     drop,
     shows('renewals-lost', 0),
@@ -252,7 +252,7 @@ export const FIRE_LIVES: Readonly<Record<string, Script>> = {
     veto('Ada'),
     save(1),
     burn,
-    afresh,
+    restartWaits,
     wait(65),
   ),
   'fire-leaves-recovery-in-one-file': script(
@@ -265,7 +265,7 @@ export const FIRE_LIVES: Readonly<Record<string, Script>> = {
     wait(1),
     save(1),
     burn,
-    afresh,
+    restartWaits,
     drop,
     on('everybody', the.refresh, { until: 'done' }),
     renewWithConsent,
@@ -282,7 +282,7 @@ export const FIRE_LIVES: Readonly<Record<string, Script>> = {
     on('Ada', the.renew, terms()),
     save(1),
     burn,
-    afresh,
+    restartWaits,
     drop,
     replace(1),
     claim('Ada'),
@@ -298,7 +298,7 @@ export const FIRE_LIVES: Readonly<Record<string, Script>> = {
     on('Ada', the.removeHeirs, terms()),
     save(1),
     burn,
-    afresh,
+    restartWaits,
     drop,
     replace(1),
     claim('Ada'),
@@ -333,7 +333,7 @@ export const FIRE_LIVES: Readonly<Record<string, Script>> = {
     on('Ada', the.renew, terms()),
     save(1),
     burn,
-    afresh,
+    restartWaits,
     drop,
     () => passMinutes(2),
     isTold('expired'),
@@ -346,7 +346,7 @@ export const FIRE_LIVES: Readonly<Record<string, Script>> = {
     wait(1),
     save(),
     burn,
-    afresh,
+    restartWaits,
     (life) => life.federation.takeOffline(life.federation.guardians[2]!),
     (life) => beginReshare(life, 1, 'done', { isForTheft: true }),
     () => passMinutes(2),
@@ -360,7 +360,7 @@ export const FIRE_LIVES: Readonly<Record<string, Script>> = {
     on('Ada', the.renew, terms()),
     save(1),
     burn,
-    afresh,
+    restartWaits,
     claim('Ada'),
     drop,
     isTold('expired'),

@@ -1,6 +1,6 @@
 // Short lives in which an owner enrols without a spare, because a guardian is down.
 import { checkUp } from '@wardkeep/client/internal';
-import { fire, passMinutes, startAfresh } from './commands/fire.js';
+import { fire, passMinutes, restartAllWaits } from './commands/fire.js';
 import * as the from './commands/index.js';
 import { audit } from './invariants/audit.js';
 import { readHoldings } from './invariants/holdings.js';
@@ -106,7 +106,7 @@ export const SPARE_LIVES: Readonly<Record<string, Script>> = {
     ...enrolled,
     save,
     on('everybody', fire),
-    on('everybody', startAfresh),
+    on('everybody', restartAllWaits),
     withoutSpare(0),
     ...inheritsWithSpare,
   ),

@@ -33,3 +33,6 @@ export {
   verifyVote,
   verifyWindingDown,
 } from './deprecated/with-config.js';
+
+// This replaces the current table by one that also has the routes' former names.
+export { ADMIN_ROUTES, type AdminRoute } from './deprecated/admin-routes.js';

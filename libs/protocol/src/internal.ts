@@ -5,7 +5,7 @@
  * @packageDocumentation
  */
 export * from './current.js';
-export * from './api/admin/afresh.js';
+export * from './api/admin/after-restore.js';
 export * from './api/admin/case-actions.js';
 export * from './api/admin/case-backup.js';
 export * from './api/admin/case-lookup.js';

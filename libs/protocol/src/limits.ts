@@ -1,6 +1,7 @@
 /** The protocol's limits and defaults. */
 
 const DAY = 24 * 3600;
+const RESTART_NOTICE_SECONDS = 7 * DAY;
 
 /** Limits and defaults by name. Durations are in seconds and sizes in bytes. */
 export const LIMITS = Object.freeze({
@@ -88,8 +89,10 @@ export const LIMITS = Object.freeze({
   continuedSeconds: 7 * DAY,
   /** Time before a release at which the final warning is sent, in seconds. */
   lastNoticeSeconds: 7 * DAY,
-  /** Time after guardians start afresh in which nothing is released or erased, in seconds. */
-  afreshSeconds: 7 * DAY,
+  /** Time after guardians restart all waits in which nothing is released or erased, in seconds. */
+  restartNoticeSeconds: RESTART_NOTICE_SECONDS,
+  /** The former name of `restartNoticeSeconds`, in seconds. */
+  afreshSeconds: RESTART_NOTICE_SECONDS,
   /** Interval between reminders about a waiting or releasable claim, in seconds. */
   reminderSeconds: 7 * DAY,
   /** Time from a backup becoming releasable to the first reminder, in seconds. */

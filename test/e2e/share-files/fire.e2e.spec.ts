@@ -178,7 +178,7 @@ describeWith(['rclone'], 'when all nodes are destroyed after a year', () => {
   it('gives nothing to the claim whose veto was forgotten, and warns the owner again', async () => {
     await join(impostor.device, inviteVia(kit, guardians[0]!.url));
     expect(await failureOf(recover(impostor.device, owners[1]!))).toBe('NotApprovedError NOT_APPROVED');
-    for (const { folder } of guardians) await mustSucceed('guardian', 'start-afresh', '--dir', folder);
+    for (const { folder } of guardians) await mustSucceed('guardian', 'restart-all-waits', '--dir', folder);
     expect(await failureOf(recover(impostor.device, owners[1]!))).toBe('NotApprovedError NOT_APPROVED');
     await untilWarned(1, [APPROVED]);
   });

@@ -64,7 +64,7 @@ export async function noteLosses(life: Life, restored: readonly Guardian[]): Pro
   }
 }
 
-/** As few operators as necessary start afresh, and the other nodes have to follow. */
+/** As few operators as necessary restart all waits, and the other nodes have to follow. */
 export async function resume(life: Life): Promise<void> {
   const { up, size, history } = life.federation;
   const paused: Guardian[] = [];
@@ -76,13 +76,13 @@ export async function resume(life: Life): Promise<void> {
     if (await hasRecordGap(guardian)) life.fail('liveness', `${guardian.name} is still paused`);
 }
 
-/** Restores guardians by declaration, and starts afresh. */
+/** Restores guardians by declaration, and restarts all waits. */
 export async function rebuild(life: Life, lost: readonly Guardian[]): Promise<void> {
   await restoreByDeclaration(life, lost);
   await resume(life);
 }
 
-/** Every machine burns, and is restored from its share file. The nodes stay paused until {@link startAfresh}. For scripts. */
+/** Every machine burns, and is restored from its share file. The nodes stay paused until {@link restartAllWaits}. For scripts. */
 export const fire = command({
   name: 'fire',
   weight: 0,
@@ -96,8 +96,8 @@ export const fire = command({
   },
 });
 
-export const startAfresh = command({
-  name: 'start-afresh',
+export const restartAllWaits = command({
+  name: 'restart-all-waits',
   weight: 0,
   args: NO_ARGS,
   targets: () => EVERYBODY,

@@ -29,7 +29,7 @@ export interface FederationHistory {
   readonly configs: Config[];
   /** Times in which news did not reach one guardian or, if none is named, any of them. */
   readonly outages: (Interval & { readonly guardian?: string })[];
-  /** From each loss of q or more nodes until the guardians started afresh. */
+  /** From each loss of q or more nodes until the guardians restarted all waits. */
   fires?: Interval[];
   /** The default waiting periods, in days. */
   readonly terms: ({ readonly at: number } & Readonly<Record<Kind, number>>)[];
@@ -188,8 +188,8 @@ export function dateOf({ federation, guardian }: Situation, at: number, bound: B
 /** The time of the last event; -Infinity if there is none. */
 export const lastOf = (events: readonly { readonly at: number }[]): number => Math.max(...events.map(({ at }) => at));
 
-/** When the guardians last started afresh: Infinity while they have yet to, and -Infinity without a fire (promise 11). */
-export const afreshAt = ({ federation }: Situation): number =>
+/** When the guardians last restarted all waits: Infinity while they have yet to, and -Infinity without a fire (promise 11). */
+export const waitsRestartedAt = ({ federation }: Situation): number =>
   Math.max(...(federation.fires ?? []).map(({ to }) => to));
 
 /** A claim, and those that it continues. */

@@ -10,7 +10,7 @@ import {
   PERIODS,
   type Situation,
   type Version,
-  afreshAt,
+  waitsRestartedAt,
   lineageOf,
   type Policy,
 } from './history.js';
@@ -51,7 +51,7 @@ export function isDeleted(situation: Situation, item: Item, version: Version, de
   if (bound === 'latest')
     return situation.now > dateOf(situation, deletion.at, 'earliest') + deletionDelayOf(item, version);
   const due =
-    dateOf(situation, Math.max(deletion.at, afreshAt(situation)), 'latest') +
+    dateOf(situation, Math.max(deletion.at, waitsRestartedAt(situation)), 'latest') +
     Math.max(...item.versions.map((each) => deletionDelayOf(item, each)));
   return !mayBeUndone(item, deletion) && situation.now > afterClaims(situation, due);
 }
@@ -67,7 +67,8 @@ export const isCurrent = (item: Item, version: Version): boolean => endsOf(item,
 
 export function mustBeKept(situation: Situation, item: Item, version: Version): boolean {
   const ends = endsOf(item, version);
-  const until = dateOf(situation, Math.max(ends[0]?.at ?? Infinity, afreshAt(situation)), 'earliest') + RETENTION;
+  const until =
+    dateOf(situation, Math.max(ends[0]?.at ?? Infinity, waitsRestartedAt(situation)), 'earliest') + RETENTION;
   if (situation.now < until) return true;
   // An override that was signed in time restores it for the claim (promises 4 and 7).
   const kinds = hasPathForHeirs(item, version) ? (['recovery', 'inheritance'] as const) : (['recovery'] as const);
@@ -91,7 +92,7 @@ export function mustBeErased(situation: Situation, item: Item, version: Version)
   if (end === undefined) return false;
   // Room: retention may run from a deletion or from its effect, and on a new machine from its start.
   const from = Math.max(
-    dateOf(situation, Math.max(end.at, afreshAt(situation)), 'latest'),
+    dateOf(situation, Math.max(end.at, waitsRestartedAt(situation)), 'latest'),
     situation.guardian?.heldSince ?? 0,
   );
   const delay = item.deletions.includes(end) ? deletionDelayOf(item, version) : 0;
@@ -118,7 +119,7 @@ export function mustErasePlan(situation: Situation, item: Item, policy: Policy):
   const isKeptCondition = item.form === 'will' && lastOf(item.takeOvers) > policy.at;
   if ((isOfVersion || isKeptCondition) && !mustBeErased(situation, item, version)) return false;
   const from = Math.max(
-    dateOf(situation, Math.max(next.at, afreshAt(situation)), 'latest'),
+    dateOf(situation, Math.max(next.at, waitsRestartedAt(situation)), 'latest'),
     situation.guardian?.heldSince ?? 0,
   );
   return situation.now > afterClaims(situation, from + RETENTION);
@@ -132,5 +133,7 @@ export function claimErasedAt(situation: Situation, claim: Claim, bound: Bound):
   const ends = situation.owner.claims
     .filter((each) => lineageOf(each).includes(claim))
     .map(({ closedAt }) => closedAt ?? Infinity);
-  return dateOf(situation, Math.max(...ends, afreshAt(situation), situation.guardian?.heldSince ?? 0), bound) + kept;
+  return (
+    dateOf(situation, Math.max(...ends, waitsRestartedAt(situation), situation.guardian?.heldSince ?? 0), bound) + kept
+  );
 }

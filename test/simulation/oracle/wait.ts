@@ -10,7 +10,7 @@ import {
   type Policy,
   type Version,
   lineageOf,
-  afreshAt,
+  waitsRestartedAt,
 } from './history.js';
 import { actsOf, counts, isOfSameOwner, isVoid, type Reading, overridesOf } from './keys.js';
 import { isDeleted } from './retention.js';
@@ -159,7 +159,7 @@ export function endOfWait(reading: Reading, version: Version, decidedAt: number)
 /** As `endOfWait`, for a period that starts at a given time. */
 export function endFrom(reading: Reading, version: Version, start: number): number {
   // Promise 11: after a fire every wait starts again, and lasts at least a week.
-  const again = dateOf(reading, afreshAt(reading), reading.bound);
+  const again = dateOf(reading, waitsRestartedAt(reading), reading.bound);
   return Math.max(again + AFTER_FIRE, endOfPeriod(reading, version, Math.max(start, again)));
 }
 
@@ -173,7 +173,9 @@ function endOfPeriod(reading: Reading, version: Version, start: number): number 
     isDoubled(reading) ? doubled : Math.min(doubled, warnedEnd(reading, start, period)),
     ...bindingWills(reading).flatMap(({ notBefore, silenceDays }) => [
       notBefore + margin,
-      silenceDays === 0 ? 0 : Math.max(lastSign(reading, Infinity), afreshAt(reading)) + silenceDays * DAY + margin,
+      silenceDays === 0
+        ? 0
+        : Math.max(lastSign(reading, Infinity), waitsRestartedAt(reading)) + silenceDays * DAY + margin,
     ]),
   );
 }

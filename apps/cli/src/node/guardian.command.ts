@@ -26,7 +26,7 @@ import { survivalLines } from '../share-files/survival.view.js';
 import { qrLines } from '../terminal/qr.js';
 import { table } from '../terminal/table.js';
 import { addAddressCommands } from './address.command.js';
-import { addAfreshCommands } from './afresh.command.js';
+import { addAfterRestoreCommands } from './after-restore.command.js';
 import { addDoctorCommand } from './doctor.command.js';
 import { runNodeProgram, startNodeProgram } from './guardian-program.js';
 import { flagsOf, INIT_OPTIONS, initFields, PORT_OPTIONS, portField } from './init-options.js';
@@ -203,7 +203,7 @@ export function addGuardianCommands(program: Command, session: Session): void {
   });
 
   addAddressCommands(group, session);
-  addAfreshCommands(group, session);
+  addAfterRestoreCommands(group, session);
   addDoctorCommand(group, session);
   addHealthCommands(group, session);
   addSealCommands(group, session);
@@ -243,7 +243,7 @@ const attendedLines = (instances: FederationStatus['instances']): string[] =>
 
 const PAUSES = {
   restore:
-    'Paused: restored guardians may have forgotten a veto, so this node releases nothing. If the others have lost their data too: wardkeep guardian start-afresh',
+    'Paused: restored guardians may have forgotten a veto, so this node releases nothing. If the others have lost their data too: wardkeep guardian restart-all-waits',
   reshare:
     'Paused: this node saves and releases no backup until a reshare ends. See what it waits for: wardkeep reshare show',
 } as const;

@@ -42,7 +42,7 @@ export const COVERED = {
     'matchWill',
   ],
   health: ['scrub', 'setAutomaticRepair', 'repair'],
-  rollback: ['claimInstance', 'startAfresh', 'dropRenewals'],
+  rollback: ['claimInstance', 'restartAllWaits', 'dropRenewals'],
   reshare: [
     'proposeReshare',
     'callOffReshare',

@@ -312,7 +312,7 @@ describeOnPostgres('when requests alternate between two processes of one guardia
       expect(await ada.act('claimInstance', { formerDestroyed: true })).toEqual({ generation: 3 });
       for (const node of ada.processes) await eventually(() => isActing(node));
       expect((await ada.read('/afresh')).paused).not.toBeNull();
-      await ada.act('startAfresh');
+      await ada.act('restartAllWaits');
       expect(await ada.read('/afresh')).toMatchObject({ paused: null, restartedAt: expect.any(Number) });
       expect((await ada.act('dropRenewals')).lostRenewals.count).toBe(0);
       await third.start();

@@ -29,7 +29,7 @@ export const CLAIMANT_EVENTS = [
   'extended',
   /** Someone has objected, which adds a week to the wait. */
   'paused',
-  /** The guardians have started afresh, and so has the wait. */
+  /** The guardians have restarted all waits, including this one. */
   'restarted',
   /** The guardians have dropped a lost renewal, and the version before it needs a new claim. */
   'older',
@@ -75,7 +75,7 @@ export interface ClaimantFacts {
   readonly holds: number;
   /** Whether the claim has a pause, even one that is over. */
   readonly wasPaused?: boolean;
-  /** `paused`: this node does not know yet when anything opens. A time: it started afresh then, after the approval. */
+  /** `paused`: this node does not know yet when anything opens. A time: it restarted all waits then, after the approval. */
   readonly afterRestore?: 'paused' | number | undefined;
   /** The epoch whose reshare for theft voided this claim's approvals, if any did. */
   readonly voidedIn?: number | undefined;
@@ -169,7 +169,7 @@ function afterRestart(found: ClaimantStep, facts: ClaimantFacts): ClaimantStep |
   // The dates of earlier mail no longer hold, so each step that has one is sent again.
   const isWait =
     found.event === 'waiting' || found.event === 'paused' || (found.event === 'extended' && facts.kind === 'recovery');
-  // Operators start afresh one after another, so only the day is likely to be the same on every node.
+  // Operators restart all waits one after another, so only the day is likely to be the same on every node.
   const day = String(Math.floor(facts.afterRestore / 86_400_000));
   return { ...found, event: isWait ? 'restarted' : found.event, key: `${found.key}/afresh/${day}` };
 }

@@ -16,7 +16,8 @@ function remember(story: Story, memory: Memory): Story {
   return story;
 }
 const pause = (story: Story) => remember(story, { ...memoryOf(story.membership), knownUntil: START });
-const afresh = (story: Story) => remember(story, withRestarts(memoryOf(story.membership), [story.now], story.now));
+const restartWaits = (story: Story) =>
+  remember(story, withRestarts(memoryOf(story.membership), [story.now], story.now));
 
 describe('the restarts that a node takes over in 3-of-5', () => {
   const gap = { knownUntil: 1, restarts: [] };
@@ -36,11 +37,11 @@ describe('the restarts that a node takes over in 3-of-5', () => {
   it('are never in the future', () => expect(withRestarts(since(3), [3, 99], 10).restarts).toEqual([3, 10]));
 });
 
-describe('when guardians start afresh on day 20', () => {
+describe('when guardians restart all waits on day 20', () => {
   it('restarts each delay, for at least a week, also for a new claim', () => {
     const story = new Story().enrol('a', 'phone', delay(0)).enrol('b', 'phone', delay(10));
     const claim = story.claim().approve();
-    afresh(story.wait(20));
+    restartWaits(story.wait(20));
     expect(claim.outlook()).toEqual({ a1: 27, b1: 30 });
     const later = story.wait(1).claim().approve();
     expect(later.outlook()).toEqual({ a1: 27, b1: 31 });
@@ -51,23 +52,23 @@ describe('when guardians start afresh on day 20', () => {
   it('restarts again after a second fire, but revives no wait that has expired', () => {
     const story = new Story().enrol('a', 'phone', delay(1)).enrol('b', 'phone', delay(60));
     const claim = story.claim().approve();
-    afresh(afresh(story.wait(20)).wait(30));
+    restartWaits(restartWaits(story.wait(20)).wait(30));
     expect(claim.outlook()).toEqual({ a1: 57, b1: 110 });
-    afresh(story.wait(50));
+    restartWaits(story.wait(50));
     expect(claim.outlook()).toEqual({ a1: 'CLAIM_EXPIRED', b1: 160 });
   });
 
   it('makes a claim that it has prolonged wait for a new item', () => {
     const story = new Story().enrol('a', 'phone', delay(1));
     const claim = story.claim().approve();
-    afresh(story.wait(20)).wait(25).enrol('b', 'phone', delay(2));
+    restartWaits(story.wait(20)).wait(25).enrol('b', 'phone', delay(2));
     expect(claim.outlook()).toEqual({ a1: 27, b1: 47 });
   });
 
   it("restarts the heirs' period, also in a continuation, and the required silence", () => {
     const story = new Story().enrol('a', 'phone', heirs()).enrol('b', 'phone', heirs({ silenceSeconds: 100 * 86_400 }));
     const claim = story.heirs();
-    afresh(story.wait(20));
+    restartWaits(story.wait(20));
     expect(claim.warn().outlook()).toEqual({ a1: 50, b1: 120 });
     expect(story.wait(1).heirs(claim).outlook()).toEqual({ a1: 50, b1: 120 });
   });
@@ -83,12 +84,12 @@ describe('when guardians start afresh on day 20', () => {
     expect(status()).toBe('ready');
     pause(story);
     expect(status()).toBe('waiting');
-    afresh(story);
+    restartWaits(story);
     expect(claim.derive().wills[0]!.readyAt).toBe(START + 30 * DAY);
   });
 
   it('restarts each retention', () => {
-    const story = afresh(new Story().enrol('a', 'phone', delay(1)).enrol('b').wait(20));
+    const story = restartWaits(new Story().enrol('a', 'phone', delay(1)).enrol('b').wait(20));
     const isKept = (id: string, day: number, memory = memoryOf(story.membership)) =>
       isKeptAfterRestore(memory, START + day * DAY, story.item(id).versions[0]);
     expect([isKept('a', 139.9), isKept('a', 140), isKept('b', 139.9), isKept('b', 140)]).toEqual([

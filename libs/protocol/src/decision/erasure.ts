@@ -6,7 +6,7 @@ import { deletionsOf } from './owner/deletions.js';
 import { replacingCommits } from './owner/lost-renewals.js';
 import type { ClaimRecord, ItemRecord, VersionRecord } from './owner/records.js';
 import { retirementDueAt } from './owner/version-rules.js';
-import { afreshNoticeEnd } from './status/restarts.js';
+import { restartNoticeEnd } from './status/restarts.js';
 import { claimRules } from './votes/claim-rules.js';
 
 /**
@@ -20,16 +20,16 @@ export function erasureDueAt(item: ItemRecord, version: VersionRecord): number |
 }
 
 /**
- * A paused node erases nothing, and starting afresh restarts every retention (promise 11). The node may have forgotten the
+ * A paused node erases nothing, and every retention begins again when it restarts all waits (promise 11). The node may have forgotten the
  * claim that kept a version, or the renewal that undid its deletion.
  *
  * @param version - absent for other data, which is kept for a week
  */
 export function isKeptAfterRestore(memory: Memory, now: number, version?: VersionRecord): boolean {
-  const afreshAt = latest(...memory.restarts);
+  const waitsRestartedAt = latest(...memory.restarts);
   if (hasRecordGap(memory)) return true;
-  if (afreshAt === null) return false;
-  return !isReached(latest(afreshNoticeEnd(afreshAt), version && retirementDueAt(afreshAt)), now);
+  if (waitsRestartedAt === null) return false;
+  return !isReached(latest(restartNoticeEnd(waitsRestartedAt), version && retirementDueAt(waitsRestartedAt)), now);
 }
 
 /**

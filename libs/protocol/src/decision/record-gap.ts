@@ -7,7 +7,7 @@ import { hasExpiredFor, type ClaimState } from './status/claim-state.js';
 
 /**
  * A wait that is over opens nothing on a paused node, so it still shows as running (promises 10 and 11). Its date is the
- * earliest that starting afresh now would allow.
+ * earliest that restarting all waits now would allow.
  */
 export function duringRecordGap<Item extends { readonly state: BackupState; readonly readyAt?: number | null }>(
   item: Item,
@@ -16,7 +16,7 @@ export function duringRecordGap<Item extends { readonly state: BackupState; read
 ): Item {
   const { status, heirs, releasableAt: heldSince } = item.state;
   if (status !== 'releasable' || heldSince === null || hasExpiredFor(claim, item.state, now)) return item;
-  const at = addSeconds(now, LIMITS.afreshSeconds);
+  const at = addSeconds(now, LIMITS.restartNoticeSeconds);
   const refusal = rejection('DELAY_NOT_OVER', 'the guardians were restored, and the wait has to start again', { at });
   const state: BackupState = {
     ...item.state,

@@ -41,7 +41,7 @@ function findChoiceAt({ item, version }: Pick<Target, 'item' | 'version'>): numb
   return version.isSuspect && hidesAnother ? version.voidFrom : null;
 }
 
-/** A recovery's wait, after a new item, a fresh start, a pause or the guardians' starting afresh (promises 2, 4 and 11). */
+/** A recovery's wait, after a new item, a fresh start, a pause or the guardians' restart of all waits (promises 2, 4 and 11). */
 export function restartedState(
   { pause, ...facts }: BackupFacts,
   committedAt: number | null,

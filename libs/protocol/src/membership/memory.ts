@@ -2,7 +2,7 @@
  * What a node knows of the time that a restore by declaration may have lost (docs/protocol/membership.md).
  *
  * A veto is on q nodes, so any n − q + 1 guardians that forgot nothing include one that has it. A node that cannot find so
- * many starts afresh, after which it needs nothing from before. Times are milliseconds since 1970.
+ * many restarts all waits, after which it needs nothing from before. Times are milliseconds since 1970.
  */
 import { earliest, latest } from '../times.js';
 import type { FederationSize, GuardianIndex } from './federation-size.js';

@@ -44,7 +44,7 @@ export const CONDITIONS: Readonly<Record<ConditionId, ConditionDefinition>> = {
     scope: 'node',
     summary: 'This node releases nothing after a restore',
     remedy:
-      'Bring back the guardians that kept their data. If there are too few, start afresh in the admin app, or with "wardkeep guardian start-afresh".',
+      'Bring back the guardians that kept their data. If there are too few, restart all waits in the admin app, or with "wardkeep guardian restart-all-waits".',
     screen: '/federation',
     raiseAfterMinutes: 10,
     clearAfterMinutes: 0,

@@ -5,7 +5,7 @@ import { useTranslation } from 'react-i18next';
 import { useAdminQuery, useMe } from '../../api/queries.js';
 import { isJoining } from '../reshare/reshare-progress.js';
 import { LeavingNotice } from '../survival/leaving-notice.js';
-import { AfreshNotices } from './afresh-notices.js';
+import { AfterRestoreNotices } from './after-restore-notices.js';
 import { hasLeft } from './find-self.js';
 import { isExplained, RollbackNotice } from './rollback-notice.js';
 
@@ -16,7 +16,7 @@ export function InactiveNotice({ status }: { readonly status: FederationStatus }
   const isOutside = hasLeft(status.config);
   const reshares = useAdminQuery('reshares', { isWanted: isOutside });
   if (isExplained(status)) return <RollbackNotice status={status} isAdmin={isAdmin} />;
-  if (status.acting) return <AfreshNotices status={status} />;
+  if (status.acting) return <AfterRestoreNotices status={status} />;
   if (reshares.isLoading) return null;
   const isNew = !status.sealed || reshares.data?.reshares.some((each) => isJoining(each, status)) === true;
   if (isOutside && !isNew) return <LeavingNotice />;

@@ -11,7 +11,7 @@ import {
   parseGuardianIndex,
   WHOLE_MEMORY,
   withRestarts,
-  type AfreshResponse,
+  type AfterRestoreResponse,
 } from '@wardkeep/protocol/internal';
 import { AuditRepository } from '../../platform/audit/audit.repository.js';
 import { Clock } from '../../platform/clock/clock.js';
@@ -60,7 +60,7 @@ export class MemoryService {
     @Inject(LOG) private readonly log: Log,
   ) {}
 
-  async describe(): Promise<Pick<AfreshResponse, 'paused' | 'restartedAt'>> {
+  async describe(): Promise<Pick<AfterRestoreResponse, 'paused' | 'restartedAt'>> {
     const { knownUntil, restarts } = await this.memories.get();
     const guardians = (await this.federation.find())?.current.guardians ?? [];
     const silent = guardians.map(({ index }) => index).filter((index) => this.status.isUnreachable(index));
@@ -111,7 +111,7 @@ export class MemoryService {
    *
    * @throws ProblemError NOT_ACTING, and as `ReadinessGuardService.ensureInformed`.
    */
-  async startAfresh(operator: OperatorCaller): Promise<void> {
+  async restartAllWaits(operator: OperatorCaller): Promise<void> {
     await this.readiness.ensureInformed();
     const membership = await this.federation.current();
     await this.settle({ config: membership.current });

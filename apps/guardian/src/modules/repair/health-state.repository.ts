@@ -1,6 +1,6 @@
 // Scrub, anti-entropy and repair state, as JSON settings that survive restarts and are shared between processes.
 import { Injectable } from '@nestjs/common';
-import { repairSignalBody, replicationView, scrubView, afreshResponse } from '@wardkeep/protocol/internal';
+import { repairSignalBody, replicationView, scrubView, afterRestoreResponse } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { Database, type Reads, type Tx } from '../../platform/database/index.js';
 import { SettingsRepository } from '../../platform/settings/settings.repository.js';
@@ -46,7 +46,7 @@ const SCHEMAS = {
       .nullable(),
     previous: z.object({ at: time, digest: z.string().nullable() }).nullable(),
   }),
-  'lost-renewals': afreshResponse.shape.lostRenewals,
+  'lost-renewals': afterRestoreResponse.shape.lostRenewals,
   'repair-problem': z.string().nullable(),
   /** By guardian index. */
   'repair-signals': z.record(z.string(), repairSignalBody),

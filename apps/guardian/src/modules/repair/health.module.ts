@@ -5,8 +5,8 @@ import { MailModule } from '../notifications/mail/mail.module.js';
 import { RecordsModule } from '../records/records.module.js';
 import { ReplicationModule } from '../replication/replication.module.js';
 import { ReshareModule } from '../reshare/reshare.module.js';
-import { AfreshController } from './afresh/afresh.controller.js';
-import { LostRenewalService } from './afresh/lost-renewal.service.js';
+import { AfterRestoreController } from './after-restore/after-restore.controller.js';
+import { LostRenewalService } from './after-restore/lost-renewal.service.js';
 import { AntiEntropyWorker } from './anti-entropy.worker.js';
 import { ColumnCheckService } from './column-check.service.js';
 import { DamageCheckService } from './damage-check.service.js';
@@ -41,7 +41,7 @@ const ANTI_ENTROPY = [
 /** Scrub, anti-entropy, and the refresh that restores missing shares (docs/protocol/replication.md). */
 @Module({
   imports: [BackupsModule, MailModule, RecordsModule, ClaimsModule, ReshareModule, ReplicationModule],
-  controllers: [AfreshController, HealthAdminController, HealthPeerController],
+  controllers: [AfterRestoreController, HealthAdminController, HealthPeerController],
   providers: [
     ...SCRUB,
     ...ANTI_ENTROPY,

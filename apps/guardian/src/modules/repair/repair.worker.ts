@@ -12,7 +12,7 @@ import { ReadinessGuardService } from '../peers/readiness-guard.service.js';
 import { ProposalService } from '../reshare/proposal/proposal.service.js';
 import { StatementStoreService } from '../statements/statement-store.service.js';
 import { ReplicationLeaseService } from '../replication/replication-lease.service.js';
-import { LostRenewalService } from './afresh/lost-renewal.service.js';
+import { LostRenewalService } from './after-restore/lost-renewal.service.js';
 import { HealthClient } from './health.client.js';
 import { HealthStateRepository } from './health-state.repository.js';
 import { RepairProposalService } from './repair-proposal.service.js';

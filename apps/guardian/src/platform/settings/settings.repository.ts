@@ -6,7 +6,7 @@ import type { Reads, Tx } from '../database/index.js';
 export type SettingName =
   /** The exceptions that an operator has allowed for a reshare, by its id. */
   | `allowed/${string}`
-  /** The last owner who was told that the guardians started afresh, by the time at which they did. */
+  /** The last owner who was told that the guardians restarted all waits, by the time at which they did. */
   | `afresh-notified/${string}`
   /** The `publicUrl` that was announced last because `node.json` named it. */
   | 'announced-url'

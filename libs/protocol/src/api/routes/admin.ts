@@ -7,13 +7,13 @@ import { ADMIN_OPERATORS_API } from './admin-operators.js';
 import { ADMIN_RESHARES_API } from './admin-reshares.js';
 import { ADMIN_SETUP_API } from './admin-setup.js';
 import { ADMIN_SHARE_FILES_API } from './admin-share-files.js';
-import { ADMIN_AFRESH_API } from './afresh.js';
+import { ADMIN_AFTER_RESTORE_API } from './after-restore.js';
 import type { BodyOf, RequestOf, ResponseOf } from './request.js';
 
 export type AdminApi = typeof ADMIN_SETUP_API &
   typeof ADMIN_OPERATORS_API &
   typeof ADMIN_NODE_API &
-  typeof ADMIN_AFRESH_API &
+  typeof ADMIN_AFTER_RESTORE_API &
   typeof ADMIN_FEDERATION_API &
   typeof ADMIN_RESHARES_API &
   typeof ADMIN_CASES_API &
@@ -24,7 +24,7 @@ export const ADMIN_API: AdminApi = {
   ...ADMIN_SETUP_API,
   ...ADMIN_OPERATORS_API,
   ...ADMIN_NODE_API,
-  ...ADMIN_AFRESH_API,
+  ...ADMIN_AFTER_RESTORE_API,
   ...ADMIN_FEDERATION_API,
   ...ADMIN_RESHARES_API,
   ...ADMIN_CASES_API,

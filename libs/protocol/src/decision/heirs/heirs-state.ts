@@ -15,7 +15,7 @@ import { waitingAfterPause, waitingOf, type WaitingFacts } from './waiting.js';
 export interface HeirsFacts extends Omit<WaitingFacts, 'since' | 'hasStandIn'>, CertificateHistory {
   /** The deadline for the claim's certificates. */
   readonly decidedBy: number;
-  /** When the guardians started afresh. */
+  /** When the guardians restarted all waits. */
   readonly restarts?: readonly number[];
   /** When q guardians had confirmed the name that this version is under. */
   readonly namedAt?: number | undefined;
@@ -84,7 +84,7 @@ function findContinuedClaim(facts: HeirsFacts, heir: string | null, certifiedAt:
   return isContinued(earlier, heir, certifiedAt) ? earlier : null;
 }
 
-/** The owner's fresh start restarts the wait (promise 4), and so do guardians who start afresh (promise 11). */
+/** The owner's fresh start restarts the wait (promise 4), and guardians can restart all waits (promise 11). */
 function waitingAfterRestart({ waitsFrom, restarts = [], ...facts }: HeirsFacts & WaitingFacts): {
   readonly waiting: Waiting;
   readonly restartedAt: number | null;

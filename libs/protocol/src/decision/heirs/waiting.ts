@@ -6,7 +6,7 @@ import { addSeconds, earliest, isReached, latest } from '../../times.js';
 import { replacesFrom, type KnownPolicy } from '../conditions/applicable-policies.js';
 import type { HeirsTerms } from '../conditions/heirs-terms.js';
 import { DOUBLING_REASONS, type DoublingReason, type EarlierClaim, type Waiting } from '../status/heirs-progress.js';
-import { afreshNoticeEnd, type WaitStart } from '../status/restarts.js';
+import { restartNoticeEnd, type WaitStart } from '../status/restarts.js';
 import { afterPause, isPausedInTime, type ClaimPause } from '../status/claim-pause.js';
 
 /** A guardian's verified statement of when its node first saw a backup's certificate. */
@@ -129,7 +129,7 @@ export function firstWarning(...claims: readonly (Warning | null)[]): Warning {
 /** Heirs wait for the last of five things: the period, the owner's date, a continuation's notice, silence and holds. */
 function waitingWith(facts: WaitingFacts, warning: Warning): Waiting {
   const { terms, earlier = null, now } = facts;
-  const fixedUntil = latest(terms.notBefore, continuationNoticeEnd(facts), afreshNoticeEnd(facts.afreshAt));
+  const fixedUntil = latest(terms.notBefore, continuationNoticeEnd(facts), restartNoticeEnd(facts.afreshAt));
   const silentAt = silenceEnd(facts);
   const others = latest(fixedUntil, silentAt, holdsEnd(facts));
   const delayUntil = latest(periodEnd(facts, warning), fixedUntil);
@@ -209,8 +209,8 @@ function continuationNoticeEnd({ earlier = null, since, terms }: WaitingFacts): 
 }
 
 /**
- * If the owner requires a silence, it runs from her last sign of life on any of her items (promise 5). Guardians who started
- * afresh may have forgotten one (promise 11).
+ * If the owner requires a silence, it runs from her last sign of life on any of her items (promise 5). Guardians who restarted
+ * all waits may have forgotten one (promise 11).
  */
 function silenceEnd({ terms, signedLast, afreshAt }: WaitingFacts): number | null {
   return terms.silenceSeconds === 0 ? null : addSeconds(latest(signedLast, afreshAt), terms.silenceSeconds);

@@ -4,7 +4,7 @@ import { findQuorumCertificate, type QuorumCertificate } from '../votes/certific
 import { tallyBallot, type Ballot, type KnownVote } from '../votes/vote.js';
 import { afterPause, type AppliedPause, type ClaimPause } from './claim-pause.js';
 import type { HeirsProgress } from './heirs-progress.js';
-import { afreshNoticeEnd, type WaitStart } from './restarts.js';
+import { restartNoticeEnd, type WaitStart } from './restarts.js';
 
 /** The owner's release conditions, with the federation's defaults filled in. */
 interface ReleaseTerms {
@@ -78,7 +78,7 @@ export function backupState(facts: BackupFacts): BackupState {
   const waitEnd =
     waitingSince === null
       ? null
-      : latest(addSeconds(waitingSince, terms.delaySeconds), afreshNoticeEnd(facts.afreshAt), facts.notBefore);
+      : latest(addSeconds(waitingSince, terms.delaySeconds), restartNoticeEnd(facts.afreshAt), facts.notBefore);
   const releasableAt = waitEnd === null ? null : afterPause(waitEnd, pause);
   const status = backupStatusOf(facts, isReached(releasableAt, now));
   return {

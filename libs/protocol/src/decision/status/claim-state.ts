@@ -52,7 +52,7 @@ interface ClaimFacts {
   readonly backups: readonly BackupState[];
   /** The federation's default delay, which applies even if this node has no backup for the claim. */
   readonly defaultDelaySeconds: number;
-  /** When the guardians started afresh, oldest first. */
+  /** When the guardians restarted all waits, oldest first. */
   readonly restarts?: readonly number[];
   readonly now: number;
 }

@@ -1,4 +1,4 @@
-/** How a wait starts again: after a commit, or when guardians start afresh. Times are milliseconds since 1970. */
+/** How a wait starts again: after a commit, or when guardians restart all waits. Times are milliseconds since 1970. */
 import { LIMITS } from '../../limits.js';
 import { addSeconds, latest } from '../../times.js';
 
@@ -6,20 +6,20 @@ import { addSeconds, latest } from '../../times.js';
 export interface WaitStart {
   /** The earliest start of the period. */
   readonly waitsFrom?: number;
-  /** When the guardians last started afresh. */
+  /** When the guardians last restarted all waits. Public functions take this field, so it keeps its former name. */
   readonly afreshAt?: number;
 }
 
-/** After starting afresh, owners have a week to repeat a forgotten act, even if they chose no delay (promise 11). */
-export const afreshNoticeEnd = (afreshAt: number | null | undefined): number | null =>
-  addSeconds(afreshAt, LIMITS.afreshSeconds);
+/** After a restart of all waits, owners have a week to repeat a forgotten act, even if they chose no delay (promise 11). */
+export const restartNoticeEnd = (restartedAt: number | null | undefined): number | null =>
+  addSeconds(restartedAt, LIMITS.restartNoticeSeconds);
 
 /**
  * Applies restarts in order of time. None revives a wait that had expired by then, or old approvals would stay valid for
  * ever (promise 1).
  *
  * @param committedAt - from `earliestWaitStart`
- * @param restarts - when the guardians started afresh
+ * @param restarts - when the guardians restarted all waits
  * @param deadlineOf - the last moment at which a wait with this start can be used; null if it has not begun
  */
 export function findWaitStart(
@@ -40,7 +40,7 @@ export function findWaitStart(
 /** The federation's delay restarts only while it runs. Afterwards the claimant sees each backup's own date (promise 10). */
 export function defaultDelayEnd(approvedAt: number, seconds: number, restarts: readonly number[]): number {
   return restarts.reduce(
-    (end, at) => (at < end ? latest(end, addSeconds(at, seconds), afreshNoticeEnd(at)) : end),
+    (end, at) => (at < end ? latest(end, addSeconds(at, seconds), restartNoticeEnd(at)) : end),
     addSeconds(approvedAt, seconds),
   );
 }

@@ -128,7 +128,7 @@ describeOnBothEngines('when personal data is no longer needed', (databases) => {
       expect(await countWithParcels('policy')).toBe(0);
     });
 
-    it('erases no claim, case note or death notice while paused, or for a week after starting afresh', async () => {
+    it('erases no claim, case note or death notice while paused, or for a week after restarting all waits', async () => {
       const remember = async (memory: Memory) => {
         await node.db.write(async (tx) => {
           await node.get(MemoryRepository).save(tx, { ...memory, declarations: [], notice: null });

@@ -65,7 +65,7 @@ const es: AlertTexts = {
     'releases-paused': {
       summary: 'Este nodo no entrega nada tras una restauración',
       remedy:
-        'Vuelva a conectar a los guardianes que conservan sus datos. Si son muy pocos, empiece de nuevo en la aplicación o con "wardkeep guardian start-afresh".',
+        'Vuelva a conectar a los guardianes que conservan sus datos. Si son muy pocos, reinicie todas las esperas en la aplicación o con "wardkeep guardian restart-all-waits".',
     },
     'renewals-lost': {
       summary: 'Se pueden restablecer versiones anteriores de copias perdidas',

@@ -21,7 +21,7 @@ import { ReshareStateModule } from '../../reshare/state/reshare-state.module.js'
 import { CopiesModule } from '../../share-files/copies/copies.module.js';
 import { ShareFilesModule } from '../../share-files/share-files.module.js';
 import { SurvivalModule } from '../../share-files/survival/survival.module.js';
-import { AfreshCheckService } from './afresh-check.service.js';
+import { AfterRestoreCheckService } from './after-restore-check.service.js';
 import { AlertChannelsService } from './alert-channels.service.js';
 import { AlertKeystore } from './alert-secrets.js';
 import { AlertSecretsWorker } from './alert-secrets.worker.js';
@@ -71,7 +71,7 @@ const providersFor = (checks: Type<ConditionCheck>[]): Provider[] => [
     ...providersFor([
       ...LOCAL_CHECKS,
       FederationCheckService,
-      AfreshCheckService,
+      AfterRestoreCheckService,
       StorageCheckService,
       SurvivalCheckService,
       DeliveryCheckService,

@@ -4,7 +4,7 @@ import { ClaimNotifier } from '../../claims/claim-notifier.js';
 import { ClaimsModule } from '../../claims/claims.module.js';
 import { DeathNotifier } from '../../inheritance/death-notices/death-question.service.js';
 import { InheritanceModule } from '../../inheritance/inheritance.module.js';
-import { AfreshNotificationService } from './afresh-notification.service.js';
+import { AfterRestoreNotificationService } from './after-restore-notification.service.js';
 import { ClaimTopicService } from './claim-topic.service.js';
 import { ClaimantQueueService } from './claimant-queue.service.js';
 import { DeliveryResultService } from './delivery-result.service.js';
@@ -38,7 +38,7 @@ const EXPORTED = [
   imports: [BackupsModule, ClaimsModule, InheritanceModule],
   providers: [
     ...EXPORTED,
-    AfreshNotificationService,
+    AfterRestoreNotificationService,
     ClaimTopicService,
     WindingDownNotificationService,
     { provide: ClaimNotifier, useExisting: NotificationQueueService },

@@ -34,7 +34,7 @@ export class TopicService {
   /** @returns Null if the notification is obsolete. */
   find(notification: Notification): Promise<Topic | null> {
     const { event } = notification;
-    if (event === 'afresh') return this.findAfresh(notification);
+    if (event === 'afresh') return this.findRestartOfWaits(notification);
     if (event === 'older') return this.findOlder(notification);
     if (event === 'closing' || event === 'unheard') return this.findWindingDown(notification);
     if (event === 'left-behind') return this.findLeftBehind(notification);
@@ -61,7 +61,7 @@ export class TopicService {
     };
   }
 
-  private async findAfresh({ backupIds }: Notification): Promise<Topic | null> {
+  private async findRestartOfWaits({ backupIds }: Notification): Promise<Topic | null> {
     const { notice } = await this.memories.get();
     if (notice === null) return null;
     const [backups, membership] = [await this.listBackups(backupIds), await this.federation.current()];

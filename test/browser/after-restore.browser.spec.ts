@@ -61,19 +61,19 @@ describe('when every node was restored, and only one file has a renewal', () => 
     await expect(lost()).toBeVisible();
     expect(await page.getByText('No problems found').count()).toBe(0);
     for (const index of ALL) expect(await output(index, 'status')).toContain('\nPaused:');
-    await reviewer.look(page, 'afresh');
+    await reviewer.look(page, 'after-restore');
     await page.getByRole('banner').getByLabel('Language').selectOption('es');
     expect(await findUntranslated(page, 'apps/admin')).toEqual([]);
-    await reviewer.look(page, 'afresh-es');
+    await reviewer.look(page, 'after-restore-es');
     await page.getByRole('banner').getByLabel('Idioma').selectOption('en');
     expect(reviewer.faults).toEqual([]);
   });
 
-  it('starts afresh from the page and from the command line', async () => {
-    await paused().getByRole('button', { name: 'Start afresh' }).click();
+  it('restarts all waits from the page and from the command line', async () => {
+    await paused().getByRole('button', { name: 'Restart all waits' }).click();
     await stepUp(page);
     await expect(paused()).toBeDetached();
-    expect(await output(2, 'start-afresh')).toContain('Every waiting period started again');
+    expect(await output(2, 'restart-all-waits')).toContain('Every waiting period started again');
     expect(await output(2, 'status')).toContain('\nReady:');
   });
 

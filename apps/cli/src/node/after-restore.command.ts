@@ -1,20 +1,21 @@
-import type { AfreshResponse } from '@wardkeep/protocol/internal';
+import type { AfterRestoreResponse } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { defineCommand, type Session } from '../command/define-command.js';
 import { formatTime } from '../terminal/time.js';
 import { consoleOf, DIR_OPTION, dirField } from './node-console.js';
 
-/** `guardian start-afresh|drop-renewals`. */
-export function addAfreshCommands(group: Command, session: Session): void {
+/** `guardian restart-all-waits|drop-renewals`. */
+export function addAfterRestoreCommands(group: Command, session: Session): void {
   defineCommand(group, session, {
-    usage: 'start-afresh',
+    usage: 'restart-all-waits',
+    formerName: 'start-afresh',
     summary: 'restart every waiting period, so that a node paused by a restore can release again',
     help: 'Use it when too few guardians kept their records. Owners are warned again and asked to repeat their recent changes, and nothing is released for at least seven days. It does nothing unless the node is paused.',
     options: { ...DIR_OPTION },
     schema: z.strictObject({ dir: dirField }),
     async run({ options: { dir } }) {
-      const result = await consoleOf(dir).send('startAfresh');
+      const result = await consoleOf(dir).send('restartAllWaits');
       return { json: { ...result }, text: [restartLine(result)] };
     },
   });
@@ -34,7 +35,7 @@ export function addAfreshCommands(group: Command, session: Session): void {
   });
 }
 
-const restartLine = ({ restartedAt }: AfreshResponse): string =>
+const restartLine = ({ restartedAt }: AfterRestoreResponse): string =>
   restartedAt === null
     ? 'This node is not paused, so no waiting period was restarted.'
     : `Every waiting period started again at ${formatTime(restartedAt)}, and lasts at least seven days from then.`;

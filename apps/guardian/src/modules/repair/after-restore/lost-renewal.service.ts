@@ -1,7 +1,7 @@
 import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import {
   acknowledgedAt,
-  type AfreshResponse,
+  type AfterRestoreResponse,
   backupIdField,
   latest,
   lostRenewalsOf,
@@ -92,7 +92,7 @@ export class LostRenewalService implements OnApplicationBootstrap {
   }
 
   /** The result of the last search. */
-  async describe(): Promise<AfreshResponse['lostRenewals']> {
+  async describe(): Promise<AfterRestoreResponse['lostRenewals']> {
     return (await this.state.find('lost-renewals')) ?? { count: 0, unsigned: 0 };
   }
 

@@ -1,13 +1,13 @@
 import { Injectable } from '@nestjs/common';
 import { hasRecordGap, memoryOf } from '@wardkeep/protocol/internal';
 import { FederationService } from '../../membership/federation.service.js';
-import { LostRenewalService } from '../../repair/afresh/lost-renewal.service.js';
+import { LostRenewalService } from '../../repair/after-restore/lost-renewal.service.js';
 import { type ConditionCheck, finding, type Observations } from './condition-state.js';
 import { findServedMembership } from './federation-check.service.js';
 
 /** The decisions that wait for operators after several nodes were restored. */
 @Injectable()
-export class AfreshCheckService implements ConditionCheck {
+export class AfterRestoreCheckService implements ConditionCheck {
   constructor(
     private readonly federation: FederationService,
     private readonly renewals: LostRenewalService,

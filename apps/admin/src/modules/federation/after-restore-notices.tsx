@@ -9,22 +9,24 @@ import { guardianName } from './find-self.js';
 const EVERY_MS = 5000;
 
 /** The decisions that wait after several nodes were restored. Empty while there are none. */
-export function AfreshNotices({ status }: { readonly status: FederationStatus }): React.JSX.Element | null {
+export function AfterRestoreNotices({ status }: { readonly status: FederationStatus }): React.JSX.Element | null {
   const { t } = useTranslation();
   const format = useFormat();
-  const { data } = useAdminQuery('afresh', { everyMs: EVERY_MS });
+  const { data } = useAdminQuery('afterRestore', { everyMs: EVERY_MS });
   if (data === undefined) return null;
   const { paused, lostRenewals } = data;
   const silent = (paused?.silent ?? []).map((index) => guardianName(status.config?.guardians ?? [], index));
   return (
     <>
       {paused === null ? null : (
-        <Alert color="red" icon={<Icon name="warning" />} title={t('afresh.pausedTitle')} role="alert">
+        <Alert color="red" icon={<Icon name="warning" />} title={t('afterRestore.pausedTitle')} role="alert">
           <Stack gap="xs">
-            <Text size="sm">{t('afresh.pausedText', { time: format.time(paused.knownUntil) })}</Text>
-            {silent.length === 0 ? null : <Text size="sm">{t('afresh.silent', { names: format.list(silent) })}</Text>}
-            <Text size="sm">{t('afresh.effect')}</Text>
-            <Decision route="startAfresh" />
+            <Text size="sm">{t('afterRestore.pausedText', { time: format.time(paused.knownUntil) })}</Text>
+            {silent.length === 0 ? null : (
+              <Text size="sm">{t('afterRestore.silent', { names: format.list(silent) })}</Text>
+            )}
+            <Text size="sm">{t('afterRestore.effect')}</Text>
+            <Decision route="restartAllWaits" />
           </Stack>
         </Alert>
       )}
@@ -32,12 +34,12 @@ export function AfreshNotices({ status }: { readonly status: FederationStatus })
         <Alert
           color="red"
           icon={<Icon name="warning" />}
-          title={t('afresh.lostTitle', { count: lostRenewals.count })}
+          title={t('afterRestore.lostTitle', { count: lostRenewals.count })}
           role="alert"
         >
           <Stack gap="xs">
-            <Text size="sm">{t('afresh.lostText', { needed: status.config?.approvalThreshold })}</Text>
-            <Text size="sm">{t(lostRenewals.unsigned === 0 ? 'afresh.agreed' : 'afresh.newerFiles')}</Text>
+            <Text size="sm">{t('afterRestore.lostText', { needed: status.config?.approvalThreshold })}</Text>
+            <Text size="sm">{t(lostRenewals.unsigned === 0 ? 'afterRestore.agreed' : 'afterRestore.newerFiles')}</Text>
             {lostRenewals.unsigned === 0 ? null : <Decision route="dropRenewals" />}
           </Stack>
         </Alert>
@@ -46,16 +48,19 @@ export function AfreshNotices({ status }: { readonly status: FederationStatus })
   );
 }
 
-function Decision({ route }: { readonly route: 'startAfresh' | 'dropRenewals' }): React.JSX.Element {
+function Decision({ route }: { readonly route: 'restartAllWaits' | 'dropRenewals' }): React.JSX.Element {
   const { t } = useTranslation();
   const isAdmin = useMe().data?.role === 'admin';
-  const action = useAction(route, { refetch: ['afresh', 'federation', 'conditions'], done: t(`afresh.done.${route}`) });
-  if (!isAdmin) return <Text size="sm">{t('afresh.onlyAdmin')}</Text>;
+  const action = useAction(route, {
+    refetch: ['afterRestore', 'federation', 'conditions'],
+    done: t(`afterRestore.done.${route}`),
+  });
+  if (!isAdmin) return <Text size="sm">{t('afterRestore.onlyAdmin')}</Text>;
   return (
     <>
       <div>
         <Button size="sm" loading={action.isPending} onClick={() => action.mutate({})}>
-          {t(`afresh.button.${route}`)}
+          {t(`afterRestore.button.${route}`)}
         </Button>
       </div>
       <ErrorNotice error={action.error} />

@@ -12,9 +12,9 @@ const BATCH = 100;
 /** No owner key has this form. */
 const DONE = '.';
 
-/** Tells owners that the guardians have started afresh, or have dropped a renewal. */
+/** Tells owners that the guardians have restarted all waits, or have dropped a renewal. */
 @Injectable()
-export class AfreshNotificationService implements OnModuleInit {
+export class AfterRestoreNotificationService implements OnModuleInit {
   constructor(
     private readonly db: Database,
     private readonly settings: SettingsRepository,

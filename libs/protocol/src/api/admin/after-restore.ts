@@ -2,7 +2,7 @@
 import * as z from 'zod';
 import { indexField, timestampField } from '../../statements/fields.js';
 
-export const afreshResponse = z.object({
+export const afterRestoreResponse = z.object({
   /** Set while this node releases and erases nothing, because it may have forgotten what followed `knownUntil`. */
   paused: z
     .object({
@@ -16,4 +16,4 @@ export const afreshResponse = z.object({
   /** Backups whose lost renewal hides an intact version, and how many of them this guardian has not agreed to drop. */
   lostRenewals: z.object({ count: z.int(), unsigned: z.int() }),
 });
-export type AfreshResponse = z.infer<typeof afreshResponse>;
+export type AfterRestoreResponse = z.infer<typeof afterRestoreResponse>;

@@ -2,35 +2,35 @@
 import * as z from 'zod';
 import { MAX_RESTARTS } from '../../membership/memory.js';
 import { timestampField } from '../../statements/fields.js';
-import { afreshResponse } from '../admin/afresh.js';
+import { afterRestoreResponse } from '../admin/after-restore.js';
 import { ADMIN, PEER, VIEWER } from './access.js';
 import type { RouteTable } from './declaration.js';
 
-export const ADMIN_AFRESH_API = {
-  afresh: {
+export const ADMIN_AFTER_RESTORE_API = {
+  afterRestore: {
     method: 'GET',
     path: '/admin/v1/afresh',
     summary: 'Get the decisions due after a restore',
     access: VIEWER,
-    response: afreshResponse,
+    response: afterRestoreResponse,
   },
-  startAfresh: {
+  restartAllWaits: {
     method: 'POST',
     path: '/admin/v1/afresh',
     summary: 'Restart every wait on a paused node',
     access: ADMIN,
-    response: afreshResponse,
+    response: afterRestoreResponse,
   },
   dropRenewals: {
     method: 'POST',
     path: '/admin/v1/afresh/drop-renewals',
     summary: 'Agree to drop lost renewals',
     access: ADMIN,
-    response: afreshResponse,
+    response: afterRestoreResponse,
   },
 } as const satisfies RouteTable;
 
-export const PEER_AFRESH_API = {
+export const PEER_AFTER_RESTORE_API = {
   memory: {
     method: 'POST',
     path: '/peer/v1/records/memory',

@@ -1,7 +1,7 @@
 // @tier full
 import { rm } from 'node:fs/promises';
 import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
-import type { AfreshResponse } from '@wardkeep/protocol/internal';
+import type { AfterRestoreResponse } from '@wardkeep/protocol/internal';
 import { backUpNode } from '../../../node/back-up-node.js';
 import { restoreNode } from '../../../node/restore-node.js';
 import { loadConfig } from '../../../platform/config/node-config.js';
@@ -24,9 +24,9 @@ import { MemoryService } from '../../records/memory.service.js';
 import { type Enrolled, enrolOn } from '../../reshare/enrolled.fixture.js';
 import { LostRenewalService } from './lost-renewal.service.js';
 
-const viewOf = (node: FederationNode) => node.admin<AfreshResponse>('GET', '/afresh');
+const viewOf = (node: FederationNode) => node.admin<AfterRestoreResponse>('GET', '/afresh');
 
-async function settle(node: FederationNode): Promise<AfreshResponse> {
+async function settle(node: FederationNode): Promise<AfterRestoreResponse> {
   await node.get(MemoryService).settle({ config: (await node.get(FederationService).current()).current });
   return viewOf(node);
 }
@@ -100,14 +100,14 @@ describeOnBothEngines('when guardians of a 2-of-3 federation are restored by dec
     expect(await nodes[0].admin('POST', '/afresh')).toMatchObject({ paused: null, restartedAt: null });
   });
 
-  it('stays paused until it starts afresh, and drops the lost renewal with q guardians', async () => {
+  it('stays paused until it restarts all waits, and drops the lost renewal with q guardians', async () => {
     await declare(2);
     const [first, second, survivor] = nodes;
     outdatePeers(first);
     for (const node of [first, second]) expect((await settle(node)).paused).not.toBeNull();
     await restart(first);
     expect((await settle(first)).paused).not.toBeNull();
-    const { restartedAt } = await first.admin<AfreshResponse>('POST', '/afresh');
+    const { restartedAt } = await first.admin<AfterRestoreResponse>('POST', '/afresh');
     expect(restartedAt).not.toBeNull();
     await restart(first);
     await first.admin('POST', '/afresh');
