@@ -53,13 +53,14 @@ export function noBackupText(view: CaseView): string {
 }
 
 /** An owner can veto heirs before their claim's status shows it. */
-export const statusOf = (one: CaseSummary): string => (progressOfCase(one).stage === 'vetoed' ? 'vetoed' : one.status);
+export const statusOf = (summary: CaseSummary): string =>
+  progressOfCase(summary).stage === 'vetoed' ? 'vetoed' : summary.status;
 
 /** Describes the claim's stage and this guardian's tasks. */
-export function stageLines(one: CaseSummary): string[] {
-  const { stage, tasks, waitEndsAt, hasVeto } = progressOfCase(one);
+export function stageLines(summary: CaseSummary): string[] {
+  const { stage, tasks, waitEndsAt, hasVeto } = progressOfCase(summary);
   // A node of an earlier release does not say what an approved claim is waiting for.
-  const isUnknown = one.progress === undefined || (stage === 'approved' && findLookupGap(one) !== null);
+  const isUnknown = summary.progress === undefined || (stage === 'approved' && findLookupGap(summary) !== null);
   const meaning = isUnknown ? undefined : STAGES[stage];
   return [
     ...(meaning === undefined ? [] : [meaning]),

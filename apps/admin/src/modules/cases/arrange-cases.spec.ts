@@ -28,12 +28,12 @@ const CASES = [
     approvals: 1,
     lastNote: 'Calls at noon',
   },
-].map((one) => ({
+].map((summary) => ({
   status: 'open',
-  needsVote: one.claimId === 'Zc3',
+  needsVote: summary.claimId === 'Zc3',
   assignedTo: null,
   lastNote: null,
-  ...one,
+  ...summary,
 })) as unknown as readonly CaseSummary[];
 
 const found = (typed: string, sorting = NEWEST_FIRST): string =>

@@ -1,8 +1,8 @@
 import { CASE_STAGES, type CaseSummary, progressOfCase } from '@wardkeep/protocol/internal';
 
 /** Cases with a task come first, and the others by stage. */
-function rankOf(one: CaseSummary): number {
-  const { stage, tasks } = progressOfCase(one);
+function rankOf(summary: CaseSummary): number {
+  const { stage, tasks } = progressOfCase(summary);
   return CASE_STAGES.indexOf(stage) - (tasks.length > 0 ? CASE_STAGES.length : 0);
 }
 
@@ -35,8 +35,10 @@ export function arrangeCases(cases: readonly CaseSummary[], typed: string, sorti
     .filter((part) => part !== '');
   const compare = COLUMNS[sorting.by];
   return cases
-    .filter((one) => {
-      const text = plain([one.name, ...one.words, one.claimId, one.assignedTo, one.lastNote].join(' '));
+    .filter((summary) => {
+      const text = plain(
+        [summary.name, ...summary.words, summary.claimId, summary.assignedTo, summary.lastNote].join(' '),
+      );
       return parts.every((part) => text.includes(part));
     })
     .sort((a, b) => (sorting.isDescending ? compare(b, a) : compare(a, b)));

@@ -95,10 +95,10 @@ export const ownerActsOn = ({ manifestId, contact, deletedAt, isVetoed, heirs }:
 ];
 
 /** Tells the guardian to try the owner first. It goes above the backups. */
-export function AskTheOwner({ one }: { readonly one: CaseView }): React.JSX.Element | null {
+export function AskTheOwner({ caseView }: { readonly caseView: CaseView }): React.JSX.Element | null {
   const { t } = useTranslation();
-  if (one.heirs === null)
-    return one.backups.some(({ contact }) => contact !== null) ? <Text>{t('steps.askOwner')}</Text> : null;
+  if (caseView.heirs === null)
+    return caseView.backups.some(({ contact }) => contact !== null) ? <Text>{t('steps.askOwner')}</Text> : null;
   return (
     <Alert color="yellow" icon={<Icon name="warning" />} title={t('match.alive')}>
       {t('match.anybody')}
@@ -107,18 +107,18 @@ export function AskTheOwner({ one }: { readonly one: CaseView }): React.JSX.Elem
 }
 
 /** What a signature would help to open, as far as this guardian may know it yet. */
-export function AtStake({ one }: { readonly one: CaseView }): React.JSX.Element {
+export function AtStake({ caseView }: { readonly caseView: CaseView }): React.JSX.Element {
   const { t } = useTranslation();
-  if (!one.holdsBackup) return <Text>{t(noBackupMessage(one))}</Text>;
+  if (!caseView.holdsBackup) return <Text>{t(noBackupMessage(caseView))}</Text>;
   return (
     <>
-      <AskTheOwner one={one} />
-      {currentVersions(one).map((backup, at) => (
+      <AskTheOwner caseView={caseView} />
+      {currentVersions(caseView).map((backup, at) => (
         <Fieldset key={backup.backupId} legend={t('steps.backup', { number: at + 1 })}>
           <BackupEvidence backup={backup} />
         </Fieldset>
       ))}
-      <WillsEvidence wills={one.wills ?? []} />
+      <WillsEvidence wills={caseView.wills ?? []} />
     </>
   );
 }

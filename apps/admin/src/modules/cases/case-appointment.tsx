@@ -10,14 +10,14 @@ import { findVideoLink, referenceOf } from './appointment.js';
 const NOTE_CHARACTERS = 1000;
 
 /** Saves an appointment as a calendar file, which the operator sends to the claimant. */
-export function CaseAppointment({ one }: { readonly one: CaseView }): React.JSX.Element {
+export function CaseAppointment({ caseView }: { readonly caseView: CaseView }): React.JSX.Element {
   const { t } = useTranslation();
   const saving = useSaving();
   const [when, setWhen] = useState('');
   const [typed, setTyped] = useState('');
   const [note, setNote] = useState('');
   const guardian = useCard().data?.name ?? '';
-  const { claimId } = one;
+  const { claimId } = caseView;
   const link = findVideoLink(typed);
   const isLinkWrong = typed.trim() !== '' && link === null;
   // A `datetime-local` value is in the browser's time zone.

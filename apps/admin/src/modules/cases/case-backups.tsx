@@ -9,19 +9,19 @@ import { OwnerChanges } from './owner-changes.js';
 import { ScreenLink } from './screen-link.js';
 
 interface Props {
-  readonly one: CaseView;
+  readonly caseView: CaseView;
   readonly backup: CaseBackup;
 }
 
 /** The unmet condition for releasing a backup to heirs, the release date, and the reasons for a doubled wait. */
-function HeirsMissing({ one, backup }: Props): React.JSX.Element | null {
+function HeirsMissing({ caseView, backup }: Props): React.JSX.Element | null {
   const { t } = useTranslation();
   const format = useFormat();
   const now = useNow(60_000);
   const { heirs, status, isSuperseded } = backup;
-  if (heirs === null || status === 'released' || isSuperseded || !isUnderWay(one, now)) return null;
+  if (heirs === null || status === 'released' || isSuperseded || !isUnderWay(caseView, now)) return null;
   const { missing, waitsUntil, doubledBy } = heirs;
-  const isWaiting = missing !== null && waitsUntil !== null && hasReleaseDate(one, backup, now);
+  const isWaiting = missing !== null && waitsUntil !== null && hasReleaseDate(caseView, backup, now);
   return (
     <Alert color={missing === null ? 'green' : 'gray'} icon={<Icon name={isWaiting ? 'clock' : 'info'} />}>
       <Text size="sm" fw={600}>
@@ -42,10 +42,10 @@ function HeirsMissing({ one, backup }: Props): React.JSX.Element | null {
   );
 }
 
-export function Decisions({ one, backup }: Props): React.JSX.Element | null {
+export function Decisions({ caseView, backup }: Props): React.JSX.Element | null {
   const { t } = useTranslation();
   const format = useFormat();
-  const unlocks = one.unlocks.filter((unlock) => unlock.manifestId === backup.manifestId);
+  const unlocks = caseView.unlocks.filter((unlock) => unlock.manifestId === backup.manifestId);
   if (unlocks.length === 0) return null;
   return (
     <ul>
@@ -58,7 +58,7 @@ export function Decisions({ one, backup }: Props): React.JSX.Element | null {
   );
 }
 
-function BackupRow({ one, backup }: Props): React.JSX.Element {
+function BackupRow({ caseView, backup }: Props): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
   const { guesses } = backup;
@@ -80,7 +80,7 @@ function BackupRow({ one, backup }: Props): React.JSX.Element {
             {guesses.left === 0 ? <Badge color="red">{t('backup.locked')}</Badge> : null}
           </Group>
         </Group>
-        <HeirsMissing one={one} backup={backup} />
+        <HeirsMissing caseView={caseView} backup={backup} />
         {!isInReach(backup) ? (
           <Text size="sm">{t(why === 'replaced' ? 'backup.supersededText' : 'backup.afterReleaseText')}</Text>
         ) : null}
@@ -98,7 +98,7 @@ function BackupRow({ one, backup }: Props): React.JSX.Element {
             label={t('backup.committed')}
             value={backup.committedAt === null ? t('backup.notCommitted') : format.date(backup.committedAt)}
           />
-          {backup.releasableAt === null || !hasReleaseDate(one, backup, now) ? null : (
+          {backup.releasableAt === null || !hasReleaseDate(caseView, backup, now) ? null : (
             <Fact label={t('backup.releasable')} value={format.time(backup.collectableAt ?? backup.releasableAt)} />
           )}
         </dl>
@@ -117,7 +117,7 @@ function BackupRow({ one, backup }: Props): React.JSX.Element {
             })}
           </Alert>
         )}
-        <Decisions one={one} backup={backup} />
+        <Decisions caseView={caseView} backup={backup} />
         <Group gap="sm">
           <ScreenLink to={`unlock.${backup.manifestId}`} label={t('unlock.open')} />
           <ScreenLink to={`override.${backup.manifestId}`} label={t('override.open')} />
@@ -128,14 +128,14 @@ function BackupRow({ one, backup }: Props): React.JSX.Element {
 }
 
 /** The backups held under the claimed identity, with their guess counts, unlocks and overrides. */
-export function CaseBackups(props: { readonly one: CaseView }): React.JSX.Element {
+export function CaseBackups(props: { readonly caseView: CaseView }): React.JSX.Element {
   const { t } = useTranslation();
-  const { one } = props;
+  const { caseView } = props;
   return (
-    <SectionCard title={t('backup.title')} text={t(one.holdsBackup ? 'backup.text' : noBackupMessage(one))}>
+    <SectionCard title={t('backup.title')} text={t(caseView.holdsBackup ? 'backup.text' : noBackupMessage(caseView))}>
       <ul className="admin-list">
-        {one.backups.map((backup) => (
-          <BackupRow key={backup.manifestId} one={one} backup={backup} />
+        {caseView.backups.map((backup) => (
+          <BackupRow key={backup.manifestId} caseView={caseView} backup={backup} />
         ))}
       </ul>
     </SectionCard>

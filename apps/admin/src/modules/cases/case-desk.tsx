@@ -9,12 +9,12 @@ import { ConfirmButton } from '../../shell/confirm-button.js';
 
 const refetch = ['case', 'cases'];
 
-function Assignee({ one, mayChange }: Props): React.JSX.Element {
+function Assignee({ caseView, mayChange }: Props): React.JSX.Element {
   const { t } = useTranslation();
   const found = useAdminQuery('officers');
   const officers = found.data?.officers ?? [];
   const assign = useAction('assign', { refetch });
-  const { claimId, assignedTo } = one;
+  const { claimId, assignedTo } = caseView;
   // Keeps the current assignee in the list even if they may no longer vote.
   const names = assignedTo === null || officers.includes(assignedTo) ? officers : [assignedTo, ...officers];
   return (
@@ -35,7 +35,7 @@ function Assignee({ one, mayChange }: Props): React.JSX.Element {
 }
 
 function Note(props: {
-  readonly one: CaseView;
+  readonly caseView: CaseView;
   readonly note: CaseView['notes'][number];
   readonly mayRemove: boolean;
 }) {
@@ -56,7 +56,7 @@ function Note(props: {
             question={t('desk.removeAsk')}
             yes={t('desk.removeYes')}
             loading={remove.isPending}
-            onYes={() => remove.mutate({ params: { claimId: props.one.claimId, noteId } })}
+            onYes={() => remove.mutate({ params: { claimId: props.caseView.claimId, noteId } })}
           />
         ) : null}
       </Group>
@@ -92,24 +92,24 @@ function NoteForm({ claimId }: { readonly claimId: string }): React.JSX.Element 
 }
 
 interface Props {
-  readonly one: CaseView;
+  readonly caseView: CaseView;
   readonly mayChange: boolean;
 }
 
 /** Assignee and notes, which are local to this guardian. */
-export function CaseDesk({ one, mayChange }: Props): React.JSX.Element {
+export function CaseDesk({ caseView, mayChange }: Props): React.JSX.Element {
   const { t } = useTranslation();
   return (
     <SectionCard title={t('desk.title')} text={t('desk.text')}>
-      <Assignee one={one} mayChange={mayChange} />
-      {one.notes.length === 0 ? null : (
+      <Assignee caseView={caseView} mayChange={mayChange} />
+      {caseView.notes.length === 0 ? null : (
         <ul className="admin-list">
-          {one.notes.map((note) => (
-            <Note key={note.noteId} one={one} note={note} mayRemove={mayChange} />
+          {caseView.notes.map((note) => (
+            <Note key={note.noteId} caseView={caseView} note={note} mayRemove={mayChange} />
           ))}
         </ul>
       )}
-      {mayChange ? <NoteForm claimId={one.claimId} /> : null}
+      {mayChange ? <NoteForm claimId={caseView.claimId} /> : null}
     </SectionCard>
   );
 }

@@ -90,10 +90,10 @@ function OpenPiece(props: { readonly claimId: string; readonly item: Item; reado
 
 /** Shows some of a case's documents without a tap, for a step that depends on them. */
 export function Uploads({
-  one,
+  caseView,
   items,
 }: {
-  readonly one: CaseView;
+  readonly caseView: CaseView;
   readonly items: readonly Item[];
 }): React.JSX.Element | null {
   const { t } = useTranslation();
@@ -101,7 +101,7 @@ export function Uploads({
   return (
     <Stack gap="sm" className="ward-card">
       {items.map((item) => (
-        <OpenPiece key={item.digest} claimId={one.claimId} item={item} at={one.evidence.indexOf(item) + 1} />
+        <OpenPiece key={item.digest} claimId={caseView.claimId} item={item} at={caseView.evidence.indexOf(item) + 1} />
       ))}
       <Hint>{t('evidence.forgeable')}</Hint>
     </Stack>
@@ -148,9 +148,9 @@ function Piece(props: { readonly claimId: string; readonly item: Item; readonly 
 }
 
 /** Files from an unauthenticated claimant are stored only after a guardian confirms here that it has talked to them. */
-export function AskForDocuments({ one }: { readonly one: CaseView }): React.JSX.Element {
+export function AskForDocuments({ caseView }: { readonly caseView: CaseView }): React.JSX.Element {
   const { t } = useTranslation();
-  const { isAdmitted } = one;
+  const { isAdmitted } = caseView;
   const admit = useAction('admit', { refetch: ['case', 'cases'], done: t('evidence.asked') });
   return (
     <Alert color="gray" icon={<Icon name="info" />} title={isAdmitted ? undefined : t('evidence.askTitle')}>
@@ -162,7 +162,7 @@ export function AskForDocuments({ one }: { readonly one: CaseView }): React.JSX.
             size="sm"
             variant="default"
             loading={admit.isPending}
-            onClick={() => admit.mutate({ params: { claimId: one.claimId } })}
+            onClick={() => admit.mutate({ params: { claimId: caseView.claimId } })}
           >
             {t(isAdmitted ? 'evidence.spoken' : 'evidence.ask')}
           </Button>
@@ -176,22 +176,22 @@ export function AskForDocuments({ one }: { readonly one: CaseView }): React.JSX.
  * The claimant's documents. Images are shown inline. PDFs are download-only, because browsers do not render them in a
  * sandboxed frame and an untrusted file must not run in any other.
  */
-export function CaseEvidence(props: { readonly one: CaseView; readonly mayAsk: boolean }): React.JSX.Element {
-  const { one, mayAsk } = props;
+export function CaseEvidence(props: { readonly caseView: CaseView; readonly mayAsk: boolean }): React.JSX.Element {
+  const { caseView, mayAsk } = props;
   const { t } = useTranslation();
   // Numbered in order of arrival, before sorting.
-  const pieces = one.evidence
+  const pieces = caseView.evidence
     .map((item, at) => ({ item, at: at + 1 }))
     .sort((a, b) => EVIDENCE_KINDS.indexOf(a.item.kind) - EVIDENCE_KINDS.indexOf(b.item.kind));
   return (
     <SectionCard title={t('evidence.title')} text={t('evidence.text')}>
-      {mayAsk && !one.isAdmittedHere ? <AskForDocuments one={one} /> : null}
-      {one.evidence.length === 0 ? (
+      {mayAsk && !caseView.isAdmittedHere ? <AskForDocuments caseView={caseView} /> : null}
+      {caseView.evidence.length === 0 ? (
         <Text c="dimmed">{t('evidence.none')}</Text>
       ) : (
         <ul className="admin-list">
           {pieces.map(({ item, at }) => (
-            <Piece key={item.digest} claimId={one.claimId} item={item} at={at} />
+            <Piece key={item.digest} claimId={caseView.claimId} item={item} at={at} />
           ))}
         </ul>
       )}

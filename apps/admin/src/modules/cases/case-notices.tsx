@@ -35,7 +35,9 @@ export function useCaseNotices(todo: CasesResponse | undefined): void {
   const known = useRef<{ readonly tasks: readonly string[]; readonly count: number } | null>(null);
   useEffect(() => {
     if (todo === undefined) return;
-    const tasks = todo.cases.flatMap((one) => progressOfCase(one).tasks.map(({ kind }) => `${one.claimId}/${kind}`));
+    const tasks = todo.cases.flatMap((summary) =>
+      progressOfCase(summary).tasks.map(({ kind }) => `${summary.claimId}/${kind}`),
+    );
     const count = todo.groups?.todo ?? 0;
     const before = known.current;
     known.current = { tasks, count };

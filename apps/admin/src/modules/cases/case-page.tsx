@@ -33,39 +33,45 @@ const FLOWS: Readonly<Partial<Record<CaseScreen, typeof VoteFlow>>> = {
   'confirm-death': ConfirmDeathFlow,
 };
 
-function Flow({ one, screen }: { readonly one: CaseView; readonly screen: CaseScreen }): React.JSX.Element | null {
+function Flow({
+  caseView,
+  screen,
+}: {
+  readonly caseView: CaseView;
+  readonly screen: CaseScreen;
+}): React.JSX.Element | null {
   const OfClaim = FLOWS[screen];
-  if (OfClaim !== undefined) return <OfClaim one={one} />;
+  if (OfClaim !== undefined) return <OfClaim caseView={caseView} />;
   const [name, id = ''] = screen.split('.');
-  const backup = one.backups.find(({ manifestId }) => manifestId === id);
-  if (name === 'unlock' && backup !== undefined) return <UnlockFlow one={one} backup={backup} />;
-  if (name === 'will-match') return <WillMatchFlow one={one} backupId={id} />;
-  const { wills = [], overriddenKeys = [], otherOverrides = [], formerKeys = [] } = one;
+  const backup = caseView.backups.find(({ manifestId }) => manifestId === id);
+  if (name === 'unlock' && backup !== undefined) return <UnlockFlow caseView={caseView} backup={backup} />;
+  if (name === 'will-match') return <WillMatchFlow caseView={caseView} backupId={id} />;
+  const { wills = [], overriddenKeys = [], otherOverrides = [], formerKeys = [] } = caseView;
   // The flow must outlast the signature that ends its override.
   const revocable = findRevocable(overriddenKeys, id) ?? overriddenKeys.find(({ ownerKey }) => ownerKey === id) ?? null;
-  if (name === 'revoke') return revocable && <RevokeFlow one={one} overridden={revocable} />;
+  if (name === 'revoke') return revocable && <RevokeFlow caseView={caseView} overridden={revocable} />;
   const key = [...overriddenKeys, ...otherOverrides, ...formerKeys].find(
     (each) => keyScreen(each) === screen && each.toOverride !== null,
   );
   const scope = (key ?? backup ?? wills.find(({ backupId }) => backupId === id))?.toOverride ?? null;
-  return <OverrideFlow one={one} scope={scope} />;
+  return <OverrideFlow caseView={caseView} scope={scope} />;
 }
 
 /** Shows the screen that the address names, or else the first task, or else the overview. */
 function CaseScreens(props: {
-  readonly one: CaseView;
+  readonly caseView: CaseView;
   readonly self: number | null;
   readonly mayAct: boolean;
   readonly onSigned: () => void;
 }): React.JSX.Element {
-  const { one, mayAct, onSigned } = props;
+  const { caseView, mayAct, onSigned } = props;
   const now = useNow(60_000);
   const [query] = useSearchParams();
-  const flows = mayAct ? openFlows(one, props.self, now) : [];
-  const mayHold = mayAct && one.heirs?.mayMatch === true && isUnderWay(one, now);
+  const flows = mayAct ? openFlows(caseView, props.self, now) : [];
+  const mayHold = mayAct && caseView.heirs?.mayMatch === true && isUnderWay(caseView, now);
   const open: CaseScreen[] = ['overview', 'all', 'backups', ...(mayHold ? (['hold'] as const) : []), ...flows];
   const asked = open.find((screen) => screen === query.get('show'));
-  const shown = asked ?? taskFlows(one, flows)[0]?.screen ?? 'overview';
+  const shown = asked ?? taskFlows(caseView, flows)[0]?.screen ?? 'overview';
   const step = asked === undefined ? 1 : Number(query.get('step') ?? 1);
   // A flow stays mounted, so that a look at another screen loses no input.
   const [begun, setBegun] = useState<readonly CaseScreen[]>([]);
@@ -78,13 +84,13 @@ function CaseScreens(props: {
       <UnsavedInputGuard isStored={!begun.some((screen) => flows.includes(screen))}>
         {begun.map((screen) => (
           <FlowContext key={screen} value={{ screen, step: screen === shown ? step : null, onSigned }}>
-            <Flow one={one} screen={screen} />
+            <Flow caseView={caseView} screen={screen} />
           </FlowContext>
         ))}
       </UnsavedInputGuard>
-      {shown === 'overview' ? <CaseOverview one={one} mayAct={mayAct} /> : null}
+      {shown === 'overview' ? <CaseOverview caseView={caseView} mayAct={mayAct} /> : null}
       {shown === 'all' || shown === 'backups' || shown === 'hold' ? (
-        <CaseDetails key={shown} one={one} mayAct={mayAct} part={shown} />
+        <CaseDetails key={shown} caseView={caseView} mayAct={mayAct} part={shown} />
       ) : null}
     </OpenScreens>
   );
@@ -98,8 +104,8 @@ export default function CasePage(): React.JSX.Element {
   const me = useMe();
   const [signatures, setSignatures] = useState(0);
   useFreshAt(found.data);
-  const one = found.data;
-  if (one === undefined || !federation.isFetched) {
+  const caseView = found.data;
+  if (caseView === undefined || !federation.isFetched) {
     return (
       <Page title={t('case.title')} aside={<InboxLink />}>
         {found.isError ? <ErrorNotice error={found.error} /> : <Loading />}
@@ -116,8 +122,8 @@ export default function CasePage(): React.JSX.Element {
     <div>
       <ErrorNotice error={found.error ?? federation.error} />
       <CaseScreens
-        key={[one.claimId, signatures].join()}
-        one={one}
+        key={[caseView.claimId, signatures].join()}
+        caseView={caseView}
         self={federation.data?.self ?? null}
         mayAct={me.data?.role !== 'viewer'}
         onSigned={onSigned}

@@ -41,28 +41,28 @@ function IdentityFacts({ identity, hasContact = true, children }: IdentityFactsP
 }
 
 interface Props {
-  readonly one: CaseView;
+  readonly caseView: CaseView;
 }
 
-function Opened({ one }: Props): React.JSX.Element {
+function Opened({ caseView }: Props): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
   return (
     <>
-      <Fact label={t('case.opened')} value={format.time(one.openedAt)} />
+      <Fact label={t('case.opened')} value={format.time(caseView.openedAt)} />
       <div>
         <dt>{t('case.reference')}</dt>
-        <dd className="ward-mono">{referenceOf(one.claimId)}</dd>
+        <dd className="ward-mono">{referenceOf(caseView.claimId)}</dd>
       </div>
     </>
   );
 }
 
-function Words({ one }: Props): React.JSX.Element {
+function Words({ caseView }: Props): React.JSX.Element {
   const { t } = useTranslation();
   return (
     <SectionCard title={t('case.words')} text={t('case.wordsText')}>
-      <PublicWords kind="verification" words={one.words} label={t('case.words')} />
+      <PublicWords kind="verification" words={caseView.words} label={t('case.words')} />
       <Text size="sm" fw={600}>
         {t('case.neverAsk')}
       </Text>
@@ -70,13 +70,13 @@ function Words({ one }: Props): React.JSX.Element {
   );
 }
 
-export function JoinedHeirs({ one }: Props): React.JSX.Element {
+export function JoinedHeirs({ caseView }: Props): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
   return (
     <>
       {' '}
-      {one.heirs?.joins.map(({ joinId, identity, words, joinedAt }) => (
+      {caseView.heirs?.joins.map(({ joinId, identity, words, joinedAt }) => (
         <SectionCard
           key={joinId}
           title={t('heirs.joined', { name: readableName(identity) ?? t('case.nameUnreadable') })}
@@ -97,7 +97,7 @@ export function JoinedHeirs({ one }: Props): React.JSX.Element {
 }
 
 /** The deceased, the claimant and the heirs who joined. Each heir has their own verification words. */
-function Heirs({ one, heirs }: Props & { readonly heirs: NonNullable<CaseView['heirs']> }): React.JSX.Element {
+function Heirs({ caseView, heirs }: Props & { readonly heirs: NonNullable<CaseView['heirs']> }): React.JSX.Element {
   const { t } = useTranslation();
   return (
     <>
@@ -108,36 +108,36 @@ function Heirs({ one, heirs }: Props & { readonly heirs: NonNullable<CaseView['h
       </SectionCard>
       <SectionCard title={t('heirs.claimant')} text={t('case.whoText')}>
         <IdentityFacts identity={heirs.claimant}>
-          <Opened one={one} />
+          <Opened caseView={caseView} />
         </IdentityFacts>
         <details className="ward-details ward-no-print">
           <summary>{t('heirs.lost')}</summary>
           <Text size="sm">{t('heirs.lostText')}</Text>
-          <CopyText text={encodeClaimCode(one.claimId)} label={t('heirs.code')} />
+          <CopyText text={encodeClaimCode(caseView.claimId)} label={t('heirs.code')} />
         </details>
       </SectionCard>
-      <JoinedHeirs one={one} />
+      <JoinedHeirs caseView={caseView} />
     </>
   );
 }
 
 /** The people in a case, and the verification words that they read aloud. */
-export function CasePersons({ one }: Props): React.JSX.Element {
+export function CasePersons({ caseView }: Props): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
-  if (one.erasedAt !== undefined)
-    return <SectionCard title={t('case.who')} text={t('case.erased', { date: format.date(one.erasedAt) })} />;
+  if (caseView.erasedAt !== undefined)
+    return <SectionCard title={t('case.who')} text={t('case.erased', { date: format.date(caseView.erasedAt) })} />;
   return (
     <>
-      <Words one={one} />
-      {one.heirs === null ? (
+      <Words caseView={caseView} />
+      {caseView.heirs === null ? (
         <SectionCard title={t('case.who')} text={t('case.whoText')}>
-          <IdentityFacts identity={one.identity}>
-            <Opened one={one} />
+          <IdentityFacts identity={caseView.identity}>
+            <Opened caseView={caseView} />
           </IdentityFacts>
         </SectionCard>
       ) : (
-        <Heirs one={one} heirs={one.heirs} />
+        <Heirs caseView={caseView} heirs={caseView.heirs} />
       )}
     </>
   );

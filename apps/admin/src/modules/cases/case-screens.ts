@@ -27,23 +27,23 @@ export const deathStatedBy = (guardian: number | null | undefined, { votes }: Ca
 
 const when = (isOpen: boolean, screen: CaseScreen): CaseScreen[] => (isOpen ? [screen] : []);
 
-function approverFlows(one: CaseView, self: number | null): CaseScreen[] {
-  const { names = [], laterChecks = [], mayMatch = false } = one.heirs ?? {};
+function approverFlows(caseView: CaseView, self: number | null): CaseScreen[] {
+  const { names = [], laterChecks = [], mayMatch = false } = caseView.heirs ?? {};
   const omitsName = names.some(
     ({ isSearched, confirmedBy = [] }) => isSearched === false && confirmedBy.every((index) => index !== self),
   );
   const sawOnlyCopy =
-    deathStatedBy(self, one)?.check === 'copy' && laterChecks.every(({ guardian }) => guardian !== self);
+    deathStatedBy(self, caseView)?.check === 'copy' && laterChecks.every(({ guardian }) => guardian !== self);
   return [
-    ...when(mayMatch && one.backups.length > 0, 'match'),
+    ...when(mayMatch && caseView.backups.length > 0, 'match'),
     ...when(omitsName, 'confirm-name'),
     ...when(sawOnlyCopy, 'confirm-death'),
-    ...one.backups
+    ...caseView.backups
       .filter(isInReach)
       .flatMap(({ manifestId, status, toOverride }) =>
         when(status !== 'released' && toOverride !== null, `override.${manifestId}`),
       ),
-    ...(one.wills ?? []).flatMap((will) => [
+    ...(caseView.wills ?? []).flatMap((will) => [
       ...when(will.mayMatch, `will-match.${will.backupId}`),
       ...when(will.toOverride !== null, `will-override.${will.backupId}`),
     ]),
@@ -51,13 +51,13 @@ function approverFlows(one: CaseView, self: number | null): CaseScreen[] {
 }
 
 /** A claim that has opened everything can still take it over, so objections outlast the other flows. */
-function objectionFlows(one: CaseView, now: number): CaseScreen[] {
-  const isAsked = progressOfCase(one).tasks.some(({ kind }) => kind === 'objection');
-  const isLive = isUnderWay(one, now);
+function objectionFlows(caseView: CaseView, now: number): CaseScreen[] {
+  const isAsked = progressOfCase(caseView).tasks.some(({ kind }) => kind === 'objection');
+  const isLive = isUnderWay(caseView, now);
   return [
     ...when(isAsked, 'objection'),
     ...when(isAsked && !isLive, 'reject'),
-    ...when((isLive || isAsked) && !one.practice, 'pause'),
+    ...when((isLive || isAsked) && !caseView.practice, 'pause'),
   ];
 }
 
@@ -76,34 +76,34 @@ function keyFlows({ overriddenKeys = [], otherOverrides = [], formerKeys = [] }:
 }
 
 /** The flows that this guardian could sign now, whether or not a task asks for them. */
-export function openFlows(one: CaseView, self: number | null, now: number): CaseScreen[] {
-  const lasting = [...objectionFlows(one, now), ...keyFlows(one)];
-  if (!isUnderWay(one, now)) return lasting;
+export function openFlows(caseView: CaseView, self: number | null, now: number): CaseScreen[] {
+  const lasting = [...objectionFlows(caseView, now), ...keyFlows(caseView)];
+  if (!isUnderWay(caseView, now)) return lasting;
   return [
     ...lasting,
-    ...when(progressOfCase(one).stage === 'unadmitted', 'admit'),
-    ...when(one.ownDecision === null, 'vote'),
-    ...(one.ownDecision === 'approve' ? approverFlows(one, self) : []),
-    ...when(one.ownDecision !== 'reject', 'reject'),
-    ...one.backups.flatMap(({ manifestId, isSuperseded, guesses }) =>
+    ...when(progressOfCase(caseView).stage === 'unadmitted', 'admit'),
+    ...when(caseView.ownDecision === null, 'vote'),
+    ...(caseView.ownDecision === 'approve' ? approverFlows(caseView, self) : []),
+    ...when(caseView.ownDecision !== 'reject', 'reject'),
+    ...caseView.backups.flatMap(({ manifestId, isSuperseded, guesses }) =>
       when(
-        one.approvedAt !== null && !isSuperseded && guesses.limit < LIMITS.guessLimitMaximum,
+        caseView.approvedAt !== null && !isSuperseded && guesses.limit < LIMITS.guessLimitMaximum,
         `unlock.${manifestId}`,
       ),
     ),
   ];
 }
 
-function flowsOfTask(one: CaseView, kind: CaseTaskKind, backupIds: readonly string[]): CaseScreen[] {
+function flowsOfTask(caseView: CaseView, kind: CaseTaskKind, backupIds: readonly string[]): CaseScreen[] {
   // Only approvers confirm a death or override, so the others vote first.
   if (kind === 'check-death') return ['vote', 'confirm-death'];
   if (kind === 'rematch' || kind === 'documents') return ['match'];
   if (kind === 'match-will') return backupIds.map((id) => `will-match.${id}` as const);
-  const keys = (one.overriddenKeys ?? []).filter(({ tasks }) => tasks.includes(kind));
+  const keys = (caseView.overriddenKeys ?? []).filter(({ tasks }) => tasks.includes(kind));
   if (kind === 'revoke-override') return keys.map(({ ownerKey }) => `revoke.${ownerKey}` as const);
   if (kind !== 'override' && kind !== 'unlock') return [kind];
-  const ofBackups = backupsWithTask(one, kind).map(({ manifestId }) => `${kind}.${manifestId}` as const);
-  const adoptable = (one.otherOverrides ?? []).filter(
+  const ofBackups = backupsWithTask(caseView, kind).map(({ manifestId }) => `${kind}.${manifestId}` as const);
+  const adoptable = (caseView.otherOverrides ?? []).filter(
     (each) => each.isAdoptable && each.backupIds.some((id) => backupIds.includes(id)),
   );
   return kind === 'unlock'
@@ -117,9 +117,9 @@ function flowsOfTask(one: CaseView, kind: CaseTaskKind, backupIds: readonly stri
 }
 
 /** Each waiting task with the flow that does it, in the order in which to do them. */
-export function taskFlows(one: CaseView, open: readonly CaseScreen[]) {
-  return progressOfCase(one).tasks.flatMap(({ kind, backupIds }) => {
-    const screen = flowsOfTask(one, kind, backupIds).find((each) => open.includes(each));
+export function taskFlows(caseView: CaseView, open: readonly CaseScreen[]) {
+  return progressOfCase(caseView).tasks.flatMap(({ kind, backupIds }) => {
+    const screen = flowsOfTask(caseView, kind, backupIds).find((each) => open.includes(each));
     return screen === undefined ? [] : [{ kind, screen }];
   });
 }

@@ -13,19 +13,19 @@ export const isDecidable = ({ status }: Pick<CaseView, 'status'>): boolean => !i
 
 /** Whether a backup can still be released. After a claim's first release, others may follow, also under another name. */
 export function isUnderWay(
-  one: Pick<CaseView, 'status' | 'expiresAt' | 'backups' | 'wills'> & Partial<Pick<CaseView, 'heirs'>>,
+  caseView: Pick<CaseView, 'status' | 'expiresAt' | 'backups' | 'wills'> & Partial<Pick<CaseView, 'heirs'>>,
   now: number,
 ): boolean {
-  if (one.status !== 'released') return isDecidable(one);
-  if (one.heirs?.names.some(({ isSearched }) => isSearched === false) === true) return now <= one.expiresAt;
-  const hasBackup = one.backups.some((each) => isInReach(each) && each.status !== 'released');
-  const hasWill = (one.wills ?? []).some(({ status }) => status !== 'taken-over' && status !== 'expired');
-  return now <= one.expiresAt && (hasBackup || hasWill);
+  if (caseView.status !== 'released') return isDecidable(caseView);
+  if (caseView.heirs?.names.some(({ isSearched }) => isSearched === false) === true) return now <= caseView.expiresAt;
+  const hasBackup = caseView.backups.some((each) => isInReach(each) && each.status !== 'released');
+  const hasWill = (caseView.wills ?? []).some(({ status }) => status !== 'taken-over' && status !== 'expired');
+  return now <= caseView.expiresAt && (hasBackup || hasWill);
 }
 
 /** Whether the backup's release date holds. A veto or the end of the claim voids it. */
-export const hasReleaseDate = (one: CaseView, backup: CaseBackup, now: number): boolean =>
-  isUnderWay(one, now) &&
+export const hasReleaseDate = (caseView: CaseView, backup: CaseBackup, now: number): boolean =>
+  isUnderWay(caseView, now) &&
   !backup.isSuperseded &&
   ['waiting', 'releasable'].includes(backup.status) &&
   backup.heirs?.missing !== 'CLAIM_EXPIRED';
@@ -39,9 +39,9 @@ export function isInReach({ isSuperseded, unclaimable, renamedAt = null }: CaseB
 }
 
 /** The current versions of the backups on which a task of this kind waits. */
-export function backupsWithTask(one: CaseView, kind: 'unlock' | 'override'): readonly CaseBackup[] {
-  const ids = progressOfCase(one).tasks.find((task) => task.kind === kind)?.backupIds ?? [];
-  return ids.flatMap((id) => one.backups.findLast((each) => each.backupId === id && isInReach(each)) ?? []);
+export function backupsWithTask(caseView: CaseView, kind: 'unlock' | 'override'): readonly CaseBackup[] {
+  const ids = progressOfCase(caseView).tasks.find((task) => task.kind === kind)?.backupIds ?? [];
+  return ids.flatMap((id) => caseView.backups.findLast((each) => each.backupId === id && isInReach(each)) ?? []);
 }
 
 const outranks = (a: CaseBackup, b: CaseBackup): boolean =>
@@ -49,22 +49,22 @@ const outranks = (a: CaseBackup, b: CaseBackup): boolean =>
 
 /** The version of each backup that can be claimed, which after an override need not be the latest. */
 export const currentVersions = ({ backups }: Pick<CaseView, 'backups'>): readonly CaseBackup[] =>
-  backups.filter((one) => !backups.some((other) => other.backupId === one.backupId && outranks(other, one)));
+  backups.filter((backup) => !backups.some((other) => other.backupId === backup.backupId && outranks(other, backup)));
 
 /** The message that says why a case lists no backup. */
-export function noBackupMessage(one: CaseView): string {
-  const gap = findLookupGap(one);
+export function noBackupMessage(caseView: CaseView): string {
+  const gap = findLookupGap(caseView);
   if (gap !== null) return `backup.gap.${gap}`;
-  return one.heirs === null ? 'backup.noneText' : 'match.none';
+  return caseView.heirs === null ? 'backup.noneText' : 'match.none';
 }
 
 /** The message that explains a case's stage. */
-export function meaningOf(one: CaseView): string {
-  const { stage } = progressOfCase(one);
-  if (stage === 'ready' && one.isDateEstimated === true) return 'case.overHere';
-  if (stage === 'approved' && one.practice) return 'case.practiceOver';
-  if (one.wills !== undefined && (stage === 'approved' || stage === 'matching')) return 'wills.meaning';
-  return stage === 'approved' && findLookupGap(one) !== null ? noBackupMessage(one) : `case.meaning.${stage}`;
+export function meaningOf(caseView: CaseView): string {
+  const { stage } = progressOfCase(caseView);
+  if (stage === 'ready' && caseView.isDateEstimated === true) return 'case.overHere';
+  if (stage === 'approved' && caseView.practice) return 'case.practiceOver';
+  if (caseView.wills !== undefined && (stage === 'approved' || stage === 'matching')) return 'wills.meaning';
+  return stage === 'approved' && findLookupGap(caseView) !== null ? noBackupMessage(caseView) : `case.meaning.${stage}`;
 }
 
 /**

@@ -7,26 +7,26 @@ import { isDecidable, meaningOf } from './case-state.js';
 import { CaseWarnings } from './case-warnings.js';
 import { StatusBadges } from './status-badge.js';
 
-export function CaseStatus({ one }: { readonly one: CaseView }): React.JSX.Element {
+export function CaseStatus({ caseView }: { readonly caseView: CaseView }): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
-  const { waitEndsAt } = progressOfCase(one);
+  const { waitEndsAt } = progressOfCase(caseView);
   // The largest number that a backup needs, since an owner may ask for more than the quorum.
   const needed = Math.max(
-    one.approvalsNeeded,
-    ...one.backups.map((each) => (each.isSuperseded ? 0 : each.approvalsNeeded)),
+    caseView.approvalsNeeded,
+    ...caseView.backups.map((each) => (each.isSuperseded ? 0 : each.approvalsNeeded)),
   );
   return (
-    <SectionCard title={t('case.standing')} aside={<StatusBadges one={one} />}>
-      <Text>{t(meaningOf(one))}</Text>
+    <SectionCard title={t('case.standing')} aside={<StatusBadges summary={caseView} />}>
+      <Text>{t(meaningOf(caseView))}</Text>
       <dl className="admin-facts">
-        <Fact label={t('case.approvals')} value={t('case.of', { count: one.approvals, needed })} isLarge />
+        <Fact label={t('case.approvals')} value={t('case.of', { count: caseView.approvals, needed })} isLarge />
         <Fact
           label={t('case.rejections')}
-          value={t('case.of', { count: one.rejections, needed: one.rejectionsToClose })}
+          value={t('case.of', { count: caseView.rejections, needed: caseView.rejectionsToClose })}
           isLarge
         />
-        {isDecidable(one) ? <Fact label={t('case.expires')} value={format.time(one.expiresAt)} /> : null}
+        {isDecidable(caseView) ? <Fact label={t('case.expires')} value={format.time(caseView.expiresAt)} /> : null}
       </dl>
       {waitEndsAt === null ? null : (
         <div>
@@ -34,10 +34,10 @@ export function CaseStatus({ one }: { readonly one: CaseView }): React.JSX.Eleme
           <Countdown to={waitEndsAt} over={t('case.delayOver')} />
         </div>
       )}
-      {one.isDateEstimated === true ? <Hint>{t('case.estimated')}</Hint> : null}
-      <CaseWarnings one={one} />
-      {one.earlierClaims.length === 0 && one.identityStatus === 'matches' && !one.practice ? (
-        <Hint>{t(one.heirs === null ? 'case.earlierNone' : 'heirs.earlierNone')}</Hint>
+      {caseView.isDateEstimated === true ? <Hint>{t('case.estimated')}</Hint> : null}
+      <CaseWarnings caseView={caseView} />
+      {caseView.earlierClaims.length === 0 && caseView.identityStatus === 'matches' && !caseView.practice ? (
+        <Hint>{t(caseView.heirs === null ? 'case.earlierNone' : 'heirs.earlierNone')}</Hint>
       ) : null}
     </SectionCard>
   );

@@ -9,9 +9,11 @@ export type CaseStep =
   | { readonly kind: 'approved' | 'delay'; readonly at: number };
 
 /** A case's history in the order this node received it, and the end of the waiting period if one is running. */
-export function caseSteps(one: Pick<CaseView, 'timeline' | 'votes' | 'approvedAt' | 'progress'>): readonly CaseStep[] {
-  const { timeline, votes, approvedAt } = one;
-  const waitEndsAt = one.progress?.waitEndsAt ?? null;
+export function caseSteps(
+  caseView: Pick<CaseView, 'timeline' | 'votes' | 'approvedAt' | 'progress'>,
+): readonly CaseStep[] {
+  const { timeline, votes, approvedAt } = caseView;
+  const waitEndsAt = caseView.progress?.waitEndsAt ?? null;
   const signed = timeline.map((entry): CaseStep => {
     const vote = votes.find(({ id }) => id === entry.id) ?? null;
     return { kind: 'signed', at: entry.receivedAt, entry, vote };

@@ -7,10 +7,10 @@ import { taskFlows } from './case-screens.js';
 import { OpenScreens, ScreenLink } from './screen-link.js';
 
 /** Says what waits for this guardian, and leads to it. */
-export function TaskNotice(props: { readonly one: CaseView; readonly mayAct: boolean }): React.JSX.Element | null {
+export function TaskNotice(props: { readonly caseView: CaseView; readonly mayAct: boolean }): React.JSX.Element | null {
   const { t } = useTranslation();
-  const { tasks } = progressOfCase(props.one);
-  const [first] = taskFlows(props.one, useContext(OpenScreens));
+  const { tasks } = progressOfCase(props.caseView);
+  const [first] = taskFlows(props.caseView, useContext(OpenScreens));
   if (tasks.length === 0) return null;
   return (
     <Alert color="orange" role="status" icon={<Icon name="flag" />} title={t('task.title')}>
@@ -27,7 +27,7 @@ export function TaskNotice(props: { readonly one: CaseView; readonly mayAct: boo
   );
 }
 
-export function OwnVote({ one: { ownDecision } }: { readonly one: CaseView }): React.JSX.Element | null {
+export function OwnVote({ caseView: { ownDecision } }: { readonly caseView: CaseView }): React.JSX.Element | null {
   const { t } = useTranslation();
   if (ownDecision === null) return null;
   return (
@@ -38,7 +38,7 @@ export function OwnVote({ one: { ownDecision } }: { readonly one: CaseView }): R
 }
 
 /** Links to what this guardian can sign about the whole claim, asked or not. */
-export function CaseActions({ one }: { readonly one: CaseView }): React.JSX.Element {
+export function CaseActions({ caseView }: { readonly caseView: CaseView }): React.JSX.Element {
   const { t } = useTranslation();
   return (
     <>
@@ -46,7 +46,7 @@ export function CaseActions({ one }: { readonly one: CaseView }): React.JSX.Elem
         <ScreenLink key={screen} to={screen} label={t(`screens.${screen}`)} />
       ))}
       <ScreenLink to="pause" label={t('objection.pause')} />
-      <ScreenLink to="reject" label={t(one.ownDecision === null ? 'vote.reject' : 'vote.takeBack')} />
+      <ScreenLink to="reject" label={t(caseView.ownDecision === null ? 'vote.reject' : 'vote.takeBack')} />
     </>
   );
 }

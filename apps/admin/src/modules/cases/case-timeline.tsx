@@ -48,18 +48,18 @@ function SignedStep(props: {
 }
 
 /** The history that the claimant also sees, with every signed statement. */
-export function CaseTimeline({ one }: { readonly one: CaseView }): React.JSX.Element {
+export function CaseTimeline({ caseView }: { readonly caseView: CaseView }): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
   const statements = useMemo(
-    () => one.timeline.map(({ id, statement, guardian }) => ({ id, text: statement, guardian })),
-    [one],
+    () => caseView.timeline.map(({ id, statement, guardian }) => ({ id, text: statement, guardian })),
+    [caseView],
   );
   const verdicts = useVerdicts(statements);
   return (
     <SectionCard title={t('timeline.title')} text={t('timeline.text')}>
       <ol className="admin-timeline">
-        {caseSteps(one).map((step) =>
+        {caseSteps(caseView).map((step) =>
           step.kind === 'signed' ? (
             <SignedStep key={step.entry.id} step={step} verdict={verdicts.get(step.entry.id)} />
           ) : (

@@ -29,7 +29,7 @@ import { CaseOverrides, FormerKeys } from './overrides/case-overrides.js';
 import { ScreenLink } from './screen-link.js';
 
 interface Props {
-  readonly one: CaseView;
+  readonly caseView: CaseView;
   readonly mayAct: boolean;
 }
 
@@ -43,31 +43,31 @@ export function InboxLink(): React.JSX.Element {
 }
 
 /** Where a case stands, on one screen. */
-export function CaseOverview({ one, mayAct }: Props): React.JSX.Element {
+export function CaseOverview({ caseView, mayAct }: Props): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
-  const { stage, waitEndsAt } = progressOfCase(one);
+  const { stage, waitEndsAt } = progressOfCase(caseView);
   return (
     <Stack maw="38rem" mx="auto">
-      <Page title={one.name ?? t('case.nameUnreadable')}>
-        <PracticeNotice one={one} />
-        <TaskNotice one={one} mayAct={mayAct} />
-        <OwnVote one={one} />
+      <Page title={caseView.name ?? t('case.nameUnreadable')}>
+        <PracticeNotice caseView={caseView} />
+        <TaskNotice caseView={caseView} mayAct={mayAct} />
+        <OwnVote caseView={caseView} />
         <Text>
           {waitEndsAt !== null && stage === 'waiting'
             ? t('case.until', { time: format.time(waitEndsAt) })
-            : t(meaningOf(one))}
+            : t(meaningOf(caseView))}
         </Text>
-        {one.sendsMail === true && one.heirs !== null && waitEndsAt !== null ? (
+        {caseView.sendsMail === true && caseView.heirs !== null && waitEndsAt !== null ? (
           <Text>{t('bounce.reminder')}</Text>
         ) : null}
-        {one.isDateEstimated === true ? <Hint>{t('case.estimated')}</Hint> : null}
-        <CaseWarnings one={one} />
-        <CaseOverrides one={one} />
-        <Fold label={t('screens.more')} isOpen={one.ownDecision === null}>
+        {caseView.isDateEstimated === true ? <Hint>{t('case.estimated')}</Hint> : null}
+        <CaseWarnings caseView={caseView} />
+        <CaseOverrides caseView={caseView} />
+        <Fold label={t('screens.more')} isOpen={caseView.ownDecision === null}>
           <ScreenLink to="backups" label={t('backup.title')} />
-          <ScreenLink to="hold" label={t(hasBounces(one) ? 'screens.hold' : 'hold.title')} />
-          <CaseActions one={one} />
+          <ScreenLink to="hold" label={t(hasBounces(caseView) ? 'screens.hold' : 'hold.title')} />
+          <CaseActions caseView={caseView} />
         </Fold>
         <Group justify="space-between">
           <InboxLink />
@@ -83,42 +83,42 @@ const EXCERPTS = { backups: ['overrides', 'wills', 'backups', 'formerKeys'], hol
 
 /** Everything that the node knows about a case, or an excerpt. */
 export function CaseDetails({
-  one,
+  caseView,
   mayAct,
   part,
 }: Props & { readonly part: 'all' | keyof typeof EXCERPTS }): React.JSX.Element {
   const { t } = useTranslation();
   const now = useNow(60_000);
-  const mayDecide = mayAct && isDecidable(one);
-  const mayContinue = mayAct && isUnderWay(one, now);
+  const mayDecide = mayAct && isDecidable(caseView);
+  const mayContinue = mayAct && isUnderWay(caseView, now);
   const panels: Readonly<Record<string, ReactNode>> = {
-    notice: <TaskNotice one={one} mayAct={mayAct} />,
+    notice: <TaskNotice caseView={caseView} mayAct={mayAct} />,
     vote: mayContinue && (
       <SectionCard title={t('vote.title')} text={t('vote.text')}>
-        <OwnVote one={one} />
+        <OwnVote caseView={caseView} />
         <Group gap="sm">
-          <CaseActions one={one} />
+          <CaseActions caseView={caseView} />
         </Group>
       </SectionCard>
     ),
-    persons: <CasePersons one={one} />,
-    status: <CaseStatus one={one} />,
-    checklist: mayDecide && one.heirs !== null && <Checklist />,
-    steps: <HeirsSteps one={one} />,
-    rivals: <RivalClaims one={one} />,
-    names: <NamesPanel one={one} />,
-    evidence: <CaseEvidence one={one} mayAsk={mayDecide && !one.isUnadmitted} />,
-    match: <MatchPanel one={one} />,
-    hold: <HoldPanel one={one} mayDecide={mayContinue} />,
-    bounce: hasBounces(one) && <BouncePanel one={one} mayDecide={mayContinue} />,
-    desk: <CaseDesk one={one} mayChange={mayContinue} />,
-    appointment: mayContinue && <CaseAppointment one={one} />,
-    votes: <CaseVotes one={one} />,
-    overrides: <CaseOverrides one={one} />,
-    wills: <CaseWills one={one} />,
-    backups: (one.backups.length > 0 || one.wills === undefined) && <CaseBackups one={one} />,
-    formerKeys: <FormerKeys one={one} />,
-    timeline: <CaseTimeline one={one} />,
+    persons: <CasePersons caseView={caseView} />,
+    status: <CaseStatus caseView={caseView} />,
+    checklist: mayDecide && caseView.heirs !== null && <Checklist />,
+    steps: <HeirsSteps caseView={caseView} />,
+    rivals: <RivalClaims caseView={caseView} />,
+    names: <NamesPanel caseView={caseView} />,
+    evidence: <CaseEvidence caseView={caseView} mayAsk={mayDecide && !caseView.isUnadmitted} />,
+    match: <MatchPanel caseView={caseView} />,
+    hold: <HoldPanel caseView={caseView} mayDecide={mayContinue} />,
+    bounce: hasBounces(caseView) && <BouncePanel caseView={caseView} mayDecide={mayContinue} />,
+    desk: <CaseDesk caseView={caseView} mayChange={mayContinue} />,
+    appointment: mayContinue && <CaseAppointment caseView={caseView} />,
+    votes: <CaseVotes caseView={caseView} />,
+    overrides: <CaseOverrides caseView={caseView} />,
+    wills: <CaseWills caseView={caseView} />,
+    backups: (caseView.backups.length > 0 || caseView.wills === undefined) && <CaseBackups caseView={caseView} />,
+    formerKeys: <FormerKeys caseView={caseView} />,
+    timeline: <CaseTimeline caseView={caseView} />,
   };
   const links =
     part === 'all' ? (
@@ -131,15 +131,15 @@ export function CaseDetails({
     );
   return (
     <Page
-      title={one.name ?? t('case.nameUnreadable')}
-      text={t(`case.kind.${one.kind}`)}
+      title={caseView.name ?? t('case.nameUnreadable')}
+      text={t(`case.kind.${caseView.kind}`)}
       aside={
         <Group gap="sm" className="ward-no-print">
           {links}
         </Group>
       }
     >
-      <PracticeNotice one={one} />
+      <PracticeNotice caseView={caseView} />
       <div className="admin-case">
         {(part === 'all' ? Object.keys(panels) : EXCERPTS[part]).map((name) => (
           <div key={name} data-panel={name} className={PRINTED.includes(name) ? undefined : 'ward-no-print'}>

@@ -8,16 +8,16 @@ import { useVerdicts } from './use-verdicts.js';
 import { VerdictBadge } from './verdict-badge.js';
 import { VoteReasonText } from './vote-reason.js';
 
-export function useVoteVerdicts(one: CaseView): ReturnType<typeof useVerdicts> {
+export function useVoteVerdicts(caseView: CaseView): ReturnType<typeof useVerdicts> {
   const statements = useMemo(
     () =>
-      one.votes.map(({ id, text, guardian, decision, method, documents, death, reason }) => ({
+      caseView.votes.map(({ id, text, guardian, decision, method, documents, death, reason }) => ({
         id,
         text,
         guardian,
         // The statement omits fields that the view gives as null.
         expected: {
-          claimId: one.claimId,
+          claimId: caseView.claimId,
           decision,
           method: method ?? undefined,
           documents,
@@ -25,21 +25,21 @@ export function useVoteVerdicts(one: CaseView): ReturnType<typeof useVerdicts> {
           reason: reason ?? undefined,
         },
       })),
-    [one],
+    [caseView],
   );
   return useVerdicts(statements);
 }
 
 /** Every guardian's vote, with its signature verified in this browser. */
-export function CaseVotes({ one }: { readonly one: CaseView }): React.JSX.Element {
+export function CaseVotes({ caseView }: { readonly caseView: CaseView }): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
-  const verdicts = useVoteVerdicts(one);
+  const verdicts = useVoteVerdicts(caseView);
   return (
     <SectionCard title={t('votes.title')} text={t('votes.text')}>
-      {one.votes.length === 0 ? <Text c="dimmed">{t('votes.none')}</Text> : null}
+      {caseView.votes.length === 0 ? <Text c="dimmed">{t('votes.none')}</Text> : null}
       <ul className="admin-list">
-        {one.votes.map((vote) => (
+        {caseView.votes.map((vote) => (
           <li key={vote.id} className="admin-row">
             <Stack gap={6}>
               <Group justify="space-between" gap="xs">
@@ -78,7 +78,7 @@ export function CaseVotes({ one }: { readonly one: CaseView }): React.JSX.Elemen
           </li>
         ))}
       </ul>
-      {one.heirs?.laterChecks?.map(({ id, name, check, issuedAt }) => (
+      {caseView.heirs?.laterChecks?.map(({ id, name, check, issuedAt }) => (
         <Text key={id} size="sm">
           {t('votes.later', { name, time: format.time(issuedAt), check: t(`death.checks.${check}`) })}
         </Text>

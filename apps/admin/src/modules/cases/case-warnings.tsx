@@ -9,9 +9,9 @@ import { VerdictBadge } from './verdict-badge.js';
 import { VoteReasonText } from './vote-reason.js';
 import { Contradictions } from './contradictions.js';
 
-export function PracticeNotice({ one }: { readonly one: CaseView }): React.JSX.Element | null {
+export function PracticeNotice({ caseView }: { readonly caseView: CaseView }): React.JSX.Element | null {
   const { t } = useTranslation();
-  if (!one.practice) return null;
+  if (!caseView.practice) return null;
   return (
     <Alert color="grape" icon={<Icon name="info" />} title={t('case.practice')}>
       {t('case.practiceText')}
@@ -45,23 +45,23 @@ function OtherClaims(props: { readonly title: string; readonly claims: Claims })
 }
 
 /** Everything that speaks against a claim. It is empty for an ordinary one. */
-export function CaseWarnings({ one }: { readonly one: CaseView }): React.JSX.Element {
+export function CaseWarnings({ caseView }: { readonly caseView: CaseView }): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
   const now = useNow(60_000);
-  const { hasVeto } = progressOfCase(one);
-  const vetoedAt = one.vetoes.at(-1)?.issuedAt;
-  const { rivals = [], holds = [] } = one.heirs ?? {};
-  const { contradictions = [] } = one;
-  const earlier = without(one.earlierClaims, [...rivals, ...contradictions]);
-  const verdicts = useVoteVerdicts(one);
-  const doubtful = one.votes.filter(
+  const { hasVeto } = progressOfCase(caseView);
+  const vetoedAt = caseView.vetoes.at(-1)?.issuedAt;
+  const { rivals = [], holds = [] } = caseView.heirs ?? {};
+  const { contradictions = [] } = caseView;
+  const earlier = without(caseView.earlierClaims, [...rivals, ...contradictions]);
+  const verdicts = useVoteVerdicts(caseView);
+  const doubtful = caseView.votes.filter(
     ({ id, decision }) => decision === 'reject' || (verdicts.get(id) ?? 'good') !== 'good',
   );
   return (
     <>
-      <Contradictions one={one} />
-      {one.identityStatus === 'differs' ? (
+      <Contradictions caseView={caseView} />
+      {caseView.identityStatus === 'differs' ? (
         <Alert color="red" icon={<Icon name="warning" />} title={t('case.identityDiffers')}>
           {t('case.identityDiffersText')}
         </Alert>
@@ -71,8 +71,8 @@ export function CaseWarnings({ one }: { readonly one: CaseView }): React.JSX.Ele
           {t('case.vetoedText', { time: format.time(vetoedAt) })}
         </Alert>
       ) : null}
-      <OtherOverrides one={one} />
-      {one.equivocations.map((found) => (
+      <OtherOverrides caseView={caseView} />
+      {caseView.equivocations.map((found) => (
         <Alert key={found.firstId} color="red" icon={<Icon name="warning" />} title={t('case.equivocation')}>
           {t('case.equivocationText', { guardian: found.guardian ?? '?' })}
         </Alert>

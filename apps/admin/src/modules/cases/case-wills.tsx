@@ -8,7 +8,7 @@ import { RenamedNotice } from './renamed-notice.js';
 import { ScreenLink } from './screen-link.js';
 
 interface Props {
-  readonly one: CaseView;
+  readonly caseView: CaseView;
 }
 
 function WillFacts({ will }: { readonly will: CaseWill }): React.JSX.Element {
@@ -98,13 +98,13 @@ function WillRow({ will }: { readonly will: CaseWill }): React.JSX.Element {
 }
 
 /** The wills that a recovery can take over, with their matches and overrides. */
-export function CaseWills({ one }: Props): React.JSX.Element | null {
+export function CaseWills({ caseView }: Props): React.JSX.Element | null {
   const { t } = useTranslation();
-  if (one.wills === undefined) return null;
+  if (caseView.wills === undefined) return null;
   return (
     <SectionCard title={t('wills.title')} text={t('wills.text')}>
       <ul className="admin-list">
-        {one.wills.map((will) => (
+        {caseView.wills.map((will) => (
           <WillRow key={will.backupId} will={will} />
         ))}
       </ul>

@@ -33,7 +33,7 @@ export function MethodField({ value, onChange }: Props): React.JSX.Element {
     <Radio.Group
       label={t('vote.method')}
       value={value.method}
-      onChange={(method) => onChange({ ...value, method: VOTE_METHODS.find((one) => one === method) ?? '' })}
+      onChange={(method) => onChange({ ...value, method: VOTE_METHODS.find((each) => each === method) ?? '' })}
     >
       <Stack gap="xs" mt="xs">
         {VOTE_METHODS.map((method) => (

@@ -36,13 +36,13 @@ function OtherPersonForm(props: { readonly claimId: string; readonly otherClaimI
 }
 
 /** A recovery and an inheritance claim on one name. One says that the person is alive, and the other that she is dead. */
-export function Contradictions({ one }: { readonly one: CaseView }): React.JSX.Element | null {
+export function Contradictions({ caseView }: { readonly caseView: CaseView }): React.JSX.Element | null {
   const { t } = useTranslation();
   const format = useFormat();
   const now = useNow(60_000);
-  const mayDecide = useMe().data?.role !== 'viewer' && isUnderWay(one, now);
-  const { contradictions = [], kind } = one;
-  if (contradictions.length === 0 || (kind === 'recovery' && !isUnderWay(one, now))) return null;
+  const mayDecide = useMe().data?.role !== 'viewer' && isUnderWay(caseView, now);
+  const { contradictions = [], kind } = caseView;
+  if (contradictions.length === 0 || (kind === 'recovery' && !isUnderWay(caseView, now))) return null;
   return (
     <Alert color="red" icon={<Icon name="info" />} title={t(`alive.title.${kind}`)}>
       <Stack gap="xs">
@@ -53,7 +53,9 @@ export function Contradictions({ one }: { readonly one: CaseView }): React.JSX.E
               {t(metAt === null ? 'alive.claimed' : 'alive.met', { time: format.time(metAt ?? openedAt) })}
             </Link>
             {finding === null ? null : <Text>{t('alive.recorded', { finding: t(`alive.findings.${finding}`) })}</Text>}
-            {finding === null && mayDecide ? <OtherPersonForm claimId={one.claimId} otherClaimId={claimId} /> : null}
+            {finding === null && mayDecide ? (
+              <OtherPersonForm claimId={caseView.claimId} otherClaimId={claimId} />
+            ) : null}
           </div>
         ))}
       </Stack>

@@ -58,7 +58,7 @@ function IdentityRead({ identity }: { readonly identity: IdentityInput }): React
 }
 
 export function identityOf(draft: IdentityDraft): Identity {
-  const language = CYRILLIC_LANGUAGES.find((one) => one === draft.cyrillicLanguage);
+  const language = CYRILLIC_LANGUAGES.find((each) => each === draft.cyrillicLanguage);
   return {
     surname: plainText(draft.surname),
     givenNames: plainText(draft.givenNames),

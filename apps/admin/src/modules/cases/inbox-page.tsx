@@ -14,36 +14,36 @@ import { countOf, type FilterName, FILTERS, useCases } from './use-cases.js';
 
 const isFilter = (text: string | null): text is FilterName => text !== null && Object.hasOwn(FILTERS, text);
 
-function CaseRow({ one, now }: { readonly one: CaseSummary; readonly now: number }): React.JSX.Element {
+function CaseRow({ summary, now }: { readonly summary: CaseSummary; readonly now: number }): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
-  const { stage, tasks } = progressOfCase(one);
+  const { stage, tasks } = progressOfCase(summary);
   // An owner can require more approvals than the quorum.
-  const isShort = one.approvals >= one.approvalsNeeded && (stage === 'voting' || one.needsVote);
+  const isShort = summary.approvals >= summary.approvalsNeeded && (stage === 'voting' || summary.needsVote);
   return (
     <tr data-urgent={tasks.length > 0}>
       <td>
-        <Link to={`/cases/${one.claimId}`}>{one.name ?? t('case.nameUnreadable')}</Link>
+        <Link to={`/cases/${summary.claimId}`}>{summary.name ?? t('case.nameUnreadable')}</Link>
         <Text component="span" display="block" size="sm" c="dimmed" mt={4} translate="no">
-          {one.words.join(' ')}
+          {summary.words.join(' ')}
         </Text>
-        {one.lastNote === null ? null : (
+        {summary.lastNote === null ? null : (
           <Text component="span" size="sm" mt={4} lineClamp={2}>
-            {one.lastNote}
+            {summary.lastNote}
           </Text>
         )}
       </td>
       <td>
-        <StatusBadges one={one} />
+        <StatusBadges summary={summary} />
       </td>
-      <td data-label={t('inbox.columns.opened')}>{format.relative(Math.min(one.openedAt, now), now)}</td>
+      <td data-label={t('inbox.columns.opened')}>{format.relative(Math.min(summary.openedAt, now), now)}</td>
       <td data-label={t('inbox.columns.approvals')}>
         {isShort
-          ? t('inbox.moreNeeded', { count: one.approvals })
-          : t('case.of', { count: one.approvals, needed: one.approvalsNeeded })}
-        {one.ownDecision === null ? '' : ` · ${t(`inbox.own.${one.ownDecision}`)}`}
+          ? t('inbox.moreNeeded', { count: summary.approvals })
+          : t('case.of', { count: summary.approvals, needed: summary.approvalsNeeded })}
+        {summary.ownDecision === null ? '' : ` · ${t(`inbox.own.${summary.ownDecision}`)}`}
       </td>
-      <td data-label={t('inbox.columns.assignee')}>{one.assignedTo ?? '–'}</td>
+      <td data-label={t('inbox.columns.assignee')}>{summary.assignedTo ?? '–'}</td>
     </tr>
   );
 }
@@ -78,8 +78,8 @@ function InboxTable(props: {
         </tr>
       </thead>
       <tbody>
-        {cases.map((one) => (
-          <CaseRow key={one.claimId} one={one} now={now} />
+        {cases.map((summary) => (
+          <CaseRow key={summary.claimId} summary={summary} now={now} />
         ))}
       </tbody>
     </table>

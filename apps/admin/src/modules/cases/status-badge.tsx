@@ -17,12 +17,12 @@ const COLORS: Readonly<Record<CaseStage, string>> = {
   expired: 'gray',
 };
 
-export function StatusBadges({ one }: { readonly one: CaseSummary }): React.JSX.Element {
+export function StatusBadges({ summary }: { readonly summary: CaseSummary }): React.JSX.Element {
   const { t } = useTranslation();
-  const { stage, tasks, hasVeto } = progressOfCase(one);
+  const { stage, tasks, hasVeto } = progressOfCase(summary);
   return (
     <Group gap={6} component="span">
-      {one.practice ? (
+      {summary.practice ? (
         <Badge color="grape" variant="filled">
           {t('case.practice')}
         </Badge>
@@ -32,14 +32,14 @@ export function StatusBadges({ one }: { readonly one: CaseSummary }): React.JSX.
           {t(`task.badge.${kind}`)}
         </Badge>
       ))}
-      {stage === 'ready' && one.isDateEstimated === true ? (
+      {stage === 'ready' && summary.isDateEstimated === true ? (
         <Badge color="yellow">{t('status.overHere')}</Badge>
       ) : (
         <Badge color={COLORS[stage]}>{t(`status.${stage}`)}</Badge>
       )}
       {hasVeto && stage !== 'vetoed' ? <Badge color="red">{t('case.partlyVetoed')}</Badge> : null}
-      {one.kind === 'inheritance' ? <Badge color="gray">{t('case.inheritance')}</Badge> : null}
-      {one.identityStatus === 'differs' ? <Badge color="red">{t('case.identityDiffers')}</Badge> : null}
+      {summary.kind === 'inheritance' ? <Badge color="gray">{t('case.inheritance')}</Badge> : null}
+      {summary.identityStatus === 'differs' ? <Badge color="red">{t('case.identityDiffers')}</Badge> : null}
     </Group>
   );
 }

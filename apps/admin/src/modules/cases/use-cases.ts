@@ -22,12 +22,12 @@ interface Filter {
   /** Applied by the node. */
   readonly status: CasesQuery['status'];
   /** Applied in the browser. */
-  readonly fits: (one: CaseSummary) => boolean;
+  readonly fits: (summary: CaseSummary) => boolean;
 }
 
 const group = (status: Filter['status'], name: CaseGroup): Filter => ({
   status,
-  fits: (one) => isInCaseGroup(name, progressOfCase(one)),
+  fits: (summary) => isInCaseGroup(name, progressOfCase(summary)),
 });
 
 /** The names occur in links, so `vote` has kept its name although it covers every task. */
@@ -37,8 +37,8 @@ export const FILTERS = {
   waiting: group('live', 'waiting'),
   ready: group('live', 'ready'),
   vetoed: group('live', 'vetoed'),
-  released: { status: 'released', fits: (one) => one.status === 'released' },
-  closed: { status: 'closed', fits: (one) => isClosedStatus(one.status) },
+  released: { status: 'released', fits: (summary) => summary.status === 'released' },
+  closed: { status: 'closed', fits: (summary) => isClosedStatus(summary.status) },
   all: { status: 'all', fits: () => true },
 } as const satisfies Readonly<Record<string, Filter>>;
 export type FilterName = keyof typeof FILTERS;

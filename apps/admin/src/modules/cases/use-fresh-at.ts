@@ -12,20 +12,20 @@ const LATER_MS = 1000;
 const POLL_MS = 5000;
 
 /** The next time at which a case changes without any event, in milliseconds since 1970. */
-export function nextChange(one: CaseView, now: number): number | null {
+export function nextChange(caseView: CaseView, now: number): number | null {
   const moments = [
-    one.delayEndsAt,
-    one.expiresAt,
-    ...one.backups.flatMap(({ releasableAt, overriddenAt }) => [releasableAt, overriddenAt]),
+    caseView.delayEndsAt,
+    caseView.expiresAt,
+    ...caseView.backups.flatMap(({ releasableAt, overriddenAt }) => [releasableAt, overriddenAt]),
   ];
   const coming = moments.filter((moment): moment is number => moment !== null && moment + LATER_MS > now);
   return coming.length === 0 ? null : Math.min(...coming) + LATER_MS;
 }
 
 /** Refetches a case while it is live, and when its delay ends or it expires, for which the node sends no event. */
-export function useFreshAt(one: CaseView | undefined): void {
+export function useFreshAt(caseView: CaseView | undefined): void {
   const queries = useQueryClient();
-  const isLive = one !== undefined && (isDecidable(one) || one.status === 'released');
+  const isLive = caseView !== undefined && (isDecidable(caseView) || caseView.status === 'released');
   useEffect(() => {
     if (!isLive) return undefined;
     const refresh = (): void => {
@@ -35,12 +35,12 @@ export function useFreshAt(one: CaseView | undefined): void {
     return () => clearInterval(timer);
   }, [isLive, queries]);
   useEffect(() => {
-    const at = one === undefined ? null : nextChange(one, Date.now());
+    const at = caseView === undefined ? null : nextChange(caseView, Date.now());
     if (at === null || at - Date.now() > LONGEST_MS) return undefined;
     const refresh = (): void => {
       for (const key of ['case', 'cases']) void queries.invalidateQueries({ queryKey: [key] });
     };
     const timer = setTimeout(refresh, at - Date.now());
     return () => clearTimeout(timer);
-  }, [one, queries]);
+  }, [caseView, queries]);
 }

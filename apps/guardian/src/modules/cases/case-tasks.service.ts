@@ -61,8 +61,8 @@ export class CaseTasksService {
   /** Returns the inbox's counts, and one page of the ids of cases with a task, newest first. */
   async overview({ before = Infinity, beforeId, limit }: CasesQuery) {
     const active = await this.listActive();
-    const count = (fits: (one: ActiveCase) => boolean): number => active.filter(fits).length;
-    const inGroup = (group: CaseGroup): number => count((one) => isInCaseGroup(group, one));
+    const count = (fits: (activeCase: ActiveCase) => boolean): number => active.filter(fits).length;
+    const inGroup = (group: CaseGroup): number => count((activeCase) => isInCaseGroup(group, activeCase));
     const totals: Omit<CasesResponse, 'cases'> = {
       counts: await this.counts.countByStatus(this.db),
       waiting: count(({ claim, tasks }) => claim.status === 'open' && tasks.some(({ kind }) => kind === 'vote')),

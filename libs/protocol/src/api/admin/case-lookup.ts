@@ -5,10 +5,10 @@ import type { CaseSummary, CaseView } from './cases.js';
 export type LookupGap = 'practice' | 'erased' | 'differs' | 'unapproved' | 'pending';
 
 /** @returns null if the node has searched, so that an empty list means that it has no such backup */
-export function findLookupGap(one: CaseSummary & Partial<Pick<CaseView, 'heirs' | 'erasedAt'>>): LookupGap | null {
-  if (one.practice) return 'practice';
-  if (one.erasedAt !== undefined) return 'erased';
-  if (one.identityStatus === 'differs') return 'differs';
-  if (one.heirs?.mayMatch === false) return 'unapproved';
-  return one.identityStatus === 'pending' ? 'pending' : null;
+export function findLookupGap(summary: CaseSummary & Partial<Pick<CaseView, 'heirs' | 'erasedAt'>>): LookupGap | null {
+  if (summary.practice) return 'practice';
+  if (summary.erasedAt !== undefined) return 'erased';
+  if (summary.identityStatus === 'differs') return 'differs';
+  if (summary.heirs?.mayMatch === false) return 'unapproved';
+  return summary.identityStatus === 'pending' ? 'pending' : null;
 }

@@ -75,14 +75,14 @@ const caseSummary = z.object({
 export type CaseSummary = ReadonlyView<z.infer<typeof caseSummary>>;
 
 /** The progress of a case. For a node of an earlier release, it is derived from the fields that such a node sends. */
-export function progressOfCase(one: CaseSummary): NonNullable<CaseSummary['progress']> {
-  if (one.progress !== undefined) return one.progress;
-  const kinds = one.isUnadmitted ? (['admit'] as const) : one.needsVote ? (['vote'] as const) : [];
+export function progressOfCase(summary: CaseSummary): NonNullable<CaseSummary['progress']> {
+  if (summary.progress !== undefined) return summary.progress;
+  const kinds = summary.isUnadmitted ? (['admit'] as const) : summary.needsVote ? (['vote'] as const) : [];
   return {
-    stage: one.status === 'open' ? (one.isUnadmitted ? 'unadmitted' : 'voting') : one.status,
+    stage: summary.status === 'open' ? (summary.isUnadmitted ? 'unadmitted' : 'voting') : summary.status,
     tasks: kinds.map((kind) => ({ kind, backupIds: [] })),
     waitEndsAt: null,
-    hasVeto: one.status === 'vetoed',
+    hasVeto: summary.status === 'vetoed',
   };
 }
 

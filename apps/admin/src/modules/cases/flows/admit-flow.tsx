@@ -5,12 +5,12 @@ import { useTranslation } from 'react-i18next';
 import { ClaimantCard } from './meeting.js';
 import { Steps, useSigning } from './steps.js';
 
-export function AdmitFlow({ one }: { readonly one: CaseView }): React.JSX.Element {
+export function AdmitFlow({ caseView }: { readonly caseView: CaseView }): React.JSX.Element {
   const { t } = useTranslation();
-  const { sign, error, isPending } = useSigning('admit', one);
+  const { sign, error, isPending } = useSigning('admit', caseView);
   const content = (
     <>
-      <ClaimantCard one={one} />
+      <ClaimantCard caseView={caseView} />
       <Text>{t('heirs.admit.askText')}</Text>
       <ErrorNotice error={error} />
       <Button size="lg" loading={isPending} onClick={() => sign(undefined)}>
@@ -18,5 +18,5 @@ export function AdmitFlow({ one }: { readonly one: CaseView }): React.JSX.Elemen
       </Button>
     </>
   );
-  return <Steps one={one} steps={[{ title: t('heirs.admit.askTitle'), content }]} />;
+  return <Steps caseView={caseView} steps={[{ title: t('heirs.admit.askTitle'), content }]} />;
 }

@@ -17,22 +17,22 @@ import { Signature, type Step, Steps, useSigning } from './steps.js';
 import { useDeceasedSpellings } from './spellings.js';
 
 /** Adds a name of the deceased that this guardian's approval omitted. */
-export function ConfirmNameFlow({ one }: { readonly one: CaseView }): React.JSX.Element {
+export function ConfirmNameFlow({ caseView }: { readonly caseView: CaseView }): React.JSX.Element {
   const { t } = useTranslation();
   const [identity, setIdentity] = useState(EMPTY_IDENTITY);
   const [proof, setProof] = useState('');
-  const spellings = useDeceasedSpellings(one, [identityOf(identity)]);
+  const spellings = useDeceasedSpellings(caseView, [identityOf(identity)]);
   const others = spellings.names
     .slice(0, -1)
-    .map((name) => ({ claimId: one.claimId, body: { identity: name, proof } }));
-  const signing = useSigning('confirmName', one, t('names.done'), others);
+    .map((name) => ({ claimId: caseView.claimId, body: { identity: name, proof } }));
+  const signing = useSigning('confirmName', caseView, t('names.done'), others);
   const review: Step = {
     title: t('screens.confirm-name'),
-    evidence: one.evidence,
+    evidence: caseView.evidence,
     content: (
       <>
-        <NamesPanel one={one} />
-        <Uploads one={one} items={one.evidence} />
+        <NamesPanel caseView={caseView} />
+        <Uploads caseView={caseView} items={caseView.evidence} />
       </>
     ),
   };
@@ -50,25 +50,25 @@ export function ConfirmNameFlow({ one }: { readonly one: CaseView }): React.JSX.
       />
     </>
   );
-  return <Steps one={one} steps={[review, { title: t('steps.name'), hidesName: true, content }]} />;
+  return <Steps caseView={caseView} steps={[review, { title: t('steps.name'), hidesName: true, content }]} />;
 }
 
 /** Adds a check of the death to an approval that rests on a copy. It can start the waiting period. */
-export function ConfirmDeathFlow({ one }: { readonly one: CaseView }): React.JSX.Element {
+export function ConfirmDeathFlow({ caseView }: { readonly caseView: CaseView }): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
-  const stated = deathStatedBy(useFederation().data?.self, one);
+  const stated = deathStatedBy(useFederation().data?.self, caseView);
   const [check, setCheck] = useState('');
   const [independent, setIndependent] = useState(false);
-  const signing = useSigning('confirmDeath', one, t('death.confirmed'));
-  const uploads = one.evidence.filter(({ kind }) => kind === 'death');
+  const signing = useSigning('confirmDeath', caseView, t('death.confirmed'));
+  const uploads = caseView.evidence.filter(({ kind }) => kind === 'death');
   const verify: Step = {
     title: t('steps.death'),
     parts: { deathCheck: check !== '', checks: independent },
     evidence: uploads,
     content: (
       <>
-        <Uploads one={one} items={uploads} />
+        <Uploads caseView={caseView} items={uploads} />
         <Fold label={t('checklist.open')}>
           <Checklist />
         </Fold>
@@ -90,9 +90,9 @@ export function ConfirmDeathFlow({ one }: { readonly one: CaseView }): React.JSX
   };
   const content = (
     <>
-      <AtStake one={one} />
+      <AtStake caseView={caseView} />
       <Signature signing={signing} label={t('death.submit')} body={{ check, independent }} />
     </>
   );
-  return <Steps one={one} steps={[verify, { title: t('screens.confirm-death'), content }]} />;
+  return <Steps caseView={caseView} steps={[verify, { title: t('screens.confirm-death'), content }]} />;
 }

@@ -22,14 +22,14 @@ import { readableName } from '../readable-name.js';
 
 /** Asks which participant is which of a backup's named executors. */
 function WhoIsWho(props: {
-  readonly one: CaseView;
+  readonly caseView: CaseView;
   readonly backup: BackupToMatch;
   readonly draft: BackupDraft;
   readonly onChange: (draft: BackupDraft) => void;
 }): React.JSX.Element {
   const { t } = useTranslation();
   const {
-    one,
+    caseView,
     backup: { heirs },
     draft,
     onChange,
@@ -47,7 +47,7 @@ function WhoIsWho(props: {
 
   return (
     <>
-      {personsOf(one).map(({ id, identity }) => (
+      {personsOf(caseView).map(({ id, identity }) => (
         <NativeSelect
           key={id}
           size="md"
@@ -66,7 +66,7 @@ function WhoIsWho(props: {
 
 /** Originals seen in person, and uploaded documents. The kinds that no condition asks for are folded. */
 function SeenPapers(props: {
-  readonly one: CaseView;
+  readonly caseView: CaseView;
   readonly required: readonly string[];
   readonly value: readonly string[];
   readonly onChange: (seen: string[]) => void;
@@ -84,7 +84,7 @@ function SeenPapers(props: {
     <Checkbox.Group label={t('vote.documents')} value={[...props.value]} onChange={props.onChange}>
       <Stack gap="xs" mt="xs">
         {EVIDENCE_KINDS.filter((kind) => props.required.includes(kind)).map(onPaper)}
-        {props.one.evidence.map((item, at) =>
+        {props.caseView.evidence.map((item, at) =>
           item.isHere ? (
             <Checkbox
               key={item.digest}
@@ -107,18 +107,18 @@ function SeenPapers(props: {
 }
 
 /** After a quorum has approved, guardians match the deceased to backups and the heirs to executors. */
-export function MatchFlow({ one }: { readonly one: CaseView }): React.JSX.Element {
+export function MatchFlow({ caseView }: { readonly caseView: CaseView }): React.JSX.Element {
   const { t } = useTranslation();
   const self = useFederation().data?.self;
-  const before = one.heirs?.matches.find(({ counts, guardian }) => counts && guardian === self);
+  const before = caseView.heirs?.matches.find(({ counts, guardian }) => counts && guardian === self);
   // Only the operator's changes are state, so that a backup that arrives meanwhile discards none.
   const [edited, setEdited] = useState<Readonly<Record<string, BackupDraft>>>({});
   const [seen, setSeen] = useState<readonly string[] | null>(null);
-  const signing = useSigning('match', one, t('match.done'));
-  const initial = draftOfMatch(one, before);
+  const signing = useSigning('match', caseView, t('match.done'));
+  const initial = draftOfMatch(caseView, before);
   const whole = { seen: seen ?? initial.seen, backups: { ...initial.backups, ...edited } };
-  const body = matchOf(one, whole);
-  const found = backupsToMatch(one).map((backup, at) => ({
+  const body = matchOf(caseView, whole);
+  const found = backupsToMatch(caseView).map((backup, at) => ({
     backup,
     legend: t('match.backup', { number: at + 1, id: backup.backupId.slice(0, 8) }),
     draft: whole.backups[backup.backupId] ?? { isTicked: false, persons: {} },
@@ -134,7 +134,7 @@ export function MatchFlow({ one }: { readonly one: CaseView }): React.JSX.Elemen
     evidence: found.map(({ backup }) => ownerActsOn(backup)),
     content: (
       <>
-        <AskTheOwner one={one} />
+        <AskTheOwner caseView={caseView} />
         {found.map(({ backup, legend, draft, onChange }) => (
           <Fieldset key={backup.backupId} legend={legend}>
             <BackupEvidence backup={backup} />
@@ -151,11 +151,11 @@ export function MatchFlow({ one }: { readonly one: CaseView }): React.JSX.Elemen
   };
   const content = (
     <>
-      <JoinedHeirs one={one} />
+      <JoinedHeirs caseView={caseView} />
       {ticked.map(({ legend, ...each }) => (
         <Fieldset key={each.backup.backupId} legend={legend}>
           <Stack gap="sm">
-            <WhoIsWho one={one} {...each} />
+            <WhoIsWho caseView={caseView} {...each} />
             {body.backups.some(({ backupId }) => backupId === each.backup.backupId) ? null : (
               <Text size="sm" role="status">
                 {t('match.leftOut')}
@@ -164,11 +164,16 @@ export function MatchFlow({ one }: { readonly one: CaseView }): React.JSX.Elemen
           </Stack>
         </Fieldset>
       ))}
-      <Uploads one={one} items={one.evidence} />
-      <SeenPapers one={one} required={['identity', 'death', ...required]} value={whole.seen} onChange={setSeen} />
+      <Uploads caseView={caseView} items={caseView.evidence} />
+      <SeenPapers
+        caseView={caseView}
+        required={['identity', 'death', ...required]}
+        value={whole.seen}
+        onChange={setSeen}
+      />
       {body.backups.length === 0 ? <Alert color="yellow">{t('match.empty')}</Alert> : null}
       <Signature signing={signing} label={t(before === undefined ? 'match.submit' : 'match.again')} body={body} />
     </>
   );
-  return <Steps one={one} steps={[review, { title: t('steps.heirs'), content }]} />;
+  return <Steps caseView={caseView} steps={[review, { title: t('steps.heirs'), content }]} />;
 }

@@ -15,9 +15,9 @@ import { EMPTY_IDENTITY, IdentityFields, identityOf, isIdentityTyped } from '../
 import { useClaimedSpelling } from './spellings.js';
 
 /** How to reach the claimant, and the words that they must read. */
-export function ClaimantCard({ one }: { readonly one: CaseView }): React.JSX.Element {
+export function ClaimantCard({ caseView }: { readonly caseView: CaseView }): React.JSX.Element {
   const { t } = useTranslation();
-  const claimant = one.heirs === null ? one.identity : one.heirs.claimant;
+  const claimant = caseView.heirs === null ? caseView.identity : caseView.heirs.claimant;
   const contact = parseClaimContact(claimant?.contact ?? '').text;
   return (
     <Stack gap="sm">
@@ -25,13 +25,13 @@ export function ClaimantCard({ one }: { readonly one: CaseView }): React.JSX.Ele
         <Alert color="red">{t('case.identityMissing')}</Alert>
       ) : (
         <dl className="admin-facts">
-          {one.heirs === null ? null : (
+          {caseView.heirs === null ? null : (
             <Fact label={t('heirs.claimant')} value={`${claimant.givenNames} ${claimant.surname}`} />
           )}
           <Fact label={t('steps.contact')} value={contact === '' ? t('case.contactNone') : contact} />
         </dl>
       )}
-      <PublicWords kind="verification" words={one.words} label={t('case.words')} />
+      <PublicWords kind="verification" words={caseView.words} label={t('case.words')} />
       <Text size="sm" fw={600}>
         {t('case.neverAsk')}
       </Text>
@@ -40,7 +40,7 @@ export function ClaimantCard({ one }: { readonly one: CaseView }): React.JSX.Ele
 }
 
 /** The fields that record a meeting with the claimant, and their part of a request. */
-export function useMeeting(one: CaseView) {
+export function useMeeting(caseView: CaseView) {
   const { t } = useTranslation();
   const [identity, setIdentity] = useState(EMPTY_IDENTITY);
   const [former, setFormer] = useState<FormerNameDraft | null>(null);
@@ -55,7 +55,7 @@ export function useMeeting(one: CaseView) {
     method: check.method,
     documents,
   };
-  const spelling = useClaimedSpelling(one, typed);
+  const spelling = useClaimedSpelling(caseView, typed);
   return {
     typed,
     body: spelling.body,

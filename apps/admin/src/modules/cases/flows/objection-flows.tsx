@@ -6,35 +6,35 @@ import { ScreenLink } from '../screen-link.js';
 import { Signature, Steps, useSigning } from './steps.js';
 
 interface Props {
-  readonly one: CaseView;
+  readonly caseView: CaseView;
 }
 
 const isPausedAlready = ({ objections = [] }: CaseView): boolean => objections.some(({ kind }) => kind !== 'rejection');
 
 /** Pauses a claim for someone who calls. It needs no proof, because a false pause costs the claimant only a week. */
-export function PauseFlow({ one }: Props): React.JSX.Element {
+export function PauseFlow({ caseView }: Props): React.JSX.Element {
   const { t } = useTranslation();
-  const { sign, error, isPending } = useSigning('pause', one, t('objection.paused'));
+  const { sign, error, isPending } = useSigning('pause', caseView, t('objection.paused'));
   const content = (
     <>
-      <Text>{t(isPausedAlready(one) ? 'objection.pauseAgain' : 'objection.pauseText')}</Text>
+      <Text>{t(isPausedAlready(caseView) ? 'objection.pauseAgain' : 'objection.pauseText')}</Text>
       <ErrorNotice error={error} />
       <Button size="lg" loading={isPending} onClick={() => sign(undefined)}>
         {t('objection.pauseNow')}
       </Button>
     </>
   );
-  return <Steps one={one} steps={[{ title: t('objection.pause'), content }]} />;
+  return <Steps caseView={caseView} steps={[{ title: t('objection.pause'), content }]} />;
 }
 
 /** Shows who has objected, and leads to a rejection or a dismissal. */
-export function ObjectionFlow({ one }: Props): React.JSX.Element {
+export function ObjectionFlow({ caseView }: Props): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
-  const signing = useSigning('dismissObjections', one, t('objection.dismissed'));
-  const open = (one.objections ?? []).filter(({ isDismissed }) => !isDismissed);
-  const { waitEndsAt, stage } = progressOfCase(one);
-  const contacts = [...new Set(one.backups.flatMap(({ contact }) => contact ?? []))].filter((each) => each !== '');
+  const signing = useSigning('dismissObjections', caseView, t('objection.dismissed'));
+  const open = (caseView.objections ?? []).filter(({ isDismissed }) => !isDismissed);
+  const { waitEndsAt, stage } = progressOfCase(caseView);
+  const contacts = [...new Set(caseView.backups.flatMap(({ contact }) => contact ?? []))].filter((each) => each !== '');
   const content = (
     <>
       {open.map(({ id, kind, name, knownAt }) => (
@@ -46,12 +46,12 @@ export function ObjectionFlow({ one }: Props): React.JSX.Element {
       <Text fw={600}>
         {stage === 'ready' ? `${t('objection.ready')} ` : null}
         {stage === 'ready' || waitEndsAt === null ? null : `${t('case.until', { time: format.time(waitEndsAt) })} `}
-        {t('objection.needed', { rejections: one.rejections, needed: one.rejectionsToClose })}
+        {t('objection.needed', { rejections: caseView.rejections, needed: caseView.rejectionsToClose })}
       </Text>
-      <ScreenLink to="reject" label={t(one.ownDecision === null ? 'vote.reject' : 'vote.takeBack')} />
-      {isPausedAlready(one) ? null : <ScreenLink to="pause" label={t('objection.pause')} />}
+      <ScreenLink to="reject" label={t(caseView.ownDecision === null ? 'vote.reject' : 'vote.takeBack')} />
+      {isPausedAlready(caseView) ? null : <ScreenLink to="pause" label={t('objection.pause')} />}
       <Signature signing={signing} label={t('objection.dismiss')} body={{ ids: open.map(({ id }) => id) }} />
     </>
   );
-  return <Steps one={one} steps={[{ title: t('objection.title'), content }]} />;
+  return <Steps caseView={caseView} steps={[{ title: t('objection.title'), content }]} />;
 }

@@ -10,7 +10,7 @@ import { useSecondMeeting } from './second-meeting.js';
 import { Signature, type Step, Steps, useSigning } from './steps.js';
 
 interface Props {
-  readonly one: CaseView;
+  readonly caseView: CaseView;
   /** The chosen item comes first. */
   readonly scope: KeyScope;
 }
@@ -19,15 +19,15 @@ const isAbout = (override: KeyScope, { ownerKey, backupIds: [chosen] }: KeyScope
   override.ownerKey === ownerKey && override.backupIds.some((id) => id === chosen);
 
 function OverrideEffect({
-  one,
+  caseView,
   scope,
   isDated,
   since,
 }: Props & { readonly isDated: boolean; readonly since: number | null }): React.JSX.Element {
   const { t } = useTranslation();
-  const seconds = one.heirs === null ? LIMITS.overrideSeconds : LIMITS.overrideForHeirsSeconds;
+  const seconds = caseView.heirs === null ? LIMITS.overrideSeconds : LIMITS.overrideForHeirsSeconds;
   const time = useFormat().duration(seconds * 1000);
-  const beyond = [...one.backups, ...(one.wills ?? [])].filter(({ renamedAt = null }) =>
+  const beyond = [...caseView.backups, ...(caseView.wills ?? [])].filter(({ renamedAt = null }) =>
     isBeyondOverride({ renamedAt }, since ?? undefined),
   );
   const others = scope.backupIds.slice(1).filter((id) => beyond.every(({ backupId }) => backupId !== id));
@@ -46,9 +46,9 @@ function OverrideEffect({
 }
 
 /** The step that dates the override, and its part of the request. */
-function useOverrideDate({ one, scope }: Props, history: KeyHistory | undefined) {
+function useOverrideDate({ caseView, scope }: Props, history: KeyHistory | undefined) {
   const { t } = useTranslation();
-  const { overriddenKeys = [], otherOverrides = [] } = one;
+  const { overriddenKeys = [], otherOverrides = [] } = caseView;
   const adoptable = otherOverrides.filter((each) => each.isAdoptable && isAbout(each, scope));
   const { since, fields } = useDateQuestion({
     history,
@@ -60,7 +60,7 @@ function useOverrideDate({ one, scope }: Props, history: KeyHistory | undefined)
   });
   if (history === undefined) return { since: null, body: {}, isAnswered: false, content: null };
   const { acts, isDated } = history;
-  if (one.heirs === null && !isDated) {
+  if (caseView.heirs === null && !isDated) {
     const content = (
       <>
         <Alert color="yellow">{t('override.oldRule')}</Alert>
@@ -71,7 +71,7 @@ function useOverrideDate({ one, scope }: Props, history: KeyHistory | undefined)
   }
   const content = (
     <>
-      <Text>{t(one.heirs === null ? 'override.ask' : 'override.askHeirs')}</Text>
+      <Text>{t(caseView.heirs === null ? 'override.ask' : 'override.askHeirs')}</Text>
       {fields}
       {since === null ? (
         <ActList title={t('override.history')} acts={acts} />
@@ -87,14 +87,14 @@ function useOverrideDate({ one, scope }: Props, history: KeyHistory | undefined)
 function OverrideSteps(props: Props): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
-  const { one, scope } = props;
+  const { caseView, scope } = props;
   const { ownerKey, backupIds } = scope;
-  const signing = useSigning('override', one, t('override.done'));
-  const { history, error } = useKeyHistory(one.claimId, scope);
+  const signing = useSigning('override', caseView, t('override.done'));
+  const { history, error } = useKeyHistory(caseView.claimId, scope);
   const date = useOverrideDate(props, history);
-  const overridden = one.overriddenKeys?.find((each) => isAbout(each, scope));
+  const overridden = caseView.overriddenKeys?.find((each) => isAbout(each, scope));
   const effect = <OverrideEffect {...props} isDated={history?.isDated === true} since={date.since} />;
-  const meeting = useSecondMeeting(one, backupIds, {
+  const meeting = useSecondMeeting(caseView, backupIds, {
     title: t('override.open'),
     content: (
       <>
@@ -129,7 +129,7 @@ function OverrideSteps(props: Props): React.JSX.Element {
       />
     </>
   );
-  return <Steps one={one} steps={[...meeting.steps, when, { title: t('steps.sign'), content }]} />;
+  return <Steps caseView={caseView} steps={[...meeting.steps, when, { title: t('steps.sign'), content }]} />;
 }
 
 /**
@@ -137,12 +137,12 @@ function OverrideSteps(props: Props): React.JSX.Element {
  * the owner's new key takes over meanwhile, or the signature leaves nothing to override.
  */
 export function OverrideFlow({
-  one,
+  caseView,
   scope,
 }: {
-  readonly one: CaseView;
+  readonly caseView: CaseView;
   readonly scope: KeyScope | null;
 }): React.JSX.Element | null {
   const [first] = useState(scope);
-  return first && <OverrideSteps one={one} scope={scope?.ownerKey === first.ownerKey ? scope : first} />;
+  return first && <OverrideSteps caseView={caseView} scope={scope?.ownerKey === first.ownerKey ? scope : first} />;
 }

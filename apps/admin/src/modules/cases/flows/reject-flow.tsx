@@ -12,14 +12,14 @@ import { useTranslation } from 'react-i18next';
 import { Signature, Steps, useSigning } from './steps.js';
 
 /** Rejects a claim or revokes an approval. The reason is signed with the vote. */
-export function RejectFlow({ one }: { readonly one: CaseView }): React.JSX.Element {
+export function RejectFlow({ caseView }: { readonly caseView: CaseView }): React.JSX.Element {
   const { t } = useTranslation();
   const [kind, setKind] = useState<VoteReason['kind'] | 'given-up' | ''>('');
   const [note, setNote] = useState('');
-  const signing = useSigning('vote', one, t('vote.sent'));
-  const isTakenBack = one.ownDecision === 'approve';
+  const signing = useSigning('vote', caseView, t('vote.sent'));
+  const isTakenBack = caseView.ownDecision === 'approve';
   const reasons = [
-    ...(mayEndOverride(one) ? (['given-up'] as const) : []),
+    ...(mayEndOverride(caseView) ? (['given-up'] as const) : []),
     ...VOTE_REASONS.filter((each) => isTakenBack || each !== 'mistake'),
   ];
   const isGivenUp = kind === 'given-up';
@@ -48,7 +48,7 @@ export function RejectFlow({ one }: { readonly one: CaseView }): React.JSX.Eleme
         />
       )}
       <Text size="sm">{t('vote.rejectFinal')}</Text>
-      {mayEndOverride(one) && !isGivenUp ? <Alert color="red">{t('vote.endsOverride')}</Alert> : null}
+      {mayEndOverride(caseView) && !isGivenUp ? <Alert color="red">{t('vote.endsOverride')}</Alert> : null}
       <Signature
         signing={signing}
         label={t(isTakenBack ? 'vote.takeBackNow' : 'vote.rejectNow')}
@@ -58,5 +58,5 @@ export function RejectFlow({ one }: { readonly one: CaseView }): React.JSX.Eleme
       />
     </>
   );
-  return <Steps one={one} steps={[{ title: t(isTakenBack ? 'vote.takeBack' : 'steps.reject'), content }]} />;
+  return <Steps caseView={caseView} steps={[{ title: t(isTakenBack ? 'vote.takeBack' : 'steps.reject'), content }]} />;
 }

@@ -9,17 +9,17 @@ import { ActList } from '../overrides/key-acts.js';
 import { Signature, type Step, Steps, useSigning } from './steps.js';
 
 interface Props {
-  readonly one: CaseView;
+  readonly caseView: CaseView;
   readonly overridden: CaseKey;
 }
 
 /** Revokes an override or moves its date later. The claim may have ended, and its claimant may be an impostor, so there is no meeting. */
-export function RevokeFlow({ one, overridden }: Props): React.JSX.Element {
+export function RevokeFlow({ caseView, overridden }: Props): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
   const [aim, setAim] = useState('');
-  const signing = useSigning('revokeOverride', one, t('revoke.done'));
-  const { history, error } = useKeyHistory(one.claimId, overridden);
+  const signing = useSigning('revokeOverride', caseView, t('revoke.done'));
+  const { history, error } = useKeyHistory(caseView.claimId, overridden);
   const present = overridden.standing?.since ?? null;
   const date = useDateQuestion({
     history: history && { ...history, earliestSince: present === null ? null : present + 1 },
@@ -60,5 +60,5 @@ export function RevokeFlow({ one, overridden }: Props): React.JSX.Element {
       />
     </>
   );
-  return <Steps one={one} steps={[choose, { title: t('steps.sign'), content }]} />;
+  return <Steps caseView={caseView} steps={[choose, { title: t('steps.sign'), content }]} />;
 }

@@ -8,13 +8,17 @@ import { ClaimantCard, useMeeting } from './meeting.js';
 import type { Step } from './steps.js';
 
 /** The steps that an override and a will's match share: the evidence on some items, then a second meeting with the claimant. */
-export function useSecondMeeting(one: CaseView, backupIds: readonly string[], intro: Pick<Step, 'title' | 'content'>) {
+export function useSecondMeeting(
+  caseView: CaseView,
+  backupIds: readonly string[],
+  intro: Pick<Step, 'title' | 'content'>,
+) {
   const { t } = useTranslation();
-  const { method, papers, body } = useMeeting(one);
-  const backups = one.backups
+  const { method, papers, body } = useMeeting(caseView);
+  const backups = caseView.backups
     .filter(({ backupId }) => backupIds.includes(backupId))
-    .filter((each) => each.unclaimable !== 'replaced' || currentVersions(one).includes(each));
-  const wills = (one.wills ?? []).filter(({ backupId }) => backupIds.includes(backupId));
+    .filter((each) => each.unclaimable !== 'replaced' || currentVersions(caseView).includes(each));
+  const wills = (caseView.wills ?? []).filter(({ backupId }) => backupIds.includes(backupId));
   const review: Step = {
     title: intro.title,
     evidence: [
@@ -24,7 +28,7 @@ export function useSecondMeeting(one: CaseView, backupIds: readonly string[], in
     content: (
       <>
         {intro.content}
-        {backups.length === 0 ? null : <AskTheOwner one={one} />}
+        {backups.length === 0 ? null : <AskTheOwner caseView={caseView} />}
         {backups.map((backup) => (
           <Fieldset
             key={backup.manifestId}
@@ -43,7 +47,7 @@ export function useSecondMeeting(one: CaseView, backupIds: readonly string[], in
     parts: { ...method.parts, ...papers.parts },
     content: (
       <>
-        <ClaimantCard one={one} />
+        <ClaimantCard caseView={caseView} />
         {method.fields}
         {papers.fields}
       </>

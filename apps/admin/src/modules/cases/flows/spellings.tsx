@@ -35,21 +35,25 @@ function useTicks() {
 }
 
 /** Asks whether the claim's spelling is the name that the guardian typed, if the two differ. */
-export function useClaimedSpelling<Met extends TypedMeeting>(one: CaseView, typed: Met) {
+export function useClaimedSpelling<Met extends TypedMeeting>(caseView: CaseView, typed: Met) {
   const { t } = useTranslation();
   const { isTicked, tick } = useTicks();
-  const claimed = one.heirs === null ? one.identity : one.heirs.claimant;
+  const claimed = caseView.heirs === null ? caseView.identity : caseView.heirs.claimant;
   const respelled = inClaimedSpelling(typed, claimed, useNow());
   if (claimed === null || respelled === typed) return { body: typed, isAnswered: true, field: null };
-  const isAnswered = isTicked(one.claimId);
-  return { body: isAnswered ? respelled : typed, isAnswered, field: tick(one.claimId, t('spellings.same'), claimed) };
+  const isAnswered = isTicked(caseView.claimId);
+  return {
+    body: isAnswered ? respelled : typed,
+    isAnswered,
+    field: tick(caseView.claimId, t('spellings.same'), claimed),
+  };
 }
 
 /** Offers the claim's spellings of the deceased, and returns the names to confirm. */
-export function useDeceasedSpellings(one: CaseView, typed: readonly IdentityInput[]) {
+export function useDeceasedSpellings(caseView: CaseView, typed: readonly IdentityInput[]) {
   const { t } = useTranslation();
   const { isTicked, tick } = useTicks();
-  const { kept, offered } = spellingsOfDeceased(one, typed, useNow());
+  const { kept, offered } = spellingsOfDeceased(caseView, typed, useNow());
   return {
     names: [...kept, ...offered.filter((name) => isTicked(nameOf(name)))],
     fields: offered.map((name) => tick(nameOf(name), t('spellings.same'), name)),
@@ -62,8 +66,8 @@ function AfterWarnings(props: { readonly claimId: string; readonly children: Rea
   if (data === undefined) return <ErrorNotice error={error} />;
   return (
     <>
-      <CaseWarnings one={data} />
-      <AtStake one={data} />
+      <CaseWarnings caseView={data} />
+      <AtStake caseView={data} />
       {props.children}
     </>
   );

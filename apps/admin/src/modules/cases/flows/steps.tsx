@@ -94,7 +94,7 @@ export function Signature<Body>(props: {
 const ROUTINE: readonly CaseTaskKind[] = ['admit', 'vote', 'match'];
 
 function StepScreen(props: {
-  readonly one: CaseView;
+  readonly caseView: CaseView;
   readonly step: Step;
   readonly position: readonly [number: number, total: number];
   readonly hasChanged: boolean;
@@ -102,31 +102,31 @@ function StepScreen(props: {
 }): React.JSX.Element {
   const { t } = useTranslation();
   const {
-    one,
+    caseView,
     step,
     position: [number, total],
   } = props;
   const { parts = {} } = step;
   const { screen } = useContext(FlowContext);
-  const tasks = taskFlows(one, useContext(OpenScreens));
+  const tasks = taskFlows(caseView, useContext(OpenScreens));
   const [hasTried, setTried] = useState(false);
   useEffect(() => {
     window.scrollTo(0, 0);
   }, []);
   const reasons = tasks.filter((task) => number === 1 && task.screen === screen && !ROUTINE.includes(task.kind));
-  const subject = t(`steps.subject.${one.kind}`, { name: one.name ?? t('case.nameUnreadable') });
+  const subject = t(`steps.subject.${caseView.kind}`, { name: caseView.name ?? t('case.nameUnreadable') });
   return (
     <Stack maw="38rem" mx="auto">
       {total === 1 ? null : (
         <Progress value={(100 * number) / total} aria-label={t('ui:step', { at: number, of: total })} />
       )}
       <Page title={step.title} {...(step.hidesName !== true && { text: subject })}>
-        <PracticeNotice one={one} />
+        <PracticeNotice caseView={caseView} />
         {props.hasChanged ? <Alert color="yellow">{t('steps.changed')}</Alert> : null}
         {reasons.map(({ kind }) => (
           <Text key={kind}>{t(`task.text.${kind}`)}</Text>
         ))}
-        {number === 1 || number === total ? <CaseWarnings one={one} /> : null}
+        {number === 1 || number === total ? <CaseWarnings caseView={caseView} /> : null}
         {step.content}
         {hasTried ? <MissingParts parts={parts} /> : null}
         {number === total ? null : (
@@ -155,10 +155,10 @@ const evidenceOf = ({ evidence = null }: Step): string => JSON.stringify(evidenc
 
 /** Shows one step at a time. The last holds the signature, and no address leads past a step that was not completed. */
 export function Steps({
-  one,
+  caseView,
   steps,
 }: {
-  readonly one: CaseView;
+  readonly caseView: CaseView;
   readonly steps: readonly Step[];
 }): React.JSX.Element | null {
   const navigate = useNavigate();
@@ -181,7 +181,7 @@ export function Steps({
   return (
     <StepScreen
       key={at}
-      one={one}
+      caseView={caseView}
       step={step}
       position={[at + 1, steps.length]}
       hasChanged={hasChanged}

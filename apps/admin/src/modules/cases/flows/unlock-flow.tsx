@@ -13,17 +13,17 @@ const SUGGESTED_EXTRA = 5;
 
 /** Raises one backup's guess limit. It suggests the limit that other guardians have signed, if any. */
 export function UnlockFlow({
-  one,
+  caseView,
   backup,
 }: {
-  readonly one: CaseView;
+  readonly caseView: CaseView;
   readonly backup: CaseBackup;
 }): React.JSX.Element {
   const { t } = useTranslation();
   const { manifestId, path, guesses } = backup;
-  const signed = one.unlocks.findLast((each) => each.manifestId === manifestId && each.limit > guesses.limit);
+  const signed = caseView.unlocks.findLast((each) => each.manifestId === manifestId && each.limit > guesses.limit);
   const [limit, setLimit] = useState(signed?.limit ?? Math.min(guesses.limit + SUGGESTED_EXTRA, MAX));
-  const signing = useSigning('unlock', one, t('unlock.done'));
+  const signing = useSigning('unlock', caseView, t('unlock.done'));
   const isValid = limit > guesses.limit && limit <= MAX;
   const content = (
     <>
@@ -32,9 +32,9 @@ export function UnlockFlow({
         <Text mt="sm">
           {t('backup.guesses')}: {t('backup.guessesOf', guesses)}
         </Text>
-        <Decisions one={one} backup={backup} />
+        <Decisions caseView={caseView} backup={backup} />
       </Fieldset>
-      <ClaimantCard one={one} />
+      <ClaimantCard caseView={caseView} />
       <Text size="sm">{t('unlock.text')}</Text>
       <NumberField
         label={t('unlock.limit')}
@@ -55,5 +55,5 @@ export function UnlockFlow({
       />
     </>
   );
-  return <Steps one={one} steps={[{ title: t('unlock.open'), content }]} />;
+  return <Steps caseView={caseView} steps={[{ title: t('unlock.open'), content }]} />;
 }

@@ -63,10 +63,10 @@ function ApproveByWords(props: {
 }
 
 /** Repeats what was typed, because a vote cannot be corrected. */
-function DateOfDeath({ one, date }: { readonly one: CaseView; readonly date: string }): React.JSX.Element {
+function DateOfDeath({ caseView, date }: { readonly caseView: CaseView; readonly date: string }): React.JSX.Element {
   const { t } = useTranslation();
   const text = `${t('death.date')}: ${useFormat().date(noonOf(date))}`;
-  if (!one.votes.some(({ counts, death }) => counts && death !== null && death.date !== date))
+  if (!caseView.votes.some(({ counts, death }) => counts && death !== null && death.date !== date))
     return <Text>{text}</Text>;
   return (
     <Alert color="yellow" title={text}>
@@ -75,15 +75,15 @@ function DateOfDeath({ one, date }: { readonly one: CaseView; readonly date: str
   );
 }
 
-export function VoteFlow({ one }: { readonly one: CaseView }): React.JSX.Element {
+export function VoteFlow({ caseView }: { readonly caseView: CaseView }): React.JSX.Element {
   const { t } = useTranslation();
-  const { method, papers, typed, body: met } = useMeeting(one);
-  const shared = useSharedMeeting(one, typed);
-  const claimedNames = countNamesToType(one, one.openedAt);
+  const { method, papers, typed, body: met } = useMeeting(caseView);
+  const shared = useSharedMeeting(caseView, typed);
+  const claimedNames = countNamesToType(caseView, caseView.openedAt);
   const [death, setDeath] = useState(emptyDeath(claimedNames));
   const [ticked, setTicked] = useState<Readonly<Record<string, boolean>>>({});
-  const signing = useSigning('vote', one, t('vote.sent'), shared.approvals);
-  const deceased = useDeceasedSpellings(one, death.names.map(identityOf));
+  const signing = useSigning('vote', caseView, t('vote.sent'), shared.approvals);
+  const deceased = useDeceasedSpellings(caseView, death.names.map(identityOf));
   const proof = deathOf(death);
   const body = { decision: 'approve', ...met, ...(proof !== null && { death: { ...proof, names: deceased.names } }) };
   const tick = (name: string): ReactNode => (
@@ -94,14 +94,14 @@ export function VoteFlow({ one }: { readonly one: CaseView }): React.JSX.Element
       onChange={(event) => setTicked({ ...ticked, [name]: event.currentTarget.checked })}
     />
   );
-  const ofClaimant = one.evidence.filter(({ kind }) => one.heirs === null || kind === 'identity');
-  const ofDeath = one.evidence.filter((item) => !ofClaimant.includes(item));
+  const ofClaimant = caseView.evidence.filter(({ kind }) => caseView.heirs === null || kind === 'identity');
+  const ofDeath = caseView.evidence.filter((item) => !ofClaimant.includes(item));
   const meet: Step = {
     title: t('steps.meet'),
     parts: { ...method.parts, checks: CALL_CHECKS.every((name) => ticked[name] === true) },
     content: (
       <>
-        <ClaimantCard one={one} />
+        <ClaimantCard caseView={caseView} />
         {method.fields}
         {CALL_CHECKS.map(tick)}
         {shared.fields}
@@ -115,12 +115,12 @@ export function VoteFlow({ one }: { readonly one: CaseView }): React.JSX.Element
     evidence: ofClaimant,
     content: (
       <>
-        <Uploads one={one} items={ofClaimant} />
+        <Uploads caseView={caseView} items={ofClaimant} />
         {papers.fields}
         {tick('face')}
-        {one.isAdmittedHere ? null : (
+        {caseView.isAdmittedHere ? null : (
           <Fold label={t('evidence.need')}>
-            <AskForDocuments one={one} />
+            <AskForDocuments caseView={caseView} />
           </Fold>
         )}
       </>
@@ -133,7 +133,7 @@ export function VoteFlow({ one }: { readonly one: CaseView }): React.JSX.Element
     evidence: ofDeath,
     content: (
       <>
-        <Uploads one={one} items={ofDeath} />
+        <Uploads caseView={caseView} items={ofDeath} />
         <Fold label={t('checklist.open')}>
           <Checklist />
         </Fold>
@@ -146,12 +146,14 @@ export function VoteFlow({ one }: { readonly one: CaseView }): React.JSX.Element
     title: t('vote.title'),
     content: (
       <>
-        {proof === null ? null : <DateOfDeath one={one} date={proof.date} />}
-        <AtStake one={one} />
+        {proof === null ? null : <DateOfDeath caseView={caseView} date={proof.date} />}
+        <AtStake caseView={caseView} />
         <Signature signing={signing} label={t('vote.approveNow')} body={body} />
-        <ApproveByWords words={one.words} isPending={signing.isPending} onConfirm={() => signing.sign(body)} />
+        <ApproveByWords words={caseView.words} isPending={signing.isPending} onConfirm={() => signing.sign(body)} />
       </>
     ),
   };
-  return <Steps one={one} steps={[meet, identify, ...(one.heirs === null ? [] : [verifyDeath]), sign]} />;
+  return (
+    <Steps caseView={caseView} steps={[meet, identify, ...(caseView.heirs === null ? [] : [verifyDeath]), sign]} />
+  );
 }

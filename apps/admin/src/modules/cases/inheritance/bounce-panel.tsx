@@ -6,7 +6,7 @@ import { useTranslation } from 'react-i18next';
 import { useAction } from '../../../api/use-action.js';
 
 interface Props {
-  readonly one: CaseView;
+  readonly caseView: CaseView;
   readonly mayDecide: boolean;
 }
 
@@ -42,12 +42,12 @@ function BounceForm(props: { readonly claimId: string; readonly backupId: string
   );
 }
 
-function Warning({ one, backup, mayDecide }: Props & { readonly backup: CaseBackup }): React.JSX.Element {
+function Warning({ caseView, backup, mayDecide }: Props & { readonly backup: CaseBackup }): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
   const { backupId, heirs } = backup;
   const { notifiedAt = null, bouncedAt = null } = heirs ?? {};
-  const isReleased = one.backups.some((each) => each.backupId === backupId && each.status === 'released');
+  const isReleased = caseView.backups.some((each) => each.backupId === backupId && each.status === 'released');
   const mayRecord = mayDecide && !isReleased;
   return (
     <li className="admin-row">
@@ -60,7 +60,7 @@ function Warning({ one, backup, mayDecide }: Props & { readonly backup: CaseBack
         ) : (
           <Text size="sm">{t('bounce.recorded', { time: format.time(bouncedAt) })}</Text>
         )}
-        {mayRecord && bouncedAt === null ? <BounceForm claimId={one.claimId} backupId={backupId} /> : null}
+        {mayRecord && bouncedAt === null ? <BounceForm claimId={caseView.claimId} backupId={backupId} /> : null}
         {mayRecord && bouncedAt !== null ? <Hint>{t('bounce.others')}</Hint> : null}
       </Stack>
     </li>
@@ -68,16 +68,16 @@ function Warning({ one, backup, mayDecide }: Props & { readonly backup: CaseBack
 }
 
 /** Shows whether each owner was warned of the certificate, and records mail that bounced. */
-export function BouncePanel({ one, mayDecide }: Props): React.JSX.Element | null {
+export function BouncePanel({ caseView, mayDecide }: Props): React.JSX.Element | null {
   const { t } = useTranslation();
-  const claimable = one.backups.filter(({ heirs, isSuperseded }) => heirs !== null && !isSuperseded);
+  const claimable = caseView.backups.filter(({ heirs, isSuperseded }) => heirs !== null && !isSuperseded);
   const backups = [...new Map(claimable.map((backup) => [backup.backupId, backup])).values()];
   if (backups.length === 0) return null;
   return (
-    <SectionCard title={t('bounce.title')} text={t(one.sendsMail === true ? 'bounce.text' : 'bounce.noMail')}>
+    <SectionCard title={t('bounce.title')} text={t(caseView.sendsMail === true ? 'bounce.text' : 'bounce.noMail')}>
       <ul className="admin-list">
         {backups.map((backup) => (
-          <Warning key={backup.backupId} one={one} backup={backup} mayDecide={mayDecide} />
+          <Warning key={backup.backupId} caseView={caseView} backup={backup} mayDecide={mayDecide} />
         ))}
       </ul>
     </SectionCard>

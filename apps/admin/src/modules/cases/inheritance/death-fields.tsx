@@ -55,7 +55,7 @@ export function DeathFields({ claimedNames, value, onChange }: Props): React.JSX
           <IdentityFields
             value={name}
             onChange={(changed) =>
-              onChange({ ...value, names: names.map((one, other) => (other === at ? changed : one)) })
+              onChange({ ...value, names: names.map((each, other) => (other === at ? changed : each)) })
             }
           />
           {at === 0 ? null : (
@@ -92,7 +92,7 @@ export function DeathFields({ claimedNames, value, onChange }: Props): React.JSX
       <Radio.Group
         label={t('death.check')}
         value={value.check}
-        onChange={(chosen) => onChange({ ...value, check: DEATH_CHECKS.find((one) => one === chosen) ?? '' })}
+        onChange={(chosen) => onChange({ ...value, check: DEATH_CHECKS.find((each) => each === chosen) ?? '' })}
       >
         <Stack gap="xs" mt="xs">
           {DEATH_CHECKS.map((check) => (

@@ -15,10 +15,10 @@ const STEP_OF: Readonly<Partial<Record<CaseStage, (typeof STEPS)[number]>>> = {
   ready: 'collect',
 };
 
-export function HeirsSteps({ one }: { readonly one: CaseView }): React.JSX.Element | null {
+export function HeirsSteps({ caseView }: { readonly caseView: CaseView }): React.JSX.Element | null {
   const { t } = useTranslation();
-  const step = STEP_OF[progressOfCase(one).stage];
-  if (step === undefined || one.heirs === null) return null;
+  const step = STEP_OF[progressOfCase(caseView).stage];
+  if (step === undefined || caseView.heirs === null) return null;
   const now = STEPS.indexOf(step);
   return (
     <SectionCard title={t('heirs.way')}>

@@ -32,11 +32,14 @@ function HoldForm({ claimId }: { readonly claimId: string }): React.JSX.Element 
 }
 
 /** Each guardian can block the release once, for two weeks. */
-export function HoldPanel(props: { readonly one: CaseView; readonly mayDecide: boolean }): React.JSX.Element | null {
+export function HoldPanel(props: {
+  readonly caseView: CaseView;
+  readonly mayDecide: boolean;
+}): React.JSX.Element | null {
   const { t } = useTranslation();
   const format = useFormat();
   const self = useFederation().data?.self;
-  const { claimId, heirs } = props.one;
+  const { claimId, heirs } = props.caseView;
   if (heirs?.mayMatch !== true) return null;
   const mayHold = props.mayDecide && !heirs.holds.some(({ guardian }) => guardian === self);
   if (!mayHold && heirs.holds.length === 0) return null;

@@ -39,12 +39,12 @@ export interface BackupToMatch extends CaseBackup {
   readonly heirs: NonNullable<CaseBackup['heirs']>;
 }
 
-export const backupsToMatch = (one: Pick<CaseView, 'backups'>): readonly BackupToMatch[] =>
-  currentVersions(one).filter((each): each is BackupToMatch => each.heirs !== null);
+export const backupsToMatch = (caseView: Pick<CaseView, 'backups'>): readonly BackupToMatch[] =>
+  currentVersions(caseView).filter((each): each is BackupToMatch => each.heirs !== null);
 
 /** Starts from this guardian's previous match, or else preselects people whose name equals an executor's. */
-export function draftOfMatch(one: CaseView, before: Match | undefined): MatchDraft {
-  const backups = backupsToMatch(one).map(({ backupId, heirs }) => {
+export function draftOfMatch(caseView: CaseView, before: Match | undefined): MatchDraft {
+  const backups = backupsToMatch(caseView).map(({ backupId, heirs }) => {
     const same = heirs.named.flatMap(({ digest, sameAs }) => (sameAs === null ? [] : [[sameAs, digest]]));
     const said = before?.backups.find((each) => each.backupId === backupId);
     const persons = said?.persons.map(({ personId, executorDigest }) => [personId, executorDigest ?? STAND_IN]) ?? same;
@@ -54,19 +54,21 @@ export function draftOfMatch(one: CaseView, before: Match | undefined): MatchDra
 }
 
 /** If the backup names no executor, the claimant is matched. */
-function matchedPersons(one: CaseView, { heirs }: BackupToMatch, { persons }: BackupDraft) {
-  if (heirs.named.length === 0) return [{ personId: one.claimId, executorDigest: null }];
-  return personsOf(one).flatMap(({ id }) => {
+function matchedPersons(caseView: CaseView, { heirs }: BackupToMatch, { persons }: BackupDraft) {
+  if (heirs.named.length === 0) return [{ personId: caseView.claimId, executorDigest: null }];
+  return personsOf(caseView).flatMap(({ id }) => {
     const as = persons[id] ?? '';
     return as === '' ? [] : [{ personId: id, executorDigest: as === STAND_IN ? null : as }];
   });
 }
 
 /** Builds the request body. It omits a backup that names no participant, such as a sibling's. */
-export function matchOf(one: CaseView, { seen, backups }: MatchDraft) {
-  const ticked = backupsToMatch(one).flatMap((backup) => {
+export function matchOf(caseView: CaseView, { seen, backups }: MatchDraft) {
+  const ticked = backupsToMatch(caseView).flatMap((backup) => {
     const draft = backups[backup.backupId];
-    return draft?.isTicked === true ? [{ backupId: backup.backupId, persons: matchedPersons(one, backup, draft) }] : [];
+    return draft?.isTicked === true
+      ? [{ backupId: backup.backupId, persons: matchedPersons(caseView, backup, draft) }]
+      : [];
   });
   const papers = seen.map((paper) => {
     const [kind, digest = ''] = paper.split('/');

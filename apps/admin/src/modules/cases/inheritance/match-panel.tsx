@@ -6,11 +6,11 @@ import { BackupEvidence } from '../backup-evidence.js';
 import { backupsToMatch } from './match-draft.js';
 
 /** What the owners wrote for guardians, and the guardians' matches. */
-export function MatchPanel({ one }: { readonly one: CaseView }): React.JSX.Element | null {
+export function MatchPanel({ caseView }: { readonly caseView: CaseView }): React.JSX.Element | null {
   const { t } = useTranslation();
   const format = useFormat();
-  const found = backupsToMatch(one);
-  if (one.heirs === null || found.length === 0) return null;
+  const found = backupsToMatch(caseView);
+  if (caseView.heirs === null || found.length === 0) return null;
   return (
     <SectionCard title={t('match.title')} text={t('match.text')}>
       {found.map((backup, at) => (
@@ -18,8 +18,8 @@ export function MatchPanel({ one }: { readonly one: CaseView }): React.JSX.Eleme
           <BackupEvidence backup={backup} />
         </Fieldset>
       ))}
-      {one.ownDecision === 'approve' ? null : <Hint>{t('match.notYours')}</Hint>}
-      {one.heirs.matches
+      {caseView.ownDecision === 'approve' ? null : <Hint>{t('match.notYours')}</Hint>}
+      {caseView.heirs.matches
         .filter(({ counts }) => counts)
         .map(({ id, name, issuedAt, backups }) => (
           <Text key={id}>{t('match.said', { name, count: backups.length, time: format.time(issuedAt) })}</Text>

@@ -4,9 +4,9 @@ import { Hint, SectionCard } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 
 /** Shows which names of the deceased are searched. */
-export function NamesPanel(props: { readonly one: CaseView }): React.JSX.Element | null {
+export function NamesPanel(props: { readonly caseView: CaseView }): React.JSX.Element | null {
   const { t } = useTranslation();
-  const { heirs, approvals, approvalsNeeded: needed, erasedAt } = props.one;
+  const { heirs, approvals, approvalsNeeded: needed, erasedAt } = props.caseView;
   if (heirs === null || heirs.names.length < 2 || approvals === 0 || erasedAt !== undefined) return null;
   return (
     <SectionCard title={t('names.title')} text={t('names.text', { needed })}>

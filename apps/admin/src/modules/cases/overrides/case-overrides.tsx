@@ -7,7 +7,7 @@ import { keyScreen } from '../case-screens.js';
 import { ScreenLink } from '../screen-link.js';
 
 interface Props {
-  readonly one: CaseView;
+  readonly caseView: CaseView;
 }
 
 const shortIds = (ids: readonly string[]): string => ids.map((id) => id.slice(0, 8)).join(', ');
@@ -46,12 +46,12 @@ export function KeyStatus({ overridden }: { readonly overridden: CaseKey }): Rea
 }
 
 /** The overrides under this claim. They outlive it. */
-export function CaseOverrides({ one }: Props): React.JSX.Element | null {
+export function CaseOverrides({ caseView }: Props): React.JSX.Element | null {
   const { t } = useTranslation();
-  if (one.overriddenKeys === undefined) return null;
+  if (caseView.overriddenKeys === undefined) return null;
   return (
     <SectionCard title={t('override.title')}>
-      {one.overriddenKeys.map((each) => (
+      {caseView.overriddenKeys.map((each) => (
         <Stack key={keyScreen(each)} gap="sm">
           <Text size="sm">{t('override.covers', { ids: shortIds(each.backupIds) })}</Text>
           <KeyStatus overridden={each} />
@@ -66,12 +66,12 @@ export function CaseOverrides({ one }: Props): React.JSX.Element | null {
 }
 
 /** Warns that another claim's override restricts this one, and leads to adopting or revoking it. */
-export function OtherOverrides({ one }: Props): React.JSX.Element {
+export function OtherOverrides({ caseView }: Props): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
   return (
     <>
-      {one.otherOverrides?.map(({ claimId, ownerKey, backupIds, since, isAdoptable }) => (
+      {caseView.otherOverrides?.map(({ claimId, ownerKey, backupIds, since, isAdoptable }) => (
         <Alert
           key={[claimId, ownerKey, ...backupIds].join()}
           color="red"
@@ -93,7 +93,7 @@ export function OtherOverrides({ one }: Props): React.JSX.Element {
 }
 
 /** Leads to the override of a key that a recovery has already replaced. */
-export function FormerKeys({ one: { formerKeys } }: Props): React.JSX.Element | null {
+export function FormerKeys({ caseView: { formerKeys } }: Props): React.JSX.Element | null {
   const { t } = useTranslation();
   const format = useFormat();
   if (formerKeys === undefined) return null;
