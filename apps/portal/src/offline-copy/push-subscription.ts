@@ -1,4 +1,5 @@
 import { equalBytes } from '@wardkeep/crypto/internal';
+import { isReached } from '@wardkeep/protocol/internal';
 
 /** A subscription is replaced this long before it expires, because owners rarely open the portal. */
 const RENEW_BEFORE_MS = 30 * 86_400_000;
