@@ -147,3 +147,9 @@ describe('when a program uses the early client', () => {
     expect((await client.readState(context)).backups).toEqual([]);
   });
 });
+
+it('keeps the former names for a restart of all waits', () => {
+  expect(protocol.ADMIN_ROUTES.afresh).toEqual({ method: 'GET', path: '/admin/v1/afresh' });
+  expect(protocol.ADMIN_ROUTES.startAfresh).toEqual({ method: 'POST', path: '/admin/v1/afresh' });
+  expect(protocol.LIMITS.afreshSeconds).toBe(7 * 86_400);
+});
