@@ -8,11 +8,21 @@ import {
   enrol,
   nameExecutors,
   sendEvidence,
+  veto,
+  withdrawClaim,
 } from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { type BackupId, DEFAULT_INHERITANCE, EMPTY_PLAN, type IdentityInput } from '@wardkeep/protocol/internal';
 import type { Browser, Page } from 'playwright-core';
-import { caseOn, claimAs, joinedDevice, untilKnown } from '../e2e/support/claims/index.js';
+import {
+  caseOn,
+  claimAs,
+  enrolPerson,
+  joinedDevice,
+  reject,
+  untilKnown,
+  untilReplicated,
+} from '../e2e/support/claims/index.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
 import { DEAD, HEIR, MARRIED } from './harness/estate.js';
 import { addOperator, Journey, launchChromium, Person, Reviewer, SIZES, stepUp, typeLogin } from './harness/index.js';
@@ -317,6 +327,25 @@ it('goes no further while any check of a step is missing', async () => {
     }
     if (labels.includes('Passport')) await page.goBack();
   }
+});
+
+it('says before a vote that a withdrawn claim was paused, rejected and vetoed', async () => {
+  const { device, identity, backupId } = await enrolPerson(federation);
+  const first = await claimAs(federation, identity, { approvedBy: [2] });
+  await federation.at(2).post(`/admin/v1/cases/${first.claimId}/pause`, {});
+  await reject(federation, 2, first.claimId);
+  await veto(device, { claimId: first.claimId, backupId });
+  await withdrawClaim(first.device, first.claimId);
+  const { claimId } = await claimAs(federation, identity);
+  await untilReplicated(federation);
+  await openLink(claimId);
+  await expectText('Another claim on this person was stopped, paused or rejected');
+  await meetAndIdentify(identity);
+  await tapButton('Continue');
+  await expect(page.getByRole('button', { name: 'Hold to approve' })).toBeVisible();
+  for (const act of ['withdrawn', 'paused the claim', 'rejected the claim', 'stopped with an owner key'])
+    await expectText(act);
+  await look('contested');
 });
 
 it('denies neither backups nor earlier claims during the lookup, and shows its end without an event', async () => {

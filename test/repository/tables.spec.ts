@@ -34,6 +34,7 @@ const JOINS = new Map([
   ['auth/logins.repository.ts', ['operators']],
   ['cases/case-note.repository.ts', ['claims']],
   ['cases/claim-counts.repository.ts', ['claims', 'statements']],
+  ['cases/contested-claim.repository.ts', ['backups', 'claim_names', 'claims', 'statements']],
   ['claims/claim-name.repository.ts', ['backups', 'claims']],
   ['claims/claim.repository.ts', ['claim_names', 'releases', 'statements']],
   ['claims/evidence/evidence.repository.ts', ['statements']],

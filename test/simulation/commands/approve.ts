@@ -1,6 +1,12 @@
 import type { CaseView } from '@wardkeep/protocol/internal';
 import fc from 'fast-check';
-import { checkAttachments, checkMatchTask, checkNotices, informedGuardians } from '../invariants/cases.js';
+import {
+  checkAttachments,
+  checkEarlierVetoes,
+  checkMatchTask,
+  checkNotices,
+  informedGuardians,
+} from '../invariants/cases.js';
 import { checkReleases } from '../invariants/releases.js';
 import type { Life } from '../life.js';
 import { hasOnlySuspectHeirs, namedIn } from '../oracle/conditions.js';
@@ -46,6 +52,7 @@ export async function collectApprovals(life: Life, claim: RealClaim, { by, first
   const vote = { decision: 'approve', ...papersOf(claim), ...(kind === 'inheritance' && { death }) };
   for (const guardian of undecided(life, claim, first).slice(0, wanted)) {
     await noteImpostors(life, claim, guardian);
+    await checkEarlierVetoes(life, claim, guardian);
     const approval = await decide(life, { guardian, claim }, 'vote', vote);
     if (approval !== null) claim.approvals.push(approval);
   }

@@ -71,6 +71,18 @@ export async function checkMatchTask(life: Life, claim: RealClaim, guardian: Gua
     life.fail('tasks', `the inbox of ${guardian.name} does not ask for a match on ${claim.name}`);
 }
 
+/** Call it before a vote: a case that lists an earlier claim must not hide that claim's veto (promise 10). */
+export async function checkEarlierVetoes(life: Life, claim: RealClaim, guardian: Guardian): Promise<void> {
+  const vetoed = claim.owner.claims.filter((other) => other !== claim && other.vetoes.length > 0);
+  if (vetoed.length === 0 || !informedGuardians(life, claim).includes(guardian)) return;
+  const { earlierClaims, contestedClaims = [] }: CaseView = await guardian.operate('GET', `/cases/${claim.claimId}`);
+  for (const { claimId, name } of vetoed) {
+    const acts = contestedClaims.find((each) => each.claimId === claimId)?.acts ?? [];
+    if (earlierClaims.some((each) => each.claimId === claimId) && !acts.some(({ kind }) => kind === 'veto'))
+      life.fail('tasks', `${guardian.name} would vote on ${claim.name} without seeing the veto of ${name}`);
+  }
+}
+
 async function findMissing(guardian: Guardian, claim: RealClaim): Promise<string | null> {
   const { claimId } = claim;
   const { backups, evidence, identity }: CaseView = await guardian.operate('GET', `/cases/${claimId}`);

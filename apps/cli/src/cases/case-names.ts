@@ -6,7 +6,8 @@ import { defineCommand, oneOf, type Session } from '../command/define-command.js
 import { IDENTITY_HELP, readIdentity } from '../input/identity.js';
 import { consoleOf, DIR_OPTION, dirField } from '../node/node-console.js';
 import type { Terminal } from '../terminal/terminal.js';
-import { caseOutcome, CLAIM_ARGUMENT, findCase, getCase } from './find-case.js';
+import { caseOutcome, CLAIM_ARGUMENT } from './find-case.js';
+import { reviewAndConfirm } from './review-case.js';
 
 export const PROOF_OPTION = {
   '--name-proof <document>': `the document that shows both names: ${NAME_PROOFS.join(', ')}`,
@@ -57,9 +58,9 @@ export function defineConfirmName(group: Command, session: Session): void {
     }),
     async run({ options: { dir, deceasedFile, nameProof: proof, sameName }, args: [claim = ''], terminal }) {
       const node = consoleOf(dir);
-      const claimId = await findCase(node, claim);
+      let view = await reviewAndConfirm(node, claim, terminal);
+      const { claimId } = view;
       const { input } = await readIdentity(deceasedFile, terminal, 'the deceased');
-      let view = await getCase(node, claimId);
       for (const identity of sameName ? withClaimedSpellings(view, [input]) : [input])
         view = await node.send('confirmName', { params: { claimId }, body: { identity, proof } });
       return caseOutcome(view);

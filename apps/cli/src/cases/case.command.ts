@@ -28,6 +28,7 @@ import {
 import { defineMatchWillCommand } from './match-will.command.js';
 import { defineObjectionCommands } from './objection.command.js';
 import { defineOverrideCommand } from './override.command.js';
+import { reviewAndConfirm, reviewCase } from './review-case.js';
 import { defineRevokeOverrideCommand } from './revoke-override.command.js';
 
 /** `case …`: the operators' view of claims. */
@@ -78,9 +79,10 @@ export function addCaseCommands(program: Command, session: Session): void {
     help: `The claimant's device then uploads the documents to every guardian.`,
     options: { ...DIR_OPTION },
     schema: z.strictObject({ dir: dirField }),
-    async run({ options: { dir }, args: [claim = ''] }) {
+    async run({ options: { dir }, args: [claim = ''], terminal }) {
       const node = consoleOf(dir);
-      return caseOutcome(await node.send('admit', { params: { claimId: await findCase(node, claim) } }));
+      const { claimId } = await reviewAndConfirm(node, claim, terminal);
+      return caseOutcome(await node.send('admit', { params: { claimId } }));
     },
   });
 
@@ -98,7 +100,7 @@ export function addCaseCommands(program: Command, session: Session): void {
     }),
     async run({ options: { dir, ...about }, args: [claim = ''], terminal }) {
       const node = consoleOf(dir);
-      const claimId = await findCase(node, claim);
+      const { claimId } = await reviewAndConfirm(node, claim, terminal);
       const met = await readMeeting(about, terminal, () => getCase(node, claimId));
       const death = await readDeath(about, terminal);
       if (death !== undefined) {
@@ -145,8 +147,9 @@ export function addCaseCommands(program: Command, session: Session): void {
       .refine(({ reason, note }) => note === undefined || reason !== 'given-up', { path: ['note'] }),
     async run({ options: { dir, reason: kind, note = null, method, document }, args: [claim = ''], terminal }) {
       const node = consoleOf(dir);
-      const claimId = await findCase(node, claim);
-      if (kind !== 'given-up' && mayEndOverride(await getCase(node, claimId)))
+      const view = await reviewCase(node, claim, terminal);
+      const { claimId } = view;
+      if (kind !== 'given-up' && mayEndOverride(view))
         terminal.err(
           "Rejecting can end this claim's override. If the theft was real, have the others reject with --reason given-up, or override the key again in a new claim.\n",
         );
@@ -170,10 +173,11 @@ export function addCaseCommands(program: Command, session: Session): void {
     help: `The limit rises once an approval quorum has agreed to it.`,
     options: { ...DIR_OPTION, ...BACKUP_OPTION, '--limit <count>': 'total number of guesses, at most 30' },
     schema: z.strictObject({ dir: dirField, backup: z.string().optional(), limit: wholeNumber(1, 30) }),
-    async run({ options: { dir, backup, limit }, args: [claim = ''] }) {
+    async run({ options: { dir, backup, limit }, args: [claim = ''], terminal }) {
       const node = consoleOf(dir);
-      const claimId = await findCase(node, claim);
-      const { manifestId, path: on } = chooseBackup(await getCase(node, claimId), backup);
+      const view = await reviewAndConfirm(node, claim, terminal);
+      const { claimId } = view;
+      const { manifestId, path: on } = chooseBackup(view, backup);
       const done = await node.send('unlock', { params: { claimId }, body: { manifestId, path: on, limit } });
       const text = [
         `Voted for a limit of ${String(limit)} guesses. Current limit on this node: ${String(done.limit)}.`,

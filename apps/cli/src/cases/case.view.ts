@@ -12,6 +12,7 @@ import { executorsOf } from '../inheritance/case-people.js';
 import { heirsBackupLines, heirsCaseLines, contradictionLines } from '../inheritance/case.view.js';
 import { formatTime } from '../terminal/time.js';
 import { nextStepLines, noBackupText, stageLines, statusOf } from './case-progress.view.js';
+import { contestedLines } from './contested.view.js';
 import { enrolmentLines } from './enrolment.view.js';
 import { overrideLines } from './override.view.js';
 import { willLines } from './will.view.js';
@@ -38,6 +39,7 @@ export function caseLines(view: CaseView): string[] {
     `Case ${view.claimId}: ${practiceOf(view)}${statusOf(view)}, ${approvalsOf(view)}`,
     ...stageLines(view),
     ...pauseLines(view),
+    ...contestedLines(view).map((line) => `  ${line}`),
     `  Verification words, which the claimant must read to you: ${view.words.join(' ')}`,
     '  Never ask for the secret phrase or the memorable information.',
     `  ${isOfHeirs ? 'Heirs of' : 'Claims to be'}: ${identity?.display ?? '(not readable)'}${warningOf(view)}`,

@@ -6,8 +6,9 @@ import { defineCommand, type Session } from '../command/define-command.js';
 import { IDENTITY_HELP } from '../input/identity.js';
 import { consoleOf, DIR_OPTION, dirField } from '../node/node-console.js';
 import { formatDuration } from '../terminal/time.js';
-import { caseOutcome, chooseBackup, CLAIM_ARGUMENT, findCase, getCase } from './find-case.js';
+import { caseOutcome, chooseBackup, CLAIM_ARGUMENT, getCase } from './find-case.js';
 import { BACKUP_OPTION, MEETING_OPTIONS, meetingFields, readMeeting } from './meeting-options.js';
+import { reviewAndConfirm } from './review-case.js';
 
 const HELP = `The claimant proves no secret, so ask whom the will names before you reveal anything, and make sure that they are not a beneficiary.
 They take it over, unopened, at least ${formatDuration(LIMITS.matchedWillSeconds)} after enough guardians have matched it.`;
@@ -27,8 +28,7 @@ export function defineMatchWillCommand(group: Command, session: Session): void {
     }),
     async run({ options: { dir, backup, ...meeting }, args: [claim = ''], terminal }) {
       const node = consoleOf(dir);
-      const claimId = await findCase(node, claim);
-      const { wills } = await getCase(node, claimId);
+      const { claimId, wills } = await reviewAndConfirm(node, claim, terminal);
       if (wills === undefined)
         throw new CliError('USAGE', 'this case shows no will: it must be a recovery that a quorum has approved');
       const { backupId } = chooseBackup({ backups: wills }, backup);

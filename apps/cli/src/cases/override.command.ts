@@ -20,6 +20,7 @@ import { caseOutcome, chooseBackup, CLAIM_ARGUMENT, findCase, getCase } from './
 import { BACKUP_OPTION, MEETING_OPTIONS, meetingFields, readMeeting } from './meeting-options.js';
 import { askSince, resolveSince, SINCE_HELP, sinceField } from './override-date.js';
 import { effectLines, overrideLines } from './override.view.js';
+import { reviewCase } from './review-case.js';
 
 const HELP = `Ask when someone else could first have used the owner's device. What the key did before then stands.
 Its later acts give nobody anything once an approval quorum has signed. They stop blocking the claim ${formatDuration(LIMITS.overrideSeconds)} later, or ${formatDuration(LIMITS.overrideForHeirsSeconds)} for heirs.
@@ -65,8 +66,8 @@ export function defineOverrideCommand(group: Command, session: Session): void {
     schema,
     async run({ options, args: [claim = ''], terminal }) {
       const node = consoleOf(options.dir);
-      const claimId = await findCase(node, claim);
-      const view = await getCase(node, claimId);
+      const view = await reviewCase(node, claim, terminal);
+      const { claimId } = view;
       const { backupId, scope, adopted }: Target =
         options.adopt === undefined
           ? targetOf(view, options)

@@ -11,7 +11,8 @@ import {
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { noBackupText } from '../cases/case-progress.view.js';
-import { caseOutcome, CLAIM_ARGUMENT, findCase, getCase } from '../cases/find-case.js';
+import { caseOutcome, CLAIM_ARGUMENT, findCase } from '../cases/find-case.js';
+import { reviewAndConfirm } from '../cases/review-case.js';
 import { CliError } from '../command/cli-error.js';
 import { defineCommand, oneOf, type Session } from '../command/define-command.js';
 import { readIdentity } from '../input/identity.js';
@@ -84,7 +85,7 @@ export function defineHeirsCommands(group: Command, session: Session): void {
     }),
     async run({ options: { dir, ...stated }, args: [claim = ''], terminal }) {
       const node = consoleOf(dir);
-      const view = await getCase(node, await findCase(node, claim));
+      const view = await reviewAndConfirm(node, claim, terminal);
       const request = matchOf(view, stated);
       const outcome = caseOutcome(await node.send('match', { params: { claimId: view.claimId }, body: request }));
       for (const id of stated.none ? [] : (stated.backup ?? []))
@@ -109,11 +110,12 @@ export function defineHeirsCommands(group: Command, session: Session): void {
       deathCheck: oneOf(FULL_DEATH_CHECKS),
       independent: z.literal(true, 'is required'),
     }),
-    async run({ options: { dir, deathCheck: check, independent }, args: [claim = ''] }) {
+    async run({ options: { dir, deathCheck: check, independent }, args: [claim = ''], terminal }) {
       const node = consoleOf(dir);
+      const { claimId } = await reviewAndConfirm(node, claim, terminal);
       return caseOutcome(
         await node.send('confirmDeath', {
-          params: { claimId: await findCase(node, claim) },
+          params: { claimId },
           body: { check, independent },
         }),
       );

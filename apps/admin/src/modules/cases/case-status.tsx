@@ -16,6 +16,7 @@ export function CaseStatus({ caseView }: { readonly caseView: CaseView }): React
     caseView.approvalsNeeded,
     ...caseView.backups.map((each) => (each.isSuperseded ? 0 : each.approvalsNeeded)),
   );
+  const hasOthers = caseView.earlierClaims.length + (caseView.contestedClaims?.length ?? 0) > 0;
   return (
     <SectionCard title={t('case.standing')} aside={<StatusBadges summary={caseView} />}>
       <Text>{t(meaningOf(caseView))}</Text>
@@ -36,7 +37,7 @@ export function CaseStatus({ caseView }: { readonly caseView: CaseView }): React
       )}
       {caseView.isDateEstimated === true ? <Hint>{t('case.estimated')}</Hint> : null}
       <CaseWarnings caseView={caseView} />
-      {caseView.earlierClaims.length === 0 && caseView.identityStatus === 'matches' && !caseView.practice ? (
+      {!hasOthers && caseView.identityStatus === 'matches' && !caseView.practice ? (
         <Hint>{t(caseView.heirs === null ? 'case.earlierNone' : 'heirs.earlierNone')}</Hint>
       ) : null}
     </SectionCard>

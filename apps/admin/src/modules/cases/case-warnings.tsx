@@ -7,6 +7,7 @@ import { useVoteVerdicts } from './case-votes.js';
 import { OtherOverrides } from './overrides/case-overrides.js';
 import { VerdictBadge } from './verdict-badge.js';
 import { VoteReasonText } from './vote-reason.js';
+import { ContestedClaims } from './contested-claims.js';
 import { Contradictions } from './contradictions.js';
 
 export function PracticeNotice({ caseView }: { readonly caseView: CaseView }): React.JSX.Element | null {
@@ -52,8 +53,8 @@ export function CaseWarnings({ caseView }: { readonly caseView: CaseView }): Rea
   const { hasVeto } = progressOfCase(caseView);
   const vetoedAt = caseView.vetoes.at(-1)?.issuedAt;
   const { rivals = [], holds = [] } = caseView.heirs ?? {};
-  const { contradictions = [] } = caseView;
-  const earlier = without(caseView.earlierClaims, [...rivals, ...contradictions]);
+  const { contradictions = [], contestedClaims = [] } = caseView;
+  const earlier = without(caseView.earlierClaims, [...rivals, ...contradictions, ...contestedClaims]);
   const verdicts = useVoteVerdicts(caseView);
   const doubtful = caseView.votes.filter(
     ({ id, decision }) => decision === 'reject' || (verdicts.get(id) ?? 'good') !== 'good',
@@ -71,6 +72,7 @@ export function CaseWarnings({ caseView }: { readonly caseView: CaseView }): Rea
           {t('case.vetoedText', { time: format.time(vetoedAt) })}
         </Alert>
       ) : null}
+      <ContestedClaims claims={contestedClaims} />
       <OtherOverrides caseView={caseView} />
       {caseView.equivocations.map((found) => (
         <Alert key={found.firstId} color="red" icon={<Icon name="warning" />} title={t('case.equivocation')}>

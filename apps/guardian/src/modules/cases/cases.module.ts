@@ -21,6 +21,8 @@ import { CasesService } from './cases.service.js';
 import { ChecklistsController } from './checklists.controller.js';
 import { ChecklistsService } from './checklists.service.js';
 import { ClaimCountsRepository } from './claim-counts.repository.js';
+import { ContestedClaimRepository } from './contested-claim.repository.js';
+import { ContestedClaimsService } from './contested-claims.service.js';
 import { DeathNoticeViewService } from './death-notice-view.service.js';
 import { DeathNoticesController } from './death-notices.controller.js';
 import { ExecutorNameService } from './executor-name.service.js';
@@ -60,6 +62,8 @@ import { ReleaseDatesService } from './release-dates.service.js';
     CasesService,
     ChecklistsService,
     ClaimCountsRepository,
+    ContestedClaimRepository,
+    ContestedClaimsService,
     DeathNoticeViewService,
     ExecutorNameService,
     KeyHistoryService,

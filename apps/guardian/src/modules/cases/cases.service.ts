@@ -27,6 +27,7 @@ import { CaseBackupService } from './case-backup.service.js';
 import { CaseNotesService } from './case-notes.service.js';
 import { CaseRecordsService, entryOf, otherClaimOf } from './case-records.service.js';
 import { CaseTasksService } from './case-tasks.service.js';
+import { ContestedClaimsService } from './contested-claims.service.js';
 import {
   admissionViews,
   decisionOf,
@@ -59,6 +60,7 @@ export class CasesService {
     private readonly identities: ClaimIdentityService,
     private readonly claimStatus: ClaimStatusService,
     private readonly dismissals: DismissalService,
+    private readonly contested: ContestedClaimsService,
     private readonly meetings: MeetingService,
     private readonly heirs: InheritanceCaseService,
     private readonly notes: CaseNotesService,
@@ -88,7 +90,8 @@ export class CasesService {
   async get(claimId: string): Promise<CaseView> {
     const snapshot = await this.claimStatus.get(this.db, claimId);
     const { claim, state, membership, ballot } = snapshot;
-    const identity = this.identityViewOf(await this.identities.findDetails(claim));
+    const details = await this.identities.findDetails(claim);
+    const identity = this.identityViewOf(details);
     const others = claim.lookup_tag === null ? [] : await this.claims.listByLookupTag(this.db, claim.lookup_tag);
     const unlocks = await this.records.unlocksOf(snapshot.backups.map(({ row }) => row.manifest_id));
     const timeline = [...(await this.records.timelineOf(claimId)), ...unlocks].map(entryOf);
@@ -108,6 +111,7 @@ export class CasesService {
       earlierClaims: others
         .filter((other) => other.claim_id !== claimId && other.opened_at <= claim.opened_at)
         .map(otherClaimOf),
+      contestedClaims: await this.contested.list(snapshot, details),
       otherSpellings: await this.listOtherSpellings(snapshot, identity),
       contradictions: await this.meetings.listContradictions(this.db, claim),
       votes: voteViews(snapshot),

@@ -1,6 +1,7 @@
 /** Admin API schemas for the pauses and rejections of a claim. */
 import * as z from 'zod';
 import { OBJECTION_KINDS } from '../../cases/case-task.js';
+import { voteReason } from '../../statements/claims.js';
 import { indexField, statementIdField, timestampField } from '../../statements/fields.js';
 import { idText } from './view.js';
 
@@ -12,6 +13,16 @@ export const objectionView = z.object({
   knownAt: timestampField,
   /** Whether this guardian has dismissed it, or has approved the claim although it knew of this rejection. */
   isDismissed: z.boolean(),
+});
+
+/** An act against a claim. `link` and `operator` are pauses. A veto names no guardian. */
+export const contestingAct = z.object({
+  kind: z.enum(['veto', 'hold', ...OBJECTION_KINDS]),
+  knownAt: timestampField,
+  guardian: indexField.optional(),
+  name: z.string().optional(),
+  /** The reason of a rejection, if it has one. */
+  reason: voteReason.optional(),
 });
 
 /** POST /admin/v1/cases/:claimId/objections/dismissal */

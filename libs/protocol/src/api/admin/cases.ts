@@ -6,7 +6,7 @@ import { indexField, pathField, statementIdField, timestampField } from '../../s
 import { CLAIM_STATUSES } from '../../decision/status/claim-state.js';
 import { caseBackup } from './case-backup.js';
 import { identityView, nameView } from './case-names.js';
-import { objectionView } from './case-objections.js';
+import { contestingAct, objectionView } from './case-objections.js';
 import { caseKey, formerKey, otherOverride } from './case-overrides.js';
 import { idText, type ReadonlyView } from './view.js';
 import { caseWill } from './case-will.js';
@@ -128,6 +128,9 @@ const otherClaim = z.object({
   openedAt: timestampField,
 });
 
+const contestedClaim = otherClaim.extend({ acts: z.array(contestingAct) });
+export type ContestedClaim = ReadonlyView<z.infer<typeof contestedClaim>>;
+
 const timelineEntry = z.object({
   id: idText,
   type: z.string(),
@@ -167,6 +170,8 @@ export const caseView = caseSummary.extend({
   otherSpellings: z.array(z.object({ claimId: idText, words: z.array(z.string()), identity: identityView })).optional(),
   /** Earlier claims on this identity. */
   earlierClaims: z.array(otherClaim),
+  /** Other claims on this person that were vetoed, paused, held or rejected, however they ended. Absent up to 0.14.1. */
+  contestedClaims: z.array(contestedClaim).optional(),
   /** For heirs, the deceased's approved recoveries. For a recovery, the claims of her death that a meeting would reject. */
   contradictions: z
     .array(

@@ -100,7 +100,7 @@ export class IdentityCheckWorker implements OnApplicationBootstrap {
   }
 
   /** @returns The lookup tag of each claimed name, or null if any sealed name differs from its signed digest. */
-  private async findNames(details: ClaimantDetails, claim: ClaimRow) {
+  async findNames(details: ClaimantDetails, claim: ClaimRow) {
     const { identityDigest, otherDigests = [], claimantDigest } = await this.identities.bodyOf(claim);
     const { identity, otherNames = [], claimant } = details;
     if (otherNames.length !== otherDigests.length || (claimant === undefined) !== (claimantDigest === null))
