@@ -1,0 +1,6 @@
+//! The whole public API of 0.14.1.
+
+mod calls;
+mod codes;
+mod host;
+mod types;

@@ -1,0 +1,32 @@
+// `crate.e2e.spec.ts` compiles the program. These tests keep it frozen and complete, and need no Rust.
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from '@jest/globals';
+import { digestOf, filesIn } from '../compatibility/release-set.js';
+import { CRATE } from './cargo.js';
+
+const PROGRAM = join(CRATE, 'tests/released');
+const DIGESTS = { v0_14_1: 'aac8bd70e5286aa00317045709aba35944ed7e29888df872f54e3eb7c6d025ae' };
+
+/** The engine is a private module, so its `pub` items are not part of the API. */
+const sourcesIn = (folder: string): string =>
+  filesIn(folder)
+    .filter((path) => !path.startsWith('engine/'))
+    .map((path) => readFileSync(join(folder, path), 'utf8').replace(/\/\/.*/g, ''))
+    .join('\n');
+
+describe("the program that uses the crate's released API", () => {
+  it('includes the module of each release, unchanged; restore the item in the crate instead', () => {
+    const modules = readdirSync(PROGRAM).filter((name) => name !== 'main.rs');
+    expect(Object.fromEntries(modules.map((name) => [name, digestOf(join(PROGRAM, name))]))).toEqual(DIGESTS);
+    for (const name of modules) expect(sourcesIn(PROGRAM)).toContain(`\nmod ${name};`);
+  });
+
+  it('names every public type, method and field; add a module for new ones', () => {
+    const declared = /(?<=\bpub (?:async )?(?:fn|struct|enum|trait|type|const) )\w+|(?<=\bpub )\w+(?=:)/g;
+    const names = sourcesIn(join(CRATE, 'src')).match(declared)!;
+    const used = new Set(sourcesIn(PROGRAM).match(/\w+/g));
+    expect(names).toEqual(expect.arrayContaining(['Client', 'protect_wallet', 'guesses_left']));
+    expect(names.filter((name) => !used.has(name))).toEqual([]);
+  });
+});
