@@ -4,6 +4,7 @@ import { createCipheriv, createHash } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { recover } from '@wardkeep/client/internal';
+import { fedimintInvite } from '@wardkeep/testing';
 import type { Browser, Page } from 'playwright-core';
 import { claimAs, enrolPerson, newIdentity, untilReleasable } from '../e2e/support/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
@@ -222,6 +223,46 @@ describe('when a seed is typed', () => {
     await reviewer.look(page, 'seed-labelled');
     await clickContinue(page);
     expect(await roundTrip()).toEqual([['bip39', expect.stringMatching(/^Wallet seed/), seed]]);
+  });
+});
+
+describe('when a seed is typed with its Fedimint invite', () => {
+  const invite = fedimintInvite({ federation: 1, guardians: [0] });
+  const offer = () => page.getByRole('button', { name: 'Save as seed passphrase' });
+
+  it('warns of an invite that is cut short, and does not offer it as the passphrase', async () => {
+    await start('Seed');
+    await field('Wallet seed').fill(`${SEED}\n${invite.slice(0, -3)}`);
+    await expectText('altered or cut short');
+    expect(await offer().count()).toBe(0);
+  });
+
+  it('asks for the order of two columns without numbers', async () => {
+    const words = SEED.split(' ');
+    await field('Wallet seed').fill(
+      [...words.slice(0, 6).map((word, at) => `${word} ${words[at + 6]}`), invite].join('\n'),
+    );
+    await expectText('down the columns or along the rows');
+    await reviewer.look(page, 'seed-columns');
+  });
+
+  it('keeps the invite apart from the words and a passphrase, also after going back', async () => {
+    await field('Wallet seed').fill(`${SEED}\n${invite}`);
+    await expectText('Valid seed.');
+    await expectText('save your Fedimint invite too');
+    expect(await offer().count()).toBe(0);
+    await reviewer.look(page, 'seed-invite');
+    await field('Wallet seed').fill(`${SEED}\nSchool fund: ${invite}\nOtter47`);
+    await offer().click();
+    await clickContinue(page);
+    await page.getByRole('button', { name: 'Back', exact: true }).click();
+    await expectText('save your Fedimint invite too');
+    await clickContinue(page);
+    expect(await roundTrip()).toEqual([
+      ['bip39', expect.stringMatching(/^Wallet seed/), SEED],
+      ['bip39-passphrase', 'Seed passphrase', 'Otter47'],
+      ['note', 'Fedimint invite', `School fund: ${invite}`],
+    ]);
   });
 });
 

@@ -156,6 +156,14 @@ describe('fedimint find', () => {
     expect((await wardkeep(['find', '-', '--state', folder], terminal)).out).toContain('3 sats and 72 msats');
   });
 
+  it('opens the wallet of a two-column card that was typed row by row, and so does run', async () => {
+    const words = mnemonic.split(' ');
+    const rows = words.slice(0, 6).map((word, at) => `${at + 1}. ${word}\t${at + 7}. ${words[at + 6]}`);
+    write('wallet', rows.join('\n'));
+    const inviteFile = write('invite', JSON.stringify({ invite_code: inviteOf(1, 0) }));
+    expect([await balance('--invite-file', inviteFile), await info()]).toEqual([3072, 3072]);
+  });
+
   it('takes words and invites from one text', async () => {
     const terminal = fakeTerminal(`${mnemonic}\r\n${inviteOf(1, 2)}\r\n${inviteOf(2, 0).replace(/.{50}/g, '$&\n')}\n`);
     const { out } = await wardkeep(['find', '-', '--state', folder, '--json'], terminal);

@@ -10,7 +10,8 @@ import { requireFedimintCli, runFedimintCli } from './fedimint-cli.js';
 import { FoundWallets, nameOf, type WalletId } from './found-wallets.js';
 import { pathsToTry, searchFederations } from './search.js';
 import { reportLines, searchProgress } from './search.view.js';
-import { isReadable, readInvites, readWallet } from './wallet-input.js';
+import { readInvites, readWallet } from './wallet-input.js';
+import { isReadable } from './wallet-text.js';
 
 const LAST_NUMBER = 4;
 const TIMEOUT_SECONDS = 180;

@@ -75,6 +75,7 @@ export function reportLines(reports: readonly FederationReport[], runCommand: st
   if (reports.some(({ msats }) => msats === 0))
     lines.push(
       'Where nothing was found, the money may be spent or under a higher wallet number (--last-number). Only e-cash is counted, so keep the words.',
+      'Words in another order can open another, empty wallet. If you copied them from a card with columns, type each with its number.',
     );
   return lines;
 }

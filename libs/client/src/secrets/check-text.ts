@@ -1,7 +1,7 @@
 /** Checks every seed and key in a text. */
 import { utf8 } from '@wardkeep/crypto/internal';
 import { FEDIMINT_WALLET_KIND, findFedimintWallet, hasFedimintWalletTitle } from '@wardkeep/protocol/internal';
-import { hasBrokenInvite } from './invites.js';
+import { splitInvites } from './invites.js';
 import { findKeys, findOnlyKey } from './keys.js';
 import type { SecretWarning } from './secret-warning.js';
 import { LABEL } from './seed-heading.js';
@@ -137,7 +137,7 @@ export function checkText(text: string, kind: string, lists: readonly WordList[]
     if (!findings.some(fits)) warnings.add('other-format');
     if (isAmongText) warnings.add('extra-text');
   }
-  if (hasBrokenInvite(searched)) warnings.add('broken-invite');
+  if (splitInvites(searched).brokenLine !== null) warnings.add('broken-invite');
   return { warnings: [...warnings], keys: keys.length === 0 ? 'none' : findOnlyKey(text) === null ? 'some' : 'only' };
 }
 

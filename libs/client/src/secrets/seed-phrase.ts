@@ -15,6 +15,8 @@ export type SeedPhraseCheck = { readonly words: readonly string[]; readonly head
   | { readonly status: 'extra'; readonly seed: string; readonly extra: string; readonly passphrase: string | null }
   /** `start` may be a heading, a passphrase or part of the seed. A guess could store another wallet. */
   | { readonly status: 'unclear-start'; readonly start: string }
+  /** The words form a table without numbers, and may run down its columns. Only `readSeedText` looks for this. */
+  | { readonly status: 'unclear-order' }
   /** The text has digits or symbols that are neither numbering nor separators. */
   | { readonly status: 'stray'; readonly stray: string }
 );

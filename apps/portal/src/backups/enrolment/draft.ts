@@ -17,6 +17,8 @@ export interface DraftSecret {
   readonly passphrase?: { readonly label: string; readonly bytes: SecretBytes } | undefined;
   /** The name of the app that restores the seed. */
   readonly walletApp?: DraftSecret['passphrase'];
+  /** The Fedimint invites that were typed with the seed, one per line. */
+  readonly invites?: DraftSecret['passphrase'];
   readonly fileName?: string | undefined;
   /** Password of a vault share, used only to inspect it. */
   readonly password?: string | undefined;
@@ -30,6 +32,7 @@ export function secretsOf({
   bytes,
   passphrase,
   walletApp,
+  invites,
   fileName,
   password,
 }: DraftSecret): SecretToEnrol[] {
@@ -46,17 +49,19 @@ export function secretsOf({
     secret,
     ...(passphrase === undefined ? [] : [{ kind: 'bip39-passphrase', ...passphrase }]),
     ...(walletApp === undefined ? [] : [{ kind: WALLET_APP_KIND, ...walletApp }]),
+    ...(invites === undefined ? [] : [{ kind: 'note', ...invites }]),
   ];
 }
 
+const partsOf = (secret: DraftSecret | null): SecretBytes[] =>
+  [secret, secret?.passphrase, secret?.walletApp, secret?.invites].flatMap((part) => part?.bytes ?? []);
+
 export function sizeOf(secret: DraftSecret | null): number {
-  return (secret?.bytes.length ?? 0) + (secret?.passphrase?.bytes.length ?? 0) + (secret?.walletApp?.bytes.length ?? 0);
+  return partsOf(secret).reduce((sum, bytes) => sum + bytes.length, 0);
 }
 
 export function wipeSecret(secret: DraftSecret | null): void {
-  secret?.bytes.wipe();
-  secret?.walletApp?.bytes.wipe();
-  secret?.passphrase?.bytes.wipe();
+  for (const bytes of partsOf(secret)) bytes.wipe();
 }
 
 export interface Person {

@@ -42,6 +42,8 @@ function secretBytes(bytes: Uint8Array): SecretBytes {
 const encode = (text: string): SecretBytes => secretBytes(new TextEncoder().encode(text));
 const decode = (bytes: SecretBytes | undefined): string =>
   new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes?.reveal());
+const textOf = (secret: DraftSecret | null): string =>
+  secret?.kind === 'file' ? '' : decode(secret?.bytes) + (secret?.invites ? `\n${decode(secret.invites.bytes)}` : '');
 const fileOf = (secret: DraftSecret | null): File | null =>
   secret?.kind === 'file' ? new File([new Uint8Array(secret.bytes.reveal())], secret.fileName ?? secret.label) : null;
 
@@ -51,7 +53,7 @@ export function SecretStep(props: SecretStepProps): React.JSX.Element {
   const { t } = useTranslation(['app', 'later']);
   const format = useFormat();
   const [kind, setKind] = useState<Kind>(initial?.kind === 'seed' ? 'bip39' : (initial?.kind ?? props.kind ?? 'bip39'));
-  const [text, setText] = useState(() => (initial?.kind === 'file' ? '' : decode(initial?.bytes)));
+  const [text, setText] = useState(() => textOf(initial));
   const [passphrase, setPassphrase] = useState(() => decode(initial?.passphrase?.bytes));
   const [walletApp, setWalletApp] = useState(() => decode(initial?.walletApp?.bytes));
   const [label, setLabel] = useState(initial?.label ?? props.label ?? '');
@@ -65,6 +67,7 @@ export function SecretStep(props: SecretStepProps): React.JSX.Element {
   const isSeed = kind === 'bip39';
   const {
     seed: check,
+    invites,
     warnings,
     isValidKey,
     isDoubtful,
@@ -97,6 +100,11 @@ export function SecretStep(props: SecretStepProps): React.JSX.Element {
       kind: isStandard ? 'bip39' : 'seed',
       label: named || t(check.status === 'electrum' ? 'secret.names.electrum' : 'secret.names.bip39'),
       bytes: encode(hasValidWords ? check.words.join(' ') : text),
+      // Text that is saved as typed still holds its invites.
+      invites:
+        hasValidWords && invites.length > 0
+          ? { label: t('secret.invites'), bytes: encode(invites.join('\n')) }
+          : undefined,
       walletApp:
         walletApp.trim() === '' ? undefined : { label: t('secret.walletApp'), bytes: encode(walletApp.trim()) },
       passphrase: passphrase === '' ? undefined : { label: t('secret.passphrase'), bytes: encode(passphrase) },
@@ -159,10 +167,11 @@ export function SecretStep(props: SecretStepProps): React.JSX.Element {
         {isSeed ? (
           <SeedNotice
             check={check}
+            invites={invites.length}
             onPassphrase={
               passphrase === ''
                 ? (seed, extra) => {
-                    setText(seed);
+                    setText([seed, ...invites].join('\n'));
                     setPassphrase(extra);
                     setUnfolded(true);
                   }

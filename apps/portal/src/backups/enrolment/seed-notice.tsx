@@ -5,6 +5,8 @@ import { useTranslation } from 'react-i18next';
 
 interface SeedNoticeProps {
   readonly check: SeedPhraseCheck;
+  /** The number of Fedimint invites beside the seed. */
+  readonly invites: number;
   /** Moves the text after the seed to the passphrase field. Omit if that field is taken. */
   readonly onPassphrase?: ((seed: string, passphrase: string) => void) | undefined;
 }
@@ -50,6 +52,8 @@ function Verdict({ check }: { readonly check: SeedPhraseCheck }): React.JSX.Elem
       return warn(t('seed.extra', { count, text: check.extra }));
     case 'unclear-start':
       return warn(t('seed.unclearStart', { text: check.start }));
+    case 'unclear-order':
+      return warn(t('seed.unclearOrder'));
     case 'stray':
       return warn(t('seed.stray', { text: check.stray }));
     case 'too-long':
@@ -66,7 +70,7 @@ function Verdict({ check }: { readonly check: SeedPhraseCheck }): React.JSX.Elem
 
 /** Shows a seed as it was read, and what may be wrong with it. */
 export function SeedNotice(props: SeedNoticeProps): React.JSX.Element {
-  const { check, onPassphrase } = props;
+  const { check, invites, onPassphrase } = props;
   const { t } = useTranslation('later');
   const passphrase = check.status === 'extra' ? check.passphrase : null;
   return (
@@ -84,6 +88,7 @@ export function SeedNotice(props: SeedNoticeProps): React.JSX.Element {
         </div>
       ) : null}
       {check.words.length === 0 ? null : <SecretWords kind="seed" words={check.words} label={t('seed.grid')} />}
+      {invites === 0 ? null : <Text role="status">{t('seed.invites', { count: invites })}</Text>}
     </Stack>
   );
 }
