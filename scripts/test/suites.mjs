@@ -131,6 +131,18 @@ export const stepsOfSuites = (names, specs = listSpecs()) =>
   });
 
 /**
+ * Finds the suite whose prerequisites some files need, for a run that names files instead of a suite.
+ * @param {string} project their project in jest.config.js
+ * @param {string[]} paths
+ * @returns {Suite}
+ */
+export function suiteOfFiles(project, paths) {
+  if (project === 'integration' && paths.some(isForPostgresOnly))
+    return { ...SUITES.integration, needs: postgresIfUsed };
+  return Object.values(SUITES).find((suite) => suite.project === project);
+}
+
+/**
  * @param {readonly string[]} tiers
  * @param {string[]} [specs] the files to choose from
  * @returns {Step[]} the steps of these tiers, the earlier tier first

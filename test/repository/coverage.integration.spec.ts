@@ -41,7 +41,10 @@ beforeAll(async () => {
   await mkdir(join(folder, 'libs/sample/src'), { recursive: true });
   for (const [name, text] of Object.entries(SOURCES)) await writeFile(join(folder, 'libs/sample/src', name), text);
   const { default: config } = await import(pathToFileURL(join(ROOT, 'jest.config.js')).href);
-  const jest = { ...config, projects: [{ ...config.projects[0], rootDir: folder, testMatch: ['**/*.spec.ts'] }] };
+  const jest = {
+    ...config,
+    projects: [{ ...config.projects[0], rootDir: folder, roots: [folder], testRegex: 'spec.ts$' }],
+  };
   const manifest = JSON.stringify({ jest }).replaceAll('<rootDir>/test/support', join(ROOT, 'test/support'));
   await writeFile(join(folder, 'package.json'), manifest);
 });

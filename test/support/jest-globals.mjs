@@ -1,3 +1,4 @@
+import { url as inspectorUrl } from 'node:inspector';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { ModernFakeTimers } from '@jest/fake-timers';
 import { getState } from 'jest-circus';
@@ -45,6 +46,8 @@ async function throwUnhandled() {
 async function withinTime(work, timeoutMs) {
   let timer;
   const timeout = new Promise((_, reject) => {
+    // A test may stand at a breakpoint for any time.
+    if (inspectorUrl() !== undefined) return;
     timer = startTimer(() => reject(new Error(`exceeded the time limit of ${timeoutMs} ms`)), timeoutMs);
   });
   try {

@@ -11,9 +11,21 @@ const PACKAGE_SOURCE = /\/(libs|apps)\/[^/]+\/src\/(?!generated\/).*(?<!\.spec)\
 /** Export conditions for the crypto package's `#` imports. */
 let conditions = [];
 let collectsCoverage = false;
+/** A browser's debugger shows the TypeScript only if the source map contains it. */
+let isDebugged = false;
 
 export function initialize(data) {
-  ({ conditions, collectsCoverage } = data);
+  ({ conditions, collectsCoverage, isDebugged } = data);
+}
+
+/** The URL that a package exports. The file need not be built, because the test loads its source instead. */
+async function resolveBuilt(specifier, context, next) {
+  try {
+    return (await next(specifier, context)).url;
+  } catch (error) {
+    if (error.code === 'ERR_MODULE_NOT_FOUND' && error.url !== undefined) return error.url;
+    throw error;
+  }
 }
 
 export async function resolve(specifier, context, next) {
@@ -23,8 +35,8 @@ export async function resolve(specifier, context, next) {
   if (specifier.startsWith('.')) url = new URL(specifier, context.parentURL);
   else if (/^(@wardkeep\/|#)/.test(specifier)) {
     const own = specifier.startsWith('#') ? conditions : [];
-    const built = await next(specifier, { ...context, conditions: [...own, ...context.conditions] });
-    url = new URL(built.url.replace(/(\/libs\/[\w-]+)\/dist\//, '$1/src/'));
+    const built = await resolveBuilt(specifier, { ...context, conditions: [...own, ...context.conditions] }, next);
+    url = new URL(built.replace(/(\/libs\/[\w-]+)\/dist\//, '$1/src/'));
   } else return next(specifier, context);
   // A test gets a module graph of its own by importing `./file.js?instance=N`.
   const { search } = new URL(context.parentURL);
@@ -38,7 +50,7 @@ function compile(url) {
   const filename = fileURLToPath(url);
   const source = readFileSync(filename, 'utf8');
   if (collectsCoverage && PACKAGE_SOURCE.test(url.pathname)) return coverageTransformer.process(source, filename).code;
-  return transformSync(source, { ...SWC_OPTIONS, filename, swcrc: false, inlineSourcesContent: false }).code;
+  return transformSync(source, { ...SWC_OPTIONS, filename, swcrc: false, inlineSourcesContent: isDebugged }).code;
 }
 
 export function load(url, context, next) {

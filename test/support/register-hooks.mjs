@@ -1,3 +1,4 @@
+import { url as inspectorUrl } from 'node:inspector';
 import { register } from 'node:module';
 import { COVERAGE_SWITCH, takeCounts } from './coverage-counters.mjs';
 
@@ -10,5 +11,6 @@ export function registerHooks(conditions) {
   // jest-light-runner reads this global once after each spec.
   if (collectsCoverage) Object.defineProperty(globalThis, '__coverage__', { get: takeCounts, configurable: true });
   process.setSourceMapsEnabled(true);
-  register('./module-hooks.mjs', import.meta.url, { data: { conditions, collectsCoverage } });
+  const isDebugged = inspectorUrl() !== undefined;
+  register('./module-hooks.mjs', import.meta.url, { data: { conditions, collectsCoverage, isDebugged } });
 }

@@ -1,11 +1,12 @@
 import { relative } from 'node:path';
-import { clearInterval, setInterval } from 'node:timers';
+import { isStepOfWrapper } from '#scripts/test/jest.mjs';
 import { appendResult } from '#scripts/test/results.mjs';
-import { resultOfFile } from '#scripts/test/tally.mjs';
+import { formatTally, resultOfFile, sumResults } from '#scripts/test/tally.mjs';
 
-/** Prints one line a file, and its failures, and keeps each result at once. The summary comes from `scripts/test/main.mjs`. */
+/** Prints one line a file, and its failures, and keeps each result at once. */
 export default class FileReporter {
-  #keepAlive;
+  #results = [];
+  #error;
   #isFiltered;
   #keeping;
 
@@ -16,13 +17,16 @@ export default class FileReporter {
     delete process.env['WARDKEEP_TEST_RESULTS'];
   }
 
-  /** The runner's workers do not keep Jest's event loop alive, so Jest could exit without a report while it waits for one to end. */
-  onRunStart() {
-    this.#keepAlive = setInterval(() => undefined, 60_000);
+  onRunComplete() {
+    if (isStepOfWrapper()) return;
+    const sum = sumResults(this.#results);
+    if (sum.passed + sum.failed + sum.skipped === 0) this.#error = new Error('no test is selected');
+    process.stderr.write(`\n${this.#error?.message ?? formatTally(sum)}\n`);
   }
 
-  onRunComplete() {
-    clearInterval(this.#keepAlive);
+  /** Jest fails the run if this returns an error, so that a mistyped title does not look like a pass. */
+  getLastError() {
+    return this.#error;
   }
 
   onTestResult(_, { testFilePath, failureMessage, testExecError, perfStats, testResults: tests }) {
@@ -30,7 +34,9 @@ export default class FileReporter {
     const failure = failureMessage || testExecError?.stack || testExecError?.message || '';
     const seconds = perfStats.runtime / 1000;
     const selection = { isFiltered: this.#isFiltered, isWholeSuite: this.#keeping !== null };
-    const { passed, failed, skipped } = resultOfFile({ file, seconds, tests, failure }, selection);
+    const result = resultOfFile({ file, seconds, tests, failure }, selection);
+    this.#results.push(result);
+    const { passed, failed, skipped } = result;
     process.stderr.write(`${failed > 0 ? 'FAIL' : 'PASS'} ${file} (${seconds.toFixed(1)} s)\n`);
     if (failure) process.stderr.write(`${failure}\n`);
     if (this.#keeping === null) return;

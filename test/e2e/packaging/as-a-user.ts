@@ -5,13 +5,13 @@ import { promisify } from 'node:util';
 import { ROOT } from '#scripts/processes.mjs';
 
 /** What `npm run` tells its scripts about this checkout. The user's own npm settings, such as the registry, are kept. */
-const OF_THIS_RUN = /^(NODE_OPTIONS|INIT_CWD|npm_(?!config_).*|npm_config_(local_prefix|loglevel))$/;
+const OF_THIS_RUN = /^(NODE_OPTIONS|INIT_CWD|WARDKEEP_TEST_STEP|npm_(?!config_).*|npm_config_(local_prefix|loglevel))$/;
 
 /**
  * A user's shell: this Node.js, and nothing of the checkout on the `PATH`. npm uses only its cache, which has had
  * the lock file's packages since this checkout was installed.
  */
-const ENV = {
+export const ENV = {
   ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !OF_THIS_RUN.test(name))),
   PATH: [dirname(process.execPath), ...(process.env.PATH ?? '').split(delimiter)]
     .filter((folder) => !folder.includes('node_modules'))

@@ -1,5 +1,4 @@
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ROOT } from '#scripts/processes.mjs';
 
@@ -9,24 +8,11 @@ const COST = /iterations:([\w$]+)\.passes,parallelism:\1\.parallelism,memorySize
 const LIGHT_COST = 'iterations:1,parallelism:1,memorySize:8';
 
 /** Copies the built portal and lowers the cost of its Argon2id. Every other byte stays as it was built. */
-function copyLightPortal() {
-  const folder = mkdtempSync(join(tmpdir(), 'light-portal-'));
-  process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
+export function copyLightPortal(folder) {
   cpSync(join(ROOT, 'apps/portal/dist'), folder, { recursive: true });
   const scripts = readdirSync(join(folder, 'assets'))
     .map((name) => join(folder, 'assets', name))
     .filter((path) => COST.test(readFileSync(path, 'utf8')));
   if (scripts.length === 0) throw new Error(`no script of the built portal matches ${COST}`);
   for (const path of scripts) writeFileSync(path, readFileSync(path, 'utf8').replace(COST, LIGHT_COST));
-  return folder;
-}
-
-/** Gives guardians and their portal the cheap Argon2id that the tests have. `useRealArgon2` undoes this for one file. */
-export default function setUpBrowserTests() {
-  const preload = new URL('light-guardian.mjs', import.meta.url);
-  const portal = copyLightPortal();
-  preload.searchParams.set('portal', portal);
-  // With a single worker, tests run in this process, which gets no preload.
-  process.env['WARDKEEP_PORTAL_APP'] = portal;
-  process.env['NODE_OPTIONS'] = `${process.env['NODE_OPTIONS'] ?? ''} --import=${preload.href}`.trim();
 }

@@ -1,4 +1,0 @@
-/** Stops what start-postgres.mjs started, after failures too. */
-export default async function stop() {
-  await globalThis.stopPostgres?.();
-}
