@@ -52,13 +52,15 @@ describe('migrations', () => {
 
 describe('npm run migration', () => {
   const SCRIPT = 'apps/guardian/scripts/migration.mjs';
+  const LOADER = join(ROOT, 'test/support/load-sources.mjs');
   let root: string;
-  const run = (...args: string[]) => spawnSync(process.execPath, [join(root, SCRIPT), ...args], { encoding: 'utf8' });
+  const run = (...args: string[]) =>
+    spawnSync(process.execPath, ['--import', LOADER, join(root, SCRIPT), ...args], { encoding: 'utf8' });
   const folderOf = (provider: string, name: string): string => join(root, 'prisma', provider, 'migrations', name);
 
   beforeEach(() => {
     root = mkdtempSync(join(tmpdir(), 'wardkeep-migration-script-'));
-    for (const path of ['prisma', 'apps/guardian/scripts', 'apps/guardian/package.json', 'apps/guardian/dist/platform'])
+    for (const path of ['prisma', 'apps/guardian/scripts', 'apps/guardian/package.json', 'apps/guardian/src/platform'])
       cpSync(join(ROOT, path), join(root, path), { recursive: true, verbatimSymlinks: true });
     symlinkSync(join(ROOT, 'node_modules'), join(root, 'node_modules'));
   });

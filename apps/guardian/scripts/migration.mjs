@@ -3,7 +3,8 @@ import { createHash } from 'node:crypto';
 import { appendFile, cp, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { diffSchema } from './schema-engine.mjs';
 
-const { readMigrations, schemaFolder } = await import('../dist/platform/database/migrations.js');
+// From source, because a changed model may not compile until the code has followed it.
+const { readMigrations, schemaFolder } = await import('../src/platform/database/migrations.js');
 
 const USAGE = `usage: npm run migration -- NAME          write the SQL from the last migrated model to prisma/model.prisma
        npm run migration -- NAME --data   the same, also when the model is unchanged and only rows change
