@@ -8,6 +8,7 @@ const ALLOWED = new Set([
   '.browserslistrc',
   '.ci',
   '.dockerignore',
+  '.github',
   '.gitignore',
   '.npmrc',
   '.oxfmtrc.json',

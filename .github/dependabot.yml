@@ -1,0 +1,65 @@
+# One pull request a month for each group. See docs/development/dependencies.md.
+version: 2
+updates:
+  - package-ecosystem: npm
+    directories: ['/', '/deploy/startos', '/test/portable/react-native']
+    schedule:
+      interval: monthly
+    # Most malicious releases are withdrawn within days.
+    cooldown:
+      default-days: 14
+    # Replaces an exact version with an exact version.
+    versioning-strategy: increase
+    # A package belongs to the first group that matches it.
+    groups:
+      cryptography:
+        patterns:
+          - '@noble/*'
+          - '@scure/*'
+          - '*sodium*'
+          - age-encryption
+          - canonicalize
+          - hash-wasm
+          - hpke
+          - shamir-secret-sharing
+      database:
+        patterns: [prisma, '@prisma/*', kysely, libsql, pg]
+      others:
+        patterns: ['*']
+    ignore:
+      # A new major version often drops Node.js 20, so a maintainer chooses it.
+      - dependency-name: '*'
+        update-types: ['version-update:semver-major']
+      # Versions after 0.44.0 crash on Node.js 20.
+      - dependency-name: argon2
+      # Later versions need Node.js 22, and test/support/runner.mjs extends this one's internals.
+      - dependency-name: jest-light-runner
+      # The Fedimint guide describes the behaviour of this build.
+      - dependency-name: '@fedimint/*'
+
+  - package-ecosystem: cargo
+    directories: ['/libs/rust', '/test/fedimint/programs']
+    schedule:
+      interval: monthly
+    cooldown:
+      default-days: 14
+    # The crate's version ranges decide which wallets can use it, so they stay.
+    versioning-strategy: lockfile-only
+    allow:
+      - dependency-type: all
+    groups:
+      rust:
+        patterns: ['*']
+    ignore:
+      # The tests run the release of Fedimint that the guide names.
+      - dependency-name: 'fedimint*'
+
+  - package-ecosystem: github-actions
+    directories: ['/', '/.github/actions/prepare']
+    schedule:
+      interval: monthly
+    cooldown:
+      default-days: 14
+    groups:
+      actions:
+        patterns: ['*']
