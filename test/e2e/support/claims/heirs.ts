@@ -8,15 +8,17 @@ interface InheritanceClaim {
   readonly dead: IdentityInput;
   /** Who claims. */
   readonly heir: IdentityInput;
+  /** The certified day of death. */
+  readonly diedOn?: string;
 }
 
 /** Guardians meet the claimant, look into the register, and approve. */
 export async function approveHeirs(
   federation: Guardians,
   indexes: readonly number[],
-  { claimId, dead, heir: identity }: InheritanceClaim,
+  { claimId, dead, heir: identity, diedOn = '2026-03-01' }: InheritanceClaim,
 ): Promise<void> {
-  const death = { names: [dead], date: '2026-03-01', check: 'register', independent: true };
+  const death = { names: [dead], date: diedOn, check: 'register', independent: true };
   const vote = { decision: 'approve', identity, method: 'in-person', documents: ['passport'], death };
   for (const index of indexes) {
     await waitFor(`guardian ${String(index)} to hear of the claim`, () => findCase(federation, index, claimId));
