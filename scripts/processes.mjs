@@ -4,6 +4,8 @@ import { fileURLToPath } from 'node:url';
 /** The root of the checkout, with a trailing slash. */
 export const ROOT = fileURLToPath(new URL('../', import.meta.url));
 
+export const COMPILER = `${ROOT}node_modules/@typescript/native/bin/tsc`;
+
 /** The native compiler is a Go program whose heap mostly grows, so frequent garbage collection frees little. */
 export const COMPILER_GC = { GOGC: '400', GOMEMLIMIT: '1536MiB' };
 
@@ -81,7 +83,7 @@ export function runTool(script, args, { node = process.execPath, nodeArgs = [], 
  * @returns {Promise<number>} its exit code
  */
 export function runCompiler(args, { env = process.env, ...options } = {}) {
-  return runTool('@typescript/native/bin/tsc', args, { ...options, env: { ...COMPILER_GC, ...env } });
+  return run(process.execPath, [COMPILER, ...args], { ...options, env: { ...COMPILER_GC, ...env } });
 }
 
 /**

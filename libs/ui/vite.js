@@ -40,6 +40,18 @@ export const adviseWithoutScript = {
   transformIndexHtml: (page) => page.replace('<div id="root">', `$&${ADVICE}`),
 };
 
+/** Sends a saved file of texts to `src/text/language.ts`. Vite would otherwise reload the page, because no component imports the file. */
+const hotMessages = {
+  name: 'hot-messages',
+  async handleHotUpdate({ file, read, server, modules }) {
+    const language = /\/messages\/(?:[\w-]+\.)?(\w+)\.json$/.exec(file)?.[1];
+    if (language === undefined || modules.length === 0) return modules;
+    const isShared = file.includes('/libs/ui/');
+    server.ws.send('wardkeep:messages', { language, isShared, texts: JSON.parse(await read()) });
+    return [];
+  },
+};
+
 const WORD_LISTS = /bip39[\\/]wordlists[\\/](?!english)|(slip39|monero)-words\.js$/;
 
 /**
@@ -68,7 +80,7 @@ const chunking = (groups) => ({
 export function appConfig({ port, proxy = {}, groups = [] }) {
   return {
     base: './',
-    plugins: [react(), listModules(), adviseWithoutScript, repeatablePageChunks(target)],
+    plugins: [react(), listModules(), adviseWithoutScript, hotMessages, repeatablePageChunks(target)],
     worker: {
       format: 'es',
       plugins: () => [listModules(), repeatableWorkerChunks(target)],

@@ -1,5 +1,10 @@
 import { NodeConsole } from '@wardkeep/cli/dist/node/node-console.js';
-import { runNodeProgram, startNodeProgram, type StartedNode } from '@wardkeep/cli/dist/node/guardian-program.js';
+import {
+  runNodeProgram,
+  startNodeProgram,
+  type NodeLaunch,
+  type StartedNode,
+} from '@wardkeep/cli/dist/node/guardian-program.js';
 import { existsSync, readFileSync } from 'node:fs';
 import { appendFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -16,6 +21,8 @@ export interface DevNodePlan {
 /** A local guardian node with its own process and folder. */
 export class DevNode {
   readonly console: NodeConsole;
+  /** Replaces the bundled program from the next start on. */
+  launch?: NodeLaunch & { readonly onLog: (line: string) => void };
   #running: StartedNode | null = null;
 
   private constructor(readonly plan: DevNodePlan) {
@@ -60,32 +67,42 @@ export class DevNode {
     const log = join(this.plan.folder, 'node.log');
     let written = Promise.resolve();
     const onLog = (line: string): void => {
+      this.launch?.onLog(line);
       // The folder may be removed before the last lines arrive.
       written = written.then(() => appendFile(log, `${line}\n`)).catch(ignoreCodes('ENOENT'));
     };
     const never = new AbortController();
-    this.#running = await startNodeProgram(['--dir', this.plan.folder], onLog, never.signal);
+    this.#running = await startNodeProgram(['--dir', this.plan.folder], onLog, never.signal, this.launch);
   }
 
-  /** Sends SIGTERM and waits for the process to exit. */
-  async stop(): Promise<void> {
+  /**
+   * Sends SIGTERM and waits for the process to exit.
+   *
+   * @param killAfterMs - when to send SIGKILL; never by default
+   */
+  async stop(killAfterMs?: number): Promise<void> {
     const running = this.#running;
     this.#running = null;
     if (running === null) return;
-    process.kill(running.pid, 'SIGTERM');
+    sendSignal(running, 'SIGTERM');
+    const timer = killAfterMs === undefined ? undefined : setTimeout(() => sendSignal(running, 'SIGKILL'), killAfterMs);
     await running.ended;
+    clearTimeout(timer);
   }
 
   /** Sends SIGKILL. Synchronous, so that an exit handler can call it. */
   killNow(): void {
-    if (this.#running === null) return;
-    try {
-      process.kill(this.#running.pid, 'SIGKILL');
-    } catch (error) {
-      // The process may have exited already.
-      ignoreCodes('ESRCH')(error);
-    }
+    if (this.#running !== null) sendSignal(this.#running, 'SIGKILL');
     this.#running = null;
+  }
+}
+
+function sendSignal({ pid }: StartedNode, signal: NodeJS.Signals): void {
+  try {
+    process.kill(pid, signal);
+  } catch (error) {
+    // The process may have exited already.
+    ignoreCodes('ESRCH')(error);
   }
 }
 

@@ -14,6 +14,8 @@ import type { DeviceSetup } from './views.js';
 interface Device {
   /** The node's listener that serves the app. */
   readonly target: string;
+  /** Vite's server, which then serves everything but the node's API. */
+  readonly pages: string | undefined;
   readonly playground: string;
   readonly setup: DeviceSetup;
   readonly scripts: { readonly start: string; readonly device: string };
@@ -21,9 +23,10 @@ interface Device {
 }
 
 const RUN = randomUUID();
+const API_PATH = /^(\/admin)?\/v1\//;
 const START_PAGE = '<!doctype html><title>Starting</title><script type="module" src="start.js"></script>';
 
-export function deviceProxy({ target, playground, setup, scripts, clock }: Device): Handler {
+export function deviceProxy({ target, pages, playground, setup, scripts, clock }: Device): Handler {
   const shiftTime = (): string => `{ const now = Date.now; Date.now = () => now() + ${clock.skippedMs}; }\n`;
   return async (request, response) => {
     const { url: path = '/', method } = request;
@@ -33,16 +36,17 @@ export function deviceProxy({ target, playground, setup, scripts, clock }: Devic
     if (path === '/playground/setup')
       return reply(response, 'application/json', JSON.stringify({ ...setup, run: RUN }));
 
+    const server = pages === undefined || API_PATH.test(path) ? target : pages;
     const own = {
-      host: new URL(target).host,
+      host: new URL(server).host,
       'accept-encoding': 'identity',
-      ...(method !== 'GET' && { origin: target }),
+      ...(method !== 'GET' && { origin: server }),
     };
-    const forwarded = send(target, { path, method, headers: { ...request.headers, ...own }, agent: false });
+    const forwarded = send(server, { path, method, headers: { ...request.headers, ...own }, agent: false });
     const [answer] = (await once(request.pipe(forwarded), 'response')) as [IncomingMessage];
     const { statusCode = 502, headers } = answer;
     delete headers['x-frame-options'];
-    const policy = String(headers['content-security-policy'] ?? '')
+    const policy = String(headers['content-security-policy'] ?? "frame-ancestors 'none'")
       .replace("frame-ancestors 'none'", `frame-ancestors ${playground}`)
       .replace("connect-src 'self'", `connect-src 'self' ${target}`);
     response.setHeader('content-security-policy', policy);

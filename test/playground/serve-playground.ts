@@ -19,14 +19,19 @@ async function bundle(name: string): Promise<string> {
   return outputFiles.map(({ text }) => text).join('');
 }
 
+/** The origins of the servers that have the web apps' files. */
+export type PageServers = Readonly<Record<'admin' | 'portal', string>>;
+
 /**
  * @param mail - grows as guardians send mail
+ * @param servers - by default, the first node serves its built apps
  * @returns the link to the page
  */
 export async function servePlayground(
   federation: DevFederation,
   clock: ShiftedClock,
   mail: readonly Mail[],
+  servers?: PageServers,
 ): Promise<string> {
   const people = await enrolPeople(federation);
   const scripts = { start: await bundle('start'), device: await bundle('device') };
@@ -61,7 +66,9 @@ export async function servePlayground(
   });
   for (const role of ROLES) {
     const target = role === 'guardian' ? federation.first.adminUrl : federation.first.url;
-    origins.set(role, await listenOnLoopback(deviceProxy({ target, playground, setup: people[role], scripts, clock })));
+    const pages = role === 'guardian' ? servers?.admin : servers?.portal;
+    const proxy = deviceProxy({ target, pages, playground, setup: people[role], scripts, clock });
+    origins.set(role, await listenOnLoopback(proxy));
   }
   return playground;
 }

@@ -77,23 +77,33 @@ export interface StartedNode {
   readonly ended: Promise<number | null>;
 }
 
+/** How a node's process is started. */
+export interface NodeLaunch {
+  /** Options of Node.js, followed by the program's file. */
+  readonly nodeArgs: readonly string[];
+  /** Receives each line of standard error. */
+  readonly onErrorLine?: (line: string) => void;
+}
+
 /**
  * Starts a node in the foreground, and resolves once it is listening.
  *
  * @param args - options of `wardkeep-guardian start`
+ * @param launch - by default, the installed program runs
  * @throws NodeStartError with the program's own code
  */
 export async function startNodeProgram(
   args: readonly string[],
   onLog: (line: string) => void,
   signal: AbortSignal,
+  launch: NodeLaunch = { nodeArgs: [findProgram()] },
 ): Promise<StartedNode> {
-  const child = spawn(process.execPath, [findProgram(), 'start', ...args], { stdio: ['ignore', 'pipe', 'pipe'] });
+  const child = spawn(process.execPath, [...launch.nodeArgs, 'start', ...args], { stdio: ['ignore', 'pipe', 'pipe'] });
   const stop = (): void => {
     child.kill('SIGTERM');
   };
   signal.addEventListener('abort', stop);
-  const errors = collectLines(child);
+  const errors = collectLines(child, launch.onErrorLine);
   const ended = once(child, 'exit').then(([code]) => code as number | null);
   const listening = new Promise<Listeners>((resolve) => {
     createInterface({ input: child.stdout }).on('line', (line) => {

@@ -73,5 +73,25 @@ export async function startMessages({ en: english, es, parts = {} }: Messages): 
   };
   tell(i18next.language);
   i18next.on('languageChanged', tell);
+  import.meta.hot?.on('wardkeep:messages', (saved: SavedMessages) => showSaved(saved, Object.keys(parts)));
   return i18next;
+}
+
+/** A file of texts that was saved while Vite's development server runs. */
+interface SavedMessages {
+  readonly language: string;
+  /** Whether the file belongs to this package instead of the app. */
+  readonly isShared: boolean;
+  readonly texts: object;
+}
+
+/** Redraws the page with the saved texts. A built app does not contain this function. */
+function showSaved({ language, isShared, texts }: SavedMessages, parts: readonly string[]): void {
+  const hasTexts = (part: string): boolean =>
+    Object.keys(texts).some((key) => i18next.getResource(language, part, key) !== undefined);
+  const namespace = isShared ? 'ui' : (parts.find(hasTexts) ?? 'app');
+  // A language that has not loaded yet will load from the saved file.
+  if (!i18next.hasResourceBundle(language, namespace)) return;
+  i18next.addResourceBundle(language, namespace, texts, true, true);
+  i18next.emit('languageChanged', i18next.language);
 }

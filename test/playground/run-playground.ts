@@ -1,0 +1,48 @@
+/** Four nodes with sample people, behind one link (docs/adr/development.md). */
+import { join } from 'node:path';
+import { DevFederation } from '../demo/dev-federation.js';
+import { MailSink } from '../demo/mail-sink.js';
+import { makeScratch } from '../demo/scratch-folder.js';
+import { servePlayground, type PageServers } from './serve-playground.js';
+import { ShiftedClock } from './shifted-clock.js';
+import type { Mail } from './views.js';
+
+const PLAN = { guardians: 4, recoverThreshold: 3, approvalThreshold: 3, delaySeconds: 7 * 86_400 };
+export const say = (what: string): void => void process.stderr.write(`${what}\n`);
+
+/** The steps that `npm run dev` adds. */
+interface Development {
+  /** Runs before the nodes start. */
+  prepare(federation: DevFederation): Promise<PageServers>;
+  /** Runs once the sample people are enrolled. */
+  watch(federation: DevFederation): Promise<void>;
+}
+
+/** Runs the playground until Ctrl-C, and then ends the process. */
+export async function runPlayground(development?: Development): Promise<never> {
+  try {
+    if (process.argv.length > 2) throw new Error('it takes no options; `npm run federation -- --help` has some');
+    const scratch = makeScratch('playground');
+    const clock = new ShiftedClock(join(scratch.folder, 'clock'));
+    say('starting four guardians …');
+    const federation = await DevFederation.make({ ...PLAN, folder: scratch.folder });
+    scratch.atEnd(() => federation.killNow());
+    const servers = await development?.prepare(federation);
+    await federation.start();
+    const mail: Mail[] = [];
+    const sink = await MailSink.start(say, (each) => mail.push(each));
+    for (const node of federation.nodes) await sink.serve(node);
+    await federation.found(() => undefined);
+    say('enrolling the sample people …');
+    const link = await servePlayground(federation, clock, mail, servers);
+    await development?.watch(federation);
+    process.stdout.write(
+      `\nOpen ${link}\n\nThe playground is no place for real secrets. Ctrl-C stops it and erases its guardians.\n`,
+    );
+    await scratch.untilStopped();
+    process.exit(0);
+  } catch (error) {
+    say(`playground: ${error instanceof Error ? error.message : String(error)}`);
+    process.exit(1);
+  }
+}
