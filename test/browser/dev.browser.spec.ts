@@ -5,6 +5,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
+import { waitFor } from '../e2e/harness/wait.js';
 import { copyCheckout, ENV, runAsUser } from '../e2e/packaging/as-a-user.js';
 import { attachDebugger } from '../support/attach-debugger.js';
 import { RunningCommand } from '../support/running-command.js';
@@ -47,17 +48,17 @@ afterAll(async () => {
 });
 
 it('shows a saved screen and a saved text of each app, without loading the page again', async () => {
-  await expect(frame('guardian').getByRole('heading', { name: 'Cases', exact: true })).toBeVisible();
-  await expect(
-    frame('owner')
-      .getByText(/4 of 4 guardians confirmed/)
-      .first(),
-  ).toBeVisible();
+  // Vite compiles each module when it is first requested.
+  await frame('guardian').getByText('No cases yet').waitFor({ timeout: COMPILING_MS });
+  await frame('owner')
+    .getByText(/4 of 4 guardians confirmed/)
+    .first()
+    .waitFor({ timeout: COMPILING_MS });
   for (const role of ['owner', 'guardian']) await frame(role).evaluate((body) => (body.dataset.mark = 'kept'));
   edit('apps/admin/src/modules/cases/inbox-page.tsx', "text={t('inbox.text')}", 'text="A saved screen"');
   edit('apps/admin/src/messages/cases.en.json', 'No cases yet', 'A saved text');
   edit('apps/portal/src/backups/backups-page.tsx', '<OtherItemsNotice />', '$&<p>A saved screen</p>');
-  edit('apps/portal/src/messages/backups.en.json', '"My backups"', '"A saved text"');
+  edit('apps/portal/src/messages/en.json', '"title": "My backups"', '"title": "A saved text"');
   for (const role of ['owner', 'guardian'])
     for (const text of ['A saved screen', 'A saved text']) await expect(frame(role).getByText(text)).toBeVisible();
   expect(await marks()).toEqual(['kept', 'kept']);
@@ -78,6 +79,8 @@ it('applies a recorded migration to the data', async () => {
   await runAsUser(clone, 'npm', 'run', 'migration', '--', 'remark');
   edit(`${INVITES}.repository.ts`, "label: 'saved'", 'label: row.remark');
   edit(`${INVITES}.controller.ts`, 'return { invites:', 'debugger; $&');
+  const compiled = join(clone, `${INVITES.replace('/src/', '/dist/')}.controller.js`);
+  await waitFor('both edits to be compiled', () => readFileSync(compiled, 'utf8').includes('debugger'), COMPILING_MS);
   await dev.next(/restart after: npm run migration -- --record/, COMPILING_MS);
   await runAsUser(clone, 'npm', 'run', 'migration', '--', '--record');
   await untilRestarted();

@@ -27,7 +27,9 @@ const API_PATH = /^(\/admin)?\/v1\//;
 const START_PAGE = '<!doctype html><title>Starting</title><script type="module" src="start.js"></script>';
 
 export function deviceProxy({ target, pages, playground, setup, scripts, clock }: Device): Handler {
-  const shiftTime = (): string => `{ const now = Date.now; Date.now = () => now() + ${clock.skippedMs}; }\n`;
+  // Each module of an unbundled worker can get this code, so running it twice must not add up.
+  const shiftTime = (): string =>
+    `{ const now = (Date.realNow ??= Date.now); Date.now = () => now() + ${clock.skippedMs}; } `;
   return async (request, response) => {
     const { url: path = '/', method } = request;
     if (path === '/playground/start') return reply(response, 'text/html', START_PAGE);

@@ -18,7 +18,7 @@ export async function servePages(app: 'admin' | 'portal'): Promise<string> {
     clearScreen: false,
     optimizeDeps: { entries: ['index.html', ...WORKERS[app]] },
     // Pages come through a person's proxy, but get their updates straight from Vite.
-    server: { port, hmr: { clientPort: port } },
+    server: { port, ws: { clientPort: port }, warmup: { clientFiles: ['src/main.tsx'] } },
   });
   await server.listen();
   return `http://127.0.0.1:${port}`;
