@@ -1,4 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
+import { readFileSync } from 'node:fs';
+import { ROOT } from '#scripts/processes.mjs';
 import { selectSpecs } from '#scripts/test/changed.mjs';
 import { CHECKS } from '#scripts/test/checks.mjs';
 import { listSpecs } from '#scripts/test/projects.mjs';
@@ -48,6 +50,15 @@ describe('the test tiers', () => {
   ])('run each static check once in %s', (_, groups) => {
     const checks = groups.flatMap((name) => GROUPS[name]!.checks);
     expect([...checks, 'codes'].sort()).toEqual(Object.keys(CHECKS).sort());
+  });
+
+  it('let CI run the tests that each promise names', () => {
+    const promises = readFileSync(`${ROOT}docs/promises.md`, 'utf8')
+      .split(/^## (?=\d)/m)
+      .slice(1);
+    const named = promises.map((text) => text.match(/(?<=\(\.\.\/)[^)]+\.spec\.ts/g) ?? []);
+    expect(named.filter((paths) => paths.length > 0)).toHaveLength(11);
+    expect(named.flat().filter((path) => tierOf(path) === 'full')).toEqual([]);
   });
 
   it('have no prerequisite in the quick tier', () => {

@@ -59,6 +59,10 @@ describe('when the checkout is listed', () => {
     expect(tracked.filter((path) => /(^|[/.-])(utils?|helpers?|managers?)([/.-]|$)/i.test(path))).toEqual([]);
   });
 
+  it('has every end-to-end file in the folder of a chapter or topic', () => {
+    expect(tracked.filter((path) => /^test\/e2e\/[^/]+$/.test(path))).toEqual([]);
+  });
+
   it('keeps one Prisma model file, which both engines share', () => {
     const schemas = tracked.filter((path) => path.endsWith('.prisma') && !lstatSync(join(ROOT, path)).isSymbolicLink());
     const models = schemas.filter((path) => /^model /m.test(readFileSync(join(ROOT, path), 'utf8')));

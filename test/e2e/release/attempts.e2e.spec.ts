@@ -1,4 +1,4 @@
-// @tier full
+// @tier ci
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { claimStatus, fetchTransport, readState, recover, WrongMemorableError } from '@wardkeep/client/internal';
 import { alphaDigestOf, parseEnvelopeOf, verifyTicket } from '@wardkeep/protocol/internal';

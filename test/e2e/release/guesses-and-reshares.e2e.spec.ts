@@ -1,4 +1,4 @@
-// @tier full
+// @tier ci
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { claimStatus } from '@wardkeep/client/internal';
 import { encodeBase64url } from '@wardkeep/crypto/internal';

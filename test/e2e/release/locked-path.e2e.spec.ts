@@ -1,4 +1,4 @@
-// @tier full
+// @tier ci
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { claimStatus, recover, WrongMemorableError } from '@wardkeep/client/internal';
 import { fileStore } from '@wardkeep/client/node';

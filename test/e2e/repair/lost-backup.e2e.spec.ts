@@ -1,4 +1,4 @@
-// @tier full
+// @tier ci
 import { afterAll, expect, it } from '@jest/globals';
 import { checkUp, previewRenewal, renew } from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';

@@ -1,4 +1,4 @@
-// @tier full
+// @tier ci
 /** Promise 11 on real processes: a year with the wizard's defaults, and then only the rescue sheets and the storage are left. */
 import { describeWith } from '../../support/prerequisites.js';
 import { writeFile } from 'node:fs/promises';

@@ -1,4 +1,4 @@
-// @tier full
+// @tier ci
 import { existsSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { ROOT } from '#scripts/processes.mjs';
