@@ -293,6 +293,16 @@ tests:
         exp_samples:
           - { labels: '{alertname="WardkeepNoSpare", instance="a", severity="warning"}', value: 1 }
 
+  - name: newer-share-files is raised
+    interval: 1m
+    input_series:
+      - { series: 'wardkeep_condition{job="wardkeep", instance="a", condition="newer-share-files"}', values: '0 1' }
+    promql_expr_test:
+      - eval_time: 1m
+        expr: count by (alertname, instance, severity) (ALERTS{alertstate="firing"})
+        exp_samples:
+          - { labels: '{alertname="WardkeepNewerShareFiles", instance="a", severity="warning"}', value: 1 }
+
   - name: old-share-files is raised
     interval: 1m
     input_series:

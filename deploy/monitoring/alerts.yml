@@ -207,6 +207,13 @@ groups:
           summary: Some backups might not survive a fire
           description: Too few guardians report a current copy in their storage. Ask those named to open their Health page, and to set up or fix their copies.
 
+      - alert: WardkeepNewerShareFiles
+        expr: wardkeep_condition{condition="newer-share-files"} == 1
+        labels: { severity: warning }
+        annotations:
+          summary: Share files of your former machine may hold more backups
+          description: The node keeps them, because they may be newer than the restored file. See them on the Health page, and talk to the other guardians before you delete them.
+
       - alert: WardkeepOldShareFiles
         expr: wardkeep_condition{condition="old-share-files"} == 1
         labels: { severity: warning }

@@ -24,6 +24,14 @@ async function attempt<Target extends { name: string }, Args>(life: Life, comman
   if (targets.length > 0) await execute(life, command, pick(targets), args);
 }
 
+async function restore(life: Life, check: SurvivalCheck): Promise<void> {
+  const targets = the.restore.targets(life, {});
+  if (targets.length === 0) return;
+  const guardian = pick(targets);
+  check.noteRestore(guardian);
+  await execute(life, the.restore, guardian, {});
+}
+
 async function passHours(life: Life, hours: number): Promise<void> {
   life.record('hours', String(hours));
   await life.passUntil(Date.now() + hours * HOUR);
@@ -48,7 +56,7 @@ async function live(life: Life, copies: Copies, check: SurvivalCheck): Promise<v
     () => attempt(life, the.renew, terms()),
     () => attempt(life, the.goOffline, {}),
     () => attempt(life, the.comeBack, {}),
-    () => attempt(life, the.restore, {}),
+    () => restore(life, check),
     () => copies.full.add(pick(life.federation.guardians).name),
     () => reshare(life, check, pick([0, 1])),
   ];

@@ -5,6 +5,7 @@ import { encodeRescueSheet, type SurvivalAnswer } from '@wardkeep/protocol/inter
 import { dayOf, type Life } from '../life.js';
 import { enrolledNameOf, isThere, type RealVersion } from '../people.js';
 import { chunksOf, type Copies, isOfEpoch, type StoredCopy } from '../world/copies.js';
+import type { Guardian } from '../world/guardian.js';
 
 /** A fire leaves the storage as it is, so a life can try one at any moment and then go on. */
 export class SurvivalCheck {
@@ -12,16 +13,28 @@ export class SurvivalCheck {
   readonly #opened = new Set<string>();
   /** The oracle has the time of signing. A version is saved by the end of its command. */
   readonly #savedAt = new Map<RealVersion, number>();
+  /** The copies that a former machine made after the file that its guardian restored. */
+  readonly #newer = new Set<string>();
 
   constructor(
     private readonly life: Life,
     private readonly copies: Copies,
   ) {}
 
+  /** Call it before a guardian's machine is replaced. A name gives its time rounded down to the second. */
+  noteRestore({ name: restored, shareFile }: Guardian): void {
+    for (const { guardian, name } of this.copies.stored) {
+      const madeAt = Date.parse(`${name.slice(0, 11)}${name.slice(11, 19).replaceAll('-', ':')}Z`);
+      if (guardian === restored && madeAt > shareFile!.at) this.#newer.add(name);
+    }
+  }
+
   /** @returns The answers of the guardians that are up. */
   async run(): Promise<SurvivalAnswer[]> {
     const { life } = this;
     for (const version of life.versions) if (!this.#savedAt.has(version)) this.#savedAt.set(version, Date.now());
+    for (const name of this.#newer)
+      if (!this.copies.stored.some((copy) => copy.name === name)) life.fail('survival', `${name} was deleted unasked`);
     const answers: SurvivalAnswer[] = [];
     for (const guardian of life.federation.up) {
       const { answer } = await guardian.operate('GET', '/survival');
@@ -38,7 +51,7 @@ export class SurvivalCheck {
     return answers;
   }
 
-  /** A day after the last fault and change, every version is covered and no file of an earlier epoch is left. */
+  /** A day after the last fault and change, every version is covered. Once admins consent, no earlier epoch's file is left. */
   async requireSettled(): Promise<void> {
     const { life } = this;
     const answers = await this.run();
@@ -47,6 +60,12 @@ export class SurvivalCheck {
       if (answer.isAtRisk || (answer.restorableBefore ?? 0) < lastSaved)
         life.fail('survival', `a healthy federation answers ${JSON.stringify(answer)}`);
     const { guardians, current } = life.federation;
+    for (const guardian of guardians.filter(({ wasRestored }) => wasRestored)) {
+      const { newerFiles } = await guardian.operate('GET', '/survival');
+      if (newerFiles === null) continue;
+      await guardian.operate('POST', '/survival/delete-newer-files', { listId: newerFiles.listId });
+      for (const name of newerFiles.remote) this.#newer.delete(name);
+    }
     const own = this.copies.stored.filter(({ guardian }) => guardians.some(({ name }) => name === guardian));
     const old = own.find((each) => !isOfEpoch(each, current.epoch));
     if (old !== undefined) life.fail('survival', `${old.name} was not deleted`);

@@ -51,5 +51,5 @@ export const useCard = (): UseQueryResult<CardResponse> => useAdminQuery('card')
 export const useFederation = (everyMs?: number): UseQueryResult<FederationStatus> =>
   useAdminQuery('federation', everyMs === undefined ? {} : { everyMs });
 export const useConditions = (everyMs = 30_000): UseQueryResult<ConditionsResponse> =>
-  useAdminQuery('conditions', { everyMs, query: { version: 4 } });
+  useAdminQuery('conditions', { everyMs, query: { version: 5 } });
 export const useCase = (claimId: string): UseQueryResult<CaseView> => useAdminQuery('case', { params: { claimId } });

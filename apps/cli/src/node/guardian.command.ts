@@ -21,7 +21,7 @@ import { defineWebhookCommand } from '../notifications/webhook.command.js';
 import { addKeySourceCommands } from '../seal/key-source.command.js';
 import { addSealCommands } from '../seal/seal.command.js';
 import { addShareFileCommands } from '../share-files/share-file.command.js';
-import { addOldFilesCommand, findSurvivalOf } from '../share-files/survival.command.js';
+import { addNewerFilesCommand, addOldFilesCommand, findSurvivalOf } from '../share-files/survival.command.js';
 import { survivalLines } from '../share-files/survival.view.js';
 import { qrLines } from '../terminal/qr.js';
 import { table } from '../terminal/table.js';
@@ -210,6 +210,7 @@ export function addGuardianCommands(program: Command, session: Session): void {
   addKeySourceCommands(group, session);
   addShareFileCommands(group, session);
   addOldFilesCommand(group, session);
+  addNewerFilesCommand(group, session);
 }
 
 function statusLines(status: FederationStatus): string[] {

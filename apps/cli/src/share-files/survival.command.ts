@@ -1,10 +1,10 @@
 import { isDeletionRisky, type SurvivalResponse } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
-import { NodeError } from '../command/cli-error.js';
+import { CliError, NodeError } from '../command/cli-error.js';
 import { defineCommand, type Session } from '../command/define-command.js';
 import { consoleOf, DIR_OPTION, dirField, type NodeConsole } from '../node/node-console.js';
-import { BY_HAND, riskLines } from './survival.view.js';
+import { BY_HAND, fileLines, keptLines, newerFileLines, riskLines } from './survival.view.js';
 
 /** @returns Null for a node that still runs a release without copies. */
 export async function findSurvivalOf(node: NodeConsole): Promise<SurvivalResponse | null> {
@@ -29,16 +29,50 @@ export function addOldFilesCommand(group: Command, session: Session): void {
     schema: z.strictObject({ dir: dirField, yes: z.boolean().default(false), acceptRisk: z.boolean().default(false) }),
     async run({ options: { dir, yes, acceptRisk } }) {
       const node = consoleOf(dir);
-      const { oldFiles } = await node.send('survival');
-      const json = { oldFiles, deleted: yes && oldFiles !== null };
-      if (oldFiles === null) return { json, text: ['This node finds no share files from before a reshare.'] };
-      const names = [...oldFiles.local, ...oldFiles.remote].map((name) => `  ${name}`);
+      const survival = await node.send('survival');
+      const { oldFiles, newerFiles = null } = survival;
+      const kept = keptLines(survival);
+      const json = { oldFiles, newerFiles, deleted: yes && oldFiles !== null };
+      if (oldFiles === null)
+        return {
+          json,
+          text: [
+            ...kept,
+            `This node finds no ${newerFiles === null ? '' : 'other '}share files from before a reshare.`,
+          ],
+        };
+      const names = fileLines(oldFiles);
       if (!yes) {
         const next = `Nothing was deleted. To delete them, add --yes${isDeletionRisky(oldFiles) ? ' --accept-risk' : ''}`;
-        return { json, text: ['Share files from before a reshare:', ...names, ...riskLines(oldFiles), next] };
+        return { json, text: ['Share files from before a reshare:', ...names, ...riskLines(oldFiles), next, ...kept] };
       }
       await node.send('deleteOldShareFiles', { body: { epoch: oldFiles.epoch, acceptsRisk: acceptRisk } });
-      return { json, text: ['Deleted:', ...names, BY_HAND] };
+      return { json, text: ['Deleted:', ...names, BY_HAND, ...kept] };
+    },
+  });
+}
+
+export function addNewerFilesCommand(group: Command, session: Session): void {
+  defineCommand(group, session, {
+    usage: 'delete-newer-files',
+    summary: 'review or delete the share files that a former machine may have made after the restored one',
+    help: 'Without --confirm, the command only lists the files, says what they may hold, and prints the code for that list.',
+    options: { ...DIR_OPTION, '--confirm <code>': 'delete the files that were listed with this code' },
+    schema: z.strictObject({ dir: dirField, confirm: z.string().optional() }),
+    async run({ options: { dir, confirm } }) {
+      const node = consoleOf(dir);
+      const { newerFiles } = await node.send('survival');
+      if (newerFiles === undefined)
+        throw new CliError('USAGE', 'the running node neither looks for newer files nor keeps them: upgrade it first');
+      const json = { newerFiles, deleted: confirm !== undefined && newerFiles !== null };
+      if (newerFiles === null)
+        return { json, text: ['This node knows of no newer share files. It sees only the storage that is connected.'] };
+      if (confirm === undefined) {
+        const next = `Nothing was deleted. To delete them, add --confirm ${newerFiles.listId}`;
+        return { json, text: [...newerFileLines(newerFiles), next] };
+      }
+      const after = await node.send('deleteNewerShareFiles', { body: { listId: confirm } });
+      return { json, text: ['Deleted:', ...fileLines(newerFiles), BY_HAND, ...keptLines(after)] };
     },
   });
 }

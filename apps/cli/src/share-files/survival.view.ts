@@ -1,4 +1,4 @@
-import type { OldFilesView, SurvivalAnswer, SurvivalResponse } from '@wardkeep/protocol/internal';
+import type { NewerFilesView, OldFilesView, SurvivalAnswer, SurvivalResponse } from '@wardkeep/protocol/internal';
 import { formatTime } from '../terminal/time.js';
 
 export const BY_HAND =
@@ -52,6 +52,28 @@ function oldFileLines({ local, remote, isOffered }: OldFilesView): string[] {
   return [`Share files from before a reshare: ${String(local.length + remote.length)}. ${next}`];
 }
 
+/** Every report on old files has this line, so that none implies that all are gone. */
+export function keptLines({ newerFiles = null }: SurvivalResponse): string[] {
+  if (newerFiles === null) return [];
+  const count = String(newerFiles.local.length + newerFiles.remote.length);
+  return [
+    `Kept share files that may hold backups which this node lacks: ${count}. Review them: wardkeep guardian delete-newer-files --dir DIR`,
+  ];
+}
+
+export const fileLines = ({ local, remote }: NewerFilesView | OldFilesView): string[] =>
+  [...local, ...remote].map((name) => `  ${name}`);
+
+export const newerFileLines = (files: NewerFilesView): string[] => [
+  'Share files that may be newer than the one that this node was restored from:',
+  ...fileLines(files),
+  ...(files.restoredFileAt === null ? [] : [`The restored file is from ${formatTime(files.restoredFileAt)}.`]),
+  'They may hold backups, renewals and vetoes that this node lacks. A backup that only they hold is lost with them.',
+  'Ask the other guardians whether they have newer files too, and whether an owner misses a backup.',
+  'If so, all restore from the newer files before any reshare, or open that backup with: wardkeep emergency recover',
+  'Delete them once nothing is missing, and soon after a theft: enough of them open the backups of their time.',
+];
+
 function leavingLine({ step, until }: NonNullable<SurvivalResponse['leaving']>): string {
   return {
     'keep-running': `Keep this node running until ${formatTime(until)}: owners need it to move their keys.`,
@@ -68,6 +90,7 @@ export function survivalLines(survival: SurvivalResponse | null): string[] {
     ...(leaving === null ? [] : [leavingLine(leaving)]),
     ...(answer === null ? [] : [...verdictLines(answer), ...answer.guardians.flatMap(guardianLines)]),
     ...(oldFiles === null ? [] : oldFileLines(oldFiles)),
+    ...keptLines(survival),
     ...(newerRelease === null ? [] : [`Another guardian reports the newer release ${newerRelease}.`]),
     ...(ended === null ? [] : [`Node.js ${ended.version} is past its end of life, and gets no security fixes.`]),
   ];

@@ -7,6 +7,7 @@ import { openShareFile, type RescueSheet, type ShareFileHeader, UNSET_NODE } fro
 import { protectEarlyFolder } from '../early-format/protect-early-folder.js';
 import { adoptCopy, type FileToRestore } from '../modules/share-files/adopt-copy.js';
 import { importShareFile } from '../modules/share-files/import-share-file.js';
+import { noteRestoredFile } from '../modules/share-files/lineage.service.js';
 import { noteKeptEpoch, noteOf } from '../modules/share-files/share-file-note.js';
 import { SystemClock } from '../platform/clock/clock.js';
 import { findFirstRun, saveFirstRunStep } from '../platform/config/first-run-file.js';
@@ -244,6 +245,7 @@ async function fillDatabase(
     if (held !== null) for (const check of [requireSharesKept, requireKeysKept]) await check(tx, held);
     await SettingsRepository.saveIn(tx, 'restored-from', String(file.header.createdAt));
     await SettingsRepository.saveIn(tx, 'database-put-back', noteOfRestore(new SystemClock().now()));
+    await noteRestoredFile(new SettingsRepository(database), tx, file.header);
     await noteKeptEpoch(tx, noteOf(file.header, null));
     if (code !== null) await keepSetupCode(tx, code);
     onProgress?.('check', 0);

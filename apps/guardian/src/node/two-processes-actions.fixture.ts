@@ -24,7 +24,16 @@ export const COVERED = {
     'resumeWebhook',
   ],
   shareFiles: ['makeShareFile', 'confirmShareFile', 'recordShareFile', 'scheduleShareFiles'],
-  copies: ['checkStorage', 'setCopies', 'copyNow', 'copyHead', 'recordDrill', 'deleteOldShareFiles', 'stopCopies'],
+  copies: [
+    'checkStorage',
+    'setCopies',
+    'copyNow',
+    'copyHead',
+    'recordDrill',
+    'deleteOldShareFiles',
+    'deleteNewerShareFiles',
+    'stopCopies',
+  ],
   cases: ['createAdmissionCode', 'practise', 'tellDeath', 'admit', 'assign', 'addNote', 'removeNote'],
   decisions: [
     'vote',

@@ -252,6 +252,7 @@ describeOnPostgres('when requests alternate between two processes of one guardia
       const { sheet } = await ada.act('recordDrill', { recipient });
       expect(await ada.read('/copies')).toMatchObject({ sheet });
       await ada.act('deleteOldShareFiles', { epoch: 1, acceptsRisk: true });
+      await ada.act('deleteNewerShareFiles', { listId: 'none' });
       expect(storage.copies).toHaveLength(2);
       await ada.act('stopCopies');
       expect(await ada.read('/copies')).toMatchObject({ sheet: null, storage: null });

@@ -23,6 +23,7 @@ export const CONDITION_IDS = [
   'stale-share-file',
   'undelivered-notifications',
   'fire-risk',
+  'newer-share-files',
   'old-share-files',
   'drill-due',
   'clock-skew',
@@ -50,6 +51,9 @@ export const VERSION_3_CONDITION_IDS: readonly ConditionId[] = [
 
 /** Programs before 0.13.0 reject a response that has one of these ids. */
 export const VERSION_4_CONDITION_IDS: readonly ConditionId[] = ['no-spare'];
+
+/** Programs up to 0.14 reject a response that has one of these ids. */
+export const VERSION_5_CONDITION_IDS: readonly ConditionId[] = ['newer-share-files'];
 
 /** One outage can cause all of these. Alerts and the admin app report them as one problem. */
 export const OUTAGE_CONDITION_IDS: readonly ConditionId[] = [

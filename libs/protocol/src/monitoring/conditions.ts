@@ -230,6 +230,17 @@ export const CONDITIONS: Readonly<Record<ConditionId, ConditionDefinition>> = {
     raiseAfterMinutes: 60,
     clearAfterMinutes: 5,
   },
+  /** This node was restored or rolled back, and finds copies or scheduled files of its guardian that are not known to precede the restored file. */
+  'newer-share-files': {
+    severity: 'warning',
+    scope: 'node',
+    summary: 'Share files of your former machine may hold more backups',
+    remedy:
+      'The node keeps them, because they may be newer than the restored file. See them on the Health page, and talk to the other guardians before you delete them.',
+    screen: '/conditions',
+    raiseAfterMinutes: 0,
+    clearAfterMinutes: 0,
+  },
   /** This guardian still has scheduled files or copies of an earlier epoch seven days after a reshare, or after one for theft; or newer copies replace them, but their deletion needs consent. */
   'old-share-files': {
     severity: 'warning',

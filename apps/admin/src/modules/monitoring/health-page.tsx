@@ -12,6 +12,7 @@ import { AttendedNotice } from '../federation/attended-notice.js';
 import { isOutOfService } from '../federation/find-self.js';
 import { InactiveNotice } from '../federation/inactive-notice.js';
 import { KeptCopy } from '../share-files/kept-copy.js';
+import { NewerFilesNotice } from '../survival/newer-files-notice.js';
 import { OldFilesCard } from '../survival/old-files-card.js';
 import { SoftwareCard } from '../survival/software-card.js';
 import { SurvivalCard } from '../survival/survival-card.js';
@@ -72,6 +73,7 @@ function Outlook({ survival }: { readonly survival: SurvivalResponse | undefined
   const { answer, oldFiles, leaving, checkedAt } = survival;
   return (
     <>
+      {leaving === null ? <NewerFilesNotice /> : null}
       {oldFiles === null || leaving !== null ? null : <OldFilesCard files={oldFiles} />}
       {answer === null ? null : <SurvivalCard answer={answer} now={checkedAt} />}
       {leaving === null || leaving.step === 'keep-running' ? <SoftwareCard {...survival} /> : null}
@@ -109,7 +111,7 @@ export default function HealthPage(): React.JSX.Element {
       {isFine ? <Alert color="ward" role="status" icon={<Icon name="check" />} title={t('conditions.none')} /> : null}
       {status === undefined ? null : <InactiveNotice status={status} />}
       {status === undefined ? null : <AttendedNotice {...status} />}
-      <Problems problems={problems.filter(({ kind }) => kind !== 'old-share-files')} />
+      <Problems problems={problems.filter(({ kind }) => kind !== 'old-share-files' && kind !== 'newer-share-files')} />
       <Outlook survival={survival.data} />
       {queries.some(({ isPending }) => isPending) ? <Loading /> : null}
       {isOut ? null : (

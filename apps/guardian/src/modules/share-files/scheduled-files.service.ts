@@ -1,15 +1,28 @@
 import { readdir, rm } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { Injectable } from '@nestjs/common';
-import { type Membership, SHARE_FILE_SUFFIX, shareFileName, verifyCard } from '@wardkeep/protocol/internal';
+import {
+  type Membership,
+  SHARE_FILE_SUFFIX,
+  type ShareFileHeader,
+  shareFileName,
+  verifyCard,
+} from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { Database, type Reads, type Tx } from '../../platform/database/index.js';
 import { SettingsRepository } from '../../platform/settings/settings.repository.js';
 import { codeOf } from '../../platform/system-fault.js';
 import { FederationService } from '../membership/federation.service.js';
+import { LineageService } from './lineage.service.js';
 
 /** The suffix that scheduled files add to the default name: generation and time. */
 export const SCHEDULED = /^\.generation(\d+)\.(\d{4}-\d\d-\d\dT\d\d-\d\d-\d\d)\.wkshare$/;
+
+/** Folders are read no more often, so that an external disk can sleep. */
+export const LISTING_MS = 6 * 3_600_000;
+
+/** Reduces a name to the federation, the guardian and its index, which a reshare does not change. */
+const ownerOf = (stem: string): string => stem.replace(/-epoch\d+(-share\d+)of\d+$/, '$1');
 
 /** A file that was written between a reshare and its erasure has the shares of an `oldestEpoch` before its own. */
 const Written = z.object({ path: z.string(), epoch: z.int(), oldestEpoch: z.int() });
@@ -31,36 +44,70 @@ export class ScheduledFilesService {
     private readonly db: Database,
     private readonly settings: SettingsRepository,
     private readonly federation: FederationService,
+    private readonly lineage: LineageService,
   ) {}
 
-  noteFile(tx: Tx, file: z.infer<typeof Written>): Promise<void> {
-    return this.#update(tx, ({ files }) => ({ files: [...files, file] }));
+  /** Call it before the file's snapshot is taken. */
+  begin(path: string, header: ShareFileHeader): Promise<void> {
+    return this.db.write(async (tx) => {
+      await this.lineage.add(tx, await this.listWritten(tx));
+      await this.lineage.begin(tx, 'schedule', path, header);
+    });
+  }
+
+  async noteFile(tx: Tx, file: z.infer<typeof Written>): Promise<void> {
+    await this.lineage.add(tx, [file.path]);
+    await this.#update(tx, ({ files }) => ({ files: [...files, file] }));
   }
 
   noteFolder(tx: Tx, folder: string): Promise<void> {
     return this.#update(tx, ({ folders }) => ({ folders: [...new Set([...folders, folder])] }));
   }
 
-  async delete(paths: readonly string[]): Promise<void> {
+  async listWritten(reader?: Reads): Promise<string[]> {
+    return (await this.#read(reader)).files.map(({ path }) => path);
+  }
+
+  async filterNewer(paths: readonly string[]): Promise<string[]> {
+    return this.lineage.filterNewer(paths, await this.listWritten());
+  }
+
+  /** Every deletion of a scheduled file passes here. A former machine's newer files stay unless an admin has consented. */
+  async delete(wanted: readonly string[], { hasConsent = false } = {}): Promise<void> {
+    const kept = hasConsent ? [] : await this.filterNewer(wanted);
+    const paths = wanted.filter((path) => !kept.includes(path));
     if (paths.length === 0) return;
     for (const path of paths) await rm(path, { force: true });
-    await this.db.write((tx) =>
-      this.#update(tx, ({ files }) => ({ files: files.filter(({ path }) => !paths.includes(path)) })),
-    );
+    await this.db.write(async (tx) => {
+      await this.#update(tx, ({ files }) => ({ files: files.filter(({ path }) => !paths.includes(path)) }));
+      await this.lineage.forget(tx, paths);
+    });
+  }
+
+  /** A former machine's newer files, also those of epochs that this node has never heard of. */
+  async listNewer(membership: Membership, scheduled?: string): Promise<string[]> {
+    const { paths } = await listFolders(await this.#read(), scheduled);
+    const owners = (await this.#listStems(membership)).map(({ stem }) => ownerOf(stem));
+    const own = paths.filter((path) => {
+      const name = basename(path);
+      const [stem = ''] = name.split('.');
+      return owners.includes(ownerOf(stem)) && SCHEDULED.test(name.slice(stem.length));
+    });
+    return this.filterNewer(own);
   }
 
   /**
-   * The files with shares of an earlier epoch, except the newest file of the current one.
+   * The files with shares of an earlier epoch, except the newest file of the current one and a former machine's newer files.
    *
    * @param scheduled - The folder of the schedule, if there is one.
    * @returns Also the folders that exist but cannot be read.
    */
   async listOld(membership: Membership, scheduled?: string): Promise<{ files: OldFile[]; unreadable: string[] }> {
     const { epoch } = membership.current;
-    const { folders, files: written } = await this.#read();
-    const all = [...folders, ...written.map(({ path }) => dirname(path)), scheduled ?? []].flat();
-    const { paths, unreadable } = await listFolders(new Set(all), written);
-    const stems = await this.#listOldStems(membership);
+    const ledger = await this.#read();
+    const written = ledger.files;
+    const { paths, unreadable } = await listFolders(ledger, scheduled);
+    const stems = (await this.#listStems(membership)).filter((each) => each.epoch < epoch);
     const newest = written.findLast((file) => file.epoch === epoch);
     const files = paths.flatMap((path): OldFile[] => {
       const known = written.find((file) => file.path === path);
@@ -72,16 +119,17 @@ export class ScheduledFilesService {
       const named = stems.find(({ stem }) => name.startsWith(stem) && SCHEDULED.test(name.slice(stem.length)));
       return named === undefined ? [] : [{ path, epoch: named.epoch, isRecorded: false }];
     });
-    return { files, unreadable };
+    const newer = await this.filterNewer(files.map(({ path }) => path));
+    return { files: files.filter(({ path }) => !newer.includes(path)), unreadable };
   }
 
-  /** How this guardian's files were named in earlier epochs. The federation may have been renamed within one. */
-  async #listOldStems(membership: Membership): Promise<{ stem: string; epoch: number }[]> {
+  /** How this guardian's files are named in each epoch. The federation may have been renamed within one. */
+  async #listStems(membership: Membership): Promise<{ stem: string; epoch: number }[]> {
     const { index } = this.federation.ownPosition(membership);
     const card = await this.settings.find('guardian-card');
     const configs = membership.chain.map(({ config }) => config);
     const names = [...new Set([membership.name, ...configs.map(({ name }) => name)])];
-    return configs.slice(0, -1).flatMap(({ federationId, epoch, size, guardians }) => {
+    return configs.flatMap(({ federationId, epoch, size, guardians }) => {
       const self = guardians.find((each) => each.index === index);
       if (self === undefined) return [];
       const guardian = card === null ? self.name : verifyCard(card).body.name;
@@ -104,12 +152,13 @@ export class ScheduledFilesService {
 
 /** A file that was written to a folder that is now unreadable counts as still there. */
 async function listFolders(
-  folders: Iterable<string>,
-  written: Ledger['files'],
+  { folders, files: written }: Ledger,
+  scheduled: string | undefined,
 ): Promise<{ paths: string[]; unreadable: string[] }> {
   const paths = new Set<string>();
   const unreadable: string[] = [];
-  for (const folder of folders) {
+  const all = [...folders, ...written.map(({ path }) => dirname(path)), scheduled ?? []].flat();
+  for (const folder of new Set(all)) {
     try {
       for (const name of await readdir(folder)) paths.add(join(folder, name));
     } catch (error) {

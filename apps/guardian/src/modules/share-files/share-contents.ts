@@ -76,6 +76,7 @@ export const SHARED_SETTINGS: Readonly<Record<SettingKind, Place>> = Object.free
   'database-put-back': 'not needed: a restore writes its own',
   'earlier-copies-listed': 'in the file',
   'erasure-cursor': 'in the file',
+  'file-lineage': 'in the file',
   frozen: 'in the file',
   'guardian-card': 'in the file',
   health: 'not needed: a restored node scrubs and compares at once',

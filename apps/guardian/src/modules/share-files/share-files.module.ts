@@ -1,6 +1,7 @@
 import { Module } from '@nestjs/common';
 import { BackupsModule } from '../backups/backups.module.js';
 import { ReplicationModule } from '../replication/replication.module.js';
+import { LineageService } from './lineage.service.js';
 import { ScheduledFilesService } from './scheduled-files.service.js';
 import { ShareFileWriterService } from './share-file-writer.service.js';
 import { ShareFilesController } from './share-files.controller.js';
@@ -10,7 +11,7 @@ import { ShareScheduleWorker } from './share-schedule.worker.js';
 @Module({
   imports: [BackupsModule, ReplicationModule],
   controllers: [ShareFilesController],
-  providers: [ScheduledFilesService, ShareFileWriterService, ShareScheduleWorker],
-  exports: [ScheduledFilesService, ShareFileWriterService, ShareScheduleWorker],
+  providers: [LineageService, ScheduledFilesService, ShareFileWriterService, ShareScheduleWorker],
+  exports: [LineageService, ScheduledFilesService, ShareFileWriterService, ShareScheduleWorker],
 })
 export class ShareFilesModule {}

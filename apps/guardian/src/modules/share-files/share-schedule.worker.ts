@@ -172,6 +172,7 @@ export class ShareScheduleWorker implements OnApplicationBootstrap {
       const time = new Date(header.createdAt).toISOString().slice(0, 19).replaceAll(':', '-');
       await removePartialFilesOf(folder, (partial) => partial.startsWith(`${stem}.`));
       const to = join(folder, `${stem}.generation${generation}.${time}${SHARE_FILE_SUFFIX}`);
+      await this.files.begin(to, header);
       await writeNewFile(to, bytes);
       const note = noteOf(header, to);
       await this.db.write(async (tx) => {
@@ -209,15 +210,18 @@ export class ShareScheduleWorker implements OnApplicationBootstrap {
 
   /**
    * Deletes only this guardian's scheduled files, which have a time in their name. Files of a later generation are
-   * kept, because this machine may not know yet that it was replaced.
+   * kept, because this machine may not know yet that it was replaced. A former machine's newer files do not count towards `keep`.
    */
   async #rotate(folder: string, stem: string, generation: number, keep: number): Promise<void> {
     const own = (await readdir(folder)).flatMap((name) => {
       const found = name.startsWith(`${stem}.`) ? SCHEDULED.exec(name.slice(stem.length)) : null;
       const [of, time = ''] = [Number(found?.[1]), found?.[2]];
-      return of <= generation ? [{ name, of, time }] : [];
+      return of <= generation ? [{ path: join(folder, name), of, time }] : [];
     });
-    const sorted = own.sort((a, b) => a.of - b.of || (a.time < b.time ? -1 : 1));
-    await this.files.delete(sorted.slice(0, Math.max(0, own.length - keep)).map(({ name }) => join(folder, name)));
+    const newer = await this.files.filterNewer(own.map(({ path }) => path));
+    const sorted = own
+      .filter(({ path }) => !newer.includes(path))
+      .sort((a, b) => a.of - b.of || (a.time < b.time ? -1 : 1));
+    await this.files.delete(sorted.slice(0, Math.max(0, sorted.length - keep)).map(({ path }) => path));
   }
 }

@@ -31,6 +31,8 @@ export type SettingName =
   | 'earlier-copies-listed'
   /** The last statement that retention has processed. */
   | 'erasure-cursor'
+  /** The names of the copies and scheduled files that were made from this database. */
+  | 'file-lineage'
   /** The reshare for which this guardian has paused (docs/protocol/reshare.md). */
   | 'frozen'
   /** The node's signed self-description. */

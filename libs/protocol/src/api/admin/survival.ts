@@ -60,13 +60,27 @@ const oldFilesView = z.object({
 });
 export type OldFilesView = ReadonlyView<z.infer<typeof oldFilesView>>;
 
+const newerFilesView = z.object({
+  /** Identifies exactly these files, so that consent covers no other. */
+  listId: z.string(),
+  /** When the restored file was made; null if the node does not know, as after a database rollback. */
+  restoredFileAt: time.nullable(),
+  /** Paths of scheduled files. */
+  local: z.array(z.string()),
+  /** Names of copies in the storage. */
+  remote: z.array(z.string()),
+});
+export type NewerFilesView = ReadonlyView<z.infer<typeof newerFilesView>>;
+
 /** GET /admin/v1/survival. */
 export const survivalResponse = z.object({
   checkedAt: time,
   /** Null unless this machine acts for a current guardian. */
   answer: survivalAnswer.nullable(),
-  /** Null if the node knows of none. */
+  /** Null if the node knows of none besides `newerFiles`. */
   oldFiles: oldFilesView.nullable(),
+  /** Files that a former machine may have made after the restored one. No clean-up deletes them. Absent up to 0.14. */
+  newerFiles: newerFilesView.nullable().optional(),
   /** What to do with a node that has left. */
   leaving: z.object({ step: z.enum(LEAVING_STEPS), until: time }).nullable(),
   /** This node's Node.js, if it is past its end of life. */
@@ -84,3 +98,10 @@ export const deleteOldFilesRequest = z.strictObject({
   acceptsRisk: z.boolean(),
 });
 export type DeleteOldFilesRequest = z.infer<typeof deleteOldFilesRequest>;
+
+/** POST /admin/v1/survival/delete-newer-files. */
+export const deleteNewerFilesRequest = z.strictObject({
+  /** As shown in `newerFiles`. */
+  listId: z.string().min(1).max(64),
+});
+export type DeleteNewerFilesRequest = z.infer<typeof deleteNewerFilesRequest>;

@@ -7,7 +7,7 @@ import {
   shareScheduleRequest,
   confirmShareFileRequest,
 } from '../admin/share-files.js';
-import { deleteOldFilesRequest, survivalResponse } from '../admin/survival.js';
+import { deleteNewerFilesRequest, deleteOldFilesRequest, survivalResponse } from '../admin/survival.js';
 import { ADMIN, CONSOLE, VIEWER } from './access.js';
 import type { RouteTable } from './declaration.js';
 
@@ -117,6 +117,14 @@ export const ADMIN_SHARE_FILES_API = {
     summary: "Delete this guardian's share files of earlier epochs",
     access: ADMIN,
     body: deleteOldFilesRequest,
+    response: survivalResponse,
+  },
+  deleteNewerShareFiles: {
+    method: 'POST',
+    path: '/admin/v1/survival/delete-newer-files',
+    summary: 'Delete the share files that may be newer than the restored one',
+    access: ADMIN,
+    body: deleteNewerFilesRequest,
     response: survivalResponse,
   },
   emergencyPage: {

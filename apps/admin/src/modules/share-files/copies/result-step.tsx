@@ -6,6 +6,7 @@ import { type ReactNode, useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Loading } from '../../../shell/loading.js';
 import { useStepUp } from '../../auth/step-up.js';
+import { NewerFilesNotice } from '../../survival/newer-files-notice.js';
 import { copyStateOf } from './copy-state.js';
 import { CopyNow, CopyStatus, ScheduleOffer } from './copy-status.js';
 import { openNewestCopy } from './open-newest-copy.js';
@@ -55,6 +56,7 @@ export function ResultStep({ status, sheet, chores, onOpened, onBack, children }
             </List>
           </>
         )}
+        <NewerFilesNotice />
         <ScheduleOffer />
         {children}
       </StepCard>
@@ -64,6 +66,7 @@ export function ResultStep({ status, sheet, chores, onOpened, onBack, children }
     <StepCard step="result">
       {isWorking ? null : <CopyStatus status={status} />}
       {sheet === null ? null : <Text>{t('copies.result.notYet')}</Text>}
+      {status.isCopying || isWorking ? null : <NewerFilesNotice />}
       {opening.isPending || status.isCopying ? (
         <Loading />
       ) : (

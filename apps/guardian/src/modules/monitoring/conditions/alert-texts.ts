@@ -137,6 +137,11 @@ const es: AlertTexts = {
       remedy:
         'Muy pocos guardianes informan de una copia automática actual en su almacenamiento. Pida a los indicados que revisen el estado de su nodo y configuren o arreglen sus copias automáticas.',
     },
+    'newer-share-files': {
+      summary: 'Los archivos de su máquina anterior pueden contener más copias de seguridad',
+      remedy:
+        'El nodo los conserva porque pueden ser posteriores al archivo restaurado. Véalos en la aplicación de administración y hable con los demás guardianes antes de eliminarlos.',
+    },
     'old-share-files': {
       summary: 'Conviene eliminar los archivos de fragmentos antiguos',
       remedy:

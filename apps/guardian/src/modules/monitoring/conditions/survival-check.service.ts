@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { ConditionFinding, SurvivalAnswer } from '@wardkeep/protocol/internal';
 import { FederationService } from '../../membership/federation.service.js';
+import { NewerFilesService } from '../../share-files/survival/newer-files.service.js';
 import { OldFilesService } from '../../share-files/survival/old-files.service.js';
 import { SurvivalService } from '../../share-files/survival/survival.service.js';
 import { type ConditionCheck, finding, type Observations } from './condition-state.js';
@@ -16,13 +17,14 @@ function findingOf({ before, guardians }: SurvivalAnswer): ConditionFinding {
   return finding(lead + names, { guardians: lacking.map(({ index }) => index) });
 }
 
-/** The guardians' copies taken together, and this guardian's files of earlier epochs. */
+/** The guardians' copies taken together, and this guardian's files of earlier epochs and former machines. */
 @Injectable()
 export class SurvivalCheckService implements ConditionCheck {
   constructor(
     private readonly federation: FederationService,
     private readonly survival: SurvivalService,
     private readonly oldFiles: OldFilesService,
+    private readonly newerFiles: NewerFilesService,
   ) {}
 
   async observe(): Promise<Observations> {
@@ -30,8 +32,12 @@ export class SurvivalCheckService implements ConditionCheck {
     const risk = membership && (await this.survival.findRisk(membership));
     const old = await this.oldFiles.show();
     const count = old?.isOffered === true ? old.local.length + old.remote.length : 0;
+    const newer = await this.newerFiles.show();
+    const kept = newer === null ? 0 : newer.local.length + newer.remote.length;
     return {
       'fire-risk': risk && findingOf(risk),
+      'newer-share-files':
+        newer && finding(`Share files that may be newer than the restored one: ${String(kept)}.`, { count: kept }),
       'old-share-files':
         count === 0 ? null : finding(`Share files from before a reshare: ${String(count)}.`, { count }),
     };

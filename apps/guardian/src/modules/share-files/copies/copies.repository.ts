@@ -64,6 +64,10 @@ const CopiesState = z.object({
 });
 export type CopiesState = z.infer<typeof CopiesState>;
 
+/** The files that a state shows this machine to have sent. */
+export const listSent = ({ copies, unfinished }: CopiesState): string[] =>
+  [...copies.map(({ name }) => name), unfinished ?? []].flat();
+
 export const saveSheet = (tx: Tx, sheet: Sheet): Promise<void> =>
   SettingsRepository.saveIn(tx, 'copies/sheet', JSON.stringify(sheet));
 

@@ -14,7 +14,6 @@ import { CopiesRepository, type CopiesState, type Sheet } from './copies.reposit
 import { CopyChangesService } from './copy-changes.service.js';
 import { CopyFilesService, OvertakenError, type Visit } from './copy-files.service.js';
 import { CopyInventoryService } from './copy-inventory.service.js';
-import { filterBefore } from './copy-name.js';
 import { DestinationService } from './destination.service.js';
 import { listSurplus } from './rotation.js';
 import { StorageClient } from './storage.client.js';
@@ -98,21 +97,32 @@ export class CopiesWorker implements OnApplicationBootstrap {
   }
 
   /**
-   * Deletes this guardian's files of earlier epochs, including those of former sheets and machines.
+   * Deletes this guardian's files of earlier epochs, including those of former sheets, but not a former machine's newer ones.
    *
    * @returns Their number.
    * @throws ProblemError INSTANCE_SUPERSEDED; one of `COPY_PROBLEMS` if any file may remain.
    */
-  async deleteBefore(epoch: number): Promise<number> {
+  deleteBefore(epoch: number): Promise<number> {
+    return this.#delete(() => this.inventory.listBefore(epoch), { hasConsent: false });
+  }
+
+  /** Deletes the newer files of a former machine that an admin has seen and given up. Throws as {@link deleteBefore}. */
+  deleteNewer(shown: readonly string[]): Promise<number> {
+    const select = async (): Promise<string[]> =>
+      (await this.inventory.listNewer()).filter((name) => shown.includes(name));
+    return this.#delete(select, { hasConsent: true });
+  }
+
+  async #delete(select: () => Promise<string[]>, consent: { hasConsent: boolean }): Promise<number> {
     this.federation.requireInstance();
     const { revision, storageId } = await this.copies.getState();
     const destination = await this.destinations.find();
     if (destination === null || storageId === null) return 0;
     const visit = { storage: this.client.open(destination), revision, signal: this.shutdown };
-    const listOld = async (): Promise<string[]> => filterBefore((await this.files.list(visit)).files, epoch);
-    const names = await listOld();
-    await this.files.remove(visit, names);
-    if (names.length > 0 && (await listOld()).length > 0)
+    await this.files.list(visit);
+    const names = await select();
+    await this.files.remove(visit, names, consent);
+    if (names.length > 0 && (await this.files.list(visit)).files.some((name) => names.includes(name)))
       throw copiesProblem('STORAGE_REFUSED', 'the storage still lists files that it was asked to delete');
     return names.length;
   }

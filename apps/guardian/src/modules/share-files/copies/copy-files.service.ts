@@ -7,9 +7,10 @@ import { RNG } from '../../../platform/clock/rng.js';
 import { NodeConfig } from '../../../platform/config/node-config.js';
 import { Database } from '../../../platform/database/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
+import { LineageService } from '../lineage.service.js';
 import { ShareFileWriterService } from '../share-file-writer.service.js';
 import { CoverageService } from '../survival/coverage.service.js';
-import { CopiesRepository, type CopiesState, type Sheet } from './copies.repository.js';
+import { CopiesRepository, type CopiesState, listSent, type Sheet } from './copies.repository.js';
 import { CopyChangesService } from './copy-changes.service.js';
 import { CopyInventoryService } from './copy-inventory.service.js';
 import { encodeCopyName, parseCopyName } from './copy-name.js';
@@ -39,19 +40,32 @@ export class CopyFilesService {
     private readonly changes: CopyChangesService,
     private readonly inventory: CopyInventoryService,
     private readonly coverage: CoverageService,
+    private readonly lineage: LineageService,
     private readonly writer: ShareFileWriterService,
     private readonly clock: Clock,
     @Inject(RNG) private readonly rng: Rng,
   ) {}
 
-  /** @throws OvertakenError */
-  record({ revision }: Visit, change: (state: CopiesState) => Partial<CopiesState>): Promise<CopiesState> {
-    return this.db.write((tx) =>
-      this.copies.update(tx, (state) => {
+  /**
+   * Changes the state, and keeps the lineage in step with it.
+   *
+   * @param gone - Files that the storage no longer has.
+   * @throws OvertakenError
+   */
+  record(
+    { revision }: Visit,
+    change: (state: CopiesState) => Partial<CopiesState>,
+    gone: readonly string[] = [],
+  ): Promise<CopiesState> {
+    return this.db.write(async (tx) => {
+      const after = await this.copies.update(tx, (state) => {
         if (state.revision !== revision) throw new OvertakenError('the rescue sheet or the storage has changed');
         return change(state);
-      }),
-    );
+      });
+      await this.lineage.add(tx, listSent(after));
+      await this.lineage.forget(tx, gone);
+      return after;
+    });
   }
 
   /** A copy that the storage does not list with its size stops counting. */
@@ -65,7 +79,13 @@ export class CopyFilesService {
     const own = [...sizes.keys()].filter((name) => parseCopyName(name)?.guardianTag === guardianTag);
     return this.record(visit, (state) => {
       const copies = state.copies.filter(({ name }) => !lost.includes(name));
-      return { copies, files: [...new Set([...own, ...copies.map(({ name }) => name)])], checkedAt: this.clock.now() };
+      // A file that is deleted during the listing may still be in it.
+      const present = own.filter((name) => state.files.includes(name) || !before.files.includes(name));
+      return {
+        copies,
+        files: [...new Set([...present, ...copies.map(({ name }) => name)])],
+        checkedAt: this.clock.now(),
+      };
     });
   }
 
@@ -78,11 +98,14 @@ export class CopyFilesService {
     const at = header.createdAt;
     const tags = { guardianTag: this.#tag('guardian'), sheetTag: this.#tag(sheet.recipient) };
     const name = encodeCopyName({ ...stage, ...tags, at }, encodeHex(this.rng.bytes(4)));
+    await this.db.write((tx) => this.lineage.begin(tx, 'copies', name, header));
     await withSpooled(this.config, encryptAgeTo(plain, sheet.recipient), signal, async (path) => {
       // After a reshare in the meantime, the file's contents may not match its header, or its sheet may be stolen.
       if (!(await this.changes.isAt(stage)) || !(await this.inventory.maySend(sheet)))
         throw new OvertakenError('the keys of the node have changed');
-      await this.record(visit, () => ({ unfinished: name }));
+      const { unfinished: failed, files: listed } = await this.copies.getState();
+      const neverArrived = failed === null || listed.includes(failed) ? [] : [failed];
+      await this.record(visit, () => ({ unfinished: name }), neverArrived);
       const copy = { ...stage, ...measured, name, at, mark, bytes: await send(storage, path, name, signal) };
       await this.record(visit, ({ copies, files, unfinished }) => {
         if (unfinished !== name) throw new OvertakenError('another process has taken over');
@@ -101,14 +124,20 @@ export class CopyFilesService {
     }
   }
 
-  async remove(visit: Visit, names: readonly string[]): Promise<void> {
-    for (const name of names) {
+  /** Every deletion of a copy passes here. A former machine's newer files stay unless an admin has consented. */
+  async remove(visit: Visit, names: readonly string[], { hasConsent = false } = {}): Promise<void> {
+    const kept = hasConsent ? [] : await this.inventory.filterNewer(names);
+    for (const name of names.filter((each) => !kept.includes(each))) {
       await within(CALL_MS, visit.signal, (signal) => visit.storage.remove(name, signal));
-      await this.record(visit, ({ copies, files, unfinished }) => ({
-        copies: copies.filter((copy) => copy.name !== name),
-        files: files.filter((file) => file !== name),
-        unfinished: unfinished === name ? null : unfinished,
-      }));
+      await this.record(
+        visit,
+        ({ copies, files, unfinished }) => ({
+          copies: copies.filter((copy) => copy.name !== name),
+          files: files.filter((file) => file !== name),
+          unfinished: unfinished === name ? null : unfinished,
+        }),
+        [name],
+      );
     }
   }
 

@@ -2,7 +2,8 @@ import { Injectable } from '@nestjs/common';
 import { hasGuardian } from '@wardkeep/protocol/internal';
 import { RollbackService } from '../../../platform/rollback/rollback.service.js';
 import { FederationService } from '../../membership/federation.service.js';
-import { CopiesRepository, type Copy, type Sheet } from './copies.repository.js';
+import { LineageService } from '../lineage.service.js';
+import { CopiesRepository, type Copy, listSent, type Sheet } from './copies.repository.js';
 import { filterBefore } from './copy-name.js';
 
 const DRILL_EVERY_MS = 365 * 86_400_000;
@@ -27,6 +28,7 @@ export class CopyInventoryService {
     private readonly copies: CopiesRepository,
     private readonly federation: FederationService,
     private readonly rollback: RollbackService,
+    private readonly lineage: LineageService,
   ) {}
 
   async describe(): Promise<CopyInventory> {
@@ -43,9 +45,23 @@ export class CopyInventoryService {
     };
   }
 
-  /** This guardian's files of earlier epochs in the last listing, including those of former sheets and machines. */
+  /** This guardian's files of earlier epochs in the last listing, also of former sheets and machines, except {@link listNewer}. */
   async listBefore(epoch: number): Promise<string[]> {
-    return filterBefore((await this.copies.getState()).files, epoch);
+    const old = filterBefore((await this.copies.getState()).files, epoch);
+    const newer = await this.filterNewer(old);
+    return old.filter((name) => !newer.includes(name));
+  }
+
+  /** The files in the last listing that a former machine may have made after the restored one. */
+  async listNewer(): Promise<string[]> {
+    const newer = await this.filterNewer((await this.copies.getState()).files);
+    // A file that was deleted meanwhile has left the lineage too, and must not be taken for a newer one.
+    const { files } = await this.copies.getState();
+    return newer.filter((name) => files.includes(name)).sort();
+  }
+
+  async filterNewer(names: readonly string[]): Promise<string[]> {
+    return this.lineage.filterNewer(names, listSent(await this.copies.getState()));
   }
 
   onChanged(listener: () => void): void {

@@ -29,7 +29,8 @@ function listKept(copies: readonly Copy[], newest: Copy, now: number): Copy[] {
 
 /**
  * Files of another epoch are never surplus, because the other guardians may have no later ones. Nor are a former
- * machine's, which may hold shares that this machine lacks. Both go when their epoch's files are deleted.
+ * machine's, which may hold shares that this machine lacks. Both go when their epoch's files are deleted,
+ * unless they may be newer than the restored file.
  */
 export function listSurplus({ copies, files }: Pick<CopiesState, 'copies' | 'files'>, now: number): string[] {
   const [newest] = copies;

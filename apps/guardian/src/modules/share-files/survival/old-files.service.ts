@@ -15,24 +15,14 @@ import { Database } from '../../../platform/database/index.js';
 import type { OperatorCaller } from '../../../platform/http/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';
-import { defineProblems } from '../../../platform/problem/index.js';
 import { codeOf } from '../../../platform/system-fault.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { CopiesWorker } from '../copies/copies.worker.js';
 import { CopyInventoryService } from '../copies/copy-inventory.service.js';
-import { type OldFile, ScheduledFilesService } from '../scheduled-files.service.js';
+import { LISTING_MS, type OldFile, ScheduledFilesService } from '../scheduled-files.service.js';
 import { ShareScheduleWorker } from '../share-schedule.worker.js';
+import { survivalProblem } from './survival-problems.js';
 import { copiesOf, FRESH_REPORT_MS, SurvivalService } from './survival.service.js';
-
-const reject = defineProblems({
-  /** The old share files may be the last that open some backups. The request did not accept that, or is for another epoch. */
-  OLD_FILES_NEEDED: 409,
-  /** An old scheduled share file could not be deleted. */
-  OLD_FILES_REMAIN: 409,
-});
-
-/** Folders are read no more often, so that an external disk can sleep. */
-const LISTING_MS = 6 * 3_600_000;
 
 interface Found {
   readonly membership: Membership;
@@ -95,10 +85,13 @@ export class OldFilesService {
     const found = await this.#find();
     if (found === null) return;
     if (epoch !== found.membership.current.epoch)
-      throw reject('OLD_FILES_NEEDED', `epoch ${String(epoch)} is not the current one: review the files again`);
+      throw survivalProblem(
+        'OLD_FILES_NEEDED',
+        `epoch ${String(epoch)} is not the current one: review the files again`,
+      );
     const isRisky = isDeletionRisky(found.plan);
     if (isRisky && !acceptsRisk)
-      throw reject('OLD_FILES_NEEDED', 'newer copies do not replace these files: wait, or accept the risk');
+      throw survivalProblem('OLD_FILES_NEEDED', 'newer copies do not replace these files: wait, or accept the risk');
     const detail = `before epoch ${String(epoch)}${isRisky ? ', risk accepted' : ''}`;
     await this.db.write((tx) => this.audit.record(tx, operator, 'node.delete-old-files', detail));
     await this.#delete(found);
@@ -110,7 +103,10 @@ export class OldFilesService {
       await this.scheduled.delete(local.map(({ path }) => path));
     } catch (error) {
       this.log.error({ err: error }, 'cannot delete an old share file');
-      throw reject('OLD_FILES_REMAIN', `cannot delete a scheduled share file (${codeOf(error)}): check its folder`);
+      throw survivalProblem(
+        'OLD_FILES_REMAIN',
+        `cannot delete a scheduled share file (${codeOf(error)}): check its folder`,
+      );
     } finally {
       this.#listing = undefined;
       if (remote.length > 0) await this.copies.deleteBefore(membership.current.epoch);

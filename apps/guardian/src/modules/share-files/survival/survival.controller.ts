@@ -1,6 +1,7 @@
 import { Body, Controller } from '@nestjs/common';
 import {
   ADMIN_API,
+  type DeleteNewerFilesRequest,
   type DeleteOldFilesRequest,
   findNewerRelease,
   findRuntimeEnd,
@@ -11,6 +12,7 @@ import { Operator, type OperatorCaller, Route } from '../../../platform/http/ind
 import { FederationService } from '../../membership/federation.service.js';
 import { SOFTWARE_VERSION } from '../../membership/software-version.js';
 import { PeerStatusService } from '../../peers/peer-status.service.js';
+import { NewerFilesService } from './newer-files.service.js';
 import { OldFilesService } from './old-files.service.js';
 import { SurvivalService } from './survival.service.js';
 
@@ -22,6 +24,7 @@ export class SurvivalController {
     private readonly peers: PeerStatusService,
     private readonly survival: SurvivalService,
     private readonly oldFiles: OldFilesService,
+    private readonly newerFiles: NewerFilesService,
   ) {}
 
   @Route(ADMIN_API.survival)
@@ -30,6 +33,7 @@ export class SurvivalController {
     const isServed =
       membership !== null && this.federation.findSelf(membership.current) !== null && !this.federation.isSuperseded;
     const oldFiles = await this.oldFiles.show();
+    const newerFiles = await this.newerFiles.show();
     const peers = await this.peers.list(membership?.current.guardians.map(({ index }) => index) ?? []);
     const releases = peers.map(({ softwareVersion }) => softwareVersion);
     const [version, checkedAt] = [process.versions.node, this.clock.now()];
@@ -38,7 +42,8 @@ export class SurvivalController {
       checkedAt,
       answer: isServed ? await this.survival.answer(membership) : null,
       oldFiles,
-      leaving: await this.oldFiles.showLeaving(oldFiles !== null),
+      newerFiles,
+      leaving: await this.oldFiles.showLeaving(oldFiles !== null || newerFiles !== null),
       endedRuntime: endedAt === null ? null : { version, endedAt },
       newerRelease: findNewerRelease(SOFTWARE_VERSION, releases),
     };
@@ -47,6 +52,15 @@ export class SurvivalController {
   @Route(ADMIN_API.deleteOldShareFiles)
   async delete(@Operator() operator: OperatorCaller, @Body() body: DeleteOldFilesRequest): Promise<SurvivalResponse> {
     await this.oldFiles.delete(operator, body);
+    return this.show();
+  }
+
+  @Route(ADMIN_API.deleteNewerShareFiles)
+  async deleteNewer(
+    @Operator() operator: OperatorCaller,
+    @Body() body: DeleteNewerFilesRequest,
+  ): Promise<SurvivalResponse> {
+    await this.newerFiles.delete(operator, body);
     return this.show();
   }
 }

@@ -5,6 +5,7 @@ import { ReplicationModule } from '../../replication/replication.module.js';
 import { CopiesModule } from '../copies/copies.module.js';
 import { ShareFilesModule } from '../share-files.module.js';
 import { CoverageModule } from './coverage.module.js';
+import { NewerFilesService } from './newer-files.service.js';
 import { OldFilesService } from './old-files.service.js';
 import { PeerChangeService } from './peer-change.service.js';
 import { SurvivalController } from './survival.controller.js';
@@ -15,7 +16,7 @@ import { SurvivalWorker } from './survival.worker.js';
 @Module({
   imports: [BackupsModule, CopiesModule, CoverageModule, MailModule, ReplicationModule, ShareFilesModule],
   controllers: [SurvivalController],
-  providers: [OldFilesService, PeerChangeService, SurvivalService, SurvivalWorker],
-  exports: [OldFilesService, SurvivalService],
+  providers: [NewerFilesService, OldFilesService, PeerChangeService, SurvivalService, SurvivalWorker],
+  exports: [NewerFilesService, OldFilesService, SurvivalService],
 })
 export class SurvivalModule {}
