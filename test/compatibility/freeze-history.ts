@@ -8,6 +8,7 @@ import type { GuardianNode } from '../e2e/harness/guardian-node.js';
 import { acceptAll, agreeAll, reshareViewOn, untilStage } from '../e2e/harness/reshares.js';
 import { waitFor } from '../e2e/harness/wait.js';
 import { PortalUser } from './freeze-portal.js';
+import { overrideThief } from './freeze-theft.js';
 import { interruptWallets, protectWallets, WALLETS } from './freeze-wallets.js';
 import type { Cli } from './programs.js';
 import type { ReleaseSet } from './release-set.js';
@@ -76,6 +77,7 @@ export async function makeHistory(stage: Stage): Promise<Omit<ReleaseSet, 'froze
   await reshare(nodes);
   await approveOn(nodes.slice(-1), claim, RENEWED.identity);
   const guessesLeft = await guessWrong(stage);
+  const theft = await overrideThief(stage, invite);
   await interruptWallets(stage, invite);
 
   const claimant = await PortalUser.open(browser, first.url);
@@ -90,6 +92,7 @@ export async function makeHistory(stage: Stage): Promise<Omit<ReleaseSet, 'froze
     renewed: { ...RENEWED, claimId: String(claim.claimId), guessesLeft },
     will: WILL,
     wallets: WALLETS,
+    theft,
     portal: { identity, memorable, secrets: { Note: base64(note) }, claimId, kitNote: KIT_NOTE },
   };
 }

@@ -8,9 +8,10 @@ import { ROOT } from '#scripts/processes.mjs';
 import { findPostgres } from '#scripts/test/prerequisites.mjs';
 import { launchChromium } from '../browser/harness/chromium.js';
 import { GuardianNode } from '../e2e/harness/guardian-node.js';
+import { startS3, startWebdav } from '../e2e/harness/storage-servers.js';
 import { World } from '../e2e/harness/world.js';
+import { addRemote, type CopyStage, saveCopies, startCopies } from './freeze-copies.js';
 import { makeHistory } from './freeze-history.js';
-import { makeRescueFiles } from './freeze-sheet.js';
 import { Cli, guardianOf, postgresProgram } from './programs.js';
 import {
   digestOf,
@@ -20,7 +21,6 @@ import {
   RELEASES_FILE,
   RELEASES_FOLDER,
   type ReleaseSet,
-  RESCUED_GUARDIAN,
 } from './release-set.js';
 import { readFormats } from './stored-formats.js';
 
@@ -29,16 +29,16 @@ const FIRST_PORT = 31_101;
 const PASSPHRASE = 'nine herons over the old mill';
 /** The last one joins in a reshare, after which three of the four recover. */
 const GUARDIANS = [
-  { engine: 'sqlite', keySource: 'file', sharePassphrase: 'correct horse battery staple' },
-  { engine: 'sqlite', keySource: 'passphrase', sharePassphrase: null },
-  { engine: 'postgresql', keySource: 'file', sharePassphrase: null },
-  { engine: 'sqlite', keySource: 'unseal-keys', sharePassphrase: null },
+  { engine: 'sqlite', keySource: 'file', storage: 'webdav', sharePassphrase: 'correct horse battery staple' },
+  { engine: 'sqlite', keySource: 'passphrase', storage: 'webdav', sharePassphrase: null },
+  { engine: 'postgresql', keySource: 'file', storage: 's3', sharePassphrase: null },
+  { engine: 'sqlite', keySource: 'unseal-keys', storage: 'node-file', sharePassphrase: null },
 ] as const;
 /** Belong to a running process, not to the data. */
 const TRANSIENT = /^node\.lock$|-shm$/;
 const COMPRESS_ABOVE_BYTES = 4096;
 
-async function startNode(world: World, checkout: string, at: number): Promise<GuardianNode> {
+async function startNode(world: World, stage: CopyStage, at: number): Promise<GuardianNode> {
   const [index, publicPort] = [String(at + 1), FIRST_PORT + at];
   const node = new GuardianNode({
     name: `Guardian ${index}`,
@@ -48,10 +48,11 @@ async function startNode(world: World, checkout: string, at: number): Promise<Gu
     publicPort,
     adminPort: 0,
     databaseUrl: GUARDIANS[at]?.engine === 'postgresql' ? await world.createDatabase(`g${index}`) : undefined,
-    program: guardianOf(checkout),
+    program: guardianOf(stage.checkout),
   });
   world.nodes.push(node);
   await node.init();
+  if (GUARDIANS[at]?.storage === 'node-file') addRemote(stage, node, at + 1);
   await node.start();
   return node;
 }
@@ -77,21 +78,22 @@ function saveFolder(folder: string, path: string, from: string): void {
     if (!TRANSIENT.test(basename(file))) saveFile(folder, join(path, file), readFileSync(join(from, file)));
 }
 
-async function saveGuardian(world: World, checkout: string, at: number, out: string): Promise<FrozenGuardian> {
+async function saveGuardian(world: World, stage: CopyStage, at: number, out: string): Promise<FrozenGuardian> {
   const [node, plan, index] = [world.nodes[at], GUARDIANS[at], at + 1];
   if (node === undefined || plan === undefined) throw new RangeError(`no guardian ${String(index)}`);
   const { databaseUrl } = node.plan;
   const unsealSecrets = await setKeySource(node, plan.keySource);
-  const cli = new Cli(checkout, `${node.folder}-home`, databaseUrl === undefined ? {} : { DATABASE_URL: databaseUrl });
+  const cli = new Cli(
+    stage.checkout,
+    `${node.folder}-home`,
+    databaseUrl === undefined ? {} : { DATABASE_URL: databaseUrl },
+  );
   const share = cli.newPath();
   const encryption =
     plan.sharePassphrase === null ? ['--unencrypted'] : ['--passphrase-file', cli.file(plan.sharePassphrase)];
   await cli.run('guardian', 'backup', '--dir', node.folder, '--out', share, ...encryption);
   saveFile(out, `shares/${String(index)}.wkshare`, readFileSync(share));
-  if (index === RESCUED_GUARDIAN) {
-    for (const [name, content] of Object.entries(await makeRescueFiles(checkout, share)))
-      saveFile(out, `rescue/${name}`, content);
-  }
+  const storage = await saveCopies(stage, node, index);
   await node.stop();
   saveFolder(out, `nodes/${String(index)}`, node.folder);
   if (databaseUrl !== undefined) {
@@ -99,26 +101,28 @@ async function saveGuardian(world: World, checkout: string, at: number, out: str
     const dump = execFileSync(pgDump, ['--no-owner', '--no-privileges', databaseUrl], { maxBuffer: 2 ** 26 });
     saveFile(out, `dumps/${String(index)}.sql`, dump);
   }
-  return { index, name: node.name, url: node.url, ...plan, unsealSecrets };
+  return { index, name: node.name, url: node.url, ...plan, unsealSecrets, storage };
 }
 
 async function writeSet(world: World, checkout: string, out: string): Promise<void> {
-  const save = (path: string, content: string): void => saveFile(out, path, content);
+  const save = (path: string, content: string | Buffer): void => saveFile(out, path, content);
   const devices = world.path('devices');
+  const stage = { checkout, save, webdav: await startWebdav(), s3: await startS3() };
   const browser = await launchChromium();
   try {
-    for (const at of GUARDIANS.keys()) await startNode(world, checkout, at);
+    for (const at of GUARDIANS.keys()) await startNode(world, stage, at);
     const cli = new Cli(checkout, world.path('home'));
     const history = await makeHistory({ cli, browser, nodes: world.nodes, devices, save });
+    for (const [at, node] of world.nodes.entries()) await startCopies(stage, node, at + 1, GUARDIANS[at]!.storage);
     const guardians: FrozenGuardian[] = [];
-    for (const at of GUARDIANS.keys()) guardians.push(await saveGuardian(world, checkout, at, out));
+    for (const at of GUARDIANS.keys()) guardians.push(await saveGuardian(world, stage, at, out));
     saveFolder(out, 'cli', devices);
     save(
       'set.json',
       `${JSON.stringify({ frozenAt: Date.now(), guardians, ...history } satisfies ReleaseSet, null, 2)}\n`,
     );
   } finally {
-    await browser.close();
+    await Promise.all([browser.close(), stage.webdav.stop(), stage.s3.stop()]);
   }
 }
 

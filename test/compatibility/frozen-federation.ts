@@ -1,7 +1,7 @@
 // Runs this checkout's programs on a working copy of a release's fixtures.
 import { execFileSync } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import { ROOT } from '#scripts/processes.mjs';
@@ -11,6 +11,7 @@ import { GuardianNode } from '../e2e/harness/guardian-node.js';
 import { waitFor } from '../e2e/harness/wait.js';
 import { World } from '../e2e/harness/world.js';
 import { Cli, postgresProgram, type Secrets } from './programs.js';
+import { redirectStorage } from './redirect-storage.js';
 import { type FrozenGuardian, type FrozenOwner, type Release, type ReleaseSet, unpackSet } from './release-set.js';
 
 const PRELOADS = ['faults/die-with-parent.mjs', 'faults/clock-shift.mjs', 'compatibility/redirect-ports.mjs'];
@@ -36,11 +37,13 @@ export class FrozenFederation {
   ) {
     this.set = unpackSet(release, this.path());
     this.shiftMs = this.set.frozenAt + DOWNTIME_MS - Date.now();
-    writeFileSync(world.path('clock'), String(this.shiftMs));
+    this.setDay(0);
+    this.serveStorage(new Map());
     const inherited = (process.env.NODE_OPTIONS ?? '').split(' ').filter((option) => !LIGHT_ARGON2.test(option));
     const preloads = PRELOADS.map((path) => `--import=${pathToFileURL(join(ROOT, 'test', path)).href}`);
     this.#environment = {
       NODE_OPTIONS: [...inherited, ...preloads].join(' '),
+      PATH: [world.path('bin'), process.env.PATH].join(delimiter),
       WARDKEEP_TEST_CLOCK_FILE: world.path('clock'),
     };
     this.cli = this.cliOf(ROOT);
@@ -58,6 +61,17 @@ export class FrozenFederation {
   /** A path in the working copy. */
   path(...names: readonly string[]): string {
     return this.world.path('set', ...names);
+  }
+
+  /** Sets the programs' clock to a number of days after the freeze. */
+  setDay(day: number): void {
+    writeFileSync(this.world.path('clock.next'), String(this.shiftMs + day * 86_400_000));
+    renameSync(this.world.path('clock.next'), this.world.path('clock'));
+  }
+
+  /** Leads the stored addresses of storage to a test's servers. Until then, the nodes reach no storage. */
+  serveStorage(urls: ReadonlyMap<string, string>): void {
+    redirectStorage(this.world.path('bin'), urls);
   }
 
   /** The command of another build, under the same conditions. */

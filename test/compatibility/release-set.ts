@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import type { FedimintWallet } from '@wardkeep/protocol/internal';
+import type { CopiesResponse, FedimintWallet } from '@wardkeep/protocol/internal';
 import { ROOT } from '#scripts/processes.mjs';
 import type { Secrets } from './programs.js';
 
@@ -26,6 +26,18 @@ export interface Release {
   readonly formats?: Readonly<Record<string, string>>;
 }
 
+/** A guardian's storage. Its sheet is `sheets/INDEX.txt`, and its copies are in `storage/INDEX`. */
+export interface FrozenStorage {
+  /** `node-file` is an rclone remote for the WebDAV server. */
+  readonly kind: 'webdav' | 's3' | 'node-file';
+  /** The server's address, as the node has stored it. */
+  readonly url: string;
+  /** As the release showed it. */
+  readonly sheet: CopiesResponse['sheet'];
+  /** The names of the saved copies, the newest first. */
+  readonly copies: readonly string[];
+}
+
 /** A guardian of a set. Its node folder is `nodes/INDEX`. */
 export interface FrozenGuardian {
   readonly index: number;
@@ -38,6 +50,8 @@ export interface FrozenGuardian {
   readonly unsealSecrets: readonly string[];
   /** The passphrase of `shares/INDEX.wkshare`; null when it is not encrypted. */
   readonly sharePassphrase: string | null;
+  /** Absent before 112174ee. */
+  readonly storage?: FrozenStorage;
 }
 
 /** A person as typed into the CLI or the portal. */
@@ -68,6 +82,16 @@ export interface FrozenWallets {
   readonly restoring: FrozenWallet;
 }
 
+/** Enrolled in `cli/stolen`, which vetoed the claim of `cli/robbed`. Guardian 1 paused that claim, and wrote the note. */
+export interface FrozenTheft extends FrozenOwner {
+  readonly claimId: string;
+  /** The date of the override, whose delay has only begun. */
+  readonly since: number;
+  readonly note: string;
+  /** The content of the claim's one document. */
+  readonly evidence: string;
+}
+
 /** Content of `set.json`. Later sets may add optional members. */
 export interface ReleaseSet {
   /** When the nodes were stopped, in milliseconds since 1970. */
@@ -84,10 +108,20 @@ export interface ReleaseSet {
   readonly portal: FrozenOwner & { readonly claimId: string; readonly kitNote: string };
   /** Present if the release has the format `fedimintWallet`. */
   readonly wallets?: FrozenWallets;
+  /** Absent before 112174ee. */
+  readonly theft?: FrozenTheft;
 }
 
 /** @returns The releases that have a set, oldest first. */
 export const listReleases = (): Release[] => JSON.parse(readFileSync(RELEASES_FILE, 'utf8')) as Release[];
+
+/** Reads a release's `set.json` without unpacking the set. */
+export const readSet = ({ name }: Release): ReleaseSet =>
+  JSON.parse(readFileSync(join(RELEASES_FOLDER, name, 'set.json'), 'utf8')) as ReleaseSet;
+
+/** Whether a release's nodes were frozen with storage for their copies. */
+export const hasStorage = (release: Release): boolean =>
+  readSet(release).guardians.some(({ storage }) => storage !== undefined);
 
 /** CI opens the oldest set, which passes through every migration, and the newest, so that its time does not grow with each release. */
 export const releasesOfTier = (tier: 'ci' | 'full'): Release[] =>

@@ -11,7 +11,7 @@ import {
 import { caseOn } from '../e2e/support/claims/people.js';
 import { FrozenFederation } from './frozen-federation.js';
 import { readSecrets } from './programs.js';
-import { type Release, RESCUED_GUARDIAN } from './release-set.js';
+import { readSet, type Release, RESCUED_GUARDIAN } from './release-set.js';
 
 /** The lines to type of each sheet of a split kit. */
 const sheetsIn = (html: string): string[] =>
@@ -61,8 +61,9 @@ function defineTests(release: Release): void {
     rmSync(folder, { recursive: true });
     const options = ['--dir', folder, '--url', url, '--admin-port', '0', ...frozen.passphraseOptions(index)];
     const report = await frozen.cli.run('guardian', 'restore', frozen.shareFile(index), ...options);
-    // The wallets add four committed versions and a staged one.
-    expect(report).toMatchObject({ versions: frozen.set.wallets === undefined ? 4 : 9, damaged: 0 });
+    // The wallets add four committed versions and a staged one, and the theft one more.
+    const versions = 4 + (frozen.set.wallets ? 5 : 0) + (frozen.set.theft ? 1 : 0);
+    expect(report).toMatchObject({ versions, damaged: 0 });
     await frozen.start([index]);
     expect(await frozen.at(index).get('/admin/v1/federation')).toMatchObject({ acting: true });
   });
@@ -148,6 +149,18 @@ function defineTests(release: Release): void {
     expect(readSecrets(backups[0].secrets)).toEqual(secrets);
   });
 
+  if (release.formats?.memorableSalt !== undefined)
+    it("ignores Ethiopic punctuation, as the salt's prefix says", async () => {
+      const { cli, set } = frozen;
+      const { identity, memorable, secrets } = set.renewed;
+      const typed = memorable.replace(/[፡።]/g, ' ');
+      expect(typed).not.toBe(memorable);
+      const shares = ['--share', ...set.guardians.slice(1).map(({ index }) => frozen.shareFile(index))];
+      const who = ['--identity-file', cli.file(identity), '--memorable-file', cli.file(typed)];
+      const { backups } = await cli.run('emergency', 'recover', ...shares, ...who, '--out', cli.newPath());
+      expect(readSecrets(backups[0].secrets)).toEqual(secrets);
+    });
+
   if (release.formats?.fedimintWallet === undefined) return;
 
   it('recovers a wallet from share files alone', async () => {
@@ -178,5 +191,27 @@ function defineTests(release: Release): void {
     const { wallet } = frozen.set.wallets!.restoring;
     const notices = await frozen.cli.callLibrary(frozen.path('cli/wallet-lost'), 'checkWallets', [wallet]);
     expect(notices).toContainEqual(expect.objectContaining({ type: 'taken-over' }));
+  });
+
+  const { theft } = readSet(release);
+  if (theft === undefined) return;
+
+  it("keeps a claim's dated override, pause, note and evidence", async () => {
+    expect(await caseOn(frozen, 1, theft.claimId)).toMatchObject({
+      overriddenKeys: [{ standing: { since: theft.since } }],
+      objections: [{ kind: 'operator' }],
+      notes: [{ text: theft.note }],
+    });
+    const options = ['--dir', frozen.at(1).folder, '--out', frozen.cli.newPath()];
+    const { files } = await frozen.cli.run('case', 'evidence', theft.claimId, ...options);
+    expect(readFileSync(files[0], 'utf8')).toBe(theft.evidence);
+  });
+
+  // Last, because it moves the clock.
+  it("obeys the thief's veto until the override's delay has passed, and then recovers the owner's secret", async () => {
+    for (const index of running)
+      expect((await caseOn(frozen, index, theft.claimId)).backups).toMatchObject([{ status: 'vetoed' }]);
+    frozen.setDay(15);
+    expect(await frozen.cli.recover(frozen.path('cli/robbed'), theft.memorable, '--keep-keys')).toEqual(theft.secrets);
   });
 }

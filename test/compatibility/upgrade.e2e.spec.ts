@@ -1,7 +1,7 @@
 // @tier ci
 import { jest } from '@jest/globals';
-import { describeUpgrades, MAIN_RELEASE } from './upgrade.fixture.js';
+import { CI_RELEASES, describeUpgrades } from './upgrade.fixture.js';
 
 jest.setTimeout(600_000);
 
-describeUpgrades((name) => name === MAIN_RELEASE);
+describeUpgrades((name) => CI_RELEASES.includes(name));

@@ -9,13 +9,17 @@ import { arePrerequisitesRequired } from '#scripts/test/prerequisites.mjs';
 import { approveOn, newIdentity } from '../e2e/support/claims/people.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
 import { agreeAll, untilStage } from '../e2e/harness/reshares.js';
+import { describeWith } from '../support/prerequisites.js';
 import { buildCommit, hasCommit } from './build-commit.js';
 import { WALLETS } from './freeze-wallets.js';
 import { Cli, guardianOf, InProcessCli, readSecrets } from './programs.js';
-import { type FrozenOwner, listReleases } from './release-set.js';
+import { type FrozenOwner, hasStorage, listReleases } from './release-set.js';
+import { testUpgradeOfCopies } from './upgrade-copies.fixture.js';
 
-/** The release whose upgrade CI tests. The full tier tests the others. */
+/** A release before suite 2. */
 export const MAIN_RELEASE = '965bad27';
+/** CI tests the upgrade of that release and of the newest. The full tier tests the others. */
+export const CI_RELEASES = [MAIN_RELEASE, listReleases().at(-1)?.name];
 
 const versionOf = (checkout: string): string =>
   JSON.parse(readFileSync(join(checkout, 'package.json'), 'utf8')).version;
@@ -28,10 +32,15 @@ function lightArgon2Of(checkout: string): string {
 }
 
 export function describeUpgrades(isWanted: (name: string) => boolean): void {
-  for (const { name, commit } of listReleases().filter((each) => isWanted(each.name))) {
+  for (const release of listReleases().filter((each) => isWanted(each.name))) {
+    const { name, commit } = release;
+    const tests = (): void => {
+      describe('with old and new clients', () => testUpgradeFrom(name, commit));
+      if (hasStorage(release)) describeWith(['rclone'], 'with storage', () => testUpgradeOfCopies(commit));
+    };
     const title = `a running federation of release ${name}`;
-    if (hasCommit(commit) || arePrerequisitesRequired()) describe(title, () => testUpgradeFrom(name, commit));
-    else describe.skip(`${title} (needs its commit: git fetch --unshallow)`, () => testUpgradeFrom(name, commit));
+    if (hasCommit(commit) || arePrerequisitesRequired()) describe(title, tests);
+    else describe.skip(`${title} (needs its commit: git fetch --unshallow)`, tests);
   }
 }
 

@@ -1,8 +1,7 @@
 // @tier ci
 import { existsSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { ROOT } from '#scripts/processes.mjs';
-import { makeRescueFiles } from '../../compatibility/freeze-sheet.js';
+import { makeRescueFiles } from './rescue-files.js';
 import { type GuardianNode, World } from '../harness/index.js';
 import { mustSucceed, wardkeep, wardkeepPrompts } from '../support/wardkeep.js';
 
@@ -18,7 +17,7 @@ describe('wardkeep guardian restore with a rescue sheet', () => {
     await node.post('/admin/v1/operators', { name: 'ann', role: 'admin', password: 'correct horse battery' });
     await node.stop();
     await mustSucceed('guardian', 'backup', '--dir', node.folder, '--out', world.path('plain'), '--unencrypted');
-    for (const [name, content] of Object.entries(await makeRescueFiles(ROOT, world.path('plain'))))
+    for (const [name, content] of Object.entries(await makeRescueFiles(world.path('plain'))))
       writeFileSync(world.path(name), content);
     restore = ['guardian', 'restore', world.path('copy.wkshare')];
   });
@@ -35,7 +34,7 @@ describe('wardkeep guardian restore with a rescue sheet', () => {
   });
 
   it('creates nothing for another sheet of the same guardian', async () => {
-    const other = String((await makeRescueFiles(ROOT, world.path('plain')))['scanned.txt']);
+    const other = String((await makeRescueFiles(world.path('plain')))['scanned.txt']);
     const { stdout } = await wardkeep(
       [...restore, '--dir', world.path('new'), '--url', node.url, '--sheet', '-'],
       other,
