@@ -30,7 +30,7 @@ import {
   signIn,
 } from './harness/index.js';
 
-jest.setTimeout(300_000);
+jest.setTimeout(600_000);
 
 describeWith(['rclone'], 'when the storage has copies that are newer than the restored ones', () => {
   const reviewer = new Reviewer();

@@ -7,6 +7,7 @@ import { useMe } from '../../../api/queries.js';
 import { useAction } from '../../../api/use-action.js';
 import { ConfirmButton } from '../../../shell/confirm-button.js';
 import { Facts } from '../../../shell/facts.js';
+import { NewerFilesNotice } from '../../survival/newer-files-notice.js';
 import { copyStateOf, isSetUp } from './copy-state.js';
 import { CopyNow, CopyStatus, ScheduleOffer } from './copy-status.js';
 import { UnfinishedNotice } from './unfinished-notice.js';
@@ -76,6 +77,7 @@ export function CopiesCard({ status }: StatusProps): React.JSX.Element {
         </Stack>
       </UnfinishedNotice>
       <CopyStatus status={status} />
+      <NewerFilesNotice />
       {sheet === null || storage === null ? null : (
         <Facts
           facts={[
