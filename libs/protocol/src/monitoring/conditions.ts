@@ -4,6 +4,7 @@ import type { ConditionId } from './condition-ids.js';
 
 export * from './condition-definition.js';
 export * from './condition-ids.js';
+export * from './outage-cause.js';
 
 export const CONDITIONS: Readonly<Record<ConditionId, ConditionDefinition>> = {
   /** The node started without its root key, or an operator sealed it. */
@@ -284,24 +285,6 @@ export const CONDITIONS: Readonly<Record<ConditionId, ConditionDefinition>> = {
     clearAfterMinutes: 10,
   },
 };
-
-const OUTAGE_CAUSES = [
-  ['SEALED', 'sealed'],
-  ['DISK_FULL', 'diskFull'],
-  ['DATABASE_READ_ONLY', 'database'],
-  ['DATABASE_UNAVAILABLE', 'database'],
-  ['NOT_ACTING', 'notReady'],
-  ['PEER_CLOCK_SKEW', 'clock'],
-  ['KEYS_OUTDATED', 'mismatch'],
-  ['CARD_DIFFERS', 'mismatch'],
-  ['VERSION_DIFFERS', 'mismatch'],
-  ['NODE_EARLY_FORMAT', 'mismatch'],
-] as const;
-export type OutageCause = (typeof OUTAGE_CAUSES)[number][1] | 'unreachable';
-
-/** Groups the error codes of a probe by what the guardian's operator has to do. */
-export const outageCauseOf = (problem: string): OutageCause =>
-  OUTAGE_CAUSES.find(([code]) => code === problem)?.[1] ?? 'unreachable';
 
 const CERTIFICATE_NOTICE_MS = 14 * 86_400_000;
 
