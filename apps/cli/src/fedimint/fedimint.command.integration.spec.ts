@@ -67,6 +67,14 @@ describe('fedimint find', () => {
     expect(statSync(join(folder, 'fedimint')).mode & 0o077).toBe(0);
   });
 
+  it('finds the money of words whose order is unclear, but never says that they have none', async () => {
+    const entries = mnemonic.split(' ').map((word, at) => `${(at % 6) + 1}. ${word}`);
+    write('wallet', [...entries, inviteOf(1, 0)].join('\n'));
+    expect([await balance(), await info()]).toEqual([3072, 3072]);
+    write('wallet', [...entries, inviteOf(2, 0)].join('\n'));
+    expect(await find()).toMatchObject({ code: 'FILE_INVALID' });
+  });
+
   it('tells an empty federation from an unreachable one, and still reports the money of a third', async () => {
     save([1, 2, 3].map((federation) => inviteOf(federation, 0)));
     write('dead', inviteOf(2, 0));

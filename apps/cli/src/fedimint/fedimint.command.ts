@@ -78,7 +78,7 @@ async function findMoney(call: Call<z.infer<typeof FIND_OPTIONS>>): Promise<Comm
   const [file = ''] = call.args;
   if (!terminal.isInteractive) requireOneStandardInput(file, options.inviteFile);
   await requireFedimintCli(signal);
-  const { mnemonic, invites, walletNumber } = await readWallet(file, terminal);
+  const { mnemonic, invites, walletNumber, doubt } = await readWallet(file, terminal);
   const inviteFile = options.inviteFile ?? (invites.length === 0 && terminal.isInteractive ? '-' : undefined);
   const given = inviteFile === undefined ? [] : await readInvites(inviteFile, terminal);
   // Given invites come first, because the saved one may have an old address or API secret.
@@ -93,6 +93,8 @@ async function findMoney(call: Call<z.infer<typeof FIND_OPTIONS>>): Promise<Comm
     const paths = pathsToTry(walletNumber, options.lastNumber);
     const search = { wallets, paths, signal, timeoutSeconds: options.timeout, ...searchProgress(terminal, paths) };
     const federations = await searchFederations(search, merged);
+    if (doubt !== undefined && federations.every((report) => report.wallets.length === 0))
+      throw new CliError('FILE_INVALID', `no money was seen with the words in the order typed, and ${doubt}`);
     const same = [file, ...(options.state === undefined ? [] : ['--state', options.state])].map(forShell);
     const text = reportLines(federations, `wardkeep fedimint run ${same.join(' ')}`, wallets.folder);
     if (federations.every(({ failure }) => failure === null)) return { json: { federations }, text };

@@ -1,10 +1,10 @@
 /** Reads a wallet or Fedimint invites from a file or a prompt. */
-import { isProtocolError, type FedimintWallet } from '@wardkeep/protocol/internal';
+import { isProtocolError } from '@wardkeep/protocol/internal';
 import { CliError } from '../command/cli-error.js';
 import { askSecret } from '../input/ask-secret.js';
 import { readText } from '../input/text-input.js';
 import type { Terminal } from '../terminal/terminal.js';
-import { parseInviteText, parseWalletText } from './wallet-text.js';
+import { parseInviteText, parseWalletText, type TypedWallet } from './wallet-text.js';
 
 /** Like {@link readText}, but `-` at a terminal is a hidden prompt. */
 async function readOrAsk<T>(
@@ -25,7 +25,7 @@ async function readOrAsk<T>(
 }
 
 /** @throws CliError FILE_UNREADABLE, FILE_INVALID */
-export const readWallet = (file: string, terminal: Terminal): Promise<Omit<FedimintWallet, 'app'>> =>
+export const readWallet = (file: string, terminal: Terminal): Promise<TypedWallet> =>
   readOrAsk(file, terminal, 'wallet', 'Seed words (hidden): ', parseWalletText);
 
 /** @throws CliError FILE_UNREADABLE, FILE_INVALID */

@@ -36,8 +36,17 @@ describe('1,600 seeds', () => {
       expect(parseWalletText(`${card(numbered(words))}\n${ONE}`).mnemonic).toBe(words.join(' '));
   });
 
-  it('are refused from such a card without numbers', () => {
-    for (const words of seeds) expect(() => parseWalletText(`${card(words)}\n${ONE}`)).toThrow('down the columns');
+  it('are refused or doubted from such a card without numbers', () => {
+    for (const text of seeds.map((words) => card(words))) {
+      if (ENGLISH_MNEMONICS.isMnemonic(text.split(/\s+/)))
+        expect(parseWalletText(text).doubt).toContain('down the columns');
+      else expect(() => parseWalletText(text)).toThrow('down the columns');
+    }
+  });
+
+  it('give their own wallet from rows of three, even if the columns also form a seed', () => {
+    for (const text of seeds.map((words) => words.join(' ')))
+      expect(parseWalletText(text.replace(/(\w+ ){3}/g, '$&\n')).mnemonic).toBe(text);
   });
 
   it.each([' ', '\n'])('give their own wallet when %j separates the words', (gap) => {

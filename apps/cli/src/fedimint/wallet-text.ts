@@ -1,6 +1,6 @@
 /** Parses a wallet or invites as people save, type and mail them. Errors give positions, and never quote the text. */
 import { type InvitesInText, readSeedText, type SeedPhraseCheck, splitInvites } from '@wardkeep/client/internal';
-import { utf8 } from '@wardkeep/crypto/internal';
+import { ENGLISH_MNEMONICS, utf8 } from '@wardkeep/crypto/internal';
 import {
   canonicalWallet,
   FEDIMINT_WALLET_TITLE,
@@ -83,18 +83,27 @@ function parseMailedWallet(text: string): FedimintWallet {
   return canonicalWallet({ ...parseFedimintWallet(utf8(unwrapped.join('\n'))), invites });
 }
 
+export interface TypedWallet extends Omit<FedimintWallet, 'app'> {
+  /** Says why the words, which are a seed in the order typed, may be meant in another order. Finding money settles that. */
+  readonly doubt?: string;
+}
+
 /**
  * Parses a saved wallet, or seed words as the portal reads them, with any invites.
  *
  * @throws CliError FILE_INVALID; ProtocolError FEDIMINT_WALLET_INVALID, FEDIMINT_WALLET_TOO_NEW
  */
-export function parseWalletText(given: string): Omit<FedimintWallet, 'app'> {
+export function parseWalletText(given: string): TypedWallet {
   const text = plainLines(given).join('\n');
   if (text.includes(FEDIMINT_WALLET_TITLE)) return findFedimintWallet(utf8(text)) ?? parseMailedWallet(text);
   // The portal reports such symbols, because they may be a passphrase. A Fedimint seed has none.
   const { seed, ...found } = readSeedText(text.replace(/[^\p{L}\p{M}\p{N}\s:：=]/gu, ' ').replace(/ +/g, ' '));
   const invites = readableInvites(found);
+  const walletOf = (words: readonly string[]) =>
+    canonicalWallet({ mnemonic: words.join(' '), invites, app: 'unknown', walletNumber: 0 });
   // An ambiguous seed also fits another format, but Fedimint knows only BIP-39.
-  if (seed.status !== 'valid' && seed.status !== 'ambiguous') throw invalid(describeFault(seed));
-  return canonicalWallet({ mnemonic: seed.words.join(' '), invites, app: 'unknown', walletNumber: 0 });
+  if (seed.status === 'valid' || seed.status === 'ambiguous') return walletOf(seed.words);
+  const typed = found.rest.toLowerCase().match(/\p{L}+/gu) ?? [];
+  if (!ENGLISH_MNEMONICS.isMnemonic(typed)) throw invalid(describeFault(seed));
+  return { ...walletOf(typed), doubt: describeFault(seed) };
 }
