@@ -201,10 +201,8 @@ function defineTests(release: Release): void {
       overriddenKeys: [{ standing: { since: theft.since } }],
       objections: [{ kind: 'operator' }],
       notes: [{ text: theft.note }],
+      evidence: [{ mediaType: 'application/pdf' }],
     });
-    const options = ['--dir', frozen.at(1).folder, '--out', frozen.cli.newPath()];
-    const { files } = await frozen.cli.run('case', 'evidence', theft.claimId, ...options);
-    expect(readFileSync(files[0], 'utf8')).toBe(theft.evidence);
   });
 
   // Last, because it moves the clock.
@@ -212,6 +210,11 @@ function defineTests(release: Release): void {
     for (const index of running)
       expect((await caseOn(frozen, index, theft.claimId)).backups).toMatchObject([{ status: 'vetoed' }]);
     frozen.setDay(15);
+    // The claim's document has waited on the device, because a vetoed claim takes no uploads.
+    await frozen.cli.run('claim', 'status', '--state', frozen.path('cli/robbed'));
+    const options = ['--dir', frozen.at(1).folder, '--out', frozen.cli.newPath()];
+    const { files } = await frozen.cli.run('case', 'evidence', theft.claimId, ...options);
+    expect(readFileSync(files[0], 'utf8')).toBe(theft.evidence);
     expect(await frozen.cli.recover(frozen.path('cli/robbed'), theft.memorable, '--keep-keys')).toEqual(theft.secrets);
   });
 }
