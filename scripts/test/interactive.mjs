@@ -9,7 +9,7 @@ const namesFiles = args.length > 0 && !args[0].startsWith('-');
 
 /** Jest's `--watch` follows imports, and the imports of any change reach nearly every spec. */
 function watch() {
-  const nearChange = namesFiles ? [] : [`--filter=${ROOT}scripts/test/near-change.cjs`];
+  const nearChange = namesFiles ? [] : [`--filter=${ROOT}test/support/near-change.cjs`];
   return runTool(JEST, [...args, '--watchAll', ...nearChange]);
 }
 
