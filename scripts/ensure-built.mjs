@@ -53,7 +53,10 @@ const runScript = (script) => run(process.execPath, [join(ROOT, script)], { stdi
 
 /** Makes the database clients when the model or their generator has changed. */
 export async function ensureGenerated() {
-  const inputs = listFiles(ROOT, ['prisma', dirname(GENERATOR), 'package-lock.json']);
+  const inputs = [
+    ...listFiles(ROOT, ['prisma'], /\.prisma$/),
+    ...listFiles(ROOT, [dirname(GENERATOR), 'package-lock.json']),
+  ];
   const wanted = fingerprintContent(ROOT, inputs);
   if (readStamp(GENERATED) === wanted && existsSync(join(ROOT, 'apps/guardian/src/generated'))) return;
   await step('generating database clients', () => runScript(GENERATOR));
