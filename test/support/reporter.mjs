@@ -17,6 +17,10 @@ export default class FileReporter {
     delete process.env['WARDKEEP_TEST_RESULTS'];
   }
 
+  onRunStart({ numTotalTestSuites }) {
+    if (!isStepOfWrapper()) process.stderr.write(`\nspec files to run: ${numTotalTestSuites}\n`);
+  }
+
   onRunComplete() {
     if (isStepOfWrapper()) return;
     const sum = sumResults(this.#results);

@@ -58,7 +58,7 @@ export default class Runner {
   }
 
   async runTests(tests, ...callbacks) {
-    const [, , , onFailure] = callbacks;
+    const [watcher, , , onFailure] = callbacks;
     const { maxWorkers, watch, watchAll } = this.#globalConfig;
     const projectOf = (test) => test.context.config.displayName.name;
     // A worker that inherited `--inspect-brk` would wait for a debugger on the port that this process has.
@@ -67,6 +67,7 @@ export default class Runner {
     const keepAlive = setInterval(() => undefined, 60_000);
     try {
       for (const [index, project] of [...new Set(tests.map(projectOf))].entries()) {
+        if (watcher.isInterrupted()) break;
         const own = tests.filter((test) => projectOf(test) === project);
         const paths = own.map(({ path }) => relative(ROOT, path));
         // Node.js never unloads a module, so this process can serve only one project, and only once.
