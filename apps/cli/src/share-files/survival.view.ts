@@ -70,7 +70,8 @@ export const newerFileLines = (files: NewerFilesView): string[] => [
   ...(files.restoredFileAt === null ? [] : [`The restored file is from ${formatTime(files.restoredFileAt)}.`]),
   'They may hold backups, renewals and vetoes that this node lacks. A backup that only they hold is lost with them.',
   'Ask the other guardians whether they have newer files too, and whether an owner misses a backup.',
-  'If so, all restore from the newer files before any reshare, or open that backup with: wardkeep emergency recover',
+  'If so, open that backup with these files and the sheets of their time: wardkeep emergency recover',
+  'Do not restore all nodes again: owners could then not stop a claim until you reshare.',
   'Delete them once nothing is missing, and soon after a theft: enough of them open the backups of their time.',
 ];
 

@@ -19,6 +19,8 @@ export interface OldFilesFacts {
   readonly reported: CopiesByGuardian;
   /** The reshares since the oldest file. */
   readonly reshares: readonly PastReshare[];
+  /** Renewals dropped since then. This guardian's old file may still open one, together with another's newer file. */
+  readonly droppedRenewals?: number;
   /** Whether some files have this guardian's name, but the node has no record of writing them. */
   readonly hasUnrecorded: boolean;
   readonly now: number;
@@ -39,12 +41,13 @@ export interface OldFilesPlan {
 }
 
 /** Promises 6 and 11: only an admin deletes what may be the last files that open a backup. */
-export function planOldFiles({ current, reported, reshares, hasUnrecorded, now }: OldFilesFacts): OldFilesPlan {
+export function planOldFiles(facts: OldFilesFacts): OldFilesPlan {
+  const { current, reported, reshares, droppedRenewals = 0, hasUnrecorded, now } = facts;
   const { size, guardians, epoch } = current;
   const combine = (needed: number): boolean => findCommonDate(current, reported, needed, now) !== null;
   const hasCopy = (index: number): boolean =>
     (reported.get(index) ?? []).some((copy) => copy.epoch === epoch && copy.upTo !== null);
-  const leftBehind = reshares.reduce((sum, each) => sum + each.leftBehind, 0);
+  const leftBehind = reshares.reduce((sum, each) => sum + each.leftBehind, droppedRenewals);
   const isAfterTheft = reshares.some((each) => each.isAfterTheft);
   const isReplaced = combine(size.guardians);
   const isOverdue = reshares.some(({ at }) => now - at >= OFFER_AFTER_MS);

@@ -23,6 +23,7 @@ export type WireRow = RowOf<typeof WIRE>;
 const PLACED = { seq: 'integer', id: 'text' } as const;
 /** A statement's position in the order of arrival. */
 export type PlacedRow = RowOf<typeof PLACED>;
+const MANIFEST_ID = { manifest_id: 'text' } as const;
 const CLAIM_ID = { claim_id: 'text' } as const;
 const TAKE_OVER = { claim_id: 'text', backup_id: 'text', received_at: 'integer' } as const;
 const EXCLUSIVE = { id: 'text', conflict_key: 'text' } as const;
@@ -199,6 +200,12 @@ export class StatementRepository {
       .distinct()
       .where(matches({ backup_id: backupId }, 'override'));
     return (await reader.all(query, CLAIM_ID)).map((row) => row.claim_id);
+  }
+
+  /** Counts the versions that any of these keys has agreed to drop, because a restore lost them. */
+  async countDroppedRenewals(reader: Reads, signerKeys: readonly string[]): Promise<number> {
+    const query = selectRows('statements', MANIFEST_ID).distinct().where('signer_key', 'in', signerKeys);
+    return (await reader.all(query.where('type', '=', 'renewal-lost'), MANIFEST_ID)).length;
   }
 
   /** Released claims that have transferred an owner key's versions to another key. */

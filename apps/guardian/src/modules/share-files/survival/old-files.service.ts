@@ -128,10 +128,12 @@ export class OldFilesService {
     const local = await this.#listLocal(membership);
     const remote = await this.inventory.listBefore(current.epoch);
     if (local.length + remote.length === 0) return null;
+    const oldestEpoch = await this.#findOldestEpoch(membership, local);
     const plan = planOldFiles({
       current,
       reported: copiesOf(await this.survival.listReports(membership, maxAgeMs)),
-      reshares: await this.survival.listReshares(membership, await this.#findOldestEpoch(membership, local)),
+      reshares: await this.survival.listReshares(membership, oldestEpoch),
+      droppedRenewals: await this.survival.countDroppedRenewals(membership, oldestEpoch),
       hasUnrecorded: local.some(({ isRecorded }) => !isRecorded),
       now: this.clock.now(),
     });

@@ -108,6 +108,14 @@ export class SurvivalService implements OnModuleInit {
     });
   }
 
+  /** The renewals that guardians have dropped in this epoch or a later one. */
+  countDroppedRenewals(membership: Membership, epoch: number): Promise<number> {
+    const keys = membership.chain
+      .filter(({ config }) => config.epoch >= epoch)
+      .flatMap(({ config }) => config.guardians.flatMap((guardian) => membership.keysOf(config, guardian)));
+    return this.statements.countDroppedRenewals(this.db, keys);
+  }
+
   #findSurvival({ chain }: Membership, reports: Reports): ReturnType<typeof findSurvival> {
     const epochs = chain.map(({ config }) => config);
     return findSurvival(epochs, copiesOf(reports), this.clock.now());
