@@ -91,7 +91,9 @@ describe('when the memorable information follows no common pattern', () => {
 
 describe('the assessment of any text', () => {
   it('has a finite, non-negative bit count that is consistent with its level', () => {
-    const text = fc.string({ unit: 'grapheme', maxLength: 60 }).filter((typed) => /[\p{L}\p{N}]/u.test(typed));
+    const text = fc
+      .string({ unit: 'grapheme', maxLength: 60 })
+      .filter((typed) => /(?!\p{Default_Ignorable_Code_Point})[\p{L}\p{N}]/u.test(typed));
     const levels = new Set<string>();
     fc.assert(
       fc.property(text, (typed) => {

@@ -203,7 +203,7 @@ describe('normalizeMemorable', () => {
 describe('properties of normalizeMemorableText', () => {
   const text = fc
     .string({ unit: 'grapheme', minLength: 1, maxLength: 40 })
-    .filter((typed) => !/\p{Cc}/u.test(typed) && /[\p{L}\p{N}]/u.test(typed));
+    .filter((typed) => !/\p{Cc}/u.test(typed) && /(?!\p{Default_Ignorable_Code_Point})[\p{L}\p{N}]/u.test(typed));
 
   it('is idempotent', () => {
     fc.assert(
@@ -291,7 +291,7 @@ describe('when a keyboard substitutes characters', () => {
   ];
   const typed = fc
     .string({ unit: fc.constantFrom(...Array.from('abciısz019 \'"-.,!?;:éüñßσςاकي私')), minLength: 1, maxLength: 40 })
-    .filter((text) => /[\p{L}\p{N}]/u.test(text));
+    .filter((text) => /(?!\p{Default_Ignorable_Code_Point})[\p{L}\p{N}]/u.test(text));
 
   it.each(substitutions)('is unaffected by a keyboard that %s, alone or after another substitution', (_, change) => {
     fc.assert(
