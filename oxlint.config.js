@@ -92,6 +92,7 @@ export default {
       globals: globals('Buffer', 'URL', 'clearTimeout', 'console', 'fetch', 'process', 'setTimeout'),
       rules: JAVASCRIPT_RULES,
     },
+    { files: ['**/*.cjs'], globals: globals('module') },
     {
       files: ['apps/portal/public/worker*.js'],
       globals: globals('Headers', 'Response', 'caches', 'clients', 'crypto', 'navigator', 'self'),

@@ -1,4 +1,3 @@
-/* global module */
 /** Jest's `--filter` for `test:watch`: the specs that `test:changed` would run now. Jest loads a filter only as CommonJS. */
 module.exports = async (paths) => {
   const { ROOT } = await import('#scripts/processes.mjs');
