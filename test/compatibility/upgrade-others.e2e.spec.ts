@@ -1,7 +1,7 @@
 // @tier full
 import { jest } from '@jest/globals';
-import { CI_RELEASES, describeUpgrades } from './upgrade.fixture.js';
+import { CI_RELEASE, describeUpgrades } from './upgrade.fixture.js';
 
 jest.setTimeout(600_000);
 
-describeUpgrades((name) => !CI_RELEASES.includes(name));
+describeUpgrades((name) => name !== CI_RELEASE);

@@ -18,8 +18,8 @@ import { testUpgradeOfCopies } from './upgrade-copies.fixture.js';
 
 /** A release before suite 2. */
 export const MAIN_RELEASE = '965bad27';
-/** CI tests the upgrade of that release and of the newest. The full tier tests the others. */
-export const CI_RELEASES = [MAIN_RELEASE, listReleases().at(-1)?.name];
+/** CI tests the upgrade of the newest release. The full tier tests the others. */
+export const CI_RELEASE = listReleases().at(-1)?.name;
 
 const versionOf = (checkout: string): string =>
   JSON.parse(readFileSync(join(checkout, 'package.json'), 'utf8')).version;

@@ -1,4 +1,4 @@
-// @tier ci
+// @tier full
 /** A change never loses anything unasked (docs/adr/versions.md), in the library and on the command line. */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import {

@@ -1,4 +1,4 @@
-// @tier ci
+// @tier full
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import * as client from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';

@@ -1,4 +1,4 @@
-// @tier ci
+// @tier full
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { claimAs, SharedTime } from '../support/claims/index.js';

@@ -1,4 +1,4 @@
-// @tier ci
+// @tier full
 import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
 import { writeFile } from 'node:fs/promises';
 import { checkUp, rotate } from '@wardkeep/client/internal';
