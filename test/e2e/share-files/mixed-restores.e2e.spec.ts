@@ -1,9 +1,10 @@
 // @tier full
 import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
 import { writeFile } from 'node:fs/promises';
-import { checkUp, rotate } from '@wardkeep/client/internal';
+import { checkUp, claimStatus, resumeEnrolment, rotate, veto } from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { encodeRescueSheet, type RescueSheet } from '@wardkeep/protocol/internal';
+import { drop } from '@wardkeep/testing';
 import { describeWith } from '../../support/prerequisites.js';
 import { agreeAll, RunningFederation, untilStage, waitFor } from '../harness/index.js';
 import {
@@ -14,7 +15,8 @@ import {
   waitForCopy,
   type StorageServer,
 } from '../harness/storage-servers.js';
-import { enrolPerson, type Person } from '../support/claims/index.js';
+import { claimAs, enrolPerson, joinedDevice, untilReplicated, type Person } from '../support/claims/index.js';
+import { COMMIT, fails, faulty } from '../support/claims/wallets.js';
 import { destroy, rebuild, reunite } from '../support/fire.js';
 
 jest.setTimeout(600_000);
@@ -78,13 +80,24 @@ describeWith(['rclone'], 'when guardians restore copies of different ages', () =
     expect(await oldFiles()).toMatchObject({ leftBehind: 1 });
   });
 
-  it('serves her device after a second restore and a reshare, before any wait runs', async () => {
+  it('lets devices that saw the first restore veto, finish a backup and enrol after a second one', async () => {
     await restoreAll(older);
     await checkUp(person.device);
+    const [interrupted, newcomer] = [await joinedDevice(federation), await joinedDevice(federation)];
+    const commitsLost = drop(({ url }) => url.endsWith(COMMIT));
+    await fails(enrolPerson(federation, { device: faulty(interrupted, commitsLost) }), 'TOO_FEW_GUARDIANS');
+
     await restoreAll(newer);
+    for (const node of federation.nodes) await node.post('/admin/v1/afresh');
+    const { claimId, device } = await claimAs(federation, person.identity, { approvedBy: [1, 2] });
+    await untilReplicated(federation);
+    await veto(person.device, { claimId, backupId: person.backupId });
+    expect((await claimStatus(device)).status).toBe('vetoed');
+    expect(await resumeEnrolment(interrupted)).toMatchObject({ holders: [1, 2, 3] });
+    await enrolPerson(federation, { device: newcomer });
+
     await reshare();
-    expect((await checkUp(person.device)).backups).toMatchObject([{ backupVersion: 2, healthy: 3 }]);
-    for (const node of federation.nodes) expect((await node.get('/admin/v1/afresh')).paused).not.toBeNull();
-    expect(await federation.at(1).post('/admin/v1/afresh')).toMatchObject({ paused: null });
+    for (const each of [person.device, interrupted, newcomer])
+      expect((await checkUp(each)).backups).toMatchObject([{ healthy: 3 }]);
   });
 });

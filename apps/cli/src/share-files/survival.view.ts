@@ -71,7 +71,7 @@ export const newerFileLines = (files: NewerFilesView): string[] => [
   'They may hold backups, renewals and vetoes that this node lacks. A backup that only they hold is lost with them.',
   'Ask the other guardians whether they have newer files too, and whether an owner misses a backup.',
   'If so, open that backup with these files and the sheets of their time: wardkeep emergency recover',
-  'Do not restore all nodes again: owners could then not stop a claim until you reshare.',
+  'Do not restore all nodes again: they would forget what has happened since this restore.',
   'Delete them once nothing is missing, and soon after a theft: enough of them open the backups of their time.',
 ];
 

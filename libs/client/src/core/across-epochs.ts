@@ -58,7 +58,7 @@ async function refreshIfChanged(
 ): Promise<JoinedFederation | null> {
   try {
     const after = await refreshFederation(context, membership.federationId);
-    return isSame(after.membership, membership) ? null : after;
+    return hasNewKeys(after.membership, membership) ? after : null;
   } catch (error) {
     // One guardian that claims another epoch must not fail work that has already succeeded.
     if ('result' in done && error instanceof TooFewGuardiansError) return null;
@@ -72,6 +72,7 @@ export function isEpochMismatch(error: unknown): boolean {
   return error instanceof MovedError || (error instanceof RefusedError && error.code === 'EPOCH_OVER');
 }
 
-function isSame(a: Membership, b: Membership): boolean {
-  return a.current.id === b.current.id && a.instances.length === b.instances.length;
+/** Whether a refresh has found signing keys that the device did not know, after a reshare or a restore. */
+export function hasNewKeys(after: Membership, before: Membership): boolean {
+  return after.current.id !== before.current.id || after.instances.some(({ key }) => !before.hasKey(key));
 }

@@ -14,6 +14,7 @@ import {
   verifyMembershipInSteps,
 } from '@wardkeep/protocol/internal';
 import { FederationSplitError } from './errors.js';
+import { hasForgottenKeyOf } from './forgotten-keys.js';
 
 /** A record has dozens of signatures, and honest nodes return identical records. Invalid records take no place. */
 const verified = new LruCache<Membership>(16);
@@ -47,11 +48,15 @@ export async function verifiedMembershipInSteps(
  * A node that knows less is not faulty. Extra instances are verified on top of the longer chain, because copying them
  * could store one before its prerequisites and make the stored record unreadable.
  *
+ * A membership that a later restore has made the federation forget adds nothing, because no node has its keys any more.
+ *
  * @throws FederationSplitError if the chains fork: one config has two certified successors, or two certified contents
  */
 export function mergeMemberships(a: Membership, b: Membership): Membership {
   if (forkIndex(a, b) >= 0) throw splitError(a, b);
   const [newer, older] = b.chain.length > a.chain.length ? [b, a] : [a, b];
+  if (hasForgottenKeyOf(newer, older)) return newer;
+  if (older.current.id === newer.current.id && hasForgottenKeyOf(older, newer)) return older;
   const known = new Set(newer.instances.map(instanceKey));
   const others = older.instances.filter((instance) => !known.has(instanceKey(instance))).map(({ proof }) => proof);
   const terms = newestTerms(newer, older);

@@ -13,7 +13,7 @@ import {
   isSealedFor,
   stageAndCommit,
 } from './enrolment/stage-and-commit.js';
-import { getPending, requireNewestPolicy } from './enrolment/stored-enrolment.js';
+import { getPending, requireNewestPolicy, withoutForgottenReceipts } from './enrolment/stored-enrolment.js';
 import { requireStillWanted } from './enrolment/require-still-wanted.js';
 
 /** Options of {@link resumeEnrolment}. */
@@ -56,7 +56,7 @@ export async function resumeEnrolment(
   if (options.isUnattended === true) await requireStillWanted(context, federation, stored);
   return acrossEpochs(context, federation, async (current) =>
     isSealedFor(stored, current.config)
-      ? stageAndCommit(context, current, stored, options)
+      ? stageAndCommit(context, current, withoutForgottenReceipts(stored, current.membership), options)
       : findCommitted(context, current, stored),
   );
 }

@@ -7,6 +7,7 @@ import {
   verifyManifest,
   type BackupId,
   type BackupVersion,
+  type Membership,
   type Receipt,
   type StatementId,
   hasFreshReceipts,
@@ -146,6 +147,17 @@ async function replace(context: ClientContext, entry: StoredEnrolment): Promise<
     ...state,
     enrolments: withEntry(state.enrolments, entry, (old) => isSameBackup(old, entry)),
   }));
+}
+
+/**
+ * Leaves out receipts whose keys the federation has forgotten in a restore. No guardian can verify a commit that contains
+ * one, so the commit must be signed again.
+ */
+export function withoutForgottenReceipts(stored: StoredEnrolment, membership: Membership): StoredEnrolment {
+  const receipts = stored.receipts.filter(({ receipt }) =>
+    membership.hasKey(parseEnvelopeOf(receipt, 'receipt').body.signer.key),
+  );
+  return receipts.length === stored.receipts.length ? stored : { ...stored, receipts, commit: null };
 }
 
 function withReceipts(stored: StoredEnrolment, receipts: readonly Receipt[]): StoredEnrolment {
