@@ -1,4 +1,4 @@
-// @tier ci
+// @tier full
 import { cpSync, readFileSync, rmSync } from 'node:fs';
 import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
 import { parseRescueSheet, readShareFileHeader } from '@wardkeep/protocol/internal';

@@ -1,4 +1,4 @@
-// @tier ci
+// @tier full
 import { describe, expect, it } from '@jest/globals';
 import { OPERATIONS } from './operations.js';
 import { ALL_PASSED, runSweep, TIMEOUT_MS } from './run-sweep.js';

@@ -4,7 +4,7 @@ import { statSync } from 'node:fs';
 const SLOW =
   /\/(dev|fire|attempts|git-install|fresh-clone|upgrade|released|surface|packages|demo|models|hostile|\w+-reshare|(heirs-)?restarts|many-epochs|reshare)\.\w+\.spec/;
 
-const SLOWEST = /\/(\w+-lives|every-operation|long-histories)\./;
+const SLOWEST = /\/(\w+-lives|every-operation|renew-and-delete|long-histories)\./;
 
 const weightOf = ({ path }) => statSync(path).size + (SLOWEST.test(path) ? 2e6 : SLOW.test(path) ? 1e6 : 0);
 

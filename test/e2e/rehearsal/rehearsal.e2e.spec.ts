@@ -1,4 +1,4 @@
-// @tier ci
+// @tier full
 /** One owner's rehearsals across a restore, a reshare, a renewal and a recovery (promise 9). */
 import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
 import { changeOwnerContact, claimStatus, recover, rehearse, rotate } from '@wardkeep/client/internal';

@@ -1,4 +1,4 @@
-// @tier ci
+// @tier full
 import { afterAll, expect, it } from '@jest/globals';
 import { changePolicy, checkUp, checkWallets, deleteBackup, fetchPolicy } from '@wardkeep/client/internal';
 import { EMPTY_PLAN } from '@wardkeep/protocol/internal';

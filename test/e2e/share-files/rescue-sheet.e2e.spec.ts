@@ -1,4 +1,4 @@
-// @tier ci
+// @tier full
 import { existsSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { makeRescueFiles } from './rescue-files.js';
