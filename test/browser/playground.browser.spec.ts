@@ -1,6 +1,5 @@
 // @tier ci
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
-import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { get } from 'node:http';
@@ -9,12 +8,12 @@ import { join } from 'node:path';
 import type { Browser, Locator, Page } from 'playwright-core';
 import { ROOT } from '#scripts/processes.mjs';
 import { DECEASED, SEEDS } from '../playground/sample-people.js';
+import { RunningCommand } from '../support/running-command.js';
 import { launchChromium, Person } from './harness/index.js';
 
 const MAX_CLICKS = 15;
 const scratch = mkdtempSync(join(tmpdir(), 'play-'));
-let program: ChildProcess;
-let output = '';
+let program: RunningCommand;
 let browser: Browser;
 let visitor: Person;
 let page: Page;
@@ -22,19 +21,15 @@ let clicks = 0;
 
 beforeAll(async () => {
   const env = { PATH: process.env.PATH, HOME: process.env.HOME, TMPDIR: scratch };
-  program = spawn('npm', ['start'], { cwd: ROOT, env, detached: true });
+  program = new RunningCommand(['npm', 'start'], ROOT, env);
   browser = await launchChromium();
-  await new Promise((resolve, reject) => {
-    program.once('close', () => reject(new Error(output)));
-    for (const stream of [program.stdout!, program.stderr!])
-      stream.on('data', (chunk) => (output += chunk).includes('Ctrl-C') && resolve(null));
-  });
+  await program.next(/Ctrl-C/, 280_000);
   visitor = await Person.with(browser, { viewport: { width: 1440, height: 760 } });
-  page = await visitor.open(/http\S+/.exec(output)![0]);
+  page = await visitor.open(/http\S+/.exec(program.output)![0]);
 }, 300_000);
 afterAll(async () => {
   await browser?.close();
-  if (program.exitCode === null && program.signalCode === null) process.kill(-program.pid!, 'SIGKILL');
+  await program.interrupt();
   rmSync(scratch, { recursive: true, force: true, maxRetries: 5 });
 });
 
@@ -56,7 +51,7 @@ async function expectSeed(device: Locator, seed: string) {
 }
 
 it('prints one link, to a page with the warning, the owner’s backup and the signed-in guardian', async () => {
-  expect(output.match(/http\S+/g)).toEqual([expect.stringMatching(/^http:\/\/127\.0\.0\.1:\d+$/)]);
+  expect(program.output.match(/http\S+/g)).toEqual([expect.stringMatching(/^http:\/\/127\.0\.0\.1:\d+$/)]);
   await expect(page.getByText('No place for real secrets.')).toBeVisible();
   await expect(
     frame('owner')
@@ -138,8 +133,7 @@ it('runs nodes on loopback that still forbid frames, and have no shortcut', asyn
 });
 
 it('erases its guardians on Ctrl-C, and the page says that it has stopped', async () => {
-  process.kill(-program.pid!, 'SIGINT');
-  await once(program, 'close');
+  await program.interrupt();
   expect(folders()).toEqual([]);
   await expect(page.getByText(/does not respond/)).toBeVisible();
 });

@@ -2,15 +2,7 @@
 // The settings and records that no frozen set holds, as the nodes of the newest frozen release write them.
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
-import {
-  checkUp,
-  claimStatus,
-  deleteBackup,
-  enrol,
-  nameExecutors,
-  openClaim,
-  recover,
-} from '@wardkeep/client/internal';
+import { checkUp, deleteBackup, enrol, nameExecutors, openClaim, recover } from '@wardkeep/client/internal';
 import type { ClientContext } from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { DEFAULT_INHERITANCE, EMPTY_PLAN } from '@wardkeep/protocol/internal';
@@ -24,6 +16,7 @@ import {
   newIdentity,
   SharedTime,
   textOf,
+  untilMissing,
   untilReplicated,
   type Person,
 } from '../e2e/support/claims/index.js';
@@ -41,13 +34,9 @@ let federation: RunningFederation;
 let time: SharedTime;
 let inbox: MailInbox;
 let heir: ClientContext;
+let willId: string;
 let deleter: Person;
 let before: Awaited<ReturnType<typeof readRecords>>;
-
-const untilMissing = (code: string | null) =>
-  waitFor(`the heir to miss ${code}`, async () =>
-    (await claimStatus(heir)).heirs?.find(({ missing }) => missing === code),
-  );
 
 async function readRecords() {
   const get = (path: string) => federation.at(1).get(`/admin/v1/${path}`);
@@ -57,7 +46,7 @@ async function readRecords() {
     webhook: (await get('webhook')).url,
     notice: (await get('death-notices')).notices[0],
     deletedFrom: (await checkUp(deleter.device)).backups[0]!.deletedFrom,
-    waitEndsAt: (await untilMissing('DELAY_NOT_OVER')).at,
+    waitEndsAt: (await untilMissing(heir, willId, 'DELAY_NOT_OVER')).at,
   };
 }
 
@@ -84,20 +73,21 @@ beforeAll(async () => {
 
   const phone = await time.device();
   const { named, told } = await nameExecutors(phone, [{ identity: bruno }]);
-  const { backupId } = await enrol(phone, {
+  const will = await enrol(phone, {
     identity: dead,
     memorable: null,
     secrets: secrets(),
     inheritance: { phrase: null, policy: { ...DEFAULT_INHERITANCE, executors: named } },
     plan: { ...EMPTY_PLAN, executors: told },
   });
+  willId = will.backupId;
   await time.pass(2 * 86_400_000);
   await first.post('/admin/v1/death-notices', { identity: dead });
   heir = await time.device();
   const { claimId } = await openClaim(heir, { identity: dead, heir: { identity: bruno } });
   const diedOn = new Date(time.clock.now()).toISOString().slice(0, 10);
   await approveHeirs(federation, [1, 2], { claimId, dead, heir: bruno, diedOn });
-  await matchHeirs(federation, [1, 2], claimId, [backupId]);
+  await matchHeirs(federation, [1, 2], claimId, [willId]);
   await untilReplicated(federation);
   before = await readRecords();
 
@@ -125,6 +115,6 @@ it('warns an owner at her stored address, through the stored mail server', async
 
 it('gives the will to the heir whose claim the earlier release approved', async () => {
   await time.pass(before.waitEndsAt! - time.clock.now() + 60_000);
-  await untilMissing(null);
+  await untilMissing(heir, willId, null);
   expect(textOf((await recover(heir, {})).secrets)).toBe(WILL);
 });

@@ -2,7 +2,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import {
   checkUp,
-  claimStatus,
   enrol,
   fetchTransport,
   joinClaim,
@@ -12,7 +11,6 @@ import {
   recover,
   veto,
   type ClientContext,
-  type HeirsBackupStatus,
 } from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { DEFAULT_INHERITANCE, EMPTY_PLAN, type BackupId } from '@wardkeep/protocol/internal';
@@ -26,6 +24,7 @@ import {
   newIdentity,
   SharedTime,
   textOf,
+  untilMissing,
   untilReplicated,
 } from '../support/claims/index.js';
 import { RunningFederation, waitFor } from '../harness/index.js';
@@ -67,14 +66,6 @@ describe('when heirs claim a will and a wallet', () => {
     }));
   });
   afterAll(() => federation?.close());
-
-  const standing = async (device: ClientContext, backupId: string): Promise<HeirsBackupStatus | undefined> =>
-    (await claimStatus(device)).heirs?.find((each) => each.backupId === backupId);
-  const untilMissing = (device: ClientContext, backupId: string, code: string | null) =>
-    waitFor(`heirs to miss ${String(code)}`, async () => {
-      const found = await standing(device, backupId);
-      return found?.missing === code && found;
-    });
 
   it('releases nothing once the living owner vetoes the claim on a backup', async () => {
     const thief = await time.device();

@@ -1,9 +1,9 @@
 // @tier quick
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { claimStatus, enrol, nameExecutors, openClaim, recover } from '@wardkeep/client/internal';
+import { enrol, nameExecutors, openClaim, recover } from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { DEFAULT_INHERITANCE, EMPTY_PLAN } from '@wardkeep/protocol/internal';
-import { RunningFederation, waitFor } from '../harness/index.js';
+import { RunningFederation } from '../harness/index.js';
 import {
   approveHeirs,
   claimAs,
@@ -13,6 +13,7 @@ import {
   textOf,
   untilApproved,
   untilReleasable,
+  untilMissing,
   untilReplicated,
 } from '../support/claims/index.js';
 
@@ -62,19 +63,15 @@ describe('a wallet seed with three guardians, each in its own process', () => {
     await untilReplicated(federation);
     await time.pass(30 * DAY_MS);
     const device = await time.device();
-    const untilMissing = (code: string | null) =>
-      waitFor(`the heir to miss ${code}`, async () =>
-        (await claimStatus(device)).heirs?.find(({ missing }) => missing === code),
-      );
     const { claimId } = await openClaim(device, { identity: ada, heir: { identity: bruno } });
     const diedOn = new Date(time.clock.now() - 7 * DAY_MS).toISOString().slice(0, 10);
     await approveHeirs(federation, [2, 3], { claimId, dead: ada, heir: bruno, diedOn });
     await matchHeirs(federation, [2, 3], claimId, [backupId]);
     await untilReplicated(federation);
-    const { at } = await untilMissing('DELAY_NOT_OVER');
+    const { at } = await untilMissing(device, backupId, 'DELAY_NOT_OVER');
     await expect(recover(device, { memorable: PHRASE })).rejects.toMatchObject({ code: 'NOT_APPROVED' });
     await time.pass(at! - time.clock.now() + 60_000);
-    await untilMissing(null);
+    await untilMissing(device, backupId, null);
     expect(textOf((await recover(device, { memorable: PHRASE })).secrets)).toBe(SEED);
   });
 });

@@ -1,3 +1,4 @@
+import { claimStatus, type ClientContext } from '@wardkeep/client/internal';
 import type { IdentityInput } from '@wardkeep/protocol/internal';
 import { waitFor, type Answer } from '../../harness/index.js';
 import { findCase, type Guardians } from './people.js';
@@ -25,6 +26,12 @@ export async function approveHeirs(
     await federation.at(index).post(`/admin/v1/cases/${claimId}/vote`, vote);
   }
 }
+
+/** Waits until an heir's claim lacks the given condition for a backup, or with null until it lacks none. */
+export const untilMissing = (device: ClientContext, backupId: string, code: string | null) =>
+  waitFor(`heirs to miss ${String(code)}`, async () =>
+    (await claimStatus(device)).heirs?.find((each) => each.backupId === backupId && each.missing === code),
+  );
 
 /** Guardians say that backups are the dead person's, and that whoever came under a name of the plan is that person. */
 export async function matchHeirs(
