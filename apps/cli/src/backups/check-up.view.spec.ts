@@ -57,7 +57,7 @@ describe('when a check-up finds a claim', () => {
     const linesOf = (isAnswered: boolean) =>
       checkUpLines({ ...NO_FINDINGS, deaths: [{ ...death, isAnswered }] }).join('\n');
     expect(linesOf(false)).toContain('wardkeep check-in --backup b');
-    expect(linesOf(true)).toBe('No claims.');
+    expect(linesOf(true)).toBe('No claims to warn you about.');
   });
 
   it.each(['rejected', 'vetoed', 'withdrawn', 'expired', 'released'])('suggests no veto if it is %s', (status) => {
@@ -100,7 +100,7 @@ describe('when a check-up finds that guardians have changed', () => {
 
 describe('when a check-up finds no claim', () => {
   it('reports no claims only if enough guardians responded', () => {
-    expect(checkUpLines(NO_FINDINGS)).toEqual(['No claims.']);
+    expect(checkUpLines(NO_FINDINGS)).toEqual(['No claims to warn you about.']);
     expect(checkUpLines({ ...NO_FINDINGS, claimsKnown: false })).toEqual(['UNKNOWN whether there are claims.']);
   });
 });

@@ -59,7 +59,7 @@ export function checkUpLines(
       '  If that was not you, move your funds and call your guardians.',
     ]),
     ...(claims.length + otherReleases.length === 0 && claimsKnown && !backups.some(({ isLost }) => isLost)
-      ? ['No claims.']
+      ? ['No claims to warn you about.']
       : []),
     ...(claimsKnown ? [] : ['UNKNOWN whether there are claims.']),
     ...[...new Set(claims.map(({ claimId }) => claimId))].flatMap((id) =>

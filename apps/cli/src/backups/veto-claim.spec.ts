@@ -15,7 +15,7 @@ describe('the claim that a veto stops', () => {
   });
 
   it.each([
-    [undefined, 'several claims match'],
+    [undefined, 'several claims match: specify one by its id or six words, which wardkeep check-up lists'],
     ['FSfY_', 'needs at least 6 characters'],
     ['BBBBBB', 'no guardian reports such a claim'],
   ])('is not selected among two by %s: %s', (named, message) => {

@@ -31,7 +31,10 @@ export function chooseClaim(
       'no guardian reports such a claim on your backups; if you were warned of one, call your guardians, who can reject it',
     );
   if (others.some(({ claimId }) => claimId !== one.claimId))
-    throw new CliError('AMBIGUOUS', 'several claims match: specify one by its id or six words');
+    throw new CliError(
+      'AMBIGUOUS',
+      'several claims match: specify one by its id or six words, which wardkeep check-up lists',
+    );
   return { claimId: one.claimId, backupIds: [one.backupId, ...others.map(({ backupId }) => backupId)] };
 }
 
