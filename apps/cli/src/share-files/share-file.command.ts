@@ -102,7 +102,8 @@ const afterSheetLines = (folder: string, keepsAccounts: boolean): string[] => [
     : [
         `The file's accounts are disabled. To sign in to the admin app and confirm them: wardkeep operator setup-code --dir ${folder}`,
       ]),
-  'Keep your rescue sheet, or replace it after a theft. The storage and any schedule were not restored: enter them again in the admin app.',
+  'Keep the rescue sheet that you have just used: only it opens your next copies. Make a new one after a theft, or if you had already replaced this one.',
+  'The storage and any schedule were not restored: enter them again in the admin app.',
 ];
 
 const OPEN_WARNING = 'This file is not encrypted: anyone who obtains it can impersonate this guardian.';
