@@ -80,6 +80,16 @@ describeWith(['rclone'], 'when guardians restore copies of different ages', () =
     expect(await oldFiles()).toMatchObject({ leftBehind: 1 });
   });
 
+  it('serves her device after a second restore and a reshare, before any wait runs', async () => {
+    await restoreAll(older);
+    await checkUp(person.device);
+    await restoreAll(newer);
+    await reshare();
+    expect((await checkUp(person.device)).backups).toMatchObject([{ backupVersion: 2, healthy: 3 }]);
+    for (const node of federation.nodes) expect((await node.get('/admin/v1/afresh')).paused).not.toBeNull();
+    expect(await federation.at(1).post('/admin/v1/afresh')).toMatchObject({ paused: null });
+  });
+
   it('lets devices that saw the first restore veto, finish a backup and enrol after a second one', async () => {
     await restoreAll(older);
     await checkUp(person.device);
