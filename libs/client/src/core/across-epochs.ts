@@ -58,7 +58,7 @@ async function refreshIfChanged(
 ): Promise<JoinedFederation | null> {
   try {
     const after = await refreshFederation(context, membership.federationId);
-    return hasNewKeys(after.membership, membership) ? after : null;
+    return hasChangedKeys(after.membership, membership) ? after : null;
   } catch (error) {
     // One guardian that claims another epoch must not fail work that has already succeeded.
     if ('result' in done && error instanceof TooFewGuardiansError) return null;
@@ -72,7 +72,10 @@ export function isEpochMismatch(error: unknown): boolean {
   return error instanceof MovedError || (error instanceof RefusedError && error.code === 'EPOCH_OVER');
 }
 
-/** Whether a refresh has found signing keys that the device did not know, after a reshare or a restore. */
-export function hasNewKeys(after: Membership, before: Membership): boolean {
-  return after.current.id !== before.current.id || after.instances.some(({ key }) => !before.hasKey(key));
+/** Whether a refresh has added or dropped a signing key, after a reshare or a restore. */
+export function hasChangedKeys(after: Membership, before: Membership): boolean {
+  return (
+    after.current.id !== before.current.id ||
+    [...before.instances, ...after.instances].some(({ key }) => before.hasKey(key) !== after.hasKey(key))
+  );
 }

@@ -9,6 +9,7 @@ import {
   withTerms,
   type TestFederation,
 } from '@wardkeep/testing';
+import { hasChangedKeys } from './across-epochs.js';
 import { mergeMemberships } from './merge-memberships.js';
 
 const founding = buildFederation({ guardians: 3 });
@@ -38,7 +39,11 @@ describe('when all nodes are restored from files that predate an earlier restore
   it('repairs a stored membership that mixes the keys of both restores', () => {
     const second = nextGeneration(onDay(2), 1);
     const [forgotten] = nextGeneration(onDay(1), 1, { generation: 3 }).membership.instances;
-    expectMergeToKeep(second, { membership: withInstances(second.membership, [forgotten!.proof]) });
+    const mixed = withInstances(second.membership, [forgotten!.proof]);
+    expectMergeToKeep(second, { membership: mixed });
+    // The operation that led to the repair is repeated, although the device has learned no key.
+    expect(hasChangedKeys(second.membership, mixed)).toBe(true);
+    expect(hasChangedKeys(second.membership, second.membership)).toBe(false);
   });
 
   it('never returns to an earlier epoch', () => {

@@ -21,7 +21,7 @@ import {
 import { nameVaultShares } from './inspect-vault-shares.js';
 import { resumeEnrolment } from './resume-enrolment.js';
 import { refreshFederation, refreshIfStale } from '../core/refresh-federation.js';
-import { hasNewKeys, isEpochMismatch } from '../core/across-epochs.js';
+import { hasChangedKeys, isEpochMismatch } from '../core/across-epochs.js';
 import { preconnect } from '../core/transport.js';
 
 /** Input to {@link enrol}. */
@@ -113,7 +113,7 @@ export async function sealAndEnrol(
       const latest = isEpochMismatch(error) ? await refreshFederation(context, current.federationId) : current;
       const isMoved = latest.config.id !== current.config.id;
       // A restored guardian signs with a new key, but still opens its parcel, so the version needs no resealing.
-      if (!isMoved && hasNewKeys(latest.membership, current.membership))
+      if (!isMoved && hasChangedKeys(latest.membership, current.membership))
         return resumeEnrolment(context, stored.backupId, { ...options, undoesDeletion: true });
       const higher = isMoved ? nextNumbers(numbers) : higherNumbers(error, numbers);
       if (higher === null) throw error;
