@@ -27,7 +27,7 @@ export function postQuantumAdvice(backups: readonly Backup[]): string[] {
   if (states.every((state) => state === 'from-start')) return [limits];
   return [
     limits,
-    'Copies made without it stay exposed to a future quantum computer, even after a renewal.',
-    'To make them useless, move the funds to a new seed, or change the password, and back up the new one.',
+    'If a secret was ever stored without it, copies from then stay exposed to a future quantum computer, even after a renewal.',
+    'In that case, move the funds to a new seed, or change the password, and back up the new one.',
   ];
 }

@@ -9,7 +9,8 @@ export function shortageLines({ backupId, isLost, recoverable, underHeld, hasNoS
     return [
       '  LOST: too few guardians still hold their part of this version. An older version may remain.',
       `  Keep your secret safe, and save it again now: wardkeep renew --backup=${backupId}`,
-      '  If that is refused, the guardians have forgotten this device, and it cannot see or stop a claim.',
+      '  It cannot compare with the lost version, so give it every secret and confirm (in a script: --accept-loss).',
+      '  If the guardians then refuse it, they have forgotten this device, and it cannot see or stop a claim.',
       '  Then call them today to reject any claim that is not yours, and recover the backup again.',
     ];
   return [

@@ -21,7 +21,7 @@ const version = (backupVersion: number, device: number, isMeant: boolean): Claim
   releasableAt: 1,
   guessesLeft: 10,
 });
-const linesOf = (...backups: ClaimedBackupStatus[]): string => {
+const linesWith = (fields: Partial<ClaimStatusReport>): string => {
   const report = {
     words: [],
     sent: null,
@@ -34,10 +34,20 @@ const linesOf = (...backups: ClaimedBackupStatus[]): string => {
     guardians: [],
   };
   const evidence = { documents: [], admittedBy: [] };
-  return claimStatusLines({ ...report, evidence, backups } as unknown as ClaimStatusReport).join('\n');
+  return claimStatusLines({ ...report, evidence, backups: [], ...fields } as unknown as ClaimStatusReport).join('\n');
 };
+const linesOf = (...backups: ClaimedBackupStatus[]): string => linesWith({ backups });
 
 describe('when a claim is shown', () => {
+  it.each(['vetoed', 'rejected', 'withdrawn', 'expired'] as const)(
+    'mentions no wait or pause once it is %s',
+    (status) => {
+      const waiting = { delayEndsAt: 1, hasPause: true } as const;
+      expect(linesWith(waiting)).toMatch(/paused.*\nThe waiting time ends/);
+      expect(linesWith({ ...waiting, status })).not.toMatch(/paused|waiting time/);
+    },
+  );
+
   it('lists no versions if there is only one', () => {
     expect(linesOf(version(1, 1, true))).not.toContain('device');
     expect(linesOf(version(1, 1, true))).toMatch(/claim recover --memorable-file F --out F$/);

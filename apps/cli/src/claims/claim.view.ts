@@ -4,7 +4,7 @@ import {
   type ClaimStatusReport,
   type EvidenceReport,
 } from '@wardkeep/client/internal';
-import { earliest, type VoteReason } from '@wardkeep/protocol/internal';
+import { earliest, isClosedStatus, type VoteReason } from '@wardkeep/protocol/internal';
 import { versionLine } from '../command/advice.js';
 import { heirsLines } from '../inheritance/claim.view.js';
 import { openable, restoreLines, unavailableLines } from '../release/restore-lines.js';
@@ -45,7 +45,7 @@ export function claimStatusLines(report: ClaimStatusReport): string[] {
     ...sentLines(report),
     `The claim is ${status}, with ${String(approvals.length)} of ${String(approvalsNeeded)} approvals${by}.`,
     ...rejections.map((guardian) => rejectionLine(guardian, report)),
-    ...waitLines(report),
+    ...(isClosedStatus(status) ? [] : waitLines(report)),
     ...(status === 'open' ? [`It expires ${formatTime(expiresAt)}.`] : []),
     ...(report.heirs === null ? backups.map(backupLine) : heirsLines(report.heirs)),
     ...(mayBeBlockedByRejection(report)
