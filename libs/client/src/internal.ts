@@ -5,6 +5,7 @@
  * @packageDocumentation
  */
 export * from './current.js';
+export * from './core/other-keys.js';
 export * from './device/unrestored.js';
 export * from './device/views.js';
 export * from './claimant/claim/blocking-rejection.js';

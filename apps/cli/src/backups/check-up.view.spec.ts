@@ -10,6 +10,7 @@ const NO_FINDINGS: Parameters<typeof checkUpLines>[0] = {
   moved: null,
   attended: null,
   claimsKnown: true,
+  guardians: [],
   clockAheadMs: null,
 };
 
@@ -205,6 +206,7 @@ it('tells the owner of a lost backup to save it again, and offers no repair', ()
   expect(text).not.toContain('repair');
   // A fire may have forgotten that this device recovered the backup, while its older version can still be claimed.
   expect(text).toContain('cannot see or stop a claim');
+  expect(text).toContain('may not see one on a LOST backup');
   expect(text).not.toMatch(/No claims|cannot be recovered/);
 });
 

@@ -1,4 +1,4 @@
-import type { CheckUpResult, EnrolmentAttempt } from '@wardkeep/client/internal';
+import { haveOtherKeys, type CheckUpResult, type EnrolmentAttempt } from '@wardkeep/client/internal';
 import { isClosedStatus, verificationWords } from '@wardkeep/protocol/internal';
 import { CliError } from '../command/cli-error.js';
 import { formatTime } from '../terminal/time.js';
@@ -26,12 +26,13 @@ export function checkUpLines(
     attended,
     claimsKnown,
     clockAheadMs,
-  }: Omit<CheckUpView, 'guardians'>,
+    guardians,
+  }: CheckUpView,
   willIds: readonly string[] = [],
   opened: readonly { readonly claimId: string }[] = [],
 ): string[] {
-  // Rejections caused by a wrong clock say nothing about what the guardians hold.
-  const checked = clockAheadMs === null ? backups : [];
+  // Rejections caused by a wrong clock or other keys say nothing about what the guardians hold.
+  const checked = clockAheadMs === null && !haveOtherKeys(guardians) ? backups : [];
   // A notice is reported once per backup, and a check-in on any of them answers it.
   const notices = new Map(deaths.filter(({ isAnswered }) => !isAnswered).map((death) => [death.heardAt, death]));
   const needsNothing =
@@ -58,9 +59,7 @@ export function checkUpLines(
       `RELEASED: claim ${claimId} has opened or taken over your item ${backupId}, which is not on this device.`,
       '  If that was not you, move your funds and call your guardians.',
     ]),
-    ...(claims.length + otherReleases.length === 0 && claimsKnown && !backups.some(({ isLost }) => isLost)
-      ? ['No claims to warn you about.']
-      : []),
+    ...(claims.length + otherReleases.length === 0 && claimsKnown ? [noClaimsLine(backups)] : []),
     ...(claimsKnown ? [] : ['UNKNOWN whether there are claims.']),
     ...[...new Set(claims.map(({ claimId }) => claimId))].flatMap((id) =>
       claimLines(
@@ -71,6 +70,12 @@ export function checkUpLines(
     ),
   ];
 }
+
+/** Guardians that have lost a version may also have forgotten that this device owns the older one. */
+const noClaimsLine = (backups: CheckUpView['backups']): string =>
+  backups.some(({ isLost }) => isLost)
+    ? 'The guardians report no claim, but this device may not see one on a LOST backup.'
+    : 'No claims to warn you about.';
 
 const ENROLMENT_TEXTS = {
   finished: 'finished now; the guardians are back.',
@@ -225,10 +230,12 @@ export interface OwnerClaimView {
 }
 
 /** The reason why the check-up could not list claims, or null if it could. */
-export function findUnknownClaimsError({ isHeard, clockAheadMs }: CheckUpResult): CliError | null {
+export function findUnknownClaimsError({ isHeard, clockAheadMs, outcomes }: CheckUpResult): CliError | null {
   if (isHeard) return null;
   if (clockAheadMs === null) {
-    return new CliError('CLAIMS_UNKNOWN', 'too few guardians responded to tell whether your backup has been claimed');
+    return new CliError('CLAIMS_UNKNOWN', 'too few guardians responded to tell whether your backup has been claimed', {
+      extras: { guardians: outcomes },
+    });
   }
   const now = Date.now();
   return new CliError(

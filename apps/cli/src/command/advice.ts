@@ -3,6 +3,7 @@ import type { IncompleteVersion } from '@wardkeep/client/emergency';
 import type { UnavailableBackup } from '@wardkeep/protocol/internal';
 import { describeMissing } from '../inheritance/claim.view.js';
 import { formatTime, formatDuration } from '../terminal/time.js';
+import { findKeysAdvice } from './keys-advice.js';
 
 const RENEWAL_ADVICE =
   'A recovery keeps all its guesses. If you are unsure, set new memorable information while you have the secret: wardkeep renew';
@@ -104,14 +105,13 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   BACKUP_AMBIGUOUS:
     'No guess was used. Select the backup from before the device was lost: wardkeep claim recover --backup ID',
   NOT_JOINED: 'Join a federation first: wardkeep join INVITE',
-  NOT_ENROLLED: 'To list the backups in this folder: wardkeep check-up. To make one: wardkeep enrol',
+  NOT_ENROLLED:
+    'wardkeep check-up lists the backups in this folder, and finishes an enrolment that waits for a guardian. If there is neither, make a backup: wardkeep enrol',
   ENROLMENT_OUTDATED: 'The interrupted enrolment cannot be resumed. Start it again: wardkeep enrol, or wardkeep renew',
   CLAIMS_UNKNOWN:
     'There may be a claim that you cannot see. Check your connection or call a guardian, then run: wardkeep check-up',
   CLOCK_WRONG: CLOCK_ADVICE,
   CLOCK_SKEW: CLOCK_ADVICE,
-  FEDERATION_SPLIT:
-    'Stop using this folder with this federation. Tell your guardians: they must settle which config is valid. Then join from an empty folder with an invite to that config, and enrol or claim again.',
   CLAIM_NOT_FOUND:
     'A new claim can take a minute to reach every guardian. An older one was removed, or forgotten in a restore: its claimant needs a new one (wardkeep claim open).',
   NOT_CLAIMED: 'Open a claim first: wardkeep claim open INVITE',
@@ -229,6 +229,8 @@ export function adviceOn(
   const { guessesLeft, releasableAt, versions, incomplete, standing } = extras;
   const lost = Object.entries(UNAVAILABLE_ADVICE).find(([reason]) => reason === extras.unavailable);
   if (lost !== undefined) return [lost[1]];
+  const ofKeys = findKeysAdvice(code, extras);
+  if (ofKeys !== null) return ofKeys;
   // Only a rehearsal has an outcome. Guardians cannot raise its limit.
   if (extras.outcome === 'wrong') return guessesLeft === 0 ? [RENEWAL_ADVICE] : [SPELLING_ADVICE, RENEWAL_ADVICE];
   const retry = findRetryAdvice(extras);

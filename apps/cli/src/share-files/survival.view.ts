@@ -72,6 +72,7 @@ export const newerFileLines = (files: NewerFilesView): string[] => [
   'Ask the other guardians whether they have newer files too, and whether an owner misses a backup.',
   'If so, open that backup with these files and the sheets of their time: wardkeep emergency recover',
   'Do not restore all nodes again: they would forget what has happened since this restore.',
+  'If they forgot a reshare, devices that have seen it could no longer stop a claim.',
   'Delete them once nothing is missing, and soon after a theft: enough of them open the backups of their time.',
 ];
 

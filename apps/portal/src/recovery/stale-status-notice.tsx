@@ -1,7 +1,9 @@
 import { Button, Text } from '@mantine/core';
 import type { UseQueryResult } from '@tanstack/react-query';
+import { isOtherKeysError } from '@wardkeep/client/internal';
 import { errorCode, ErrorNotice } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
+import { OtherKeysNotice } from '../shell/other-keys-notice.js';
 
 /** Explains why the claim status could not be refreshed. */
 export function StaleStatusNotice(props: {
@@ -11,6 +13,7 @@ export function StaleStatusNotice(props: {
   const { t } = useTranslation();
   const { data, error } = props.status;
   if (error === null) return null;
+  if (isOtherKeysError(error)) return <OtherKeysNotice reader="claimant" />;
   // The last status stays valid while guardians are unreachable. Other errors need the user's attention.
   if (data !== undefined && errorCode(error) === 'TOO_FEW_GUARDIANS') {
     return (

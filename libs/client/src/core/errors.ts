@@ -7,7 +7,7 @@ import type { Outcome } from './outcome.js';
 import { ClientError, nameOf, type UnreachableError } from './guardian-errors.js';
 
 /**
- * One config has two certified successors, so guardians have equivocated. Neither branch is safe. The device
+ * One config has two certified successors: guardians have equivocated, or have forgotten a reshare in a restore. The device
  * permanently stops using the federation, because it could not tell a resolution from another attack. Once the
  * guardians have settled on a branch, the owner joins it from an empty device state with a new invite.
  */
@@ -22,7 +22,7 @@ export class FederationSplitError extends ClientError<'FEDERATION_SPLIT'> {
     const names = equivocators.map(({ index, name }) => `${nameOf(index)} (${name})`).join(', ');
     super(
       'FEDERATION_SPLIT',
-      `federation has two conflicting configs, both signed by ${names}: tell its guardians, and rejoin from an empty device state once they have settled on one`,
+      `federation has two conflicting configs, both signed by ${names}, who may have forgotten the first in a restore: ask its guardians which is valid, and rejoin from an empty device state`,
     );
   }
 }

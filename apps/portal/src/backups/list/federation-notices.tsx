@@ -1,9 +1,10 @@
 import { Alert, Button, Stack, Text } from '@mantine/core';
 import type { FederationView } from '@wardkeep/client/browser';
-import type { CheckUpResult } from '@wardkeep/client/internal';
+import { haveOtherKeys, type CheckUpResult } from '@wardkeep/client/internal';
 import { Icon, useFormat, useNow } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
+import { OtherKeysNotice } from '../../shell/other-keys-notice.js';
 import { areAllHeld } from '../all-held.js';
 import { useCheckUp } from '../use-check-up.js';
 
@@ -66,16 +67,17 @@ export function AttendedNotice({ attended, federation }: AttendedNoticeProps): R
   );
 }
 
-/** Warns that claims may have gone unnoticed, because too few guardians responded or the device's clock is wrong. */
+/** Warns that claims may have gone unnoticed, and says why. */
 export function UnheardNotice({
-  found: { isHeard, clockAheadMs },
+  found: { isHeard, clockAheadMs, outcomes },
 }: {
-  readonly found: Pick<CheckUpResult, 'isHeard' | 'clockAheadMs'>;
+  readonly found: Pick<CheckUpResult, 'isHeard' | 'clockAheadMs' | 'outcomes'>;
 }): React.JSX.Element | null {
   const { t } = useTranslation();
   const format = useFormat();
   const now = useNow(60_000);
   if (isHeard) return null;
+  if (haveOtherKeys(outcomes)) return <OtherKeysNotice reader="owner" />;
   return (
     <Alert
       color="red"

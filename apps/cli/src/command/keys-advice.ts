@@ -1,0 +1,27 @@
+import { haveOtherKeys, type GuardianOutcome } from '@wardkeep/client/internal';
+
+/** A device never returns to an earlier epoch, so only a new folder works with guardians that have forgotten a reshare. */
+const FORGOTTEN_RESHARE_ADVICE = [
+  'This folder can neither see nor stop a claim. The link in a warning email, or any guardian, can pause one.',
+  'Call a guardian you know today, and ask whether they restored their nodes from files older than their last reshare.',
+  'If so, keep this folder, and open a new claim from an empty one, with an invite from that guardian: wardkeep claim open INVITE --state DIR',
+  'Backups and changes made after those files must be made again.',
+];
+const OTHER_KEYS_ADVICE = [
+  'The guardians respond with keys that this device does not accept. Try again in a few minutes. If that does not help:',
+  ...FORGOTTEN_RESHARE_ADVICE,
+];
+const SPLIT_ADVICE = [
+  ...FORGOTTEN_RESHARE_ADVICE,
+  'If there was no restore, the guardians must first settle which config is valid.',
+];
+
+/** Advice for a device that cannot follow its guardians. */
+export function findKeysAdvice(
+  code: string,
+  { guardians = [] }: Readonly<Record<string, unknown>>,
+): readonly string[] | null {
+  if (code === 'FEDERATION_SPLIT') return SPLIT_ADVICE;
+  const isUnheard = code === 'TOO_FEW_GUARDIANS' || code === 'CLAIMS_UNKNOWN';
+  return isUnheard && haveOtherKeys(guardians as GuardianOutcome[]) ? OTHER_KEYS_ADVICE : null;
+}

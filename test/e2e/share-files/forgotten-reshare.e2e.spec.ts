@@ -1,0 +1,72 @@
+// @tier ci
+/** What the command line tells an owner and a claimant whose devices saw a reshare that a restore has forgotten. */
+import { afterAll, beforeAll, expect, it } from '@jest/globals';
+import { writeFileSync } from 'node:fs';
+import { agreeAll, RunningFederation, untilStage } from '../harness/index.js';
+import { newIdentity } from '../support/claims/index.js';
+import { forgetInFire } from '../support/forget-in-fire.js';
+import { mustSucceed, wardkeep, wardkeepText } from '../support/wardkeep.js';
+
+const ADVICE = /neither see nor stop a claim.*can pause one.*restored their nodes.*wardkeep claim open/s;
+const FALSE_ADVICE = /connection|Nothing is lost|cannot be recovered|repair|No claims/;
+const ada = newIdentity();
+let federation: RunningFederation;
+
+const state = (device: string) => ['--state', federation.world.path(device)];
+function file(name: string, content: string): string[] {
+  writeFileSync(federation.world.path(name), content);
+  return [`--${name}-file`, federation.world.path(name)];
+}
+const identity = () => file('identity', JSON.stringify(ada));
+const contents = () => [...identity(), ...file('secret', 'a note'), ...file('memorable', 'the blue boat at Arosa')];
+const openClaim = (device: string) =>
+  mustSucceed('claim', 'open', federation.plainInvite(), ...identity(), ...state(device));
+const reshare = async () =>
+  untilStage(federation.nodes, await agreeAll(federation.nodes, { reason: 'routine' }), 'done');
+
+async function expectAdvice(args: readonly string[], code: string): Promise<void> {
+  const { stdout, stderr } = await wardkeepText(args);
+  expect(stderr).toMatch(ADVICE);
+  expect(stdout + stderr).not.toMatch(FALSE_ADVICE);
+  expect((await wardkeep(args)).json.code).toBe(code);
+}
+
+beforeAll(async () => {
+  federation = await RunningFederation.found({ inProcess: true, guardians: 3 });
+  await mustSucceed('join', federation.plainInvite(), ...state('phone'));
+  await mustSucceed('enrol', ...contents(), ...state('phone'));
+  await forgetInFire(federation, async () => {
+    await reshare();
+    await mustSucceed('check-up', ...state('phone'));
+    await openClaim('claimant');
+  });
+  for (const { folder } of federation.nodes) await mustSucceed('guardian', 'restart-all-waits', '--dir', folder);
+}, 240_000);
+afterAll(() => federation?.close());
+
+it.each([
+  ['check-up', 'phone', 'CLAIMS_UNKNOWN'],
+  ['veto', 'phone', 'CLAIMS_UNKNOWN'],
+  ['check-in', 'phone', 'TOO_FEW_GUARDIANS'],
+  ['claim status', 'claimant', 'TOO_FEW_GUARDIANS'],
+])('%s names the restore and what still works', (command, device, code) =>
+  expectAdvice([...command.split(' '), ...state(device)], code),
+);
+
+it('says the same for a renewal', () =>
+  expectAdvice(['renew', '--accept-loss', ...contents(), ...state('phone')], 'TOO_FEW_GUARDIANS'));
+
+it('names no restore while the guardians are only unreachable', async () => {
+  await federation.stopAll([1, 2, 3]);
+  const { stderr } = await wardkeepText(['check-up', ...state('phone')]);
+  await federation.startAll([1, 2, 3]);
+  expect(stderr).toContain('Check your connection');
+  expect(stderr).not.toContain('restored');
+});
+
+it('keeps the advice once the next reshare contradicts the forgotten one', async () => {
+  await reshare();
+  await expectAdvice(['check-up', ...state('phone')], 'FEDERATION_SPLIT');
+  await expectAdvice(['claim', 'status', ...state('claimant')], 'FEDERATION_SPLIT');
+  expect((await openClaim('empty')).words).toHaveLength(6);
+});
