@@ -15,10 +15,11 @@ interface ActivityEvent {
   readonly text: string;
 }
 
+/** A veto or deletion stays on the device even if no guardian accepted it, so its text claims no more than a signature. */
 const OWNER_ACTIONS: Readonly<Record<string, string>> = Object.freeze({
   'check-in': 'you checked in',
-  veto: 'you vetoed a claim',
-  deletion: 'you requested deletion',
+  veto: 'you signed a veto; the status of the claim shows whether it counts',
+  deletion: 'you signed a deletion; wardkeep check-up shows whether it counts',
 });
 
 export function addActivityCommand(program: Command, session: Session): void {
@@ -38,6 +39,8 @@ export function addActivityCommand(program: Command, session: Session): void {
       const text = events.map(({ at, backupId, text: description }) => {
         return `${formatTime(at)}  ${labels.get(backupId) ?? backupId}: ${description}`;
       });
+      for (const { label } of found.backups.filter(({ isLost }) => isLost))
+        text.push(`${label} is LOST. To see what to do: wardkeep check-up`);
       const unknownClaims = findUnknownClaimsError(found);
       const json = { claimsKnown: unknownClaims === null, events };
       if (unknownClaims === null) return { json, text };

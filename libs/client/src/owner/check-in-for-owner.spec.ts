@@ -1,5 +1,5 @@
 // @tier ci
-import { beforeEach, expect, it } from '@jest/globals';
+import { beforeEach, describe, expect, it } from '@jest/globals';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import type { BackupId } from '@wardkeep/protocol/internal';
 import { buildFederation, drop, type Fault, inMemoryNodes } from '@wardkeep/testing';
@@ -41,6 +41,31 @@ it('fails if guardians miss the check-in for one item', async () => {
   const second = await add('Anna');
   const lossy = device(drop(({ body }) => JSON.stringify(body ?? '').includes(second)));
   await expect(checkInForOwner(lossy, [first])).rejects.toMatchObject({ code: 'TOO_FEW_GUARDIANS' });
+});
+
+describe('when a check-in fails', () => {
+  const lastSignOfLife = async () => (await deviceOverview(device())).backups.at(-1)!.signedAt;
+  const failOn = (isCut: Parameters<typeof drop>[0]) =>
+    expect(checkInForOwner(device(drop(isCut)), [first])).rejects.toMatchObject({ code: 'TOO_FEW_GUARDIANS' });
+
+  it('does not count as a sign of life if no guardian has it', async () => {
+    const before = await lastSignOfLife();
+    await failOn(() => true);
+    expect(await lastSignOfLife()).toBe(before);
+  });
+
+  it('counts, and is resent, if one guardian has it', async () => {
+    let sent = 0;
+    await failOn(({ body }) => JSON.stringify(body ?? '').includes(first) && ++sent > 1);
+    const at = await lastSignOfLife();
+    expect((await checkInForOwner(device(), [first])).at).toBe(at);
+  });
+
+  it('keeps an accepted one that it was resending', async () => {
+    const { at } = await checkInForOwner(device(), [first]);
+    await failOn(() => true);
+    expect(await lastSignOfLife()).toBe(at);
+  });
 });
 
 it('needs an item', async () => {

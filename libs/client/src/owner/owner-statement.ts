@@ -11,6 +11,7 @@ import {
   InputError,
   openFederation,
   readState,
+  TooFewGuardiansError,
   type ClientContext,
   type GuardianOutcome,
   type JoinedFederation,
@@ -82,7 +83,14 @@ export async function submitOwnerStatement(
   const earlier = findResendable(own.stored.words ?? [], statement);
   if (earlier === null) await saveStatement(context, own.stored, statement.text);
   const { text, body } = earlier ?? statement;
-  return { at: body.issuedAt, outcomes: await submitToQuorum(context, own.federation, { text }) };
+  try {
+    return { at: body.issuedAt, outcomes: await submitToQuorum(context, own.federation, { text }) };
+  } catch (error) {
+    // A stored check-in ends the reminders to check in, so it stays only if a guardian is known to have it.
+    const isHeld = earlier !== null || (error instanceof TooFewGuardiansError && error.got > 0);
+    if (body.type === 'check-in' && !isHeld) await forgetStatement(context, text);
+    throw error;
+  }
 }
 
 function findResendable(texts: readonly string[], { body }: OwnerStatement): OwnerStatement | null {
@@ -102,6 +110,15 @@ async function saveStatement(context: ClientContext, stored: StoredBackup, text:
     (each, at, all) => at >= all.length - MAX_STORED_STATEMENTS || isPolicyRecord(each),
   );
   await changeBackup(context, stored, { words });
+}
+
+async function forgetStatement(context: ClientContext, text: string): Promise<void> {
+  await changeState(context, (state) => ({
+    ...state,
+    backups: state.backups.map((backup) =>
+      backup.words === undefined ? backup : { ...backup, words: backup.words.filter((each) => each !== text) },
+    ),
+  }));
 }
 
 /** Updates fields of one stored backup. */
