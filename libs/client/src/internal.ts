@@ -9,6 +9,7 @@ export * from './core/other-keys.js';
 export * from './device/unrestored.js';
 export * from './device/views.js';
 export * from './claimant/claim/blocking-rejection.js';
+export * from './claimant/claim/known-empty.js';
 export * from './claimant/recover.js';
 export * from './owner/calendar-day.js';
 export * from './owner/changes/renewed-label.js';

@@ -48,6 +48,15 @@ describe('when a claim is shown', () => {
     },
   );
 
+  it.each([
+    ['the wait is over', -60_000, [1, 2], /NO BACKUP.*restore/],
+    ['the wait still runs', 3_600_000, [1, 2], /Next: wait/],
+    ['too few guardians respond', -60_000, [1], /Next: wait/],
+  ])('with no backup listed, says whether to wait if %s', (_, leftMs, responders, advice) => {
+    const guardians = responders.map((index) => ({ index, outcome: 'ok' as const }));
+    expect(linesWith({ delayEndsAt: Date.now() + leftMs, guardians, approvalsNeeded: 2 })).toMatch(advice);
+  });
+
   it('lists no versions if there is only one', () => {
     expect(linesOf(version(1, 1, true))).not.toContain('device');
     expect(linesOf(version(1, 1, true))).toMatch(/claim recover --memorable-file F --out F$/);

@@ -1,11 +1,12 @@
 import {
+  isKnownEmpty,
   mayBeBlockedByRejection,
   type ClaimedBackupStatus,
   type ClaimStatusReport,
   type EvidenceReport,
 } from '@wardkeep/client/internal';
 import { earliest, isClosedStatus, type VoteReason } from '@wardkeep/protocol/internal';
-import { versionLine } from '../command/advice.js';
+import { NO_BACKUP_ADVICE, versionLine } from '../command/advice.js';
 import { heirsLines } from '../inheritance/claim.view.js';
 import { openable, restoreLines, unavailableLines } from '../release/restore-lines.js';
 import { formatTime } from '../terminal/time.js';
@@ -35,7 +36,7 @@ export function isWaitingFutile({ backups, heirs, unavailable = [] }: ClaimStatu
 }
 
 /** The status of a claim, and the next step. */
-export function claimStatusLines(report: ClaimStatusReport): string[] {
+export function claimStatusLines(report: ClaimStatusReport, now = Date.now()): string[] {
   const { words, status, approvals, approvalsNeeded, rejections, expiresAt, backups, culprits } = report;
   if (report.isFinished === true)
     return [`Six words: ${words.join(' ')}`, 'The recovery is finished. To check the backup: wardkeep check-up'];
@@ -58,7 +59,7 @@ export function claimStatusLines(report: ClaimStatusReport): string[] {
     ...evidenceLines(report.evidence),
     ...culprits.map(({ index, reason }) => `Guardian ${String(index)} sent an invalid response: ${reason}.`),
     ...outageLines(report),
-    nextStep(report),
+    nextStep(report, now),
   ];
 }
 
@@ -132,7 +133,7 @@ export function evidenceLines({ documents, admittedBy }: EvidenceReport): string
   return isAsked ? lines : [...lines, 'Documents are sent once a guardian has talked to you and requested them.'];
 }
 
-function nextStep(report: ClaimStatusReport): string {
+function nextStep(report: ClaimStatusReport, now: number): string {
   const { items = [], wills = [], progress } = report;
   const left = items.filter(({ isFinished, isOfOtherKey }) => !isFinished && !isOfOtherKey);
   if (left.length === 0 && items.length + wills.length > 0 && ['approved', 'released'].includes(report.status))
@@ -152,6 +153,11 @@ function nextStep(report: ClaimStatusReport): string {
     return report.unconfirmedNames === undefined
       ? 'Next: check again in a minute. If nothing is found, open a new claim with any other name of the deceased (--other-name-file).'
       : 'Next: prove the other name to the guardians. You need no new claim.';
-  if (report.status === 'approved') return 'Next: wait. wardkeep claim status --wait returns when you can recover.';
+  if (report.status === 'approved') return approvedStep(report, now);
   return 'This claim is closed. If you are the owner, open a new one and talk to the guardians.';
 }
+
+const approvedStep = (report: ClaimStatusReport, now: number): string =>
+  report.heirs === null && isKnownEmpty(report, now, report.approvalsNeeded)
+    ? `NO BACKUP was found under this identity. ${NO_BACKUP_ADVICE}`
+    : 'Next: wait. wardkeep claim status --wait returns when you can recover.';

@@ -23,6 +23,8 @@ export const UNAVAILABLE_ADVICE: Readonly<Record<UnavailableBackup['reason'], st
   'left-behind': 'A new claim does not help. Ask the guardians now for their share files from before the reshare.',
   deleted: 'If the owner did not delete it, call a guardian now: until it is erased, they can override the owner key.',
 });
+export const NO_BACKUP_ADVICE =
+  'To be found, a backup needs the name and date of birth under which it was made. If those are right, ask the guardians whether a restore lost it: newer share files may still open it.';
 const NOTHING_FOUND =
   'The search can take a minute. If nothing appears, check the name and date of birth, then ask a guardian.';
 const CLOCK_ADVICE = "Set this machine's date and time to automatic, and try again. Nothing is lost.";
@@ -183,7 +185,7 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   SHARE_UNFIT: "Add another guardian's file.",
   WRONG_MEMORABLE: SPELLING_ADVICE,
   MEMORABLE_MISSING: 'Enter it at the prompt, or pass a file with --memorable-file.',
-  BACKUP_NOT_FOUND: 'Check that the name and date of birth are those under which the backup was made.',
+  BACKUP_NOT_FOUND: `If the backup is in this folder, wardkeep check-up says whether it is lost. ${NO_BACKUP_ADVICE}`,
   BACKUP_INCOMPLETE:
     "Nothing is lost: the missing parts are with other guardians, or in these guardians' newer share files.",
   SHARE_DAMAGED:

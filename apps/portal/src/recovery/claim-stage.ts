@@ -1,4 +1,4 @@
-import type { ClaimedBackupStatus, ClaimStatusReport } from '@wardkeep/client/internal';
+import { isKnownEmpty, type ClaimedBackupStatus, type ClaimStatusReport } from '@wardkeep/client/internal';
 import type { DeviceOverview } from '@wardkeep/client/browser';
 import { type ClaimStatus, type ClosedStatus, isClosedStatus } from '@wardkeep/protocol/internal';
 
@@ -17,15 +17,6 @@ export type ClaimStage =
   | ClosedStatus;
 
 const isOpen = ({ status }: ClaimedBackupStatus): boolean => status === 'releasable' || status === 'released';
-
-/** Allowance for clock skew: right after the delay, a guardian may not list its backups yet. */
-const SETTLING_MS = 10_000;
-
-/** Guardians list their backups only after the federation's delay, so an empty list means nothing before then. */
-function isKnownEmpty({ backups, delayEndsAt, guardians }: ClaimStatusReport, now: number, quorum: number): boolean {
-  if (backups.length > 0 || delayEndsAt === null || now < delayEndsAt + SETTLING_MS) return false;
-  return guardians.filter(({ outcome }) => outcome === 'ok').length >= quorum;
-}
 
 /**
  * @param now - when the report was fetched, in milliseconds since 1970
