@@ -7,7 +7,8 @@ import { newIdentity } from '../support/claims/index.js';
 import { forgetInFire } from '../support/forget-in-fire.js';
 import { mustSucceed, wardkeep, wardkeepText } from '../support/wardkeep.js';
 
-const ADVICE = /neither see nor stop a claim.*can pause one.*restored their nodes.*wardkeep claim open/s;
+const ADVICE =
+  /neither see nor stop a claim.*can pause one.*restored their nodes.*reject every claim.*wardkeep claim open/s;
 const FALSE_ADVICE = /connection|Nothing is lost|cannot be recovered|repair|No claims/;
 const ada = newIdentity();
 let federation: RunningFederation;
@@ -36,6 +37,8 @@ beforeAll(async () => {
   await mustSucceed('join', federation.plainInvite(), ...state('phone'));
   await mustSucceed('enrol', ...contents(), ...state('phone'));
   await forgetInFire(federation, async () => {
+    await mustSucceed('join', federation.plainInvite(), ...state('idle'));
+    await mustSucceed('enrol', ...contents(), ...state('idle'));
     await reshare();
     await mustSucceed('check-up', ...state('phone'));
     await openClaim('claimant');
@@ -55,6 +58,17 @@ it.each([
 
 it('says the same for a renewal', () =>
   expectAdvice(['renew', '--accept-loss', ...contents(), ...state('phone')], 'TOO_FEW_GUARDIANS'));
+
+it('leads a device that missed the reshare from a refused check-in to saving its lost backup again', async () => {
+  const run = (...args: string[]) => wardkeepText([...args, ...state('idle')]);
+  expect((await run('check-in')).stderr).toContain('wardkeep check-up says whether it is lost');
+  const { stdout } = await run('activity');
+  expect(stdout).toContain('is LOST');
+  expect(stdout).not.toContain('you checked in');
+  expect((await run('check-up')).stdout).toMatch(/LOST.*wardkeep renew.*--accept-loss/s);
+  await mustSucceed('renew', '--accept-loss', ...contents(), ...state('idle'));
+  expect((await run('check-up')).stdout).toContain('3 of 3 guardians');
+});
 
 it('names no restore while the guardians are only unreachable', async () => {
   await federation.stopAll([1, 2, 3]);

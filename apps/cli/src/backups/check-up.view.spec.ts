@@ -121,10 +121,8 @@ describe('when a check-up finds that the backup was taken over', () => {
 });
 
 describe('when a guardian was restored on its operator’s attestation alone', () => {
-  const linesOf = (moreGuesses: number) => {
-    const found = { backups: [], claims: [], deaths: [], moved: null, claimsKnown: true, clockAheadMs: null };
-    return checkUpLines({ ...found, attended: { guardians: [3], moreGuesses } }).join('\n');
-  };
+  const linesOf = (moreGuesses: number) =>
+    checkUpLines({ ...NO_FINDINGS, attended: { guardians: [3], moreGuesses } }).join('\n');
 
   it('names the guardian, and the extra guesses that an attacker may have had', () => {
     expect(linesOf(10)).toContain("Restored on its operator's attestation alone: guardian 3.");

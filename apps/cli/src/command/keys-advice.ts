@@ -4,8 +4,9 @@ import { haveOtherKeys, type GuardianOutcome } from '@wardkeep/client/internal';
 const FORGOTTEN_RESHARE_ADVICE = [
   'This folder can neither see nor stop a claim. The link in a warning email, or any guardian, can pause one.',
   'Call a guardian you know today, and ask whether they restored their nodes from files older than their last reshare.',
-  'If so, keep this folder, and open a new claim from an empty one, with an invite from that guardian: wardkeep claim open INVITE --state DIR',
-  'Backups and changes made after those files must be made again.',
+  'If so, a claim that you stopped may be running again. Have them reject every claim on you that is not yours.',
+  'Then keep this folder, and open a new claim from an empty one, with an invite from that guardian: wardkeep claim open INVITE --state DIR',
+  'Backups and changes made after those files are gone: ask for the date of the files, and repeat what you did later.',
 ];
 const OTHER_KEYS_ADVICE = [
   'The guardians respond with keys that this device does not accept. Try again in a few minutes. If that does not help:',

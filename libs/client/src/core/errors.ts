@@ -22,7 +22,7 @@ export class FederationSplitError extends ClientError<'FEDERATION_SPLIT'> {
     const names = equivocators.map(({ index, name }) => `${nameOf(index)} (${name})`).join(', ');
     super(
       'FEDERATION_SPLIT',
-      `federation has two conflicting configs, both signed by ${names}, who may have forgotten the first in a restore: ask its guardians which is valid, and rejoin from an empty device state`,
+      `federation has two conflicting configs, both signed by ${names}: ask its guardians whether a restore made them forget one, and rejoin from an empty device state`,
     );
   }
 }
