@@ -4,7 +4,15 @@ import { recordCommit } from './commit.mjs';
 import { ensureInstalled } from './ensure-installed.mjs';
 import { ensurePages } from './pages.mjs';
 import { ROOT, run, runCompiler } from './processes.mjs';
-import { fingerprintContent, fingerprintTimes, listFiles, readStamp, STAMPS, writeStamp } from './stamp.mjs';
+import {
+  fingerprintContent,
+  fingerprintTimes,
+  listFiles,
+  readStamp,
+  STAMPS,
+  touchSavedSince,
+  writeStamp,
+} from './stamp.mjs';
 import { step, TO_STDERR } from './step.mjs';
 
 const GENERATED = join(STAMPS, 'generated');
@@ -91,9 +99,12 @@ export async function ensureBuilt({ target = 'all', force = false } = {}) {
     await step(title, work);
     writeStamp(stamp, wanted);
   };
-  await ensure(`compiled-${target}`, packages + tests, outputs, 'compiling', () =>
-    runCompiler(['-b', ...compile], { stdio: TO_STDERR }),
-  );
+  await ensure(`compiled-${target}`, packages + tests, outputs, 'compiling', async () => {
+    const startedAt = Date.now();
+    const code = await runCompiler(['-b', ...compile], { stdio: TO_STDERR });
+    touchSavedSince(ROOT, [...packageSources(), ...listFiles(ROOT, ['test'], SOURCE)], startedAt);
+    return code;
+  });
   if (hasPrograms) await ensure('bundled', packages, BUNDLES, 'bundling the programs', () => runScript(BUNDLER));
   if (target === 'all' || target === 'portable') {
     const sources = packages + fingerprintTimes(ROOT, listFiles(ROOT, [dirname(PORTABLE_BUNDLER)]));

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { ROOT } from './processes.mjs';
 
@@ -56,6 +56,27 @@ export function fingerprintContent(root, files) {
       .update(readFileSync(join(root, file)))
       .update('\n');
   return hash.digest('hex');
+}
+
+/**
+ * @param {string} root the folder the paths are relative to
+ * @param {string[]} files paths relative to root
+ * @param {number} since milliseconds since 1970
+ * @returns {string[]} those that were saved after that time
+ */
+export const listSavedSince = (root, files, since) =>
+  files.filter((file) => Math.floor(statSync(join(root, file), { throwIfNoEntry: false })?.mtimeMs ?? 0) > since);
+
+/**
+ * Gives the present time to files that were saved during a compilation. The compiler skips a project whose sources are older
+ * than the end of its last build, so it would never read them.
+ * @param {string} root the folder the paths are relative to
+ * @param {string[]} files paths relative to root
+ * @param {number} since when the compilation started, in milliseconds since 1970
+ */
+export function touchSavedSince(root, files, since) {
+  const now = new Date();
+  for (const file of listSavedSince(root, files, since)) utimesSync(join(root, file), now, now);
 }
 
 /**

@@ -1,0 +1,68 @@
+/** Runs the compiler's watcher, whose output the nodes and Vite read. */
+import { spawn } from 'node:child_process';
+import { createInterface } from 'node:readline';
+import { COMPILER, COMPILER_GC } from '#scripts/processes.mjs';
+import { listFiles, listSavedSince, touchSavedSince } from '#scripts/stamp.mjs';
+
+const OPTIONS = ['--build', '--watch', '--preserveWatchOutput', '--stopBuildOnErrors', '--checkers', '2'];
+
+interface Watch {
+  readonly root: string;
+  readonly projects: readonly string[];
+  /** The folders with the sources of the projects, and of those that they reference. */
+  readonly sources: string[];
+  readonly print: (line: string) => void;
+  /** Called when a compilation starts or ends. `compiled` means that the output is complete and has no errors. */
+  readonly onState: (state: 'busy' | 'compiled' | 'failed') => void;
+}
+
+/** @returns a function that ends the compiler, and resolves once it has ended */
+function startCompiler({ root, projects, print }: Watch, onLine: (line: string) => void): () => Promise<unknown> {
+  const compiler = spawn(process.execPath, [COMPILER, ...OPTIONS, ...projects], {
+    cwd: root,
+    env: { ...COMPILER_GC, ...process.env },
+    stdio: ['ignore', 'pipe', 'inherit'],
+    // In a group of its own, so that one signal ends both the launcher and the native program.
+    detached: true,
+  });
+  const kill = (): void => void process.kill(-compiler.pid!);
+  process.once('exit', kill);
+  compiler.once('exit', (code, signal) => {
+    print(`playground: the compiler has ended (${code ?? signal})`);
+    process.off('exit', kill).exit(1);
+  });
+  const lines = createInterface({ input: compiler.stdout }).on('line', onLine);
+  return () =>
+    new Promise((resolve) => {
+      lines.off('line', onLine);
+      process.off('exit', kill);
+      compiler.removeAllListeners('exit').once('close', resolve);
+      kill();
+    });
+}
+
+/**
+ * The watcher skips a file that was saved during a compilation, and does not notice a new modification time alone.
+ * It is therefore started again after such a save.
+ */
+export function watchWithCompiler(watch: Watch): void {
+  const { root, print, onState } = watch;
+  const sources = (): string[] => listFiles(root, watch.sources, /(?<!\.spec|\.fixture)\.ts$/);
+  let startedAt: number | undefined = Date.now();
+  const restart = async (since: number): Promise<void> => {
+    await stop();
+    touchSavedSince(root, sources(), since);
+    watchWithCompiler(watch);
+  };
+  const stop = startCompiler(watch, (line) => {
+    if (line === '') return;
+    print(line);
+    const since = (startedAt ??= Date.now());
+    if (!line.includes('Watching for file changes')) onState('busy');
+    else if (listSavedSince(root, sources(), since).length > 0) void restart(since);
+    else {
+      startedAt = undefined;
+      onState(line.includes('Found 0 errors') ? 'compiled' : 'failed');
+    }
+  });
+}
