@@ -48,20 +48,26 @@ function startCompiler({ root, projects, print }: Watch, onLine: (line: string) 
 export function watchWithCompiler(watch: Watch): void {
   const { root, print, onState } = watch;
   const sources = (): string[] => listFiles(root, watch.sources, /(?<!\.spec|\.fixture)\.ts$/);
-  let startedAt: number | undefined = Date.now();
-  const restart = async (since: number): Promise<void> => {
+  const isSavedSince = (time: number): boolean => listSavedSince(root, sources(), time).length > 0;
+  const launchedAt = Date.now();
+  const ends: number[] = [];
+  let startedAt = launchedAt;
+  const hasLateSave = (previousEnd = ends.at(-1)): boolean =>
+    // We read of a start after it happens. A save in that gap shows as a second compilation with no save of its own.
+    isSavedSince(startedAt) || (previousEnd !== undefined && !isSavedSince(previousEnd));
+  const restart = async (): Promise<void> => {
     await stop();
-    touchSavedSince(root, sources(), since);
+    touchSavedSince(root, sources(), ends.at(-2) ?? launchedAt);
     watchWithCompiler(watch);
   };
   const stop = startCompiler(watch, (line) => {
     if (line === '') return;
     print(line);
-    const since = (startedAt ??= Date.now());
+    if (line.includes('File change detected')) startedAt = Date.now();
     if (!line.includes('Watching for file changes')) onState('busy');
-    else if (listSavedSince(root, sources(), since).length > 0) void restart(since);
+    else if (hasLateSave()) void restart();
     else {
-      startedAt = undefined;
+      ends.push(Date.now());
       onState(line.includes('Found 0 errors') ? 'compiled' : 'failed');
     }
   });
