@@ -57,6 +57,12 @@ describe('when a claim is shown', () => {
     expect(linesWith({ delayEndsAt: Date.now() + leftMs, guardians, approvalsNeeded: 2 })).toMatch(advice);
   });
 
+  it("judges the end of the wait by the guardians' time if the device's clock is ahead", () => {
+    const guardians = [1, 2].map((index) => ({ index, outcome: 'ok' as const }));
+    const report = { delayEndsAt: Date.now() - 60_000, guardians, approvalsNeeded: 2 };
+    expect(linesWith({ ...report, clockCorrectedMs: 86_400_000 })).toContain('Next: wait');
+  });
+
   it('lists no versions if there is only one', () => {
     expect(linesOf(version(1, 1, true))).not.toContain('device');
     expect(linesOf(version(1, 1, true))).toMatch(/claim recover --memorable-file F --out F$/);

@@ -36,7 +36,7 @@ export function isWaitingFutile({ backups, heirs, unavailable = [] }: ClaimStatu
 }
 
 /** The status of a claim, and the next step. */
-export function claimStatusLines(report: ClaimStatusReport, now = Date.now()): string[] {
+export function claimStatusLines(report: ClaimStatusReport): string[] {
   const { words, status, approvals, approvalsNeeded, rejections, expiresAt, backups, culprits } = report;
   if (report.isFinished === true)
     return [`Six words: ${words.join(' ')}`, 'The recovery is finished. To check the backup: wardkeep check-up'];
@@ -59,7 +59,7 @@ export function claimStatusLines(report: ClaimStatusReport, now = Date.now()): s
     ...evidenceLines(report.evidence),
     ...culprits.map(({ index, reason }) => `Guardian ${String(index)} sent an invalid response: ${reason}.`),
     ...outageLines(report),
-    nextStep(report, now),
+    nextStep(report),
   ];
 }
 
@@ -133,7 +133,7 @@ export function evidenceLines({ documents, admittedBy }: EvidenceReport): string
   return isAsked ? lines : [...lines, 'Documents are sent once a guardian has talked to you and requested them.'];
 }
 
-function nextStep(report: ClaimStatusReport, now: number): string {
+function nextStep(report: ClaimStatusReport): string {
   const { items = [], wills = [], progress } = report;
   const left = items.filter(({ isFinished, isOfOtherKey }) => !isFinished && !isOfOtherKey);
   if (left.length === 0 && items.length + wills.length > 0 && ['approved', 'released'].includes(report.status))
@@ -153,11 +153,11 @@ function nextStep(report: ClaimStatusReport, now: number): string {
     return report.unconfirmedNames === undefined
       ? 'Next: check again in a minute. If nothing is found, open a new claim with any other name of the deceased (--other-name-file).'
       : 'Next: prove the other name to the guardians. You need no new claim.';
-  if (report.status === 'approved') return approvedStep(report, now);
+  if (report.status === 'approved') return approvedStep(report);
   return 'This claim is closed. If you are the owner, open a new one and talk to the guardians.';
 }
 
-const approvedStep = (report: ClaimStatusReport, now: number): string =>
-  report.heirs === null && isKnownEmpty(report, now, report.approvalsNeeded)
+const approvedStep = (report: ClaimStatusReport): string =>
+  report.heirs === null && isKnownEmpty(report, Date.now() - (report.clockCorrectedMs ?? 0), report.approvalsNeeded)
     ? `NO BACKUP was found under this identity. ${NO_BACKUP_ADVICE}`
     : 'Next: wait. wardkeep claim status --wait returns when you can recover.';
