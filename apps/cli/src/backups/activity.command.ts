@@ -6,6 +6,7 @@ import { defineCommand, type Session } from '../command/define-command.js';
 import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js';
 import { formatTime } from '../terminal/time.js';
 import { findUnknownClaimsError, claimViews } from './check-up.view.js';
+import { shownLabel, willIdsOf } from './choose-backup.js';
 
 interface ActivityEvent {
   /** Milliseconds since 1970. */
@@ -39,8 +40,8 @@ export function addActivityCommand(program: Command, session: Session): void {
       const text = events.map(({ at, backupId, text: description }) => {
         return `${formatTime(at)}  ${labels.get(backupId) ?? backupId}: ${description}`;
       });
-      for (const { label } of found.backups.filter(({ isLost }) => isLost))
-        text.push(`${label} is LOST. To see what to do: wardkeep check-up`);
+      for (const lost of found.backups.filter(({ isLost }) => isLost))
+        text.push(`${shownLabel(lost, willIdsOf(backups))} is LOST. To see what to do: wardkeep check-up`);
       const unknownClaims = findUnknownClaimsError(found);
       const json = { claimsKnown: unknownClaims === null, events };
       if (unknownClaims === null) return { json, text };
