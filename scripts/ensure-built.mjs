@@ -81,6 +81,8 @@ function packageSources() {
   ];
 }
 
+const testSources = () => listFiles(ROOT, ['test'], SOURCE);
+
 /**
  * Installs, generates and compiles whatever is missing or older than its sources. Does next to nothing when all is there.
  * @param {{ target?: keyof typeof TARGETS, force?: boolean }} [options] force: ask the compiler even when no source has changed
@@ -92,7 +94,7 @@ export async function ensureBuilt({ target = 'all', force = false } = {}) {
   const hasPrograms = target !== 'portable';
   if (hasPrograms) await ensureGenerated();
   const packages = fingerprintTimes(ROOT, packageSources());
-  const tests = fingerprintTimes(ROOT, listFiles(ROOT, ['test'], SOURCE));
+  const tests = fingerprintTimes(ROOT, testSources());
   const ensure = async (name, wanted, folders, title, work) => {
     const stamp = join(STAMPS, name);
     if (!force && readStamp(stamp) === wanted && folders.every((folder) => existsSync(join(ROOT, folder)))) return;
@@ -102,7 +104,7 @@ export async function ensureBuilt({ target = 'all', force = false } = {}) {
   await ensure(`compiled-${target}`, packages + tests, outputs, 'compiling', async () => {
     const startedAt = Date.now();
     const code = await runCompiler(['-b', ...compile], { stdio: TO_STDERR });
-    touchSavedSince(ROOT, [...packageSources(), ...listFiles(ROOT, ['test'], SOURCE)], startedAt);
+    touchSavedSince(ROOT, [...packageSources(), ...testSources()], startedAt);
     return code;
   });
   if (hasPrograms) await ensure('bundled', packages, BUNDLES, 'bundling the programs', () => runScript(BUNDLER));

@@ -1,5 +1,5 @@
 // @tier full
-/** What the portal tells an owner and a claimant whose devices saw a reshare that a restore has forgotten. */
+/** The portal's advice to an owner and a claimant whose devices saw a reshare that a restore has forgotten. */
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { checkUp } from '@wardkeep/client/internal';
 import type { Browser, Page } from 'playwright-core';

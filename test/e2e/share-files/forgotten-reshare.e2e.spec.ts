@@ -1,5 +1,5 @@
 // @tier ci
-/** What the command line tells an owner and a claimant whose devices saw a reshare that a restore has forgotten. */
+/** The command line's advice to an owner and a claimant whose devices saw a reshare that a restore has forgotten. */
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { writeFileSync } from 'node:fs';
 import { agreeAll, RunningFederation, untilStage } from '../harness/index.js';

@@ -52,9 +52,11 @@ export function watchWithCompiler(watch: Watch): void {
   const launchedAt = Date.now();
   const ends: number[] = [];
   let startedAt = launchedAt;
-  const hasLateSave = (previousEnd = ends.at(-1)): boolean =>
+  const hasLateSave = (): boolean => {
+    const previousEnd = ends.at(-1);
     // We read of a start after it happens. A save in that gap shows as a second compilation with no save of its own.
-    isSavedSince(startedAt) || (previousEnd !== undefined && !isSavedSince(previousEnd));
+    return isSavedSince(startedAt) || (previousEnd !== undefined && !isSavedSince(previousEnd));
+  };
   const restart = async (): Promise<void> => {
     await stop();
     touchSavedSince(root, sources(), ends.at(-2) ?? launchedAt);

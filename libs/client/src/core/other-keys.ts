@@ -1,4 +1,4 @@
-/** Tells guardians that this device cannot follow from guardians that it cannot reach. */
+/** Distinguishes guardians with other keys from unreachable ones. */
 import { TooFewGuardiansError } from './errors.js';
 import { summarizeOutcomes, type GuardianOutcome } from './rejections.js';
 
