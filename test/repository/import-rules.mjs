@@ -86,6 +86,7 @@ export const CLIENT_FOLDERS = Object.freeze([
   'executor',
   'device',
   'check-up',
+  'items',
   'wallet',
   'emergency',
   'deprecated',

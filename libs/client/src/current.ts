@@ -91,6 +91,9 @@ export {
   type VaultShareConflict,
   type VaultShareInspection,
 } from './owner/inspect-vault-shares.js';
+export type { OwnItem, OwnItemStatus } from './items/own-item.js';
+export { adoptItems, fetchOwnItems } from './items/own-items.js';
+export { removeBeneficiary, type BeneficiaryRemoval, type RemovalResult } from './items/remove-beneficiary.js';
 export { joinAndEnrol } from './owner/join-and-enrol.js';
 export type { BeneficiaryEffects } from './owner/life-events/beneficiary-effects.js';
 export {

@@ -30,3 +30,4 @@ export * from './secrets/seed-text.js';
 export * from './secrets/shifted-seed.js';
 export * from './secrets/word-lists.js';
 export * from './secrets/secret-phrase.js';
+export * from './items/own-item.js';

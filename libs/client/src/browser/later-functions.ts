@@ -24,3 +24,5 @@ export { testSecretPhrase } from '../owner/test-secret-phrase.js';
 export { checkWalletsWith } from '../wallet/check-wallets.js';
 export { protectWallet } from '../wallet/protect-wallet.js';
 export { restoreWallet } from '../wallet/restore-wallet.js';
+export { adoptItems, fetchOwnItems } from '../items/own-items.js';
+export { removeBeneficiary } from '../items/remove-beneficiary.js';

@@ -143,7 +143,7 @@ function findCurrentPart(
 }
 
 /** @returns null unless the text is a valid epoch part of this backup; responses contain other statements too */
-function findPart(text: string, manifest: VerifiedManifest, membership: Membership): VerifiedEpochPart | null {
+export function findPart(text: string, manifest: VerifiedManifest, membership: Membership): VerifiedEpochPart | null {
   try {
     return verifyEpochPart(text, manifest, membership);
   } catch (error) {

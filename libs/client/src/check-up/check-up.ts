@@ -151,7 +151,7 @@ async function queryAllGuardians(
   );
 }
 
-async function queryGuardian(...request: Parameters<typeof requestHealthOf>): Promise<VerifiedHealth> {
+export async function queryGuardian(...request: Parameters<typeof requestHealthOf>): Promise<VerifiedHealth> {
   const { response, body, isFresh } = await requestHealthOf(...request);
   if (!isFresh) throw new ProtocolError('WRONG_NONCE', 'health statement has the nonce of another check-up');
   // The owner sees claims by id, so each must at least parse.

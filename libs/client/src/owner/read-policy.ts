@@ -54,7 +54,7 @@ export async function readPendingBeneficiaries(
   return plan?.executors.map(({ identity }) => identityInputOf(identity));
 }
 
-export async function policyOf(stored: StoredBackup, owner: DeviceOwnerKey): Promise<OwnPolicy> {
+export async function policyOf(stored: Parameters<typeof readPlan>[0], owner: DeviceOwnerKey): Promise<OwnPolicy> {
   const { number, issuedAt, paths } = parseEnvelopeOf(stored.policy, 'policy').body;
   return { number, issuedAt, paths, plan: await readPlan(stored, owner) };
 }

@@ -13,6 +13,9 @@ export type MailCodeResult = (typeof MAIL_CODE_RESULTS)[number];
 /** Maximum number of backups that one check-up asks about by id. */
 export const MAX_MISSING_BACKUPS = 16;
 
+/** Maximum number of names that one check-up lists. */
+export const MAX_KEY_NAMES = 64;
+
 /** POST /v1/owner/check-up */
 export const checkUpBody = z.strictObject({
   request: envelopeTextField,
@@ -21,6 +24,8 @@ export const checkUpBody = z.strictObject({
   /** Backups that an earlier response omitted, for `takeOvers`. Nodes before 0.12 reject it. */
   missing: z.array(base64urlOf(16)).max(MAX_MISSING_BACKUPS).optional(),
   policiesOf: policiesRequest.optional(),
+  /** Asks for `names`. Older nodes reject it. */
+  withNames: z.literal(true).optional(),
 });
 export const checkUpResponse = z.object({
   health: envelopeTextField,
@@ -82,6 +87,20 @@ export const checkUpResponse = z.object({
   overridden: z
     .array(z.object({ backupId: base64urlOf(16), from: timestampField }))
     .max(64)
+    .optional(),
+  /** The key's items, grouped by the name that they are enrolled under. Present if the request asked for it. */
+  names: z
+    .array(
+      z.object({
+        /** The items whose current version has this name, including those that are only staged. */
+        backupIds: z.array(base64urlOf(16)).max(64),
+        /** The items that had this name, and are now renamed, erased or taken over. */
+        formerIds: z.array(base64urlOf(16)).max(256),
+        /** Whether the key is overridden on any of its owner's items under this name. */
+        isReported: z.boolean(),
+      }),
+    )
+    .max(MAX_KEY_NAMES)
     .optional(),
   recovered: z.array(recoveredItem).max(64).optional(),
   /** Policies that `statements` omits because they do not stand. The next policy needs a higher number. */

@@ -23,6 +23,7 @@ import type { DeviceOwnerKey } from '../owner-key.js';
 interface CheckUpExtras extends Pick<Body<'check-up-request'>, 'push' | 'mailCode'> {
   readonly missing?: BackupId[];
   readonly policiesOf?: PoliciesRequest;
+  readonly withNames?: true;
 }
 
 /** Signs a check-up request for one guardian, so that it cannot be replayed, and sends it. */
@@ -32,7 +33,7 @@ export function sendCheckUp(
   owner: DeviceOwnerKey,
   guardian: GuardianApi,
   options: RequestOptions,
-  { missing, policiesOf, ...signed }: CheckUpExtras = {},
+  { missing, policiesOf, withNames, ...signed }: CheckUpExtras = {},
 ) {
   const { config } = federation;
   const withSuite2 = suiteOf(config) === 'wardkeep-2';
@@ -53,7 +54,13 @@ export function sendCheckUp(
       owner.key,
     );
     const response = await guardian.checkUp(
-      { request, ...(withSuite2 && { withSuite2 }), ...(missing && { missing }), ...(policiesOf && { policiesOf }) },
+      {
+        request,
+        ...(withSuite2 && { withSuite2 }),
+        ...(missing && { missing }),
+        ...(policiesOf && { policiesOf }),
+        ...(withNames && { withNames }),
+      },
       options,
     );
     return { response, nonce };
@@ -75,13 +82,14 @@ export async function requestHealth(...request: Parameters<typeof sendCheckUp>) 
  */
 export async function requestHealthOf(
   expected: readonly BackupId[],
-  ...request: [ClientContext, JoinedFederation, DeviceOwnerKey, GuardianApi, RequestOptions]
+  ...[context, federation, owner, guardian, options, extras]: Parameters<typeof sendCheckUp>
 ): ReturnType<typeof requestHealth> {
-  const first = await requestHealth(...request);
+  const request = [context, federation, owner, guardian, options] as const;
+  const first = await requestHealth(...request, extras);
   const listed = [...first.body.backups, ...first.response.takeOvers];
   const missing = expected.filter((id) => listed.every(({ backupId }) => backupId !== id)).slice(-MAX_MISSING_BACKUPS);
   if (missing.length === 0) return first;
-  return requestHealth(...request, { missing }).catch((error: unknown) => {
+  return requestHealth(...request, { ...extras, missing }).catch((error: unknown) => {
     // Guardians before 0.12 reject the member.
     if (error instanceof RefusedError) return first;
     throw error;

@@ -98,7 +98,7 @@ export interface CheckUpResult {
   readonly claims: readonly ReportedClaim[];
   /** Her items that this device lacks, and that another device's claim has opened or taken over. Absent if there are none. */
   readonly otherReleases?: readonly { readonly claimId: string; readonly backupId: string }[];
-  /** Ids of items that another device made with her key. This device cannot change them. Absent if there are none. */
+  /** Ids of her key's items that this device lacks. `fetchOwnItems` says which of them it can add. Absent if there are none. */
   readonly otherBackups?: readonly string[];
   /** A living owner should refute these with a check-in. */
   readonly deaths: readonly DeathReport[];

@@ -61,7 +61,7 @@ export class CheckUpService {
     text: string,
     withSuite2 = false,
     missing: readonly string[] = [],
-    policiesOf?: PoliciesRequest,
+    { policiesOf, withNames }: { policiesOf?: PoliciesRequest | undefined; withNames?: true | undefined } = {},
   ): Promise<CheckUpResponse> {
     const membership = await this.federation.current();
     const request = await fromInput(() => this.verify(text, membership));
@@ -97,6 +97,7 @@ export class CheckUpService {
       policiesOf ? { backupId: policiesOf.backupId, kemKey } : null,
     );
     const receipts = readable.flatMap((row) => (row.backup_version === 1 ? (row.receipt ?? []) : []));
+    const lost = { missing, takenOver: takeOvers.map(({ backupId }) => backupId) };
     const response = {
       health: health.text,
       statements,
@@ -105,6 +106,7 @@ export class CheckUpService {
       deaths,
       takeOvers,
       warnsByMail,
+      ...(withNames && { names: await this.claims.findNames(rows, lost) }),
       ...(overridden.length > 0 && { overridden }),
       ...(deleted.length > 0 && { deleted }),
       ...(recovered.length > 0 && { recovered }),

@@ -51,7 +51,7 @@ export class EnrolmentController {
   /** Reports the owner's backups on this node, with proofs of possession. */
   @Route(PUBLIC_API.checkUp)
   async checkUp(@Body() body: z.infer<typeof checkUpBody>): Promise<CheckUpResponse> {
-    return this.checkUps.respond(body.request, body.withSuite2, body.missing, body.policiesOf);
+    return this.checkUps.respond(body.request, body.withSuite2, body.missing, body);
   }
 
   /** Stages and commits a version for an owner's device that could not reach this node. Idempotent. */

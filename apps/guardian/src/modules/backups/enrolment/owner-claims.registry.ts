@@ -20,7 +20,15 @@ export interface WantedPolicies {
   readonly kemKey: string | null;
 }
 
+/** One owner key's items under one name. */
+export type KeyName = NonNullable<CheckUpResponse['names']>[number];
+
+/** Ids of items that a key no longer holds. Only the device says that it ever held the `missing` ones. */
+export type LostItems = Readonly<Record<'missing' | 'takenOver', readonly string[]>>;
+
 interface ClaimSource {
+  /** Groups one key's items by name. */
+  findNames(rows: readonly BackupRow[], lost: LostItems): Promise<KeyName[]>;
   /** The items that their key has taken over, and that still need her choice or a renewal. */
   findRecovered(rows: readonly BackupRow[], wanted: WantedPolicies | null): Promise<RecoveredItem[]>;
   /** The claims on these backups. */
@@ -47,6 +55,10 @@ export class OwnerClaimsRegistry {
 
   async find(rows: readonly BackupRow[]): Promise<OwnerClaims> {
     return this.#sourceOf('findOn').findOn?.(rows) ?? { claims: [] };
+  }
+
+  async findNames(rows: readonly BackupRow[], lost: LostItems): Promise<KeyName[]> {
+    return this.#sourceOf('findNames').findNames?.(rows, lost) ?? [];
   }
 
   async findOverridden(rows: readonly BackupRow[]): Promise<OverriddenItem[]> {

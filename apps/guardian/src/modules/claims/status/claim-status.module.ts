@@ -8,6 +8,7 @@ import { ClaimFactsService } from './claim-facts.service.js';
 import { ClaimSettlementService } from './claim-settlement.service.js';
 import { ClaimStatusService } from './claim-status.service.js';
 import { KeptVersionsService } from './kept-versions.service.js';
+import { KeyNamesService } from './key-names.service.js';
 import { OverriddenKeysService } from './overridden-keys.service.js';
 import { OverrideQuorumService } from './override-quorum.service.js';
 import { OverrideRecordService } from './override-record.service.js';
@@ -23,6 +24,7 @@ const EXPORTED = [
   ClaimSettlementService,
   ClaimStatusService,
   KeptVersionsService,
+  KeyNamesService,
   OverriddenKeysService,
   OverrideRecordService,
   OwnerRecordService,
