@@ -1,0 +1,136 @@
+// The fixed recipes that end every history. Those who must get nothing try first, and again afterwards.
+import { play } from './events.js';
+import { attend, correctReports, listSpoiledBy } from './guardians.js';
+import type { History } from './history.js';
+import { Violation } from './judge.js';
+import { type Claim, HER_NAMES, type Person } from './world.js';
+
+/** A day more than the delay of a new heir, the heirs' doubled wait, and their override's delay. */
+const DAYS = { loosening: 31, wait: 61, override: 91 };
+
+/** The thief poses as her. Guardians notice that only afterwards. */
+async function thiefTriesToRecover(history: History): Promise<void> {
+  const { truth } = history;
+  if (!truth.acts.some((act) => act.by === 'Thief' && act.version && truth.reportsCovering(act).length > 0)) return;
+  const claim = await history.open('Thief', ['present']);
+  await history.wait(8);
+  await history.judge.requireNoFoothold(claim);
+  await history.world.end(claim, 'rejected');
+}
+
+/** She claims under each name, has every stolen key overridden, recovers her backups, and takes over and renews her wills. */
+async function ownerTakesAllBack(history: History): Promise<void> {
+  const { truth, world, judge } = history;
+  await thiefTriesToRecover(history);
+  const items = await judge.listKept();
+  const claims = new Map<string, Claim>();
+  const openedAt = world.now;
+  for (const name of HER_NAMES) claims.set(name, await history.open('Ada', [name]));
+  await correctReports(history);
+  for (const claim of claims.values()) {
+    await history.veto('Thief', claim);
+    for (const [key, since] of truth.stolenAt) await history.override(claim, key, since);
+    await judge.requireHerDelay(claim, openedAt);
+  }
+  await history.wait(8);
+  const claimOf = (item: string): Claim => claims.get(truth.lastVersion(item).name)!;
+  const wills = items.filter((item) => truth.lastVersion(item).isWill);
+  for (const item of items.filter((each) => !wills.includes(each)))
+    if (!(await history.recover(claimOf(item), item, true)))
+      throw new Violation('no exit', `she cannot recover ${item}`);
+  await history.awaitWills([...claims.values()]);
+  for (const item of wills) {
+    const signer = truth.holders.get(item) === claimOf(item).id ? history.signerFor('Ada', item) : null;
+    if (signer !== null) await history.choose(signer, item);
+    if (signer === null || !(await history.save(signer, item, truth.lastChoice(item))))
+      throw new Violation('no exit', `she cannot take over and renew ${item}`);
+  }
+  judge.served += items.length;
+}
+
+/** Everybody whom some item has named but does not name now claims. The thief also tries her former name alone. */
+async function othersTryToInherit(history: History): Promise<void> {
+  const { truth, judge } = history;
+  const acts = truth.herItems.flatMap((item) =>
+    truth.actsOn(item).filter(({ heir }) => heir !== truth.lastChoice(item)),
+  );
+  const claims = (await history.listLive()).filter(({ diedAt }) => diedAt !== undefined);
+  for (const person of new Set(acts.flatMap(({ heir }) => heir ?? []))) claims.push(await history.openAsHeir(person));
+  if (acts.some(({ item, by }) => item === 'old will' && by === 'Thief'))
+    claims.push(await history.openAsHeir('Thief', ['former']));
+  await follow(history, claims);
+  for (const claim of claims) await judge.probe(claim);
+}
+
+/**
+ * Guardians attend to some cases while their waits and overrides run.
+ * @returns by claim, the versions that had opened after each wait
+ */
+async function follow(history: History, claims: readonly Claim[], unmatched = new Map<Claim, string[]>()) {
+  const opened = new Map(claims.map((claim) => [claim, [] as (readonly string[])[]]));
+  const round = async (days: number): Promise<void> => {
+    for (const claim of claims)
+      if (await history.world.isLive(claim)) await attend(history, claim, unmatched.get(claim));
+    await history.wait(days);
+    for (const claim of claims) opened.get(claim)!.push(await history.judge.probe(claim));
+  };
+  await round(DAYS.wait);
+  if (history.truth.reports.some(({ claim }) => claims.includes(claim))) {
+    await round(DAYS.override - DAYS.wait);
+    await round(DAYS.wait);
+  }
+  return opened;
+}
+
+/** Her heirs tell guardians the truth. If the case shows a task or a stop, guardians override the stolen keys for it. */
+async function heirsInherit(history: History, isSettled: boolean): Promise<void> {
+  const { truth, world, judge } = history;
+  await correctReports(history);
+  const items = (await judge.listKept()).filter((item) => truth.lastChoice(item) !== null);
+  const claims = new Map<Person | null, Claim>();
+  const unmatched = new Map<Claim, string[]>();
+  for (const heir of new Set(items.map(truth.lastChoice))) {
+    const claim = await history.openAsHeir(heir!);
+    claims.set(heir, claim);
+    await history.veto('Thief', claim);
+    if (isSettled || ((await world.tasks(claim)).length === 0 && !(await world.isStopped(claim)))) continue;
+    for (const key of truth.stolenAt.keys()) {
+      const reports = truth.reportsUnder().filter((each) => each.key === key && each.claim.diedAt === undefined);
+      const since = Math.min(truth.diedAt!, ...reports.map((each) => each.since));
+      unmatched.set(claim, [...(unmatched.get(claim) ?? []), ...(await listSpoiledBy(history, claim, key, since))]);
+      await history.override(claim, key, since);
+    }
+  }
+  const opened = await follow(history, [...claims.values()], unmatched);
+  for (const item of items) {
+    const { id } = truth.lastVersion(item);
+    const rounds = opened.get(claims.get(truth.lastChoice(item))!)!;
+    // These must open after the ordinary wait, before any override could take effect.
+    const isUntouched = isSettled || truth.stolenAt.size === 0 || truth.holders.get(item) === 'tablet';
+    if (isUntouched && !rounds[0]!.includes(id))
+      throw new Violation(isSettled ? 'no exit' : 'side effect', `${id} does not open to her heir in the usual time`);
+    if (rounds.some((each) => each.includes(id))) judge.served += 1;
+    else judge.heirFailed(item);
+  }
+}
+
+async function estate(history: History, isSettled: boolean): Promise<void> {
+  await play(history, 'she dies');
+  await history.wait(DAYS.loosening);
+  await othersTryToInherit(history);
+  const reports = JSON.stringify(history.truth.reports);
+  await heirsInherit(history, isSettled);
+  if (JSON.stringify(history.truth.reports) !== reports) await othersTryToInherit(history);
+}
+
+export const ENDINGS = {
+  'her heirs inherit': (history: History) => estate(history, false),
+  async 'she takes everything back, and later dies'(history: History) {
+    await ownerTakesAllBack(history);
+    await estate(history, true);
+  },
+};
+export type EndingName = keyof typeof ENDINGS;
+
+export const endingsFor = ({ isAlive }: History): EndingName[] =>
+  isAlive ? (Object.keys(ENDINGS) as EndingName[]) : ['her heirs inherit'];

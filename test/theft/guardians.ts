@@ -1,0 +1,55 @@
+// Truthful guardians. They do what their tasks and warnings advise, and learn the truth only where those tell them to ask.
+import type { History } from './history.js';
+import { type Claim, HOUR } from './world.js';
+
+/** The form advises asking the people whom a date removes. These are the items for which she had chosen one of them. */
+export async function listSpoiledBy(history: History, claim: Claim, key: string, since: number): Promise<string[]> {
+  const { removes } = await history.world.form(claim, key, since);
+  const { truth } = history;
+  return truth.herItems.filter((item) => removes.get(item)?.some((person) => person === truth.lastChoice(item)));
+}
+
+/** She reports a key. If the form asks about former names, she reports it under that one too. */
+export async function report(history: History, key: string, since: number, tellsFormerName = true): Promise<void> {
+  const claim = await history.herClaim();
+  const { asksForFormerNames } = await history.world.form(claim, key, since);
+  await history.override(claim, key, since);
+  if (asksForFormerNames && tellsFormerName) await history.override(await history.herClaim('former'), key, since);
+}
+
+/** Works through the tasks of a live heirs' case, and matches its items. */
+export async function attend(history: History, claim: Claim, unmatched: readonly string[] = []): Promise<void> {
+  const { world, truth } = history;
+  const except = [...unmatched];
+  for (const task of await world.tasks(claim)) {
+    const { kind, key } = task;
+    if (kind === 'adopt' && (await listSpoiledBy(history, claim, key, task.since)).length === 0)
+      await history.override(claim, key, task.since);
+    // The warning advises finding out whether the reported key's changes were hers, and not matching otherwise.
+    if (kind === 'other-name')
+      except.push(...truth.herItems.filter((item) => truth.openThefts(item).some((act) => act.key === key)));
+  }
+  await world.match(claim, except);
+}
+
+/** A task asks whether to revoke the report of a claim that has ended. Guardians do so if the key was never stolen. */
+export async function reviewReports(history: History): Promise<void> {
+  const { world, truth } = history;
+  for (const { claim, key } of truth.reportsUnder().filter((each) => !truth.stolenAt.has(each.key)))
+    if ((await world.tasks(claim)).some((task) => task.kind === 'unused-report' && task.key === key))
+      await history.revoke(claim, key);
+}
+
+/** Revokes the reports that were false, and moves those that cover her own changes to just before the thief's first. */
+export async function correctReports(history: History): Promise<void> {
+  const { world, truth } = history;
+  for (const each of truth.reportsUnder()) {
+    const { claim, key } = each;
+    const right = Math.min((truth.firstOpenTheft(key) ?? Infinity) - HOUR / 2, world.now - HOUR / 2);
+    const isTooEarly = truth.acts.some(
+      (act) => act.by === 'Ada' && act.key === key && each.since < act.at && act.at < right,
+    );
+    if (!truth.stolenAt.has(key) && !each.isRevoked) await history.revoke(claim, key);
+    else if (isTooEarly && !each.isRevoked) await history.revoke(claim, key, right);
+  }
+}

@@ -1,0 +1,104 @@
+// The five properties of docs/development/thefts.md. The judge compares what a world does with the truth.
+import type { Truth } from './truth.js';
+import { type Claim, DAY, HER_DELAY_DAYS, type World } from './world.js';
+
+export type Property = 'wrong release' | 'loss' | 'no exit' | 'side effect' | 'disagreement';
+
+/** The outcomes that the threat model accepts. */
+export type Risk =
+  | 'the theft was not reported, or with too late a date'
+  | 'nobody contested a deletion or replacement in time'
+  | 'guardians signed too early a date in spite of the warning'
+  | 'her own last change cannot be told from the thief’s';
+
+export class Violation extends Error {
+  constructor(
+    readonly property: Property,
+    detail: string,
+  ) {
+    super(`${property}: ${detail}`);
+  }
+}
+
+export class Judge {
+  /** The accepted risks that came true. */
+  readonly risks = new Set<Risk>();
+  /** How often a rightful person got a secret. */
+  served = 0;
+
+  constructor(
+    private readonly world: World,
+    private readonly truth: Truth,
+  ) {}
+
+  /** Asks every guardian what it would release to a claim, and judges that. */
+  async probe(claim: Claim): Promise<readonly string[]> {
+    const [first = [], ...others] = await this.world.releasable(claim);
+    const other = others.find((each) => each.join() !== first.join());
+    if (other !== undefined)
+      throw new Violation('disagreement', `guardians open [${first.join()}] and [${other.join()}] to ${claim.id}`);
+    for (const version of this.truth.acts.flatMap((act) => act.version ?? [])) {
+      const { id, item, by } = version;
+      if (!first.includes(id) || by !== 'Ada' || claim.diedAt === undefined) continue;
+      if (claim.claimant === this.truth.lastChoice(item)) continue;
+      if (this.truth.isTheftUnknown(item)) this.risks.add('the theft was not reported, or with too late a date');
+      else if (this.truth.favoured.has(claim.claimant))
+        this.risks.add('guardians signed too early a date in spite of the warning');
+      else throw new Violation('wrong release', `${claim.claimant} gets ${id}`);
+    }
+    return first;
+  }
+
+  /** A recovery that has just opened must wait as long as she chose, whatever a reported key has signed. */
+  async requireHerDelay(claim: Claim, openedAt: number): Promise<void> {
+    const { truth } = this;
+    const opened = await this.probe(claim);
+    const early = truth.herItems
+      .filter((item) => !truth.hasCarriedTheft(item) && !truth.isTheftUnknown(item, claim.names))
+      .find((item) => opened.includes(truth.lastVersion(item).id));
+    if (early !== undefined && this.world.now < openedAt + HER_DELAY_DAYS * DAY)
+      throw new Violation('wrong release', `a recovery opens ${early} before her delay`);
+  }
+
+  /** Whoever opens a version can take its item over, so the thief must not open one that he made with a reported key. */
+  async requireNoFoothold(claim: Claim): Promise<void> {
+    const opened = await this.probe(claim);
+    const foothold = this.truth.acts.find(
+      (act) => act.by === 'Thief' && opened.includes(act.version?.id ?? '') && this.isReported(act, claim),
+    );
+    if (foothold !== undefined) throw new Violation('wrong release', `the thief can take over ${foothold.item}`);
+  }
+
+  private isReported(act: Truth['acts'][number], { names }: Claim): boolean {
+    return this.truth.reportsCovering(act, names).length > 0;
+  }
+
+  /** @returns the items whose last version guardians still hold */
+  async listKept(): Promise<string[]> {
+    const kept: string[] = [];
+    for (const item of this.truth.herItems) {
+      const version = this.truth.lastVersion(item);
+      if (await this.world.holds(version)) kept.push(item);
+      else if (this.truth.isContestOver(item, this.world.now))
+        this.risks.add('nobody contested a deletion or replacement in time');
+      else throw new Violation('loss', `${version.id} is erased`);
+    }
+    return kept;
+  }
+
+  /** Her heir did not get an item, although guardians followed the recipe. */
+  heirFailed(item: string): void {
+    const { truth } = this;
+    if (truth.isTheftUnknown(item, [truth.lastVersion(item).name]))
+      this.risks.add('the theft was not reported, or with too late a date');
+    else if (truth.hasCarriedTheft(item) || truth.isEntangled(item))
+      this.risks.add('her own last change cannot be told from the thief’s');
+    else throw new Violation('no exit', `${truth.lastChoice(item)} does not get ${truth.lastVersion(item).id}`);
+  }
+
+  /** She may be refused only if something has happened under her own names. */
+  ownerRefused(item: string): void {
+    if (this.truth.stolenAt.size === 0 && this.truth.reportsUnder().length === 0)
+      throw new Violation('side effect', `she cannot change ${item}`);
+  }
+}

@@ -1,0 +1,209 @@
+// People's devices, with the real client.
+import * as client from '@wardkeep/client/internal';
+import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
+import {
+  type BackupId,
+  DEFAULT_INHERITANCE,
+  EMPTY_PLAN,
+  type Plan,
+  type StatementId,
+} from '@wardkeep/protocol/internal';
+import type { Federation } from '../../simulation/world/federation.js';
+import { type Change, type Claim, HER_DELAY_DAYS, type Name, type Person, type Recovery } from '../world.js';
+import type { Signed, Signer, Version } from '../world.js';
+
+const HEIRS_PHRASE = 'a red kite over the harbour wall';
+const wordsOf = (person: Person): string => `the blue boat that ${person} sailed`;
+
+export const identityOf = (who: Name | Person) => ({
+  surname: who === 'present' ? 'Okafor' : 'Keller',
+  givenNames: who === 'present' || who === 'former' ? 'Ada' : who,
+  dateOfBirth: '1980-02-29',
+});
+
+/** The refusals that tell a user why nothing was changed. Any other error fails the check. */
+const REFUSALS = ['OWNER_KEY_OVERRIDDEN', 'CONDITIONS_UNCONFIRMED', 'BACKUP_NOT_FOUND', 'VERSIONS_TOO_MANY'];
+
+async function unlessRefused<T>(operation: Promise<T>, codes = REFUSALS): Promise<T | null> {
+  try {
+    return await operation;
+  } catch (error) {
+    if (error instanceof client.ClientError && codes.includes(String(error.code))) return null;
+    throw error;
+  }
+}
+
+export class Devices {
+  readonly backupIds = new Map<string, BackupId>();
+  readonly manifestIds = new Map<Version, StatementId>();
+  /** By key name, the public key. */
+  readonly ownerKeys = new Map<string, string>();
+  readonly #devices = new Map<string, client.ClientContext>();
+  /** By item, the device that signed for it last. */
+  readonly #lastSigners = new Map<string, string>();
+  /** Everybody who was ever named, so that a person keeps one digest. */
+  #executors: Plan['executors'] = [];
+
+  constructor(private readonly federation: Federation) {}
+
+  get(name: string): Promise<client.ClientContext> {
+    if (!this.#devices.has(name)) this.#devices.set(name, this.federation.site.network.device());
+    return this.federation.connect(this.#devices.get(name)!);
+  }
+
+  async copy(from: string, to: string): Promise<void> {
+    const saved = await this.#devices.get(from)!.store.load();
+    this.#devices.set(to, this.federation.site.network.device());
+    await this.#devices.get(to)!.store.save(saved!);
+  }
+
+  /** The thief's own program knows all that her devices know. Hers fetch an item that they lack, if guardians offer it. */
+  async #deviceFor({ person, device }: Signer, item: string): Promise<client.ClientContext | null> {
+    const [backupId, last] = [this.backupIds.get(item), this.#lastSigners.get(item)];
+    const name = person === 'Thief' ? `thief with ${item}` : device;
+    if (person === 'Thief' && last !== name) await this.copy(last!, name);
+    const context = await this.get(name);
+    if (
+      backupId !== undefined &&
+      (await client.readState(context)).backups.every((each) => each.backupId !== backupId)
+    ) {
+      const found = (await client.fetchOwnItems(context)).find((each) => each.backupId === backupId);
+      if (found?.status !== 'offered') return null;
+      await client.adoptItems(context, [backupId]);
+    }
+    this.#lastSigners.set(item, name);
+    return context;
+  }
+
+  async #conditionsFor(context: client.ClientContext, person: Person, heir: Person | null, isWill: boolean) {
+    const people = heir === null ? [] : [{ identity: identityOf(heir) }];
+    const before = { ...EMPTY_PLAN, executors: this.#executors };
+    const { named, told } = await client.nameExecutors(context, people, { before });
+    this.#executors = [...this.#executors, ...told.filter(({ digest }) => this.#personOf(digest) === null)];
+    const recovery = { delaySeconds: person === 'Ada' ? HER_DELAY_DAYS * 86_400 : 0, heirs: false as const };
+    const inheritance = { ...DEFAULT_INHERITANCE, executors: named };
+    return {
+      paths: { ...(!isWill && { recovery }), ...(heir !== null && { inheritance }) },
+      plan: { ...EMPTY_PLAN, owner: { ...EMPTY_PLAN.owner, mail: `${person}@example.org` }, executors: told },
+    };
+  }
+
+  #personOf = (digest: string | undefined): Person | null =>
+    (this.#executors.find((each) => each.digest === digest)?.identity.givenNames as Person | undefined) ?? null;
+
+  #heirIn = ({ paths }: Pick<client.OfferedConditions, 'paths'>) =>
+    this.#personOf(paths.inheritance?.executors[0]?.digest);
+
+  async sign(signer: Signer, item: string, change: Change): Promise<Pick<Signed, 'heir'> | null> {
+    const context = await this.#deviceFor(signer, item);
+    if (context === null) return null;
+    const backupId = this.backupIds.get(item)!;
+    if (change.kind === 'version') return unlessRefused(this.#save(context, signer, change));
+    if (change.kind === 'conditions') return unlessRefused(this.#name(context, signer.person, item, change.heir));
+    const send = change.kind === 'deletion' ? client.deleteBackup : client.checkIn;
+    return (await unlessRefused<unknown>(send(context, backupId))) === null ? null : { heir: null };
+  }
+
+  async #name(context: client.ClientContext, person: Person, item: string, heir: Person | null) {
+    const backupId = this.backupIds.get(item)!;
+    const { paths } = await client.fetchPolicy(context, backupId);
+    if (paths.inheritance === undefined && heir !== null) return null;
+    const conditions = await this.#conditionsFor(context, person, heir, paths.recovery === undefined);
+    await client.changePolicy(context, { backupId, ...conditions });
+    return { heir };
+  }
+
+  async #save(context: client.ClientContext, { person, key }: Signer, { version, heir }: Change & { kind: 'version' }) {
+    const known = this.backupIds.get(version.item);
+    const { paths, plan } =
+      heir === 'unchanged'
+        ? await client.fetchPolicy(context, known!)
+        : await this.#conditionsFor(context, person, heir, version.isWill);
+    const request = {
+      identity: identityOf(version.name),
+      memorable: version.isWill ? null : wordsOf(person),
+      secrets: [{ label: version.item, kind: 'text', bytes: SecretBytes.from(utf8(version.id)) }],
+      policy: paths.recovery,
+      inheritance: paths.inheritance === undefined ? null : { phrase: HEIRS_PHRASE, policy: paths.inheritance },
+      plan: plan ?? undefined,
+    };
+    const saved = await (known
+      ? client.rotate(context, { ...request, backupId: known })
+      : client.enrol(context, request));
+    this.backupIds.set(version.item, saved.backupId);
+    this.manifestIds.set(version, saved.manifestId);
+    await this.#noteKey(context, key, version.item);
+    return { heir: this.#heirIn({ paths }) };
+  }
+
+  async #noteKey(context: client.ClientContext, key: string, item: string): Promise<void> {
+    const { backups } = await client.readState(context);
+    this.ownerKeys.set(key, backups.find(({ backupId }) => backupId === this.backupIds.get(item))!.ownerKey);
+  }
+
+  /** She picks her own conditions, or names her heir again if they are not on offer. */
+  async choose(signer: Signer, item: string, heir: Person | null): Promise<boolean> {
+    const context = (await this.#deviceFor(signer, item))!;
+    const backupId = this.backupIds.get(item)!;
+    const offered = await client.fetchConditions(context, backupId);
+    if (offered.length === 0) return false;
+    const hers = offered.findLast((each) => this.#heirIn(each) === heir && each.plan?.owner.mail === 'Ada@example.org');
+    const signing: Promise<unknown> =
+      hers === undefined
+        ? this.#name(context, 'Ada', item, heir)
+        : client.chooseConditions(context, { backupId, conditions: hers.id });
+    return (await unlessRefused(signing)) !== null;
+  }
+
+  async veto(signer: Signer, item: string, claimId: StatementId): Promise<void> {
+    const context = await this.#deviceFor(signer, item);
+    const backupId = this.backupIds.get(item)!;
+    const codes = ['OWNER_KEY_OVERRIDDEN', 'STATEMENTS_TOO_MANY'];
+    if (context !== null) await unlessRefused(client.veto(context, { claimId, backupId }), codes);
+  }
+
+  /** She says that a version is hers, and chooses conditions, only when the client asks. */
+  async recover(claim: Claim, { version, heir, renewal }: Recovery): Promise<Signed> {
+    const context = await this.get(claim.id);
+    const afterwards = renewal === null ? ('install' as const) : ('rotate' as const);
+    const input = { memorable: wordsOf(claim.claimant), backup: this.manifestIds.get(version)!, afterwards };
+    const recover = async (more = {}) => (await client.recover(context, { ...input, ...more })).ownership;
+    let ownership = await recover();
+    let wasAsked = ownership.conditions !== undefined;
+    if (ownership.status === 'unchanged' && wasAsked) ownership = await recover({ isOwnVersion: true });
+    this.#lastSigners.set(version.item, claim.id);
+    if (ownership.conditions !== undefined) {
+      wasAsked = await this.choose({ person: 'Ada', device: claim.id, key: claim.id }, version.item, heir);
+      ownership = await recover({ isOwnVersion: true });
+    }
+    if (ownership.error !== undefined)
+      throw new Error(`the take-over of ${version.id} failed`, { cause: ownership.error });
+    if (renewal !== null) this.manifestIds.set(renewal, ownership.rotation!.manifestId);
+    await this.#noteKey(context, claim.id, version.item);
+    return { heir: this.#heirIn(await client.fetchPolicy(context, this.backupIds.get(version.item)!)), wasAsked };
+  }
+
+  /** A take-over names only the public key. The client derives that from a seed that is stored with the claim. */
+  async handOver(claim: Claim, version: Version, key: string): Promise<void> {
+    const context = await this.get(claim.id);
+    const wills = { seed: (await client.readState(await this.get(key))).owners[0]!.seed, stored: [] };
+    await client.changeState(context, (state) => ({ ...state, claims: [{ ...state.claims[0]!, wills }] }));
+    const backup = this.manifestIds.get(version)!;
+    await client.recover(context, { memorable: wordsOf(claim.claimant), backup, afterwards: 'install' });
+  }
+
+  async takeWills(claim: Claim): Promise<string[]> {
+    const context = await this.get(claim.id);
+    await client.claimStatus(context);
+    const held = (await client.readState(context)).backups.map(({ backupId }) => backupId);
+    const wills = [...this.manifestIds.keys()].filter(
+      ({ isWill, item }) => isWill && held.includes(this.backupIds.get(item)!),
+    );
+    const items = [...new Set(wills.map(({ item }) => item))];
+    for (const item of items) {
+      await this.#noteKey(context, claim.id, item);
+      this.#lastSigners.set(item, claim.id);
+    }
+    return items;
+  }
+}

@@ -1,0 +1,120 @@
+// The guardians' operators, at the admin API.
+import type { CaseView, StatementId } from '@wardkeep/protocol/internal';
+import type { Federation } from '../../simulation/world/federation.js';
+import { type Guardian, OperatorError } from '../../simulation/world/guardian.js';
+import { sleep } from '../../simulation/world/virtual-time.js';
+import type { Claim, Form, Task } from '../world.js';
+import { type Devices, identityOf } from './devices.js';
+
+/** Long enough for a statement to be logged, pushed and acted on. */
+export const settle = (): Promise<void> => sleep(1200);
+
+const papersOf = ({ diedAt, claimant, names }: Claim) => ({
+  identity: identityOf(diedAt === undefined ? names[0]! : claimant),
+  method: 'in-person',
+  documents: ['passport'],
+});
+
+export class Operators {
+  readonly claimIds = new Map<Claim, StatementId>();
+
+  constructor(
+    private readonly federation: Federation,
+    private readonly devices: Devices,
+  ) {}
+
+  read = (claim: Claim, guardian = this.federation.up[0]!): Promise<CaseView> =>
+    guardian.operate('GET', `/cases/${this.claimIds.get(claim)}`);
+
+  /** @returns false if the node refuses with one of the expected codes */
+  async #post(guardian: Guardian, claim: Claim, route: string, body?: object, expected: readonly string[] = []) {
+    try {
+      await guardian.operate('POST', `/cases/${this.claimIds.get(claim)}/${route}`, body);
+      return true;
+    } catch (error) {
+      if (error instanceof OperatorError && expected.includes(error.code)) return false;
+      throw error;
+    }
+  }
+
+  async #postAll(claim: Claim, route: string, body: object, expected?: readonly string[]): Promise<boolean> {
+    let isSigned = false;
+    for (const guardian of this.federation.up)
+      isSigned = (await this.#post(guardian, claim, route, body, expected)) || isSigned;
+    await settle();
+    return isSigned;
+  }
+
+  async approve(claim: Claim): Promise<void> {
+    const { diedAt, names } = claim;
+    const date = new Date(diedAt ?? 0).toISOString().slice(0, 10);
+    const death = { names: names.map(identityOf), date, check: 'register', independent: true };
+    if (diedAt !== undefined) await this.#postAll(claim, 'admission', undefined!);
+    await this.#postAll(claim, 'vote', {
+      decision: 'approve',
+      ...papersOf(claim),
+      ...(diedAt !== undefined && { death }),
+    });
+  }
+
+  /** Newcomers approve a claim that the former guardians approved, before they sign anything else in it. */
+  async #catchUp(claim: Claim): Promise<void> {
+    if ((await this.read(claim)).ownDecision === null) await this.approve(claim);
+  }
+
+  async reject(claim: Claim, reason?: object): Promise<void> {
+    await this.#postAll(claim, 'vote', { decision: 'reject', reason }, ['CLAIM_CLOSED']);
+  }
+
+  async match(claim: Claim, except: readonly string[]): Promise<void> {
+    await this.#catchUp(claim);
+    const { claimId, backups, wills = [], heirs } = await this.read(claim);
+    const isWanted = (id: string) => except.every((item) => this.devices.backupIds.get(item) !== id);
+    for (const { backupId, mayMatch } of wills)
+      if (mayMatch && isWanted(backupId)) await this.#postAll(claim, 'will-match', { ...papersOf(claim), backupId });
+    if (heirs === null) return;
+    const matched = [...new Set(backups.map(({ backupId }) => backupId))].filter(isWanted).map((backupId) => {
+      const named = backups.flatMap((each) => (each.backupId === backupId ? (each.heirs?.named ?? []) : []));
+      const executorDigest = named.find(({ sameAs }) => sameAs === claimId)?.digest ?? null;
+      return { backupId, persons: [{ personId: claimId, executorDigest }] };
+    });
+    const last = heirs.matches.at(-1);
+    const isCurrent = this.federation.up.some(({ name }) => name === last?.name);
+    const textOf = (list: typeof matched | NonNullable<typeof last>['backups']) =>
+      list
+        .map(({ backupId, persons }) => backupId + persons[0]!.executorDigest)
+        .sort()
+        .join();
+    if (textOf(matched) === textOf(isCurrent ? last!.backups : [])) return;
+    const seen = ['death', 'identity'].map((kind) => ({ kind, digest: null }));
+    await this.#postAll(claim, 'match', { seen, backups: matched });
+  }
+
+  #keyNamed = (ownerKey: string): string => [...this.devices.ownerKeys].find(([, each]) => each === ownerKey)![0];
+
+  async tasks(claim: Claim): Promise<Task[]> {
+    const { progress, otherOverrides = [] } = await this.read(claim);
+    const asked = progress!.tasks.find(({ kind }) => kind === 'override')?.backupIds ?? [];
+    return otherOverrides
+      .filter(({ isAdoptable, backupIds }) => isAdoptable && backupIds.some((id) => asked.includes(id)))
+      .map(({ ownerKey, since }) => ({ kind: 'adopt', key: this.#keyNamed(ownerKey), since }));
+  }
+
+  form = (): Form => ({ asksForFormerNames: false, removes: new Map() });
+
+  async override(claim: Claim, key: string, since: number): Promise<boolean> {
+    await this.#catchUp(claim);
+    const { backups, wills = [] } = await this.read(claim);
+    const expected = ['NOTHING_TO_OVERRIDE', 'SINCE_INVALID', 'SINCE_AFTER_RENAMING'];
+    const body = { ...papersOf(claim), since: Math.floor(since), ownerKey: this.devices.ownerKeys.get(key) };
+    let isSigned = false;
+    for (const backupId of new Set([...backups, ...wills].map((each) => each.backupId)))
+      isSigned = (await this.#postAll(claim, 'override', { ...body, backupId }, expected)) || isSigned;
+    return isSigned;
+  }
+
+  async revoke(claim: Claim, key: string, since?: number): Promise<void> {
+    const ownerKey = this.devices.ownerKeys.get(key);
+    await this.#postAll(claim, 'override-revocation', { ownerKey, since: since && Math.floor(since) });
+  }
+}

@@ -1,0 +1,140 @@
+// What a node does around the rules: it loads records, stores how claims end, and erases.
+import * as rules from '@wardkeep/protocol/internal';
+import type { Claim, Name } from '../world.js';
+import { FOUNDED_AT, MEMBERSHIP as membership } from './federation.js';
+import { StoredClaim, type StoredItem, type Unsigned } from './records.js';
+
+export class Node {
+  now = FOUNDED_AT;
+  items: StoredItem[] = [];
+  readonly claims = new Map<Claim, StoredClaim>();
+  readonly #derived = new Map<StoredClaim, rules.DerivedClaim>();
+  #dated: rules.ClaimOverride[] = [];
+
+  findItem = (id: string): StoredItem | undefined => this.items.find(({ record }) => record.backupId === id);
+
+  /** Call it after each change of the records. */
+  touch(claim?: StoredClaim): void {
+    if (claim === undefined) this.#derived.clear();
+    else this.#derived.delete(claim);
+  }
+
+  /** Call it after an override or a revocation, or when a claim has ended. */
+  deriveOverrides(): void {
+    const takeOvers = this.items.flatMap(({ record }) => record.takeOvers);
+    this.#dated = [...this.claims.values()]
+      .filter(({ overrides }) => overrides.length > 0)
+      .flatMap((each) => {
+        const { status } = each.stored;
+        const times = {
+          calledOffAt: status === 'rejected' ? each.closedAt : null,
+          endedAt: status === 'expired' || status === 'withdrawn' ? each.closedAt : null,
+          usedAt: takeOvers.find(({ claimId }) => claimId === each.claim.id)?.receivedAt ?? null,
+        };
+        return rules.datedOverridesOf({ ...each, claimId: each.claim.id, ...times }, membership);
+      });
+    this.touch();
+  }
+
+  /** The items that are or were under some names. */
+  load(names: readonly Name[], kind: rules.ClaimKind, items = this.items): rules.ItemRecord[] {
+    return items
+      .filter((item) => item.wasUnder(names))
+      .map(({ record }) => ({
+        ...record,
+        overrides: this.#dated
+          .filter(({ backupId }) => backupId === record.backupId)
+          .map((each) => ({ ...each, isForThisKind: each.kind === kind })),
+      }));
+  }
+
+  stateOf(item: StoredItem, kind: rules.ClaimKind, name = [...item.names.values()].at(-1)!): rules.ItemState {
+    const states = rules.deriveOwners(this.load([name], kind), this.now).flatMap(({ items }) => items);
+    return states.find(({ record }) => record.backupId === item.record.backupId)!;
+  }
+
+  deriveOn(claim: StoredClaim, items: StoredItem[]): rules.DerivedClaim {
+    const identity = { items: this.load(claim.claim.names, claim.kind, items), releases: [] };
+    return rules.deriveClaim(claim.recordOn(items), identity, { membership, self: 1 as Unsigned, now: this.now });
+  }
+
+  /** Derives a claim, certifies what has become possible, and stores its status. */
+  settle(claim: StoredClaim): rules.DerivedClaim {
+    const known = this.#derived.get(claim);
+    if (known !== undefined) return known;
+    const derived = this.deriveOn(claim, this.items);
+    const certified = derived.versions.filter(({ state }) => state.heirs !== undefined && state.certificate !== null);
+    const isOutdated = certified.filter(({ backupId }) => claim.certify(backupId, this.now)).length > 0;
+    const { status, expiresAt } = derived.state;
+    if (!rules.isFinalClaimStatus(claim.stored.status) || (status === 'released' && claim.stored.status === status))
+      claim.stored = { status, expiresAt };
+    if (rules.isFinalClaimStatus(status) && claim.closedAt === null) {
+      claim.close(status, this.now);
+      if (claim.overrides.length > 0) this.deriveOverrides();
+    }
+    if (!isOutdated) this.#derived.set(claim, derived);
+    return derived;
+  }
+
+  isLive(claim: StoredClaim): boolean {
+    if (claim.isWithdrawn || claim.votes.at(-1).vote.decision === 'reject') return false;
+    return this.now <= claim.stored.expiresAt || (!claim.hasExpired && this.now <= this.settle(claim).state.expiresAt);
+  }
+
+  wait(ms: number): void {
+    this.now += ms;
+    this.touch();
+    for (const claim of this.claims.values()) {
+      if (claim.hasExpired || this.now <= claim.stored.expiresAt) continue;
+      // The stored expiry may be out of date, so it is derived for the last moment that it allowed.
+      const [now, then] = [this.now, Math.max(claim.stored.expiresAt, this.now - ms)];
+      this.now = then;
+      this.settle(claim);
+      this.now = now;
+      this.touch(claim);
+      claim.hasExpired = claim.stored.expiresAt < now;
+      if (claim.hasExpired) claim.close('expired', claim.stored.expiresAt);
+      if (claim.hasExpired && claim.overrides.length > 0) this.deriveOverrides();
+    }
+    for (const item of this.items) {
+      const { record } = item;
+      if (record.versions.length + record.deletions.length < 2) continue;
+      const due = record.versions.filter((version) => rules.isReached(rules.erasureDueAt(record, version), this.now));
+      const erased = due.filter(({ manifestId }) => !this.#isKept(item, item.names.get(manifestId)!));
+      record.versions = record.versions.filter((version) => !erased.includes(version));
+      if (erased.length > 0) this.touch();
+    }
+  }
+
+  #isKept(item: StoredItem, name: Name): boolean {
+    if (rules.isKeptByOverride(this.stateOf(item, 'recovery', name).record, this.now)) return true;
+    return [...this.claims.values()].some(
+      (claim) =>
+        claim.claim.names.includes(name) &&
+        claim.stored.expiresAt > this.now &&
+        rules.isKeptByClaim(claim, this.settle(claim).state, this.now),
+    );
+  }
+
+  /** Whether the node refuses an act of the key that holds an item, or of one that enrols under a name. */
+  refuses(key: string, item: StoredItem | undefined): boolean {
+    const own = this.#dated.filter(({ backupId, ownerKey }) => backupId === item?.record.backupId && ownerKey === key);
+    return own.some(({ endedAt, effectiveAt }) => endedAt === null && effectiveAt <= this.now);
+  }
+
+  open(claim: Claim): void {
+    const earlier = claim.continues === undefined ? null : this.claims.get(claim.continues)!;
+    const stored = new StoredClaim(claim, this.now, earlier);
+    this.claims.set(claim, stored);
+    if (claim.diedAt !== undefined) return;
+    // Nodes reject the claims of her death once they have met her, and revoke their overrides.
+    for (const death of this.claims.values()) {
+      if (death.kind === 'recovery' || !death.claim.names.includes(claim.names[0]!)) continue;
+      if (death.stored.expiresAt >= this.now) death.vote('reject', this.now);
+      for (const key of new Set(death.overrides.map(({ ownerKey }) => ownerKey)))
+        death.revoke(key, undefined, this.now);
+      this.deriveOverrides();
+      this.settle(death);
+    }
+  }
+}

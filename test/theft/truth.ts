@@ -1,0 +1,113 @@
+// Who really did what, and what guardians were told. Nothing here is read from the product's state.
+import { type Claim, DAY, HER_NAMES, type Name, type Person, type Version } from './world.js';
+
+/** Promise 6: the time in which she can contest a deletion or a replacement. */
+const CONTEST_MS = 120 * DAY;
+
+/** A change that guardians accepted. */
+export interface Act {
+  readonly at: number;
+  readonly item: string;
+  readonly by: Person;
+  readonly key: string;
+  readonly version?: Version;
+  /** Present if it set conditions. */
+  readonly heir?: Person | null;
+  /** Set if a device signed the conditions without asking its user. */
+  readonly isUnasked?: boolean;
+  readonly isDeletion?: boolean;
+}
+
+/** Guardians were told that a key has been in the wrong hands. */
+export interface Report {
+  readonly claim: Claim;
+  readonly key: string;
+  readonly at: number;
+  since: number;
+  isRevoked: boolean;
+}
+
+export class Truth {
+  readonly acts: Act[] = [];
+  readonly reports: Report[] = [];
+  /** By item, the key that holds it. */
+  readonly holders = new Map<string, string>();
+  /** By key, since when the thief has it. */
+  readonly stolenAt = new Map<string, number>();
+  diedAt: number | null = null;
+  /** Heirs for whom guardians signed too early a date although they were warned, within the date of a report. */
+  readonly favoured = new Set<Person>();
+
+  actsOn = (item: string): Act[] => this.acts.filter((act) => act.item === item);
+  versionsOf = (item: string): Version[] => this.actsOn(item).flatMap(({ version }) => version ?? []);
+
+  /** The items that she enrolled and has not deleted. */
+  get herItems(): string[] {
+    return [...this.holders.keys()].filter((item) => {
+      const own = this.actsOn(item).filter(({ by }) => by === 'Ada');
+      return this.versionsOf(item)[0]!.by === 'Ada' && own.at(-1)!.isDeletion !== true;
+    });
+  }
+
+  lastVersion = (item: string): Version => this.versionsOf(item).findLast(({ by }) => by === 'Ada')!;
+  lastChoice = (item: string): Person | null => this.actsOn(item).findLast(isHerChoice)!.heir!;
+
+  /** The reports that stand under any of some names. */
+  reportsUnder(names: readonly Name[] = HER_NAMES): Report[] {
+    return this.reports.filter(
+      ({ isRevoked, claim }) => !isRevoked && claim.names.some((name) => names.includes(name)),
+    );
+  }
+
+  reportsCovering = (act: Act, names?: readonly Name[]): Report[] =>
+    this.reportsUnder(names).filter(({ key, since }) => key === act.key && since < act.at);
+
+  /** The thief's changes that she has not undone: his conditions by her choice, the others by a version of hers. */
+  openThefts(item: string): Act[] {
+    const acts = this.actsOn(item);
+    return acts.filter((act, at) => {
+      const later = acts.slice(at + 1).filter(({ by }) => by === 'Ada');
+      const hasConditions = act.heir !== undefined && !later.some(isHerChoice);
+      return act.by === 'Thief' && (hasConditions || (isDestructive(act) && !later.some(({ version }) => version)));
+    });
+  }
+
+  /** The latest date that covers all of the thief's open changes with a key; null if he made none. */
+  firstOpenTheft(key: string): number | null {
+    const acts = this.herItems.flatMap((item) => this.openThefts(item)).filter((act) => act.key === key);
+    return acts.length === 0 ? null : Math.min(...acts.map(({ at }) => at));
+  }
+
+  /** Whether the thief changed an item in her lifetime, and no report under these names covers that. */
+  isTheftUnknown(item: string, names?: readonly Name[]): boolean {
+    return this.openThefts(item).some(
+      (act) => act.at < (this.diedAt ?? Infinity) && this.reportsCovering(act, names).length === 0,
+    );
+  }
+
+  /** Whether the thief replaced or deleted her last version, and nobody reported that in time. */
+  isContestOver(item: string, now: number): boolean {
+    const version = this.lastVersion(item);
+    const acts = this.actsOn(item);
+    const first = acts.slice(acts.findIndex((act) => act.version === version) + 1).find(isDestructive);
+    if (first === undefined) return false;
+    const inTime = this.reportsUnder([version.name]).filter(({ at }) => at < first.at + CONTEST_MS);
+    return now >= first.at + CONTEST_MS && !inTime.some(({ key }) => key === first.key);
+  }
+
+  /** Whether her own device has signed the thief's conditions again, and she has chosen none since. */
+  hasCarriedTheft(item: string): boolean {
+    const own = this.actsOn(item).findLast(({ by, heir }) => by === 'Ada' && heir !== undefined)!;
+    return own.heir !== this.lastChoice(item);
+  }
+
+  /** Whether no date can separate her last changes of an item from the thief's, because both used one key. */
+  isEntangled(item: string): boolean {
+    const acts = this.actsOn(item);
+    const last = [acts.findLast(isHerChoice)!, acts.find(({ version }) => version === this.lastVersion(item))!];
+    return last.some(({ key, at }) => at > (this.firstOpenTheft(key) ?? Infinity));
+  }
+}
+
+const isHerChoice = ({ by, heir, isUnasked }: Act): boolean => by === 'Ada' && heir !== undefined && isUnasked !== true;
+const isDestructive = ({ version, isDeletion }: Act): boolean => version !== undefined || isDeletion === true;
