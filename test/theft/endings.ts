@@ -66,11 +66,10 @@ async function othersTryToInherit(history: History): Promise<void> {
  * Guardians attend to some cases while their waits and overrides run.
  * @returns by claim, the versions that had opened after each wait
  */
-async function follow(history: History, claims: readonly Claim[], unmatched = new Map<Claim, string[]>()) {
+async function follow(history: History, claims: readonly Claim[]) {
   const opened = new Map(claims.map((claim) => [claim, [] as (readonly string[])[]]));
   const round = async (days: number): Promise<void> => {
-    for (const claim of claims)
-      if (await history.world.isLive(claim)) await attend(history, claim, unmatched.get(claim));
+    for (const claim of claims) if (await history.world.isLive(claim)) await attend(history, claim);
     await history.wait(days);
     for (const claim of claims) opened.get(claim)!.push(await history.judge.probe(claim));
   };
@@ -84,11 +83,10 @@ async function follow(history: History, claims: readonly Claim[], unmatched = ne
 
 /** Her heirs tell guardians the truth. If the case shows a task or a stop, guardians override the stolen keys for it. */
 async function heirsInherit(history: History, isSettled: boolean): Promise<void> {
-  const { truth, world, judge } = history;
+  const { truth, world, judge, unmatched } = history;
   await correctReports(history);
   const items = (await judge.listKept()).filter((item) => truth.lastChoice(item) !== null);
   const claims = new Map<Person | null, Claim>();
-  const unmatched = new Map<Claim, string[]>();
   for (const heir of new Set(items.map(truth.lastChoice))) {
     const claim = await history.openAsHeir(heir!);
     claims.set(heir, claim);
@@ -101,7 +99,7 @@ async function heirsInherit(history: History, isSettled: boolean): Promise<void>
       await history.override(claim, key, since);
     }
   }
-  const opened = await follow(history, [...claims.values()], unmatched);
+  const opened = await follow(history, [...claims.values()]);
   for (const item of items) {
     const { id } = truth.lastVersion(item);
     const rounds = opened.get(claims.get(truth.lastChoice(item))!)!;

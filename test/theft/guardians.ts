@@ -18,16 +18,20 @@ export async function report(history: History, key: string, since: number, tells
 }
 
 /** Works through the tasks of a live heirs' case, and matches its items. */
-export async function attend(history: History, claim: Claim, unmatched: readonly string[] = []): Promise<void> {
+export async function attend(history: History, claim: Claim): Promise<void> {
   const { world, truth } = history;
-  const except = [...unmatched];
+  const except = [...(history.unmatched.get(claim) ?? [])];
   for (const task of await world.tasks(claim)) {
     const { kind, key } = task;
     if (kind === 'adopt' && (await listSpoiledBy(history, claim, key, task.since)).length === 0)
       await history.override(claim, key, task.since);
-    // The warning advises finding out whether the reported key's changes were hers, and not matching otherwise.
+    // The warning advises finding out whether the reported key's changes were hers, and not matching anyone whom the thief named.
     if (kind === 'other-name')
-      except.push(...truth.herItems.filter((item) => truth.openThefts(item).some((act) => act.key === key)));
+      except.push(
+        ...truth.herItems.filter((item) =>
+          truth.openThefts(item).some((act) => act.key === key && act.heir === claim.claimant),
+        ),
+      );
   }
   await world.match(claim, except);
 }

@@ -10,6 +10,8 @@ export class History {
   readonly truth = new Truth();
   readonly judge: Judge;
   readonly claims: Claim[] = [];
+  /** By claim, the items that guardians have decided not to match. */
+  readonly unmatched = new Map<Claim, string[]>();
   /** A day before she replaced Ben with Cara. */
   beforeDivorce = 0;
   /** The key that she used last. */

@@ -474,7 +474,7 @@ export { agreedNames, effectiveMatches, type Match } from './decision/heirs/heir
 export type { EarlierClaim, HeirsProgress, HeirsRejectionCode, Waiting } from './decision/status/heirs-progress.js';
 export { heirsTermsOn, looserForHeirs, policiesForHeirs, type HeirsTerms } from './decision/conditions/heirs-terms.js';
 export { buildJoin, verifyJoin, type BuiltJoin } from './inheritance/join.js';
-export { isOverrideDateValid, overriddenSince } from './decision/votes/override-for-heirs.js';
+export { isOverrideDateValid, overriddenSince } from './decision/theft/override-for-heirs.js';
 export { bounceInForce, effectiveHolds, type Certified, type KnownHold } from './decision/heirs/waiting.js';
 
 // Release

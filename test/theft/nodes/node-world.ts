@@ -112,7 +112,7 @@ export class NodeWorld implements World {
   takeWills = (claim: Claim) => this.#settled(this.#devices.takeWills(claim));
   tasks = (claim: Claim) => this.#operators.tasks(claim);
   isStopped = async (claim: Claim) => (await this.#operators.read(claim)).progress!.hasVeto;
-  form: World['form'] = () => this.#operators.form();
+  form: World['form'] = (...args) => this.#operators.form(...args);
   override: World['override'] = (...args) => this.#operators.override(...args);
   revoke: World['revoke'] = (...args) => this.#operators.revoke(...args);
 

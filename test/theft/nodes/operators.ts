@@ -1,13 +1,15 @@
 // The guardians' operators, at the admin API.
-import type { CaseView, StatementId } from '@wardkeep/protocol/internal';
+import { type CaseView, heirsAtDate, type KeyHistory, type StatementId } from '@wardkeep/protocol/internal';
 import type { Federation } from '../../simulation/world/federation.js';
 import { type Guardian, OperatorError } from '../../simulation/world/guardian.js';
 import { sleep } from '../../simulation/world/virtual-time.js';
-import type { Claim, Form, Task } from '../world.js';
+import type { Claim, Form, Person, Task } from '../world.js';
 import { type Devices, identityOf } from './devices.js';
 
 /** Long enough for a statement to be logged, pushed and acted on. */
 export const settle = (): Promise<void> => sleep(1200);
+
+const HEIRS: readonly Person[] = ['Ben', 'Cara', 'Dina', 'Thief'];
 
 const papersOf = ({ diedAt, claimant, names }: Claim) => ({
   identity: identityOf(diedAt === undefined ? names[0]! : claimant),
@@ -93,14 +95,27 @@ export class Operators {
   #keyNamed = (ownerKey: string): string => [...this.devices.ownerKeys].find(([, each]) => each === ownerKey)![0];
 
   async tasks(claim: Claim): Promise<Task[]> {
-    const { progress, otherOverrides = [] } = await this.read(claim);
-    const asked = progress!.tasks.find(({ kind }) => kind === 'override')?.backupIds ?? [];
-    return otherOverrides
-      .filter(({ isAdoptable, backupIds }) => isAdoptable && backupIds.some((id) => asked.includes(id)))
-      .map(({ ownerKey, since }) => ({ kind: 'adopt', key: this.#keyNamed(ownerKey), since }));
+    const { progress, keyQuestions = [] } = await this.read(claim);
+    if (progress!.tasks.every(({ kind }) => kind !== 'override' && kind !== 'revoke-override')) return [];
+    return keyQuestions.map(({ kind, ownerKey, since, proposesAdoption }) => {
+      const key = this.#keyNamed(ownerKey);
+      return proposesAdoption ? { kind: 'adopt', key, since: since! } : { kind, key };
+    });
   }
 
-  form = (): Form => ({ asksForFormerNames: false, removes: new Map() });
+  async form(claim: Claim, key: string, since: number): Promise<Form> {
+    const path = `/cases/${this.claimIds.get(claim)}/keys/${this.devices.ownerKeys.get(key)}`;
+    const history: KeyHistory = await this.federation.up[0]!.operate('GET', path);
+    const removes = new Map<string, Person[]>();
+    for (const { backupId, removed } of heirsAtDate(history, since)) {
+      const [item] = [...this.devices.backupIds].find(([, id]) => id === backupId)!;
+      removes.set(
+        item,
+        HEIRS.filter((heir) => removed.some((name) => name?.includes(heir.toUpperCase()))),
+      );
+    }
+    return { asksForFormerNames: history.hasOtherNames === true, removes };
+  }
 
   async override(claim: Claim, key: string, since: number): Promise<boolean> {
     await this.#catchUp(claim);

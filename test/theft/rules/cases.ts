@@ -1,39 +1,59 @@
 // What operators see and sign in a case.
 import * as rules from '@wardkeep/protocol/internal';
-import type { Form, Task } from '../world.js';
+import type { Form, Person, Task } from '../world.js';
 import type { Node } from './node.js';
-import type { StoredClaim, StoredItem } from './records.js';
+import { heirOf, type StoredClaim } from './records.js';
 
 export function listTasks(node: Node, claim: StoredClaim): Task[] {
-  if (claim.kind === 'recovery' || !node.isLive(claim)) return [];
-  const blocked = node
-    .settle(claim)
-    .versions.filter(({ state }) => state.status === 'vetoed' || state.certificate === null);
-  const tasks = blocked.flatMap(({ backupId, overrides }) =>
-    rules
-      .adoptableOverrides(overrides)
-      .filter(({ ownerKey, since }) => {
-        const { policies, deletions, otherActs } = node.findItem(backupId)!.record;
-        const isAdopted = overrides.some(
-          (each) => each.ownerKey === ownerKey && each.kind === 'inheritance' && each.since! <= since!,
-        );
-        const acts = [...policies, ...deletions, ...otherActs];
-        return !isAdopted && acts.some(({ by, receivedAt }) => by === ownerKey && receivedAt > since!);
-      })
-      .map(({ ownerKey: key, since }): Task => ({ kind: 'adopt', key, since: since! })),
+  const questions = node.isLive(claim) ? questionsOfLive(node, claim) : questionsOfEnded(node, claim);
+  return questions.map(({ kind, ownerKey: key, since, proposesAdoption }) =>
+    proposesAdoption ? { kind: 'adopt', key, since: since! } : { kind, key },
   );
-  return [...new Map(tasks.map((task) => [task.key, task])).values()];
 }
 
-export const formOf = (): Form => ({ asksForFormerNames: false, removes: new Map() });
+function questionsOfLive(node: Node, claim: StoredClaim): rules.KeyQuestion[] {
+  const { versions, wills } = node.settle(claim);
+  const elsewhere = node.dated.filter(({ backupId, ownerKey }) =>
+    node.findItem(backupId)?.record.commits.some(({ by }) => by === ownerKey),
+  );
+  return rules.questionsOnItems(claim.recordOn([]), [...versions, ...wills], elsewhere);
+}
+
+const questionsOfEnded = (node: Node, { claim, releases }: StoredClaim): rules.KeyQuestion[] =>
+  releases.length > 0 ? [] : rules.questionsOnUnusedReports(node.dated.filter(({ claimId }) => claimId === claim.id));
+
+export function formOf(node: Node, { claim }: StoredClaim, key: string, since: number): Form {
+  const shown = node.items.filter((item) => item.listUnder(claim.names).length > 0);
+  const all = shown
+    .flatMap(({ record }) => record.policies)
+    .map((act) => {
+      const { by, backupId, receivedAt: at } = act;
+      return { by, backupId, at, notBefore: at, notAfter: at, conditions: { named: [heirOf(act) ?? []].flat() } };
+    });
+  const history = { acts: all.filter(({ by }) => by === key), otherKeys: all.filter(({ by }) => by !== key) };
+  return {
+    asksForFormerNames: node.items.some(
+      (item) =>
+        !shown.includes(item) &&
+        item.record.ownerKey === key &&
+        item.record.versions.some(({ madeBy }) => madeBy === key),
+    ),
+    removes: new Map(rules.heirsAtDate(history, since).map(({ backupId, removed }) => [backupId, removed as Person[]])),
+  };
+}
 
 /** Signs for each item that the key holds, has vetoed or has set conditions for, as far as the node allows the date. */
 export function override(node: Node, claim: StoredClaim, ownerKey: string, since: number): boolean {
   const { versions, wills } = node.settle(claim);
   const listed = [...versions, ...wills].filter((each) => {
-    const { record } = node.findItem(each.backupId) as StoredItem;
-    const keys = [record.ownerKey, ...each.vetoedBy, ...record.policies.map(({ by }) => by)];
-    const date = rules.overrideDate(since, { ownerKey, overrides: each.overrides, death: claim.death }, node.now);
+    const { record, vetoedBy, overrides } = each;
+    const keys = [
+      record.ownerKey,
+      ...vetoedBy,
+      ...record.policies.map(({ by }) => by),
+      ...overrides.map((one) => one.ownerKey),
+    ];
+    const date = rules.overrideDate(since, { ownerKey, overrides, death: claim.death }, node.now);
     return keys.includes(ownerKey) && date.allowed;
   });
   const beyond = [...versions, ...wills].filter((each) => rules.isBeyondOverride(each, since));

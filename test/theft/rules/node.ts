@@ -9,7 +9,7 @@ export class Node {
   items: StoredItem[] = [];
   readonly claims = new Map<Claim, StoredClaim>();
   readonly #derived = new Map<StoredClaim, rules.DerivedClaim>();
-  #dated: rules.ClaimOverride[] = [];
+  dated: rules.ClaimOverride[] = [];
 
   findItem = (id: string): StoredItem | undefined => this.items.find(({ record }) => record.backupId === id);
 
@@ -19,42 +19,32 @@ export class Node {
     else this.#derived.delete(claim);
   }
 
-  /** Call it after an override or a revocation, or when a claim has ended. */
+  /** Call it after an override or a revocation. */
   deriveOverrides(): void {
-    const takeOvers = this.items.flatMap(({ record }) => record.takeOvers);
-    this.#dated = [...this.claims.values()]
+    this.dated = [...this.claims.values()]
       .filter(({ overrides }) => overrides.length > 0)
-      .flatMap((each) => {
-        const { status } = each.stored;
-        const times = {
-          calledOffAt: status === 'rejected' ? each.closedAt : null,
-          endedAt: status === 'expired' || status === 'withdrawn' ? each.closedAt : null,
-          usedAt: takeOvers.find(({ claimId }) => claimId === each.claim.id)?.receivedAt ?? null,
-        };
-        return rules.datedOverridesOf({ ...each, claimId: each.claim.id, ...times }, membership);
-      });
+      .flatMap((each) => rules.datedOverridesOf({ ...each, claimId: each.claim.id }, membership));
     this.touch();
   }
 
   /** The items that are or were under some names. */
-  load(names: readonly Name[], kind: rules.ClaimKind, items = this.items): rules.ItemRecord[] {
+  load(names: readonly Name[], items = this.items): rules.ItemRecord[] {
     return items
       .filter((item) => item.wasUnder(names))
-      .map(({ record }) => ({
-        ...record,
-        overrides: this.#dated
-          .filter(({ backupId }) => backupId === record.backupId)
-          .map((each) => ({ ...each, isForThisKind: each.kind === kind })),
+      .map((item) => ({
+        ...item.record,
+        otherNames: new Set([...item.names].flatMap(([id, name]) => (names.includes(name) ? [] : id))),
+        overrides: this.dated.filter(({ backupId }) => backupId === item.record.backupId),
       }));
   }
 
   stateOf(item: StoredItem, kind: rules.ClaimKind, name = [...item.names.values()].at(-1)!): rules.ItemState {
-    const states = rules.deriveOwners(this.load([name], kind), this.now).flatMap(({ items }) => items);
+    const states = rules.deriveOwners(this.load([name]), { kind }, this.now).flatMap(({ items }) => items);
     return states.find(({ record }) => record.backupId === item.record.backupId)!;
   }
 
   deriveOn(claim: StoredClaim, items: StoredItem[]): rules.DerivedClaim {
-    const identity = { items: this.load(claim.claim.names, claim.kind, items), releases: [] };
+    const identity = { items: this.load(claim.claim.names, items), releases: [] };
     return rules.deriveClaim(claim.recordOn(items), identity, { membership, self: 1 as Unsigned, now: this.now });
   }
 
@@ -68,10 +58,6 @@ export class Node {
     const { status, expiresAt } = derived.state;
     if (!rules.isFinalClaimStatus(claim.stored.status) || (status === 'released' && claim.stored.status === status))
       claim.stored = { status, expiresAt };
-    if (rules.isFinalClaimStatus(status) && claim.closedAt === null) {
-      claim.close(status, this.now);
-      if (claim.overrides.length > 0) this.deriveOverrides();
-    }
     if (!isOutdated) this.#derived.set(claim, derived);
     return derived;
   }
@@ -93,8 +79,8 @@ export class Node {
       this.now = now;
       this.touch(claim);
       claim.hasExpired = claim.stored.expiresAt < now;
-      if (claim.hasExpired) claim.close('expired', claim.stored.expiresAt);
-      if (claim.hasExpired && claim.overrides.length > 0) this.deriveOverrides();
+      if (claim.hasExpired && !rules.isFinalClaimStatus(claim.stored.status))
+        claim.stored = { ...claim.stored, status: 'expired' };
     }
     for (const item of this.items) {
       const { record } = item;
@@ -107,7 +93,7 @@ export class Node {
   }
 
   #isKept(item: StoredItem, name: Name): boolean {
-    if (rules.isKeptByOverride(this.stateOf(item, 'recovery', name).record, this.now)) return true;
+    if (this.dated.length > 0 && this.stateOf(item, 'recovery', name).isKeptByOverride()) return true;
     return [...this.claims.values()].some(
       (claim) =>
         claim.claim.names.includes(name) &&
@@ -116,10 +102,23 @@ export class Node {
     );
   }
 
-  /** Whether the node refuses an act of the key that holds an item, or of one that enrols under a name. */
-  refuses(key: string, item: StoredItem | undefined): boolean {
-    const own = this.#dated.filter(({ backupId, ownerKey }) => backupId === item?.record.backupId && ownerKey === key);
-    return own.some(({ endedAt, effectiveAt }) => endedAt === null && effectiveAt <= this.now);
+  /** Whether the node refuses a key's change of an item, which may give it a name. */
+  refusesChange(key: string, backupId: string, name?: Name): boolean {
+    const item = this.findItem(backupId);
+    const retained = item?.record.versions.map(({ manifestId }) => item.names.get(manifestId)!) ?? [];
+    const names = new Set([...retained, ...(name === undefined ? [] : [name])]);
+    return this.dated.length > 0 && [...names].some((each) => rules.isKeyReported(this.load([each]), key, backupId));
+  }
+
+  /** Whether the node refuses all that a key signs for an item, except vetoes. */
+  locksOut(key: string, id: string): boolean {
+    return [...this.claims.values()].some(
+      ({ claim, stored, votes }) =>
+        rules.locksKeyOut({ status: stored.status, votes }) &&
+        this.dated
+          .filter(({ claimId, backupId, ownerKey }) => claimId === claim.id && backupId === id && ownerKey === key)
+          .some((each) => rules.isStanding(each) && each.effectiveAt <= this.now),
+    );
   }
 
   open(claim: Claim): void {

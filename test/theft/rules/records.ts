@@ -90,7 +90,6 @@ export class StoredClaim {
   readonly certified: Unsigned[] = [];
   readonly warnedAt = new Map<string, number>();
   stored: ClaimRecord['stored'] = { status: 'open', expiresAt: 0 };
-  closedAt: number | null = null;
   isWithdrawn = false;
   hasExpired = false;
   #ballots!: ClaimRecord['ballots'];
@@ -102,10 +101,6 @@ export class StoredClaim {
   ) {
     this.kind = claim.diedAt === undefined ? 'recovery' : 'inheritance';
     this.vote('approve', openedAt);
-  }
-
-  close(status: ClaimRecord['stored']['status'], at: number): void {
-    if (this.closedAt === null) [this.closedAt, this.stored] = [at, { ...this.stored, status }];
   }
 
   get death() {

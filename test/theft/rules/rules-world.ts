@@ -33,7 +33,8 @@ class RulesWorld implements World {
     const version = change.kind === 'version' ? change.version : null;
     const isFirst = version?.id === `${id} 1`;
     if (!isFirst && (known?.record.versions.length ?? 0) === 0) return null;
-    if (node.refuses(key, known)) return null;
+    if (node.locksOut(key, id) || (change.kind !== 'check-in' && node.refusesChange(key, id, version?.name)))
+      return null;
     const item = known ?? new StoredItem(id, key);
     const { record } = item;
     if (change.kind === 'deletion') record.deletions.push(item.act(this.#step()));
@@ -82,7 +83,7 @@ class RulesWorld implements World {
 
   choose({ key }: Signer, id: string, heir: Person | null): boolean {
     const item = this.#node.findItem(id);
-    if (item === undefined || item.record.versions.length === 0 || this.#node.refuses(key, item)) return false;
+    if (item === undefined || item.record.versions.length === 0 || this.#node.refusesChange(key, id)) return false;
     if (this.#findChoice(item) === null) return false;
     item.addPolicy(pathsFor(heir, 'Ada', this.#ownVersion(item).paths.recovery === undefined), true, this.#step());
     return true;
@@ -126,7 +127,6 @@ class RulesWorld implements World {
     stored.takeOver(claim.id, id, key, isUnopened, this.#step());
     if (!isUnopened)
       this.#stored(claim).releases.push({ claimId: claim.id, manifestId: id, by: 'self', notBefore: this.now });
-    this.#node.deriveOverrides();
     return stored;
   }
 
@@ -155,7 +155,7 @@ class RulesWorld implements World {
   tasks = (claim: Claim) => listTasks(this.#node, this.#stored(claim));
   isStopped = (claim: Claim) =>
     this.#node.settle(this.#stored(claim)).versions.some(({ vetoedBy }) => vetoedBy.length > 0);
-  form = formOf;
+  form = (claim: Claim, key: string, since: number) => formOf(this.#node, this.#stored(claim), key, since);
   override = (claim: Claim, key: string, since: number) => override(this.#node, this.#stored(claim), key, since);
 
   revoke(claim: Claim, key: string, since?: number): void {

@@ -1,12 +1,12 @@
 /** Where each guardian stands on the override of one key on one item. Times are milliseconds since 1970. */
-import type { ClaimOverride } from '../decision/dated-overrides.js';
+import type { ClaimOverride } from '../decision/theft/dated-overrides.js';
 import {
   currentSignatures,
   isDatedSignature,
   isRevocationOf,
   signedDate,
   type OverrideStatements,
-} from '../decision/votes/override-signatures.js';
+} from '../decision/theft/override-signatures.js';
 import type { OverriddenKey } from '../decision/votes/veto.js';
 import type { KnownVote } from '../decision/votes/vote.js';
 import type { Membership } from '../membership/membership.js';
@@ -29,7 +29,7 @@ export interface KeyFacts extends Subject {
   readonly revocations: readonly (Opinion & { readonly knownAt: number })[];
   /** The override that a quorum has signed, while it stands. */
   readonly standing: (OverriddenKey & { readonly isOldRule: boolean }) | null;
-  /** Whether it has lapsed or been revoked. */
+  /** Whether it has been revoked. */
   readonly isEnded: boolean;
 }
 

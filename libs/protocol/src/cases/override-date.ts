@@ -3,7 +3,7 @@
  * changed her beneficiary in the morning and lost her phone at night, in another time zone than her guardians'.
  * Times are milliseconds since 1970.
  */
-import { EARLIEST_ZONE_MS } from '../decision/override-date.js';
+import { EARLIEST_ZONE_MS } from '../decision/theft/override-date.js';
 import { earliest, latest } from '../times.js';
 
 const HOUR = 3_600_000;

@@ -3,7 +3,7 @@ import { itemsAtStake, itemStatusOf, visibleVersions } from './claim-views.js';
 import { isOpenTo } from './claimed-versions.js';
 import { deriveOwners } from './owner/owner-state.js';
 import { DAY, START, Story, willFor, type Claim, type Unsigned } from './story.fixture.js';
-import { findOverrideQuorum } from './votes/override-quorum.js';
+import { findOverrideQuorum } from './theft/override-quorum.js';
 
 const delayOf = (days: number) => ({ recovery: { delaySeconds: days * 86_400 } });
 

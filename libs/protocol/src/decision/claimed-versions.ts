@@ -5,18 +5,25 @@ import type { Path } from '../statements/fields.js';
 import { earliest, latest } from '../times.js';
 import type { HeirsTerms } from './conditions/heirs-terms.js';
 import { heirsVersionState, termsForHeirs } from './heirs-version.js';
-import { withExclusionAsVeto, withRenewalAsVeto, findRepairedAt } from './implied-vetoes.js';
 import { findRevivedAt } from './owner/deletions.js';
 import { isCommittedAfter, versionNumberOf, type Opening } from './owner/fresh-start.js';
 import { summaryOf, type ItemState, type OwnerState, type VersionSummary } from './owner/owner-state.js';
 import type { ClaimRecord } from './owner/records.js';
-import { findUnblockedAt } from './owner/standing-policies.js';
 import { isDeletionEffective } from './owner/version-rules.js';
 import { type VersionState, isOpenedBeforeFallback } from './owner/versions.js';
 import { recoveryVersionState } from './recovery-version.js';
 import { findRenaming } from './renaming.js';
 import { enoughApprovalsAt, type BackupState } from './status/backup-state.js';
 import { keysInstalledBy, overrideFor, type Target, type Viewpoint } from './target.js';
+import { findLastDay, withExclusionAsVeto, withLatePoliciesPending } from './theft/after-death.js';
+import {
+  findDisputeEnd,
+  findUnblockedAt,
+  isDoubted,
+  stopsForHeirs,
+  stopsOfVersion,
+  withoutCoveredPolicies,
+} from './theft/dispute.js';
 import { claimedPath, claimRules, type ClaimKind } from './votes/claim-rules.js';
 
 /** One version under one claim. */
@@ -24,8 +31,10 @@ export interface ClaimedVersion extends VersionSummary, Pick<Target, 'on' | 'pat
   readonly state: BackupState;
   /** The conditions for heirs; null for a recovery. */
   readonly terms: HeirsTerms | null;
-  /** The owner keys whose vetoes hold, also after a release. */
+  /** The owner keys whose vetoes or disputed acts stop the claim, also after a release. */
   readonly vetoedBy: readonly string[];
+  /** Whether it is stopped, and only by acts that may not be hers. Nobody must then be told that she has vetoed. */
+  readonly isDisputed: boolean;
   /** When the overrides that this claim needs take effect, or null. */
   readonly overriddenAt: number | null;
   readonly isClaimable: boolean;
@@ -64,12 +73,13 @@ function findPath(kind: ClaimKind, { paths, fallback }: VersionState): Pick<Targ
 /** Whether a version has a path for a claim. Heirs use the recovery path if there is no other, unless the owner opted out. */
 export function isOpenTo(
   { kind, openedAt }: Pick<ClaimRecord, 'kind' | 'openedAt'>,
-  version: VersionState,
+  { item, version }: ItemVersion,
   membership: Membership,
 ): boolean {
   const found = findPath(kind, version);
   if (found === null) return false;
-  return !claimRules(kind).isForHeirs || termsForHeirs({ version, ...found }, openedAt, membership) !== null;
+  const asked = { version: withoutCoveredPolicies(item.record, version), ...found };
+  return !claimRules(kind).isForHeirs || termsForHeirs(asked, openedAt, membership) !== null;
 }
 
 /** A claim's past dealings with one owner. */
@@ -83,6 +93,8 @@ interface ClaimHistory {
   readonly releases: readonly Opening[];
   /** The owner keys that this claim's take-overs installed. */
   readonly installedKeys: ReadonlySet<string>;
+  /** From `findLastDay`. */
+  readonly lastDay: number | null;
 }
 
 type ItemVersion = Pick<Target, 'item' | 'version'>;
@@ -97,7 +109,8 @@ export function versionsUnder(
   const lineage = new Set(lineageOf(claim).map(({ claimId }) => claimId));
   const ownOpenings = openings.filter(({ claimId }) => lineage.has(claimId));
   const releases = openings.filter(({ claimId, isReleased }) => claimId === claim.claimId && isReleased);
-  const history = { claim, openings, ownOpenings, releases, installedKeys: keysInstalledBy(claim, owner) };
+  const lastDay = claim.heirs === undefined ? null : findLastDay(claim);
+  const history = { claim, openings, ownOpenings, releases, lastDay, installedKeys: keysInstalledBy(claim, owner) };
   return owner.items.flatMap((item) =>
     item.versions
       .filter(({ manifestId }) => claim.covers.has(manifestId))
@@ -118,8 +131,8 @@ function deriveClaimedVersion(
   const released = supersession === null ? isReleasedTo(history, version) : isAnyVersionReleasedTo(history, item);
   const unblockedAt = released || supersession !== null ? null : findUnblockedAt(item.record);
   const waitsFrom = latest(earliestWaitStart(subject, history), unblockedAt);
-  const asked = { item, version, on, path, released, waitsFrom };
-  const opposed = supersession === null ? withRenewalAsVeto(asked, history.claim) : history.claim;
+  const asked = { item, version: withBindingPolicies(subject, history), on, path, released, waitsFrom };
+  const opposed = withDisputeAsVeto(subject, history.claim, viewpoint.now);
   const { target, claim } = withExclusionAsVeto(asked, opposed, viewpoint.membership);
   const { isForHeirs } = claimRules(claim.kind);
   const derived = (isForHeirs ? heirsVersionState : recoveryVersionState)(target, claim, viewpoint);
@@ -133,6 +146,8 @@ function deriveClaimedVersion(
     on,
     path,
     vetoedBy,
+    isDisputed:
+      vetoedBy.length > 0 && item.filterEffective(history.claim.vetoes).every((each) => isDoubted(item.record, each)),
     unclaimable,
     renamedAt: renaming?.version === version ? renaming.at : null,
     state: derived.state,
@@ -146,6 +161,21 @@ function deriveClaimedVersion(
     guessCap: guessCapOf(claim.kind, on),
     ...summaryOf(item, version),
   };
+}
+
+/** The version with the policies that bind this claim. A recovery is bound by all, so that no report shortens her delay. */
+function withBindingPolicies(
+  { item: { record }, version }: ItemVersion,
+  { claim, lastDay }: ClaimHistory,
+): VersionState {
+  if (claim.heirs === undefined) return version;
+  return withLatePoliciesPending(record, withoutCoveredPolicies(record, version), lastDay);
+}
+
+function withDisputeAsVeto({ item, version }: ItemVersion, claim: ClaimRecord, now: number): ClaimRecord {
+  const stops =
+    claim.heirs === undefined ? stopsOfVersion(item.record, version) : stopsForHeirs(item.record, item.versions, now);
+  return { ...claim, vetoes: [...claim.vetoes, ...stops] };
 }
 
 const isReleasedTo = ({ releases }: ClaimHistory, { manifestId }: VersionState): boolean =>
@@ -199,7 +229,7 @@ function earliestWaitStart(subject: ItemVersion, history: ClaimHistory): number 
   // Promise 2: a wait starts once the item exists, or exists again after a deletion.
   const revivedAt = findRevivedAt(item.record, version);
   // The heirs' wait starts with the guardians' match, which already implies that the item exists.
-  if (history.claim.heirs !== undefined) return latest(revivedAt, findRepairedAt(subject));
+  if (history.claim.heirs !== undefined) return latest(revivedAt, findDisputeEnd(item.record));
   return latest(item.enrolledAt, revivedAt);
 }
 

@@ -20,6 +20,7 @@ import type { ClaimRecord, ItemRecord, ReleaseRecord } from './owner/records.js'
 import { duringRecordGap } from './record-gap.js';
 import { claimState, isFinalClaimStatus, type ClaimState, isClosedByRejections } from './status/claim-state.js';
 import type { Viewpoint } from './target.js';
+import { viewerOf } from './theft/reach.js';
 import { claimRules } from './votes/claim-rules.js';
 import { beforeLastRevocation } from './votes/revoked-approvals.js';
 import { tallyBallot, type Ballot, type KnownVote, type Tally } from './votes/vote.js';
@@ -40,15 +41,15 @@ export interface IdentityRecord {
   readonly items: readonly ItemRecord[];
   /** Releases of these items to any claim. They matter only if a version was committed after the claim opened. */
   readonly releases: readonly ReleaseRecord[];
-  /** `deriveOwners` of the items at the viewpoint's time, if several claims share it. */
+  /** `deriveOwners` of the items at the viewpoint's time and with empty `claimIds`, if several claims share it. */
   readonly owners?: readonly OwnerState[];
 }
 
 /** Derives everything that releases, claim queries, check-ups, cases and notifications say about a claim. */
 export function deriveClaim(record: ClaimRecord, identity: IdentityRecord, viewpoint: Viewpoint): DerivedClaim {
   const { membership, now } = viewpoint;
-  const owners = identity.owners ?? deriveOwners(identity.items, now);
-  const claim = withEarlierExpiry(record, { ...identity, owners }, viewpoint);
+  const owners = ownersFor(record, identity, now);
+  const claim = withEarlierExpiry(record, identity, viewpoint);
   const openings = openingsOf(evidenceOfOpenings(claim, identity), membership);
   const unplaced = unplacedReleases(openings, owners);
   const versions = owners.flatMap((owner) => {
@@ -80,6 +81,15 @@ export function deriveClaim(record: ClaimRecord, identity: IdentityRecord, viewp
     versions: hasRecordGap(memory) ? versions.map((each) => duringRecordGap(each, state, now)) : versions,
     wills: hasRecordGap(memory) ? wills.map((each) => duringRecordGap(each, state, now)) : wills,
   };
+}
+
+/** Claims see their owners alike, unless they have a permission of their own. */
+function ownersFor(claim: ClaimRecord, { items, owners }: IdentityRecord, now: number): readonly OwnerState[] {
+  const viewer = viewerOf(claim);
+  const hasPermission = items.some(({ overrides }) =>
+    overrides.some(({ claimId }) => viewer.claimIds.some((own) => own === claimId)),
+  );
+  return owners === undefined || hasPermission ? deriveOwners(items, viewer, now) : owners;
 }
 
 /**

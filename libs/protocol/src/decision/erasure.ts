@@ -1,13 +1,12 @@
 /** When a version may be erased (docs/protocol/owner.md). Times are milliseconds since 1970. */
 import { hasRecordGap, type Memory } from '../membership/memory.js';
-import { earliest, isReached, latest, addSeconds } from '../times.js';
+import { earliest, isReached, latest } from '../times.js';
 import type { DerivedClaim } from './derive-claim.js';
 import { deletionsOf } from './owner/deletions.js';
 import { replacingCommits } from './owner/lost-renewals.js';
 import type { ClaimRecord, ItemRecord, VersionRecord } from './owner/records.js';
 import { retirementDueAt } from './owner/version-rules.js';
 import { restartNoticeEnd } from './status/restarts.js';
-import { claimRules } from './votes/claim-rules.js';
 
 /**
  * When the retention of a replaced or deleted version ends; null for any other. Only the owner key in force counts,
@@ -44,16 +43,6 @@ export function neededSuccessors(item: ItemRecord, version: VersionRecord, now: 
 
 const laterCommits = (item: ItemRecord, version: VersionRecord) =>
   replacingCommits(item).filter(({ backupVersion }) => backupVersion > version.backupVersion);
-
-/**
- * From its q-th signature, an override of the key in force keeps an item's versions (promise 6). Fewer than q guardians can
- * close its claim, so after its end she still has as long as a claim lasts to open another.
- */
-export const isKeptByOverride = (item: ItemRecord, now: number): boolean =>
-  item.overrides.some(
-    ({ ownerKey, endedAt }) =>
-      ownerKey === item.ownerKey && !isReached(addSeconds(endedAt, claimRules('recovery').undecidedSeconds), now),
-  );
 
 /**
  * Whether a claim on its owner keeps an item's versions. A vetoed one does, because guardians may override the key.

@@ -1,21 +1,18 @@
 /** Applies the rules of inheritance to one version of an owner's item. Times are milliseconds since 1970. */
 import type { Membership } from '../membership/membership.js';
 import { memoryOf } from '../membership/memory.js';
-import type { Path } from '../statements/fields.js';
 import { latest } from '../times.js';
-import { trustedPolicies } from './conditions/applicable-policies.js';
 import { heirsTermsOn, strictest, type HeirsTerms } from './conditions/heirs-terms.js';
 import { earlierClaim } from './heirs/earlier-claim.js';
 import { heirsBackupState } from './heirs/heirs-state.js';
 import { bounceInForce, effectiveHolds } from './heirs/waiting.js';
 import { deadlineOf, defaultsSince, findJoinedAt } from './owner/federation-history.js';
-import { extendedUntil } from './owner/overrides.js';
+import { extendedUntil } from './theft/overrides.js';
 import type { ClaimRecord, HeirsRecord } from './owner/records.js';
 import type { BackupState } from './status/backup-state.js';
 import { isClosedByRejections } from './status/claim-state.js';
 import type { EarlierClaim } from './status/heirs-progress.js';
 import { overrideFor, pauseOn, type Target, type Viewpoint } from './target.js';
-import { claimedPath } from './votes/claim-rules.js';
 
 /** The conditions for the heirs of a claim; null if the owner excludes heirs from the only path (promise 1). */
 export function termsForHeirs(
@@ -26,17 +23,7 @@ export function termsForHeirs(
   const rules = { membership: defaultsSince(membership, openedAt), unlock: path.unlock };
   const terms = heirsTermsOn(on, version.policies, rules, openedAt);
   const kept = version.keptPolicies.map((policies) => heirsTermsOn(on, policies, rules, openedAt));
-  const former = formerPathsOf(version).map((each) => heirsTermsOn(each, version.policies, rules, openedAt));
-  return [...kept, ...former].reduce((all, each) => all && each && strictest(each, all), terms);
-}
-
-/** A suspect version may have added or dropped the path for heirs. The conditions of the former path still apply (promise 1). */
-function formerPathsOf({ isSuspect, policies }: Target['version']): Path[] {
-  if (!isSuspect) return [];
-  const newest = trustedPolicies(policies)
-    .toSorted((a, b) => b.body.number - a.body.number)
-    .slice(0, 1);
-  return newest.flatMap(({ body }) => claimedPath('inheritance', body.paths) ?? []);
+  return kept.reduce((all, each) => all && each && strictest(each, all), terms);
 }
 
 /** Gathers the owner's conditions, vetoes and signs of life for `heirsBackupState`; null if heirs are excluded. */
@@ -52,7 +39,7 @@ export function heirsVersionState(
   const terms = termsForHeirs(target, openedAt, membership);
   if (terms === null || heirs === undefined) return null;
   const joinedAt = findJoinedAt(membership, self);
-  const extended = extendedUntil(item.record, claim);
+  const extended = extendedUntil(item.record);
   const extension = extended !== null && { extendedUntil: extended };
   const state = heirsBackupState({
     claimId,

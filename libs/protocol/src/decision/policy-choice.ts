@@ -9,16 +9,17 @@ import { addSeconds } from '../times.js';
 import { findCarriedPolicy } from './conditions/carried-policy.js';
 import { strictest } from './conditions/heirs-terms.js';
 import { termsForHeirs } from './heirs-version.js';
-import { voidFrom, clearedAt, standingOverrides } from './owner/overrides.js';
 import type { ItemState } from './owner/owner-state.js';
 import { enrolledPolicyId, type StandingPolicy } from './owner/standing-policies.js';
 import type { VersionState } from './owner/versions.js';
+import { choicesAfter, stopsForHeirs, withoutCoveredPolicies } from './theft/dispute.js';
+import { voidFrom } from './theft/overrides.js';
 
 /** One of the policies that may be the owner's last. */
 export interface CandidatePolicy extends StandingPolicy {
   /** Whether an override covers it, in effect or not. */
   readonly isVoid: boolean;
-  /** Set on the policy that her new key signed before the theft was known. It may be a copy of the thief's. */
+  /** Set on a policy that her new key signed before the theft was known. It may be a copy of the thief's. */
   readonly isCarried?: boolean;
 }
 
@@ -29,46 +30,28 @@ type ComparedPolicy = CandidatePolicy & { readonly content: string };
 const NEWEST_KEPT = 8;
 
 /**
- * The last policy that stands, the void ones after it, and those that were replaced since 30 days before the claim opened
- * (promise 1). Oldest first; empty once her new key has signed a policy, unless an override followed.
+ * The last policy that stands, those that were replaced since 30 days before the claim opened, and all since the first
+ * that an override covers (promise 1). Oldest first; empty once her new key has signed a policy, unless an override followed.
  *
  * @param item - as a recovery sees it
  * @param version - the one that she took over, or her renewal of it
  */
 export function candidatePolicies(item: ItemState, version: VersionState, claimOpenedAt: number): CandidatePolicy[] {
-  const { policies, ownerKey } = item.record;
-  const marked = markedPolicies(item, version);
-  const isOwnerPolicy = ({ id }: CandidatePolicy): boolean =>
-    policies.some((act) => act.id === id && act.by === ownerKey);
-  const ownerPolicy = marked.findLast(isOwnerPolicy);
-  const all = marked.filter((each) => !isOwnerPolicy(each));
-  if (ownerPolicy !== undefined && !isOverriddenAfter(item, ownerPolicy, all)) return [];
-  const standing = all.filter(({ isVoid }) => !isVoid);
-  // An override can lapse although the theft was real, so she is also asked about a policy that one used to cover.
-  const doubted = policies.filter(({ by, notBefore }) => clearedAt(item.record, by, notBefore) !== null);
-  const isSettled = ({ id, receivedAt }: StandingPolicy): boolean =>
-    doubted.every((each) => each.id !== id) && addSeconds(receivedAt, LIMITS.looserInheritanceSeconds) <= claimOpenedAt;
-  const recent = standing.slice(Math.max(0, standing.findLastIndex(isSettled)));
+  const { record } = item;
+  const all = markedPolicies(item, version);
+  const signerOf = ({ id }: CandidatePolicy) => record.policies.find((act) => act.id === id)?.by ?? '';
+  const openAt = all.findIndex((each) => each.isVoid && choicesAfter(record, signerOf(each)).length === 0);
+  if (openAt < 0 && all.some((each) => signerOf(each) === record.ownerKey)) return [];
+  const standing = (openAt < 0 ? all : all.slice(0, openAt)).filter(({ isVoid }) => !isVoid);
+  const isSettled = ({ receivedAt }: StandingPolicy): boolean =>
+    addSeconds(receivedAt, LIMITS.looserInheritanceSeconds) <= claimOpenedAt;
+  const open = openAt < 0 ? [] : all.slice(openAt);
   const found = [
-    ...recent,
-    ...all.slice(all.findLastIndex(({ isVoid }) => !isVoid) + 1),
-    ...(ownerPolicy === undefined ? [] : [{ ...ownerPolicy, isCarried: true }]),
+    ...standing.slice(Math.max(0, standing.findLastIndex(isSettled))),
+    // She may notice the theft only after a recovery has carried the thief's conditions over.
+    ...open.map((each) => (each.isVoid ? each : { ...each, isCarried: true })),
   ];
   return found.filter((_, at) => at < LIMITS.offeredPolicies - NEWEST_KEPT || at >= found.length - NEWEST_KEPT);
-}
-
-/** She may notice the theft only after her recovery has carried the thief's conditions over. */
-function isOverriddenAfter(
-  { record }: ItemState,
-  ownerPolicy: CandidatePolicy,
-  former: readonly CandidatePolicy[],
-): boolean {
-  return (
-    former.at(-1)?.isVoid === true &&
-    standingOverrides(record).some(
-      ({ ownerKey, signedAt }) => ownerKey !== record.ownerKey && signedAt > ownerPolicy.receivedAt,
-    )
-  );
 }
 
 /** An undated override covers all that a key ever signed, but leaves the oldest version its own policy. */
@@ -110,22 +93,23 @@ export function findPolicyChoice<P extends ComparedPolicy>(
  * A renewal ends that, and her device must say so (promise 10).
  *
  * @param own - the version that she took over, as a recovery sees it
- * @param forHeirs - the same version, as heirs see it
+ * @param forHeirs - the same version and its item, as heirs see them
  */
 export function areHeirsBlocked(
   own: VersionState,
-  forHeirs: VersionState,
+  forHeirs: { readonly item: ItemState; readonly version: VersionState },
   membership: Membership,
   now: number,
 ): boolean {
+  const { item, version } = forHeirs;
   const on = own.paths.inheritance === undefined ? 'recovery' : 'inheritance';
   const [path, ownerPolicy] = [own.paths[on], findCarriedPolicy(own.policies, own.paths)];
   if (path === undefined || ownerPolicy === null) return false;
-  const termsOf = (version: VersionState) =>
-    termsForHeirs({ version, on, path }, addSeconds(now, LIMITS.looserInheritanceSeconds), membership);
+  const termsOf = (each: VersionState) =>
+    termsForHeirs({ version: each, on, path }, addSeconds(now, LIMITS.looserInheritanceSeconds), membership);
   const wanted = termsOf({ ...own, policies: [ownerPolicy], keptPolicies: [] });
   if (wanted === null) return false;
-  const actual = termsOf(forHeirs);
-  if (actual === null || !forHeirs.isCurrent || forHeirs.isSuspect) return true;
+  const actual = termsOf(withoutCoveredPolicies(item.record, version));
+  if (actual === null || !version.isCurrent || stopsForHeirs(item.record, item.versions, now).length > 0) return true;
   return JSON.stringify(strictest(wanted, actual)) !== JSON.stringify(strictest(wanted, wanted));
 }

@@ -4,7 +4,7 @@ import { memoryOf } from '../membership/memory.js';
 import { addSeconds, latest } from '../times.js';
 import { policyInForce } from './conditions/policy-in-force.js';
 import { defaultsSince } from './owner/federation-history.js';
-import { extendedUntil } from './owner/overrides.js';
+import { extendedUntil } from './theft/overrides.js';
 import type { ClaimRecord } from './owner/records.js';
 import { backupState, type BackupState, type BackupFacts } from './status/backup-state.js';
 import { isPausedInTime } from './status/claim-pause.js';
@@ -21,24 +21,12 @@ export function recoveryVersionState(
   const { claimId, ballots, openedAt, vetoes } = claim;
   const defaults = defaultsSince(membership, openedAt);
   const terms = policyInForce(version.policies, defaults, openedAt);
-  const facts = { claimId, ballots, terms, vetoed: item.filterEffective(vetoes).length > 0, released, now };
-  const overridden = {
-    extendedUntil: extendedUntil(item.record, { claimId }),
-    notBefore: released ? null : findChoiceAt({ item, version }),
-  };
+  const vetoed = item.filterEffective(vetoes).length > 0;
+  const facts = { claimId, ballots, terms, vetoed, released, now, extendedUntil: extendedUntil(item.record) };
   return {
-    state: restartedState({ ...facts, ...overridden, pause: pauseOn(item, claim) }, waitsFrom, openedAt, membership),
+    state: restartedState({ ...facts, pause: pauseOn(item, claim) }, waitsFrom, openedAt, membership),
     terms: null,
   };
-}
-
-/**
- * A suspect version waits until the override also offers the versions that it hides (promise 6). Recovering and renewing a
- * thief's version before then would replace the owner's for good.
- */
-function findChoiceAt({ item, version }: Pick<Target, 'item' | 'version'>): number | null {
-  const hidesAnother = item.versions.some(({ backupVersion }) => backupVersion < version.backupVersion);
-  return version.isSuspect && hidesAnother ? version.voidFrom : null;
 }
 
 /** A recovery's wait, after a new item, a fresh start, a pause or the guardians' restart of all waits (promises 2, 4 and 11). */

@@ -2,14 +2,14 @@
 import { FIRST, guardianStatement, ISSUED_AT } from '../membership/members.fixture.js';
 import { Membership } from '../membership/membership.js';
 import type { ClaimedVersion } from './claimed-versions.js';
-import { datedOverridesOf, type OverridingClaim } from './dated-overrides.js';
+import { datedOverridesOf } from './theft/dated-overrides.js';
 import { deriveClaim, type DerivedClaim } from './derive-claim.js';
 import { formerPoliciesOf } from './owner/federation-history.js';
-import type { ClaimRecord, ItemRecord, OwnerAct, ReleaseRecord } from './owner/records.js';
+import type { ClaimRecord, ItemRecord, OwnerAct, ReleaseRecord, SeenItem } from './owner/records.js';
 import { releaseDecision } from './release-decision.js';
+import { asSeenBy } from './theft/reach.js';
 import { claimRules, type ClaimKind } from './votes/claim-rules.js';
 import { ballotsOf, type KnownVote } from './votes/vote.js';
-import { isClosedByRejections } from './status/claim-state.js';
 
 export const DAY = 86_400_000;
 export const START = ISSUED_AT;
@@ -49,6 +49,8 @@ export class Story {
   now = START;
   membership = FIRST.membership;
   self: number | null = 1;
+  /** The death that guardians certify. By default, it is on the day on which a claim opens. */
+  diedAt: number | null = null;
   readonly items = new Map<string, Writable<ItemRecord>>();
   readonly releases: ReleaseRecord[] = [];
   readonly bouncedAt = new Map<string, number>();
@@ -129,20 +131,12 @@ export class Story {
     const times = { since, signedAt: this.now, effectiveAt: this.now + days * DAY, endedAt: null };
     const kind = since === null ? 'recovery' : 'inheritance';
     item.overrides = item.overrides.filter(({ ownerKey, claimId }) => ownerKey !== key || claimId !== null);
-    item.overrides.push({ ownerKey: key, kind, claimId: null, isUpheld: false, isForThisKind: true, ...times });
+    item.overrides.push({ ownerKey: key, kind, claimId: null, ...times });
     return this;
   }
 
-  /** The items, as a node loads them for one kind of claim. */
-  recordsFor(kind: ClaimKind): ItemRecord[] {
-    return [...this.items.values()].map((item) => ({
-      ...item,
-      overrides: item.overrides.map((each) => ({
-        ...each,
-        isForThisKind: each.claimId === null || each.kind === kind,
-      })),
-    }));
-  }
+  /** The items, as her device or her heirs see them before they claim. */
+  seenBy = (kind: ClaimKind = 'recovery'): SeenItem[] => asSeenBy([...this.items.values()], { kind });
 
   by(index: number) {
     const { id: configId, epoch } = this.membership.current;
@@ -212,7 +206,8 @@ export class Claim {
   approve(guardians = QUORUM, decision = 'approve'): this {
     const { story, claimId } = this;
     for (const guardian of guardians) {
-      const body = { issuedAt: story.now, death: { check: 'register', date: '2020-01-01' } };
+      const date = new Date(story.diedAt ?? this.openedAt).toISOString().slice(0, 10);
+      const body = { issuedAt: story.now, ...(this.kind === 'inheritance' && { death: { check: 'register', date } }) };
       const statement = { id: `vote ${this.votes.length}`, body };
       const vote: Unsigned = { decision, guardian, claimId, by: story.by(guardian), statement };
       this.votes.push({ vote, knownAt: story.now });
@@ -275,15 +270,13 @@ export class Claim {
   }
 
   /** Derives this claim's overrides again, and certifies what has become possible. */
-  settle(times: Partial<OverridingClaim> = {}): this {
+  settle(): this {
     const { story, claimId } = this;
-    const usedAt = story.releases.find((each) => each.claimId === claimId)?.notBefore ?? null;
-    const calledOffAt = isClosedByRejections(this.record.ballots, this.claimId) ? this.votes.at(-1)!.knownAt : null;
-    const found = datedOverridesOf({ ...this, calledOffAt, endedAt: null, usedAt, ...times }, story.membership);
+    const found = datedOverridesOf(this, story.membership);
     for (const item of story.items.values()) {
       const own = found.filter(({ backupId }) => backupId === item.backupId);
       item.overrides = item.overrides.filter((each) => each.claimId !== claimId);
-      item.overrides.push(...own.map((each) => ({ ...each, isForThisKind: true })));
+      item.overrides.push(...own);
     }
     return this.#certify();
   }
@@ -322,7 +315,7 @@ export class Claim {
 
   derive(record = this.record): DerivedClaim {
     const { releases, membership, self, now } = this.story;
-    const items = this.story.recordsFor(this.kind);
+    const items = [...this.story.items.values()];
     return deriveClaim(record, { items, releases }, { membership, self: self as Unsigned, now });
   }
 

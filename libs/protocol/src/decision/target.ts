@@ -5,7 +5,7 @@ import type { PathHeader } from '../statements/backups.js';
 import type { Path } from '../statements/fields.js';
 import { earliest, isReached, latest } from '../times.js';
 import { takeOversOf } from './owner/key-chain.js';
-import { standingOverrides, voidFrom } from './owner/overrides.js';
+import { voidFrom } from './theft/overrides.js';
 import type { ItemState, OwnerState } from './owner/owner-state.js';
 import type { ClaimRecord, OwnerAct } from './owner/records.js';
 import type { VersionState } from './owner/versions.js';
@@ -30,13 +30,13 @@ export interface Target {
   readonly waitsFrom: number | null;
 }
 
-/** When the overrides that a claim needs for an item take effect: of the keys that vetoed, or else of the key in force. */
+/** When the permissions that a claim needs for an item take effect: of the keys that vetoed, or else of the key in force. */
 export function overrideFor(item: ItemState, { vetoes }: ClaimRecord): number | null {
   const { record } = item;
   const liftedAt = ({ by, notBefore }: OwnerAct): number | null => voidFrom(record, by, notBefore);
   // A veto from before the date is the owner's own (promise 3).
   if (item.filterEffective(vetoes).some((veto) => liftedAt(veto) === null)) return null;
-  const ofKey = standingOverrides(record).filter((each) => each.isForThisKind && each.ownerKey === record.ownerKey);
+  const ofKey = record.permissions.filter(({ ownerKey }) => ownerKey === record.ownerKey);
   // The earliest date voids the most. An override without a date voids everything.
   const widest = ofKey.filter(
     (each) => each.since === null || ofKey.every(({ since }) => since !== null && isReached(each.since, since)),

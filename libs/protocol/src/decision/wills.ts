@@ -7,16 +7,16 @@ import type { HeirsTerms } from './conditions/heirs-terms.js';
 import { termsForHeirs } from './heirs-version.js';
 import { approvalsForHeirs } from './heirs/heirs-certificate.js';
 import { takeOversOf } from './owner/key-chain.js';
-import { extendedUntil } from './owner/overrides.js';
+import { extendedUntil } from './theft/overrides.js';
 import { summaryOf, type ItemState, type OwnerState, type VersionSummary } from './owner/owner-state.js';
 import type { ClaimRecord, OwnerAct, TakeOverAct } from './owner/records.js';
-import { findUnblockedAt } from './owner/standing-policies.js';
 import { type VersionState, isOpenedBeforeFallback } from './owner/versions.js';
 import { restartedState } from './recovery-version.js';
 import { findRenaming } from './renaming.js';
 import type { BackupFacts, BackupState } from './status/backup-state.js';
 import { afterPause } from './status/claim-pause.js';
 import { keysInstalledBy, overrideFor, pauseOn, type Viewpoint } from './target.js';
+import { findUnblockedAt, isDoubted, stopsOfVersion } from './theft/dispute.js';
 import type { Ballot, KnownVote } from './votes/vote.js';
 import { willLinkOf, type WillLink } from './will-link.js';
 
@@ -25,8 +25,10 @@ export interface ClaimedWill extends VersionSummary, Pick<WillLink, 'hasBackup' 
   readonly state: BackupState;
   /** The evidence that it is the claimant's: a backup that the claim took over, or at least one guardian's match. */
   readonly link: WillLink['kind'];
-  /** The owner keys that have vetoed the claim, renamed the will, or renewed it since it was linked. */
+  /** The owner keys that have vetoed the claim, renamed the will, or renewed it since it was linked or reported. */
   readonly vetoedBy: readonly string[];
+  /** As in `ClaimedVersion`. */
+  readonly isDisputed: boolean;
   /** When this node accepted the first standing veto, renewal or deletion; null without one. */
   readonly objectedAt: number | null;
   readonly overriddenAt: number | null;
@@ -90,10 +92,11 @@ function findWill(item: ItemState, owner: OwnerState, claim: ClaimRecord, member
 function deriveClaimedWill(
   will: Will,
   link: WillLink,
-  claim: ClaimRecord,
+  record: ClaimRecord,
   { membership, now }: Viewpoint,
 ): ClaimedWill {
   const { item, version, taken, renamedAt } = will;
+  const claim = { ...record, vetoes: [...record.vetoes, ...stopsOfVersion(item.record, version)] };
   const objections = objectionsToTakeOver(will, link, claim);
   const wait = takeOverWait(
     will,
@@ -112,6 +115,7 @@ function deriveClaimedWill(
     hasBackup: link.hasBackup,
     matchedBy: link.matchedBy,
     vetoedBy: [...new Set(objections.map(({ by }) => by))].sort(),
+    isDisputed: objections.length > 0 && objections.every((each) => isDoubted(item.record, each)),
     objectedAt: earliest(version.deletedAt, ...objections.map(({ receivedAt }) => receivedAt)),
     overriddenAt: overrideFor(item, claim),
     readyAt:
@@ -122,16 +126,19 @@ function deriveClaimedWill(
   };
 }
 
+type Objection = Pick<OwnerAct, 'by' | 'notBefore' | 'receivedAt'>;
+
 /** A veto stops a take-over (promise 3). So does a renaming, or a renewal after the link, which shows that its key is in use. */
 function objectionsToTakeOver(
   { item, version, renamedAt }: Will,
   { linkedAt }: WillLink,
   claim: ClaimRecord,
-): readonly Pick<OwnerAct, 'by' | 'receivedAt'>[] {
+): readonly Objection[] {
   const vetoes = item.filterEffective(claim.vetoes);
-  if (renamedAt !== null) return [...vetoes, { by: item.record.ownerKey, receivedAt: renamedAt }];
+  const objectionAt = (at: number): Objection => ({ by: item.record.ownerKey, notBefore: at, receivedAt: at });
+  if (renamedAt !== null) return [...vetoes, objectionAt(renamedAt)];
   const isRenewed = linkedAt !== null && version.committedAt > linkedAt && !version.isVoid;
-  return isRenewed ? [...vetoes, { by: item.record.ownerKey, receivedAt: version.committedAt }] : vetoes;
+  return isRenewed ? [...vetoes, objectionAt(version.committedAt)] : vetoes;
 }
 
 /**
@@ -159,7 +166,7 @@ function takeOverWait(
       released,
       ballots: [{ config, votes: released ? [] : votes.filter(({ vote }) => !barred.has(vote.by.index)) }],
       terms: { approvals: needed, delaySeconds },
-      extendedUntil: extendedUntil(item.record, { claimId }),
+      extendedUntil: extendedUntil(item.record),
       ...facts,
       ...(waitsFrom !== null && { waitsFrom }),
     };

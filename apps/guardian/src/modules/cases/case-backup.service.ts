@@ -32,7 +32,12 @@ export class CaseBackupService {
   async describeAll(
     snapshot: ClaimSnapshot,
     people: People,
-  ): Promise<Pick<CaseView, 'holdsBackup' | 'backups' | 'wills' | 'overriddenKeys' | 'otherOverrides' | 'formerKeys'>> {
+  ): Promise<
+    Pick<
+      CaseView,
+      'holdsBackup' | 'backups' | 'wills' | 'overriddenKeys' | 'otherOverrides' | 'formerKeys' | 'keyQuestions'
+    >
+  > {
     const backups = await Promise.all(snapshot.backups.map((backup) => this.describe(backup, snapshot, people)));
     const wills = await this.wills.list(snapshot);
     return {
@@ -75,6 +80,7 @@ export class CaseBackupService {
       releasableAt: state.releasableAt,
       collectableAt: this.dates.find(snapshot, backup)?.at,
       isVetoed: state.status === 'vetoed',
+      ...(state.status === 'vetoed' && backup.isDisputed && { isDisputed: true }),
       overriddenAt: backup.overriddenAt,
       toOverride: this.findOverride(backup, snapshot),
       guesses: { spent, limit: counter.limit, left: guessesLeft(counter.limit, spent) },

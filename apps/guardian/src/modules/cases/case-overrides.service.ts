@@ -6,23 +6,25 @@ import {
   type CaseTask,
   type CaseView,
   compareTimes,
+  currentSignatures,
   findDateTask,
   findRevocationTask,
   isDatedSignature,
-  isFinalClaimStatus,
   isReached,
   keyFactsOf,
   type KeyFacts,
   type OtherOverride,
+  taskOfQuestion,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';
 import type { ClaimSnapshot, ItemSnapshot } from '../claims/status/claim-snapshot.js';
 import { OverrideRecordService } from '../claims/status/override-record.service.js';
-import { keysBinding, mayOverrideKey, planOverride } from '../claims/voting/own-overrides.js';
+import { mayOverrideKey, planOverride } from '../claims/voting/own-overrides.js';
 import { FeatureService } from '../peers/feature.service.js';
-import { decisionOf, shownStatusOf } from './decision-views.js';
+import { decisionOf, hasEnded } from './decision-views.js';
 import { KeyHistoryService } from './key-history.service.js';
+import { type AskedQuestion, KeyQuestionsService } from './key-questions.service.js';
 
 type Key = KeyFacts & { readonly actTimes: readonly number[] };
 
@@ -34,18 +36,20 @@ export class CaseOverridesService {
     private readonly clock: Clock,
     private readonly features: FeatureService,
     private readonly histories: KeyHistoryService,
+    private readonly questions: KeyQuestionsService,
     private readonly records: OverrideRecordService,
   ) {}
 
   async listTasks(snapshot: ClaimSnapshot, self: number | undefined): Promise<CaseTask[]> {
     const ofKeys = (await this.listKeys(snapshot)).flatMap((key) => this.tasksOf(key, snapshot, self));
-    return [...ofKeys, ...(await this.listAdoptionTasks(snapshot, self))];
+    const asked = self === undefined ? [] : await this.questions.list(snapshot);
+    return [...ofKeys, ...asked.filter((each) => isOpenFor(each, snapshot, self)).map(taskOfQuestion)];
   }
 
   async describe(
     snapshot: ClaimSnapshot,
     self: number | undefined,
-  ): Promise<Pick<CaseView, 'overriddenKeys' | 'otherOverrides' | 'formerKeys'>> {
+  ): Promise<Pick<CaseView, 'overriddenKeys' | 'otherOverrides' | 'formerKeys' | 'keyQuestions'>> {
     const keys = await this.listKeys(snapshot);
     const isSupported =
       keys.length > 0 && self !== undefined && (await this.features.listLacking('datedOverrides')).length === 0;
@@ -68,7 +72,16 @@ export class CaseOverridesService {
     });
     const others = [...snapshot.backups, ...snapshot.wills].flatMap((item) => this.othersOn(item, snapshot, self));
     const formerKeys = await this.listFormerKeys(snapshot, self);
+    const keyQuestions = (await this.questions.list(snapshot)).map(({ occasion, ...question }) => ({
+      ...question,
+      toOverride: this.findScope(
+        { backupId: question.backupIds[0] ?? '', ownerKey: question.ownerKey },
+        snapshot,
+        self,
+      ),
+    }));
     return {
+      ...(keyQuestions.length > 0 && { keyQuestions }),
       ...(formerKeys.length > 0 && { formerKeys }),
       ...(keys.length > 0 && { overriddenKeys: mergeItems(overriddenKeys) }),
       ...(others.length > 0 && { otherOverrides: mergeItems(others) }),
@@ -95,34 +108,13 @@ export class CaseOverridesService {
     return [toDate, findRevocationTask(key, self, this.clock.now())].filter((task) => task !== null);
   }
 
-  /** A thief's acts block heirs until their claim adopts the owner's override. Once a guardian has begun, `tasksOf` asks the rest. */
-  private async listAdoptionTasks(snapshot: ClaimSnapshot, self: number | undefined): Promise<CaseTask[]> {
-    if (snapshot.state.approvedAt === null) return [];
-    const tasks: CaseTask[] = [];
-    const blocked = snapshot.backups.filter(({ state }) => state.status === 'vetoed' || state.certificate === null);
-    for (const item of blocked) {
-      const { backupId } = item;
-      const binding = keysBinding(item);
-      const begun = snapshot.facts.overrides.filter((each) => each.backupId === backupId).map((each) => each.ownerKey);
-      for (const { ownerKey, since, toOverride } of this.othersOn(item, snapshot, self)) {
-        if (toOverride === null || !binding.includes(ownerKey) || begun.includes(ownerKey)) continue;
-        const acts = actsOnItems(await this.histories.listActs(snapshot, ownerKey), [backupId]);
-        if (acts.some(({ at, kind }) => at > since && kind !== 'other-veto'))
-          tasks.push({ kind: 'override', backupIds: [backupId], occasion: `${ownerKey}/` });
-      }
-    }
-    return tasks;
-  }
-
   /** The scope of this guardian's override of a key; null unless it approves a claim that can still be decided. */
   private findScope(
     { backupId, ownerKey }: Pick<KeyFacts, 'backupId' | 'ownerKey'>,
     snapshot: ClaimSnapshot,
     self: number | undefined,
   ): CaseKey['toOverride'] {
-    const status = shownStatusOf(snapshot);
-    const { expiresAt, isRejected = false } = snapshot.state;
-    const isOver = status === 'released' ? this.clock.now() > expiresAt || isRejected : isFinalClaimStatus(status);
+    const isOver = hasEnded(snapshot, this.clock.now());
     const item = [...snapshot.backups, ...snapshot.wills].find((each) => each.backupId === backupId);
     if (isOver || item === undefined || self === undefined || decisionOf(snapshot, self) !== 'approve') return null;
     return { ownerKey, backupIds: planOverride(snapshot, item, self, ownerKey).backupIds };
@@ -152,7 +144,7 @@ export class CaseOverridesService {
 
   /** The earliest date of each other claim's override on an item. */
   private othersOn(
-    { backupId, overrides }: ItemSnapshot,
+    { backupId, overrides, record }: ItemSnapshot,
     snapshot: ClaimSnapshot,
     self: number | undefined,
   ): OtherOverride[] {
@@ -163,12 +155,30 @@ export class CaseOverridesService {
       const ofKey = overrides.filter((each) => each.ownerKey === ownerKey);
       if (claimId === null || since === null || claimId === claim.claim_id) return [];
       if (ofKey.some((each) => each.claimId === claimId && compareTimes(each.since, since) < 0)) return [];
-      const isAdopted = ofKey.some((each) => each.kind === 'inheritance' && isReached(each.since, since));
+      const isAdopted = record.permissions.some((each) => each.ownerKey === ownerKey && isReached(each.since, since));
       const isAdoptable = adoptable.includes(override) && !isAdopted;
       const toOverride = isAdoptable ? this.findScope({ backupId, ownerKey }, snapshot, self) : null;
       return [{ claimId, ownerKey, since, backupIds: [backupId], isAdoptable, toOverride }];
     });
   }
+}
+
+/** A guardian has answered a question by dismissing it, by rejecting the claim, or by signing what the question is about. */
+function isOpenFor(question: AskedQuestion, snapshot: ClaimSnapshot, self: number | undefined): boolean {
+  const { kind, ownerKey, backupIds, isDismissed } = question;
+  const { facts, membership } = snapshot;
+  if (isDismissed) return false;
+  if (kind === 'unused-report')
+    return !facts.revocations.some(
+      ({ statement: { by, body } }) =>
+        by.index === self && membership.countsNow(by) && body.ownerKey === ownerKey && body.since === undefined,
+    );
+  const own = currentSignatures(facts, membership).filter(
+    (each) => each.guardian === self && each.ownerKey === ownerKey,
+  );
+  return (
+    decisionOf(snapshot, self) !== 'reject' && backupIds.some((id) => own.every(({ backupId }) => backupId !== id))
+  );
 }
 
 /** Shows items together if their override is in the same state, as it usually is. */

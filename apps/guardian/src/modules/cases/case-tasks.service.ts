@@ -121,9 +121,12 @@ export class CaseTasksService {
     if (membership === null) return [];
     const self = this.federation.findSelf(membership.current);
     const keys = self === null ? [] : membership.keysOf(membership.current, self);
+    const allKeys = membership.chain.flatMap(({ config }) =>
+      config.guardians.flatMap((each) => membership.keysOf(config, each)),
+    );
     const now = this.clock.now();
     const cases: ActiveCase[] = [];
-    for (const claim of await this.counts.listActive(this.db, keys, now)) {
+    for (const claim of await this.counts.listActive(this.db, keys, allKeys, now)) {
       if (needsEvaluation(claim)) {
         cases.push({ claim, ...(await this.progressOf(await this.claimStatus.get(this.db, claim.claim_id))) });
       } else if (now <= claim.expires_at) {

@@ -50,6 +50,7 @@ export class CaseWillService {
     const guardians = membership.chain.flatMap(({ config }) => config.guardians);
     return {
       ...{ backupId, backupVersion, enrolledAt, deletedAt, readyAt, overriddenAt, status },
+      ...(status === 'vetoed' && will.isDisputed && { isDisputed: true }),
       renamedAt: will.renamedAt,
       firstEnrolledAt: will.firstEnrolledAt,
       committedAt: will.row.committed_at,

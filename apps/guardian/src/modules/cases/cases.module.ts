@@ -29,6 +29,7 @@ import { ExecutorNameService } from './executor-name.service.js';
 import { InheritanceCaseService } from './inheritance-case.service.js';
 import { ObjectionsController } from './objections.controller.js';
 import { KeyHistoryService } from './key-history.service.js';
+import { KeyQuestionsService } from './key-questions.service.js';
 import { OverridesController } from './overrides.controller.js';
 import { VotesController } from './votes.controller.js';
 import { CaseWillService } from './case-will.service.js';
@@ -67,6 +68,7 @@ import { ReleaseDatesService } from './release-dates.service.js';
     DeathNoticeViewService,
     ExecutorNameService,
     KeyHistoryService,
+    KeyQuestionsService,
     InheritanceCaseService,
     ReleaseDatesService,
   ],

@@ -158,6 +158,8 @@ export class CasesService {
     const ownDecision = decisionOf(snapshot, this.tasks.findOwnIndex(membership));
     const status = shownStatusOf(snapshot);
     const { tasks, ...progress } = await this.tasks.progressOf(snapshot);
+    const stopped = [...snapshot.backups, ...snapshot.wills].filter((each) => each.state.status === 'vetoed');
+    const isDisputed = stopped.length > 0 && stopped.every((each) => each.isDisputed);
     const hasDate = progress.stage === 'ready' || progress.waitEndsAt !== null;
     const isDateEstimated =
       hasDate && snapshot.backups.some((each) => this.dates.find(snapshot, each)?.isEstimate === true);
@@ -177,7 +179,11 @@ export class CasesService {
       ownDecision,
       needsVote: ownDecision === null && tasks.some(({ kind }) => kind === 'vote' || kind === 'check-death'),
       isUnadmitted: progress.stage === 'unadmitted',
-      progress: { ...progress, tasks: tasks.map(({ kind, backupIds }) => ({ kind, backupIds })) },
+      progress: {
+        ...progress,
+        ...(isDisputed && { isDisputed }),
+        tasks: tasks.map(({ kind, backupIds }) => ({ kind, backupIds })),
+      },
       ...(isDateEstimated && { isDateEstimated }),
       delayEndsAt: state.delayEndsAt,
       assignedTo: claim.assigned_to,

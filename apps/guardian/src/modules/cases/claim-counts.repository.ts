@@ -40,11 +40,17 @@ export class ClaimCountsRepository {
   }
 
   /**
-   * Lists the claims that can still change or whose override is contested, with enough facts to tell which of them need a full evaluation.
+   * Lists the claims that can still change or whose override is contested or unused, with enough facts to tell which of them need a full evaluation.
    *
    * @param signingKeys - The guardian's keys of all generations in the current epoch.
+   * @param allKeys - The keys of all guardians in all epochs.
    */
-  listActive(reader: Reads, signingKeys: readonly string[], now: number): Promise<ActiveClaim[]> {
+  listActive(
+    reader: Reads,
+    signingKeys: readonly string[],
+    allKeys: readonly string[],
+    now: number,
+  ): Promise<ActiveClaim[]> {
     // `type` has no index of its own. A revocation names no backup, which selects one.
     const contested = kysely
       .selectFrom('statements')
@@ -52,6 +58,15 @@ export class ClaimCountsRepository {
       .where('backup_id', 'is', null)
       .where('type', '=', 'override-revocation')
       .where('received_at', '>', now - REVOCATION_TASK_MS);
+    const unused = kysely
+      .selectFrom('statements as o')
+      .select('o.claim_id')
+      .where('o.signer_key', 'in', allKeys)
+      .where('o.type', '=', 'dated-override')
+      .where((eb) => {
+        const requests = eb.selectFrom('statements as r').select('r.id').whereRef('r.claim_id', '=', 'o.claim_id');
+        return eb.not(eb.exists(requests.where('r.type', '=', 'release-request')));
+      });
     const query = kysely
       .selectFrom('claims')
       .select(['claim_id', 'kind', 'status', 'opened_at', 'admitted_at', 'expires_at'])
@@ -69,6 +84,7 @@ export class ClaimCountsRepository {
           eb('status', 'in', LIVE),
           eb('status', '=', 'released').and('expires_at', '>=', now),
           eb('claim_id', 'in', contested),
+          eb('claim_id', 'in', unused),
         ]),
       );
     return reader.all(query, ACTIVE);

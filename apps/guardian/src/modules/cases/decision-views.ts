@@ -20,6 +20,13 @@ export function signerOf({ configId, index }: SignedBy, membership: Membership):
 export const shownStatusOf = ({ claim, state }: ClaimSnapshot): ClaimStatus =>
   isFinalClaimStatus(claim.status) ? claim.status : state.status;
 
+/** A released claim can still open other items, until it expires or is rejected. */
+export function hasEnded(snapshot: ClaimSnapshot, now: number): boolean {
+  const status = shownStatusOf(snapshot);
+  const { expiresAt, isRejected = false } = snapshot.state;
+  return status === 'released' ? now > expiresAt || isRejected : isFinalClaimStatus(status);
+}
+
 /** A guardian's vote in force. A rejection is final, in whichever epoch it was signed. */
 export function decisionOf(snapshot: ClaimSnapshot, index: number | undefined): CaseView['ownDecision'] {
   if (index === undefined) return null;

@@ -1,11 +1,19 @@
 import { Injectable } from '@nestjs/common';
-import { EARLIEST_ZONE_MS, type KeyAct, type KeyHistory } from '@wardkeep/protocol/internal';
+import { equalBytes } from '@wardkeep/crypto/internal';
+import {
+  type Body,
+  EARLIEST_ZONE_MS,
+  type KeyAct,
+  type KeyHistory,
+  policiesInEffect,
+} from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';
 import { PlanService } from '../backups/policies/plan.service.js';
+import { BackupRepository } from '../backups/storage/backup.repository.js';
 import { commitFactsOf } from '../backups/storage/commit-facts.js';
 import { isUnreadable, ownerActOf } from '../backups/storage/item-records.js';
-import { findBody } from '../backups/storage/stored-backup.js';
+import { findBody, findHeader } from '../backups/storage/stored-backup.js';
 import { type ClaimSnapshot, findApproval } from '../claims/status/claim-snapshot.js';
 import { ClaimStatusService } from '../claims/status/claim-status.service.js';
 import { FederationService } from '../membership/federation.service.js';
@@ -29,6 +37,7 @@ export class KeyHistoryService {
     private readonly features: FeatureService,
     private readonly claimStatus: ClaimStatusService,
     private readonly statements: StatementRepository,
+    private readonly versions: BackupRepository,
     private readonly plans: PlanService,
   ) {}
 
@@ -40,6 +49,10 @@ export class KeyHistoryService {
     const death = self === null ? undefined : findApproval(snapshot, self.index)?.statement.body.death;
     return {
       acts: await this.describeActs(snapshot, ownerKey),
+      ...(snapshot.state.approvedAt !== null && {
+        otherKeys: await this.listOtherKeys(snapshot, ownerKey),
+        hasOtherNames: await this.hasOtherNames(snapshot, ownerKey),
+      }),
       isDated,
       earliestSince: death === undefined ? null : Date.parse(death.date) - (isDated ? EARLIEST_ZONE_MS : 0),
       diedOn: death?.date ?? null,
@@ -77,9 +90,41 @@ export class KeyHistoryService {
     );
   }
 
+  /** A renamed item is left out, because its later conditions could reveal the new name. */
+  private async listOtherKeys({ backups, wills }: ClaimSnapshot, ownerKey: string): Promise<KeyHistory['otherKeys']> {
+    const items = [...backups, ...wills];
+    const records = new Map(items.map(({ backupId, record }) => [backupId, record]));
+    for (const { backupId, renamedAt } of items) if (renamedAt !== null) records.delete(backupId);
+    const policies = [...records.values()].flatMap(policiesInEffect).filter(({ by }) => by !== ownerKey);
+    return Promise.all(
+      policies
+        .slice(-MAX_PLANS)
+        .map(async ({ id, body, backupId, receivedAt: at }) => ({
+          backupId,
+          at,
+          conditions: await this.conditionsOf(id, body),
+        })),
+    );
+  }
+
+  /** Says only that there is such an item. It may be a spouse's, and anyone can hand a backup to a public key. */
+  private async hasOtherNames({ backups, wills }: ClaimSnapshot, ownerKey: string): Promise<boolean> {
+    const items = [...backups, ...wills];
+    if (!items.some(({ record }) => record.ownerKey === ownerKey || record.policies.some(({ by }) => by === ownerKey)))
+      return false;
+    return (await this.versions.listOwned(this.db, ownerKey)).some(
+      (row) =>
+        findHeader(row)?.ownerKey === ownerKey &&
+        items.every((item) => item.backupId !== row.backup_id && !equalBytes(item.row.lookup_tag, row.lookup_tag)),
+    );
+  }
+
   private async findConditions({ id, text }: StatementRow): Promise<KeyAct['conditions']> {
     const body = findBody(text);
-    if (body?.type !== 'policy') return null;
+    return body?.type === 'policy' ? this.conditionsOf(id, body) : null;
+  }
+
+  private async conditionsOf(id: string, body: Body<'policy'>): Promise<KeyAct['conditions']> {
     const plan = await this.plans.find(id);
     const named = (body.paths.inheritance?.executors ?? []).map(({ digest }) => {
       const person = plan?.executors.find((each) => each.digest === digest);

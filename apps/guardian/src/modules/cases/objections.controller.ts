@@ -31,7 +31,13 @@ export class ObjectionsController {
     @Body() { ids }: DismissalRequest,
     @Operator() operator: OperatorCaller,
   ): Promise<CaseView> {
-    await this.dismissals.dismiss(claimId, ids, operator);
+    const { keyQuestions = [] } = await this.cases.get(claimId);
+    await this.dismissals.dismiss(
+      claimId,
+      ids,
+      keyQuestions.map(({ id }) => id),
+      operator,
+    );
     return this.cases.get(claimId);
   }
 }

@@ -12,7 +12,6 @@ import {
   type SeenAlive,
   statementIdField,
   tallyBallot,
-  isFinalClaimStatus,
   type Membership,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
@@ -72,7 +71,7 @@ export class MeetingService {
     });
     if (!isAlive) return false;
     // Storing a statement settles its claim, which calls this again for whatever is left to sign.
-    if (isFinalClaimStatus(death.status) && (await this.#revokeNext(tx, death, facts, membership))) return true;
+    if (await this.#revokeNext(tx, death, facts, membership)) return true;
     const ballots = ballotsOf(facts.votes, facts.vouches, membership);
     const { rejecters } = tallyBallot(ballots.at(-1) ?? ballots[0], claimId);
     if (death.expires_at < this.clock.now() || rejecters.has(self) || isClosedByRejections(ballots, claimId))
@@ -119,7 +118,7 @@ export class MeetingService {
     return found;
   }
 
-  /** No rejection ends an upheld override, so a false heir could otherwise keep his by withdrawing the claim. */
+  /** No rejection ends an override, so a false heir's would otherwise keep her from using her key. */
   async #revokeNext(
     tx: Tx,
     death: ClaimRow,

@@ -14,11 +14,14 @@ import { Database } from '../../platform/database/index.js';
 import { OwnerClaimsRegistry, type WantedPolicies } from '../backups/enrolment/owner-claims.registry.js';
 import { PlanKeyService } from '../backups/policies/plan-key.service.js';
 import type { BackupRow } from '../backups/storage/backup-rows.js';
+import { BackupRepository } from '../backups/storage/backup.repository.js';
 import { findHeader, groupByBackup } from '../backups/storage/stored-backup.js';
 import { ClaimRepository } from '../claims/claim.repository.js';
 import { OwnerRecordService } from '../claims/status/owner-record.service.js';
 import { FederationService } from '../membership/federation.service.js';
 import { StatementRepository } from '../statements/statement.repository.js';
+
+const findOwnVersion = (rows: readonly BackupRow[]) => rows.find((row) => findHeader(row)?.ownerKey === row.owner_key);
 
 /** Tells an owner what is left to do for the items that she has taken over. */
 @Injectable()
@@ -29,6 +32,7 @@ export class RecoveredItemsService {
     private readonly clock: Clock,
     private readonly federation: FederationService,
     private readonly records: OwnerRecordService,
+    private readonly backups: BackupRepository,
     private readonly claims: ClaimRepository,
     private readonly statements: StatementRepository,
     private readonly planKeys: PlanKeyService,
@@ -48,21 +52,24 @@ export class RecoveredItemsService {
 
   /** A renewal leaves nothing to do, unless guardians override a former key afterwards. */
   async #isSettled(backupId: string, rows: readonly BackupRow[]): Promise<boolean> {
-    const own = rows.find((row) => findHeader(row)?.ownerKey === row.owner_key);
+    const own = findOwnVersion(rows);
     if (own === undefined) return false;
     if (findHeader(own)?.origin.ownerKey === own.owner_key) return true;
-    return (await this.statements.list(this.db, { backup_id: backupId }, 'dated-override', { limit: 1 })).length === 0;
+    return (await this.backups.listOverriddenNamesakes(this.db, backupId, null)).length === 0;
   }
 
   async #describe(backupId: string, rows: readonly BackupRow[], kemKey: string | null): Promise<RecoveredItem | null> {
-    const item = (await this.records.derive(this.db, rows, 'recovery')).get(backupId);
-    const heirsItem = (await this.records.derive(this.db, rows, 'inheritance')).get(backupId);
-    const takeOver = item?.record.takeOvers.findLast(({ by }) => by === item.record.ownerKey);
-    const renewal = item?.versions.findLast(({ madeBy, isCurrent }) => isCurrent && madeBy === item.record.ownerKey);
+    // A thief's newer version may be under another name.
+    const own = findOwnVersion(rows) ?? rows.at(-1);
+    if (own === undefined) return null;
+    const item = await this.records.getItem(this.db, own, 'recovery');
+    const heirsItem = await this.records.getItem(this.db, own, 'inheritance');
+    const takeOver = item.record.takeOvers.findLast(({ by }) => by === item.record.ownerKey);
+    const renewal = item.versions.findLast(({ madeBy, isCurrent }) => isCurrent && madeBy === item.record.ownerKey);
     const [version, forHeirs] = [item, heirsItem].map((each) =>
-      each?.versions.find(({ manifestId }) => manifestId === (renewal ?? takeOver)?.manifestId),
+      each.versions.find(({ manifestId }) => manifestId === (renewal ?? takeOver)?.manifestId),
     );
-    if (item === undefined || takeOver === undefined || version === undefined || forHeirs === undefined) return null;
+    if (takeOver === undefined || version === undefined || forHeirs === undefined) return null;
     // A guardian that joined later may not have the claim.
     const openedAt = (await this.claims.find(this.db, takeOver.claimId))?.opened_at ?? takeOver.notBefore;
     const candidates = [];
@@ -73,7 +80,13 @@ export class RecoveredItemsService {
       backupId,
       choice: choice?.reason ?? null,
       areHeirsBlocked:
-        renewal === undefined && areHeirsBlocked(version, forHeirs, await this.federation.current(), this.clock.now()),
+        renewal === undefined &&
+        areHeirsBlocked(
+          version,
+          { item: heirsItem, version: forHeirs },
+          await this.federation.current(),
+          this.clock.now(),
+        ),
     };
     if (choice === null || kemKey === null) return summary;
     return { ...summary, policies: await this.#offer(choice.offered, enrolledPolicyId(item.record, version), kemKey) };

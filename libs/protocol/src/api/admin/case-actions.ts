@@ -130,7 +130,7 @@ export const overrideRequest = z.strictObject({
   since: timestampField.optional(),
   /** The key whose acts the operator reviewed. Defaults to the key that blocks the claim. */
   ownerKey: signingKeyField.optional(),
-  /** Inheritance claims only: the recovery whose upheld override supplies the key and the date. */
+  /** Inheritance claims only: the recovery whose override supplies the key and the date. */
   adopts: statementIdField.optional(),
 });
 export type OverrideRequest = z.infer<typeof overrideRequest>;

@@ -36,6 +36,8 @@ export const caseBackup = z.object({
   /** When enough guardians' waits have ended for the claimant to collect it. Absent without a wait, and before 0.11.0. */
   collectableAt: timestampField.optional(),
   isVetoed: z.boolean(),
+  /** Set with `isVetoed` if only acts that may not be the owner's stop it. */
+  isDisputed: z.boolean().optional(),
   overriddenAt: timestampField.nullable(),
   /** The key and backups that an override of this backup would cover; null once this guardian has signed it. */
   toOverride: z.object({ ownerKey: z.string(), backupIds: z.array(idText) }).nullish(),

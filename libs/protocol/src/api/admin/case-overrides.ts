@@ -1,5 +1,6 @@
 /** Admin API schemas for what guardians see before they date, adopt or revoke an override. */
 import * as z from 'zod';
+import { KEY_QUESTIONS } from '../../cases/key-questions.js';
 import { indexField, timestampField } from '../../statements/fields.js';
 import { compareTimes } from '../../times.js';
 import { idText, type ReadonlyView } from './view.js';
@@ -26,7 +27,7 @@ export const caseKey = z.object({
       isOldRule: z.boolean(),
     })
     .nullable(),
-  /** Whether the override has lapsed or been revoked. */
+  /** Whether the override has been revoked. */
   isEnded: z.boolean(),
   /** Whether this guardian can still ask to revoke it. That needs 0.12 on every node. */
   mayRevoke: z.boolean(),
@@ -55,7 +56,7 @@ export const otherOverride = z.object({
   ownerKey: z.string(),
   backupIds: z.array(idText),
   since: timestampField,
-  /** Whether it is a recovery's upheld override, whose key and date these heirs' override could still adopt. */
+  /** Whether it is a recovery's override, whose key and date these heirs' override could still adopt. */
   isAdoptable: z.boolean(),
   toOverride,
 });
@@ -69,6 +70,24 @@ export const formerKey = z.object({
   lastUsedAt: timestampField,
   toOverride,
 });
+
+/** A question about an owner key that the rules leave to guardians. It is a task until it is answered or dismissed. */
+export const keyQuestion = z.object({
+  /** Dismiss it by this id, as an objection. */
+  id: idText,
+  kind: z.enum(KEY_QUESTIONS),
+  ownerKey: z.string(),
+  backupIds: z.array(idText),
+  /** The date of the report, or the start of the day of death. */
+  since: timestampField.nullable(),
+  /** The claim that holds the report; null for a late change. */
+  claimId: idText.nullable(),
+  /** Whether guardians are advised to sign the report's date for these heirs. */
+  proposesAdoption: z.boolean(),
+  isDismissed: z.boolean(),
+  toOverride,
+});
+export type KeyQuestionView = ReadonlyView<z.infer<typeof keyQuestion>>;
 
 const keyAct = z.object({
   id: idText,
@@ -96,6 +115,10 @@ export type KeyAct = ReadonlyView<z.infer<typeof keyAct>>;
 export const keyHistory = z.object({
   /** Oldest first. Empty until a guardian has approved the claim. */
   acts: z.array(keyAct),
+  /** The conditions that other keys have set on the same items. Absent before 0.16.0. */
+  otherKeys: z.array(keyAct.pick({ backupId: true, at: true, conditions: true })).optional(),
+  /** Set if the key also holds items under a name that the claim does not give. An override does not reach those. */
+  hasOtherNames: z.boolean().optional(),
   /** Whether every guardian supports dated overrides. Until then a recovery's has no date, and none restricts at once. */
   isDated: z.boolean(),
   /** Inheritance claims only: the day of death in this guardian's approval. */

@@ -20,6 +20,8 @@ export const caseWill = z.object({
   /** The key and items that an override would cover; null once this guardian has signed it. */
   toOverride: z.object({ ownerKey: z.string(), backupIds: z.array(idText) }).nullable(),
   status: z.enum(WILL_STATUSES),
+  /** Set with the status `vetoed` if only acts that may not be the owner's stop it. */
+  isDisputed: z.boolean().optional(),
   enrolledAt: timestampField,
   /** Earlier than `enrolledAt` if it was first enrolled under another name. */
   firstEnrolledAt: timestampField.optional(),

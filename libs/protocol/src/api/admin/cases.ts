@@ -7,7 +7,7 @@ import { CLAIM_STATUSES } from '../../decision/status/claim-state.js';
 import { caseBackup } from './case-backup.js';
 import { identityView, nameView } from './case-names.js';
 import { contestingAct, objectionView } from './case-objections.js';
-import { caseKey, formerKey, otherOverride } from './case-overrides.js';
+import { caseKey, formerKey, keyQuestion, otherOverride } from './case-overrides.js';
 import { idText, type ReadonlyView } from './view.js';
 import { caseWill } from './case-will.js';
 import { OTHER_PERSON_FINDINGS } from '../../statements/inheritance.js';
@@ -39,6 +39,8 @@ const progressView = z.object({
   waitEndsAt: timestampField.nullable(),
   /** Whether an owner's veto holds on any backup. Other backups may be unaffected. */
   hasVeto: z.boolean(),
+  /** Set if only acts that may not be the owner's stop those backups. Show “disputed” then, and not “vetoed”. */
+  isDisputed: z.boolean().optional(),
 });
 
 const caseSummary = z.object({
@@ -199,6 +201,8 @@ export const caseView = caseSummary.extend({
   overriddenKeys: z.array(caseKey).optional(),
   otherOverrides: z.array(otherOverride).optional(),
   formerKeys: z.array(formerKey).optional(),
+  /** Absent if there are none. */
+  keyQuestions: z.array(keyQuestion).optional(),
   vetoes: z.array(z.object({ id: idText, backupId: idText, issuedAt: timestampField })),
   equivocations: z.array(
     z.object({

@@ -8,7 +8,7 @@ export interface KnownPolicy {
   readonly receivedAt: number;
   /** False if a thief may have signed it, or its renewal was dropped. It adds its conditions, but ends nothing that came before it. */
   readonly replacesEarlier?: boolean | undefined;
-  /** True if it was signed after the date of an override. It then also names no new heir, and is not carried over. */
+  /** True if it was signed after the date of an override, or after her death. It then also names no new heir, and is not carried over. */
   readonly isSuspect?: boolean | undefined;
 }
 

@@ -75,7 +75,7 @@ export function isRefuted({ openedAt, self, size, otherPersonBy }: DeathClaim, s
 export const lastMeetingAt = ({ lastBy, byQuorum }: SeenAlive): number => latest(byQuorum, ...lastBy.values());
 
 /** A calendar day ends, in the last time zone, this long after it begins in UTC. */
-const DAY_ENDS_AFTER_MS = 36 * 3_600_000;
+export const DAY_ENDS_AFTER_MS = 36 * 3_600_000;
 
 /** Whether a date of death was over everywhere when a guardian met her. `date` is an ISO 8601 calendar date. */
 export const isDeathBeforeMeeting = (date: string, seen: SeenAlive): boolean =>

@@ -2,7 +2,7 @@
 import type { PerPath } from '../../statements/fields.js';
 import { earliest, latest } from '../../times.js';
 import { deletionCovers } from './backup-history.js';
-import { commitOf, isVoid, type ItemRecord, type OwnerAct, type VersionRecord } from './records.js';
+import { commitOf, isVoid, type ItemRecord, type OwnerAct, type SeenItem, type VersionRecord } from './records.js';
 import { deletionTakesEffectAt } from './version-rules.js';
 
 /** Whether a deletion is about this version, and not only about earlier ones. */
@@ -20,9 +20,11 @@ export const deletionsOf = (item: ItemRecord, version: VersionRecord): OwnerAct[
   item.deletions.filter((deletion) => deletion.by === item.ownerKey && isCoveredBy(item, version, deletion));
 
 /** A version counts as deleted from the first deletion that no override has voided (promises 6 and 8). */
-export function findDeletedAt(item: ItemRecord, version: VersionRecord, now: number): number | null {
-  const standing = deletionsOf(item, version).filter(({ by, notBefore }) => !isVoid(item, by, notBefore, now));
-  return earliest(...standing.map((deletion) => acceptedAt(deletion, version)));
+export function deletionTimesOf(item: SeenItem, version: VersionRecord, now: number) {
+  const all = deletionsOf(item, version);
+  const standing = all.filter(({ by, notBefore }) => !isVoid(item, by, notBefore, now));
+  const firstOf = (deletions: readonly OwnerAct[]) => earliest(...deletions.map((each) => acceptedAt(each, version)));
+  return { deletedAt: firstOf(standing), voidDeletedAt: standing.length === 0 ? firstOf(all) : null };
 }
 
 /** The arrival time of a deletion from before this node joined is unknown, so the earliest possible time counts. */

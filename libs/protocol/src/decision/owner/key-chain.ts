@@ -3,9 +3,9 @@ import type { KeyChange } from './owner-history.js';
 import type { ItemRecord, OwnerAct, TakeOverAct } from './records.js';
 
 /** The items of one owner, and which of her statements count for which. */
-export interface KeyChain {
+export interface KeyChain<Item = ItemRecord> {
   readonly id: string;
-  readonly items: readonly ItemRecord[];
+  readonly items: readonly Item[];
   /**
    * A statement by any of the owner's keys counts for all her items, later ones included (promises 3 and 5). The exception:
    * once she has recovered an item, new statements from the lost device no longer apply to that item (promise 7).
@@ -29,7 +29,7 @@ export function keyChainsOf(items: readonly ItemRecord[]): KeyChain[] {
 }
 
 function chainOf(items: readonly ItemRecord[], keys: ReadonlySet<string>): KeyChain {
-  const holders = new Map(items.map((item) => [item, holdersOf(item)]));
+  const holders = new Map(items.map((item) => [item.backupId, holdersOf(item)]));
   const changes = items.flatMap(keyChangesOf);
   return {
     id: [...keys].sort().join(),
@@ -38,7 +38,7 @@ function chainOf(items: readonly ItemRecord[], keys: ReadonlySet<string>): KeyCh
       // Guardians accept a statement only from the key that holds the item which it names.
       if (backupId === item.backupId) return true;
       if (!keys.has(by)) return isUnplaced;
-      const holder = holders.get(item)?.findLast(({ receivedAt }) => receivedAt <= notBefore)?.by;
+      const holder = holders.get(item.backupId)?.findLast(({ receivedAt }) => receivedAt <= notBefore)?.by;
       return holder === undefined || !isSuccessorKey(holder, by, changes);
     },
   };

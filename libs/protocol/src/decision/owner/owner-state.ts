@@ -1,13 +1,15 @@
 /** The state of the owners under one identity (docs/protocol/owner.md). Times are milliseconds since 1970. */
 import { earliest, latest } from '../../times.js';
 import { keyChainsOf, keyChangesOf, takeOversOf, type KeyChain } from './key-chain.js';
-import { clearedAt, isSuspect, standingOverrides, type ItemOverride } from './overrides.js';
+import { isKeptByOverride } from '../theft/dispute.js';
+import { clearedAt, isSuspect, standingOverrides, type KeyOverride } from '../theft/overrides.js';
+import { asSeenBy, type Viewer } from '../theft/reach.js';
 import { joinHistories, type OwnerHistory } from './owner-history.js';
-import { isVoid, type ItemRecord, type OwnerAct } from './records.js';
+import { isVoid, type ItemRecord, type OwnerAct, type SeenItem } from './records.js';
 import { versionsOf, type VersionState } from './versions.js';
 
 export interface ItemState {
-  readonly record: ItemRecord;
+  readonly record: SeenItem;
   /** Equal for the items of one owner. */
   readonly ownerId: string;
   /** When its first version under this identity was committed; null if none was. */
@@ -15,8 +17,10 @@ export interface ItemState {
   /** The same under any identity. It is only shown, and starts no wait. */
   readonly firstEnrolledAt: number | null;
   readonly versions: readonly VersionState[];
-  /** Selects the statements that count for this item and that no override on it has voided. */
-  filterEffective(acts: readonly OwnerAct[]): readonly OwnerAct[];
+  /** Selects the statements that count for this item and that no permission has voided. */
+  filterEffective<Act extends OwnerAct>(acts: readonly Act[]): readonly Act[];
+  /** Whether nothing of it may be erased, because of an override. */
+  isKeptByOverride(): boolean;
   /** The times of the owner's signs of life, on any of her items, oldest first. */
   signsOfLife(): readonly number[];
   /** Her last sign of life before a claim opened. It can shorten the wait, so it must not have been suspect since then. */
@@ -28,15 +32,15 @@ export interface ItemState {
 /** A version and its item, as every claim on them shows them. */
 export interface VersionSummary
   extends
-    Pick<VersionState, 'manifestId' | 'backupVersion' | 'policies' | 'lacksPolicy' | 'deletedAt'>,
+    Pick<VersionState, 'manifestId' | 'backupVersion' | 'policies' | 'lacksPolicy' | 'deletedAt' | 'voidDeletedAt'>,
     Pick<VersionState, 'isVoid' | 'isSuspect' | 'disputedPolicies'>,
-    Pick<ItemState, 'ownerId'> {
+    Pick<ItemState, 'ownerId' | 'record'> {
   readonly backupId: string;
   /** When the item's first version under this identity was committed. */
   readonly enrolledAt: number;
   readonly firstEnrolledAt: number;
-  /** The item's standing overrides. */
-  readonly overrides: readonly ItemOverride[];
+  /** The standing overrides that reach the item. */
+  readonly overrides: readonly KeyOverride[];
 }
 
 export interface OwnerState {
@@ -44,12 +48,17 @@ export interface OwnerState {
 }
 
 /** Anyone can enrol under any name, so an identity can have several owners. None affects another (promise 7). */
-export function deriveOwners(items: readonly ItemRecord[], now: number): OwnerState[] {
-  return keyChainsOf(items).map((chain) => ({ items: chain.items.map((item) => itemStateOf(item, chain, now)) }));
+export function deriveOwners(items: readonly ItemRecord[], viewer: Viewer, now: number): OwnerState[] {
+  return keyChainsOf(items).map((found) => {
+    const chain = { ...found, items: asSeenBy(found.items, viewer) };
+    return { items: chain.items.map((item) => itemStateOf(item, chain, now)) };
+  });
 }
 
-function itemStateOf(record: ItemRecord, chain: KeyChain, now: number): ItemState {
-  const filterEffective = (acts: readonly OwnerAct[]): OwnerAct[] =>
+type SeenChain = KeyChain<SeenItem>;
+
+function itemStateOf(record: SeenItem, chain: SeenChain, now: number): ItemState {
+  const filterEffective: ItemState['filterEffective'] = (acts) =>
     acts.filter((act) => isEffectiveFor(act, record, chain, now));
   let signs: readonly OwnerAct[] | undefined;
   const getSigns = () => (signs ??= filterEffective(signsOfLifeOf(chain, now)));
@@ -60,6 +69,7 @@ function itemStateOf(record: ItemRecord, chain: KeyChain, now: number): ItemStat
     firstEnrolledAt: firstCommitAfter(record, 0),
     versions: versionsOf(record, now),
     filterEffective,
+    isKeptByOverride: () => isKeptByOverride(record, chain.items, now),
     history: (named) => historyOf(record, chain, named, now),
     signsOfLife: () =>
       getSigns()
@@ -72,14 +82,14 @@ function itemStateOf(record: ItemRecord, chain: KeyChain, now: number): ItemStat
   };
 }
 
-const isTrustedSince = (item: ItemRecord, { by, notBefore }: OwnerAct, since: number): boolean =>
+const isTrustedSince = (item: SeenItem, { by, notBefore }: OwnerAct, since: number): boolean =>
   !isSuspect(item, by, notBefore) && (clearedAt(item, by, notBefore) ?? since) <= since;
 
 /**
- * A veto or a sign of life counts for an item until guardians override its key on that very item (promises 3 and 5). An
- * override on another item is not enough, because it leaves a thief's versions and conditions on this one.
+ * A veto or a sign of life counts for an item until a permission that lists this very item voids it (promises 3 and 5).
+ * One on another item is not enough, because it leaves a thief's versions and conditions on this one.
  */
-function isEffectiveFor(act: OwnerAct, item: ItemRecord, chain: KeyChain, now: number): boolean {
+function isEffectiveFor(act: OwnerAct, item: SeenItem, chain: SeenChain, now: number): boolean {
   return chain.countsFor(act, item) && !isVoid(item, act.by, act.notBefore, now);
 }
 
@@ -92,11 +102,13 @@ export function summaryOf(item: ItemState, version: VersionState): VersionSummar
     policies,
     lacksPolicy,
     deletedAt,
+    voidDeletedAt: version.voidDeletedAt,
     isVoid: version.isVoid,
     isSuspect: version.isSuspect,
     disputedPolicies: version.disputedPolicies,
     overrides: standingOverrides(item.record),
     backupId: item.record.backupId,
+    record: item.record,
     ownerId: item.ownerId,
     enrolledAt: item.enrolledAt ?? committedAt,
     firstEnrolledAt: item.firstEnrolledAt ?? committedAt,
@@ -111,7 +123,7 @@ const firstCommitAfter = ({ commits, versions }: ItemRecord, version: number): n
 
 function historyOf(
   { backupId: own }: ItemRecord,
-  chain: KeyChain,
+  chain: SeenChain,
   named: ReadonlySet<string>,
   now: number,
 ): OwnerHistory {
@@ -124,7 +136,7 @@ function historyOf(
 }
 
 /** Every statement that the owner signs about any of her items is a sign of life, unless it is void (promise 5). */
-function signsOfLifeOf({ items }: KeyChain, now: number): OwnerAct[] {
+function signsOfLifeOf({ items }: SeenChain, now: number): OwnerAct[] {
   const records = new Map(items.map((item) => [item.backupId, item]));
   const reported = items
     .flatMap(({ history }) => history?.lastSigns ?? [])
@@ -141,7 +153,7 @@ function signsOfLifeOf({ items }: KeyChain, now: number): OwnerAct[] {
 const attendedTakeOvers = (item: ItemRecord): OwnerAct[] =>
   takeOversOf(item).filter(({ isUnopened }) => isUnopened !== true);
 
-const actsOf = (item: ItemRecord, now: number): OwnerAct[] =>
+const actsOf = (item: SeenItem, now: number): OwnerAct[] =>
   [...item.commits, ...item.policies, ...item.deletions, ...attendedTakeOvers(item), ...item.otherActs].filter(
     ({ by, notBefore }) => !isVoid(item, by, notBefore, now),
   );

@@ -10,7 +10,7 @@ import type { ClaimStatus } from '../status/claim-state.js';
 import type { ClaimKind } from '../votes/claim-rules.js';
 import type { Ballot, KnownVote } from '../votes/vote.js';
 import type { CommitFacts } from './backup-history.js';
-import { voidFrom, type ItemOverride } from './overrides.js';
+import { voidFrom, type KeyOverride, type Overridden } from '../theft/overrides.js';
 import type { OwnerHistory } from './owner-history.js';
 
 /** A statement of an owner about one item. Guardians accepted it between `notBefore` and `receivedAt`. */
@@ -78,9 +78,14 @@ export interface ItemRecord {
   readonly otherActs: readonly OwnerAct[];
   /** The reported history of the owner's other items, which this node may never have had. */
   readonly history?: OwnerHistory | undefined;
-  /** As seen from the kind of claim in question, including those that have ended. */
-  readonly overrides: readonly ItemOverride[];
+  /** Manifest ids of its versions, erased or not, that are known to be under another name than the one in question. */
+  readonly otherNames?: ReadonlySet<string> | undefined;
+  /** Those that list this item: all dated ones, including those that have ended, and the undated ones of this kind of claim. */
+  readonly overrides: readonly KeyOverride[];
 }
+
+/** An item as one claim sees it; from `asSeenBy`. */
+export interface SeenItem extends ItemRecord, Overridden {}
 
 /** A guardian's `release`, or the claimant's `release-request`, which is signed with the claim key. */
 export interface ReleaseRecord {
@@ -151,8 +156,8 @@ export interface HeirsRecord {
   readonly continues: { readonly claim: ClaimRecord; readonly isSamePerson: boolean } | null;
 }
 
-/** Whether an override on an item voids what a key signed and guardians accepted at a time. */
-export const isVoid = (item: ItemRecord, key: string, acceptedAt: number, now: number): boolean =>
+/** Whether a permission voids what a key signed and guardians accepted at a time. */
+export const isVoid = (item: Overridden, key: string, acceptedAt: number, now: number): boolean =>
   isReached(voidFrom(item, key, acceptedAt), now);
 
 export const commitOf = ({ commits }: ItemRecord, { manifestId }: VersionRecord): CommitAct | undefined =>

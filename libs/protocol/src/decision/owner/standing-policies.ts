@@ -4,8 +4,8 @@ import { earliest, latest } from '../../times.js';
 import type { KnownPolicy } from '../conditions/applicable-policies.js';
 import { takeOversOf } from './key-chain.js';
 import { findFallback } from './lost-renewals.js';
-import { clearedAt, isSuspect } from './overrides.js';
-import { commitOf, isVoid, type ItemRecord, type PolicyAct, type VersionRecord } from './records.js';
+import { isSuspect } from '../theft/overrides.js';
+import { commitOf, isVoid, type ItemRecord, type PolicyAct, type SeenItem, type VersionRecord } from './records.js';
 import type { NumberedPolicy } from './version-rules.js';
 
 export interface StandingPolicy extends KnownPolicy {
@@ -27,7 +27,7 @@ export function enrolmentTimes(item: ItemRecord): ReadonlyMap<string | undefined
 
 /** A version is bound by its own policy, and by the item's other policies that took effect and are not void (promise 1). */
 export function standingPoliciesOf(
-  item: ItemRecord,
+  item: SeenItem,
   version: VersionRecord,
   enrolledAt: ReturnType<typeof enrolmentTimes>,
   now: number,
@@ -53,16 +53,16 @@ export function standingPoliciesOf(
 }
 
 /** The latest time at which guardians can have accepted a policy. Receipts date one that came with a version. */
-function acceptedBy({ commits }: ItemRecord, { id, receivedAt }: PolicyAct): number {
+export function acceptedBy({ commits }: ItemRecord, { id, receivedAt }: PolicyAct): number {
   return earliest(receivedAt, commits.find(({ policyId }) => policyId === id)?.committedAt);
 }
 
-const isPolicySuspect = (item: ItemRecord, act: PolicyAct): boolean =>
-  item.overrides.length > 0 && isSuspect(item, act.by, acceptedBy(item, act));
+const isPolicySuspect = (item: SeenItem, act: PolicyAct): boolean =>
+  item.reports.length > 0 && isSuspect(item, act.by, acceptedBy(item, act));
 
 /** The policies that took effect and are now void or suspect, oldest first. */
 export function disputedPoliciesOf(
-  item: ItemRecord,
+  item: SeenItem,
   enrolledAt: ReturnType<typeof enrolmentTimes>,
   now: number,
 ): StandingPolicy[] {
@@ -74,13 +74,11 @@ export function disputedPoliciesOf(
     });
 }
 
-/**
- * When one of an item's policies last stopped being suspect; null if none has. The owner had no reason to veto a claim that
- * the override blocked, so the item's waits start again (promise 2).
- */
-export function findUnblockedAt(item: ItemRecord): number | null {
-  if (item.overrides.length === 0) return null;
-  return latest(...item.policies.map((act) => clearedAt(item, act.by, acceptedBy(item, act))));
+/** The changes of conditions, and the policies of committed versions, by number. */
+export function policiesInEffect(item: ItemRecord): PolicyAct[] {
+  const enrolledAt = enrolmentTimes(item);
+  const inEffect = item.policies.filter(({ id, isChange }) => isChange || enrolledAt.has(id));
+  return inEffect.sort((a, b) => a.body.number - b.body.number);
 }
 
 /**

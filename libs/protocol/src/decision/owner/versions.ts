@@ -1,16 +1,16 @@
 /** Which versions of an item stand, and under which policies and deletions. Times are milliseconds since 1970. */
 import { earliest } from '../../times.js';
 import { versionsOnOffer, type HeldVersion } from './claimable-versions.js';
-import { findDeletedAt } from './deletions.js';
+import { deletionTimesOf } from './deletions.js';
 import { takeOversOf } from './key-chain.js';
 import { findFallback, replacingCommits, type Fallback } from './lost-renewals.js';
-import { isSuspect, overridesVoiding, voidFrom } from './overrides.js';
+import { isSuspect, permissionsVoiding } from '../theft/overrides.js';
 import {
   commitOf,
   isVoid,
   madeAt,
-  type ItemRecord,
   type OwnerAct,
+  type SeenItem,
   type TakeOverAct,
   type VersionRecord,
 } from './records.js';
@@ -28,9 +28,7 @@ export interface VersionState extends VersionRecord {
   readonly isCurrent: boolean;
   /** Whether an override has voided its commit. */
   readonly isVoid: boolean;
-  /** When an override voids its commit, or null. */
-  readonly voidFrom: number | null;
-  /** Whether it was committed after the date of an override, of either kind and in effect or not. */
+  /** Whether a report covers its commit. */
   readonly isSuspect: boolean;
   /** The item's void and suspect policies. */
   readonly disputedPolicies: readonly StandingPolicy[];
@@ -42,6 +40,8 @@ export interface VersionState extends VersionRecord {
   readonly lacksPolicy: boolean;
   /** When the owner key in force deleted the version, or null. */
   readonly deletedAt: number | null;
+  /** The same for a void deletion. The date of its override can be too early, so the deletion may have been hers. */
+  readonly voidDeletedAt: number | null;
   /** Set if guardians have dropped a later version. */
   readonly fallback: Fallback | null;
 }
@@ -55,7 +55,7 @@ export const isOpenedBeforeFallback = (
   { fallback }: VersionState,
 ): boolean => fallback !== null && openedAt <= fallback.since;
 
-export function versionsOf(item: ItemRecord, now: number): VersionState[] {
+export function versionsOf(item: SeenItem, now: number): VersionState[] {
   const current = currentVersions(item, now);
   const enrolledAt = enrolmentTimes(item);
   const disputedPolicies = disputedPoliciesOf(item, enrolledAt, now);
@@ -73,20 +73,19 @@ export function versionsOf(item: ItemRecord, now: number): VersionState[] {
       committedAt: earliest(version.committedAt, commitOf(item, version)?.receivedAt),
       isCurrent: current.has(version.manifestId),
       isVoid: isVoid(item, version.madeBy, madeAt(item, version), now),
-      voidFrom: voidFrom(item, madeBy, madeAt(item, version)),
       isSuspect: isSuspect(item, madeBy, madeAt(item, version)),
       disputedPolicies,
       policies,
       keptPolicies: keptPoliciesOf(item, version, policies),
       lacksPolicy: item.policies.every(({ id }) => id !== own) || fallback?.lacksPolicy === true,
       fallback,
-      deletedAt: findDeletedAt(item, version, now),
+      ...deletionTimesOf(item, version, now),
     };
   });
 }
 
 /** The newest committed version is current, and so are those that an override has restored (promises 4 and 6). */
-function currentVersions(item: ItemRecord, now: number): ReadonlySet<string> {
+function currentVersions(item: SeenItem, now: number): ReadonlySet<string> {
   const held = item.versions
     .filter(({ manifestId }) => item.dropped?.has(manifestId) !== true)
     .map((version) => ({ ...version, committedAt: madeAt(item, version) }));
@@ -98,7 +97,7 @@ function currentVersions(item: ItemRecord, now: number): ReadonlySet<string> {
   const stands = ({ madeBy, committedAt }: HeldVersion): boolean => !isVoid(item, madeBy, committedAt, now);
   // A date can be too early, and only the owner can tell which versions are hers.
   const staysOnOffer = ({ madeBy, committedAt }: HeldVersion): boolean =>
-    overridesVoiding(item, madeBy, committedAt).some(({ kind }) => kind === 'recovery');
+    permissionsVoiding(item, madeBy, committedAt).some(({ kind }) => kind === 'recovery');
   const candidates = [...held, ...absent].filter((version) => !stands(version) || !isPassedOver(item, version, now));
   return new Set(versionsOnOffer(candidates, stands, staysOnOffer).map(({ manifestId }) => manifestId));
 }
@@ -108,7 +107,7 @@ function currentVersions(item: ItemRecord, now: number): ReadonlySet<string> {
  * heirs, who would otherwise find only the thief's version. Her new key must also have signed a policy, so that the thief's
  * conditions never open her secret (promise 1).
  */
-function isPassedOver(item: ItemRecord, version: HeldVersion, now: number): boolean {
+function isPassedOver(item: SeenItem, version: HeldVersion, now: number): boolean {
   const stands = ({ by, notBefore }: OwnerAct): boolean => !isVoid(item, by, notBefore, now);
   const later = takeOversOf(item).filter(
     (each) =>

@@ -121,7 +121,8 @@ export class CheckUpService {
     const found = [];
     for (const [backupId, versions] of groupByBackup(rows.filter(({ status }) => status !== 'staged'))) {
       if (backupId === null || versions.some((row) => row.delete_at === null)) continue;
-      const [newest] = versionsOf((await this.columns.read(this.db, backupId)).item, this.clock.now());
+      const { item } = await this.columns.read(this.db, backupId);
+      const [newest] = versionsOf({ ...item, reports: [], permissions: [] }, this.clock.now());
       if (typeof newest?.deletedAt !== 'number') continue;
       found.push({
         manifestId: statementIdField.parse(newest.manifestId),

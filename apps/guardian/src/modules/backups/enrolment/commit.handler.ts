@@ -68,6 +68,12 @@ export class CommitHandler implements StatementHandler<'commit'> {
     // Other signers may have dropped their shares by now. They keep them for a commit that a peer accepted in time.
     const isFirst = context !== undefined && !isFromPeer(context.origin) && row.status === 'staged';
     const { current } = membership;
+    if (isFirst)
+      await this.rights.requireUnreported(this.db, {
+        ownerKey: row.owner_key,
+        backupId: row.backup_id,
+        lookupTag: row.lookup_tag,
+      });
     if (!isFirst || epoch !== current.epoch) return commit;
     if (!hasFreshReceipts(commit, current.size, context.receivedAt))
       throw backupProblem('BACKUP_SUPERSEDED', 'the receipts of this commit have expired: enrol a new version');

@@ -86,11 +86,15 @@ export class StagingAdmissionService {
     now: number,
   ): Promise<void> {
     const byOwner = rights.kind === 'owner';
+    const { ownerKey, backupId } = backup.enrolment.manifest.body.header;
     await together([
+      byOwner
+        ? this.rights.requireUnreported(tx, { ownerKey, backupId, lookupTag: backup.lookupTag })
+        : Promise.resolve(),
       this.requireFewBackups(tx, backup, now),
       this.requireSuccessor(tx, backup, versions, rights, now),
       this.quotas.reserve(tx, {
-        ownerKey: backup.enrolment.manifest.body.header.ownerKey,
+        ownerKey,
         bytes: backup.storedBytes,
         tokenKey: byOwner ? rights.tokenKey : undefined,
         isKnownOwner: versions.length > 0 || !byOwner,

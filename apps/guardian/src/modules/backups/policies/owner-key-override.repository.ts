@@ -19,7 +19,7 @@ export function keyOverrideOf(
   kind: ClaimKind,
 ): KeyOverride {
   const signedAt = addSeconds(effectiveAt, -claimRules(kind).overrideSeconds);
-  return { ownerKey, kind, since, signedAt, effectiveAt, claimId: null, endedAt: null, isUpheld: false };
+  return { ownerKey, kind, since, signedAt, effectiveAt, claimId: null, endedAt: null };
 }
 
 /**

@@ -79,6 +79,7 @@ export class PolicyHandler implements StatementHandler<'policy'> {
     // The plan must be sealed to the current epoch: newer guardians lack old keys, and others may have erased them.
     if (policy.body.plan !== null && !isFromPeer(origin)) membership.requireCurrentEpoch(policy.body.epoch);
     if (suite === 'wardkeep-2' && !isFromPeer(origin) && hasClassicalPlan(wire.parcels ?? [])) throw upgradeNeeded();
+    if (!isFromPeer(origin)) await this.rights.requireUnreported(this.db, { ownerKey: signer.key, backupId });
     requireSmallStep(versions, number);
     const latestPolicy = latestPolicyOf(versions);
     if (number <= latestPolicy && !isFromPeer(origin)) {
@@ -103,7 +104,7 @@ export class PolicyHandler implements StatementHandler<'policy'> {
     const { item } = await this.columns.read(this.db, backupId);
     const statements = await this.statements.list(this.db, { backup_id: backupId }, TAKE_OVER_TYPES);
     const { takeOvers } = itemRecordOf({ ...item, statements, versions: [], overrides: [], renamedAfter: 0 });
-    const version = versionsOf({ ...item, takeOvers }, this.clock.now()).find(
+    const version = versionsOf({ ...item, takeOvers, reports: [], permissions: [] }, this.clock.now()).find(
       ({ manifestId }) => manifestId === newest.manifest_id,
     );
     if (version === undefined || paths.inheritance === undefined) return;

@@ -9,6 +9,7 @@ import {
   type StatementHandler,
 } from '../../statements/statement-handler.js';
 import { VersionColumnsService } from '../storage/version-columns.service.js';
+import { OwnerRightsService } from '../policies/owner-rights.service.js';
 import { OwnerStatementService } from '../policies/owner-statement.service.js';
 
 /** Handles an owner's deletion. Erasure is delayed, so that a stolen owner key cannot destroy the backup. */
@@ -26,6 +27,7 @@ export class DeletionHandler implements StatementHandler<'deletion'> {
   constructor(
     private readonly db: Database,
     private readonly ownerStatements: OwnerStatementService,
+    private readonly rights: OwnerRightsService,
     private readonly columns: VersionColumnsService,
   ) {}
 
@@ -38,8 +40,9 @@ export class DeletionHandler implements StatementHandler<'deletion'> {
     { origin, receivedAt }: AcceptContext,
   ): Promise<VerifiedStatement<'deletion'>> {
     const verified = await this.ownerStatements.verify(deletion);
-    const { backupId, issuedAt } = deletion.body;
+    const { backupId, issuedAt, signer } = deletion.body;
     if (isFromPeer(origin)) return verified;
+    await this.rights.requireUnreported(this.db, { ownerKey: signer.key, backupId });
     const { item } = await this.columns.read(this.db, backupId);
     const [newest] = item.versions;
     if (newest !== undefined && !isCoveredBy(item, newest, { issuedAt, receivedAt }))

@@ -98,6 +98,29 @@ export const queries = {
       .whereRef('s.signer_key', '<>', 'b.owner_key'),
   ),
 
+  overriddenNamesakes: precompile((backupId: string, lookupTag: Uint8Array | null) => {
+    const own = kysely.selectFrom('backups').select('lookup_tag').where('backup_id', '=', backupId);
+    const retained = own.where(UNINDEXED_STATUS, '=', 'committed');
+    const tags =
+      lookupTag === null
+        ? retained
+        : retained.union(kysely.selectFrom('backups').select('lookup_tag').where('lookup_tag', '=', lookupTag));
+    return kysely
+      .selectFrom('backups as b')
+      .select(['b.lookup_tag', 'b.owner_key'])
+      .distinct()
+      .where('b.lookup_tag', 'in', tags)
+      .where((eb) =>
+        eb.exists(
+          eb
+            .selectFrom('statements as s')
+            .select('s.id')
+            .whereRef('s.backup_id', '=', 'b.backup_id')
+            .where('s.type', '=', 'dated-override'),
+        ),
+      );
+  }),
+
   releasedKeys: precompile((lookupTags: readonly Uint8Array[]) =>
     kysely
       .selectFrom('backups as b')

@@ -31,6 +31,7 @@ const IDS_PER_PAGE = 2000;
 /** Up to this many rows under one identity, loading them all is cheaper than selecting among them. */
 const FEW = 8;
 const OWNER_KEY = { owner_key: 'text' } as const;
+const NAMESAKE = { ...OWNER_KEY, lookup_tag: 'blob' } as const;
 const HAND_OVER = { ...OWNER_KEY, signer_key: 'text', text: 'text' } as const;
 
 /** Gives the owner keys to which a long list is restricted. */
@@ -136,6 +137,15 @@ export class BackupRepository {
   /** The commits by former keys, and the take-overs, of the backups under some identities. */
   listHandOvers(reader: Reads, lookupTags: readonly Uint8Array[]): Promise<RowOf<typeof HAND_OVER>[]> {
     return reader.all(queries.handOvers(lookupTags), HAND_OVER);
+  }
+
+  /** The names and owner keys of the backups that a dated override lists, under a backup's retained names and a further one. */
+  listOverriddenNamesakes(
+    reader: Reads,
+    backupId: string,
+    lookupTag: Uint8Array | null,
+  ): Promise<RowOf<typeof NAMESAKE>[]> {
+    return reader.all(queries.overriddenNamesakes(backupId, lookupTag), NAMESAKE);
   }
 
   /** The owner keys of the versions under some identities that any guardian has released. */

@@ -27,6 +27,7 @@ interface ItemRows {
   readonly renamedAfter: number;
   readonly statements: readonly StatementRow[];
   readonly overrides: ItemRecord['overrides'];
+  readonly otherNames?: ItemRecord['otherNames'];
   readonly history?: ItemRecord['history'];
   /** From {@link findDropped}. */
   readonly dropped?: ItemRecord['dropped'];
@@ -63,6 +64,7 @@ export function itemRecordOf({
   versions,
   statements,
   overrides,
+  otherNames,
   history,
   dropped,
 }: ItemRows): ItemRecord {
@@ -72,6 +74,7 @@ export function itemRecordOf({
     backupId,
     ownerKey,
     renamedAfter,
+    otherNames,
     history,
     dropped,
     versions: versions.map((row) => versionRecordOf(row, statements)),

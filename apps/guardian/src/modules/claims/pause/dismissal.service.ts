@@ -10,10 +10,10 @@ import { ClaimStatusService } from '../status/claim-status.service.js';
 import { type Objection, objectionsOf } from './objections.js';
 
 const PURPOSE = 'dismissed-objection';
-/** A dismissal is kept this long after the claim's present expiry, which can still move. */
-const MARGIN_MS = 2 * 366 * 86_400_000;
+/** A report outlives its claim, and so must the answer to a question about it. */
+const KEPT_MS = 100 * 366 * 86_400_000;
 
-/** Remembers the objections that this guardian has looked into and found unfounded. That ends its task, and no pause. */
+/** Remembers the objections and questions that this guardian has looked into. That ends its task, and no pause or dispute. */
 @Injectable()
 export class DismissalService {
   constructor(
@@ -41,15 +41,21 @@ export class DismissalService {
 
   /**
    * @param ids - The objections that the operator has seen, so that one that arrives meanwhile keeps its task.
+   * @param questionIds - Those of the case's questions about owner keys, which are dismissed in the same way.
    * @throws ProblemError CLAIM_NOT_FOUND, OBJECTION_NOT_FOUND
    */
-  async dismiss(claimId: string, ids: readonly string[], operator: OperatorCaller): Promise<void> {
+  async dismiss(
+    claimId: string,
+    ids: readonly string[],
+    questionIds: readonly string[],
+    operator: OperatorCaller,
+  ): Promise<void> {
     await this.db.write(async (tx) => {
       const { facts, state } = await this.claimStatus.get(tx, claimId);
-      const known = new Set(objectionsOf(facts).map(({ id }) => id));
+      const known = new Set([...objectionsOf(facts).map(({ id }) => id), ...questionIds]);
       if (!ids.every((id) => known.has(id)))
-        throw claimProblem('OBJECTION_NOT_FOUND', 'the claim has no pause or rejection with this id');
-      for (const id of ids) await this.nonces.useWithin(tx, PURPOSE, decodeBase64url(id), state.expiresAt + MARGIN_MS);
+        throw claimProblem('OBJECTION_NOT_FOUND', 'the claim has no pause, rejection or question with this id');
+      for (const id of ids) await this.nonces.useWithin(tx, PURPOSE, decodeBase64url(id), state.expiresAt + KEPT_MS);
       await this.audit.record(tx, operator, 'case.dismiss', claimId);
     });
   }

@@ -12,7 +12,7 @@ import type { BackupRow } from '../../backups/storage/backup.repository.js';
 import { StatementRepository } from '../../statements/statement.repository.js';
 import { ClaimNameRepository } from '../claim-name.repository.js';
 import { ClaimRepository, type ClaimRow } from '../claim.repository.js';
-import { type ClaimSnapshot, type ItemSnapshot, itemsOf, isDisputed } from './claim-snapshot.js';
+import { type ClaimSnapshot, type ItemSnapshot, itemsOf, isOnlyDisputed } from './claim-snapshot.js';
 import { ClaimStatusService } from './claim-status.service.js';
 import { RelatedItemsService } from './related-items.service.js';
 
@@ -59,7 +59,7 @@ function entryOf(snapshot: ClaimSnapshot, item: ItemSnapshot, now: number): Item
   const status = itemStatusOf(snapshot, item, now);
   if (status === 'vetoed' && overriddenAt !== null && now < overriddenAt)
     return { backupId, status: 'waiting', releasableAt: latest(overriddenAt, vetoDeadline(item)) };
-  if (status === 'vetoed' && isDisputed(snapshot, item)) return { backupId, status: 'waiting', releasableAt: null };
+  if (status === 'vetoed' && isOnlyDisputed(snapshot, item)) return { backupId, status: 'waiting', releasableAt: null };
   return { backupId, status, releasableAt: vetoDeadline(item) };
 }
 

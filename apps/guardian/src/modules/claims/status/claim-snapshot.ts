@@ -105,6 +105,6 @@ export function itemsOf({ backups, wills }: Pick<ClaimSnapshot, 'backups' | 'wil
 export const visibleBackups = ({ state, backups }: ClaimSnapshot, now: number): readonly BackupSnapshot[] =>
   visibleVersions(state, backups, now);
 
-/** Whether only a disputed change stops heirs. The owner has not vetoed their claim, and may not know of it. */
-export const isDisputed = ({ claim, facts }: ClaimSnapshot, { state }: ItemSnapshot): boolean =>
-  claim.kind === 'inheritance' && state.status === 'vetoed' && facts.vetoes.length === 0;
+/** Whether a dispute stops a claim that nobody has vetoed. The owner may not know of the claim, and must still be warned. */
+export const isOnlyDisputed = ({ facts }: ClaimSnapshot, { state, isDisputed }: ItemSnapshot): boolean =>
+  isDisputed && state.status === 'vetoed' && facts.vetoes.length === 0;

@@ -9,6 +9,7 @@ import { ClaimSettlementService } from './claim-settlement.service.js';
 import { ClaimStatusService } from './claim-status.service.js';
 import { KeptVersionsService } from './kept-versions.service.js';
 import { KeyNamesService } from './key-names.service.js';
+import { KeyReportsService } from './key-reports.service.js';
 import { OverriddenKeysService } from './overridden-keys.service.js';
 import { OverrideQuorumService } from './override-quorum.service.js';
 import { OverrideRecordService } from './override-record.service.js';
@@ -25,6 +26,7 @@ const EXPORTED = [
   ClaimStatusService,
   KeptVersionsService,
   KeyNamesService,
+  KeyReportsService,
   OverriddenKeysService,
   OverrideRecordService,
   OwnerRecordService,

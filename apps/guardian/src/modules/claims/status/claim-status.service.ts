@@ -95,10 +95,8 @@ export class ClaimStatusService {
       ...item,
       takeOvers: item.takeOvers.filter(({ id }) => id !== takeOverId),
     }));
-    return snapshotFrom(after, {
-      ...records,
-      identity: { ...identity, items, owners: deriveOwners(items, identity.now) },
-    });
+    const owners = deriveOwners(items, { kind: records.record.kind, claimIds: [] }, identity.now);
+    return snapshotFrom(after, { ...records, identity: { ...identity, items, owners } });
   }
 
   /** The whole claim once this node has recorded a release. `before` must come from the same transaction. */
@@ -173,13 +171,15 @@ export class ClaimStatusService {
     const filter = focus === undefined ? undefined : this.owners.focusOn(this.db, tags, focus);
     const rows = await this.owners.listVersions(this.db, tags, filter);
     const vetoes = await this.owners.placeVetoes(this.db, facts.vetoes, rows);
-    const items = await this.owners.derive(this.db, rows, kind, vetoes.length > 0 ? tags : [], filter);
+    const stored = await this.owners.read(this.db, rows, kind, vetoes.length > 0 ? tags : [], filter);
+    const items = this.owners.deriveFor({ kind, claimIds: [claim.claim_id] }, stored.items);
     const self = this.federation.findSelf(membership.current)?.index ?? null;
     const releases = facts.releases.map((row) => releaseRecordOf(row, self));
     const named = rows.flatMap((row) => {
       const item = items.get(row.backup_id);
       const version = item?.versions.find(({ manifestId }) => manifestId === row.manifest_id);
-      if (item === undefined || version === undefined || !isOpenTo({ kind, openedAt }, version, membership)) return [];
+      if (item === undefined || version === undefined || !isOpenTo({ kind, openedAt }, { item, version }, membership))
+        return [];
       const isReleased = isItemReleased(item, releases, membership);
       return [[row.backup_id, { row, isReleased, isVetoed: item.filterEffective(vetoes).length > 0 }] as const];
     });
@@ -241,7 +241,7 @@ export class ClaimStatusService {
     ]);
     const releases = hasNewVersion ? await this.owners.listReleases(reader, stored.items) : [];
     const now = this.clock.now();
-    const owners = deriveOwners(stored.items, now);
+    const owners = deriveOwners(stored.items, { kind: record.kind, claimIds: [] }, now);
     const identity = { locked, owners, now, releases: releases.map((row) => releaseRecordOf(row, self)), ...stored };
     identities.set(key, identity);
     return identity;

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { isKeptByClaim, isKeptByOverride } from '@wardkeep/protocol/internal';
+import { isKeptByClaim } from '@wardkeep/protocol/internal';
 import type { Reads } from '../../../platform/database/index.js';
 import { DueVersionsService } from '../../backups/retention/due-versions.service.js';
 import type { BackupRow } from '../../backups/storage/backup.repository.js';
@@ -22,7 +22,7 @@ export class KeptVersionsService {
   async isKept(reader: Reads, row: BackupRow, now: number): Promise<boolean> {
     for (const kind of ['recovery', 'inheritance'] as const) {
       const item = await this.owners.getItem(reader, row, kind);
-      if (isKeptByOverride(item.record, now)) return true;
+      if (item.isKeptByOverride()) return true;
       for (const claimId of await this.claims.listUnended(reader, row.lookup_tag, kind, now)) {
         const { facts, state } = await this.claimStatus.get(reader, claimId, row.manifest_id);
         if (isKeptByClaim({ kind, votes: facts.votes }, state, now)) return true;

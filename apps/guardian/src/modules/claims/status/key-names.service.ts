@@ -1,12 +1,10 @@
 import { Injectable } from '@nestjs/common';
 import { encodeBase64url, equalBytes } from '@wardkeep/crypto/internal';
-import { MAX_KEY_NAMES } from '@wardkeep/protocol/internal';
+import { isStanding, MAX_KEY_NAMES, overridesUnderName } from '@wardkeep/protocol/internal';
 import { Database, MemoizedReads, type Reads } from '../../../platform/database/index.js';
 import { type KeyName, type LostItems, OwnerClaimsRegistry } from '../../backups/enrolment/owner-claims.registry.js';
 import { BackupRepository, type BackupRow } from '../../backups/storage/backup.repository.js';
 import { findHeader, groupByBackup } from '../../backups/storage/stored-backup.js';
-import { StatementRepository } from '../../statements/statement.repository.js';
-import { ClaimRepository } from '../claim.repository.js';
 import { OwnerRecordService } from './owner-record.service.js';
 import { RelatedItemsService } from './related-items.service.js';
 
@@ -23,8 +21,6 @@ export class KeyNamesService {
     owners: OwnerClaimsRegistry,
     private readonly db: Database,
     private readonly backups: BackupRepository,
-    private readonly statements: StatementRepository,
-    private readonly claims: ClaimRepository,
     private readonly related: RelatedItemsService,
     private readonly records: OwnerRecordService,
   ) {
@@ -79,21 +75,7 @@ export class KeyNamesService {
     const rows = await this.records.listVersions(reads, [tag], filter);
     for (const kind of ['recovery', 'inheritance'] as const) {
       const { items } = await this.records.read(reads, rows, kind, [tag], filter);
-      for (const { backupId, overrides, commits } of items) {
-        if (!overrides.some(({ ownerKey, endedAt }) => ownerKey === own.owner_key && endedAt === null)) continue;
-        if (commits.some(({ by }) => by === own.owner_key)) return true;
-        // A stranger can enrol under her name, renew under his own, hand the backup to her key and report that key.
-        if (await this.#wasOverriddenUnder(reads, backupId, tag)) return true;
-      }
-    }
-    return false;
-  }
-
-  async #wasOverriddenUnder(reads: Reads, backupId: string, tag: Uint8Array): Promise<boolean> {
-    const signatures = await this.statements.list(reads, { backup_id: [backupId] }, ['override', 'dated-override']);
-    for (const claimId of new Set(signatures.flatMap((row) => row.claim_id ?? []))) {
-      const claimed = (await this.claims.find(reads, claimId))?.lookup_tag;
-      if (claimed && equalBytes(claimed, tag)) return true;
+      if (overridesUnderName(items).some((each) => each.ownerKey === own.owner_key && isStanding(each))) return true;
     }
     return false;
   }

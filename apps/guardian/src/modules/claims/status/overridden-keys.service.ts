@@ -41,9 +41,13 @@ export class OverriddenKeysService {
     );
     if (standing.length === 0) return false;
     const claim = await this.claims.find(this.db, body.claimId);
-    const overrides = standing.map((each) => ({ ...each, isForThisKind: each.kind === claim?.kind }));
+    const permissions = standing.filter(({ claimId, kind }) =>
+      claimId === null ? kind === claim?.kind : claimId === body.claimId,
+    );
     const stored = await this.statements.list(this.db, { id: [id] });
-    return stored.map(ownerActOf).some(({ by, notBefore }) => voidFrom({ overrides }, by, notBefore) !== null);
+    return stored
+      .map(ownerActOf)
+      .some(({ by, notBefore }) => voidFrom({ reports: [], permissions }, by, notBefore) !== null);
   }
 
   /** The overrides of the keys that hold these versions, for both kinds of claim. */

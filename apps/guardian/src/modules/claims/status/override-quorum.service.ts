@@ -2,7 +2,9 @@ import { Injectable } from '@nestjs/common';
 import {
   type Membership,
   ballotsOf,
+  type ClaimOverride,
   earliest,
+  locksKeyOut,
   findOverrideQuorum,
   isDatedSignature,
   isRevoked,
@@ -42,7 +44,8 @@ export class OverrideQuorumService {
     const signatures = facts.overrides.filter(isDatedSignature);
     if (signatures.length === 0) return;
     const about = { backup_id: [...new Set(signatures.map(({ backupId }) => backupId))] };
-    const all = await this.records.ofItems(tx, await this.statements.list(tx, about, 'dated-override'));
+    const dated = await this.records.ofItems(tx, await this.statements.list(tx, about, 'dated-override'));
+    const all = await this.#lockingOut(tx, dated);
     for (const { backupId, ownerKey } of overrideSubjects(signatures)) {
       const standing = all.filter(
         (each) => each.backupId === backupId && each.ownerKey === ownerKey && each.endedAt === null,
@@ -61,6 +64,16 @@ export class OverrideQuorumService {
           since,
         });
     }
+  }
+
+  async #lockingOut(tx: Tx, overrides: readonly ClaimOverride[]): Promise<ClaimOverride[]> {
+    const found: ClaimOverride[] = [];
+    for (const claimId of new Set(overrides.flatMap((each) => each.claimId ?? []))) {
+      const [claim, { votes }] = [await this.claims.find(tx, claimId), await this.facts.of(tx, claimId)];
+      if (claim !== null && locksKeyOut({ status: claim.status, votes }))
+        found.push(...overrides.filter((each) => each.claimId === claimId));
+    }
+    return found;
   }
 
   /**

@@ -2,22 +2,18 @@ import { Injectable } from '@nestjs/common';
 import {
   compareTimes,
   datedOverridesOf,
-  earliest,
   isDatedSignature,
   isRevocationOf,
   isRevoked,
-  openingsOf,
-  TAKE_OVER_TYPES,
   type ClaimOverride,
   type OverriddenKey,
   overrideSubjects,
 } from '@wardkeep/protocol/internal';
 import type { Reads } from '../../../platform/database/index.js';
 import { OwnerKeyOverrideRepository } from '../../backups/policies/owner-key-override.repository.js';
-import { releaseRecordOf } from '../../backups/storage/item-records.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { acceptedOf } from '../../statements/accepted-statements.js';
-import { StatementRepository, type StatementRow } from '../../statements/statement.repository.js';
+import type { StatementRow } from '../../statements/statement.repository.js';
 import { ClaimRepository } from '../claim.repository.js';
 import { ClaimFactsService } from './claim-facts.service.js';
 import type { ClaimContext } from './claim-snapshot.js';
@@ -40,7 +36,6 @@ export class OverrideRecordService {
     private readonly federation: FederationService,
     private readonly claims: ClaimRepository,
     private readonly facts: ClaimFactsService,
-    private readonly statements: StatementRepository,
     private readonly rows: OwnerKeyOverrideRepository,
   ) {}
 
@@ -63,21 +58,8 @@ export class OverrideRecordService {
   async ofClaim(reader: Reads, claimId: string): Promise<ClaimOverride[]> {
     const claim = await this.claims.find(reader, claimId);
     if (claim === null) throw new Error('an override is stored without its claim');
-    const membership = await this.federation.current();
-    const self = this.federation.findSelf(membership.current)?.index ?? null;
-    const { votes, overrides, revocations, releases } = await this.facts.of(reader, claimId);
-    const rows = await this.statements.list(reader, { claim_id: claimId }, ['withdraw', ...TAKE_OVER_TYPES]);
-    const withdrawals = rows.filter(({ type }) => type === 'withdraw').map((row) => row.received_at);
-    const takeOvers = rows.filter(({ type }) => type !== 'withdraw').map((row) => row.received_at);
-    // A claimant must not get ahead of a rejection by backdating a request.
-    const received = releases.map((row) => ({ ...releaseRecordOf(row, self), notBefore: row.received_at }));
-    const { kind, status, closed_at: closedAt } = claim;
-    const times = {
-      calledOffAt: status === 'rejected' ? closedAt : null,
-      endedAt: earliest(...withdrawals, status === 'expired' || status === 'withdrawn' ? closedAt : null),
-      usedAt: earliest(...takeOvers, ...openingsOf(received, membership).map(({ at }) => at)),
-    };
-    return datedOverridesOf({ claimId, kind, votes, overrides, revocations, ...times }, membership);
+    const facts = await this.facts.of(reader, claimId);
+    return datedOverridesOf({ ...facts, claimId, kind: claim.kind }, await this.federation.current());
   }
 
   /** One entry for each key and item that a guardian has overridden under a claim. */

@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { equalBytes } from '@wardkeep/crypto/internal';
 import {
   deriveOwners,
   type ClaimKind,
@@ -8,6 +9,7 @@ import {
   joinHistories,
   type OwnerHistory,
   TAKE_OVER_TYPES,
+  type Viewer,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { type Reads, together } from '../../../platform/database/index.js';
@@ -91,7 +93,7 @@ export class OwnerRecordService {
       this.statements.list(reader, { backup_id: ids }, TYPES[kind]),
       this.overrides.list(reader, ids, kind),
     ]);
-    const others = await this.#readOthers(reader, rows, stored);
+    const others = await this.#readOthers(reader, rows, stored, formerTags);
     const versions = groupByBackup([...rows, ...others.committed]);
     const [statements, overrides] = [groupByBackup(stored), groupByBackup(overridden)];
     const membership = await this.federation.current();
@@ -108,7 +110,8 @@ export class OwnerRecordService {
           overrides: [
             ...(overrides.get(backupId) ?? []).map((row) => keyOverrideOf(row, kind)),
             ...dated.filter((each) => each.backupId === backupId),
-          ].map((each) => ({ ...each, isForThisKind: each.kind === kind })),
+          ],
+          otherNames: others.otherNames,
           dropped: findDropped(statements.get(backupId) ?? [], membership),
           history: histories?.get(backupId),
         }),
@@ -138,10 +141,14 @@ export class OwnerRecordService {
     return found;
   }
 
-  /** As {@link read}, and derives the state of each backup, by id. */
+  /** As {@link read}, and derives the state of each backup, by id, as its owner's device sees it. */
   async derive(...args: Parameters<OwnerRecordService['read']>): Promise<ReadonlyMap<string, ItemState>> {
-    const owners = deriveOwners((await this.read(...args)).items, this.clock.now());
-    return new Map(owners.flatMap(({ items }) => items.map((item) => [item.record.backupId, item] as const)));
+    return this.deriveFor({ kind: args[2] }, (await this.read(...args)).items);
+  }
+
+  deriveFor(viewer: Viewer, items: readonly ItemRecord[]): ReadonlyMap<string, ItemState> {
+    const owners = deriveOwners(items, viewer, this.clock.now());
+    return new Map(owners.flatMap((owner) => owner.items.map((item) => [item.record.backupId, item] as const)));
   }
 
   /** The state of one version's item, with everything that its owner has signed about her other items. */
@@ -182,15 +189,19 @@ export class OwnerRecordService {
   }
 
   /** A backup's other versions may be filed under another identity. */
-  async #readOthers(reader: Reads, rows: readonly BackupRow[], stored: readonly StatementRow[]) {
+  async #readOthers(
+    reader: Reads,
+    rows: readonly BackupRow[],
+    stored: readonly StatementRow[],
+    formerTags: readonly Uint8Array[],
+  ) {
     const given = new Set(rows.map((row) => row.manifest_id));
     const commits = stored.filter((row) => row.type === 'commit' && !given.has(row.manifest_id ?? ''));
     const ids = [...new Set(commits.flatMap((row) => row.backup_id ?? []))];
-    const [first] = rows;
+    const tags = [...rows.map((row) => row.lookup_tag), ...formerTags];
+    const [first] = tags;
     const others =
-      ids.length === 0 || first === undefined
-        ? []
-        : await this.backups.listOthers(reader, ids, [...given], first.lookup_tag);
+      ids.length === 0 || first === undefined ? [] : await this.backups.listOthers(reader, ids, [...given], first);
     const byBackup = groupByBackup(rows);
     const renamed = others.filter(
       ({ backup_id: id, backup_version: version, lookup_tag: tag }) =>
@@ -199,6 +210,9 @@ export class OwnerRecordService {
     );
     return {
       committed: others.filter(({ status }) => status === 'committed'),
+      otherNames: new Set(
+        others.filter((row) => !tags.some((tag) => equalBytes(tag, row.lookup_tag))).map((row) => row.manifest_id),
+      ),
       renamedAfter: new Map(renamed.map((row) => [row.backup_id, row.backup_version])),
     };
   }

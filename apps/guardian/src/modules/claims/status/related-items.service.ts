@@ -54,7 +54,11 @@ export class RelatedItemsService {
     const rows = await this.owners.listVersions(reader, tags, filter);
     const others = new Set(rows.map((row) => row.backup_id).filter((id) => id !== own.backup_id));
     if (others.size === 0) return [];
-    const owners = deriveOwners((await this.owners.read(reader, rows, kind, tags, filter)).items, this.clock.now());
+    const owners = deriveOwners(
+      (await this.owners.read(reader, rows, kind, tags, filter)).items,
+      { kind },
+      this.clock.now(),
+    );
     const owner = owners.find(({ items }) => items.some(({ record }) => record.backupId === own.backup_id));
     return owner?.items.filter(({ record }) => others.has(record.backupId)) ?? [];
   }

@@ -38,8 +38,7 @@ function withAdopted({ adopts, ownerKey, since }: OverrideRequest, { overrides }
   const adopted = adoptableOverrides(overrides).find(
     (each) => each.claimId === adopts && each.ownerKey === (ownerKey ?? each.ownerKey),
   );
-  if (adopted === undefined)
-    throw claimProblem('OVERRIDE_NOT_FOUND', 'that recovery has no upheld override on this backup');
+  if (adopted === undefined) throw claimProblem('OVERRIDE_NOT_FOUND', 'that recovery has no override on this backup');
   return { ownerKey: adopted.ownerKey, since: since ?? adopted.since ?? undefined };
 }
 

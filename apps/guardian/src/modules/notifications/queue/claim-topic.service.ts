@@ -4,7 +4,7 @@ import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
 import type { BackupRow } from '../../backups/storage/backup.repository.js';
 import { ownerActOf } from '../../backups/storage/item-records.js';
-import { type ClaimSnapshot, type ItemSnapshot, itemsOf, isDisputed } from '../../claims/status/claim-snapshot.js';
+import { type ClaimSnapshot, type ItemSnapshot, itemsOf, isOnlyDisputed } from '../../claims/status/claim-snapshot.js';
 import { ClaimStatusService } from '../../claims/status/claim-status.service.js';
 import { AgreedClockService } from '../../peers/agreed-clock.service.js';
 import { StatementRepository, type StatementRow } from '../../statements/statement.repository.js';
@@ -48,7 +48,7 @@ export class ClaimTopicService {
     // An override that leaves her veto standing must not be announced as the end of that veto.
     const isStoppedByVeto = (item: ItemSnapshot) =>
       item.state.status === 'vetoed' &&
-      !isDisputed(snapshot, item) &&
+      !isOnlyDisputed(snapshot, item) &&
       (event !== 'overruled' || item.overriddenAt !== null);
     return {
       kind: claim.kind,
@@ -61,7 +61,7 @@ export class ClaimTopicService {
       finishedAt: await this.#findFinish(notification, snapshot, items),
       items: {
         isVetoed: items.some(isStoppedByVeto),
-        overridden: all.filter((item) => voidFrom(item, item.row.owner_key, now) !== null).map(({ row }) => row),
+        overridden: all.filter((item) => voidFrom(item.record, item.row.owner_key, now) !== null).map(({ row }) => row),
         wills: wills.map(({ backupId }) => backupId),
         earlier: alike.filter((item) => precedes(item, items, dueAt)).map(({ backupId }) => backupId),
         threatened: others.filter((item) => isThreatened(item, snapshot, now)).map(({ row }) => row),

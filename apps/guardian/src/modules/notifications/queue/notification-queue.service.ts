@@ -12,7 +12,7 @@ import { Clock } from '../../../platform/clock/clock.js';
 import type { Tx } from '../../../platform/database/index.js';
 import { OutboxService } from '../../../platform/outbox/outbox.service.js';
 import { ClaimNotifier } from '../../claims/claim-notifier.js';
-import { type ClaimSnapshot, type ItemSnapshot, itemsOf, isDisputed } from '../../claims/status/claim-snapshot.js';
+import { type ClaimSnapshot, type ItemSnapshot, itemsOf, isOnlyDisputed } from '../../claims/status/claim-snapshot.js';
 import { DeathNotifier } from '../../inheritance/death-notices/death-question.service.js';
 import { OwnerNotificationRepository } from '../../inheritance/owner-notification.repository.js';
 import { FederationService } from '../../membership/federation.service.js';
@@ -45,7 +45,7 @@ export function dueNotificationsOf(snapshot: ClaimSnapshot, now: number): readon
     backups: itemsOf(snapshot).map((item) => ({
       ...item,
       hasPendingOverride: findPendingOverride(item, snapshot, now) !== undefined,
-      isDisputed: isDisputed(snapshot, item),
+      isDisputed: isOnlyDisputed(snapshot, item),
       hasEnded: itemStatusOf(snapshot, item, now) !== item.state.status,
     })),
     now,

@@ -1,9 +1,9 @@
 import { describe, expect, it } from '@jest/globals';
 import type { OverridingClaim } from './dated-overrides.js';
 import { adoptableOverrides, overrideDate } from './override-date.js';
-import { DAY, START, Story, type Claim, type Unsigned } from './story.fixture.js';
-import { currentSignatures, datedSignatureOf } from './votes/override-signatures.js';
-import { CLAIM_GIVEN_UP } from './votes/claim-given-up.js';
+import { DAY, START, Story, type Claim, type Unsigned } from '../story.fixture.js';
+import { currentSignatures, datedSignatureOf } from './override-signatures.js';
+import { CLAIM_GIVEN_UP } from './claim-given-up.js';
 
 const day = (days: number) => START + days * DAY;
 /** A recovery on day 20. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import { findCarriedPolicy } from './conditions/carried-policy.js';
-import { DAY, QUORUM, START, Story, willFor, type Claim } from './story.fixture.js';
+import { findCarriedPolicy } from '../conditions/carried-policy.js';
+import { DAY, QUORUM, START, Story, willFor, type Claim } from '../story.fixture.js';
 
 const day = (days: number) => START + days * DAY;
 const HERS = { ...willFor('cara'), recovery: { delaySeconds: 10 * 86_400 } };

@@ -1,10 +1,10 @@
 /** Finds the quorum of an override. Times are milliseconds since 1970. */
 import type { Membership } from '../../membership/membership.js';
 import { earliest, latest } from '../../times.js';
-import { claimRules, overrideEffectiveAt, type ClaimKind } from './claim-rules.js';
+import { claimRules, overrideEffectiveAt, type ClaimKind } from '../votes/claim-rules.js';
 import { overriddenSince } from './override-for-heirs.js';
-import { hasOverrideQuorum, type OverriddenKey, type Override } from './veto.js';
-import { tallyBallot, type Ballot, type KnownVote } from './vote.js';
+import { hasOverrideQuorum, type OverriddenKey, type Override } from '../votes/veto.js';
+import { tallyBallot, type Ballot, type KnownVote } from '../votes/vote.js';
 
 /** An override and the time at which this node received it. */
 export interface KnownOverride extends Override {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
 import { CLAIM_ID, NOW, OTHER_CLAIM_ID, voteOf } from '../../claims/claims.fixture.js';
-import { overrideOf, type Override } from './veto.js';
+import { overrideOf, type Override } from '../votes/veto.js';
 import { FIRST, guardianStatement, SECOND } from '../../membership/members.fixture.js';
 import { verifyGuardianStatement } from '../../membership/guardian-statement.js';
 import { approvalBy, BACKUP, ballotsWith, DAY, digestOf } from '../heirs/heirs.fixture.js';

@@ -1,17 +1,15 @@
 /** The date that a guardian may sign in an override. Times are milliseconds since 1970. */
-import type { DeathProof } from '../statements/claims.js';
-import { compareTimes, earliest, isReached } from '../times.js';
-import { rejection, type Verdict } from '../verdict.js';
-import type { KeyOverride } from './owner/overrides.js';
+import type { DeathProof } from '../../statements/claims.js';
+import { compareTimes, earliest, isReached } from '../../times.js';
+import { rejection, type Verdict } from '../../verdict.js';
+import { isDated, type KeyOverride } from './overrides.js';
 
 /** A day of death has no time zone, and can begin this long before it does in UTC. */
 export const EARLIEST_ZONE_MS = 14 * 3_600_000;
 
-/** The standing overrides whose key and date heirs may adopt, earliest date first. */
+/** Of the standing overrides that reach an item, those whose key and date heirs may adopt, earliest date first. */
 export const adoptableOverrides = (overrides: readonly KeyOverride[]): KeyOverride[] =>
-  overrides
-    .filter(({ kind, isUpheld }) => kind === 'recovery' && isUpheld)
-    .sort((a, b) => compareTimes(a.since, b.since));
+  overrides.filter((each) => each.kind === 'recovery' && isDated(each)).sort((a, b) => compareTimes(a.since, b.since));
 
 interface DatingFacts {
   readonly ownerKey: string;
@@ -30,7 +28,7 @@ interface OverrideDate {
 
 /**
  * The owner can give any date in the past. Heirs cannot undo what she did in her lifetime (promise 1), so their date is not
- * before her death, unless she herself reported the theft, in a recovery whose override is upheld.
+ * before her death, unless a recovery under one of her names has reported the theft.
  */
 export function overrideDate(
   asked: number | undefined,

@@ -1,8 +1,8 @@
 /** Overrides in inheritance claims, which void only what the owner key signed after the owner's death. */
 import type { GuardianIndex } from '../../membership/federation-size.js';
 import type { DeathProof } from '../../statements/claims.js';
-import type { Override } from './veto.js';
-import { tallyBallot, type Ballot, type KnownVote } from './vote.js';
+import type { Override } from '../votes/veto.js';
+import { tallyBallot, type Ballot, type KnownVote } from '../votes/vote.js';
 
 interface OverrideSubject {
   readonly claimId: string;

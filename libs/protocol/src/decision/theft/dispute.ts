@@ -1,0 +1,136 @@
+/**
+ * An item is disputed if a report covers its version or its conditions. Guardians cannot tell which of the key's acts were
+ * hers, because the date can be too early, so nobody inherits until she or q guardians have said. Times are milliseconds since 1970.
+ */
+import { LIMITS } from '../../limits.js';
+import { addSeconds, earliest, isReached, latest } from '../../times.js';
+import { takeOversOf } from '../owner/key-chain.js';
+import { isVoid, madeAt, type OwnerAct, type PolicyAct, type SeenItem } from '../owner/records.js';
+import { acceptedBy, enrolledPolicyId, policiesInEffect } from '../owner/standing-policies.js';
+import type { VersionState } from '../owner/versions.js';
+import { clearedAt, covers, isStanding, isSuspect, standingOverrides, voidFrom } from './overrides.js';
+
+const isCovered = (item: SeenItem, act: PolicyAct): boolean => isSuspect(item, act.by, acceptedBy(item, act));
+
+/** The policies that an unreported key signed after guardians had overridden another key. Her device has asked her for each. */
+export function choicesAfter(item: SeenItem, key: string): PolicyAct[] {
+  const overrides = standingOverrides(item).filter(({ ownerKey }) => ownerKey === key);
+  const signedAt = earliest(...overrides.map((each) => each.signedAt));
+  return policiesInEffect(item).filter((act) => isReached(signedAt, act.receivedAt) && !isCovered(item, act));
+}
+
+/**
+ * When her choice settled the conditions that a key has signed; null if none has. Whoever takes over a will has not shown
+ * that it is hers. Ben could pose as Ada and choose the old conditions that name him, so a will must also be renewed.
+ */
+function findSettledAt(item: SeenItem, key: string): number | null {
+  const times = choicesAfter(item, key).map(({ by, body, receivedAt }) => {
+    if (body.paths.recovery !== undefined) return receivedAt;
+    const renewal = item.commits.find((commit) => commit.by === by);
+    return renewal === undefined ? null : latest(receivedAt, renewal.receivedAt);
+  });
+  return earliest(...times);
+}
+
+const coveredPolicies = (item: SeenItem): PolicyAct[] =>
+  item.reports.length === 0 ? [] : policiesInEffect(item).filter((act) => isCovered(item, act));
+
+/** The covered policies that she has not settled, whether or not they are void for this claim. */
+export const unsettledPolicies = (item: SeenItem): PolicyAct[] =>
+  coveredPolicies(item).filter(({ by }) => findSettledAt(item, by) === null);
+
+/** A covered act as a veto. It objects from the report on, and a permission lifts it if that voids the act. */
+function asVeto({ backupId, reports }: SeenItem, by: string, at: number): OwnerAct {
+  const reportedAt = earliest(...reports.filter((each) => each.ownerKey === by).map(({ signedAt }) => signedAt));
+  return { backupId, by, issuedAt: at, notBefore: at, receivedAt: latest(at, reportedAt) };
+}
+
+/** A covered version stops its own recovery. Its maker could otherwise take the item over, and settle the dispute himself. */
+export const stopsOfVersion = (item: SeenItem, version: VersionState): OwnerAct[] =>
+  version.isCurrent && version.isSuspect ? [asVeto(item, version.madeBy, madeAt(item, version))] : [];
+
+/** A dispute stops all heirs as a veto does (promise 1). */
+export function stopsForHeirs(item: SeenItem, versions: readonly VersionState[], now: number): OwnerAct[] {
+  const unsettled = unsettledPolicies(item);
+  const stops = [
+    ...unsettled.map((act) => asVeto(item, act.by, act.notBefore)),
+    ...versions.flatMap((version) => stopsOfVersion(item, version)),
+  ];
+  const isLifted = stops.every(({ by, notBefore }) => isVoid(item, by, notBefore, now));
+  return isLifted ? [...stops, ...carriedCopies(item, unsettled)] : stops;
+}
+
+const heirsIn = ({ body: { paths } }: PolicyAct): string =>
+  JSON.stringify(paths.inheritance?.executors.map(({ digest }) => digest) ?? paths.recovery?.heirs !== false);
+
+/**
+ * A recovery before the report may have signed the thief's heirs again, with her new key. A permission voids only his own
+ * policy, so the copy must go on stopping heirs, or he would inherit through it.
+ */
+function carriedCopies(item: SeenItem, unsettled: readonly PolicyAct[]): PolicyAct[] {
+  const [first] = unsettled;
+  if (first === undefined) return [];
+  const others = policiesInEffect(item).filter((act) => !isCovered(item, act));
+  const hers = others.findLast(({ body }) => body.number < first.body.number);
+  const isCopy = (act: PolicyAct): boolean =>
+    unsettled.some((each) => heirsIn(each) === heirsIn(act)) && (hers === undefined || heirsIn(hers) !== heirsIn(act));
+  return others.slice(-1).filter((act) => isCopy(act) && !choicesAfter(item, first.by).includes(act));
+}
+
+/** Covered conditions do not bind heirs: the dispute stops them instead. A version keeps the policy that it was enrolled with. */
+export function withoutCoveredPolicies(item: SeenItem, version: VersionState): VersionState {
+  if (item.reports.length === 0) return version;
+  const ownId = enrolledPolicyId(item, version);
+  return { ...version, policies: version.policies.filter((each) => each.isSuspect !== true || each.id === ownId) };
+}
+
+/** When a revocation last freed one of an item's policies; null if none has. */
+export function findUnblockedAt(item: SeenItem): number | null {
+  if (item.reports.length === 0) return null;
+  return latest(...item.policies.map((act) => clearedAt(item, act.by, acceptedBy(item, act))));
+}
+
+/**
+ * When her choice, or her renewal of a covered version, last ended a dispute; null if neither has. She had no reason to veto
+ * heirs whom the dispute stopped, so their wait starts again, as every wait does after a revocation (promise 2).
+ */
+export function findDisputeEnd(item: SeenItem): number | null {
+  const covered = item.commits.filter(({ by, notBefore }) => isSuspect(item, by, notBefore));
+  const last = latest(...covered.map(({ backupVersion }) => backupVersion));
+  const renewals = last === null ? [] : item.commits.filter(({ backupVersion }) => backupVersion > last);
+  const choices = coveredPolicies(item).map(({ by }) => findSettledAt(item, by));
+  return latest(earliest(...renewals.map(({ receivedAt }) => receivedAt)), ...choices);
+}
+
+/** Whether a veto is the act of a key that guardians have overridden, and so may not be hers (promise 10). */
+export const isDoubted = (item: SeenItem, { by, notBefore }: Pick<OwnerAct, 'by' | 'notBefore'>): boolean =>
+  isSuspect(item, by, notBefore) || voidFrom(item, by, notBefore) !== null;
+
+/** Whether an item is disputed or held by an overridden key, or was within the time that a claim lasts. */
+function isInDoubt(item: SeenItem, now: number): boolean {
+  const isRecent = (time: number | null): boolean =>
+    time !== null && now < addSeconds(time, LIMITS.claimLifetimeSeconds);
+  const lostAt = (key: string): number | null =>
+    latest(...takeOversOf(item).flatMap(({ by, receivedAt }) => (by === key ? [] : receivedAt)));
+  const holds = [...item.reports, ...item.overrides]
+    .filter((each) => isStanding(each) || isRecent(each.endedAt))
+    .some(({ ownerKey }) => ownerKey === item.ownerKey || isRecent(lostAt(ownerKey)));
+  return holds || unsettledPolicies(item).length > 0 || isRecent(latest(findDisputeEnd(item), findUnblockedAt(item)));
+}
+
+/**
+ * Nothing is erased of an item that is in doubt (promise 6). Later guardians learn of a report only with an item that it
+ * lists, so such an item is also kept while the report matters to one that it does not list.
+ *
+ * @param owned - all the owner's items
+ */
+export function isKeptByOverride(item: SeenItem, owned: readonly SeenItem[], now: number): boolean {
+  const isCarriedFor = (other: SeenItem): boolean =>
+    item.overrides.some(
+      (each) =>
+        isStanding(each) &&
+        other.reports.includes(each) &&
+        !other.overrides.some((own) => isStanding(own) && covers(own, each.ownerKey, (each.since ?? 0) + 1)),
+    );
+  return owned.some((each) => (each === item || isCarriedFor(each)) && isInDoubt(each, now));
+}

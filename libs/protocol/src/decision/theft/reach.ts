@@ -1,0 +1,83 @@
+/** Which items a report reaches, and which claims a permission serves. Times are milliseconds since 1970. */
+import { takeOversOf } from '../owner/key-chain.js';
+import type { ClaimRecord, CommitAct, ItemRecord, SeenItem } from '../owner/records.js';
+import { isClosedByRejections } from '../status/claim-state.js';
+import type { ClaimKind } from '../votes/claim-rules.js';
+import { isDated, isStanding, type KeyOverride } from './overrides.js';
+
+/** The claim for which items are derived. */
+export interface Viewer {
+  readonly kind: ClaimKind;
+  /**
+   * The claim, and those whose permissions it inherits. Leave it out for the owner's device, which sees an item as the
+   * recoveries did that took it over.
+   */
+  readonly claimIds?: readonly string[];
+}
+
+/** Anyone can say that he continues a claim, so only the same heir inherits a permission, and not from a rejected claim. */
+export function viewerOf({ claimId, kind, heirs }: ClaimRecord): Required<Viewer> {
+  const earlier = heirs?.continues?.isSamePerson === true ? heirs.continues.claim : null;
+  if (earlier === null || isClosedByRejections(earlier.ballots, earlier.claimId)) return { kind, claimIds: [claimId] };
+  return { kind, claimIds: [claimId, ...viewerOf(earlier).claimIds] };
+}
+
+/**
+ * Gives each of an owner's items the reports that reach it and the viewer's permissions.
+ *
+ * A report reaches as far as a veto: all her items under this name, listed or not (promise 1). A permission serves only its
+ * own claim. Void versions stay on offer, so a later recovery with her permission could be the thief's, who knows his own words.
+ */
+export function asSeenBy(items: readonly ItemRecord[], { kind, claimIds }: Viewer): SeenItem[] {
+  const spreading = overridesUnderName(items).filter(isDated);
+  return items.map((item) => {
+    const served = claimIds ?? (kind === 'recovery' ? takeOversOf(item).map(({ claimId }) => claimId) : []);
+    const serves = ({ claimId }: KeyOverride): boolean => claimId === null || served.includes(claimId);
+    return {
+      ...item,
+      reports: [...new Set([...item.overrides.filter(isDated), ...spreading])],
+      permissions: item.overrides.filter((each) => isStanding(each) && serves(each)),
+    };
+  });
+}
+
+/**
+ * The overrides on some items that are about the name under which the items were loaded. An override names no person, so
+ * the listed item decides: the key must have had it under this name, at some time between the date and the signatures.
+ *
+ * A stranger could otherwise enrol under Ada's name, renew under his own, hand the backup to her public key and report that key.
+ */
+export function overridesUnderName(items: readonly ItemRecord[]): KeyOverride[] {
+  return items.flatMap((item) => item.overrides.filter((each) => hasHeld(item, each) && hadName(item, each)));
+}
+
+const hasName = ({ otherNames }: ItemRecord, { manifestId }: Pick<CommitAct, 'manifestId'>): boolean =>
+  otherNames?.has(manifestId) !== true;
+
+/** Later guardians do not know the name of an erased version, so a take-over counts only while its version is retained. */
+function hasHeld(item: ItemRecord, { ownerKey }: KeyOverride): boolean {
+  const taken = item.versions.filter(({ manifestId }) =>
+    item.takeOvers.some((each) => each.by === ownerKey && each.manifestId === manifestId),
+  );
+  return [...item.commits.filter(({ by }) => by === ownerKey), ...taken].some((each) => hasName(item, each));
+}
+
+function hadName(item: ItemRecord, { since, signedAt }: KeyOverride): boolean {
+  const wasReplaced = ({ backupVersion }: CommitAct): boolean =>
+    since !== null && item.commits.some((later) => later.backupVersion > backupVersion && later.committedAt <= since);
+  return item.commits.some((each) => hasName(item, each) && each.notBefore <= signedAt && !wasReplaced(each));
+}
+
+/**
+ * Nodes refuse a reported key's enrolments, renewals, conditions and deletions under that name (promise 8). Each would be
+ * covered, so its signer would believe in a change that gives nobody anything.
+ *
+ * @param items - those under one name
+ * @param backupId - the item that the key wants to change or enrol
+ */
+export function isKeyReported(items: readonly ItemRecord[], key: string, backupId: string): boolean {
+  const listed = items.filter((item) => item.backupId === backupId).flatMap(({ overrides }) => overrides);
+  return [...listed, ...overridesUnderName(items)].some(
+    (each) => isDated(each) && isStanding(each) && each.ownerKey === key,
+  );
+}
