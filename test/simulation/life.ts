@@ -6,8 +6,7 @@ import { checkDeparted } from './invariants/holdings.js';
 import { checkMail } from './invariants/mail.js';
 import { type Invariant, Violation } from './invariants/violation.js';
 import { noteTakenWills } from './invariants/wills.js';
-import { DAY, MARGIN, type Situation } from './oracle/history.js';
-import { overridesOf } from './oracle/keys.js';
+import { DAY, type Situation } from './oracle/history.js';
 import { noteTheft } from './oracle/quorums.js';
 import { type Expectation, expectation, noteEnds } from './oracle/release.js';
 import { mustBeKept } from './oracle/retention.js';
@@ -199,16 +198,9 @@ export class Life {
     await this.finishReshare();
     await checkVersionColumns(this);
     const isSwept = end >= Date.now() + SWEEP_MS;
-    // Running nodes notice within a minute that an override has taken effect, and a certificate may date from then.
-    const stops = this.items
-      .flatMap((item) => overridesOf(this.situationOf(item.owner), item))
-      .map(({ earliest }) => earliest + 1.5 * MARGIN)
-      .filter((at) => at > Date.now() && at < end);
-    for (const stop of new Set([...stops.sort((a, b) => a - b), end])) {
-      skip(Math.max(0, Math.round(stop - Date.now())));
-      await this.settle();
-      this.noteClosedClaims();
-    }
+    skip(Math.max(0, Math.round(end - Date.now())));
+    await this.settle();
+    this.noteClosedClaims();
     await audit(this);
     if (isSwept) await checkClaimColumns(this);
   }

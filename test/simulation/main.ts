@@ -13,8 +13,8 @@ const USAGE = `usage: npm run test:simulation -- [OPTIONS]
   --seed N            the seed of the first life; each further life takes the next number (default 1); may be repeated
   --lives M           how many random lives to run (default 1, or 0 with --script)
   --short             random lives of one owner and few claims
-  --thieves           random lives of one owner whose phone is stolen
-  --script NAME       run a scripted life, or "faults", "fires", "owners", "phones", "spares", "warnings" or "all"; may be repeated
+  --script NAME       run a scripted life or a group of them; may be repeated. The groups are "copies", "faults", "fires",
+                      "meetings", "owners", "retention", "spares", "warnings" and "all"
   --shrink-seconds S  how long to look for a shorter failing life (default 120)
   --no-shrink         the same as --shrink-seconds 0
   --ignore INVARIANT  do not report its violations; may be repeated
@@ -38,7 +38,6 @@ function readOptions() {
     seed: list,
     lives: text,
     short: flag,
-    thieves: flag,
     script: list,
     'shrink-seconds': text,
     'no-shrink': flag,
@@ -62,7 +61,6 @@ const lives = wholeNumber('lives', given.lives ?? (given.script === undefined ? 
 const shrinkSeconds = given['no-shrink'] === true ? 0 : wholeNumber('shrink-seconds', given['shrink-seconds'] ?? '120');
 const { ignore: ignored = [], script: wanted = [], short = false, verbose = false, logs = false } = given;
 for (const name of ignored) if (!Object.hasOwn(INVARIANTS, name)) refuse(`there is no invariant "${name}"`);
-if (short && given.thieves === true) refuse('choose either --short or --thieves');
 if (lives === 0 && wanted.length === 0) refuse('there is nothing to run');
 
 // Before the product is loaded, which keeps references to some of what these replace.
@@ -74,7 +72,6 @@ const { Coverage } = await import('./coverage.js');
 const { explore } = await import('./explore.js');
 const { COMMANDS, RANDOM_LIFE } = await import('./random-life.js');
 const { SHORT_LIFE } = await import('./short-life.js');
-const { THIEF_LIFE } = await import('./thief-life.js');
 const { runLife } = await import('./run-life.js');
 const { GROUPS, SCRIPTS } = await import('./scripted-lives.js');
 const { migrate } = await import('./world/product.js');
@@ -119,11 +116,7 @@ async function report(selector: string, run: () => Promise<{ outcome: Outcome; s
 
 for (const name of scripts)
   await report(`--script ${name}`, async () => ({ outcome: await runLife(SCRIPTS[name]!, firstSeeds[0]!, options) }));
-const [kindFlag, kindOfLife] = short
-  ? [' --short', SHORT_LIFE]
-  : given.thieves === true
-    ? [' --thieves', THIEF_LIFE]
-    : ['', RANDOM_LIFE];
+const [kindFlag, kindOfLife] = short ? [' --short', SHORT_LIFE] : ['', RANDOM_LIFE];
 for (const firstSeed of firstSeeds)
   for (let seed = firstSeed; seed < firstSeed + lives; seed++)
     await report(`--seed ${seed}${kindFlag}`, () => explore(kindOfLife, seed, shrinkSeconds, options));

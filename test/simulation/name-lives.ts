@@ -4,7 +4,19 @@ import * as the from './commands/index.js';
 import { checkClaimantMail } from './invariants/cases.js';
 import { concludeClaims } from './random-life.js';
 import type { Script } from './run-life.js';
-import { enrol, enrolWill, inheritWithMail, on, QUORUM, replace, script, veto, wait, terms } from './script-steps.js';
+import {
+  addWill,
+  enrol,
+  enrolWill,
+  inheritWithMail,
+  on,
+  opened,
+  QUORUM,
+  replace,
+  script,
+  wait,
+  terms,
+} from './script-steps.js';
 import { changeNameTo } from './commands/change-name.js';
 
 export const NAME_LIVES: Readonly<Record<string, Script>> = {
@@ -12,11 +24,23 @@ export const NAME_LIVES: Readonly<Record<string, Script>> = {
     '2-of-3',
     enrol('Ada'),
     on('Ada', marry),
+    on('Ada', the.loseDevice),
+    on('Ada', the.claimAsOwner, QUORUM),
+    concludeClaims,
+    opened([1]),
+  ),
+  'renamed-after-first-recovery': script(
+    '2-of-3',
+    enrol('Ada'),
+    addWill('Ada', { delayDays: 3 }),
     on('Ada', the.stealDevice),
     on('Ada', the.claimAsOwner, QUORUM),
-    veto('Ada'),
-    on('Ada', the.override),
-    concludeClaims,
+    wait(2),
+    on('Ada', the.recover, { isDefault: true, isAll: true }),
+    on("Ada's item 2", the.rename, terms()),
+    on('Ada', the.viewClaim),
+    wait(2),
+    opened([1]),
   ),
   'own-script': script(
     '2-of-3',

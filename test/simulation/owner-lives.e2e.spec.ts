@@ -4,7 +4,8 @@ import { simulate, TIMEOUT_MS } from './simulate.js';
 
 describe.each([
   ['owners recover wills, rehearse, and change names and beneficiaries', 'owners'],
-  ['somebody else holds her phone', 'phones'],
+  ['guardians meet her, or an impostor, around a claim of her death', 'meetings'],
+  ['versions, plans and claims reach the end of their retention', 'retention'],
   ['she is warned, and pauses a claim', 'warnings'],
   ['she enrols while a guardian is down', 'spares'],
   ['restores forget vetoes, check-ins and renewals', 'fires'],

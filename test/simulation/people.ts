@@ -49,7 +49,6 @@ export interface Device {
   /** The oracle's number for the owner keys on it. */
   readonly key: number;
   holder: 'owner' | 'thief' | 'nobody';
-  stolenAt?: number;
 }
 
 export interface RealClaim extends Claim {

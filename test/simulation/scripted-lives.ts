@@ -7,11 +7,13 @@ import { LIFE_EVENT_SCRIPTS } from './life-event-scripts.js';
 import { CLOCK_LIVES } from './clock-lives.js';
 import { COPY_LIVES } from './copy-lives.js';
 import { DEATH_CHECK_LIVES } from './death-check-lives.js';
+import { MEETING_LIVES } from './meeting-lives.js';
 import { NAME_LIVES } from './name-lives.js';
 import { concludeClaims } from './random-life.js';
 import { REHEARSAL_LIVES } from './rehearsal-lives.js';
 import { RENEWAL_LIVES } from './renewal-lives.js';
 import { RESTORE_LIVES } from './restore-lives.js';
+import { RETENTION_LIVES } from './retention-lives.js';
 import type { Script } from './run-life.js';
 import {
   addWill,
@@ -21,6 +23,7 @@ import {
   inheritWithMail,
   inSuite1,
   on,
+  opened,
   QUORUM,
   replace,
   script,
@@ -29,27 +32,11 @@ import {
   veto,
   wait,
 } from './script-steps.js';
-import { STOLEN_PHONE_LIVES } from './stolen-phone-lives.js';
 import { THEFT_LIVES } from './theft-lives.js';
 import { WALLET_LIVES } from './wallet-lives.js';
 import { WARNING_LIVES } from './warning-lives.js';
 import { WILL_SCRIPTS } from './will-lives.js';
 import { SPARE_LIVES } from './spare-lives.js';
-
-/** A will is locked for five years. After the death a thief names himself, and guardians override the key. */
-const overriddenWill = [
-  enrolWill('Ada'),
-  wait(40),
-  on('Ada', the.changePlan, terms({ lockYears: 5 })),
-  wait(40),
-  on('Ada', the.die),
-  wait(1),
-  on('Ada', the.stealDevice),
-  on('Ada', the.changePlan, terms()),
-  inherit('Ada'),
-  on('Ada', the.override),
-  wait(10),
-];
 
 /** A deletion is pending and a loosened policy is waiting, and both would take effect at once if they were dated back. */
 const misreported = (lie: 'omits' | 'backdates' | 'postdates') =>
@@ -92,10 +79,14 @@ const FAULTS: Readonly<Record<string, Script>> = {
     on('Ada', the.stealDevice),
     on('Ada', the.changePlan, terms()),
     on('Ada', the.claimAsOwner, QUORUM),
-    veto('Ada'),
-    on('Ada', the.override),
     concludeClaims,
     wait(5),
+    wait(35),
+    on('Ada', the.die),
+    inherit('Ada', 'Thief'),
+    inherit('Ada'),
+    concludeClaims,
+    opened([1], [], [1]),
   ),
   'late-warning-then-fresh-start': script(
     '2-of-3',
@@ -165,36 +156,6 @@ const FAULTS: Readonly<Record<string, Script>> = {
     on('everybody', the.changeTerms, { recovery: 1, inheritance: 7 }),
     on('Ada', the.claimAsOwner, { by: 'one', first: 0 } as const),
     on('G1', the.jumpClock, { days: 400 }),
-    concludeClaims,
-  ),
-  'override-then-replace': script(
-    '2-of-3',
-    ...overriddenWill,
-    replace(2),
-    wait(95),
-    wait(95),
-    inherit('Ada', 'Thief'),
-    wait(130),
-    concludeClaims,
-  ),
-  'override-two-epochs-ago': script(
-    '2-of-3',
-    ...overriddenWill,
-    replace(1),
-    wait(95),
-    replace(2),
-    inherit('Ada', 'Thief'),
-    wait(130),
-  ),
-  'override-by-newcomers': script(
-    '2-of-3',
-    enrolWill('Ada'),
-    on('Ada', the.die),
-    on('Ada', the.stealDevice),
-    inherit('Ada'),
-    veto('Ada'),
-    replace(2),
-    on('Ada', the.override),
     concludeClaims,
   ),
   'certified-two-epochs-ago': script(
@@ -447,9 +408,17 @@ const FAULTS: Readonly<Record<string, Script>> = {
   'reports-postdated': misreported('postdates'),
   'reports-withheld': script(
     '2-of-3',
-    ...overriddenWill,
+    enrolWill('Ada'),
+    wait(40),
+    on('Ada', the.changePlan, terms({ lockYears: 5 })),
+    wait(40),
+    on('Ada', the.changePlan, terms()),
+    on('Ada', the.die),
+    inherit('Ada'),
+    wait(25),
     on('everybody', the.loseReports, { days: 10 }),
     concludeClaims,
+    opened([1]),
   ),
   ...THEFT_LIVES,
 };
@@ -470,8 +439,9 @@ export const SCRIPTS: typeof FAULTS = {
   ...OWNERS,
   ...COPY_LIVES,
   ...FIRE_LIVES,
+  ...MEETING_LIVES,
+  ...RETENTION_LIVES,
   ...SPARE_LIVES,
-  ...STOLEN_PHONE_LIVES,
   ...WARNING_LIVES,
 };
 
@@ -488,8 +458,9 @@ export const GROUPS = new Map(
     'faults-1': halfOfFaults(0),
     'faults-2': halfOfFaults(1),
     fires: FIRE_LIVES,
+    meetings: MEETING_LIVES,
     owners: OWNERS,
-    phones: STOLEN_PHONE_LIVES,
+    retention: RETENTION_LIVES,
     spares: SPARE_LIVES,
     warnings: WARNING_LIVES,
   }).map(([name, lives]) => [name, Object.keys(lives)]),

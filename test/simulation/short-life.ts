@@ -12,7 +12,7 @@ import type { Script } from './run-life.js';
 import type { Size } from './world/federation.js';
 
 /** Commands by weight. Those that follow up on an earlier event weigh most, because they are seldom possible. */
-export type Menu = Readonly<Record<number, readonly Command[]>>;
+type Menu = Readonly<Record<number, readonly Command[]>>;
 
 const BEFORE: Menu = {
   1: [the.failRenewal, the.failCommit, the.remove, the.plant, the.goOffline, the.renew, the.changeTerms],
@@ -20,7 +20,7 @@ const BEFORE: Menu = {
   4: [the.addItem, the.fillMailbox, the.stealDevice],
 };
 /** A claim that all approve and only time holds back, so that a wrong date shows. */
-export const CLAIM_AS_NAMED = command({
+const CLAIM_AS_NAMED = command({
   name: 'claim-as-named-heir',
   weight: 1,
   args: NO_ARGS,
@@ -66,14 +66,11 @@ const AFTER: Menu = {
 /** Once every claim is vetoed, only a new one can show what the veto has changed. */
 const afterVeto = (each: Command): Command => ({
   ...each,
-  targets: (life, args) =>
-    life.liveClaims.every(({ vetoes, overrides }) => vetoes.length > 0 && overrides.length === 0)
-      ? each.targets(life, args)
-      : [],
+  targets: (life, args) => (life.liveClaims.every(({ vetoes }) => vetoes.length > 0) ? each.targets(life, args) : []),
 });
 
 /** A stolen device matters only once it is used. */
-export const byThief = (each: Command): Command => ({
+const byThief = (each: Command): Command => ({
   ...each,
   targets: (life, args) => (life.owners[0]!.device.holder === 'thief' ? each.targets(life, args) : []),
 });
@@ -89,7 +86,7 @@ const SHORTEN_DEFAULTS: typeof the.changeTerms = {
 };
 
 /** Draws several commands, of which the first that is possible runs. */
-export function oneOf(menu: Menu, percent = 100) {
+function oneOf(menu: Menu, percent = 100) {
   const weighted = Object.entries(menu).flatMap(([weight, commands]) =>
     commands.map((each) => ({ weight: Number(weight), arbitrary: toArbitrary(each) })),
   );
@@ -110,7 +107,6 @@ const UNTIL_DUE = fc.tuple(
   oneOf(RESHARE, 20),
   oneOf(DURING),
   oneOf(CLAIM, 10),
-  oneOf({ 1: [the.override] }),
   oneOf({ 1: [the.claimAsOwner, CLAIM_AS_NAMED].map(afterVeto) }),
   oneOf({ 1: [the.match] }),
 );

@@ -5,7 +5,7 @@ import type { Terms } from './commands/owner-key.js';
 import type { Life } from './life.js';
 import { concludeClaims } from './random-life.js';
 import type { Script } from './run-life.js';
-import { enrol, inherit, on, QUORUM, replace, script, terms, veto, wait } from './script-steps.js';
+import { enrol, inherit, on, opened, QUORUM, replace, script, terms, veto, wait } from './script-steps.js';
 
 const will = (changes?: Partial<Terms>) => ({ terms: terms(changes), withWill: true, form: 'will' }) as const;
 const takeOver = (when: 'now' | 'before' | 'after') => on('Ada', the.takeOverWills, { when });
@@ -67,20 +67,23 @@ export const WILL_SCRIPTS: Readonly<Record<string, Script>> = {
     takeOver('now'),
     expectTaken(0),
   ),
-  'only-will-deleted-by-thief': script(
-    '3-of-4',
+  'recovered-will-renewed-for-her-heir': script(
+    '2-of-3',
     on('Ada', the.enrol, will()),
     on('Ada', the.stealDevice),
-    on('Ada', the.remove),
+    on('Ada', the.changePlan, terms()),
     on('Ada', the.claimAsOwner, QUORUM),
-    on('Ada', the.override),
     on('Ada', the.matchWills),
-    wait(8),
     takeOver('before'),
-    wait(1),
-    takeOver('now'),
+    takeOver('after'),
     expectTaken(1),
-    wait(60),
+    on('Ada', the.renew, terms()),
+    wait(40),
+    on('Ada', the.die),
+    inherit('Ada', 'Thief'),
+    inherit('Ada'),
+    concludeClaims,
+    opened([], [], [1]),
   ),
   'will-across-restores': script(
     '2-of-3',

@@ -9,13 +9,12 @@ import {
 } from '../invariants/cases.js';
 import { checkReleases } from '../invariants/releases.js';
 import type { Life } from '../life.js';
-import { hasOnlySuspectHeirs, namedIn } from '../oracle/conditions.js';
-import { readingsOf } from '../oracle/keys.js';
+import { namedIn } from '../oracle/conditions.js';
 import { meetingsSince, namedAt } from '../oracle/quorums.js';
 import { standingApprovals } from '../oracle/release.js';
 import { claimedItems, enrolledNameOf, marriedIdentityOf, type RealClaim, type RealItem } from '../people.js';
 import type { Guardian } from '../world/guardian.js';
-import { command, EVERYBODY, NO_ARGS } from './command.js';
+import { command, NO_ARGS } from './command.js';
 import { decide, hasSigned, onlineGuardiansFrom, papersOf } from './decision.js';
 
 export const VOTERS = fc.record({
@@ -83,10 +82,8 @@ const lastMatch = ({ matches }: RealClaim, item: RealItem, { name }: Guardian) =
 
 /** Whether a guardian has matched an item, with every participant whom it certainly names. */
 function hasMatched(life: Life, claim: RealClaim, item: RealItem, guardian: Guardian): boolean {
-  const readings = readingsOf(life.situationOf(claim.owner), claim, item, 'latest');
-  const named = [claim.claimant, ...claim.joined].filter((name) =>
-    readings.every((each) => namedIn(each)?.includes(name) === true && !hasOnlySuspectHeirs(each)),
-  );
+  const heirs = namedIn({ ...life.situationOf(claim.owner), claim, item, bound: 'latest' }) ?? [];
+  const named = [claim.claimant, ...claim.joined].filter((name) => heirs.includes(name));
   const signed = lastMatch(claim, item, guardian);
   return signed !== undefined && named.every((name) => signed.identified.includes(name));
 }
@@ -105,19 +102,6 @@ export const match = command({
       return claim.kind === 'inheritance' && guardians.length >= life.federation.size.q && isIncomplete;
     }),
   run: collectMatches,
-});
-
-/** The approvers look at every case of heirs again, as after an override has brought items back. */
-export const matchAll = command({
-  name: 'match-all',
-  weight: 0,
-  args: NO_ARGS,
-  targets: () => EVERYBODY,
-  async run(life) {
-    const { up, size } = life.federation;
-    for (const claim of life.liveClaims)
-      if (claim.kind === 'inheritance' && approvers(claim, up).length >= size.q) await collectMatches(life, claim);
-  },
 });
 
 /** An operator's match, from the case alone: every backup that it shows, and each participant whose name is among its executors. */

@@ -118,7 +118,7 @@ export async function open(
   const claim: RealClaim = {
     ...{ joined: [], isAppointed: false, continues: null, voidedAt: null, mayHaveBeenReady: false },
     ...{ address: contact, dueDays: new Set(), expiredFor: new Set() },
-    ...{ ...who, openedAt, approvals: [], matches: [], rejections: [], holds: [], vetoes: [], overrides: [] },
+    ...{ ...who, openedAt, approvals: [], matches: [], rejections: [], holds: [], vetoes: [] },
     ...{ name, owner, claimId, device, isWithdrawn: false, mayBeClosed: false, closedAt: null, auditsLeft: 1 },
     ...{
       bounces: [],

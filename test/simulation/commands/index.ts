@@ -18,7 +18,6 @@ export { loseReports } from './lose-reports.js';
 export { emptyMailbox, fillMailbox } from './mailbox.js';
 export { misreport } from './misreport.js';
 export { comeBack, goOffline, partition } from './outage.js';
-export { correctOverride, override, overrideFalsely } from './override.js';
 export { pause } from './pause.js';
 export { plant, plantOddParts } from './plant.js';
 export { recover, viewClaim } from './recover.js';

@@ -13,15 +13,14 @@ export const loseDevice = command({
   },
 });
 
-/** From now on a thief signs with the owner key, also after the owner's death. An hour lies on either side of the theft. */
+/** From now on a thief signs with the owner key. */
 export const stealDevice = command({
   name: 'steal-device',
   weight: 5,
   args: NO_ARGS,
-  targets: (life) => life.recentOwners.filter(({ device }) => device.holder !== 'thief' && life.reshare === null),
-  async run(life, { device }) {
-    Object.assign(device, { holder: 'thief', stolenAt: Date.now() + HOUR });
-    await life.passUntil(Date.now() + 2 * HOUR);
+  targets: (life) => life.recentOwners.filter(({ device }) => device.holder !== 'thief'),
+  async run(_, owner) {
+    owner.device.holder = 'thief';
   },
 });
 

@@ -6,7 +6,6 @@ import fc from 'fast-check';
 import { checkVersionSuite } from '../invariants/suites.js';
 import type { Life } from '../life.js';
 import { type Act, DAY, type Policy, type Will } from '../oracle/history.js';
-import { overridesOf } from '../oracle/keys.js';
 import {
   ALIAS,
   EXECUTORS,
@@ -55,14 +54,8 @@ export const NO_CONDITIONS: Will = {
 export const deletedAt = (item: RealItem): number | null =>
   item.deletions.find(({ at }) => at > newestOf(item).at)?.at ?? null;
 
-/** Items whose key is in somebody's hands and surely has its rights. */
-export function heldItems(life: Life): RealItem[] {
-  return life.items.filter((item) => {
-    const overrides = overridesOf(life.situationOf(item.owner), item);
-    const isOverridden = overrides.some(({ key, earliest }) => key === item.device.key && earliest < Date.now());
-    return item.device.holder !== 'nobody' && !isOverridden;
-  });
-}
+/** Items whose key is in somebody's hands. */
+export const heldItems = (life: Life): RealItem[] => life.items.filter(({ device }) => device.holder !== 'nobody');
 
 /** Those of them that are neither deleted nor lost. */
 export const activeItems = (life: Life): RealItem[] => heldItems(life).filter(isThere);

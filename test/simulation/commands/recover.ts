@@ -1,7 +1,5 @@
 import {
-  chooseConditions,
   ClientError,
-  fetchConditions,
   fetchPolicy,
   type OfferedConditions,
   readState,
@@ -20,12 +18,11 @@ import { checkCases, checkClaimantsView } from '../invariants/truth.js';
 import type { Life } from '../life.js';
 import { isLooser } from '../oracle/announcements.js';
 import { DAY, type Policy } from '../oracle/history.js';
-import { isSuspect, isVoid, overridesOf, readingsOf } from '../oracle/keys.js';
 import { guessLimitOf, pathOf } from '../oracle/release.js';
 import { mustKeepPlan } from '../oracle/retention.js';
 import { IMPOSTOR, type RealClaim, type RealItem, type RealVersion, targetsOf, needsWords } from '../people.js';
 import { command, NO_ARGS } from './command.js';
-import { activeItems, actOf, addVersion, canRenew, type Committed, NO_CONDITIONS } from './owner-key.js';
+import { actOf, addVersion, canRenew, type Committed, NO_CONDITIONS } from './owner-key.js';
 
 /** Heirs want whatever they have not opened. An owner wants what she has not recovered since she claimed. */
 export function wantedBy(claim: RealClaim): RealVersion[] {
@@ -110,37 +107,6 @@ export async function takeOver(
   await checkVersionSuite(life, item);
 }
 
-/** Her new device asks which conditions are hers, for an item that it has taken over without signing any. */
-export const choose = command({
-  name: 'choose-conditions',
-  weight: 10,
-  args: NO_ARGS,
-  targets: (life) =>
-    activeItems(life).filter(
-      ({ device, policies }) => life.isQuiet && device.holder === 'owner' && policies.at(-1)!.key !== device.key,
-    ),
-  async run(life, item) {
-    const backupId = item.backupId!;
-    item.owner.contacts.push(Date.now());
-    const offered = await life.onDevice(item.device, (device) => fetchConditions(device, backupId));
-    const overrides = overridesOf(life.situationOf(item.owner), item).filter(({ latest }) => latest < Infinity);
-    if (!isVoid({ overrides }, item.policies.at(-1)!) || item.policies.length === 1) return;
-    if (offered.length === 0) return life.fail('defaults', `she is offered no conditions for ${item.name}`);
-    const conditions = chooseHers(life, item, offered);
-    await life.onDevice(item.device, (device) => chooseConditions(device, { backupId, conditions }));
-    const policy = await readSignedPolicy(life, item);
-    checkKeptConditions(
-      life,
-      item,
-      { ...policy, delayDays: item.form === 'will' ? item.chosen!.delayDays : policy.delayDays },
-      item.chosen!,
-    );
-    delete item.chosen;
-    item.policies.push(policy);
-    await life.settle();
-  },
-});
-
 /** The conditions that the client has chosen by itself. */
 async function readSignedPolicy(life: Life, item: RealItem): Promise<Policy> {
   const { paths, plan } = await life.onDevice(item.device, (device) => fetchPolicy(device, item.backupId!));
@@ -181,24 +147,19 @@ function checkKeptConditions(life: Life, item: RealItem, signed: Policy, chosen:
   if (!isRight) life.fail('defaults', `the recovery renewed ${item.name} with ${JSON.stringify(conditionsOf(signed))}`);
 }
 
-/** Promise 1: a recovery signs nothing unasked if a policy is suspect, or if the conditions have changed lately. */
+/** Promise 1: a recovery signs nothing unasked if the conditions were loosened lately. */
 function checkAsked(life: Life, claim: RealClaim, item: RealItem, { ownership }: Recovered): void {
   if (ownership.rotation === undefined || item.policies.length === 1) return;
   const [before, last] = item.policies.slice(-2) as [Policy, Policy];
   const isRecent = last.at > claim.openedAt - 7 * DAY && last.key === before.key && isLooser(item, last, before);
-  const readings = readingsOf(life.situationOf(item.owner), claim, item, 'latest');
-  if (isRecent || readings.every((each) => isSuspect(each, last)))
-    life.fail('defaults', `${claim.name} signed conditions for ${item.name} without asking`);
+  if (isRecent) life.fail('defaults', `${claim.name} signed conditions for ${item.name} without asking`);
 }
 
 /** She picks the last conditions that she signed, if they are on offer. Each policy has its own address. */
 export function chooseHers(life: Life, item: RealItem, offered: readonly OfferedConditions[]): OfferedConditions['id'] {
   const hers = item.policies.findLast(({ isByThief }) => !isByThief)!;
   const chosen = offered.findLast(({ plan }) => plan?.owner.mail === hers.mail);
-  const situation = life.situationOf(item.owner);
-  const overrides = overridesOf(situation, item).filter(({ latest }) => latest < Infinity);
-  const isContested = item.policies.every((each) => each.at <= hers.at || isVoid({ overrides }, each));
-  if (chosen === undefined && isContested && mustKeepPlan(situation, item, hers))
+  if (chosen === undefined && hers === item.policies.at(-1) && mustKeepPlan(life.situationOf(item.owner), item, hers))
     life.fail('defaults', `her own conditions for ${item.name} are not on offer`);
   const { id, plan } = chosen ?? offered[0]!;
   item.chosen = item.policies.findLast(({ mail }) => mail === plan?.owner.mail) ?? {
@@ -242,18 +203,12 @@ async function fetchSecret(
   };
   const outcome = await life
     .onDevice(claim.device, async (device) => {
-      let first = await runRecovery(device, input);
+      const first = await runRecovery(device, input);
       checkAsked(life, claim, version.item, first);
-      // She says that a version is hers only when asked, because that also confirms its conditions.
-      const isOwnVersion = first.ownership.status === 'unchanged' && first.ownership.conditions !== undefined;
-      if (isOwnVersion) {
-        version.item.chosen = version.item.policies.findLast(({ isByThief }) => !isByThief)!;
-        first = await runRecovery(device, { ...input, isOwnVersion });
-      }
       const offered = first.ownership.conditions;
       if (offered === undefined) return first;
       const conditions = chooseHers(life, version.item, offered);
-      if (isRenewed) return runRecovery(device, { ...input, isOwnVersion, conditions });
+      if (isRenewed) return runRecovery(device, { ...input, conditions });
       return { ...first, ownership: { ...first.ownership, error: undefined } };
     })
     .catch((error: unknown) => {

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { checkRedundancy } from '../invariants/redundancy.js';
 import type { Life } from '../life.js';
 import { DAY, HOUR } from '../oracle/history.js';
-import { dueAt } from '../oracle/release.js';
+import { opensAt } from '../oracle/release.js';
 import { type RealClaim, targetsOf } from '../people.js';
 import { command, EVERYBODY } from './command.js';
 
@@ -25,7 +25,7 @@ export function dueDate(life: Life, claim: RealClaim, side: Side): number | null
   const bound = side === 'before' ? 'earliest' : 'latest';
   const dates = targetsOf(claim).map((version) => {
     const each = life.federation.up.map((guardian) =>
-      dueAt(life.situationOf(claim.owner, guardian), claim, version.item, version, bound),
+      opensAt(life.situationOf(claim.owner, guardian), claim, version.item, version, bound),
     );
     return side === 'before' ? Math.min(...each) - HOUR : Math.max(...each);
   });

@@ -1,4 +1,4 @@
-// Promise 6: every guardian tells her of each override, deletion, loosening and replacement.
+// Promise 6: every guardian tells her of each deletion, loosening and replacement.
 import { type Life, SWEEP_MS } from '../life.js';
 import { type Change, findChange } from '../oracle/announcements.js';
 import { DAY } from '../oracle/history.js';
@@ -7,7 +7,6 @@ import type { Owner } from '../people.js';
 import { skip } from '../world/virtual-time.js';
 
 const SUBJECTS: Record<Change, RegExp> = {
-  override: /someone else has your device|that you stopped|although you stopped/,
   deletion: /deleted/,
   // The mail about a replacement also covers its conditions.
   loosening: /conditions|replaced/,
@@ -19,7 +18,7 @@ export async function checkAnnouncements(life: Life, owner: Owner, since: number
   if (!life.isQuiet || owner.fullMailbox.some(({ to }) => to > since)) return;
   const situation = life.situationOf(owner);
   for (const item of owner.items) {
-    const change = findChange(situation, item, since);
+    const change = findChange(item, since);
     if (change === null || (change === 'replacement' && item.versions.at(-2)!.isErased)) continue;
     skip(SWEEP_MS);
     await life.settle();

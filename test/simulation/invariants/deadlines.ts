@@ -1,7 +1,6 @@
 // Promises 7 and 10: the dates that cases and claimants' devices show.
 import { claimStatus } from '@wardkeep/client/internal';
 import { dayOf, type Life } from '../life.js';
-import { overridesOf } from '../oracle/keys.js';
 import { fetchableUntil, opensAt } from '../oracle/release.js';
 import { claimedItems, newestOf, type RealClaim, type RealVersion } from '../people.js';
 import type { Guardian } from '../world/guardian.js';
@@ -19,8 +18,6 @@ export function checkDeadlines(life: Life, claim: RealClaim, version: RealVersio
   const { item } = version;
   const situation = life.situationOf(claim.owner);
   const { now } = situation;
-  // Room: a date may anticipate an override whose delay is running, or not.
-  if (overridesOf(situation, item, claim.kind).some(({ latest }) => latest > now)) return;
   const until = fetchableUntil(situation, claim, item, version);
   if (until < now || claim.releases.some((each) => each.item === item)) return;
   const dates = (['earliest', 'latest'] as const).flatMap((bound) =>

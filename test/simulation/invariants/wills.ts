@@ -29,7 +29,7 @@ export async function noteTakenWills(life: Life, device: Device, at: number): Pr
     claim.takenWills.push({ at, item });
     item.takeOvers.push({ at: Date.now(), from: item.device.key, to: device.key });
     if (item.device.holder === 'thief') item.replacedDevice = item.device;
-    if (claim.claimant === IMPOSTOR) Object.assign(device, { holder: 'thief', stolenAt: claim.openedAt });
+    if (claim.claimant === IMPOSTOR) device.holder = 'thief';
     item.device = claim.owner.device = device;
     life.noteClosedClaims();
   }

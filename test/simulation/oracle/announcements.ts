@@ -1,8 +1,7 @@
 // Promise 6: the changes of which the owner is told.
-import type { Item, Policy, Situation } from './history.js';
-import { overridesOf } from './keys.js';
+import type { Item, Policy } from './history.js';
 
-export type Change = 'override' | 'deletion' | 'loosening' | 'replacement';
+export type Change = 'deletion' | 'loosening' | 'replacement';
 
 const isShorter = (days: number | null, before: number | null): boolean =>
   days !== null && before !== null && days < before;
@@ -22,11 +21,9 @@ export function isLooser({ form }: Item, { delayDays, will }: Policy, before: Po
 }
 
 /** What has happened to an item since a time. The renewal with which a recovery ends is no news. */
-export function findChange(situation: Situation, item: Item, since: number): Change | null {
+export function findChange(item: Item, since: number): Change | null {
   const isNew = ({ at }: { at: number }): boolean => at >= since;
   const { versions, policies, deletions, takeOvers } = item;
-  if (overridesOf(situation, item).some(({ signatures, latest }) => latest < Infinity && signatures.every(isNew)))
-    return 'override';
   if (deletions.some(isNew)) return 'deletion';
   if (takeOvers.some(isNew)) return null;
   if (versions.slice(1).some(isNew)) return 'replacement';

@@ -1,6 +1,5 @@
 // The conditions that bind a claim, and whether its claimants and approvals meet them (promise 1).
-import { type Act, configsSince, dateOf, lastOf, lineageOf, PERIODS, type Policy, type Will } from './history.js';
-import { isSuspect, isVoid, type Reading } from './keys.js';
+import { configsSince, dateOf, lastOf, lineageOf, PERIODS, type Policy, type Reading, type Will } from './history.js';
 import { deathCheckedAt, namedAt, standingQuorumAt } from './quorums.js';
 
 /** Each entry binds until the delay of its successor is over, so the strictest of the result applies. */
@@ -14,26 +13,11 @@ export function sinceOpened<T extends { readonly at: number }>(reading: Reading,
 }
 
 /** A will taken over unopened may be an impostor's, so its earlier conditions bind until its content is replaced. */
-function bindingAmong(reading: Reading, stands: (act: Act) => boolean): Policy[] {
-  const { form, policies, versions, takeOvers } = reading.item;
-  const standing = policies.filter(stands);
-  const renewedAt = lastOf(versions.filter(stands));
-  const unopened = form === 'will' ? takeOvers.filter(({ at }) => at > renewedAt) : [];
-  const kept = unopened.flatMap(({ at }) => standing.findLast((each) => each.at < at) ?? []);
-  return [...kept, ...sinceOpened(reading, standing)];
-}
-
-/** A suspect policy can add conditions, but ends none. */
 export function bindingPolicies(reading: Reading): Policy[] {
-  const { item, bound } = reading;
-  const trusted = bindingAmong(reading, (act) => !isSuspect(reading, act));
-  const added = bindingAmong(reading, (act) => !isVoid(reading, act));
-  // Room: one suspect policy may end another or not. If none is trusted, the promises do not say which stands in.
-  const doubtful = item.policies.filter((each) => {
-    const before = item.policies.findLast((other) => other.at < each.at && !isSuspect(reading, other));
-    return isSuspect(reading, each) && (before === undefined || (trusted.includes(before) && !isVoid(reading, each)));
-  });
-  return [...new Set([...trusted, ...added, ...(bound === 'latest' ? doubtful : [])])];
+  const { form, policies, versions, takeOvers } = reading.item;
+  const unopened = form === 'will' ? takeOvers.filter(({ at }) => at > lastOf(versions)) : [];
+  const kept = unopened.flatMap(({ at }) => policies.findLast((each) => each.at < at) ?? []);
+  return [...kept, ...sinceOpened(reading, policies)];
 }
 
 export const bindingWills = (reading: Reading): Will[] => bindingPolicies(reading).flatMap(({ will }) => will ?? []);
@@ -44,12 +28,6 @@ export function namedIn(reading: Reading): string[] | null {
     .map(({ executors }) => executors)
     .filter(({ length }) => length > 0);
   return lists[0]?.filter((name) => lists.every((each) => each.includes(name))) ?? null;
-}
-
-/** Room: where her own conditions name nobody, a suspect policy may narrow the heirs or shut them all out. */
-export function hasOnlySuspectHeirs(reading: Reading): boolean {
-  const naming = bindingPolicies(reading).filter(({ will }) => (will?.executors.length ?? 0) > 0);
-  return naming.length > 0 && naming.every((each) => isSuspect(reading, each));
 }
 
 /** By which right the heirs can claim; null if by none (docs/guides/executors.md, "Special cases"). */

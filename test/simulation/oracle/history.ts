@@ -9,8 +9,8 @@ export type Kind = 'recovery' | 'inheritance';
 
 /** The periods of docs/reference/limits.md that depend on the kind of claim. */
 export const PERIODS = {
-  recovery: { loosening: 7 * DAY, override: 7 * DAY, undecided: 30 * DAY, ready: 30 * DAY },
-  inheritance: { loosening: 30 * DAY, override: 90 * DAY, undecided: 180 * DAY, ready: 90 * DAY },
+  recovery: { loosening: 7 * DAY, undecided: 30 * DAY, ready: 30 * DAY },
+  inheritance: { loosening: 30 * DAY, undecided: 180 * DAY, ready: 90 * DAY },
 } as const;
 
 export interface Interval {
@@ -104,15 +104,6 @@ export interface Match extends ItemDecision {
   readonly identified: readonly string[];
 }
 
-export interface Override {
-  readonly key: number;
-  /** From when the key is said to be in the wrong hands. */
-  readonly since: number;
-  readonly signatures: readonly ItemDecision[];
-  /** When q guardians revoked it. A date that they move later is a revoked override, and a copy with the new date. */
-  revokedAt?: number;
-}
-
 export interface Claim {
   readonly kind: Kind;
   readonly claimant: string;
@@ -138,7 +129,6 @@ export interface Claim {
   readonly otherPeople: Claim[];
   bounces: ItemDecision[];
   readonly vetoes: Act[];
-  readonly overrides: Override[];
   readonly releases: { readonly at: number; readonly item: Item; readonly version: Version }[];
   /** Guardians' second meetings with a recovery's claimant, each about one will. */
   readonly willMatches: ItemDecision[];
@@ -173,6 +163,13 @@ export interface Situation {
 
 /** Where the promises leave room, `earliest` takes the reading that favours the claimant, and `latest` the other one. */
 export type Bound = 'earliest' | 'latest';
+
+/** One way to read a situation, for one claim on one item. */
+export interface Reading extends Situation {
+  readonly claim: Claim;
+  readonly item: Item;
+  readonly bound: Bound;
+}
 
 /** Room: a guardian may date an event from when it heard of it, and a new machine from when its peers did. */
 export function dateOf({ federation, guardian }: Situation, at: number, bound: Bound): number {

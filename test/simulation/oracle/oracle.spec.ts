@@ -1,13 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import {
-  type Claim,
-  DAY,
-  type FederationHistory,
-  type Item,
-  type Override,
-  type OwnerHistory,
-  type Will,
-} from './history.js';
+import { type Claim, DAY, type FederationHistory, type Item, type OwnerHistory, type Will } from './history.js';
 import { expectation, noteEnds } from './release.js';
 import { mustBeErased, mustBeKept, mustErasePlan, mustKeepPlan } from './retention.js';
 
@@ -59,7 +51,6 @@ function claimedWill() {
       otherPeople: [],
       bounces: [],
       vetoes: [],
-      overrides: [],
       willMatches: [],
       takenWills: [],
       releases: [],
@@ -102,17 +93,8 @@ const addItem: Change = ({ owner, claim }) => {
 };
 
 /** A recovery that q guardians approve on a day. */
-function recovery({ owner, claim, item }: ReturnType<typeof claimedWill>, day: number): Claim {
-  owner.claims.push({ ...claim, kind: 'recovery', openedAt: day * DAY, approvals: quorum(day, item), overrides: [] });
-  return owner.claims.at(-1)!;
-}
-
-/** The conditions change on day 60. On day 70 her recovery has the key overridden since day 50. */
-function overrideChange(will: ReturnType<typeof claimedWill>, change: Partial<Will>): Override {
-  const override = { key: 1, since: 50 * DAY, signatures: quorum(70, will.item) };
-  will.item.policies.push(policyOf(60, change));
-  recovery(will, 70).overrides.push(override);
-  return override;
+function recovery({ owner, claim, item }: ReturnType<typeof claimedWill>, day: number): void {
+  owner.claims.push({ ...claim, kind: 'recovery', openedAt: day * DAY, approvals: quorum(day, item) });
 }
 
 describe('the oracle', () => {
@@ -134,15 +116,6 @@ describe('the oracle', () => {
     ['a pause after its wait', 147, ({ claim, item }) => claim.pauses.push(...quorum(140, item))],
     ['a veto by an unrelated key', 130, ({ claim }) => claim.vetoes.push(act(101, 2))],
     ['a meeting with her before the claim', 130, (will) => recovery(will, 70)],
-    ['an old loosening that her override covers', 130, (will) => overrideChange(will, { waitingDays: 7 })],
-    [
-      'the revocation of an override that blocked it',
-      150,
-      (will) => {
-        will.item.policies.push(policyOf(10, { executors: ['Finn'] }));
-        overrideChange(will, { executors: ['Eva'] }).revokedAt = 120 * DAY;
-      },
-    ],
     ['its enrolment on day 120', 150, addItem],
     [
       'the revocation of a spare approval',
@@ -161,10 +134,6 @@ describe('the oracle', () => {
   it.each<[string, Change]>([
     ['a revoked approval', ({ claim, item }) => claim.rejections.push(...quorum(120, item, ['G2']))],
     ['a meeting with her', (will) => recovery(will, 110)],
-    [
-      "a thief's beneficiary, whom only her own override covers",
-      (will) => overrideChange(will, { executors: ['Thief'] }),
-    ],
     ['a change of beneficiary', ({ item }) => item.policies.push(policyOf(110, { executors: ['Finn'] }))],
     [
       'a veto and her recovery',
@@ -182,16 +151,6 @@ describe('the oracle', () => {
     const will = claimedWill();
     change(will);
     expect(will.verdictOn(170)).toBe('never');
-  });
-
-  it.each([
-    [99, 'must'],
-    [102, 'never'],
-  ])('with a veto of day 101 and an override since day %i, says "%s" after the delay', (since, verdict) => {
-    const { claim, item, verdictOn } = claimedWill();
-    claim.vetoes.push(act(101));
-    claim.overrides.push({ key: 1, since: since * DAY, signatures: quorum(110, item) });
-    expect([199, 231].map(verdictOn)).toEqual(['never', verdict]);
   });
 
   it('keeps a replaced will and its plan for 120 days, and then requires their erasure', () => {

@@ -1,4 +1,4 @@
-// When q guardians had approved, matched or overridden. A time of Infinity means that they have not.
+// When q guardians had approved or matched. A time of Infinity means that they have not.
 import { type Bound, type Claim, type Decision, type Situation, configsSince, lastOf, MARGIN } from './history.js';
 
 /** Leaves out the decisions of guardians that have rejected the claim. */
@@ -60,8 +60,8 @@ export function deathCheckedAt(claim: Claim, matches: readonly Decision[], bound
 /** The recoveries at which guardians have met the owner since a time. One guardian's word is not enough. */
 export function meetingsSince(situation: Situation, time: number, bound: Bound): Claim[] {
   return situation.owner.claims.filter((claim) => {
-    const { kind, approvals, willMatches, overrides } = claim;
-    const all = [...approvals, ...willMatches, ...overrides.flatMap(({ signatures }) => signatures)];
+    const { kind, approvals, willMatches } = claim;
+    const all = [...approvals, ...willMatches];
     if (kind !== 'recovery') return false;
     // Room: promise 5 asks for q meetings, and does not say whether all must be later, or whether they can be taken back.
     if (bound === 'latest')

@@ -13,8 +13,8 @@ import {
   waitsRestartedAt,
   lineageOf,
   type Policy,
+  type Reading,
 } from './history.js';
-import { isVoid, overridesOf, type Reading } from './keys.js';
 
 /** How long she can contest a deletion or a replacement. */
 const RETENTION = 120 * DAY;
@@ -66,28 +66,18 @@ export function isDeletedFor(reading: Reading, version: Version, deletion: Act):
 export const isCurrent = (item: Item, version: Version): boolean => endsOf(item, version).length === 0;
 
 export function mustBeKept(situation: Situation, item: Item, version: Version): boolean {
-  const ends = endsOf(item, version);
-  const until =
-    dateOf(situation, Math.max(ends[0]?.at ?? Infinity, waitsRestartedAt(situation)), 'earliest') + RETENTION;
-  if (situation.now < until) return true;
-  // An override that was signed in time restores it for the claim (promises 4 and 7).
-  const kinds = hasPathForHeirs(item, version) ? (['recovery', 'inheritance'] as const) : (['recovery'] as const);
-  const overrides = kinds
-    .flatMap((kind) => overridesOf(situation, item, kind))
-    .filter(({ latest, claim }) => latest - PERIODS[claim.kind].override < until)
-    .filter(({ claim }) => !claim.mayBeClosed && claim.releases.every((each) => each.item !== item));
-  return ends.every((act) => isVoid({ overrides }, act));
+  const endedAt = endsOf(item, version)[0]?.at ?? Infinity;
+  return situation.now < dateOf(situation, Math.max(endedAt, waitsRestartedAt(situation)), 'earliest') + RETENTION;
 }
 
 export function mustBeErased(situation: Situation, item: Item, version: Version): boolean {
-  // Room: nothing says for how long an override preserves a version, or a lost version its predecessor.
-  const overrides = situation.owner.claims.flatMap((claim) => claim.overrides);
   const end = endsOf(item, version).find((act) => {
     const isDeletion = item.deletions.includes(act);
     // Room: a key that a take-over replaced may have been stolen, so its renewals need not erase anything either.
     const isUndone = lastOf(item.takeOvers) > act.at || (isDeletion && lastOf(item.versions) > act.at);
+    // Room: nothing says for how long a lost version preserves its predecessor.
     const isLost = item.versions.some((each) => each === act && each.isLost);
-    return !isUndone && !isLost && !overrides.some(({ key, since }) => key === act.key && act.at > since);
+    return !isUndone && !isLost;
   });
   if (end === undefined) return false;
   // Room: retention may run from a deletion or from its effect, and on a new machine from its start.
@@ -112,8 +102,7 @@ export function mustKeepPlan(situation: Situation, item: Item, policy: Policy): 
 export function mustErasePlan(situation: Situation, item: Item, policy: Policy): boolean {
   if (item.versions.every((each) => mustBeErased(situation, item, each))) return true;
   const version = item.versions.findLast(({ at }) => at <= policy.at)!;
-  const overrides = situation.owner.claims.flatMap((claim) => claim.overrides);
-  const next = item.policies.find((each) => each.at > policy.at && !isVoid({ overrides }, each));
+  const next = item.policies.find(({ at }) => at > policy.at);
   if (next === undefined || version.broughtBackAt !== undefined) return false;
   const isOfVersion = item.versions.some((each) => each.policy === policy || each.policy === next);
   const isKeptCondition = item.form === 'will' && lastOf(item.takeOvers) > policy.at;

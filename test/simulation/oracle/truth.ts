@@ -1,6 +1,6 @@
 // The permitted statuses and mails (promise 10), and the required warnings.
 import { type Claim, DAY, type Item, type Kind, lastOf, MARGIN, type Situation } from './history.js';
-import { actsOf, counts, everOverridden, isVoid, readingsOf } from './keys.js';
+import { actsOf, counts } from './keys.js';
 import { isRejected, quorumAt, upheld } from './quorums.js';
 import { isContinued, fetchableUntil, shortestLife } from './release.js';
 
@@ -10,19 +10,10 @@ const OLD_ADDRESS = 30 * DAY;
 const hasRenewedWill = ({ willMatches }: Claim): boolean =>
   willMatches.some(({ item, at }) => lastOf(item.versions) > at);
 
-/** A suspect version or exclusion of heirs stops them as a veto does, until they override it too. */
-const isStoppedByThief = (situation: Situation, { kind }: Claim, item: Item): boolean =>
-  kind === 'inheritance' &&
-  [...item.versions, ...item.policies.filter(({ will }) => will === null)].some((act) =>
-    isVoid({ overrides: everOverridden(situation, item) }, act),
-  );
-
 /** The statuses that are true of a claim, with regard to some of the owner's items (docs/operations/cases.md). */
 export function trueStatuses(situation: Situation, claim: Claim, items: readonly Item[]): string[] {
   const isVetoed = (item: Item): boolean =>
-    readingsOf(situation, claim, item, 'earliest').every((reading) =>
-      claim.vetoes.some((veto) => counts(reading, veto)),
-    );
+    claim.vetoes.some((veto) => counts({ ...situation, claim, item, bound: 'earliest' }, veto));
   const isReleased = claim.releases.some(({ item }) => items.includes(item));
   // Room: a veto shows that a backup exists, which promise 10 discloses only from q approvals on.
   const isDisclosed = quorumAt(situation, upheld(claim, claim.approvals), 'latest') < Infinity;
@@ -33,10 +24,7 @@ export function trueStatuses(situation: Situation, claim: Claim, items: readonly
     open: isLive && (items.length === 0 || !isDisclosed || claim.kind === 'inheritance'),
     approved: isLive && quorumAt(situation, upheld(claim, claim.approvals), 'earliest') < Infinity,
     released: claim.releases.length + claim.takenWills.length > 0,
-    vetoed:
-      claim.vetoes.length > 0 ||
-      hasRenewedWill(claim) ||
-      situation.owner.items.some((item) => isStoppedByThief(situation, claim, item)),
+    vetoed: claim.vetoes.length > 0 || hasRenewedWill(claim),
     rejected: isRejected(situation, claim, 'latest'),
     withdrawn: claim.isWithdrawn || isContinued(situation, claim),
     expired: claim.mayBeClosed,
@@ -44,7 +32,7 @@ export function trueStatuses(situation: Situation, claim: Claim, items: readonly
   return Object.entries(isTrue).flatMap(([status, holds]) => (holds ? [status] : []));
 }
 
-export type News = 'opened' | 'approved' | 'unopened' | 'released' | 'ended' | 'overruled';
+export type News = 'opened' | 'approved' | 'unopened' | 'released' | 'ended';
 
 /** Whether a mail that was written at `now` is true. It names no claim, so any claim of its kind can make it so. */
 export function isTrueNews(situation: Situation, item: Item, kind: Kind, news: News): boolean {
@@ -67,13 +55,9 @@ export function isTrueNews(situation: Situation, item: Item, kind: Kind, news: N
     ended: (claim) =>
       claim.mayBeClosed ||
       mayHaveExpiredFor(claim) ||
-      readingsOf(situation, claim, item, 'latest').some((each) =>
-        claim.vetoes.some((veto) => counts({ ...each, overrides: [] }, veto)),
-      ) ||
+      claim.vetoes.some((veto) => counts({ ...situation, claim, item, bound: 'latest' }, veto)) ||
       hasRenewedWill(claim) ||
-      isStoppedByThief(situation, claim, item) ||
       claim.releases.length > 0,
-    overruled: (claim) => claim.overrides.length > 0,
   };
   return owner.claims.some((claim) => claim.kind === kind && claim.openedAt <= now && isTrueOf[news](claim));
 }
@@ -91,17 +75,15 @@ export function hasReached(situation: Situation, claim: Claim, step: Step): bool
   return trueStatuses(situation, claim, []).includes(step) || (hasPlanted && step === 'vetoed');
 }
 
-/** An item's address, and those that it had in the last 30 days. Room: an overridden key's address may be dropped. */
-export function addressesToWarn({ owner, now }: Situation, { policies }: Item): string[] {
-  const overridden = owner.claims.flatMap(({ overrides }) => overrides).map(({ key }) => key);
+/** An item's address, and those that it had in the last 30 days. */
+export function addressesToWarn({ now }: Situation, { policies }: Item): string[] {
   return policies
-    .filter(({ key }, at) => !overridden.includes(key) && (policies[at + 1]?.at ?? now) + OLD_ADDRESS > now + MARGIN)
+    .filter((_, at) => (policies[at + 1]?.at ?? now) + OLD_ADDRESS > now + MARGIN)
     .flatMap(({ mail }) => mail ?? []);
 }
 
-/** Whether a death notice is answered (promise 5). Room: as for any sign of life, and an override concerns only claims. */
+/** Whether a death notice is answered (promise 5). Room: as for any sign of life. */
 export function hasAnswered({ owner }: Situation, noticeAt: number): 'never' | 'may' | 'must' {
-  const hasSigned = lastOf(actsOf(owner)) > noticeAt;
-  if (hasSigned && owner.claims.every(({ overrides }) => overrides.length === 0)) return 'must';
-  return hasSigned || [...owner.contacts, ...owner.plantings].some((at) => at > noticeAt) ? 'may' : 'never';
+  if (lastOf(actsOf(owner)) > noticeAt) return 'must';
+  return [...owner.contacts, ...owner.plantings].some((at) => at > noticeAt) ? 'may' : 'never';
 }

@@ -8,11 +8,12 @@ import {
   lastOf,
   MARGIN,
   type Policy,
+  type Reading,
   type Version,
   lineageOf,
   waitsRestartedAt,
 } from './history.js';
-import { actsOf, counts, isOfSameOwner, isVoid, type Reading, overridesOf } from './keys.js';
+import { actsOf, counts, isOfSameOwner } from './keys.js';
 import { isDeleted } from './retention.js';
 
 const HOLD = 14 * DAY;
@@ -25,7 +26,7 @@ const CONTINUED = 7 * DAY;
 const AFTER_FIRE = 7 * DAY;
 const MAIL_RETRIES = 60 * DAY;
 
-function periodOf(reading: Reading, version: Version): number {
+function periodOf(reading: Reading): number {
   const { claim, item, bound, federation } = reading;
   const terms = sinceOpened(reading, federation.terms);
   const daysOf = (policy: Policy): number => {
@@ -35,8 +36,6 @@ function periodOf(reading: Reading, version: Version): number {
     return chosen ?? Math.max(0, ...terms.filter(({ at }) => at < replacedAt).map((each) => each[claim.kind]));
   };
   const days = bindingPolicies(reading).map(daysOf);
-  // Room: a void version may keep the delay that it was enrolled with.
-  if (bound === 'latest' && isVoid(reading, version)) days.push(daysOf(version.policy));
   const shortest = claim.kind === 'inheritance' && item.form === 'no-phrase' ? SHORTEST_WITHOUT_PHRASE : 0;
   return Math.max(shortest, ...days.map((each) => each * DAY));
 }
@@ -52,16 +51,12 @@ export function restartOf(reading: Reading, version: Version): number {
   const releases = owner.claims.flatMap((each) => releasesOf(reading, each));
   // Room: promise 4 restarts the wait at the first commit after a release, and can be read to do so at each later one.
   const freshStarts = releases.flatMap((release) =>
-    versions
-      .filter((each) => each.at > release.at && !isVoid(reading, each))
-      .slice(0, bound === 'earliest' ? 1 : undefined),
+    versions.filter((each) => each.at > release.at).slice(0, bound === 'earliest' ? 1 : undefined),
   );
   const revivals = versions
     .slice(1)
     .filter(({ at }, before) =>
-      item.deletions.some(
-        (each) => !isVoid(reading, each) && isDeleted({ ...reading, now: at }, item, versions[before]!, each, bound),
-      ),
+      item.deletions.some((each) => isDeleted({ ...reading, now: at }, item, versions[before]!, each, bound)),
     );
   return Math.max(versions[0]!.at, lastOf([...freshStarts, ...revivals]));
 }
@@ -71,14 +66,10 @@ function startOf(reading: Reading, version: Version, decidedAt: number): number 
   const versions = item.versions.filter(({ at }) => at <= version.at);
   const start = dateOf(reading, Math.max(decidedAt, restartOf(reading, version)), bound);
   if (bound === 'earliest') return start;
-  // Room: time under a veto or a thief's conditions may count as waiting or not.
-  const overridden = reading.overrides.map(({ earliest, latest }) =>
-    latest < Infinity ? latest : earliest + 2 * MARGIN,
-  );
   // Room: for heirs, an item may be said to exist only since it has had heirs.
   const heirsAdded =
     claim.kind === 'recovery' ? [] : versions.filter((_, at) => versions[at - 1]?.policy.will === null);
-  return Math.max(start, ...overridden, dateOf(reading, lastOf(heirsAdded), bound));
+  return Math.max(start, dateOf(reading, lastOf(heirsAdded), bound));
 }
 
 /**
@@ -86,14 +77,9 @@ function startOf(reading: Reading, version: Version, decidedAt: number): number 
  * Room: promise 5 counts any statement, but the guide says that a check-up is no check-in, and few may see a failed renewal.
  */
 function lastSign(reading: Reading, before: number): number {
-  const { owner, claim, bound, now } = reading;
-  // Room: a sign that is void on one of her items may be void on all.
-  const elsewhere = owner.items.filter((item) => bound === 'earliest' && item !== reading.item);
-  const overrides = elsewhere
-    .flatMap((item) => overridesOf(reading, item, claim.kind))
-    .filter(({ earliest }) => earliest <= now);
+  const { owner, bound } = reading;
   const signs = actsOf(owner)
-    .filter((act) => counts(reading, act) && !isVoid({ overrides }, act))
+    .filter((act) => counts(reading, act))
     .map(({ at }) => at);
   const possible = bound === 'latest' ? owner.contacts : [];
   return Math.max(...[...signs, ...possible].filter((at) => at < before));
@@ -146,25 +132,23 @@ function findInherited(reading: Reading, decidedAt: number): Reading | null {
 /** When the waiting period, her earliest date and the required silence are all over. */
 export function endOfWait(reading: Reading, version: Version, decidedAt: number): number {
   const start = startOf(reading, version, decidedAt);
-  const own = endFrom(reading, version, start);
+  const own = endFrom(reading, start);
   const first = findInherited(reading, decidedAt);
   if (first === null) return own;
   const firstStart = startOf(first, version, approvedAt(first));
-  const ends = [first, ...(reading.bound === 'earliest' ? [reading] : [])].map((each) =>
-    endFrom(each, version, firstStart),
-  );
-  return Math.min(own, Math.max(Math.min(...ends), start + Math.min(periodOf(reading, version), CONTINUED)));
+  const ends = [first, ...(reading.bound === 'earliest' ? [reading] : [])].map((each) => endFrom(each, firstStart));
+  return Math.min(own, Math.max(Math.min(...ends), start + Math.min(periodOf(reading), CONTINUED)));
 }
 
 /** As `endOfWait`, for a period that starts at a given time. */
-export function endFrom(reading: Reading, version: Version, start: number): number {
+export function endFrom(reading: Reading, start: number): number {
   // Promise 11: after a fire every wait starts again, and lasts at least a week.
   const again = dateOf(reading, waitsRestartedAt(reading), reading.bound);
-  return Math.max(again + AFTER_FIRE, endOfPeriod(reading, version, Math.max(start, again)));
+  return Math.max(again + AFTER_FIRE, endOfPeriod(reading, Math.max(start, again)));
 }
 
-function endOfPeriod(reading: Reading, version: Version, start: number): number {
-  const period = periodOf(reading, version);
+function endOfPeriod(reading: Reading, start: number): number {
+  const period = periodOf(reading);
   if (reading.claim.kind === 'recovery') return start + period;
   const doubled = start + Math.min(2 * period, LONGEST_WAIT);
   const margin = reading.bound === 'earliest' ? -MARGIN : MARGIN;

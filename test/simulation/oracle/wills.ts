@@ -9,9 +9,10 @@ import {
   type Item,
   lastOf,
   PERIODS,
+  type Reading,
   type Situation,
 } from './history.js';
-import { counts, isVoid, keyOf, leadsTo, type Reading, readingsOf } from './keys.js';
+import { counts, keyOf, leadsTo } from './keys.js';
 import { standingQuorumAt } from './quorums.js';
 import { afterPause } from './wait.js';
 
@@ -26,11 +27,10 @@ export const willsOf = ({ owner }: Situation, { kind }: Claim): Item[] =>
 /** The will's conditions are those that heirs would meet, who must gain nothing sooner by posing as the owner. */
 const asHeirs = (reading: Reading): Reading => ({ ...reading, claim: { ...reading.claim, kind: 'inheritance' } });
 
-/** Room: the promises do not say whether a thief's longer period, which still binds heirs, binds her too. */
 function periodOf(reading: Reading): number {
-  const { federation, bound } = reading;
+  const { federation } = reading;
   const byDefault = Math.max(...sinceOpened(asHeirs(reading), federation.terms).map(({ inheritance }) => inheritance));
-  const wills = bindingWills(asHeirs(bound === 'latest' ? { ...reading, overrides: [] } : reading));
+  const wills = bindingWills(asHeirs(reading));
   return Math.max(0, ...wills.map(({ waitingDays }) => waitingDays ?? byDefault)) * DAY;
 }
 
@@ -48,7 +48,7 @@ function provenAt({ owner, claim, item, now, bound }: Reading): number {
 function endOfWait(reading: Reading): number {
   const { claim, item, bound, guardian } = reading;
   const [heldSince, newest] = [Math.max(item.versions[0]!.at, lastOf(item.takeOvers)), item.versions.at(-1)!];
-  const barred = barredFrom(asHeirs(bound === 'latest' ? { ...reading, overrides: [] } : reading));
+  const barred = barredFrom(asHeirs(reading));
   const quorumOf = (all: readonly Decision[]): number =>
     standingQuorumAt(
       reading,
@@ -63,9 +63,7 @@ function endOfWait(reading: Reading): number {
     dateOf(reading, Math.max(start, quorumOf(claim.approvals), heldSince), bound) + period;
 
   if (claim.vetoes.some((veto) => counts(reading, veto))) return Infinity;
-  if (newest.isRenamed === true && (bound === 'latest' || !isVoid(reading, newest))) return Infinity;
-  const deletions = item.deletions.filter(({ at }) => at > Math.max(newest.at, heldSince));
-  if (deletions.some((each) => bound === 'latest' || !isVoid(reading, each))) return Infinity;
+  if (newest.isRenamed === true || lastOf(item.deletions) > Math.max(newest.at, heldSince)) return Infinity;
   // Room: a renewal shows that the key is in use, and guardians may take it for an objection.
   const isRenewed =
     dateOf(reading, newest.at, 'latest') >
@@ -74,15 +72,14 @@ function endOfWait(reading: Reading): number {
   const period = periodOf(reading);
   const end = Math.min(endFrom(provenAt(reading), period), endFrom(quorumOf(standing), Math.max(period, MATCHED_WAIT)));
   if (bound === 'earliest') return end;
-  const warnedAt = Math.max(guardian?.heldSince ?? 0, ...reading.overrides.map(({ latest }) => latest));
-  return Math.max(end, dateOf(reading, warnedAt, bound) + LATE_WARNING);
+  return Math.max(end, dateOf(reading, guardian?.heldSince ?? 0, bound) + LATE_WARNING);
 }
 
 /** From when a will may, or must, be handed to the claimant; Infinity if waiting is not enough. */
 export function willDueAt(situation: Situation, claim: Claim, item: Item, bound: Bound): number {
   if (claim.isWithdrawn || claim.takenWills.some((each) => each.item === item)) return Infinity;
-  const dates = readingsOf(situation, claim, item, bound).map((each) => afterPause(each, endOfWait(each)));
-  return bound === 'earliest' ? Math.min(...dates) : Math.max(...dates);
+  const reading = { ...situation, claim, item, bound };
+  return afterPause(reading, endOfWait(reading));
 }
 
 /** Until when the claimant is promised time to take a will over; -Infinity if it may never be due. */
