@@ -97,8 +97,8 @@ function oneOf(menu: Menu, percent = 100) {
 const UNTIL_CLAIM = fc.tuple(
   oneOf(BEFORE),
   oneOf(BEFORE, 50),
-  oneOf({ 1: [byThief(the.die)] }, 50),
   oneOf({ 1: [the.changePlan, the.renew, the.remove].map(byThief) }),
+  oneOf({ 1: [byThief(the.die)] }, 50),
 );
 const FIRST_CLAIM = oneOf({ ...CLAIM, 20: [byThief(the.claimAsOwner)] });
 const UNTIL_DUE = fc.tuple(

@@ -70,6 +70,7 @@ export const WILL_SCRIPTS: Readonly<Record<string, Script>> = {
   'recovered-will-renewed-for-her-heir': script(
     '2-of-3',
     on('Ada', the.enrol, will()),
+    wait(1),
     on('Ada', the.stealDevice),
     on('Ada', the.changePlan, terms()),
     on('Ada', the.claimAsOwner, QUORUM),
@@ -120,7 +121,8 @@ export const WILL_SCRIPTS: Readonly<Record<string, Script>> = {
   'heir-poses-as-owner': script(
     '3-of-4',
     on('Ada', the.enrol, will({ lockYears: 1 })),
-    on('Ada', the.die),
+    wait(1),
+    on('Ada', the.loseDevice),
     on('Ada', the.claimAsImpostor, QUORUM),
     on('Ada', the.matchWills),
     wait(40),
@@ -129,6 +131,7 @@ export const WILL_SCRIPTS: Readonly<Record<string, Script>> = {
     takeOver('after'),
     expectTaken(1),
     on('Ada', the.changePlan, terms({ waitingDays: 7 })),
+    on('Ada', the.die),
     wait(35),
     inherit('Ada', 'Thief'),
     inherit('Ada'),

@@ -54,8 +54,9 @@ export const NO_CONDITIONS: Will = {
 export const deletedAt = (item: RealItem): number | null =>
   item.deletions.find(({ at }) => at > newestOf(item).at)?.at ?? null;
 
-/** Items whose key is in somebody's hands. */
-export const heldItems = (life: Life): RealItem[] => life.items.filter(({ device }) => device.holder !== 'nobody');
+/** Items whose key is in somebody's hands while the owner lives. `test/theft` covers what a key signs after her death. */
+export const heldItems = (life: Life): RealItem[] =>
+  life.items.filter(({ owner, device }) => owner.diedAt === null && device.holder !== 'nobody');
 
 /** Those of them that are neither deleted nor lost. */
 export const activeItems = (life: Life): RealItem[] => heldItems(life).filter(isThere);

@@ -6,7 +6,7 @@ export const useReplacedKey = command({
   name: 'use-replaced-key',
   weight: 2,
   args: NO_ARGS,
-  targets: (life) => life.items.filter(({ replacedDevice }) => replacedDevice !== null),
+  targets: (life) => life.items.filter(({ owner, replacedDevice }) => owner.diedAt === null && replacedDevice !== null),
   async run(life, item) {
     try {
       await life.onDevice(item.replacedDevice!, (device) => deleteBackup(device, item.backupId!));
