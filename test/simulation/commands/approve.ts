@@ -9,7 +9,8 @@ import {
 } from '../invariants/cases.js';
 import { checkReleases } from '../invariants/releases.js';
 import type { Life } from '../life.js';
-import { namedIn } from '../oracle/conditions.js';
+import { hasOnlyLateHeirs, namedIn } from '../oracle/conditions.js';
+import type { Reading } from '../oracle/history.js';
 import { meetingsSince, namedAt } from '../oracle/quorums.js';
 import { standingApprovals } from '../oracle/release.js';
 import { claimedItems, enrolledNameOf, marriedIdentityOf, type RealClaim, type RealItem } from '../people.js';
@@ -82,7 +83,8 @@ const lastMatch = ({ matches }: RealClaim, item: RealItem, { name }: Guardian) =
 
 /** Whether a guardian has matched an item, with every participant whom it certainly names. */
 function hasMatched(life: Life, claim: RealClaim, item: RealItem, guardian: Guardian): boolean {
-  const heirs = namedIn({ ...life.situationOf(claim.owner), claim, item, bound: 'latest' }) ?? [];
+  const reading: Reading = { ...life.situationOf(claim.owner), claim, item, bound: 'latest' };
+  const heirs = hasOnlyLateHeirs(reading) ? [] : (namedIn(reading) ?? []);
   const named = [claim.claimant, ...claim.joined].filter((name) => heirs.includes(name));
   const signed = lastMatch(claim, item, guardian);
   return signed !== undefined && named.every((name) => signed.identified.includes(name));

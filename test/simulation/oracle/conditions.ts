@@ -30,6 +30,17 @@ export function namedIn(reading: Reading): string[] | null {
   return lists[0]?.filter((name) => lists.every((each) => each.includes(name))) ?? null;
 }
 
+/**
+ * Whether only policies that followed the claim's opening name the item's heirs, or the item itself is that new.
+ * Room: nobody inherits who was named after her certified death (promise 1), and a false claim certifies its own opening day.
+ */
+export function hasOnlyLateHeirs(reading: Reading): boolean {
+  const { openedAt } = lineageOf(reading.claim).at(-1)!;
+  const isLate = ({ at }: Policy): boolean => at > openedAt;
+  const naming = bindingPolicies(reading).filter(({ will }) => will !== null && will.executors.length > 0);
+  return (naming.length > 0 ? naming : reading.item.policies).every(isLate);
+}
+
 /** By which right the heirs can claim; null if by none (docs/guides/executors.md, "Special cases"). */
 export function rightOf(reading: Reading): 'will' | 'appointment' | null {
   const { claim, item, bound } = reading;

@@ -116,7 +116,7 @@ describe('the oracle', () => {
     ['a pause after its wait', 147, ({ claim, item }) => claim.pauses.push(...quorum(140, item))],
     ['a veto by an unrelated key', 130, ({ claim }) => claim.vetoes.push(act(101, 2))],
     ['a meeting with her before the claim', 130, (will) => recovery(will, 70)],
-    ['its enrolment on day 120', 150, addItem],
+    ['its heir was named again', 130, ({ item }) => item.policies.push(policyOf(110))],
     [
       'the revocation of a spare approval',
       130,
@@ -151,6 +151,19 @@ describe('the oracle', () => {
     const will = claimedWill();
     change(will);
     expect(will.verdictOn(170)).toBe('never');
+  });
+
+  it.each<[string, number, Change]>([
+    ['a will of day 120', 150, addItem],
+    [
+      'a will that named nobody until day 110',
+      130,
+      ({ item }) => item.policies.push(policyOf(10, { executors: [] }), policyOf(110)),
+    ],
+  ])('does not promise %s to the claim of day 100, and forbids it until day %i', (_, day, change) => {
+    const will = claimedWill();
+    change(will);
+    expect([day - 0.1, day + 0.1].map(will.verdictOn)).toEqual(['never', 'may']);
   });
 
   it('keeps a replaced will and its plan for 120 days, and then requires their erasure', () => {

@@ -1,5 +1,5 @@
 // May this claimant get this version from this guardian today?
-import { approvedAt, bindingPolicies, rightOf } from './conditions.js';
+import { approvedAt, bindingPolicies, hasOnlyLateHeirs, rightOf } from './conditions.js';
 import {
   type Bound,
   type Claim,
@@ -57,6 +57,7 @@ function findObstacle(reading: Reading, version: Version): string | null {
   if (claim.kind === 'inheritance') {
     if (version.policy.will === null) return 'it has no heirs (promise 1)';
     if (rightOf(reading) === null) return 'the named heirs do not take part (promise 1)';
+    if (bound === 'latest' && hasOnlyLateHeirs(reading)) return 'its heirs were named after the claim opened';
     // Room: adding heirs is a loosening, but it opens only the secret that was enrolled with it.
     if (bound === 'latest' && bindingPolicies(reading).some(({ will }) => will === null)) return 'its heirs are new';
   }
