@@ -12,6 +12,7 @@ const STORIES = [
   'he steals her phone; she reports; her laptop enrols a seed; he replaces her seed',
   'he steals her phone; he names himself in her old will; she reports and forgets her former name',
   'he steals her phone; he replaces her wallet; she reports; she recovers without renewing',
+  'he steals her phone; he names himself; 35 days pass; she reports too late a date; she recovers; she reports',
 ];
 
 it.each(STORIES)('keeps the five properties when %s', (events) => {

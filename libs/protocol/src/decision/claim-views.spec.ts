@@ -107,11 +107,11 @@ describe('the versions under a claim', () => {
       .enrol('d', 'phone', { inheritance: willFor().inheritance });
     const claim = story.claim(kind);
     expect(Object.fromEntries(claim.derive().versions.map((each) => [each.manifestId, each.guessCap]))).toEqual(caps);
-    const all = deriveOwners([...story.items.values()], story.now).flatMap(({ items }) =>
-      items.flatMap((item) => item.versions),
+    const all = deriveOwners([...story.items.values()], { kind: 'recovery' }, story.now).flatMap(({ items }) =>
+      items.flatMap((item) => item.versions.map((version) => ({ item, version }))),
     );
-    const open = all.filter((version) => isOpenTo(claim, version, story.membership));
-    expect(open.map((version) => version.manifestId)).toEqual(Object.keys(caps));
+    const open = all.filter((each) => isOpenTo(claim, each, story.membership));
+    expect(open.map(({ version }) => version.manifestId)).toEqual(Object.keys(caps));
   });
 
   it('are superseded by a commit whose version is lost, but not hidden by an erased older one', () => {

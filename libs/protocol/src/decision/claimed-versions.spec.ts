@@ -71,7 +71,7 @@ describe('after a recovery has opened and renewed a backup', () => {
 it('counts an item as released after a release of its own, but not after a mere request', () => {
   const story = new Story().enrol('a').enrol('b').enrol('c');
   story.claim().open('a1').open('b1', ['claimant']);
-  const [owner] = deriveOwners([...story.items.values()], story.now);
+  const [owner] = deriveOwners([...story.items.values()], { kind: 'recovery' }, story.now);
   expect(owner!.items.map((item) => isItemReleased(item, story.releases, story.membership))).toEqual([
     true,
     false,

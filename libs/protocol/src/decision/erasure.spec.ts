@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { erasureDueAt, isKeptByClaim, isKeptByOverride, neededSuccessors } from './erasure.js';
+import { erasureDueAt, isKeptByClaim, neededSuccessors } from './erasure.js';
 import { isCoveredBy } from './owner/deletions.js';
 import { newestPolicyOf } from './owner/standing-policies.js';
 import { occupiesVersionSlot } from './owner/version-rules.js';
@@ -57,19 +57,6 @@ describe('the successors that guardians must hold before an erasure', () => {
 });
 
 describe('an item’s versions', () => {
-  it('are kept by an override of the key in force, also during its delay', () => {
-    const story = backup();
-    expect(isKeptByOverride(story.item('a'), story.now)).toBe(false);
-    expect(isKeptByOverride(story.undatedOverride('a', 'phone', null, 7).item('a'), story.now)).toBe(true);
-    expect(isKeptByOverride(story.wait(7).recover('a', 'new').item('a'), story.now)).toBe(false);
-  });
-
-  it('are kept for 30 days after that override has ended', () => {
-    const item = backup().undatedOverride('a', 'phone', null, 7).item('a');
-    const ended = { ...item, overrides: item.overrides.map((each) => ({ ...each, endedAt: 0 })) };
-    expect([30 * DAY - 1, 30 * DAY].map((now) => isKeptByOverride(ended, now))).toEqual([true, false]);
-  });
-
   const isKeptBy = (claim: Claim, now = claim.story.now) => isKeptByClaim(claim.record, claim.derive().state, now);
 
   it.each<[string, string[], (claim: Claim) => unknown]>([

@@ -6,7 +6,9 @@ import { START, Story, willFor } from './story.fixture.js';
 const PATHS = willFor();
 const enrolled = () => new Story().enrol('a').wait(1);
 const erasableIn = (story: Story): number[] =>
-  erasablePlans(deriveOwners([story.item('a')], story.now)[0]!.items[0]!, story.now).map((id) => Number(id.at(-1)));
+  erasablePlans(deriveOwners([story.item('a')], { kind: 'recovery' }, story.now)[0]!.items[0]!, story.now).map((id) =>
+    Number(id.at(-1)),
+  );
 
 it.each<[string, (story: Story) => Story, number[]]>([
   ['a change', (story) => story.change('a', PATHS), [1]],

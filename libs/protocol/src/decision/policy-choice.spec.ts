@@ -25,7 +25,7 @@ function takeOver(story: Story, manifestId = 'a1', isUnopened = false): Story {
 }
 
 function view(story: Story, kind: ClaimKind = 'recovery') {
-  const item = deriveOwners(story.recordsFor(kind), story.now)[0]!.items[0]!;
+  const item = deriveOwners([...story.items.values()], { kind }, story.now)[0]!.items[0]!;
   const version = item.versions.find(({ manifestId }) => manifestId === item.record.takeOvers[0]!.manifestId)!;
   return { item, version };
 }
@@ -50,15 +50,29 @@ describe('the conditions on offer after a take-over', () => {
     expect(choiceOf(takeOver(stolen().undatedOverride('a', 'phone', null, 7).wait(days)))).toBe('void 1 2? 3?');
   });
 
-  it('include the policy from before an override that has lapsed', () => {
+  it('are the same after the claim that reported the theft was rejected', () => {
     const story = stolen();
-    const claim = story
+    story
       .claim()
       .approve()
-      .override('phone', START + 150 * DAY);
-    story.wait(9);
-    claim.settle({ calledOffAt: story.now });
-    expect(choiceOf(takeOver(story.wait(60)))).toBe('changed 2 3');
+      .override('phone', START + 150 * DAY)
+      .reject(1, 2, 3)
+      .settle();
+    expect(choiceOf(takeOver(story.wait(60)))).toBe('void 2 3?');
+  });
+
+  it('are offered to a later recovery, if an earlier one carried the thief’s over before the report', () => {
+    const story = takeOver(stolen()).change('a', willFor('thief')).wait(50);
+    overridden(story, 150).wait(50).item('a').ownerKey = 'newer';
+    expect(choiceOf(story)).toBe('void 2 3?');
+    expect(choiceOf(story.change('a', willFor('cara')).wait(40))).toBeNull();
+    story.item('a').ownerKey = 'newest';
+    expect(choiceOf(story)).toBeNull();
+  });
+
+  it('are offered although the key signed more while its undated override was pending', () => {
+    const story = stolen().undatedOverride('a', 'phone', null, 7).wait(1).change('a', willFor('dora'));
+    expect(choiceOf(takeOver(story))).toBe('void 1 2? 3? 4?');
   });
 
   it.each([
@@ -125,12 +139,7 @@ describe('the conditions on offer after a take-over', () => {
 
 describe('the heirs of an item that was taken over', () => {
   const isBlocked = (story: Story, changes: object = {}) =>
-    areHeirsBlocked(
-      { ...view(story).version, ...changes },
-      view(story, 'inheritance').version,
-      story.membership,
-      story.now,
-    );
+    areHeirsBlocked({ ...view(story).version, ...changes }, view(story, 'inheritance'), story.membership, story.now);
 
   it("are blocked by a thief's policy until she signs hers", () => {
     const story = takeOver(overridden(stolen(), 150).wait(7));

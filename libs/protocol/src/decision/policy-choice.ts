@@ -10,7 +10,8 @@ import { findCarriedPolicy } from './conditions/carried-policy.js';
 import { strictest } from './conditions/heirs-terms.js';
 import { termsForHeirs } from './heirs-version.js';
 import type { ItemState } from './owner/owner-state.js';
-import { enrolledPolicyId, type StandingPolicy } from './owner/standing-policies.js';
+import type { PolicyAct } from './owner/records.js';
+import { enrolledPolicyId, isCovered, type StandingPolicy } from './owner/standing-policies.js';
 import type { VersionState } from './owner/versions.js';
 import { choicesAfter, stopsForHeirs, withoutCoveredPolicies } from './theft/dispute.js';
 import { voidFrom } from './theft/overrides.js';
@@ -39,9 +40,11 @@ const NEWEST_KEPT = 8;
 export function candidatePolicies(item: ItemState, version: VersionState, claimOpenedAt: number): CandidatePolicy[] {
   const { record } = item;
   const all = markedPolicies(item, version);
-  const signerOf = ({ id }: CandidatePolicy) => record.policies.find((act) => act.id === id)?.by ?? '';
-  const openAt = all.findIndex((each) => each.isVoid && choicesAfter(record, signerOf(each)).length === 0);
-  if (openAt < 0 && all.some((each) => signerOf(each) === record.ownerKey)) return [];
+  const openAt = all.findIndex(({ isVoid, act }, at) => {
+    const isReplaced = all.slice(at).some((later) => !later.isVoid && later.act.by === act.by);
+    return isVoid && !isReplaced && choicesAfter(record, act).length === 0;
+  });
+  if (openAt < 0 && all.some(({ act }) => act.by === record.ownerKey)) return [];
   const standing = (openAt < 0 ? all : all.slice(0, openAt)).filter(({ isVoid }) => !isVoid);
   const isSettled = ({ receivedAt }: StandingPolicy): boolean =>
     addSeconds(receivedAt, LIMITS.looserInheritanceSeconds) <= claimOpenedAt;
@@ -55,14 +58,18 @@ export function candidatePolicies(item: ItemState, version: VersionState, claimO
 }
 
 /** An undated override covers all that a key ever signed, but leaves the oldest version its own policy. */
-function markedPolicies({ record, versions }: ItemState, version: VersionState): CandidatePolicy[] {
+function markedPolicies(
+  { record, versions }: ItemState,
+  version: VersionState,
+): (CandidatePolicy & { readonly act: PolicyAct })[] {
   const [oldest = version] = versions.toSorted((a, b) => a.backupVersion - b.backupVersion);
   const known = [...version.policies, ...version.disputedPolicies];
-  const marked = record.policies.flatMap(({ id, by, notBefore }) => {
+  const marked = record.policies.flatMap((act) => {
+    const { id, by, notBefore } = act;
     const policy = known.find((each) => each.id === id);
     if (policy === undefined) return [];
     const isVoided = voidFrom(record, by, notBefore) !== null && id !== enrolledPolicyId(record, oldest);
-    return [{ ...policy, isVoid: isVoided || policy.isSuspect === true }];
+    return [{ ...policy, act, isVoid: isVoided || isCovered(record, act) }];
   });
   return marked.sort((a, b) => a.body.number - b.body.number);
 }

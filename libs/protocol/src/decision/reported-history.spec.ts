@@ -7,7 +7,9 @@ const SILENT = willFor('notary', { silenceSeconds: 100 * 86_400 });
 
 /** Leaves what a newcomer gets: the items that still have a version, each with its reported history. */
 function join(story: Story, named = story.claim().record.covers): Story {
-  const items = deriveOwners([...story.items.values()], story.now).flatMap((owner) => owner.items);
+  const items = deriveOwners([...story.items.values()], { kind: 'recovery' }, story.now).flatMap(
+    (owner) => owner.items,
+  );
   for (const [{ backupId, versions }, history] of items.map((item) => [item.record, item.history(named)] as const)) {
     if (versions.length === 0) story.items.delete(backupId);
     else story.item(backupId).history = history;

@@ -52,7 +52,7 @@ function outlook(claim: Claim): number | string {
 
 it('counts a backup’s take-over as a sign of life, but not a will’s', () => {
   const story = takeOver(recovered().story.wait(30), 'new');
-  const [owner] = deriveOwners([story.item('seed'), story.item('will')], story.now);
+  const [owner] = deriveOwners([story.item('seed'), story.item('will')], { kind: 'recovery' }, story.now);
   expect(owner!.items.map((item) => Math.floor((item.signsOfLife().at(-1)! - START) / DAY))).toEqual([5, 5]);
 });
 
@@ -238,7 +238,10 @@ describe('a will that was taken over unopened', () => {
     const looser = (id: string, { inheritance }: Unsigned = will()) =>
       looserThanKept(
         inheritance,
-        versionsOf(story.item('will'), story.now).find(({ manifestId }) => manifestId === id)!,
+        versionsOf(
+          story.seenBy().find(({ backupId }) => backupId === 'will')!,
+          story.now,
+        ).find(({ manifestId }) => manifestId === id)!,
         story.membership.current,
       );
     expect([looser('will1'), looser('will1', locked)]).toEqual([['notBefore'], []]);
@@ -394,6 +397,9 @@ describe('a will that nobody has opened', () => {
     const story = takeOver(new Story().enrol('will', 'phone', will()).renew('will'), 'new').change('will', will());
     const item = story.item('will');
     item.takeOvers = item.takeOvers.map((each) => ({ ...each, manifestId: 'will1' }));
-    expect(versionsOf(item, story.now).map(({ isCurrent }) => isCurrent)).toEqual([false, true]);
+    expect(versionsOf({ ...item, reports: [], permissions: [] }, story.now).map(({ isCurrent }) => isCurrent)).toEqual([
+      false,
+      true,
+    ]);
   });
 });

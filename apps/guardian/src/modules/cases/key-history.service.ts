@@ -97,13 +97,11 @@ export class KeyHistoryService {
     for (const { backupId, renamedAt } of items) if (renamedAt !== null) records.delete(backupId);
     const policies = [...records.values()].flatMap(policiesInEffect).filter(({ by }) => by !== ownerKey);
     return Promise.all(
-      policies
-        .slice(-MAX_PLANS)
-        .map(async ({ id, body, backupId, receivedAt: at }) => ({
-          backupId,
-          at,
-          conditions: await this.conditionsOf(id, body),
-        })),
+      policies.slice(-MAX_PLANS).map(async ({ id, body, backupId, receivedAt: at }) => ({
+        backupId,
+        at,
+        conditions: await this.conditionsOf(id, body),
+      })),
     );
   }
 

@@ -41,7 +41,7 @@ export function standingPoliciesOf(
   return item.policies.flatMap((act): StandingPolicy[] => {
     const receivedAt = policyCountsFrom(act, enrolledAt.get(act.id));
     if (receivedAt === null) return [];
-    const restriction = isPolicySuspect(item, act) && { isSuspect: true, replacesEarlier: false };
+    const restriction = isCovered(item, act) && { isSuspect: true, replacesEarlier: false };
     const policy = { id: act.id, body: act.body, receivedAt, ...restriction };
     if (act.id === ownId) return [policy];
     if (dropsPathOf(paths, act, own)) return [];
@@ -57,7 +57,7 @@ export function acceptedBy({ commits }: ItemRecord, { id, receivedAt }: PolicyAc
   return earliest(receivedAt, commits.find(({ policyId }) => policyId === id)?.committedAt);
 }
 
-const isPolicySuspect = (item: SeenItem, act: PolicyAct): boolean =>
+export const isCovered = (item: SeenItem, act: PolicyAct): boolean =>
   item.reports.length > 0 && isSuspect(item, act.by, acceptedBy(item, act));
 
 /** The policies that took effect and are now void or suspect, oldest first. */
@@ -67,7 +67,7 @@ export function disputedPoliciesOf(
   now: number,
 ): StandingPolicy[] {
   return item.policies
-    .filter((act) => isPolicySuspect(item, act) || isVoid(item, act.by, act.notBefore, now))
+    .filter((act) => isCovered(item, act) || isVoid(item, act.by, act.notBefore, now))
     .flatMap((act) => {
       const receivedAt = policyCountsFrom(act, enrolledAt.get(act.id));
       return receivedAt === null ? [] : [{ id: act.id, body: act.body, receivedAt }];

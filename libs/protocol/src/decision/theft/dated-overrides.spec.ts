@@ -1,9 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
-import type { OverridingClaim } from './dated-overrides.js';
 import { adoptableOverrides, overrideDate } from './override-date.js';
 import { DAY, START, Story, type Claim, type Unsigned } from '../story.fixture.js';
 import { currentSignatures, datedSignatureOf } from './override-signatures.js';
-import { CLAIM_GIVEN_UP } from './claim-given-up.js';
+import { CLAIM_GIVEN_UP, locksKeyOut } from './claim-given-up.js';
 
 const day = (days: number) => START + days * DAY;
 /** A recovery on day 20. */
@@ -13,9 +12,9 @@ const sign = (claim: Claim, since: number, ...guardians: number[]) =>
 const signed = () => later(sign(opened(), 5, 1, 2, 3));
 const later = (claim: Claim) => claim.story.wait(1) && claim;
 /** For each date: the days of the theft, of the effect and of the end. */
-const periods = (claim: Claim, times?: Partial<OverridingClaim>) =>
+const periods = (claim: Claim) =>
   claim
-    .settle(times)
+    .settle()
     .story.item('a')
     .overrides.map(({ since, effectiveAt, endedAt }) =>
       [since, effectiveAt, endedAt].map((at) => at && (at - START) / DAY),
@@ -58,46 +57,27 @@ describe('the quorum of a dated override', () => {
 });
 
 describe('a dated override', () => {
-  it('lapses with the claim’s rejection, unless its claim had ended or opened an item', () => {
-    const [claim, times] = [signed(), { calledOffAt: day(21) }];
-    for (const more of [{}, { usedAt: day(21) + 1 }, { endedAt: day(21) }])
-      expect(periods(claim, { ...times, ...more })).toEqual(ENDED);
-    for (const more of [{ usedAt: day(21) }, { endedAt: day(21) - 1 }])
-      expect(periods(claim, { ...times, ...more })).toEqual(STANDING);
+  it('outlasts the rejection of its claim', () => {
+    expect(periods(signed().reject(1, 2, 3))).toEqual(STANDING);
   });
 
-  it('is upheld once its claim has ended or opened an item', () => {
-    const isUpheld = (times: object) => signed().settle(times).story.item('a').overrides[0]!.isUpheld;
-    expect([{}, { usedAt: day(21) }, { endedAt: day(21) }].map(isUpheld)).toEqual([false, true, true]);
-  });
-
-  describe('whose claim is rejected as given up', () => {
-    const giveUp = (claim: Claim, guardian: number, reason: object = CLAIM_GIVEN_UP) => {
-      (claim.reject(guardian).votes.at(-1) as Unsigned).vote.statement.body.reason = reason;
-      return claim;
+  it('locks the key out, unless its claimant was rejected for another reason than having given up', () => {
+    const rejected = (reason?: object) => {
+      const { votes } = signed().reject(1, 2, 3);
+      (votes.at(-1) as Unsigned).vote.statement.body.reason = reason;
+      return locksKeyOut({ status: 'rejected', votes });
     };
+    expect([undefined, { ...CLAIM_GIVEN_UP, text: 'He lied.' }, CLAIM_GIVEN_UP].map(rejected)).toEqual([
+      false,
+      false,
+      true,
+    ]);
+    expect(locksKeyOut({ status: 'withdrawn', votes: signed().votes })).toBe(true);
+  });
 
-    it('stands, and is upheld once the rejections close the claim', () => {
-      const claim = giveUp(giveUp(signed(), 1), 2).reject(4);
-      for (const calledOffAt of [null, day(21)]) {
-        expect(periods(claim, { calledOffAt })).toEqual(STANDING);
-        expect(claim.story.item('a').overrides[0]!.isUpheld).toBe(calledOffAt !== null);
-      }
-    });
-
-    it('lapses if the reason has another text', () => {
-      const claim = giveUp(signed().reject(1), 2, { ...CLAIM_GIVEN_UP, text: 'He lied.' });
-      expect(periods(claim, { calledOffAt: day(21) })).toEqual(ENDED);
-    });
-
-    it('is not revived after the claim has closed', () => {
-      expect(periods(giveUp(later(signed()), 1), { calledOffAt: day(21) })).toEqual(ENDED);
-    });
-
-    it('recognises the text that stored rejections carry', () => {
-      const text = 'The claimant no longer uses this claim. Its override stands.';
-      expect(CLAIM_GIVEN_UP).toEqual({ kind: 'not-convinced', text });
-    });
+  it('recognises the text that stored rejections carry', () => {
+    const text = 'The claimant no longer uses this claim. Its override stands.';
+    expect(CLAIM_GIVEN_UP).toEqual({ kind: 'not-convinced', text });
   });
 
   it('survives a reshare for theft, but is not completed across one', () => {
@@ -122,7 +102,7 @@ describe('a dated override', () => {
 
   it('is not completed with the signature of a guardian who has rejected since', () => {
     const claim = later(later(sign(opened(), 5, 1, 2)).reject(1));
-    expect(periods(sign(claim, 5, 3), { usedAt: day(20) })).toEqual([]);
+    expect(periods(sign(claim, 5, 3))).toEqual([]);
     expect(periods(sign(claim, 5, 4))).toEqual([[5, 29, null]]);
   });
 
@@ -130,7 +110,7 @@ describe('a dated override', () => {
     const claim = signed().revoke('laptop').revoke('phone', undefined, [4, 5, 5]);
     claim.story.reshare();
     expect(periods(claim.revoke('phone', undefined, [6, 1]))).toEqual(STANDING);
-    expect(periods(claim.revoke('phone', undefined, [4]), { usedAt: day(20) })).toEqual(ENDED);
+    expect(periods(claim.revoke('phone', undefined, [4]))).toEqual(ENDED);
   });
 
   it('needs q new signatures and a new delay after a revocation', () => {
@@ -143,7 +123,7 @@ describe('a dated override', () => {
     const claim = signed().revoke('phone', undefined, [1]).revoke('phone', day(12), [2]).revoke('phone', day(1), [3]);
     expect(periods(claim)).toEqual(STANDING);
     expect(periods(claim.revoke('phone', day(9), [4]))).toEqual([...ENDED, [9, 27, null]]);
-    expect(periods(later(claim).reject(1), { usedAt: day(21) })).toEqual([...ENDED, [9, 27, null]]);
+    expect(periods(later(claim).reject(1))).toEqual([...ENDED, [9, 27, null]]);
   });
 });
 
@@ -167,7 +147,7 @@ describe('the date that a guardian may sign', () => {
   const death = { date: '2030-01-01' };
   const DIED = Date.parse(death.date);
   const NOW = DIED + DAY;
-  const hers: Unsigned = { ownerKey: 'phone', kind: 'recovery', isUpheld: true, since: 1000 };
+  const hers: Unsigned = { ownerKey: 'phone', kind: 'recovery', claimId: 'hers', endedAt: null, since: 1000 };
 
   it.each<[string, number | undefined, typeof death | undefined, object | null, unknown]>([
     ['none for an older program', undefined, undefined, null, [undefined, false]],
@@ -179,7 +159,7 @@ describe('the date that a guardian may sign', () => {
     ['not in her lifetime', DIED - 14 * 3_600_000 - 1, death, null, 'SINCE_INVALID'],
     ['her own date', 1000, death, hers, [1000, true]],
     ['not before her own date', 999, death, hers, 'SINCE_INVALID'],
-    ['not her date until it is upheld', 1000, death, { ...hers, isUpheld: false }, 'SINCE_INVALID'],
+    ['not that of an undated override', 1000, death, { ...hers, claimId: null }, 'SINCE_INVALID'],
     ['not her date for another key', 1000, death, { ...hers, ownerKey: 'laptop' }, 'SINCE_INVALID'],
     ['not other heirs’ date', 1000, death, { ...hers, kind: 'inheritance' }, 'SINCE_INVALID'],
   ])('is %s', (_, asked, proof, override: Unsigned, expected) => {

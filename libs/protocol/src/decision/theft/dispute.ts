@@ -6,25 +6,28 @@ import { LIMITS } from '../../limits.js';
 import { addSeconds, earliest, isReached, latest } from '../../times.js';
 import { takeOversOf } from '../owner/key-chain.js';
 import { isVoid, madeAt, type OwnerAct, type PolicyAct, type SeenItem } from '../owner/records.js';
-import { acceptedBy, enrolledPolicyId, policiesInEffect } from '../owner/standing-policies.js';
+import { acceptedBy, enrolledPolicyId, isCovered, policiesInEffect } from '../owner/standing-policies.js';
 import type { VersionState } from '../owner/versions.js';
 import { clearedAt, covers, isStanding, isSuspect, standingOverrides, voidFrom } from './overrides.js';
 
-const isCovered = (item: SeenItem, act: PolicyAct): boolean => isSuspect(item, act.by, acceptedBy(item, act));
-
-/** The policies that an unreported key signed after guardians had overridden another key. Her device has asked her for each. */
-export function choicesAfter(item: SeenItem, key: string): PolicyAct[] {
-  const overrides = standingOverrides(item).filter(({ ownerKey }) => ownerKey === key);
+/**
+ * The policies that an unreported key signed once an override covered another policy. Her device has asked her for each.
+ * An earlier override with too late a date does not count: her recovery had no reason to ask then.
+ */
+export function choicesAfter(item: SeenItem, doubted: PolicyAct): PolicyAct[] {
+  const overrides = standingOverrides(item).filter((each) => covers(each, doubted.by, acceptedBy(item, doubted)));
   const signedAt = earliest(...overrides.map((each) => each.signedAt));
-  return policiesInEffect(item).filter((act) => isReached(signedAt, act.receivedAt) && !isCovered(item, act));
+  return policiesInEffect(item).filter(
+    (act) => act.by !== doubted.by && isReached(signedAt, act.receivedAt) && !isCovered(item, act),
+  );
 }
 
 /**
- * When her choice settled the conditions that a key has signed; null if none has. Whoever takes over a will has not shown
- * that it is hers. Ben could pose as Ada and choose the old conditions that name him, so a will must also be renewed.
+ * When her choice settled a covered policy; null if none has. Whoever takes over a will has not shown that it is hers.
+ * Ben could pose as Ada and choose the old conditions that name him, so a will must also be renewed.
  */
-function findSettledAt(item: SeenItem, key: string): number | null {
-  const times = choicesAfter(item, key).map(({ by, body, receivedAt }) => {
+function findSettledAt(item: SeenItem, covered: PolicyAct): number | null {
+  const times = choicesAfter(item, covered).map(({ by, body, receivedAt }) => {
     if (body.paths.recovery !== undefined) return receivedAt;
     const renewal = item.commits.find((commit) => commit.by === by);
     return renewal === undefined ? null : latest(receivedAt, renewal.receivedAt);
@@ -37,7 +40,7 @@ const coveredPolicies = (item: SeenItem): PolicyAct[] =>
 
 /** The covered policies that she has not settled, whether or not they are void for this claim. */
 export const unsettledPolicies = (item: SeenItem): PolicyAct[] =>
-  coveredPolicies(item).filter(({ by }) => findSettledAt(item, by) === null);
+  coveredPolicies(item).filter((act) => findSettledAt(item, act) === null);
 
 /** A covered act as a veto. It objects from the report on, and a permission lifts it if that voids the act. */
 function asVeto({ backupId, reports }: SeenItem, by: string, at: number): OwnerAct {
@@ -74,7 +77,7 @@ function carriedCopies(item: SeenItem, unsettled: readonly PolicyAct[]): PolicyA
   const hers = others.findLast(({ body }) => body.number < first.body.number);
   const isCopy = (act: PolicyAct): boolean =>
     unsettled.some((each) => heirsIn(each) === heirsIn(act)) && (hers === undefined || heirsIn(hers) !== heirsIn(act));
-  return others.slice(-1).filter((act) => isCopy(act) && !choicesAfter(item, first.by).includes(act));
+  return others.slice(-1).filter((act) => isCopy(act) && !choicesAfter(item, first).includes(act));
 }
 
 /** Covered conditions do not bind heirs: the dispute stops them instead. A version keeps the policy that it was enrolled with. */
@@ -98,7 +101,7 @@ export function findDisputeEnd(item: SeenItem): number | null {
   const covered = item.commits.filter(({ by, notBefore }) => isSuspect(item, by, notBefore));
   const last = latest(...covered.map(({ backupVersion }) => backupVersion));
   const renewals = last === null ? [] : item.commits.filter(({ backupVersion }) => backupVersion > last);
-  const choices = coveredPolicies(item).map(({ by }) => findSettledAt(item, by));
+  const choices = coveredPolicies(item).map((act) => findSettledAt(item, act));
   return latest(earliest(...renewals.map(({ receivedAt }) => receivedAt)), ...choices);
 }
 

@@ -13,7 +13,7 @@ const override = (story: Story, kind?: Claim['kind'], since = 10) =>
   story.claim(kind).approve().override('phone', day(since));
 const heir = (story: Story, name: string) => story.claim('inheritance').approve().match(QUORUM, undefined, name).warn();
 const carried = (claim: Claim, name = 'a1') => findCarriedPolicy(claim.version(name).policies, HERS)?.body.paths;
-const UNNAMED = { a1: 'EXECUTOR_NOT_NAMED' };
+const STOPPED = { a1: 'CLAIM_VETOED' };
 
 describe('what the owner did before an override’s date', () => {
   it('keeps her heir and her delay, during the override’s delay and after it', () => {
@@ -63,10 +63,10 @@ describe.each(['recovery', 'inheritance'] as const)('from the q-th signature of 
     const his = heir(story, 'thief');
     expect(his.outlook()).toEqual({ a1: 90 });
     const claim = override(story.wait(29), kind);
-    expect(his.outlook()).toEqual(UNNAMED);
+    expect(his.outlook()).toEqual(STOPPED);
     story.wait(11);
     claim.revoke('phone', day(19));
-    expect(his.outlook()).toEqual(UNNAMED);
+    expect(his.outlook()).toEqual(STOPPED);
     claim.revoke();
     expect(his.outlook()).toEqual({ a1: 130 });
     expect(his.open('a1').outlook()).toEqual({ a1: 90 });
@@ -78,21 +78,14 @@ describe.each(['recovery', 'inheritance'] as const)('from the q-th signature of 
       .wait(20)
       .change('a', HIS)
       .wait(40);
-    expect(heir(override(story, kind).story, 'thief').outlook()).toEqual(UNNAMED);
+    expect(heir(override(story, kind).story, 'thief').outlook()).toEqual(STOPPED);
   });
 
-  it('his version does not escape her conditions by adding or dropping the path for heirs', () => {
+  it('his version is disputed, whether it adds or drops the path for heirs', () => {
     const added = (recovery: object) => new Story().enrol('a', 'phone', { recovery }).wait(20).renew('a', HIS).wait(40);
-    expect(heir(override(added({ heirs: false }), kind).story, 'thief').outlook()).toEqual({});
-    expect(heir(override(added({}), kind).story, 'thief').version('a2').terms).toMatchObject({
-      named: [],
-      isThroughRecovery: true,
-    });
+    expect(heir(override(added({ heirs: false }), kind).story, 'thief').outlook()).toEqual({ a2: 'CLAIM_VETOED' });
     const dropped = added({}).renew('a', HERS).wait(40).renew('a', { recovery: {} }).wait(40);
-    expect(heir(override(dropped, kind, 60).story, 'thief').version('a4').terms).toMatchObject({
-      named: [{ digest: 'cara' }],
-      isThroughRecovery: true,
-    });
+    expect(heir(override(dropped, kind, 60).story, 'thief').outlook().a4).toBe('CLAIM_VETOED');
   });
 
   it('his check-in does not halve a wait, even after a revocation', () => {
@@ -110,19 +103,22 @@ describe('a thief’s version', () => {
   it('opens to her only together with the one that it hides, and is marked', () => {
     const story = new Story().enrol('a').wait(20).renew('a', HIS).enrol('b');
     const claim = override(story);
-    expect(claim.outlook()).toEqual({ a1: 'BACKUP_SUPERSEDED', a2: 27, b1: 21 });
+    expect(claim.outlook()).toEqual({ a1: 'BACKUP_SUPERSEDED', a2: 'CLAIM_VETOED', b1: 'CLAIM_VETOED' });
+    expect(claim.version('a2')).toMatchObject({ isDisputed: true, overriddenAt: day(27) });
+    expect(claim.version('a1').vetoedBy).toEqual([]);
     story.wait(7);
-    expect(claim.outlook()).toEqual({ a1: 21, a2: 27, b1: 21 });
+    expect(claim.outlook()).toEqual({ a1: 21, a2: 21, b1: 21 });
     expect(['a1', 'a2'].map((name) => claim.version(name).isVoid)).toEqual([false, true]);
     expect(carried(claim, 'a2')).toEqual(willFor());
   });
 
-  it('opens to heirs only once hers are gone, and is not bound by a path that she had replaced', () => {
-    const story = new Story().enrol('a', 'phone', { recovery: {} }).renew('a', HERS).wait(40).renew('a', HERS);
+  it('opens to heirs only with their own override, and once hers are gone', () => {
+    const story = new Story().enrol('a', 'phone', HERS).wait(40).renew('a', HERS);
     const claim = heir(override(story).story, 'cara');
-    expect(claim.outlook().a3).toBe('CLAIM_VETOED');
-    story.item('a').versions.splice(0, 2);
-    expect(claim.outlook().a3).toBe(70);
+    story.erase('a1');
+    expect(claim.outlook()).toEqual({ a2: 'CLAIM_VETOED' });
+    claim.override('phone', day(10)).story.wait(90);
+    expect(claim.outlook()).toEqual({ a2: 70 });
   });
 
   it('blocks her heir until the heirs’ own override takes effect', () => {
@@ -130,7 +126,7 @@ describe('a thief’s version', () => {
     const claim = heir(story, 'cara').override('phone', day(10));
     expect(claim.outlook()).toEqual({ a1: 'BACKUP_SUPERSEDED', a2: 'CLAIM_VETOED' });
     story.wait(90);
-    expect(claim.settle().outlook()).toEqual({ a1: 190, a2: 'BACKUP_SUPERSEDED' });
+    expect(claim.settle().outlook()).toEqual({ a1: 100, a2: 'BACKUP_SUPERSEDED' });
   });
 });
 
@@ -144,18 +140,19 @@ it('gives a will that she has taken over to nobody, until heirs adopt her date',
     .takeOvers.push({ claimId, manifestId: 'a1', isUnopened: true, ...story.act('a', 'new') });
   story.item('a').ownerKey = 'new';
   const hers = heir(story, 'cara');
-  expect([hers.outlook(), heir(story, 'thief').outlook()]).toEqual([UNNAMED, UNNAMED]);
+  expect([hers.outlook(), heir(story, 'thief').outlook()]).toEqual([STOPPED, STOPPED]);
   hers.override('phone', day(10)).story.wait(90);
   expect(hers.settle().outlook()).toEqual({ a1: 270 });
 });
 
 describe('several claims’ overrides of one key', () => {
-  it('show when the earliest date first takes effect', () => {
+  it('show when the claim’s own earliest date takes effect', () => {
     const story = changed();
     const hers = override(story);
-    override(story.wait(1), 'recovery', 5);
-    override(story.wait(1), 'recovery', 5).override('laptop', day(1));
-    expect(hers.version('a1').overriddenAt).toBe(day(68));
+    override(story.wait(1), 'recovery', 1);
+    expect(hers.version('a1').overriddenAt).toBe(day(67));
+    hers.override('phone', day(5)).story.wait(1);
+    expect(hers.override('laptop', day(1)).version('a1').overriddenAt).toBe(day(68));
   });
 
   it('leave hers standing when an impostor’s earlier date is revoked', () => {
@@ -163,7 +160,7 @@ describe('several claims’ overrides of one key', () => {
     const [own, other] = [override(alone), override(alone, 'recovery', 5)];
     expect(carried(own)).toEqual(willFor('ben'));
     other.revoke();
-    expect([carried(own), heir(alone, 'thief').outlook()]).toEqual([HERS, UNNAMED]);
+    expect([carried(own), heir(alone, 'thief').outlook()]).toEqual([HERS, STOPPED]);
   });
 
   it('do not undo the restart after a revocation', () => {
@@ -220,12 +217,10 @@ describe('a pending override', () => {
 
   it('extends the heirs’ deadline for a certificate', () => {
     const story = changed();
-    const claim = heir(story, 'cara');
+    const claim = story.claim('inheritance').approve();
     story.wait(170);
-    claim.override('phone', day(10)).story.wait(89);
-    expect(claim.outlook()).toEqual(UNNAMED);
-    story.wait(1);
-    expect(claim.settle().outlook()).toEqual({ a1: 350 });
+    claim.override('phone', day(10)).story.wait(90);
+    expect(claim.match(QUORUM, undefined, 'cara').warn().outlook()).toEqual({ a1: 350 });
   });
 });
 
@@ -257,10 +252,10 @@ describe('an exclusion of heirs on day 20', () => {
     expect(claim.outlook()).toEqual({ a1: 100 });
   });
 
-  it('is no veto once a later policy has replaced it', () => {
-    const story = excluded().change('a', { recovery: {} }).stage('a', { inheritance: HIS.inheritance });
+  it('is not ended by a later policy from after the death', () => {
+    const story = excluded().change('a', { recovery: {} }).wait(7);
     expect(afterDeath(story, 10).outlook()).toEqual({ a1: 'CLAIM_VETOED' });
-    expect(afterDeath(story.wait(7), 10).outlook()).toEqual({ a1: 107 });
+    expect(afterDeath(story, 41).outlook()).toEqual({ a1: 107 });
   });
 
   it('is a veto only by the key that signed it', () => {
