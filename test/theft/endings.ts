@@ -90,8 +90,9 @@ async function heirsInherit(history: History, isSettled: boolean): Promise<void>
   for (const heir of new Set(items.map(truth.lastChoice))) {
     const claim = await history.openAsHeir(heir!);
     claims.set(heir, claim);
+    if (isSettled) continue;
     await history.veto('Thief', claim);
-    if (isSettled || ((await world.tasks(claim)).length === 0 && !(await world.isStopped(claim)))) continue;
+    if ((await world.tasks(claim)).length === 0 && !(await world.isStopped(claim))) continue;
     for (const key of truth.stolenAt.keys()) {
       const reports = truth.reportsUnder().filter((each) => each.key === key && each.claim.diedAt === undefined);
       const since = Math.min(truth.diedAt!, ...reports.map((each) => each.since));

@@ -6,7 +6,7 @@ import { type Claim, HOUR } from './world.js';
 export async function listSpoiledBy(history: History, claim: Claim, key: string, since: number): Promise<string[]> {
   const { removes } = await history.world.form(claim, key, since);
   const { truth } = history;
-  return truth.herItems.filter((item) => removes.get(item)?.some((person) => person === truth.lastChoice(item)));
+  return truth.enrolledByHer.filter((item) => removes.get(item)?.some((person) => person === truth.lastChoice(item)));
 }
 
 /** She reports a key. If the form asks about former names, she reports it under that one too. */
@@ -21,17 +21,14 @@ export async function report(history: History, key: string, since: number, tells
 export async function attend(history: History, claim: Claim): Promise<void> {
   const { world, truth } = history;
   const except = [...(history.unmatched.get(claim) ?? [])];
+  const isNamedByThief = (item: string): boolean =>
+    truth.lastChoice(item) !== claim.claimant && truth.actsOn(item).some(({ by, heir }) => by === 'Thief' && heir === claim.claimant);
   for (const task of await world.tasks(claim)) {
     const { kind, key } = task;
     if (kind === 'adopt' && (await listSpoiledBy(history, claim, key, task.since)).length === 0)
       await history.override(claim, key, task.since);
-    // The warning advises finding out whether the reported key's changes were hers, and not matching anyone whom the thief named.
-    if (kind === 'other-name')
-      except.push(
-        ...truth.herItems.filter((item) =>
-          truth.openThefts(item).some((act) => act.key === key && act.heir === claim.claimant),
-        ),
-      );
+    // The warning advises finding out who named the claimant, and not matching anyone whom only the thief did.
+    if (kind === 'other-name') except.push(...truth.enrolledByHer.filter(isNamedByThief));
   }
   await world.match(claim, except);
 }

@@ -41,12 +41,13 @@ export class Truth {
   actsOn = (item: string): Act[] => this.acts.filter((act) => act.item === item);
   versionsOf = (item: string): Version[] => this.actsOn(item).flatMap(({ version }) => version ?? []);
 
-  /** The items that she enrolled and has not deleted. */
+  get enrolledByHer(): string[] {
+    return [...this.holders.keys()].filter((item) => this.versionsOf(item)[0]!.by === 'Ada');
+  }
+
+  /** Those that she has not deleted. */
   get herItems(): string[] {
-    return [...this.holders.keys()].filter((item) => {
-      const own = this.actsOn(item).filter(({ by }) => by === 'Ada');
-      return this.versionsOf(item)[0]!.by === 'Ada' && own.at(-1)!.isDeletion !== true;
-    });
+    return this.enrolledByHer.filter((item) => !this.actsOn(item).findLast(({ by }) => by === 'Ada')!.isDeletion);
   }
 
   lastVersion = (item: string): Version => this.versionsOf(item).findLast(({ by }) => by === 'Ada')!;

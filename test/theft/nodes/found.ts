@@ -31,6 +31,8 @@ export const inWorld: InWorld = async (run) => {
   const folder = mkdtempSync(join(root, 'federation-'));
   const log = process.argv.includes('--logs') ? console.log : null;
   const federation = new Federation('2-of-3', { folder, template, network: new Network(), log });
+  // No rule on theft depends on the suite, and the first is the faster.
+  federation.isUpgraded = false;
   try {
     await federation.found();
     return await run(new NodeWorld(federation));

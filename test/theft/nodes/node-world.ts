@@ -23,12 +23,12 @@ import { Operators, settle } from './operators.js';
 
 /** Above every limit. A guardian that would serve the claim responds with `PATH_LOCKED`, and no guess is spent. */
 const PROBE_ATTEMPT = 1000;
-/** Within this time every node has looked at its live claims. */
-const SWEEP_MS = 65_000;
 
 export class NodeWorld implements World {
   readonly #devices: Devices;
   readonly #operators: Operators;
+  readonly #ended = new Set<Claim>();
+  readonly #expiries = new Map<Claim, number>();
   readonly #sessions = new Map<Claim, { readonly key: SigningKey; readonly federationId: FederationId }>();
 
   constructor(private readonly federation: Federation) {
@@ -43,10 +43,8 @@ export class NodeWorld implements World {
   async wait(ms: number): Promise<void> {
     const saver = this.federation.guardians[0]!;
     if (ms >= DAY && saver.shareFile === null) await saver.saveShareFile();
-    for (const step of ms < DAY ? [ms] : [ms, SWEEP_MS]) {
-      skip(step);
-      await settle();
-    }
+    skip(ms);
+    await settle();
   }
 
   async #settled<T>(operation: Promise<T>): Promise<T> {
@@ -84,6 +82,7 @@ export class NodeWorld implements World {
     const { signingSeed, federationId } = (await readState(context)).claims.at(-1)!;
     this.#sessions.set(claim, { key: signingKeyPairFromSeed(signingSeed.reveal()), federationId });
     await this.#operators.approve(claim);
+    if (diedAt === undefined) this.#expiries.clear();
   }
 
   match: World['match'] = (...args) => this.#operators.match(...args);
@@ -94,17 +93,18 @@ export class NodeWorld implements World {
     this.#ended.add(claim);
   }
 
-  readonly #ended = new Set<Claim>();
-
+  /** A case is slow to read, so a claim that was live is taken to stay so until its expiry, or the next recovery. */
   async isLive(claim: Claim): Promise<boolean> {
     if (this.#ended.has(claim)) return false;
+    if (this.now <= (this.#expiries.get(claim) ?? 0)) return true;
     const { status, expiresAt } = await this.#operators.read(claim);
     if (['rejected', 'withdrawn', 'expired'].includes(status) || expiresAt < this.now) this.#ended.add(claim);
+    else this.#expiries.set(claim, expiresAt);
     return !this.#ended.has(claim);
   }
 
   async recover(claim: Claim, recovery: Recovery) {
-    if (!(await this.#opens(this.federation.up[0]!, claim, recovery.version))) return null;
+    if (!(await this.#opens(this.federation.up.at(-1)!, claim, recovery.version))) return null;
     return this.#settled(this.#devices.recover(claim, recovery));
   }
 

@@ -25,7 +25,8 @@ export class Operators {
     private readonly devices: Devices,
   ) {}
 
-  read = (claim: Claim, guardian = this.federation.up[0]!): Promise<CaseView> =>
+  /** The last guardian has never been restored, so it has every item. */
+  read = (claim: Claim, guardian = this.federation.up.at(-1)!): Promise<CaseView> =>
     guardian.operate('GET', `/cases/${this.claimIds.get(claim)}`);
 
   /** @returns false if the node refuses with one of the expected codes */
@@ -39,19 +40,18 @@ export class Operators {
     }
   }
 
-  async #postAll(claim: Claim, route: string, body: object, expected?: readonly string[]): Promise<boolean> {
-    let isSigned = false;
-    for (const guardian of this.federation.up)
-      isSigned = (await this.#post(guardian, claim, route, body, expected)) || isSigned;
+  /** The first guardian, which may be a restored one, signs nothing and must follow the quorum. */
+  async #postAll(claim: Claim, route: string, body?: object, expected?: readonly string[]): Promise<boolean> {
+    for (const guardian of this.federation.up.slice(1)) if (!(await this.#post(guardian, claim, route, body, expected))) return false;
     await settle();
-    return isSigned;
+    return true;
   }
 
   async approve(claim: Claim): Promise<void> {
     const { diedAt, names } = claim;
     const date = new Date(diedAt ?? 0).toISOString().slice(0, 10);
     const death = { names: names.map(identityOf), date, check: 'register', independent: true };
-    if (diedAt !== undefined) await this.#postAll(claim, 'admission', undefined!);
+    if (diedAt !== undefined) await this.#postAll(claim, 'admission');
     await this.#postAll(claim, 'vote', {
       decision: 'approve',
       ...papersOf(claim),
@@ -60,8 +60,11 @@ export class Operators {
   }
 
   /** Newcomers approve a claim that the former guardians approved, before they sign anything else in it. */
-  async #catchUp(claim: Claim): Promise<void> {
-    if ((await this.read(claim)).ownDecision === null) await this.approve(claim);
+  async #catchUp(claim: Claim): Promise<CaseView> {
+    const view = await this.read(claim);
+    if (view.ownDecision !== null) return view;
+    await this.approve(claim);
+    return this.read(claim);
   }
 
   async reject(claim: Claim, reason?: object): Promise<void> {
@@ -69,8 +72,7 @@ export class Operators {
   }
 
   async match(claim: Claim, except: readonly string[]): Promise<void> {
-    await this.#catchUp(claim);
-    const { claimId, backups, wills = [], heirs } = await this.read(claim);
+    const { claimId, backups, wills = [], heirs } = await this.#catchUp(claim);
     const isWanted = (id: string) => except.every((item) => this.devices.backupIds.get(item) !== id);
     for (const { backupId, mayMatch } of wills)
       if (mayMatch && isWanted(backupId)) await this.#postAll(claim, 'will-match', { ...papersOf(claim), backupId });
@@ -105,7 +107,7 @@ export class Operators {
 
   async form(claim: Claim, key: string, since: number): Promise<Form> {
     const path = `/cases/${this.claimIds.get(claim)}/keys/${this.devices.ownerKeys.get(key)}`;
-    const history: KeyHistory = await this.federation.up[0]!.operate('GET', path);
+    const history: KeyHistory = await this.federation.up.at(-1)!.operate('GET', path);
     const removes = new Map<string, Person[]>();
     for (const { backupId, removed } of heirsAtDate(history, since)) {
       const [item] = [...this.devices.backupIds].find(([, id]) => id === backupId)!;
@@ -118,8 +120,7 @@ export class Operators {
   }
 
   async override(claim: Claim, key: string, since: number): Promise<boolean> {
-    await this.#catchUp(claim);
-    const { backups, wills = [] } = await this.read(claim);
+    const { backups, wills = [] } = await this.#catchUp(claim);
     const expected = ['NOTHING_TO_OVERRIDE', 'SINCE_INVALID', 'SINCE_AFTER_RENAMING'];
     const body = { ...papersOf(claim), since: Math.floor(since), ownerKey: this.devices.ownerKeys.get(key) };
     let isSigned = false;
