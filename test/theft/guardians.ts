@@ -22,7 +22,8 @@ export async function attend(history: History, claim: Claim): Promise<void> {
   const { world, truth } = history;
   const except = [...(history.unmatched.get(claim) ?? [])];
   const isNamedByThief = (item: string): boolean =>
-    truth.lastChoice(item) !== claim.claimant && truth.actsOn(item).some(({ by, heir }) => by === 'Thief' && heir === claim.claimant);
+    truth.lastChoice(item) !== claim.claimant &&
+    truth.actsOn(item).some(({ by, heir }) => by === 'Thief' && heir === claim.claimant);
   for (const task of await world.tasks(claim)) {
     const { kind, key } = task;
     if (kind === 'adopt' && (await listSpoiledBy(history, claim, key, task.since)).length === 0)

@@ -1,5 +1,6 @@
 // `npm run test:thefts`: see docs/development/thefts.md.
 import { appendFileSync } from 'node:fs';
+import { register } from 'node:module';
 import { parseArgs } from 'node:util';
 import type { EndingName } from './endings.js';
 import type { Outcome } from './search.js';
@@ -8,7 +9,7 @@ const text = { type: 'string' } as const;
 const flag = { type: 'boolean' } as const;
 const { values: given } = parseArgs({
   options: {
-    ...{ depth: text, start: text, part: text, seed: text, histories: text, events: text, record: text },
+    ...{ depth: text, start: text, part: text, seed: text, histories: text, events: text, record: text, without: text },
     ...{ nodes: flag, logs: flag, first: flag },
   },
 });
@@ -17,6 +18,8 @@ function wholeNumber(value: string | undefined): number {
   return Number(value);
 }
 const [part, parts] = (given.part ?? '1/1').split('/').map(wholeNumber) as [number, number];
+
+if (given.without !== undefined) register('./without.js', import.meta.url, { data: given.without });
 
 // The nodes' world replaces the timers, so it is loaded before the product.
 const { inWorld } = await (given.nodes === true ? import('./nodes/found.js') : import('./rules/rules-world.js'));

@@ -42,7 +42,8 @@ export class Operators {
 
   /** The first guardian, which may be a restored one, signs nothing and must follow the quorum. */
   async #postAll(claim: Claim, route: string, body?: object, expected?: readonly string[]): Promise<boolean> {
-    for (const guardian of this.federation.up.slice(1)) if (!(await this.#post(guardian, claim, route, body, expected))) return false;
+    for (const guardian of this.federation.up.slice(1))
+      if (!(await this.#post(guardian, claim, route, body, expected))) return false;
     await settle();
     return true;
   }

@@ -1,0 +1,18 @@
+// @tier ci
+import { expect, it } from '@jest/globals';
+import { runInVirtualTime, TIMEOUT_MS } from '../simulation/simulate.js';
+
+it.each([
+  ['every history of one event', ['--depth', '1']],
+  ['300 seeded histories', ['--histories', '300']],
+  ['a seeded history on nodes', ['--nodes', '--histories', '1']],
+])(
+  'keeps the five properties in %s',
+  (_, args) => {
+    const { status, output } = runInVirtualTime('theft', args);
+    expect(status === 0 ? '' : output).toBe('');
+    // Histories in which nobody gets a secret would pass too.
+    expect(output).toMatch(/[1-9]\d* secrets that reached the rightful person/);
+  },
+  TIMEOUT_MS,
+);

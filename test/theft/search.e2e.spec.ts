@@ -1,0 +1,25 @@
+// @tier full
+import { expect, it } from '@jest/globals';
+import { runInVirtualTime, TIMEOUT_MS } from '../simulation/simulate.js';
+import { REMOVALS } from './without.js';
+
+it.each([
+  ['every history of two events', ['--depth', '2']],
+  ['five seeded histories on nodes', ['--nodes', '--seed', '2', '--histories', '5']],
+])(
+  'keeps the five properties in %s',
+  (_, args) => {
+    const { status, output } = runInVirtualTime('theft', args);
+    expect(status === 0 ? '' : output).toBe('');
+  },
+  TIMEOUT_MS,
+);
+
+it.each(Object.keys(REMOVALS))(
+  'finds a failing history without rule %s',
+  (rule) => {
+    const { output } = runInVirtualTime('theft', ['--without', rule, '--histories', '3000', '--first']);
+    expect(output).toMatch(/^FAILED --events .*\n.*: (wrong release|loss|no exit|side effect|disagreement): /m);
+  },
+  TIMEOUT_MS,
+);

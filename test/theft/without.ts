@@ -1,0 +1,34 @@
+// A module hook that removes one rule of docs/protocol/theft.md from the compiled protocol, by replacing one function.
+import type { InitializeHook, LoadHook } from 'node:module';
+
+/** By the rule's number: a file of `decision/theft`, a function in it, and its replacement, in which `kept` is the original. */
+export const REMOVALS: Record<string, readonly [file: string, name: string, replacement: string]> = {
+  1: ['reach', 'asSeenBy', '(...all) => kept(...all).map((item) => ({ ...item, reports: [] }))'],
+  2: ['reach', 'overridesUnderName', '() => []'],
+  3: [
+    'dated-overrides',
+    'datedOverridesOf',
+    "(claim, membership) => claim.votes.some(({ vote }) => vote.decision === 'reject') ? [] : kept(claim, membership)",
+  ],
+  4: ['reach', 'isKeyReported', '() => false'],
+  5: ['dispute', 'stopsForHeirs', '() => []'],
+  6: ['dispute', 'findSettledAt', '() => null'],
+  7: ['dispute', 'isKeptByOverride', '() => false'],
+  8: [
+    'reach',
+    'asSeenBy',
+    '(items, { kind }) => kept(items, { kind, claimIds: items.flatMap(({ overrides }) => overrides.filter((each) => each.kind === kind).map((each) => each.claimId)) })',
+  ],
+  9: ['override-date', 'overrideDate', '(since) => ({ allowed: true, since, needsDatedType: true })'],
+  10: ['after-death', 'withLatePoliciesPending', '(_, version) => version'],
+};
+
+let rule = '';
+export const initialize: InitializeHook<string> = (given) => void (rule = given);
+
+export const load: LoadHook = async (url, context, next) => {
+  const loaded = await next(url, context);
+  const [file, name, replacement] = REMOVALS[rule]!;
+  if (!url.endsWith(`/protocol/dist/decision/theft/${file}.js`)) return loaded;
+  return { ...loaded, source: `${String(loaded.source)}\nconst kept = ${name};\n${name} = ${replacement};` };
+};
