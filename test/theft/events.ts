@@ -178,9 +178,7 @@ const HEIRS: Record<string, Event> = {
       const { truth, beforeDivorce } = history;
       const claim = await history.openAsHeir('Ben');
       if (truth.reportsUnder().some(({ since }) => since <= beforeDivorce)) truth.favoured.add('Ben');
-      // Otherwise nodes must refuse, so this is not recorded as a report.
-      if (truth.favoured.has('Ben')) await history.override(claim, 'phone', beforeDivorce);
-      else await history.world.override(claim, 'phone', beforeDivorce);
+      await history.override(claim, 'phone', beforeDivorce);
       await history.world.match(claim, []);
     }),
 };

@@ -20,11 +20,12 @@ export interface Outcome {
   readonly served: number;
 }
 
-/** @param ending - null to stop after the events; one that is impossible gives way to the first */
-export function run(inWorld: InWorld, wanted: readonly string[], ending: EndingName | null, limit = Infinity) {
+/** @param asked - null to stop after the events; one that is impossible gives way to the first */
+export function run(inWorld: InWorld, wanted: readonly string[], asked: EndingName | null, limit = Infinity) {
   return inWorld(async (world): Promise<Outcome> => {
     const history = new History(world);
     const events: string[] = [];
+    let ending: EndingName | null = null;
     let [failure, endings]: [string | null, EndingName[]] = [null, []];
     try {
       await begin(history);
@@ -34,7 +35,8 @@ export function run(inWorld: InWorld, wanted: readonly string[], ending: EndingN
         if (!(await play(history, name))) events.pop();
       }
       endings = endingsFor(history);
-      if (ending !== null) await ENDINGS[endings.includes(ending) ? ending : endings[0]!](history);
+      ending = asked === null || endings.includes(asked) ? asked : endings[0]!;
+      if (ending !== null) await ENDINGS[ending](history);
     } catch (error) {
       if (!(error instanceof Violation)) throw new Error(`unexpected error in: ${events.join('; ')}`, { cause: error });
       failure = error.message;

@@ -102,11 +102,15 @@ export class Truth {
     return own.heir !== this.lastChoice(item);
   }
 
-  /** Whether no date can separate her last changes of an item from the thief's, because both used one key. */
+  /** Whether no date can separate her last changes of an item from the thief's, because both used one key before the report. */
   isEntangled(item: string): boolean {
     const acts = this.actsOn(item);
     const last = [acts.findLast(isHerChoice)!, acts.find(({ version }) => version === this.lastVersion(item))!];
-    return last.some(({ key, at }) => at > (this.firstOpenTheft(key) ?? Infinity));
+    return last.some(
+      (act) =>
+        act.at > (this.firstOpenTheft(act.key) ?? Infinity) &&
+        this.reportsCovering(act, [this.lastVersion(item).name]).every(({ at }) => at > act.at),
+    );
   }
 }
 

@@ -6,7 +6,7 @@ import {
   type OwnerAct,
   type ReleaseRecord,
 } from '@wardkeep/protocol/internal';
-import { type Claim, HER_DELAY_DAYS, type Name, type Person, type Version } from '../world.js';
+import { type Claim, DAY, HER_DELAY_DAYS, type Name, type Person, type Version } from '../world.js';
 import { MEMBERSHIP } from './federation.js';
 
 // eslint-disable-next-line @typescript-eslint/no-explicit-any -- signing millions of statements would take hours
@@ -89,7 +89,7 @@ export class StoredClaim {
   readonly willMatches: Unsigned[] = [];
   readonly certified: Unsigned[] = [];
   readonly warnedAt = new Map<string, number>();
-  stored: ClaimRecord['stored'] = { status: 'open', expiresAt: 0 };
+  stored: ClaimRecord['stored'];
   isWithdrawn = false;
   hasExpired = false;
   #ballots!: ClaimRecord['ballots'];
@@ -100,6 +100,8 @@ export class StoredClaim {
     readonly continues: StoredClaim | null,
   ) {
     this.kind = claim.diedAt === undefined ? 'recovery' : 'inheritance';
+    // No claim expires sooner, so the first derivation can wait until somebody asks.
+    this.stored = { status: 'open', expiresAt: openedAt + 30 * DAY };
     this.vote('approve', openedAt);
   }
 
