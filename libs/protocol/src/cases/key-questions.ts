@@ -111,7 +111,12 @@ export function questionsOnItems(
 
 /** The questions of a claim that has ended without opening anything. Its claimant may have been an impostor. */
 export const questionsOnUnusedReports = (overrides: readonly ClaimOverride[]): KeyQuestion[] =>
-  mergeQuestions(overrides.filter(isStanding).map((report) => questionOn('unused-report', report.backupId, report)));
+  mergeQuestions(
+    overrides
+      .filter(isStanding)
+      // Only guardians can still move its date, so a new date is no reason to ask them again.
+      .map((report) => ({ ...questionOn('unused-report', report.backupId, report), occasion: '' })),
+  );
 
 /** One question of each kind for each key: the one that proposes a date, or else the one with the earliest. */
 function mergeQuestions(all: readonly KeyQuestion[]): KeyQuestion[] {

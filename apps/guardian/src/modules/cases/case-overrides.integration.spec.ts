@@ -11,6 +11,7 @@ import { IDENTITY, keyOf, OPERATOR, START, textOf } from '../../testing/claimant
 import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 import { describeOnBothEngines } from '../../testing/databases.js';
 import { APPROVE, DAY, DEATH, HEIR, heirsOn, INHERITANCE_POLICY, NOTARY } from '../../testing/heirs.fixture.js';
+import { DismissalService } from '../claims/pause/dismissal.service.js';
 import { ClaimSettlementService } from '../claims/status/claim-settlement.service.js';
 import { OverrideRevocationService } from '../claims/voting/override-revocation.service.js';
 import { FeatureService } from '../peers/feature.service.js';
@@ -170,11 +171,32 @@ describeOnBothEngines('a case about a stolen key', (databases) => {
     expect(await waiting()).toEqual([]);
   });
 
+  async function expireUnused(): Promise<void> {
+    await overrideByOthers();
+    node.clock.time += 400 * DAY;
+    await node.db.write((tx) => node.get(ClaimSettlementService).settle(tx, built.claim.id));
+  }
+  async function keepReport(): Promise<void> {
+    const ids = (await shown()).keyQuestions!.map(({ id }) => id);
+    await node.get(DismissalService).dismiss(built.claim.id, ids, ids, OPERATOR);
+  }
+
+  it.each([
+    ['revokes', revoke],
+    ['keeps', keepReport],
+  ])('asks about the report of a claim that opened nothing, until this guardian %s it', async (_, answer) => {
+    await expireUnused();
+    expect((await shown()).keyQuestions).toMatchObject([{ kind: 'unused-report', ownerKey, since: STOLEN }]);
+    expect(await waiting()).toEqual(['revoke-override']);
+    await answer();
+    expect(await waiting()).toEqual([]);
+    expect((await shown()).overriddenKeys).toMatchObject([{ standing: { since: STOLEN } }]);
+  });
+
   describe('after its claim has expired', () => {
     beforeEach(async () => {
-      await overrideByOthers();
-      node.clock.time += 400 * DAY;
-      await node.db.write((tx) => node.get(ClaimSettlementService).settle(tx, built.claim.id));
+      await expireUnused();
+      await keepReport();
     });
 
     it('asks about a revocation until this guardian signs, and shows the override until q have', async () => {

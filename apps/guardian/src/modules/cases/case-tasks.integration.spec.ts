@@ -5,8 +5,9 @@ import { NonceRepository } from '../../platform/nonces/nonce.repository.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 import { IDENTITY, OPERATOR } from '../../testing/claimants.fixture.js';
 import { describeOnBothEngines } from '../../testing/databases.js';
-import { APPROVE, INHERITANCE_POLICY, DAY, heirsOn, NOTARY } from '../../testing/heirs.fixture.js';
+import { APPROVE, INHERITANCE_POLICY, DAY, DEATH, heirsOn, NOTARY } from '../../testing/heirs.fixture.js';
 import { CaseProgressService } from './case-progress.service.js';
+import { DismissalService } from '../claims/pause/dismissal.service.js';
 import { CaseTasksService } from './case-tasks.service.js';
 import { ClaimCountsRepository } from './claim-counts.repository.js';
 
@@ -37,9 +38,11 @@ describeOnBothEngines('when cases have tasks for a guardian', (databases) => {
   }
 
   async function approveHeirs(built: BuiltClaim): Promise<void> {
-    for (const index of node.fewer) await heirs.approveAs(index, built);
+    node.clock.time += DAY;
+    const date = new Date(node.clock.now()).toISOString().slice(0, 10);
+    for (const index of node.fewer) await heirs.approveAs(index, built, { date });
     await node.identityChecked(built.claim.id);
-    await node.votes.vote(built.claim.id, APPROVE, OPERATOR);
+    await node.votes.vote(built.claim.id, { ...APPROVE, death: { ...DEATH, date } }, OPERATOR);
   }
 
   function match({ claim }: BuiltClaim, ...sealed: SealedBackup[]): Promise<void> {
@@ -67,7 +70,9 @@ describeOnBothEngines('when cases have tasks for a guardian', (databases) => {
     expect(await seen(built)).toBe('waiting');
     node.clock.time += 1000;
     await node.enrol('later', undefined, { heirs: INHERITANCE_POLICY });
-    expect(await seen(built)).toBe('waiting rematch');
+    expect(await seen(built)).toBe('waiting override rematch');
+    const ids = (await node.cases.get(built.claim.id)).keyQuestions!.map(({ id }) => id);
+    await node.get(DismissalService).dismiss(built.claim.id, ids, ids, OPERATOR);
     await match(built, sealed);
     node.clock.time += 28 * DAY;
     expect(await seen(built)).toBe('ready');

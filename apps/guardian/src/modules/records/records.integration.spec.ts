@@ -242,7 +242,7 @@ describe('when the founders are replaced in two reshares', () => {
     const daysLeft = (overriddenAt! - life.clock.now()) / DAY;
     expect(daysLeft).toBeCloseTo(OVERRIDE_DAYS - 20, 1);
     await life.pass(daysLeft - 0.1);
-    expect(await claims.robbed.release()).toEqual(all('NOT_MATCHED'));
+    expect(await claims.robbed.release()).toEqual(all('CLAIM_VETOED'));
     await life.pass(0.2);
     for (const node of life.guardians) await node.get(ClaimExpiryWorker).sweep();
     await life.pass(70);

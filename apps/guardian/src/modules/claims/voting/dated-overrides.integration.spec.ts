@@ -1,10 +1,11 @@
 // @tier full
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { overrideRequest, type BuiltClaim, type SealedBackup } from '@wardkeep/protocol/internal';
+import { originOf } from '@wardkeep/testing';
 import { codeOf, EPOCHS, IDENTITY, keyOf, OPERATOR, textOf } from '../../../testing/claimants.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../../testing/claims-node.fixture.js';
 import { describeOnBothEngines, epochsOn } from '../../../testing/databases.js';
-import { APPROVE, DAY, DEATH, HEIR, heirsOn, INHERITANCE_POLICY } from '../../../testing/heirs.fixture.js';
+import { APPROVE, DAY, DEATH, HEIR, heirsOn, INHERITANCE_POLICY, NOTARY } from '../../../testing/heirs.fixture.js';
 import { FeatureService } from '../../peers/feature.service.js';
 import { OverrideRecordService } from '../status/override-record.service.js';
 import { OverrideRevocationService } from './override-revocation.service.js';
@@ -81,7 +82,7 @@ describeOnBothEngines('a dated override', (databases) => {
       ]);
     });
 
-    it('survives one signer’s rejection, and lapses once rejections close the claim', async () => {
+    it('stands after rejections close the claim, which lets the key check in again', async () => {
       await complete();
       await pass(35);
       await node.voteAs(node.fewer[0]!, about.claimId, 'reject');
@@ -89,7 +90,28 @@ describeOnBothEngines('a dated override', (databases) => {
       expect((await node.standing.getForClaimant(about.claimId)).state.status).toBe('open');
       for (const index of node.quorum.filter((each) => each !== node.fewer[0]))
         await node.voteAs(index, about.claimId, 'reject');
-      expect([(await progress())!.quorum, await checkIn()]).toEqual([null, 'ok']);
+      expect([(await progress())!.quorum?.since, await checkIn()]).toEqual([since, 'ok']);
+      expect(await codeOf(() => node.sayAs('ada', 'deletion', { backupId: about.backupId, nonce: NOTARY }))).toBe(
+        'OWNER_KEY_OVERRIDDEN',
+      );
+    });
+
+    it('refuses the key’s changes under her name from the report on, until it is revoked', async () => {
+      const changes = async () => [
+        await codeOf(() => node.enrol('ada', undefined, { number: 2, backupVersion: 2 })),
+        await codeOf(() => node.enrol('ada', undefined, { origin: originOf(keyOf('ada'), 'second') })),
+        await codeOf(() => node.sayAs('ada', 'deletion', { backupId: about.backupId, nonce: NOTARY })),
+      ];
+      await complete();
+      expect(await changes()).toEqual(Array(3).fill('OWNER_KEY_OVERRIDDEN'));
+      expect(
+        await codeOf(() =>
+          node.enrol('ada', undefined, { origin: originOf(keyOf('ada'), 'third'), lookup: 'his name' }),
+        ),
+      ).toBe('ok');
+      await othersRevoke();
+      await revoke();
+      expect(await changes()).toEqual(Array(3).fill('ok'));
     });
 
     it.each<[string, () => Promise<unknown>]>([
@@ -131,7 +153,7 @@ describeOnBothEngines('a dated override', (databases) => {
       expect(await node.count('owner_key_overrides', `since = ${vetoedAt}`)).toBe(1);
     });
 
-    it('can be adopted by heirs once it is upheld, also for a former key', async () => {
+    it('can be adopted by heirs, also for a former key', async () => {
       await complete();
       await pass(10);
       await node.db.write((tx) => tx.execute('UPDATE backups SET owner_key = ?', [textOf(keyOf('bo'))]));
@@ -142,11 +164,7 @@ describeOnBothEngines('a dated override', (databases) => {
       for (const index of node.fewer) await heirs.approveAs(index, theirs, { date });
       await node.identityChecked(theirs.claim.id);
       const ask = (more: object) => override({ identity: HEIR, ...more }, theirs.claim.id);
-      expect([await ask({ adopts: about.claimId }), await ask({ ownerKey, since })]).toEqual([
-        'OVERRIDE_NOT_FOUND',
-        'SINCE_INVALID',
-      ]);
-      await pass(30);
+      expect(await ask({ ownerKey, since: since - 1 })).toBe('SINCE_INVALID');
       expect(await ask({ adopts: about.claimId })).toBe('ok');
       expect((await snapshot(theirs.claim.id)).facts.overrides).toMatchObject([
         { statement: { body: { type: 'dated-override', ownerKey, since } } },
