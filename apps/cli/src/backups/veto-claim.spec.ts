@@ -26,10 +26,18 @@ describe('the claim that a veto stops', () => {
 describe('a veto for several backups', () => {
   it('continues after a failure, prints each outcome, and then fails', async () => {
     const released = new Error('already released');
-    const submit = (backupId: string) => (backupId === 'seed' ? Promise.reject(released) : Promise.resolve());
+    const submit = (backupId: string) => (backupId === 'seed' ? Promise.reject(released) : Promise.resolve([]));
     let printed = '';
     await expect(vetoEach(['seed', 'will'], submit, { err: (text) => (printed += text) })).rejects.toBe(released);
     expect(printed).toBe('Backup seed: veto not confirmed: already released\nBackup will: vetoed\n');
+  });
+
+  it('does not call a void veto for another backup a success', async () => {
+    let printed = '';
+    const submit = (id: string) =>
+      id === 'seed' ? Promise.reject(new Error('offline')) : Promise.resolve([{ isVoid: true as const }]);
+    await expect(vetoEach(['seed', 'will'], submit, { err: (text) => (printed += text) })).rejects.toThrow('offline');
+    expect(printed).toContain('Backup will: NOT STOPPED');
   });
 });
 

@@ -1,3 +1,4 @@
+import type { VetoOutcome } from '@wardkeep/client/internal';
 import { CliError } from '../command/cli-error.js';
 import { matchesWords } from '../terminal/confirm.js';
 import { joinLines } from '../terminal/safe-terminal.js';
@@ -43,7 +44,7 @@ export function chooseClaim(
  *
  * @throws The first failure, after printing the outcome for each backup.
  */
-export async function vetoEach<T>(
+export async function vetoEach<T extends readonly Pick<VetoOutcome, 'isVoid'>[]>(
   backupIds: readonly string[],
   submit: (backupId: string) => Promise<T>,
   terminal: Pick<Terminal, 'err'>,
@@ -53,8 +54,12 @@ export async function vetoEach<T>(
   const lines: string[] = [];
   for (const backupId of backupIds) {
     try {
-      results.push(await submit(backupId));
-      lines.push(`Backup ${backupId}: vetoed`);
+      const outcomes = await submit(backupId);
+      results.push(outcomes);
+      const effect = outcomes.some(({ isVoid }) => isVoid)
+        ? 'NOT STOPPED: guardians have overridden this key'
+        : 'vetoed';
+      lines.push(`Backup ${backupId}: ${effect}`);
     } catch (error) {
       if (!(error instanceof Error)) throw error;
       failures.push(error);

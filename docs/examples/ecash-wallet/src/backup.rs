@@ -67,7 +67,12 @@ impl Backup {
                 && ask("Someone claims your backup. Type veto to stop them")? == "veto"
             {
                 let federation_id = Some(federation_id);
-                self.0.veto(&VetoInput { claim_id, backup_id, federation_id }).await?;
+                let outcomes = self.0.veto(&VetoInput { claim_id, backup_id, federation_id }).await?;
+                if outcomes.iter().any(|outcome| outcome.is_void) {
+                    println!("NOT STOPPED: your guardians believe that this device is stolen. Call them today.");
+                } else {
+                    println!("The claim is stopped.");
+                }
             }
         }
         Ok(())

@@ -28,7 +28,8 @@ export interface VetoOutcome extends GuardianOutcome {
  * ```ts
  * const { claims } = await checkUp(context);
  * for (const { claimId, backupId } of claims) {
- *   if (await ownerDisowns(claimId)) await veto(context, { claimId, backupId });
+ *   const outcomes = (await ownerDisowns(claimId)) ? await veto(context, { claimId, backupId }) : [];
+ *   if (outcomes.some(({ isVoid }) => isVoid)) console.warn('not stopped: call your guardians');
  * }
  * ```
  * @returns each guardian's outcome; those that were offline get the veto by replication. With `isVoid`, the claim is not stopped

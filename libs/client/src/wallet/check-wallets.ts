@@ -30,7 +30,8 @@ import { hasPhrase } from './update-wallet.js';
  * @example
  * ```ts
  * for (const notice of await checkWallets(context, [{ mnemonic, invites: [], app: 'Harbour', walletNumber: 0 }])) {
- *   if (notice.type === 'claim' && (await ownerDisowns(notice.claimId))) await veto(context, notice);
+ *   if (notice.type !== 'claim' || !(await ownerDisowns(notice.claimId))) continue;
+ *   if ((await veto(context, notice)).some(({ isVoid }) => isVoid)) console.warn('not stopped: call your guardians');
  * }
  * ```
  * @param wallets - those that the app has saved durably; their restore ends with this call
