@@ -79,7 +79,9 @@ const NOTICES = {
   'no-warning': 'No email would warn you of a claim, so open this wallet often.',
 };
 
-export function describeNotice({ type, words }) {
+export function describeNotice({ type, words, isRecoveryForgotten }) {
+  if (isRecoveryForgotten)
+    return 'Your guardians lost the record of your restore, so your old device controls the backup again. Call them today, and restore it again.';
   if (type === 'claim') return `Someone is claiming your backup, with the words “${words.join(' ')}”.`;
   // Later releases may add types.
   return NOTICES[type] ?? `Ask a guardian about your backup (${type}).`;

@@ -41,7 +41,9 @@ export function addActivityCommand(program: Command, session: Session): void {
         return `${formatTime(at)}  ${labels.get(backupId) ?? backupId}: ${description}`;
       });
       for (const lost of found.backups.filter(({ isLost }) => isLost))
-        text.push(`${shownLabel(lost, willIdsOf(backups))} is LOST. To see what to do: wardkeep check-up`);
+        text.push(
+          `${shownLabel(lost, willIdsOf(backups))} ${lost.isRecoveryForgotten ? 'must be RECOVERED AGAIN' : 'is LOST'}. To see what to do: wardkeep check-up`,
+        );
       const unknownClaims = findUnknownClaimsError(found);
       const json = { claimsKnown: unknownClaims === null, events };
       if (unknownClaims === null) return { json, text };

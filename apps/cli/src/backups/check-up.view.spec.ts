@@ -208,6 +208,15 @@ it('tells the owner of a lost backup to save it again, and offers no repair', ()
   expect(text).not.toMatch(/No claims|cannot be recovered/);
 });
 
+it('tells the owner to recover again if the guardians have forgotten her recovery', () => {
+  const health = { healthy: 0, underHeld: true, recoverable: false, guardians: [], takenOver: null };
+  const loss = { isLost: true, isRecoveryForgotten: true } as const;
+  const backups = [{ backupId: 'b', backupVersion: 2, label: '', ...loss, ...health }];
+  const text = checkUpLines({ ...NO_FINDINGS, backups }).join();
+  expect(text).toMatch(/RECOVERY FORGOTTEN: .*wardkeep claim open/);
+  expect(text).not.toMatch(/LOST|wardkeep renew|No claims/);
+});
+
 it('asks the owner to repeat a change that the guardians have forgotten', () => {
   const health = { healthy: 3, underHeld: false, recoverable: true, guardians: [], takenOver: null };
   const backups = [{ backupId: 'b', backupVersion: 1, label: '', hasForgottenChange: true as const, ...health }];

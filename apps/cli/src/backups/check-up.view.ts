@@ -74,7 +74,7 @@ export function checkUpLines(
 /** Guardians that have lost a version may also have forgotten that this device owns the older one. */
 const noClaimsLine = (backups: CheckUpView['backups']): string =>
   backups.some(({ isLost }) => isLost)
-    ? 'The guardians report no claim, but this device may not see one on a LOST backup.'
+    ? `The guardians report no claim, but this device may not see one on a ${backups.some(({ isRecoveryForgotten }) => isRecoveryForgotten) ? 'forgotten' : 'LOST'} backup.`
     : 'No claims to warn you about.';
 
 const ENROLMENT_TEXTS = {

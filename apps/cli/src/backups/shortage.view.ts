@@ -1,10 +1,19 @@
 import type { BackupHealth } from '@wardkeep/client/internal';
 import { NO_SPARE } from './no-spare.js';
 
-type Holding = Pick<BackupHealth, 'backupId' | 'isLost' | 'hasNoSpare'> & Record<'recoverable' | 'underHeld', boolean>;
+type Holding = Pick<BackupHealth, 'backupId' | 'isLost' | 'isRecoveryForgotten' | 'hasNoSpare'> &
+  Record<'recoverable' | 'underHeld', boolean>;
 
 /** What to do about a backup that not every guardian holds. */
-export function shortageLines({ backupId, isLost, recoverable, underHeld, hasNoSpare }: Holding): string[] {
+export function shortageLines(holding: Holding): string[] {
+  const { backupId, isLost, isRecoveryForgotten, recoverable, underHeld, hasNoSpare } = holding;
+  if (isRecoveryForgotten === true)
+    return [
+      '  RECOVERY FORGOTTEN: the guardians restored their nodes from files older than your recovery.',
+      '  The backup is back with your former key, as it was in those files. This folder cannot see or stop a claim on it.',
+      '  Keep your secret safe. Call them today to reject any claim that is not yours, and recover again: wardkeep claim open',
+      '  If that finds nothing, their files are older than the backup too. Then save it anew: wardkeep enrol',
+    ];
   if (isLost === true)
     return [
       '  LOST: too few guardians still hold their part of this version. An older version may remain.',

@@ -10,6 +10,7 @@ export type BackupAlert =
   | 'unchecked'
   | 'deleted'
   | 'replaced'
+  | 'recoveryForgotten'
   | 'forgotten'
   | 'choose'
   | 'heirsBlocked'
@@ -35,6 +36,7 @@ export function backupAlerts(
   );
   const kept = wanted.filter(({ deletedFrom }) => deletedFrom === undefined);
   const current = kept.filter(({ replacedBy }) => replacedBy === undefined);
+  const own = current.filter(({ takenOver, isRecoveryForgotten }) => takenOver === null && !isRecoveryForgotten);
   const conditions: readonly (readonly [BackupAlert, boolean])[] = [
     ['recovery', others.some(({ kind }) => kind === 'recovery')],
     ['inheritance', others.some(({ kind }) => kind === 'inheritance')],
@@ -48,11 +50,12 @@ export function backupAlerts(
     ['unchecked', hasFailed || !found.isHeard],
     ['deleted', kept.length < wanted.length],
     ['replaced', current.length < kept.length],
+    ['recoveryForgotten', current.some(({ isRecoveryForgotten }) => isRecoveryForgotten)],
     ['forgotten', found.backups.some(({ hasForgottenChange }) => hasForgottenChange)],
     ['choose', current.some(({ hasConditionsToChoose }) => hasConditionsToChoose)],
     ['heirsBlocked', current.some(({ areHeirsBlocked }) => areHeirsBlocked)],
     // Silence from too many guardians says nothing about what they hold.
-    ['atRisk', found.isHeard && current.some(({ isRecoverable, takenOver }) => !isRecoverable && takenOver === null)],
+    ['atRisk', found.isHeard && own.some(({ isRecoverable }) => !isRecoverable)],
   ];
   return conditions.filter(([, holds]) => holds).map(([alert]) => alert);
 }

@@ -18,7 +18,7 @@ import {
 } from '@wardkeep/protocol/internal';
 import { UnreachableError, type StoredBackup, type JoinedFederation, type Outcome } from '../core/index.js';
 import { mailSendersOf, takeOverOf } from './findings.js';
-import { hasForgottenChange } from './forgotten-change.js';
+import { hasForgottenChange, isRecoveryForgotten } from './forgotten-change.js';
 import { recoveryFindingsOf } from '../owner/health/open-choice.js';
 import { findReplacement } from './replacement.js';
 import type { BackupHealth, HoldingStatus } from '../owner/health/result.js';
@@ -98,6 +98,7 @@ export function assessBackups(
       ...(hasNoSpare && { hasNoSpare }),
       ...(hasOtherPolicy && { hasOtherPolicy }),
       ...(isLost && { isLost }),
+      ...(isLost && isRecoveryForgotten(stored, reports, federation.membership) && { isRecoveryForgotten: isLost }),
       ...(isBehind && { hasForgottenChange: isBehind }),
       ...(isKept && recoveryFindingsOf(backupId, [...responses.values()], size)),
     };

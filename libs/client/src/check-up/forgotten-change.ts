@@ -1,5 +1,11 @@
-/** Finds a deletion or change of conditions that the guardians had accepted, and then lost in a restore. */
-import { type FederationSize, isProtocolError, parseEnvelopeOf } from '@wardkeep/protocol/internal';
+/** Finds a deletion, change of conditions or recovery that the guardians had accepted, and then lost in a restore. */
+import {
+  type FederationSize,
+  isProtocolError,
+  type Membership,
+  parseEnvelope,
+  parseEnvelopeOf,
+} from '@wardkeep/protocol/internal';
 import type { StoredBackup } from '../core/index.js';
 import { policyNumberOf } from '../owner/enrolment/staged-policies.js';
 import type { HealthReport } from './replacement.js';
@@ -21,6 +27,23 @@ export function hasForgottenChange(
     return held.length > 0 && !hasChange;
   });
   return lacking.length >= size.recoverThreshold;
+}
+
+/**
+ * Whether this device took a backup over, and after a later restore t guardians know no version of it under this key. They tell
+ * an unknown key nothing, so the device cannot see whether the former key still holds the backup.
+ */
+export function isRecoveryForgotten(
+  stored: StoredBackup,
+  reports: readonly HealthReport[],
+  { instances, size }: Pick<Membership, 'instances' | 'size'>,
+): boolean {
+  if (parseEnvelopeOf(stored.manifest, 'manifest').body.header.origin.ownerKey === stored.ownerKey) return false;
+  const wasRestoredSince = instances.some(
+    ({ isAttended, proof: [claim] }) => isAttended && parseEnvelope(claim).body.issuedAt > stored.committedAt,
+  );
+  const unaware = reports.filter(({ health }) => health.backups.every(({ backupId }) => backupId !== stored.backupId));
+  return wasRestoredSince && unaware.length >= size.recoverThreshold;
 }
 
 function isSameOrLaterPolicy(text: string, stored: StoredBackup): boolean {

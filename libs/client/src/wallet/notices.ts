@@ -32,7 +32,16 @@ type BackupNotice =
   /** What the lost device did can keep her heirs from a restored item until she renews it. */
   | { type: 'heirs-blocked' }
   /** Only `healthy` of the `guardians` proved that they hold their parts. */
-  | { type: 'unhealthy'; healthy: number; guardians: number; isRecoverable: boolean; isLost?: true; wallet?: number }
+  | {
+      type: 'unhealthy';
+      healthy: number;
+      guardians: number;
+      isRecoverable: boolean;
+      isLost?: true;
+      /** A restore made the guardians forget that this device recovered it. Do not call it lost: she must restore it again. */
+      isRecoveryForgotten?: true;
+      wallet?: number;
+    }
   /** The backup was made `withoutSpare`, and still has none. She must keep her own copy. */
   | { type: 'no-spare' }
   /** No mail would warn her of a claim. */
@@ -121,7 +130,8 @@ export function checkUpNotices(
 }
 
 function healthNotices(health: BackupHealth, { endsAt }: StoredBackup, isHeard: boolean): BackupNotice[] {
-  const { healthy, guardians, isRecoverable, isLost } = health;
+  const { healthy, guardians, isRecoverable, isLost, isRecoveryForgotten } = health;
+  const loss = { ...(isLost && { isLost }), ...(isRecoveryForgotten && { isRecoveryForgotten }) };
   if (health.takenOver !== null) return [{ type: 'taken-over', at: health.takenOver.at }];
   if (endsAt === undefined && health.deletedFrom !== undefined) return [{ type: 'deleted' }];
   if (health.replacedBy !== undefined) return [{ type: 'replaced' }];
@@ -131,7 +141,7 @@ function healthNotices(health: BackupHealth, { endsAt }: StoredBackup, isHeard: 
   if (health.areHeirsBlocked) notices.push({ type: 'heirs-blocked' });
   if (health.hasNoSpare) notices.push({ type: 'no-spare' });
   if (isLost ?? (isHeard && health.isUnderHeld))
-    notices.push({ type: 'unhealthy', healthy, guardians: guardians.size, isRecoverable, ...(isLost && { isLost }) });
+    notices.push({ type: 'unhealthy', healthy, guardians: guardians.size, isRecoverable, ...loss });
   if (isHeard && lacksMailSender(health.mail)) notices.push({ type: 'no-warning', reason: 'no-sender' });
   return notices;
 }

@@ -37,6 +37,22 @@ function TakenOver(props: {
   );
 }
 
+/** Replaces the item's actions, which guardians would all refuse. */
+function RecoveryForgotten({ federation }: Pick<ItemProps, 'federation'>): React.JSX.Element {
+  const { t } = useTranslation('later');
+  return (
+    <Stack gap="sm">
+      <Alert color="red" variant="light" icon={<Icon name="warning" />}>
+        {t('health.recoveryForgotten')}
+      </Alert>
+      <Button component={Link} to="/recover">
+        {t('health.recoverAgain')}
+      </Button>
+      <GuardianContacts federation={federation} />
+    </Stack>
+  );
+}
+
 function Notices({ item: { backup, health, endsAt, state }, federation }: ItemProps): React.JSX.Element {
   const { t } = useTranslation('later');
   const format = useFormat();
@@ -114,7 +130,8 @@ export function ItemDetails({
     <Stack gap="sm" pb="sm">
       <Hint>{t('backups.of', { federation: federation.name, when: format.date(backup.committedAt) })}</Hint>
       <Notices {...props} />
-      {takenOver === null ? (
+      {state === 'recoveryForgotten' ? <RecoveryForgotten federation={federation} /> : null}
+      {takenOver === null && state !== 'recoveryForgotten' ? (
         <>
           {state === 'held' ? null : holders}
           <Actions item={item} />
@@ -127,9 +144,8 @@ export function ItemDetails({
             </Folded>
           ) : null}
         </>
-      ) : (
-        <TakenOver takenOver={takenOver} federation={federation} />
-      )}
+      ) : null}
+      {takenOver === null ? null : <TakenOver takenOver={takenOver} federation={federation} />}
     </Stack>
   );
 }

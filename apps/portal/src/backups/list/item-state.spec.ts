@@ -14,6 +14,7 @@ describe('itemOf', () => {
     ['held', {}, {}],
     ['partly', { isUnderHeld: true }, {}],
     ['atRisk', { isRecoverable: false, isUnderHeld: true }, {}],
+    ['recoveryForgotten', { isRecoverable: false, isLost: true, isRecoveryForgotten: true }, {}],
     ['lost', { isRecoverable: false, isLost: true }, {}],
     ['replaced', { isRecoverable: false, replacedBy: 2 }, {}],
     ['deletedElsewhere', { isRecoverable: false, deletedFrom: 9 }, {}],
