@@ -2,7 +2,11 @@
 export const part = (id) => document.getElementById(id);
 export const dateOf = (time) => new Date(time).toLocaleString();
 
+const BLOCKED =
+  'Your guardians have blocked this device, because it was reported stolen. If it never was, call them today, and pause any claim from its warning email. Otherwise use your new device.';
+
 export function describeError(error) {
+  if (error.code === 'OWNER_KEY_OVERRIDDEN') return `Nothing was changed. ${BLOCKED}`;
   if (String(error).includes('another open Access Handle')) return 'This wallet is open in another tab.';
   // Fedimint's SDK rejects with strings.
   if (typeof error === 'string') return `Fedimint: ${error}`;
@@ -59,7 +63,7 @@ export function describeBalance({ name = 'Federation', problem, error, msats, mu
 const NOTICES = {
   'taken-over':
     'Another device has restored this wallet. If it is yours, keep this one until you see your money there, and spend from only one. If not, move your money.',
-  overridden: 'Your guardians have blocked this device. Call them today, and pause any claim from its warning email.',
+  overridden: BLOCKED,
   released: 'Someone has opened your backup. Unless that was you, move your money.',
   'death-notice': 'Someone has reported your death.',
   deleted: 'Another device has deleted your backup. Unless that was you, move your money.',

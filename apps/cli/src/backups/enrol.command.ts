@@ -54,7 +54,7 @@ import { POLICY_HELP } from './policy-file.js';
 import { type Enrolled, outcome } from './enrol.view.js';
 import { warnOfUnreachable } from './warn-of-unreachable.js';
 import { FINISHING_OPTIONS, finishingFields, readFinishing, type SpareOptions, withSpareAdvice } from './no-spare.js';
-import { warnOfNewKey } from './new-key.js';
+import { NEW_KEY_OPTION, warnOfNewKey } from './new-key.js';
 
 const UNDELETES = 'you deleted this backup, and a renewal undoes that. To delete it again: wardkeep delete';
 const RESUME_OPTION = { '--resume': 'resume an interrupted operation from the state folder' } as const;
@@ -88,8 +88,13 @@ export function addEnrolCommands(program: Command, session: Session): void {
     usage: 'enrol',
     summary: 'back up secrets with the federation that you joined, for yourself or your heirs',
     help: `${IDENTITY_HELP}\n${POLICY_HELP}\n${RESUME_HELP}`,
-    options: { ...STATE_OPTION, ...BACKUP_OPTIONS, ...FINISHING_OPTIONS, ...RESUME_OPTION },
-    schema: z.strictObject({ state: stateField, ...backupFields, ...finishingFields }),
+    options: { ...STATE_OPTION, ...BACKUP_OPTIONS, ...FINISHING_OPTIONS, ...NEW_KEY_OPTION, ...RESUME_OPTION },
+    schema: z.strictObject({
+      state: stateField,
+      ...backupFields,
+      ...finishingFields,
+      newKey: z.boolean().default(false),
+    }),
     async run(call) {
       const { withoutSpare, backup } = readFinishing(call.options);
       if (call.options.resume) return resume(call, 'Enrolled.', backup);
@@ -105,7 +110,8 @@ export function addEnrolCommands(program: Command, session: Session): void {
             ...(await ownerDefaults(context, { ...given, label: given.secrets[0]?.label ?? '' })),
           };
           const shares = await inspectVaultShares(context, request);
-          const result = await withSpareAdvice(context, call, enrol(context, { ...request, withoutSpare }));
+          const enrolling = enrol(context, { ...request, withoutSpare, mayMakeNewKey: call.options.newKey });
+          const result = await withSpareAdvice(context, call, enrolling);
           const mail = await enrolledMailLines(context, result.backupId, call.isJson ? undefined : call.terminal);
           return outcome({ ...result, mail }, 'Enrolled.', input, shares);
         });

@@ -1,4 +1,5 @@
 import { haveOtherKeys, type GuardianOutcome } from '@wardkeep/client/internal';
+import { REPORTED_KEY_ADVICE } from '../backups/overridden.view.js';
 
 /** A device never returns to an earlier epoch, so only a new folder works with guardians that have forgotten a reshare. */
 const FORGOTTEN_RESHARE_ADVICE = [
@@ -17,11 +18,13 @@ const SPLIT_ADVICE = [
   'If there was no restore, the guardians must first settle which config is valid.',
 ];
 
-/** Advice for a device that cannot follow its guardians. */
+/** Advice for a device that cannot follow its guardians, or whose key they refuse. */
 export function findKeysAdvice(
   code: string,
   { guardians = [] }: Readonly<Record<string, unknown>>,
 ): readonly string[] | null {
+  if (code === 'OWNER_KEY_OVERRIDDEN')
+    return ['Nothing was changed: the key in this folder is reported stolen.', ...REPORTED_KEY_ADVICE];
   if (code === 'FEDERATION_SPLIT') return SPLIT_ADVICE;
   const isUnheard = code === 'TOO_FEW_GUARDIANS' || code === 'CLAIMS_UNKNOWN';
   return isUnheard && haveOtherKeys(guardians as GuardianOutcome[]) ? OTHER_KEYS_ADVICE : null;

@@ -10,6 +10,7 @@ import {
   type ReceiptOptions,
   type EnrolmentResult,
 } from './enrolment/stage-and-commit.js';
+import { isKeyReported } from './enrolment/reported-key.js';
 import { LATEST_NUMBER_FIELDS } from './enrolment/stage.js';
 import {
   FIRST_NUMBERS,
@@ -28,6 +29,11 @@ import { preconnect } from '../core/transport.js';
 export interface EnrolRequest extends VersionToEnrol, ReceiptOptions {
   /** Optional if the device has joined only one federation. */
   readonly federationId?: FederationId | undefined;
+  /**
+   * The owner agrees to a new owner key if guardians refuse a new backup with `OWNER_KEY_OVERRIDDEN`. That key is a separate
+   * owner: its vetoes and check-ins do not count for her earlier items. Later backups use it too.
+   */
+  readonly mayMakeNewKey?: boolean | undefined;
 }
 
 /** Bounds resealing after guardians report a higher version number or a new epoch. */
@@ -47,6 +53,7 @@ const MAX_ATTEMPTS = 3;
  * ```
  * @returns the guardians that hold parts; the backup is under-replicated until all of them do
  * @throws TooFewGuardiansError with every guardian's outcome; the pending enrolment stays stored
+ * @throws RefusedError OWNER_KEY_OVERRIDDEN if the device's key is reported stolen; nothing stays stored. See `mayMakeNewKey`
  * @throws InputError NOT_JOINED, INPUT_INVALID, VAULT_SHARE_DAMAGED, VAULT_PASSWORD_WRONG, VAULT_SHARES_TOGETHER
  * @throws ProtocolError as `normalizeIdentity` and `sealBackup`
  */
@@ -90,6 +97,7 @@ export async function sealAndEnrol(
     for (const [url] of federation.urls.values()) if (url !== undefined) preconnect(context.transport, url);
   let next: NextTry = { federation, numbers };
   let confirming = joining;
+  const mayMakeNewKey = request.mayMakeNewKey === true && numbers.origin === null && numbers.hasNewKey !== true;
   for (let attempt = 1; ; attempt++) {
     const correction = clockCorrection(context, federation);
     // The freshness check overlaps with Argon2id, and finishes before anything is stored or sent.
@@ -109,6 +117,8 @@ export async function sealAndEnrol(
     try {
       return await stageAndCommit(context, current, stored, options);
     } catch (error) {
+      if (isKeyReported(error) && mayMakeNewKey)
+        return sealAndEnrol(context, current, request, { ...FIRST_NUMBERS, hasNewKey: true });
       if (attempt >= MAX_ATTEMPTS) throw error;
       const latest = isEpochMismatch(error) ? await refreshFederation(context, current.federationId) : current;
       const isMoved = latest.config.id !== current.config.id;

@@ -37,6 +37,7 @@ export interface ResumeOptions extends ReceiptOptions {
  *   the backup, its policy has changed since, or it has waited for 30 days: drop it and enrol again
  * @throws InputError BACKUP_DELETED if another device has deleted the backup, or a deletion covers this version too
  * @throws RefusedError OWNER_KEY_REPLACED if another device has taken the backup over, which ends the enrolment
+ * @throws RefusedError OWNER_KEY_OVERRIDDEN if the key is reported stolen, which ends it unless the call `isUnattended`
  * @throws TooFewGuardiansError as `enrol`
  */
 export async function resumeEnrolment(

@@ -9,7 +9,7 @@ import { findWalletBackup, type HeldWallet } from './held-wallet.js';
 import type { ProtectWalletRequest } from './protection.js';
 
 /** A backup that is deleted, taken over or lost. */
-export interface GoneBackup {
+interface GoneBackup {
   readonly stored: StoredBackup;
   readonly standing: Standing;
 }

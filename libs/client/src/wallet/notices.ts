@@ -19,7 +19,10 @@ type BackupNotice =
     }
   /** Another device now owns the backup, or has opened it. Unless that was the user, she should move her funds. */
   | { type: 'taken-over' | 'released'; at?: number; wallet?: number }
-  /** Guardians believe that this device is stolen. She must call them, and can pause a claim from its warning mail. */
+  /**
+   * Guardians believe that this device is stolen, and refuse its changes. If it never was, she must ask them to revoke that, and
+   * can pause a claim from its warning mail. Otherwise she imports her new device's state, or backs up with `mayMakeNewKey`.
+   */
   | { type: 'overridden'; from: number }
   /** Someone has reported her death. `checkIn` refutes it. */
   | { type: 'death-notice'; answerBy: number }

@@ -16,12 +16,14 @@ import {
   readState,
   type ClientContext,
   type DeviceState,
+  type StoredBackup,
   type StoredEnrolment,
   openFederation,
 } from '../core/index.js';
 import { conditionsUnconfirmed } from '../owner/health/open-choice.js';
 import { enrol } from '../owner/enrol.js';
 import { findCommitted } from '../owner/enrolment/find-committed.js';
+import { isKeyReported } from '../owner/enrolment/reported-key.js';
 import { isSameBackup } from '../owner/enrolment/seal-version.js';
 import { discardPending } from '../owner/enrolment/stored-enrolment.js';
 import { isRecent } from '../owner/finish-enrolments.js';
@@ -31,7 +33,7 @@ import { distinctLabel, toLabel } from '../owner/secret-label.js';
 import { refreshFederation } from '../core/refresh-federation.js';
 import { findHeld, findWalletBackup, hasRecoveryPath } from './held-wallet.js';
 import { inTurn } from './in-turn.js';
-import { fetchWalletBackup, formerSettings, requireConsent, type GoneBackup } from './kept-backup.js';
+import { fetchWalletBackup, formerSettings, requireConsent } from './kept-backup.js';
 import type { ProtectedWallet, ProtectWalletRequest } from './protection.js';
 import { renewedElsewhere, updateWallet } from './update-wallet.js';
 import { lacksSpare } from '../owner/enrolment/spare.js';
@@ -53,6 +55,7 @@ import { lacksSpare } from '../owner/enrolment/spare.js';
  *   PHRASE_UNCONFIRMED; CONDITIONS_UNCONFIRMED after a restore, until `chooseConditions`
  * @throws InputError INVITES_DROPPED; CHANGE_NOT_CONFIRMED if the backup could lose anything else; INPUT_INVALID
  * @throws RefusedError OWNER_KEY_REPLACED; InputError BACKUP_DELETED, BACKUP_NOT_FOUND: see `insteadOf`
+ * @throws RefusedError OWNER_KEY_OVERRIDDEN if this device's key is reported stolen; nothing has changed. See `mayMakeNewKey`
  * @throws ProtocolError FEDIMINT_WALLET_INVALID; as `joinAndEnrol` and `rehearse`
  */
 export async function protectWallet(context: ClientContext, request: ProtectWalletRequest): Promise<ProtectedWallet> {
@@ -62,7 +65,7 @@ export async function protectWallet(context: ClientContext, request: ProtectWall
   const secret = { label: 'Fedimint wallet', kind: FEDIMINT_WALLET_KIND, bytes: SecretBytes.from(encoded) };
   encoded.fill(0);
   return inTurn(context.store, async () =>
-    withSpareState(context, await protect(context, { ...request, wallet }, secret)),
+    withSpareState(context, await protectWithAnyKey(context, { ...request, wallet }, secret)),
   ).finally(() => secret.bytes.wipe());
 }
 
@@ -70,6 +73,20 @@ async function withSpareState(context: ClientContext, result: ProtectedWallet): 
   const { membership } = await openFederation(context, result.federationId);
   const stored = (await readState(context)).backups.find((each) => isSameBackup(each, result));
   return stored !== undefined && lacksSpare(stored, membership) ? { ...result, hasNoSpare: true } : result;
+}
+
+/** A reported key can neither update its backup nor finish a pending one, so the wallet gets a new backup. */
+async function protectWithAnyKey(
+  context: ClientContext,
+  request: ProtectWalletRequest,
+  secret: BackupSecret,
+): Promise<ProtectedWallet> {
+  try {
+    return await protect(context, request, secret);
+  } catch (error) {
+    if (!isKeyReported(error) || request.mayMakeNewKey !== true) throw error;
+    return enrolWallet(context, request, secret, findWalletBackup(await readState(context), request.wallet)?.version);
+  }
 }
 
 async function protect(
@@ -87,7 +104,10 @@ async function protect(
       : state.enrolments.find((each) => isSameBackup(each, before));
   if (pending !== undefined) await resume(context, pending, request);
   const found = pending === undefined ? first : await fetchWalletBackup(context, request.wallet);
-  if (found.held === null) return enrolWallet(context, request, secret, found.gone);
+  if (found.held === null) {
+    if (found.gone !== null) requireConsent(found.gone, request);
+    return enrolWallet(context, request, secret, found.gone?.stored);
+  }
   if (found.isReplaced) throw renewedElsewhere();
   if (found.hasConditionsToChoose) throw conditionsUnconfirmed();
   const { held } = found;
@@ -119,14 +139,12 @@ async function enrolWallet(
   context: ClientContext,
   request: ProtectWalletRequest,
   secret: BackupSecret,
-  gone: GoneBackup | null,
+  former: StoredBackup | undefined,
 ): Promise<ProtectedWallet> {
   const { wallet, invite, memorable, otherSecrets = [], phrase, mayDropInvites, insteadOf, ...settings } = request;
-  if (gone !== null) requireConsent(gone, request);
   // `enrol` takes null, which a cancelled prompt returns, for a will.
   if (typeof memorable !== 'string')
     throw new InputError('MEMORABLE_MISSING', 'a first backup needs memorable information');
-  const former = gone?.stored;
   const identity = request.identity ?? (former?.identity && identityInputOf(former.identity));
   const federationId =
     invite === undefined

@@ -28,6 +28,11 @@ export interface ProtectWalletRequest extends Settings {
    * warning address unless the request has others, but no heirs or other secrets unless it gives them again.
    */
   readonly insteadOf?: string | undefined;
+  /**
+   * The user agrees to a new backup under a new owner key if guardians refuse this device's key with `OWNER_KEY_OVERRIDDEN`. First
+   * tell her that the key is a separate owner. An earlier backup of the wallet is treated as with `insteadOf`.
+   */
+  readonly mayMakeNewKey?: boolean | undefined;
   /** The user agrees that the backup loses the federations, API secrets and guardians that `wallet` lacks. */
   readonly mayDropInvites?: boolean | undefined;
 }

@@ -2,7 +2,7 @@ import { Alert } from '@mantine/core';
 import { type BackupOverview, type FederationView, generateSecretPhrase } from '@wardkeep/client/browser';
 import { distinctLabel, isSamePerson } from '@wardkeep/client/internal';
 import { findMailAddress } from '@wardkeep/protocol/internal';
-import { ErrorNotice, ErrorText, Hint, Icon, Page, UnsavedInputGuard, useFormat, useNow } from '@wardkeep/ui';
+import { ErrorText, Hint, Icon, Page, UnsavedInputGuard, useFormat, useNow } from '@wardkeep/ui';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useNavigate } from 'react-router';
@@ -23,6 +23,7 @@ import { usePlanName } from '../../inheritance/plan/use-plan-name.js';
 import { WhoGetsThis } from '../../inheritance/plan/who-gets-this.js';
 import { BackAndNext } from '../../shell/back-and-next.js';
 import { usePlace } from '../../shell/use-place.js';
+import { EnrolmentError } from '../overridden-notice.js';
 import { RenewalDifferences } from './differences.js';
 import { type DraftSecret, NOBODY, sizeOf, wipeSecret } from './draft.js';
 import { withOwnerName } from './enrolled-identity.js';
@@ -154,8 +155,11 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
   };
   const mail = typed.mail.trim() || (findMailAddress(contact) ?? addressOf(typed));
   const owner = isOneScreen ? known : { identity: typed.identity, contact: contact || known.contact, mail };
-  const start = (chosen: DraftSecret): void =>
-    enrolment.start({ secret: chosen, owner, memorable: isWill ? null : recovery.memorable, heirs, phrase, message });
+  const start = (chosen: DraftSecret, mayMakeNewKey = false): void => {
+    const memorable = isWill ? null : recovery.memorable;
+    enrolment.start({ secret: chosen, owner, memorable, heirs, phrase, message, mayMakeNewKey });
+  };
+  const onNewKey = secret === null || replaces !== undefined ? undefined : () => start(secret, true);
   const keep = (entered: DraftSecret): void => {
     const taken = entered.label === replaces?.label ? [] : others.map(({ label }) => label);
     const next = { ...entered, label: distinctLabel(entered.label, taken) };
@@ -221,7 +225,7 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
               <>
                 {phraseFields}
                 <Hint>{t('plan.storedUnder', { name: fullName(known.identity) })}</Hint>
-                <ErrorNotice error={enrolment.error} />
+                <EnrolmentError error={enrolment.error} onNewKey={onNewKey} />
                 <div role="status">{enrolment.isRunning ? t('phrase.checking') : null}</div>
               </>
             ) : null}
@@ -276,7 +280,7 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
             <Hint>{t(isWill ? 'protect.texts.will' : 'review.forgets')}</Hint>
             {peopleFault === null ? null : <ErrorText>{t(`family.faults.${peopleFault}`)}</ErrorText>}
             {isWill && heirs === null ? <ErrorText>{t('review.willNeedsBeneficiary')}</ErrorText> : null}
-            <ErrorNotice error={enrolment.error} />
+            <EnrolmentError error={enrolment.error} onNewKey={onNewKey} />
             {preview === null ? null : <RenewalDifferences differences={preview.differences} />}
             <BackAndNext
               onBack={back}

@@ -21,6 +21,8 @@ interface EnrolmentDraft {
   readonly heirs: Heirs | null;
   readonly phrase: PhraseDraft;
   readonly message: string;
+  /** The owner has been told that her key is reported stolen, and wants a new one. */
+  readonly mayMakeNewKey: boolean;
 }
 
 interface EnrolmentTarget {
@@ -113,7 +115,7 @@ export function useEnrolment(target: EnrolmentTarget): Enrolment {
       const startedAt = Date.now();
       try {
         const result = await (backupId === undefined
-          ? client.enrol(request, options)
+          ? client.enrol({ ...request, mayMakeNewKey: draft.mayMakeNewKey }, options)
           : client.renew({ ...request, backupId, consent: preview?.consent }, options));
         onStored();
         const plan = heirs?.plan ?? null;

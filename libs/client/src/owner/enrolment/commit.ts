@@ -12,6 +12,7 @@ import {
   type Outcome,
   rejectionsWith,
 } from '../../core/index.js';
+import { findReportedKeyError } from './reported-key.js';
 import { stageAgain } from './stage.js';
 import { hasFreshReceipts, parseEnvelopeOf } from '@wardkeep/protocol/internal';
 import { federationTime } from '../../core/clock-correction.js';
@@ -51,7 +52,11 @@ export async function commit(
     if (!hasFreshReceipts(body, federation.config.size, federationTime(context, federation)))
       await failExpired(context, stored);
   }
-  if (!committed.enough) throw quorumError('commit', need, committed.outcomes);
+  if (!committed.enough) {
+    const { ok, outcomes } = committed;
+    const missed = { step: 'commit', need, got: ok.length };
+    throw findReportedKeyError(missed, outcomes, federation.config.size) ?? quorumError('commit', need, outcomes);
+  }
   const lost = lacking.filter((index) => committed.ok.every((each) => each.index !== index));
   return { outcomes: committed.outcomes, lost };
 }

@@ -97,6 +97,8 @@ export interface VersionNumbers {
   readonly policyNumber: number;
   /** The policy that this version replaces, which another device of the owner may have signed. */
   readonly replacedPolicy?: string | undefined;
+  /** Set if a new backup gets a new owner key although the device has one. */
+  readonly hasNewKey?: true;
 }
 
 /** The numbers of a new backup. */
@@ -144,7 +146,10 @@ export async function sealVersion(
   const { federationId } = federation;
   const state = await readState(context);
   const known = numbers.origin === null ? null : backupIdOf(numbers.origin);
-  const owner = ownerOf(context, state, federation, known);
+  const owner =
+    known === null && numbers.hasNewKey
+      ? makeOwnerKey(context, federationId)
+      : ownerOf(context, state, federation, known);
   const origin = numbers.origin ?? newOrigin(owner.stored.key, context.rng);
   const backupId = backupIdOf(origin);
   const isNewName = state.backups.every((old) => old.backupId !== backupId || old.newIdentity !== undefined);

@@ -12,7 +12,8 @@ import {
 } from '../../core/index.js';
 import { commit } from './commit.js';
 import { stage } from './stage.js';
-import { saveBackup, saveCommit, saveWaiting } from './stored-enrolment.js';
+import { isKeyReported } from './reported-key.js';
+import { discardPending, saveBackup, saveCommit, saveWaiting, stopWaiting } from './stored-enrolment.js';
 import { fewestReceipts, lacksSpare } from './spare.js';
 
 /** Result of an enrolment or rotation. */
@@ -71,24 +72,28 @@ export function clampReceipts(
  *
  * @param federation - the config that the version was sealed for
  * @throws TooFewGuardiansError with too few receipts or commits; the enrolment stays stored
- * @throws InputError INPUT_INVALID
+ * @throws RefusedError OWNER_KEY_OVERRIDDEN, which ends the enrolment; InputError INPUT_INVALID
  */
 export async function stageAndCommit(
   context: ClientContext,
   federation: JoinedFederation,
   stored: StoredEnrolment,
-  options: ReceiptOptions,
+  options: ReceiptOptions & { readonly isUnattended?: boolean | undefined },
 ): Promise<EnrolmentResult> {
   const { guardians } = federation.config;
   const mayLackSpare =
     options.withoutSpare === true && typeof options.minReceipts !== 'number' && stored.backupVersion === 1;
   const need = mayLackSpare ? await fewestReceipts(context, federation) : receiptsNeeded(federation, options);
-  const noteWaiting = (error: unknown) => failWaiting(context, stored, error);
-  const staging = await withProgress(context, 'stage', () => stage(context, federation, stored, need)).catch(
-    noteWaiting,
-  );
+  const fail = async (error: unknown): Promise<never> => {
+    if (!isKeyReported(error)) return failWaiting(context, stored, error);
+    // An owner who is not watching believes that the version will be saved, so it stays until she has seen the refusal.
+    if (options.isUnattended === true) await stopWaiting(context, stored);
+    else await discardPending(context, stored);
+    throw error;
+  };
+  const staging = await withProgress(context, 'stage', () => stage(context, federation, stored, need)).catch(fail);
   const entry = await saveCommit(context, federation, stored, staging);
-  const committing = await withProgress(context, 'commit', () => commit(context, federation, entry)).catch(noteWaiting);
+  const committing = await withProgress(context, 'commit', () => commit(context, federation, entry)).catch(fail);
   const receipts = entry.receipts.filter(({ index }) => !committing.lost.includes(index));
   await saveBackup(context, { ...entry, receipts });
   const holders = receipts.map(({ index }) => index);

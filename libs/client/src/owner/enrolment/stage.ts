@@ -21,6 +21,7 @@ import {
   type JoinedFederation,
   type Outcome,
 } from '../../core/index.js';
+import { findReportedKeyError } from './reported-key.js';
 import { saveReceipts, versionOf } from './stored-enrolment.js';
 
 /** Milliseconds to wait for other guardians once there are enough receipts. */
@@ -55,7 +56,8 @@ export async function stage(
   const { receipts, outcomes } = await sendParts(context, federation, stored, { version, known, guardians, need });
   if (receipts.length < need) {
     await saveReceipts(context, stored, receipts);
-    throw failureOf(need, receipts.length, outcomes);
+    const missed = { step: 'stage', need, got: receipts.length };
+    throw findReportedKeyError(missed, outcomes, federation.config.size) ?? failureOf(need, receipts.length, outcomes);
   }
   return { version, receipts, outcomes };
 }
