@@ -31,3 +31,4 @@ export * from './secrets/shifted-seed.js';
 export * from './secrets/word-lists.js';
 export * from './secrets/secret-phrase.js';
 export * from './items/own-item.js';
+export * from './claimant/wills/will-status.js';

@@ -1,4 +1,4 @@
-import { withdrawClaim } from '@wardkeep/client/internal';
+import { restoreDeletedWill, withdrawClaim } from '@wardkeep/client/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { CONDITIONS_OPTION } from '../backups/choose-conditions.command.js';
@@ -31,15 +31,22 @@ export function addClaimCommands(program: Command, session: Session): void {
       ...CLAIM_OPTION,
       '--wait': 'wait until the secret can be recovered or the claim closes',
       '--words': 'print only the six words',
+      '--restore-will <id>':
+        'take over a will whose deletion guardians have overridden; its heirs can then inherit it again',
     },
     schema: z.strictObject({
       state: stateField,
       claim: z.string().optional(),
       wait: z.boolean().default(false),
       words: z.boolean().default(false),
+      restoreWill: z.string().optional(),
     }),
     async run(call) {
-      const { state, claim, wait, words } = call.options;
+      const { state, claim, wait, words, restoreWill: backupId } = call.options;
+      if (backupId !== undefined)
+        await withDevice(call, state, async (context) =>
+          restoreDeletedWill(context, { claimId: claim ?? (await chooseSpelling(context)), backupId }),
+        );
       const report = await withDevice(call, state, (context) =>
         wait ? waitForRelease(context, claim) : statusAndSend(context, claim),
       );

@@ -18,13 +18,20 @@ function backupStep({ status, backupId, releasableAt }: RestoreItem): string {
   return `${releasableAt === null ? 'after more approvals' : `from ${formatTime(releasableAt)}`}, ${how}`;
 }
 
-function willStep({ status, readyAt, approvalsNeeded }: ClaimedWill): string {
+function deletionNote(deletedAt: number | undefined, isVoid: boolean): string {
+  if (deletedAt === undefined) return '';
+  const doubt = isVoid ? ', when someone else may have had your key' : '';
+  return `DELETED ${formatTime(deletedAt)}${doubt}. If you meant that, leave it. Restoring it cancels the deletion, also for heirs; `;
+}
+
+function willStep({ backupId, status, readyAt, approvalsNeeded, voidDeletedAt }: ClaimedWill): string {
+  const how = `wardkeep claim status${voidDeletedAt === undefined ? '' : ` --restore-will=${backupId}`}`;
   const until = readyAt === null ? '' : ` until ${formatTime(readyAt)}`;
   const steps: Record<ClaimedWill['status'], string> = {
     'taken-over':
       'this device now owns it, unopened. If you have not renewed it since, do so before you loosen its conditions or add a beneficiary.',
-    ready: 'its wait is over. To take it over, run: wardkeep claim status',
-    waiting: `waiting${until}. Keep this state folder, and within 30 days after that run: wardkeep claim status`,
+    ready: `its wait is over. To take it over, run: ${how}`,
+    waiting: `waiting${until}. Keep this state folder, and within 30 days after that run: ${how}`,
     'needs-approvals': `it needs ${String(approvalsNeeded)} approvals. Meet more guardians.`,
     'needs-backup': 'its wait starts once you have restored a backup from the same device.',
     'needs-meeting':
@@ -34,7 +41,7 @@ function willStep({ status, readyAt, approvalsNeeded }: ClaimedWill): string {
     deleted: 'deleted. If that was not you, ask your guardians for an override now.',
     expired: 'it needs a new claim.',
   };
-  return steps[status];
+  return status === 'taken-over' ? steps[status] : `${deletionNote(voidDeletedAt, true)}${steps[status]}`;
 }
 
 export const unavailableLines = (backups: ClaimStatusReport['unavailable'] = []): string[] =>
@@ -53,10 +60,7 @@ export function restoreLines({
   if (progress === undefined || (progress.restored === 0 && isPlain)) return willLines;
   const backupLine = (item: RestoreItem): string => {
     const note = item.isOfOtherKey ? ' (from another device)' : '';
-    const deleted =
-      item.deletedAt === undefined
-        ? ''
-        : `DELETED ${formatTime(item.deletedAt)}. If you meant that, leave it. Restoring it cancels the deletion, also for heirs; `;
+    const deleted = deletionNote(item.deletedAt, item.isDeletionVoid === true);
     return `Backup of ${formatTime(item.committedAt)}${note}: ${deleted}${backupStep(item)}`;
   };
   const wanted = items.filter((item) => item.status === 'ready' && item.deletedAt === undefined);

@@ -68,6 +68,9 @@ async function explainFailure(error: unknown, tried: string | undefined, call: R
 const hasSeveralKeys = (report: ClaimStatusReport): boolean =>
   new Set(openable(report).map(({ madeBy }) => madeBy)).size > 1;
 
+const isNewestInDoubt = async (call: RecoverCall): Promise<boolean> =>
+  (await findStatus(call))?.backups.some(({ isMeant, isDeletionVoid }) => isMeant && isDeletionVoid) === true;
+
 /** Opens one of an owner's backups, or with `--all` the others too, and lists what is left. */
 export async function restoreWith(
   ask: () => Promise<string>,
@@ -76,8 +79,8 @@ export async function restoreWith(
 ): Promise<CommandOutcome> {
   const { all } = call.options;
   let { backup } = call.options;
-  // A script that names no backup gets the newest, as in earlier releases.
-  if (backup === undefined && (all || call.terminal.isInteractive)) {
+  // A script that names no backup gets the newest, as in earlier releases, unless its deletion is void.
+  if (backup === undefined && (all || call.terminal.isInteractive || (await isNewestInDoubt(call)))) {
     const report = await fetchStatus(call);
     if (hasSeveralKeys(report)) throw new CliError('USAGE', SEVERAL_KEYS);
     backup = openable(report)[0]?.backupId;

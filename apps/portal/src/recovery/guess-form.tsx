@@ -35,9 +35,10 @@ function BackupChoice({ backups, owned, items, chosen, onChoose }: BackupChoiceP
   const { t } = useTranslation();
   const format = useFormat();
   const isOfVersions = backups.some((backup) => hasVersions(backup, backups));
-  const noteOn = ({ backupId, deletedAt, isVoid }: ClaimedBackupStatus): string | null => {
+  const noteOn = ({ backupId, deletedAt, isVoid, isDeletionVoid }: ClaimedBackupStatus): string | null => {
     if (isVoid === true) return t('choice.void');
-    if (deletedAt !== undefined) return t('guess.deletedOn', { when: format.time(deletedAt) });
+    if (deletedAt !== undefined)
+      return t(isDeletionVoid ? 'guess.voidDeletedOn' : 'guess.deletedOn', { when: format.time(deletedAt) });
     const held = owned.find((each) => each.backupId === backupId);
     if (held !== undefined) return t('guess.held', { label: held.label });
     return items.some((item) => item.backupId === backupId && item.isOfOtherKey) ? t('guess.otherKey') : null;

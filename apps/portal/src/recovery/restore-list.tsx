@@ -3,6 +3,7 @@ import { SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import type { AnsweredReport } from './other-items.js';
 import { OthersQuestion } from './others-question.js';
+import { WillRow } from './will-row.js';
 
 /** How many items are restored, the way to each of the others, and whether the old device is locked out. */
 function Progress({ report }: { readonly report: AnsweredReport }): React.JSX.Element | null {
@@ -24,13 +25,13 @@ function Progress({ report }: { readonly report: AnsweredReport }): React.JSX.El
     <SectionCard
       title={t('restoring.count', { done: progress.restored, all: Math.max(1, progress.total + others.length) })}
     >
-      {left.map(({ backupId, committedAt, status, releasableAt, expiresAt, isOfOtherKey, deletedAt }) => (
+      {left.map(({ backupId, committedAt, status, releasableAt, expiresAt, isOfOtherKey, deletedAt, ...item }) => (
         <Text key={backupId} size="sm">
           <strong>{t('guess.backupOf', { when: format.time(committedAt) })}: </strong>
           {isOfOtherKey ? `${t('restoring.otherKey')} ` : null}
           {deletedAt === undefined
             ? null
-            : `${t('guess.deletedOn', { when: format.time(deletedAt) })}. ${t('guess.deleted')} `}
+            : `${t(item.isDeletionVoid ? 'guess.voidDeletedOn' : 'guess.deletedOn', { when: format.time(deletedAt) })}. ${t('guess.deleted')} `}
           {status === 'waiting' && releasableAt !== null
             ? t('restoring.from', { when: format.time(releasableAt) })
             : (status !== 'ready' || deletedAt === undefined) && t(`restoring.left.${status}`)}
@@ -39,13 +40,8 @@ function Progress({ report }: { readonly report: AnsweredReport }): React.JSX.El
             : null}
         </Text>
       ))}
-      {wills.filter(isListed).map(({ backupId, committedAt, status, readyAt, approvalsNeeded }) => (
-        <Text key={backupId} size="sm">
-          <strong>{t('restoring.willOf', { when: format.time(committedAt) })}: </strong>
-          {status === 'waiting' && readyAt !== null
-            ? t('restoring.willFrom', { when: format.time(readyAt) })
-            : t(`restoring.will.${status}`, { needed: approvalsNeeded })}
-        </Text>
+      {wills.filter(isListed).map((will) => (
+        <WillRow key={will.backupId} claimId={report.claimId} will={will} />
       ))}
       {oldDevice}
     </SectionCard>

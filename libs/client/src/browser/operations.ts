@@ -87,6 +87,7 @@ export const OPERATIONS = {
   /** Calls `onSecrets` on the page once the secrets are decrypted, before it ends. The result has the same objects. */
   recover: exclusive(1),
   takeOverWills: shared(1),
+  restoreDeletedWill: shared(1),
   finishRecovery: shared(1),
   recallGuess: shared(1),
   withdrawClaim: exclusive(1),

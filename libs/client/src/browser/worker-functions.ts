@@ -18,7 +18,7 @@ import { deviceOverview } from '../device/views.js';
 export { checkInvite } from '../federation/check-invite.js';
 export { claimStatus } from '../claimant/claim-status.js';
 export { dropClaim } from '../claimant/drop-claim.js';
-export { takeOverWills } from '../claimant/wills/take-over-wills.js';
+export { restoreDeletedWill, takeOverWills } from '../claimant/wills/take-over-wills.js';
 export { joinStatus } from '../executor/join-status.js';
 export { listUnreachableGuardians } from '../federation/list-unreachable-guardians.js';
 export { canEnrolWithoutSpare } from '../owner/can-enrol-without-spare.js';

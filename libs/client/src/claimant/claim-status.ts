@@ -51,6 +51,8 @@ export interface ClaimedBackupStatus extends ClaimableVersion {
   readonly guessesLeft: number;
   /** When the owner key deleted it. A take-over cancels the deletion, so ask the user before opening it. */
   readonly deletedAt?: number;
+  /** Set if an override covers that deletion. A thief may have signed it, or the owner herself. */
+  readonly isDeletionVoid?: true;
   /** Set if the guardians lost a newer version. This one opens with the words of its own time, and may lack later secrets. */
   readonly isOlder?: true;
   /** The unlock method of the claimed path; `quorum` needs no input. Null if the backup lacks that path. */

@@ -78,6 +78,8 @@ export interface Recovered {
   readonly createdAt: number;
   /** When the former owner key deleted it. A take-over has cancelled that deletion: tell the user. */
   readonly deletedAt?: number;
+  /** Set if an override covers that deletion. A thief may have signed it, or the owner herself. */
+  readonly isDeletionVoid?: true;
   readonly culprits: readonly Culprit[];
   readonly ownership: Ownership;
 }

@@ -1,7 +1,8 @@
 /** Keeps a restore from taking over, or waiting for, the backups of other apps (docs/adr/wallets.md). */
-import { FEDIMINT_WALLET_KIND, findFedimintWallet, isReached, type BackupSecret } from '@wardkeep/protocol/internal';
+import { FEDIMINT_WALLET_KIND, findFedimintWallet, type BackupSecret } from '@wardkeep/protocol/internal';
 import type { ClaimStatusReport } from '../claimant/claim-status.js';
 import { isSaved, takeOversOf } from '../claimant/claim/erased-secrets.js';
+import { mayBeWanted } from '../claimant/claim/restore-progress.js';
 import type { StoredClaim } from '../core/index.js';
 
 /** The app of each wallet; null for one that this release cannot parse. */
@@ -36,9 +37,7 @@ export function countRemaining(
   const { progress, items = [], backups } = report;
   if (progress === undefined) return null;
   const left = [...leftBackups(claim, report), ...opened];
-  const listed = items.filter(
-    ({ backupId, deletedAt }) => left.includes(backupId) && !isReached(deletedAt, claim.openedAt),
-  );
+  const listed = items.filter((item) => left.includes(item.backupId) && mayBeWanted(item, claim));
   // Once its app has renewed it or the claim has expired, a left backup is among the unavailable ones, which name no version.
   const unlisted = [...leftVersions(claim)].filter((id) => backups.every(({ manifestId }) => manifestId !== id));
   const ended = progress.unavailable.filter(({ reason }) => reason === 'after-release' || reason === 'expired');

@@ -60,6 +60,13 @@ export interface RestoredWallet extends OpenedItem, Pick<FedimintWallet, 'mnemon
   readonly isSameApp: boolean;
 }
 
+/** A will that the lost device has deleted, in the hands of a thief or of its owner. */
+export interface DeletedWill {
+  readonly backupId: string;
+  /** In milliseconds since 1970. */
+  readonly deletedAt: number;
+}
+
 export type RestoreStep =
   | {
       readonly status: 'waiting';
@@ -87,6 +94,8 @@ export type RestoreStep =
         | 'after-release'
         | 'left-behind'
         | 'deleted';
+      /** With `deleted`: wills whose deletion an override has voided. Ask her about each, and call `restoreDeletedWill` if she wants it. */
+      readonly deletedWills?: readonly DeletedWill[];
     };
 
 export interface RestoredStep {

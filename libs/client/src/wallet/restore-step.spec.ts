@@ -28,6 +28,11 @@ it.each<[string, object, object]>([
     { items: [saved], wills: [{ status: 'needs-meeting' }] },
     { reason: 'finished' },
   ],
+  [
+    'leaves a will with a void deletion to the user',
+    { items: [saved], wills: [{ backupId: 'w', status: 'ready', voidDeletedAt: 3 }] },
+    { reason: 'deleted', deletedWills: [{ backupId: 'w', deletedAt: 3 }] },
+  ],
   ['stops without guesses', { items: [item('locked')] }, { reason: 'locked' }],
   ['says why a backup is unavailable', { unavailable: [{ reason: 'damaged' }] }, { reason: 'damaged' }],
   ['leaves a deleted backup to the user', { items: [item('ready', { deletedAt: 1 })] }, { status: 'choose' }],

@@ -41,6 +41,10 @@ function stepOfWills(
   { wills = [] }: ClaimStatusReport,
   waiting: Omit<Extract<RestoreStep, { status: 'waiting' }>, 'releasableAt'>,
 ): RestoreStep {
+  const deletedWills = wills.flatMap(({ backupId, status, voidDeletedAt: deletedAt }) =>
+    status === 'ready' && deletedAt !== undefined ? [{ backupId, deletedAt }] : [],
+  );
+  if (deletedWills.length > 0) return { status: 'stopped', reason: 'deleted', deletedWills };
   const reason = (['vetoed', 'expired'] as const).find((each) => wills.some(({ status }) => status === each));
   const moving = wills.filter(({ status }) => ['ready', 'waiting', 'needs-approvals', 'unsupported'].includes(status));
   if (reason !== undefined || moving.length === 0) return { status: 'stopped', reason: reason ?? 'finished' };

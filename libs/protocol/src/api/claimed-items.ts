@@ -15,6 +15,8 @@ export const claimedBackup = z.object({
   committedAt: timestampField,
   /** For a recovery: when the owner key deleted it. A take-over cancels the deletion. Older nodes leave it out. */
   deletedAt: timestampField.optional(),
+  /** For a recovery: when the owner key deleted it, if an override has voided that. The deletion may still be the owner's own. */
+  voidDeletedAt: timestampField.optional(),
   /** Set if guardians lost a newer version, and brought this one back. */
   isOlder: z.boolean().optional(),
   /** Set if an override covers this version, also during its delay. */
@@ -35,6 +37,8 @@ export const claimedWill = z.object({
   status: z.string().max(64),
   approvalsNeeded: z.int().min(1),
   readyAt: timestampField.nullable(),
+  /** As for a backup. */
+  voidDeletedAt: timestampField.optional(),
   /** Present while the key that this claim installed holds the will. */
   owned: z
     .object({

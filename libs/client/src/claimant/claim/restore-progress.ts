@@ -24,6 +24,8 @@ export interface RestoreItem {
   readonly committedAt: number;
   /** When the owner key deleted it. Restoring it cancels the deletion, so only the user may choose it. */
   readonly deletedAt?: number;
+  /** Set if an override covers that deletion. A thief may have signed it, or the owner herself. */
+  readonly isDeletionVoid?: true;
   /** `restored`: this device has taken it over. `locked`: no guesses are left. */
   readonly status: 'restored' | 'ready' | 'waiting' | 'vetoed' | 'locked' | 'expired';
   /** Whether it is restored, rotated and saved, so that there is no reason to open it again. */
@@ -40,7 +42,7 @@ export interface RestoreItem {
 /** How far a recovery has got with all of the owner's items, wills included. */
 export interface RestoreProgress {
   readonly restored: number;
-  /** Leaves out deleted wills, backups deleted before the claim, and items known to be of another owner key. */
+  /** Leaves out deleted wills, backups deleted before the claim, and items known to be of another owner key. An item with a void deletion counts. */
   readonly total: number;
   /**
    * Ids of the backups and wills of other owner keys, which `total` leaves out; absent if there are none. They are from
@@ -60,6 +62,7 @@ interface VersionStatus {
   readonly releasableAt: number | null;
   readonly guessesLeft: number;
   readonly deletedAt?: number;
+  readonly isDeletionVoid?: true;
 }
 
 function statusOf({ status, guessesLeft }: VersionStatus): RestoreItem['status'] {
@@ -171,7 +174,7 @@ export function restoreItems(
     const isRotated = state.backups.every((each) => each.backupId !== backupId || each.receipts.length > 0);
     const isFinished =
       taken === undefined ? earlier.has(backupId) : restored.has(backupId) && isRotated && guesses.some(isSaved);
-    const { deletedAt } = newest;
+    const { deletedAt, isDeletionVoid } = newest;
     const isExpired = unavailable.some((each) => each.backupId === backupId && each.reason === 'expired');
     const status = isExpired
       ? 'expired'
@@ -186,6 +189,7 @@ export function restoreItems(
       committedAt,
       status: restored.has(backupId) ? 'restored' : status,
       ...(deletedAt !== undefined && { deletedAt }),
+      ...(isDeletionVoid && { isDeletionVoid }),
       isFinished,
       releasableAt: newest.releasableAt,
       ...(newest.releasableAt !== null && { expiresAt: recoveryDeadline({ delayEndsAt }, newest.releasableAt) }),
@@ -196,6 +200,10 @@ export function restoreItems(
     return [item];
   });
 }
+
+/** Whether an item counts as hers to restore. A deletion may come from the lost device if it is void, or followed the claim. */
+export const mayBeWanted = ({ deletedAt, isDeletionVoid }: RestoreItem, { openedAt }: StoredClaim): boolean =>
+  isDeletionVoid === true || !isReached(deletedAt, openedAt);
 
 /** The guardians' responses to a query that was sent at `askedAt`. */
 interface Responses extends Pick<QueriedClaim, 'responses'> {
@@ -216,8 +224,7 @@ export function restoreProgress(
   for (const { backupId, status } of items) if (status === 'restored') restored.add(backupId);
   const held = new Set([...restored, ...idsOfNewKeys(state, claim)]);
   const isLeft = ({ backupId }: { readonly backupId: string }): boolean => !held.has(backupId);
-  // A deletion after the claim opened comes from the lost device.
-  const wanted = items.filter(({ deletedAt }) => !isReached(deletedAt, claim.openedAt));
+  const wanted = items.filter((item) => mayBeWanted(item, claim));
   const others = [
     ...wanted.filter(({ isOfOtherKey }) => isOfOtherKey),
     ...wills.filter(({ status }) => unproven.includes(status)),

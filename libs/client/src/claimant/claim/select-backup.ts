@@ -31,10 +31,15 @@ export const isVoid = ({ views }: AgreedBackup): boolean =>
 export const isOlder = ({ views }: Pick<AgreedBackup, 'views'>): boolean =>
   2 * [...views.values()].filter((view) => view.isOlder).length > views.size;
 
-/** When the owner key deleted a version, if t guardians say so. */
-export function deletionOf({ views }: AgreedBackup, size: FederationSize): { readonly deletedAt?: number } {
-  const times = [...views.values()].flatMap(({ deletedAt }) => deletedAt ?? []);
-  return times.length < size.recoverThreshold ? {} : { deletedAt: median(times) };
+/** When the owner key deleted a version, if t guardians say so. The deletion is void unless t of them say that it stands. */
+export function deletionOf(
+  { views }: AgreedBackup,
+  size: FederationSize,
+): { readonly deletedAt?: number; readonly isDeletionVoid?: true } {
+  const times = [...views.values()].flatMap(({ deletedAt, voidDeletedAt }) => deletedAt ?? voidDeletedAt ?? []);
+  if (times.length < size.recoverThreshold) return {};
+  const standing = [...views.values()].filter(({ deletedAt }) => deletedAt !== undefined);
+  return { deletedAt: median(times), ...(standing.length < size.recoverThreshold && { isDeletionVoid: true }) };
 }
 
 /** Omits the unopened backups for which heirs are too late. Guardians list them as waiting while another keeps the claim alive. */

@@ -5,6 +5,7 @@ import { federationTime } from '../../core/clock-correction.js';
 import { acrossEpochs } from '../../core/across-epochs.js';
 import {
   hasEpochMismatch,
+  InputError,
   openFederation,
   quorumError,
   RefusedError,
@@ -16,11 +17,12 @@ import { submitStatements } from '../../core/submit.js';
 import { loadClaim, type OpenedClaim } from '../claim/claim-session.js';
 import { queryClaim } from '../claim/query-claim.js';
 import { prepareOwnerKey, storeWill } from './store-will.js';
-import { willsIn, type ClaimedWill, type WillResponses } from './will-status.js';
+import { awaitsConsent, willsIn, type ClaimedWill, type WillResponses } from './will-status.js';
 
 /**
  * Takes over each will of a recovery whose wait is over, without opening it, and stores it among this device's backups.
- * `claimStatus` and `checkUp` do the same, but leave a will `ready` where this throws.
+ * `claimStatus` and `checkUp` do the same, but leave a will `ready` where this throws. All three leave one that has a
+ * `voidDeletedAt`.
  *
  * @example
  * ```ts
@@ -33,11 +35,37 @@ import { willsIn, type ClaimedWill, type WillResponses } from './will-status.js'
  * @throws RefusedError such as WILL_NOT_READY; TooFewGuardiansError
  */
 export async function takeOverWills(context: ClientContext, claimId?: string): Promise<readonly ClaimedWill[]> {
+  return takeOverDue(context, claimId);
+}
+
+/**
+ * As {@link takeOverWills}, and also takes over one `ready` will that has a `voidDeletedAt`. That cancels its deletion, so its
+ * heirs can inherit it again: ask the user first.
+ *
+ * @example
+ * ```ts
+ * for (const { backupId, status, voidDeletedAt } of await takeOverWills(context)) {
+ *   if (status === 'ready' && voidDeletedAt && (await ownerWants(backupId))) await restoreDeletedWill(context, { backupId });
+ * }
+ * ```
+ * @throws InputError BACKUP_NOT_FOUND if the claim has no such will; as {@link takeOverWills}
+ */
+export async function restoreDeletedWill(
+  context: ClientContext,
+  { claimId, backupId }: { readonly claimId?: string | undefined; readonly backupId: string },
+): Promise<readonly ClaimedWill[]> {
+  const wills = await takeOverDue(context, claimId, backupId);
+  if (wills.every((will) => will.backupId !== backupId))
+    throw new InputError('BACKUP_NOT_FOUND', 'this claim lists no such will');
+  return wills;
+}
+
+async function takeOverDue(context: ClientContext, claimId?: string, undeleted?: string): Promise<ClaimedWill[]> {
   await cryptoReady();
   const { claim, responses, outcomes } = await queryCurrent(context, await loadClaim(context, claimId));
   const { size } = claim.federation.config;
   if (!size.hasRecoverQuorum(responses.keys())) throw quorumError('query-claim', size.recoverThreshold, outcomes);
-  const { wills, failure } = await settleWills(context, claim, responses);
+  const { wills, failure } = await settleWills(context, claim, responses, undeleted);
   if (failure !== null) throw failure;
   return wills;
 }
@@ -52,13 +80,23 @@ export async function queryCurrent(context: ClientContext, known: OpenedClaim) {
   return acrossEpochs(context, federation, ask, ({ outcomes }) => hasEpochMismatch(outcomes));
 }
 
-/** Takes over the wills that are ready. One is `taken-over` only once this device has stored it, and a failure stops no other. */
-export async function settleWills(context: ClientContext, claim: OpenedClaim, responses: WillResponses) {
+/**
+ * Takes over the wills that are ready. One is `taken-over` only once this device has stored it, and a failure stops no other.
+ *
+ * @param undeleted - the id of a will that the owner wants in spite of its void deletion
+ */
+export async function settleWills(
+  context: ClientContext,
+  claim: OpenedClaim,
+  responses: WillResponses,
+  undeleted?: string,
+) {
   const wills: ClaimedWill[] = [];
   let failure: RefusedError | TooFewGuardiansError | null = null;
   for (const will of willsIn(responses, claim.federation.config)) {
     const isStored = claim.stored.wills?.stored.includes(will.backupId) === true;
-    const isDue = will.status === 'ready' || will.status === 'taken-over';
+    const isWanted = !awaitsConsent(will) || will.backupId === undeleted;
+    const isDue = isWanted && (will.status === 'ready' || will.status === 'taken-over');
     try {
       if (isDue && !isStored) await takeOver(context, claim, will, responses);
       wills.push(isDue || isStored ? { ...will, status: 'taken-over', readyAt: null } : will);

@@ -29,6 +29,11 @@ export interface ClaimedWill {
   readonly status: WillStatus;
   readonly readyAt: number | null;
   readonly approvalsNeeded: number;
+  /**
+   * When the former key deleted it, if an override has voided that. The deletion may still be her own, so the will stays `ready`
+   * until she asks for `restoreDeletedWill`.
+   */
+  readonly voidDeletedAt?: number;
 }
 
 export type WillResponses = ReadonlyMap<GuardianIndex, Pick<ClaimQueryResponse, 'wills'>>;
@@ -44,6 +49,7 @@ export function willsIn(responses: WillResponses, { size }: Pick<SealedConfig, '
       const views = [...values.values()];
       const needed = Math.min(size.approvalThreshold, views.length);
       const ranked = WILL_STATUSES.flatMap((known) => views.filter(({ status }) => status === known).map(() => known));
+      const deletions = views.flatMap(({ voidDeletedAt }) => voidDeletedAt ?? []);
       return {
         backupId: backupIdField.parse(backupId),
         manifestId,
@@ -55,7 +61,12 @@ export function willsIn(responses: WillResponses, { size }: Pick<SealedConfig, '
           needed,
         ),
         approvalsNeeded: median(views.map(({ approvalsNeeded }) => approvalsNeeded)),
+        ...(deletions.length >= size.recoverThreshold && { voidDeletedAt: median(deletions) }),
       };
     })
     .sort((a, b) => b.committedAt - a.committedAt || (a.backupId < b.backupId ? -1 : 1));
 }
+
+/** Whether only the owner's word is missing for a take-over. */
+export const awaitsConsent = ({ status, voidDeletedAt }: ClaimedWill): boolean =>
+  status === 'ready' && voidDeletedAt !== undefined;
