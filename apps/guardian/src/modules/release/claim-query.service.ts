@@ -21,12 +21,13 @@ import { fromInput } from '../../platform/problem/index.js';
 import { upgradeNeeded } from '../backups/storage/backup-problems.js';
 import { EvidenceRepository } from '../claims/evidence/evidence.repository.js';
 import { isPauseShown } from '../claims/pause/objections.js';
-import { type ClaimSnapshot, visibleBackups, type BackupSnapshot } from '../claims/status/claim-snapshot.js';
+import { type ClaimSnapshot, type BackupSnapshot } from '../claims/status/claim-snapshot.js';
 import { ClaimStatusService } from '../claims/status/claim-status.service.js';
 import { hasJoined, heirsProgressOf } from '../inheritance/claim-progress.js';
 import { FederationService } from '../membership/federation.service.js';
 import { QuorumReadService } from '../replication/quorum-read.service.js';
 import { ClaimedItemsService } from './claimed-items.service.js';
+import { isInterrupted, shownItems } from './shown-items.js';
 import { UnavailableBackupsService } from './unavailable-backups.service.js';
 
 /** Prefetch limit. With more backups under one identity, the next request cannot be predicted. */
@@ -53,7 +54,7 @@ export class ClaimQueryService {
    */
   async query(text: string, kem?: KemOffer): Promise<ClaimQueryResponse> {
     const query = await fromInput(() => parseEnvelopeOf(text, 'claim-query'));
-    const snapshot = await this.claimStatus.getForClaimant(query.body.claimId);
+    const snapshot = await this.getSnapshot(query.body.claimId);
     const { membership, claim, state, facts, ballot } = snapshot;
     // Throws on a departed guardian, whose empty list of backups would wrongly suggest that there are none.
     this.federation.self(membership);
@@ -72,7 +73,7 @@ export class ClaimQueryService {
     const reached = isRejected ? 'rejected' : claim.status === 'released' ? 'released' : state.status;
     // The claimant must learn that anything more needs a new claim. Owners and guardians still see the release.
     const hasExpired = reached === 'released' && this.clock.now() > state.expiresAt;
-    const due = isJoined || hasExpired || isRejected ? [] : visibleBackups(snapshot, this.clock.now());
+    const due = isJoined || hasExpired || isRejected ? [] : shownItems(snapshot, this.clock.now()).backups;
     const visible = kemKey === null ? await fromInput(() => suite1Backups(due, membership, query.body.epoch)) : due;
     // A ticket request comes next, so start the quorum read while the claimant's device derives its keys.
     for (const {
@@ -105,10 +106,15 @@ export class ClaimQueryService {
       delayEndsAt: shownDelayEnd(state, hasPause, this.clock.now()),
       ...(hasPause && { hasPause }),
       backups: described.flat(),
-      ...(claim.kind === 'recovery' && state.approvedAt !== null && { wills }),
+      ...(claim.kind === 'recovery' && (state.approvedAt !== null || wills.length > 0) && { wills }),
       ...(unavailable.length === 0 ? {} : { unavailable: unavailable.slice(0, LIMITS.backupsPerClaim) }),
       ...(claimRules(claim.kind).isForHeirs ? { heirs: await this.describeHeirs(snapshot) } : {}),
     };
+  }
+
+  private async getSnapshot(claimId: string): Promise<ClaimSnapshot> {
+    const snapshot = await this.claimStatus.getForClaimant(claimId);
+    return isInterrupted(snapshot) ? this.claimStatus.get(this.db, claimId) : snapshot;
   }
 
   private async describeHeirs(snapshot: ClaimSnapshot): Promise<ClaimQueryResponse['heirs']> {

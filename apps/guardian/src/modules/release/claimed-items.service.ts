@@ -4,7 +4,6 @@ import {
   isWillAtStake,
   LIMITS,
   parseEnvelopeOf,
-  visibleWills,
   willStatusOf,
   type ClaimedBackup,
   highestAttempt,
@@ -17,6 +16,7 @@ import type { BackupSnapshot, ClaimSnapshot, WillSnapshot } from '../claims/stat
 import { FeatureService } from '../peers/feature.service.js';
 import { CarriedPolicyService } from './carried-policy.service.js';
 import { PathCommitmentsService } from './path-commitments.service.js';
+import { shownItems } from './shown-items.js';
 import { GuessCounterService } from './attempts/guess-counter.service.js';
 
 type ReportedWill = NonNullable<ClaimQueryResponse['wills']>[number];
@@ -69,8 +69,8 @@ export class ClaimedItemsService {
   /** A recovery's claimant gets a will's conditions and plan only once she owns it, and a suite 2 will only with an X-Wing key. */
   async listWills(snapshot: ClaimSnapshot, now: number, kemKey: string | null): Promise<ReportedWill[]> {
     // Anyone can plant wills under her name, and they must not crowd out hers.
-    const wills = visibleWills(snapshot.state, snapshot.wills, now)
-      .filter(({ row }) => kemKey !== null || suiteOfManifest(row.manifest) === 'wardkeep-1')
+    const wills = shownItems(snapshot, now)
+      .wills.filter(({ row }) => kemKey !== null || suiteOfManifest(row.manifest) === 'wardkeep-1')
       .sort((a, b) => Number(isWillAtStake(b)) - Number(isWillAtStake(a)))
       .slice(0, LIMITS.backupsPerClaim);
     if (wills.length === 0) return [];

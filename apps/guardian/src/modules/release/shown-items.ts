@@ -1,0 +1,33 @@
+import { findVoidingTheft, startOf, visibleWills } from '@wardkeep/protocol/internal';
+import {
+  type BackupSnapshot,
+  type ClaimSnapshot,
+  type ItemSnapshot,
+  visibleBackups,
+  type WillSnapshot,
+} from '../claims/status/claim-snapshot.js';
+
+interface ShownItems {
+  readonly backups: readonly BackupSnapshot[];
+  readonly wills: readonly WillSnapshot[];
+}
+
+/** Whether a recovery has opened a backup, and has since lost its approvals. */
+export const isInterrupted = ({ claim, state }: ClaimSnapshot): boolean =>
+  claim.kind === 'recovery' && claim.status === 'released' && state.approvedAt === null;
+
+/**
+ * The items in a claim query's response. A reshare for theft voids the approvals of a recovery that is halfway done. Its claimant
+ * still sees the items that she could see before, because she would otherwise take the recovery for complete (promise 7).
+ */
+export function shownItems(snapshot: ClaimSnapshot, now: number): ShownItems {
+  const { state, facts, membership, backups, wills } = snapshot;
+  const theft = isInterrupted(snapshot) ? findVoidingTheft(facts.votes, membership) : null;
+  const voidedAt = theft && startOf(theft);
+  if (voidedAt === null) return { backups: visibleBackups(snapshot, now), wills: visibleWills(state, wills, now) };
+  const wasShown = ({ enrolledAt }: ItemSnapshot): boolean => enrolledAt < voidedAt;
+  return {
+    backups: backups.filter((backup) => backup.isClaimable && wasShown(backup)),
+    wills: wills.filter((will) => will.takenBy !== null || (will.renamedAt === null && wasShown(will))),
+  };
+}
