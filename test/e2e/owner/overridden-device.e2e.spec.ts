@@ -55,7 +55,8 @@ it('tells her during the delay and after the claim, and keeps her void veto for 
   expect([await her.isVetoVoid(first), await her.notices()]).toEqual([true, ['claim', 'overridden']]);
   await time.pass(180 * DAY);
   expect(await her.notices()).toEqual(['overridden']);
-  expect([await her.isVetoVoid(await her.claim()), await her.notices()]).toEqual([true, ['claim', 'overridden']]);
+  // Her veto still stops a claim that has no override of its own.
+  expect([await her.isVetoVoid(await her.claim()), await her.notices()]).toEqual([false, ['overridden']]);
 
   for (const index of [1, 2]) await federation.at(index).post(`/admin/v1/cases/${first}/override-revocation`, {});
   await waitFor('her veto to count again', async () => (await her.notices()).length === 0);

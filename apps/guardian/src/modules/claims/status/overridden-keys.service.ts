@@ -1,33 +1,37 @@
 import { Injectable } from '@nestjs/common';
 import { equalBytes } from '@wardkeep/crypto/internal';
-import { type ClaimOverride, earliest, type ParsedStatement, voidFrom } from '@wardkeep/protocol/internal';
+import { type ClaimOverride, earliest, type ParsedStatement, viewerOf, voidFrom } from '@wardkeep/protocol/internal';
 import { Database } from '../../../platform/database/index.js';
 import { type OverriddenItem, OwnerClaimsRegistry } from '../../backups/enrolment/owner-claims.registry.js';
 import { keyOverrideOf, OwnerKeyOverrideRepository } from '../../backups/policies/owner-key-override.repository.js';
 import { BackupRepository, type BackupRow } from '../../backups/storage/backup.repository.js';
 import { ownerActOf } from '../../backups/storage/item-records.js';
 import { StatementRepository } from '../../statements/statement.repository.js';
-import { ClaimRepository } from '../claim.repository.js';
+import { ClaimRepository, type ClaimRow } from '../claim.repository.js';
+import { ClaimStatusService } from './claim-status.service.js';
 import { OverrideRecordService } from './override-record.service.js';
+import { OwnerRecordService } from './owner-record.service.js';
 
 /** Tells a device that its key is overridden. The guardians may have been deceived, and its holder be the owner (promise 10). */
 @Injectable()
 export class OverriddenKeysService {
   constructor(
-    owners: OwnerClaimsRegistry,
+    registry: OwnerClaimsRegistry,
     private readonly db: Database,
     private readonly backups: BackupRepository,
     private readonly claims: ClaimRepository,
     private readonly statements: StatementRepository,
     private readonly undated: OwnerKeyOverrideRepository,
     private readonly dated: OverrideRecordService,
+    private readonly owners: OwnerRecordService,
+    private readonly status: ClaimStatusService,
   ) {
-    owners.register(this);
+    registry.register(this);
   }
 
   async findOverridden(rows: readonly BackupRow[]): Promise<OverriddenItem[]> {
     const found = new Map<string, number>();
-    for (const { backupId, effectiveAt } of await this.#listStanding(rows))
+    for (const { backupId, effectiveAt } of [...(await this.#listStanding(rows)), ...(await this.#listReports(rows))])
       found.set(backupId, earliest(effectiveAt, found.get(backupId)));
     return [...found].map(([backupId, from]) => ({ backupId, from }));
   }
@@ -41,13 +45,34 @@ export class OverriddenKeysService {
     );
     if (standing.length === 0) return false;
     const claim = await this.claims.find(this.db, body.claimId);
+    const served = claim === null ? [] : await this.#listServed(claim);
     const permissions = standing.filter(({ claimId, kind }) =>
-      claimId === null ? kind === claim?.kind : claimId === body.claimId,
+      claimId === null ? kind === claim?.kind : served.includes(claimId),
     );
     const stored = await this.statements.list(this.db, { id: [id] });
     return stored
       .map(ownerActOf)
       .some(({ by, notBefore }) => voidFrom({ reports: [], permissions }, by, notBefore) !== null);
+  }
+
+  /** The claims whose permissions serve this one: its own, and those that an heir's claim continues. */
+  async #listServed(claim: ClaimRow): Promise<readonly string[]> {
+    if (claim.kind === 'recovery') return [claim.claim_id];
+    const { record } = await this.status.readRecord(this.db, await this.status.snapshotOf(this.db, claim));
+    return viewerOf(record).claimIds;
+  }
+
+  /** A report reaches all the owner's items, even if it lists only one that another key has since taken over. */
+  async #listReports(rows: readonly BackupRow[]): Promise<ClaimOverride[]> {
+    const found: ClaimOverride[] = [];
+    const committed = rows.filter(({ status }) => status === 'committed');
+    for (const [backupId, row] of new Map(committed.map((each) => [each.backup_id, each]))) {
+      if ((await this.backups.listOverriddenNamesakes(this.db, backupId, null)).length === 0) continue;
+      const { reports } = (await this.owners.getItem(this.db, row, 'recovery')).record;
+      const standing = reports.filter(({ ownerKey, endedAt }) => ownerKey === row.owner_key && endedAt === null);
+      found.push(...standing.map((report) => ({ ...report, backupId })));
+    }
+    return found;
   }
 
   /** The overrides of the keys that hold these versions, for both kinds of claim. */
