@@ -96,7 +96,10 @@ export function describeConditions({ issuedAt, plan }) {
   return `Set ${dateOf(issuedAt)}. Warnings to: ${plan?.owner.mail ?? 'nobody'}. Named heirs: ${heirs || 'none'}.`;
 }
 
-export function describeRestore({ status, reason, words, approvals, approvalsNeeded, releasableAt }) {
+export function describeRestore({ status, reason, words, approvals, approvalsNeeded, releasableAt, isDisputed }) {
+  if (isDisputed && status === 'stopped')
+    return 'This restore is disputed. Ask your guardians to override the stolen key for this claim, which then takes 7 days.';
+  if (isDisputed) return `Your guardians have overridden the stolen key. Come back after ${dateOf(releasableAt)}.`;
   if (status === 'stopped') return `This restore has stopped (${reason}). Ask a guardian before you start again.`;
   if (status !== 'waiting') return 'Your guardians have approved.';
   if (releasableAt !== null) return `Your guardians have approved. Come back after ${dateOf(releasableAt)}.`;

@@ -27,6 +27,7 @@ export { exportPlainState, exportState, importState } from './device/export-stat
 export { CLIENT_ERROR_CODES } from './core/error-codes.js';
 export {
   ClaimClosedError,
+  type Dispute,
   FederationSplitError,
   InputError,
   NotApprovedError,
@@ -146,7 +147,7 @@ export { recover, type Recovered, type RecoverInput } from './claimant/recover.j
 export { recallGuess, type RecalledGuess, type RecallGuessInput } from './claimant/recall-guess.js';
 export { openItems, type InheritedItem, type OpenedItems, type OpenItemsInput } from './executor/open-items.js';
 export { restoreBackups, type RestoreBackupsInput, type RestoredBackups } from './claimant/restore-backups.js';
-export { restoreDeletedWill, takeOverWills } from './claimant/wills/take-over-wills.js';
+export { restoreDeletedWill, type RestoreDeletedWillInput, takeOverWills } from './claimant/wills/take-over-wills.js';
 export type { ClaimedWill } from './claimant/wills/will-status.js';
 export type { RestoreItem, RestoreProgress } from './claimant/claim/restore-progress.js';
 export type { Ownership } from './claimant/recovery/take-over.js';

@@ -14,7 +14,7 @@ export function overrideLines({ overriddenFrom }: { readonly overriddenFrom?: nu
   if (overriddenFrom === undefined) return [];
   const from = formatTime(overriddenFrom);
   return [
-    `  OVERRIDDEN from ${from}: guardians believe that this key is stolen, and refuse its changes. Do not rely on a veto.`,
+    `  OVERRIDDEN from ${from}: guardians believe that this key is stolen, and may refuse its changes already. Do not rely on a veto.`,
     OVERRIDE_ADVICE,
     ...REPORTED_KEY_ADVICE.slice(1).map((line) => `  ${line}`),
   ];

@@ -10,6 +10,7 @@ import { NO_BACKUP_ADVICE, versionLine } from '../command/advice.js';
 import { heirsLines } from '../inheritance/claim.view.js';
 import { openable, restoreLines, unavailableLines } from '../release/restore-lines.js';
 import { formatTime } from '../terminal/time.js';
+import { disputeStep, shownStatus } from './dispute.view.js';
 
 const REASONS: Readonly<Record<VoteReason['kind'], string>> = Object.freeze({
   'not-reached': 'the claimant could not be reached',
@@ -44,7 +45,7 @@ export function claimStatusLines(report: ClaimStatusReport): string[] {
   return [
     `Six words: ${words.join(' ')}`,
     ...sentLines(report),
-    `The claim is ${status}, with ${String(approvals.length)} of ${String(approvalsNeeded)} approvals${by}.`,
+    `The claim is ${shownStatus(report)}, with ${String(approvals.length)} of ${String(approvalsNeeded)} approvals${by}.`,
     ...rejections.map((guardian) => rejectionLine(guardian, report)),
     ...(isClosedStatus(status) ? [] : waitLines(report)),
     ...(status === 'open' ? [`It expires ${formatTime(expiresAt)}.`] : []),
@@ -105,10 +106,10 @@ function rejectionLine(guardian: number, { decisions }: ClaimStatusReport): stri
   return `Guardian ${String(guardian)} rejected the claim${why}.`;
 }
 
-function backupLine({ backupId, committedAt, status, guessesLeft, isOlder }: ClaimedBackupStatus): string {
+function backupLine({ backupId, committedAt, status, guessesLeft, isOlder, dispute }: ClaimedBackupStatus): string {
   const older =
     isOlder === true ? ' OLDER VERSION: the guardians lost the latest one, so use your words of that date.' : '';
-  return `Backup ${backupId} of ${formatTime(committedAt)}: ${status}, ${String(guessesLeft)} ${guessesLeft === 1 ? 'guess' : 'guesses'} left.${older}`;
+  return `Backup ${backupId} of ${formatTime(committedAt)}: ${dispute ? 'disputed' : status}, ${String(guessesLeft)} ${guessesLeft === 1 ? 'guess' : 'guesses'} left.${older}`;
 }
 
 /** Several versions of a backup are claimable only after an override. */
@@ -134,7 +135,8 @@ export function evidenceLines({ documents, admittedBy }: EvidenceReport): string
 }
 
 function nextStep(report: ClaimStatusReport): string {
-  const { items = [], wills = [], progress } = report;
+  const { items = [], wills = [], progress, dispute } = report;
+  if (report.status === 'vetoed' && dispute !== undefined) return `Next: keep this claim; ${disputeStep(dispute)}.`;
   const left = items.filter(({ isFinished, isOfOtherKey }) => !isFinished && !isOfOtherKey);
   if (left.length === 0 && items.length + wills.length > 0 && ['approved', 'released'].includes(report.status))
     return progress?.isLockedOut === true ? 'Next: wardkeep check-up' : 'Next: follow the advice above.';

@@ -65,7 +65,7 @@ export async function chooseSpelling(context: ClientContext): Promise<string | u
   const results = await Promise.allSettled(claims.map(({ claimId }) => claimStatus(context, claimId)));
   const live = results
     .flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []))
-    .filter(({ status }) => !isClosedStatus(status));
+    .filter(({ status, dispute }) => !isClosedStatus(status) || dispute !== undefined);
   const chosen =
     live.find(({ items = [] }) => items.some(({ isFinished }) => !isFinished)) ??
     live.find(({ backups, wills }) => backups.length > 0 || wills !== undefined);

@@ -1,6 +1,7 @@
-import type { ClaimableVersion, NotApprovedError } from '@wardkeep/client/internal';
+import type { ClaimableVersion, Dispute, NotApprovedError } from '@wardkeep/client/internal';
 import type { IncompleteVersion } from '@wardkeep/client/emergency';
 import type { UnavailableBackup } from '@wardkeep/protocol/internal';
+import { describeDispute, disputeStep } from '../claims/dispute.view.js';
 import { describeMissing } from '../inheritance/claim.view.js';
 import { formatTime, formatDuration } from '../terminal/time.js';
 import { findKeysAdvice } from './keys-advice.js';
@@ -231,6 +232,7 @@ export function adviceOn(
   const { guessesLeft, releasableAt, versions, incomplete, standing } = extras;
   const lost = Object.entries(UNAVAILABLE_ADVICE).find(([reason]) => reason === extras.unavailable);
   if (lost !== undefined) return [lost[1]];
+  if (extras.dispute !== undefined) return [`Keep this claim: ${disputeStep(extras.dispute as Dispute)}.`];
   const ofKeys = findKeysAdvice(code, extras);
   if (ofKeys !== null) return ofKeys;
   // Only a rehearsal has an outcome. Guardians cannot raise its limit.
@@ -248,8 +250,9 @@ export function adviceOn(
     lines.push('Your words may be right for a version that could not be tried. Otherwise:');
   const { heirs, approvals, approvalsNeeded, delayEndsAt } = (standing ?? {}) as NotApprovedError['standing'];
   if (heirs?.length === 0 && approvals >= approvalsNeeded) return [NOTHING_FOUND];
-  for (const { missing, claimAgainAt } of heirs ?? []) {
-    if (missing !== null) lines.push(`Missing: ${describeMissing(missing, claimAgainAt)}.`);
+  for (const { missing, claimAgainAt, dispute } of heirs ?? []) {
+    if (dispute !== undefined) lines.push(`A backup is ${describeDispute(dispute)}.`);
+    else if (missing !== null) lines.push(`Missing: ${describeMissing(missing, claimAgainAt)}.`);
   }
   const ends = heirs?.map(({ missing, at }) => (missing === 'DELAY_NOT_OVER' ? at : null)) ?? [delayEndsAt];
   if (ends.length > 0 && ends.every((end) => typeof end === 'number'))

@@ -37,6 +37,7 @@ const SHOWN = [
   'limit',
   'standing',
   'status',
+  'dispute',
   'needed',
   'got',
   'missing',

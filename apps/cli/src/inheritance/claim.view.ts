@@ -1,4 +1,5 @@
 import type { HeirsBackupStatus } from '@wardkeep/client/internal';
+import { describeDispute } from '../claims/dispute.view.js';
 import { formatTime } from '../terminal/time.js';
 
 /** Unmet release conditions by error code. */
@@ -35,9 +36,10 @@ export function heirsLines(heirs: readonly HeirsBackupStatus[]): string[] {
   const reasons = new Set(heirs.filter((each) => !isClaimants(each)).flatMap(({ missing }) => missing ?? []));
   const own = heirs
     .filter(isClaimants)
-    .map(({ backupId, committedAt, missing, at, joined, together, claimAgainAt }) => {
+    .map(({ backupId, committedAt, missing, at, joined, together, claimAgainAt, dispute }) => {
       const which = `Backup ${backupId} of ${formatTime(committedAt)}`;
       if (missing === null) return `${which}: ready to recover.`;
+      if (dispute !== undefined) return `${which}: ${describeDispute(dispute)}.`;
       const people = joined === null || together === null ? '' : ` (${String(joined)} of ${String(together)})`;
       return `${which}: ${describeMissing(missing, claimAgainAt)}${people}${at === null ? '.' : `; until ${formatTime(at)}.`}`;
     });

@@ -1,5 +1,6 @@
 import type { ClaimedWill, ClaimStatusReport, RestoreItem } from '@wardkeep/client/internal';
 import { earliest } from '@wardkeep/protocol/internal';
+import { describeDispute } from '../claims/dispute.view.js';
 import { UNAVAILABLE_ADVICE } from '../command/advice.js';
 import { formatTime } from '../terminal/time.js';
 
@@ -9,7 +10,8 @@ export const openable = ({ items = [] }: ClaimStatusReport) =>
     .flatMap((wanted) => items.filter(({ status }) => status === wanted))
     .filter(({ isFinished, isOfOtherKey, deletedAt }) => !isOfOtherKey && !isFinished && deletedAt === undefined);
 
-function backupStep({ status, backupId, releasableAt }: RestoreItem): string {
+function backupStep({ status, backupId, releasableAt, dispute }: RestoreItem): string {
+  if (dispute !== undefined) return `${describeDispute(dispute)}.`;
   const how = `run: wardkeep claim recover --backup=${backupId} --out FILE`;
   if (status === 'vetoed') return 'vetoed. If it is yours, ask your guardians for an override.';
   if (status === 'locked') return 'no guesses are left. Ask your guardians.';
@@ -24,7 +26,8 @@ function deletionNote(deletedAt: number | undefined, isVoid: boolean): string {
   return `DELETED ${formatTime(deletedAt)}${doubt}. If you meant that, leave it. Restoring it cancels the deletion, also for heirs; `;
 }
 
-function willStep({ backupId, status, readyAt, approvalsNeeded, voidDeletedAt }: ClaimedWill): string {
+function willStep({ backupId, status, readyAt, approvalsNeeded, voidDeletedAt, dispute }: ClaimedWill): string {
+  if (dispute !== undefined) return `${describeDispute(dispute)}.`;
   const how = `wardkeep claim status${voidDeletedAt === undefined ? '' : ` --restore-will=${backupId}`}`;
   const until = readyAt === null ? '' : ` until ${formatTime(readyAt)}`;
   const steps: Record<ClaimedWill['status'], string> = {

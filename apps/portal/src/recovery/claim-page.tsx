@@ -31,6 +31,7 @@ import { StaleStatusNotice } from './stale-status-notice.js';
 import { useAnswered } from './stored-answers.js';
 import { opensWithNewClaim, UnavailableNotice } from './unavailable-notice.js';
 import { useClaimStatus, reportedAt } from './use-claim-status.js';
+import { useDisputeStep } from './use-dispute-step.js';
 import { VoteList, VoteProgress } from './vote-progress.js';
 import { OtherSpellings } from './other-spellings.js';
 
@@ -116,6 +117,7 @@ function SentClaim({ claim, mayCorrect }: SentClaimProps): React.JSX.Element | n
 
 export default function ClaimPage(): React.JSX.Element {
   const { t } = useTranslation(['app', 'later']);
+  const disputeStep = useDisputeStep('recovery');
   const { claimId = '' } = useParams();
   const overview = useOverview();
   // With its claim and federation, so that the secrets stay if another tab removes those.
@@ -155,7 +157,11 @@ export default function ClaimPage(): React.JSX.Element {
   const spellings = <OtherSpellings claim={claim} claims={overview.data.claims} stage={stage} />;
   const awaitsWill = !ENDED.has(stage) && wills.some((will) => !['taken-over', 'expired'].includes(will.status));
   return (
-    <Page key={stage} title={t(`claim.titles.${stage}`)} text={t(`claim.texts.${stage}`)}>
+    <Page
+      key={stage}
+      title={t(`claim.titles.${stage}`)}
+      text={t(`claim.texts.${stage}`, { step: disputeStep(report?.dispute) })}
+    >
       <ReplacedNotice claims={overview.data.claims} />
       <StaleStatusNotice status={status} onRetry={refresh} />
       <PauseNotice report={report} />
@@ -228,7 +234,7 @@ export default function ClaimPage(): React.JSX.Element {
           />
         ) : null}
         {stage === 'votes' || stage === 'rejected' ? null : (
-          <details className="ward-details" open={stage === 'unavailable'}>
+          <details className="ward-details" open={stage === 'unavailable' || stage === 'disputed'}>
             <summary>{t('votes.title')}</summary>
             <GuardianContacts federation={federation} />
           </details>

@@ -111,3 +111,10 @@ describe('when a text could be for either of two backups', () => {
     expect(preselected([{ madeBy: 'other' }])).toBeUndefined();
   });
 });
+
+it('calls a claim disputed if only a stolen key stops it', () => {
+  const dispute = { endsAt: null };
+  expect(claimStage({ ...report('vetoed'), dispute }, NOW)).toBe('disputed');
+  expect(claimStage({ ...report('approved', backup('vetoed')), dispute }, NOW)).toBe('disputed');
+  expect(claimStage({ ...report('expired'), dispute }, NOW)).toBe('expired');
+});

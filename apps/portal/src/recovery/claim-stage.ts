@@ -14,6 +14,7 @@ export type ClaimStage =
   | 'items'
   | 'nothing-found'
   | 'unavailable'
+  | 'disputed'
   | ClosedStatus;
 
 const isOpen = ({ status }: ClaimedBackupStatus): boolean => status === 'releasable' || status === 'released';
@@ -24,12 +25,13 @@ const isOpen = ({ status }: ClaimedBackupStatus): boolean => status === 'releasa
  */
 export function claimStage(report: ClaimStatusReport, now: number, quorum = report.approvalsNeeded): ClaimStage {
   const { status, backups } = report;
-  if (isClosedStatus(status)) return status;
+  const stopped = report.dispute === undefined ? 'vetoed' : 'disputed';
+  if (isClosedStatus(status)) return status === 'vetoed' ? stopped : status;
   if (hasOwnToOpen(report)) return 'memorable';
   if ((report.progress?.restored ?? 0) > 0 || (backups.length === 0 && report.wills !== undefined)) return 'items';
   if (backups.some(isOpen) && backupsToOpen(report).length === 0) return 'unavailable';
   if (backups.some(isOpen)) return 'memorable';
-  if (backups.length > 0 && backups.every((backup) => backup.status === 'vetoed')) return 'vetoed';
+  if (backups.length > 0 && backups.every((backup) => backup.status === 'vetoed')) return stopped;
   if (status === 'open') return 'votes';
   if (backups.length === 0 && report.unavailable !== undefined) return 'unavailable';
   return isKnownEmpty(report, now, quorum) ? 'nothing-found' : 'delay';

@@ -7,7 +7,17 @@ import { waitEndsAt } from './claim-stage.js';
 export type ClaimStep =
   | { readonly kind: 'decision'; readonly at: number; readonly decision: GuardianDecision }
   | {
-      readonly kind: 'sent' | 'enough' | 'delay' | 'wrong' | 'right' | 'vetoed' | 'rejected' | 'withdrawn' | 'expired';
+      readonly kind:
+        | 'sent'
+        | 'enough'
+        | 'delay'
+        | 'wrong'
+        | 'right'
+        | 'vetoed'
+        | 'disputed'
+        | 'rejected'
+        | 'withdrawn'
+        | 'expired';
       readonly at: number | null;
     };
 
@@ -24,7 +34,8 @@ function quorumReachedAt({
 }
 
 /** The final step, if any. Guardians report no time for a veto or a withdrawal. */
-function endOf({ status, decisions, expiresAt }: ClaimStatusReport): ClaimStep[] {
+function endOf({ status, decisions, expiresAt, dispute }: ClaimStatusReport): ClaimStep[] {
+  if (status === 'vetoed' && dispute !== undefined) return [{ kind: 'disputed', at: null }];
   if (status === 'expired') return [{ kind: status, at: expiresAt }];
   if (status === 'vetoed' || status === 'withdrawn') return [{ kind: status, at: null }];
   if (status !== 'rejected') return [];

@@ -3,12 +3,14 @@ import { SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import type { AnsweredReport } from './other-items.js';
 import { OthersQuestion } from './others-question.js';
+import { useDisputeStep } from './use-dispute-step.js';
 import { WillRow } from './will-row.js';
 
 /** How many items are restored, the way to each of the others, and whether the old device is locked out. */
 function Progress({ report }: { readonly report: AnsweredReport }): React.JSX.Element | null {
   const { t } = useTranslation();
   const format = useFormat();
+  const disputeStep = useDisputeStep('recovery');
   const { items = [], wills = [], notMine = [], progress } = report;
   if (progress === undefined) return null;
   const oldDevice = (
@@ -34,7 +36,8 @@ function Progress({ report }: { readonly report: AnsweredReport }): React.JSX.El
             : `${t(item.isDeletionVoid ? 'guess.voidDeletedOn' : 'guess.deletedOn', { when: format.time(deletedAt) })}. ${t('guess.deleted')} `}
           {status === 'waiting' && releasableAt !== null
             ? t('restoring.from', { when: format.time(releasableAt) })
-            : (status !== 'ready' || deletedAt === undefined) && t(`restoring.left.${status}`)}
+            : (status !== 'ready' || deletedAt === undefined) &&
+              t(item.dispute ? 'claim.dispute.item' : `restoring.left.${status}`, { step: disputeStep(item.dispute) })}
           {expiresAt !== undefined && deletedAt === undefined && ['ready', 'waiting'].includes(status)
             ? ` ${t('restoring.until', { when: format.time(expiresAt) })}`
             : null}

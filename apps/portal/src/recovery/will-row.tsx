@@ -5,17 +5,19 @@ import { ErrorNotice, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useTask } from '../device/use-task.js';
+import { useDisputeStep } from './use-dispute-step.js';
 
 /** Where one will stands. If its deletion is void, only the owner's word moves it to this device. */
 export function WillRow(props: { readonly claimId: string; readonly will: ClaimedWill }): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
+  const disputeStep = useDisputeStep('recovery');
   const task = useTask();
   const queries = useQueryClient();
   // The page of the opened secrets keeps its report.
   const [restored, setRestored] = useState<ClaimedWill>();
   const will = restored ?? props.will;
-  const { backupId, committedAt, status, readyAt, approvalsNeeded, voidDeletedAt } = will;
+  const { backupId, committedAt, status, readyAt, approvalsNeeded, voidDeletedAt, dispute } = will;
   const restore = (): void => {
     void task.run(async (client, options) => {
       const wills = await client.restoreDeletedWill({ claimId: props.claimId, backupId }, options);
@@ -26,7 +28,10 @@ export function WillRow(props: { readonly claimId: string; readonly will: Claime
   const step =
     status === 'waiting' && readyAt !== null
       ? t('restoring.willFrom', { when: format.time(readyAt) })
-      : t(`restoring.will.${status}`, { needed: approvalsNeeded });
+      : t(dispute ? 'claim.dispute.item' : `restoring.will.${status}`, {
+          needed: approvalsNeeded,
+          step: disputeStep(dispute),
+        });
   return (
     <Stack gap="xs" align="flex-start">
       <Text size="sm">

@@ -1,5 +1,6 @@
 //! Every call to Wardkeep.
 
+use std::time::{Duration, UNIX_EPOCH};
 use std::{fs, io::Write, path::Path};
 
 use anyhow::{Context, Result, bail, ensure};
@@ -92,6 +93,18 @@ impl Backup {
             step = self.0.restore_wallet(&request).await?;
         }
         match step {
+            WalletRestore::Stopped { is_disputed: true, .. } => {
+                println!("Disputed. Ask your guardians to override the stolen key for this claim, which takes 7 days.");
+                Ok(false)
+            }
+            WalletRestore::Waiting { is_disputed: true, releasable_at: Some(at), .. } => {
+                let left = Duration::from_millis(at).saturating_sub(UNIX_EPOCH.elapsed()?);
+                let hours = left.as_secs().div_ceil(3600);
+                println!(
+                    "Disputed, but your guardians have overridden the stolen key. Restore again in {hours} hours."
+                );
+                Ok(false)
+            }
             WalletRestore::Waiting { words, .. } => {
                 println!("Words: {}", words.join(" "));
                 println!("Read them to your guardians. Restore again after their delay.");

@@ -112,10 +112,12 @@ describe.each(EPOCHS)('when a claimant queries the claim status in %s', (_name, 
     expect((await readState({ store })).claims).toMatchObject([{ claimId, status: 'rejected' }]);
   });
 
-  it('reports a backup as releasable if q guardians do, and otherwise as vetoed if any does', async () => {
+  it('reports a backup as releasable if q guardians do, and otherwise as vetoed if enough do to block it', async () => {
     change([1, 2], backupsWith({ status: 'vetoed' }));
     expect((await ask()).backups[0]?.status).toBe('releasable');
     change([3], backupsWith({ status: 'waiting', releasableAt: null }));
+    expect((await ask()).backups[0]?.status).toBe('waiting');
+    change([3], backupsWith({ status: 'vetoed' }));
     expect((await ask()).backups[0]?.status).toBe('vetoed');
   });
 

@@ -5,6 +5,7 @@ import {
   parseEnvelopeOf,
   verificationWords,
   type ClaimKind,
+  type FederationSize,
   type PathHeader,
 } from '@wardkeep/protocol/internal';
 import { reportedCorrection, federationTime } from '../core/clock-correction.js';
@@ -17,11 +18,13 @@ import {
   hasEpochMismatch,
   type ClaimableVersion,
   type ClientContext,
+  type Dispute,
   type StoredClaim,
   median,
 } from '../core/index.js';
 import { changeClaim, getStoredClaim, loadClaim, type OpenedClaim } from './claim/claim-session.js';
 import { summarizeClaim, type ClaimSummary } from './claim/claim-summary.js';
+import { disputeIn } from './claim/dispute.js';
 import { evidenceReport, type EvidenceReport } from './claim/documents.js';
 import { isFinished, isRecovery } from './claim/erased-secrets.js';
 import { queryClaim, type AgreedBackup, type QueriedClaim } from './claim/query-claim.js';
@@ -46,6 +49,8 @@ export interface ClaimedBackupStatus extends ClaimableVersion {
   /** True if `recover` picks this backup by default. False for all versions if only the owner can choose. */
   readonly isMeant: boolean;
   readonly status: 'waiting' | 'releasable' | 'vetoed' | 'released';
+  /** Set if it is `vetoed` although the owner is not known to have vetoed. */
+  readonly dispute?: Dispute;
   /** Time from which enough guardians may release it, in milliseconds since 1970. */
   readonly releasableAt: number | null;
   readonly guessesLeft: number;
@@ -114,7 +119,8 @@ export async function claimStatus(context: ClientContext, claimId?: string): Pro
     ...reportedCorrection(context, known),
     ...(wills.length > 0 && { wills }),
   };
-  const { status } = report;
+  // A dispute is not stored, and `vetoed` without it would say that the owner has stopped the claim.
+  const status = report.status === 'vetoed' && report.dispute !== undefined ? 'approved' : report.status;
   // Cached, so that an app can show the last known status before its first request.
   if (status !== claim.stored.status) await changeClaim(context, claim.claimId, (stored) => ({ ...stored, status }));
   if (!isRecovery(known) || report.backups.length + wills.length + known.takeOvers.length === 0) return report;
@@ -147,7 +153,7 @@ export function buildStatusReport(claim: OpenedClaim, queried: QueriedClaim): Cl
     delayEndsAt: thresholdTime(ends, size.approvalThreshold),
     backups: backups.map((backup) => ({
       ...describeVersion(backup, backups),
-      ...statusOf(backup, size.approvalThreshold),
+      ...statusOf(backup, size),
       ...deletionOf(backup, size),
       unlock: unlockOf(kind, backup),
       isMeant: backup === selected && others.length === 0,
@@ -181,8 +187,9 @@ function unlockOf(kind: ClaimKind, { manifest }: AgreedBackup): ClaimedBackupSta
 
 function statusOf(
   { manifest, views }: AgreedBackup,
-  needed: number,
-): Pick<ClaimedBackupStatus, 'backupId' | 'status' | 'releasableAt' | 'guessesLeft' | 'isOlder'> {
+  size: FederationSize,
+): Pick<ClaimedBackupStatus, 'backupId' | 'status' | 'dispute' | 'releasableAt' | 'guessesLeft' | 'isOlder'> {
+  const needed = size.approvalThreshold;
   const all = [...views.values()];
   const count = (...statuses: ClaimedBackupStatus['status'][]): number =>
     all.filter((view) => statuses.includes(view.status)).length;
@@ -191,13 +198,14 @@ function statusOf(
     ? count('released') > 0
       ? 'released'
       : 'releasable'
-    : count('vetoed') > 0
+    : count('vetoed') >= Math.min(size.recoverThreshold, size.rejectionsToClose)
       ? 'vetoed'
       : 'waiting';
   const left = all.map((view) => Math.max(0, view.limit - view.lastAttempt));
   return {
     backupId: manifest.body.header.backupId,
     status,
+    ...(status === 'vetoed' && disputeIn(all, size)),
     releasableAt: thresholdTime(
       all.map((view) => view.releasableAt),
       needed,

@@ -13,6 +13,7 @@ import {
 } from '@wardkeep/protocol/internal';
 import { federationTime } from '../core/clock-correction.js';
 import {
+  ClaimClosedError,
   culpritsOf,
   withProgress,
   InputError,
@@ -32,6 +33,7 @@ import { stretchEarly, type EarlyStretch } from './recovery/early-stretch.js';
 import { evaluateGuess, type CorrectGuess } from './recovery/evaluate-guess.js';
 import { prepareGuess, stretchText, type Guess } from './recovery/guess.js';
 import { deletionOf } from './claim/select-backup.js';
+import { disputeIn } from './claim/dispute.js';
 import { agreedBackups, queryClaim, type AgreedBackup } from './claim/query-claim.js';
 import { settleOwnership, type Ownership, type ReviewConditions } from './recovery/take-over.js';
 import { chooseBackup } from './recovery/choose-backup.js';
@@ -212,6 +214,11 @@ async function openInEpoch(
       const { stored } = await loadClaim(context, claim.claimId);
       return await openInEpoch(context, { ...claim, stored }, guess.backup.manifest.id, memorable);
     }
+    if (error instanceof RefusedError && error.code === 'CLAIM_VETOED')
+      throw new ClaimClosedError(
+        'vetoed',
+        disputeIn(guess.backup.views.values(), claim.federation.config.size).dispute,
+      );
     throw isCausedByDamage(error) ? unavailableError('damaged', { cause: error }) : error;
   } finally {
     wipeStretched(guess.stretched);
@@ -220,13 +227,14 @@ async function openInEpoch(
 
 /**
  * Stops at q responses if each lists backups and t agree on every listed backup and its policy. Otherwise a guardian may be hiding or
- * inventing a backup, so the rest are asked too.
+ * inventing a backup, so the rest are asked too. So they are after a veto, of which a guardian may hide that it is disputed.
  */
 function enoughFor(claim: OpenedClaim): NonNullable<Parameters<typeof queryClaim>[2]> {
   const { config } = claim.federation;
   return (responses) => {
     const listing = [...responses].filter(([, response]) => response.backups.length > 0);
     if (!config.size.hasApprovalQuorum(listing.map(([index]) => index))) return false;
+    if (listing.some(([, { backups }]) => backups.some(({ status }) => status === 'vetoed'))) return false;
     const listed = new Set(listing.flatMap(([, response]) => response.backups.map(({ manifest }) => manifest.id)));
     return agreedBackups(responses, config).filter(({ policy }) => policy !== null).length === listed.size;
   };

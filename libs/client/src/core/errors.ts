@@ -83,13 +83,15 @@ export class NotApprovedError extends ClientError<'NOT_APPROVED'> {
         readonly at: number | null;
         /** When a new claim would meet the condition, if this one came too early. */
         readonly claimAgainAt?: number | undefined;
+        /** Set if `missing` is `CLAIM_VETOED` although the owner is not known to have vetoed. */
+        readonly dispute?: Dispute | undefined;
       }[];
     },
   ) {
     super(
       'NOT_APPROVED',
       standing.heirs?.some(({ missing }) => missing !== null) === true
-        ? `release conditions are not met: ${standing.heirs.map(({ missing }) => missing).join(', ')}`
+        ? `release conditions are not met: ${standing.heirs.map(({ missing, dispute }) => (dispute ? 'disputed' : missing)).join(', ')}`
         : standing.heirs?.length === 0 && standing.approvals >= standing.approvalsNeeded
           ? 'claim is approved, but guardians have found no backup so far'
           : standing.delayEndsAt === null
@@ -119,10 +121,29 @@ export class SeveralVersionsError extends ClientError<'BACKUP_AMBIGUOUS'> {
   }
 }
 
-/** The claim ended without a release. Open a new claim. */
+/**
+ * What stops a claim if it is not the owner's veto: a key that is reported stolen, or a change after her certified death. Say
+ * "disputed", and keep the claim.
+ */
+export interface Dispute {
+  /**
+   * When the claim goes on, in milliseconds since 1970. If null, the claimant must ask the guardians to override the stolen key for
+   * this claim, which then takes 7 days, or 90 for heirs.
+   */
+  readonly endsAt: number | null;
+}
+
+/** The claim ended without a release. Open a new claim, unless it has a `dispute`. */
 export class ClaimClosedError extends ClientError<'CLAIM_CLOSED'> {
-  constructor(readonly status: ClosedStatus) {
-    super('CLAIM_CLOSED', `claim is ${status}`);
+  /** Set if the status is `vetoed` although the owner is not known to have vetoed. */
+  declare readonly dispute?: Dispute;
+
+  constructor(
+    readonly status: ClosedStatus,
+    dispute?: Dispute,
+  ) {
+    super('CLAIM_CLOSED', dispute === undefined ? `claim is ${status}` : `claim is disputed: ${nextStepOf(dispute)}`);
+    if (dispute !== undefined) this.dispute = dispute;
   }
 }
 
@@ -146,4 +167,9 @@ type InputErrorCode = Exclude<
 
 function missingIn(outcomes: readonly Outcome<unknown>[]): readonly number[] {
   return outcomes.filter(({ kind, index }) => kind !== 'ok' && index > 0).map(({ index }) => index);
+}
+
+function nextStepOf({ endsAt }: Dispute): string {
+  if (endsAt === null) return 'ask the guardians to override the stolen key for this claim';
+  return `it goes on at ${new Date(endsAt).toISOString()}`;
 }

@@ -6,6 +6,7 @@ export { clientContext, systemClock, withProgress, type ClientContext } from './
 export { findClockSkew } from './device-clock.js';
 export {
   ClaimClosedError,
+  type Dispute,
   FederationSplitError,
   InputError,
   NotApprovedError,

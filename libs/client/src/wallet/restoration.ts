@@ -74,6 +74,8 @@ export type RestoreStep =
       readonly approvalsNeeded: number;
       /** In milliseconds since 1970; null while approvals are missing. */
       readonly releasableAt: number | null;
+      /** Set if it waits for the guardians' override of a stolen key to take effect. */
+      readonly isDisputed?: true;
     }
   | {
       /** Call again with `memorable`. With `choose`, also give the `manifestId` that the user picks by its date as `backup`. */
@@ -94,6 +96,11 @@ export type RestoreStep =
         | 'after-release'
         | 'left-behind'
         | 'deleted';
+      /**
+       * Set if only a key that is reported stolen stops it. Say "disputed", and do not start again: she must ask the guardians to
+       * override that key for this claim, which then takes 7 days.
+       */
+      readonly isDisputed?: true;
       /** With `deleted`: wills whose deletion an override has voided. Ask her about each, and call `restoreDeletedWill` if she wants it. */
       readonly deletedWills?: readonly DeletedWill[];
     };

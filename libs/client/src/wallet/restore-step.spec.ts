@@ -33,6 +33,20 @@ it.each<[string, object, object]>([
     { items: [saved], wills: [{ backupId: 'w', status: 'ready', voidDeletedAt: 3 }] },
     { reason: 'deleted', deletedWills: [{ backupId: 'w', deletedAt: 3 }] },
   ],
+  [
+    'asks for an override of a disputed claim',
+    { status: 'vetoed', dispute: { endsAt: null } },
+    { status: 'stopped', reason: 'vetoed', isDisputed: true },
+  ],
+  ...[
+    { status: 'vetoed', dispute: { endsAt: NOW + 8 } },
+    { items: [saved, item('vetoed', { dispute: { endsAt: NOW + 8 } })] },
+    { items: [saved], wills: [{ status: 'vetoed', dispute: { endsAt: NOW + 8 } }] },
+  ].map((report): [string, object, object] => [
+    `waits for the override in ${Object.keys(report).join(' and ')}`,
+    report,
+    { status: 'waiting', releasableAt: NOW + 8, isDisputed: true },
+  ]),
   ['stops without guesses', { items: [item('locked')] }, { reason: 'locked' }],
   ['says why a backup is unavailable', { unavailable: [{ reason: 'damaged' }] }, { reason: 'damaged' }],
   ['leaves a deleted backup to the user', { items: [item('ready', { deletedAt: 1 })] }, { status: 'choose' }],

@@ -1,8 +1,11 @@
 /** Derives the next step of a wallet's restore from the status of its claim. */
-import { addSeconds, isClosedStatus, isReached, LIMITS, earliest } from '@wardkeep/protocol/internal';
+import { addSeconds, isClosedStatus, isReached, LIMITS, earliest, latest } from '@wardkeep/protocol/internal';
 import type { ClaimStatusReport } from '../claimant/claim-status.js';
 import type { RestoreItem } from '../claimant/claim/restore-progress.js';
+import type { Dispute } from '../core/index.js';
 import type { RestoreStep } from './restoration.js';
+
+type Waiting = Omit<Extract<RestoreStep, { status: 'waiting' }>, 'releasableAt'>;
 
 const canOpen = ({ status, isFinished }: RestoreItem): boolean =>
   status === 'ready' || (status === 'restored' && !isFinished);
@@ -12,12 +15,13 @@ const canOpen = ({ status, isFinished }: RestoreItem): boolean =>
  * @param left - the ids of backups that the user has left to another app
  */
 export function restoreStepOf(report: ClaimStatusReport, askedAt: number, left: readonly string[] = []): RestoreStep {
-  const { status, approvalsNeeded, delayEndsAt, items = [], progress, unavailable = [] } = report;
+  const { status, approvalsNeeded, delayEndsAt, items = [], progress, unavailable = [], dispute } = report;
   if (report.isFinished === true) return { status: 'stopped', reason: 'finished' };
   const waiting = { status: 'waiting', approvals: report.approvals.length, approvalsNeeded } as const;
   // Fewer than q guardians must not make her give up.
   if (report.guardians.filter(({ outcome }) => outcome === 'ok').length < approvalsNeeded)
     return { ...waiting, releasableAt: delayEndsAt };
+  if (status === 'vetoed' && dispute !== undefined) return stepOfDispute(dispute, report, waiting);
   if (isClosedStatus(status)) return { status: 'stopped', reason: status };
   const ready = findReadyStep({ ...report, items: items.filter(({ backupId }) => !left.includes(backupId)) });
   if (ready !== null) return ready;
@@ -28,6 +32,8 @@ export function restoreStepOf(report: ClaimStatusReport, askedAt: number, left: 
     const times = later.length > 0 ? later.flatMap((item) => item.releasableAt ?? []) : [delayEndsAt ?? []].flat();
     return { ...waiting, releasableAt: times.length === 0 ? null : Math.min(...times) };
   }
+  const disputed = items.find((item) => item.dispute !== undefined)?.dispute;
+  if (disputed !== undefined) return stepOfDispute(disputed, report, waiting);
   const reason =
     (['locked', 'vetoed', 'expired'] as const).find((each) => items.some((item) => item.status === each)) ??
     (progress?.unavailable ?? unavailable)[0]?.reason;
@@ -36,15 +42,21 @@ export function restoreStepOf(report: ClaimStatusReport, askedAt: number, left: 
   return items.length === 0 ? { status: 'stopped', reason: 'not-found' } : stepOfWills(report, waiting);
 }
 
+/** A claim that has its override only waits. Starting again would lose that override. */
+function stepOfDispute({ endsAt }: Dispute, { delayEndsAt }: ClaimStatusReport, waiting: Waiting): RestoreStep {
+  if (endsAt === null) return { status: 'stopped', reason: 'vetoed', isDisputed: true };
+  return { ...waiting, releasableAt: latest(endsAt, delayEndsAt), isDisputed: true };
+}
+
 /** A restore is not finished while one of her wills is with the lost phone. One that still needs proof is another key's. */
-function stepOfWills(
-  { wills = [] }: ClaimStatusReport,
-  waiting: Omit<Extract<RestoreStep, { status: 'waiting' }>, 'releasableAt'>,
-): RestoreStep {
+function stepOfWills(report: ClaimStatusReport, waiting: Waiting): RestoreStep {
+  const { wills = [] } = report;
   const deletedWills = wills.flatMap(({ backupId, status, voidDeletedAt: deletedAt }) =>
     status === 'ready' && deletedAt !== undefined ? [{ backupId, deletedAt }] : [],
   );
   if (deletedWills.length > 0) return { status: 'stopped', reason: 'deleted', deletedWills };
+  const disputed = wills.find(({ dispute }) => dispute !== undefined)?.dispute;
+  if (disputed !== undefined) return stepOfDispute(disputed, report, waiting);
   const reason = (['vetoed', 'expired'] as const).find((each) => wills.some(({ status }) => status === each));
   const moving = wills.filter(({ status }) => ['ready', 'waiting', 'needs-approvals', 'unsupported'].includes(status));
   if (reason !== undefined || moving.length === 0) return { status: 'stopped', reason: reason ?? 'finished' };

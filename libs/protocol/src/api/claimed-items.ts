@@ -3,12 +3,19 @@ import * as z from 'zod';
 import { CLAIMED_BACKUP_STATUSES } from '../decision/status/backup-state.js';
 import { base64urlOf, base64urlUpTo, envelopeTextField, timestampField } from '../statements/fields.js';
 
+/**
+ * Present if an item is stopped only by a key that is reported stolen, or by a change after the certified death. Its status stays
+ * `vetoed`. `endsAt` is when this claim's own override takes effect, or null if guardians have signed none. Older nodes leave it out.
+ */
+export const disputeField = z.object({ endsAt: timestampField.nullable() }).optional();
+
 export const claimedBackup = z.object({
   manifest: envelopeTextField,
   epochPart: envelopeTextField,
   /** The standing policy, which a claimant keeps when taking the backup over. */
   policy: envelopeTextField,
   status: z.enum(CLAIMED_BACKUP_STATUSES),
+  dispute: disputeField,
   /** Approvals that this backup's policy asks for. */
   approvalsNeeded: z.int().min(1),
   releasableAt: timestampField.nullable(),
@@ -35,6 +42,7 @@ export const claimedWill = z.object({
   committedAt: timestampField,
   /** Such as `waiting`, `ready` or `taken-over`. */
   status: z.string().max(64),
+  dispute: disputeField,
   approvalsNeeded: z.int().min(1),
   readyAt: timestampField.nullable(),
   /** As for a backup. */

@@ -18,7 +18,7 @@ import {
   statementIdField,
   timestampField,
 } from '../statements/fields.js';
-import { claimedBackup, claimedWill, unavailableBackup } from './claimed-items.js';
+import { claimedBackup, claimedWill, disputeField, unavailableBackup } from './claimed-items.js';
 
 export * from './check-up.js';
 
@@ -151,6 +151,7 @@ const heirsBackup = z.object({
   together: z.int().nullable(),
   /** If the owner's latest conditions suit the heirs but came too late for this claim: when a new claim gets them. */
   claimAgainAt: timestampField.optional(),
+  dispute: disputeField,
 });
 export type HeirsBackup = z.infer<typeof heirsBackup>;
 
@@ -178,6 +179,8 @@ export const claimQueryResponse = z.object({
   delayEndsAt: timestampField.nullable(),
   /** True while a pause holds an item back. The dates include it. */
   hasPause: z.boolean().optional(),
+  /** The dispute that ends first, among the listed items and those that make the claim `vetoed`. */
+  dispute: disputeField,
   backups: z.array(claimedBackup).max(LIMITS.backupsPerClaim),
   /** Backups that this claim cannot open, if any. `reason` is `deleted`, `renamed`, `left-behind`, `damaged`, `expired` or `after-release`. */
   unavailable: z.array(unavailableBackup).max(LIMITS.backupsPerClaim).optional(),

@@ -218,3 +218,15 @@ it('mails the second item as ready, and no new wait, after the first has expired
   const keys = [keyAt(0), keyAt(10), keyAt(20, 'CLAIM_EXPIRED'), keyAt(30, 'CLAIM_EXPIRED')];
   expect(keys).toEqual(['waiting/2', 'ready/1', 'waiting/2', 'ready/2']);
 });
+
+it('mails a disputed claim once without an override, and once with its date', () => {
+  const stopped = { ...OPEN, ...lacking('CLAIM_VETOED'), status: 'vetoed' } as const;
+  const steps = [undefined, { endsAt: null }, { endsAt: 90 * DAY }].map((dispute) =>
+    findClaimantStep({ ...stopped, dispute }, 0),
+  );
+  expect(steps).toMatchObject([
+    { key: 'stopped', isEnding: true },
+    { key: 'disputed', isDisputed: true, isEnding: false, date: null },
+    { key: 'overridden', isDisputed: true, isEnding: false, date: 90 * DAY },
+  ]);
+});

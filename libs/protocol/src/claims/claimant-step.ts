@@ -83,6 +83,8 @@ export interface ClaimantFacts {
   readonly needsNewClaim?: boolean;
   /** Whether guardians have moved to override the owner key, which can restart a stopped wait. */
   readonly hasOverride: boolean;
+  /** Present if an item is disputed. `endsAt`: when this claim's own override takes effect; null without one. */
+  readonly dispute?: { readonly endsAt: number | null } | undefined;
   readonly items: readonly ClaimantItem[];
   /** The wills under a recovery. `isLinked`: a backup or a guardian's match ties it to the claimant. */
   readonly wills?: readonly {
@@ -101,6 +103,8 @@ export interface ClaimantStep {
   readonly key: string;
   /** Whether it ends the claim, and so is worth a mail only to someone who had earlier ones. */
   readonly isEnding: boolean;
+  /** Set if a dispute has `stopped` the claim. It then goes on at `date`, or needs an override if that is null. */
+  readonly isDisputed?: true;
   /** The end of the wait or the expiry, in milliseconds since 1970. */
   readonly date: number | null;
   /** Approvals given and needed, or items ready and certified. */
@@ -189,12 +193,19 @@ function findUsualStep(facts: ClaimantFacts, now: number): ClaimantStep | null {
 
 function findApprovedStep(facts: ClaimantFacts, hasOpened: boolean, now: number): ClaimantStep | null {
   const { status, items } = facts;
-  const certified = findCertifiedStep(facts, now) ?? findWillStep(facts);
+  const certified = findCertifiedStep(facts, now) ?? findDisputeStep(facts) ?? findWillStep(facts);
   if (certified !== null || hasOpened) return certified;
   if (status === 'vetoed' || items.some(({ missing }) => missing === 'CLAIM_VETOED')) return step('stopped');
   if (items.some(({ missing }) => missing === 'CLAIM_EXPIRED')) return step('expired');
   if (facts.needsNewClaim === true) return step('older');
   return findUndecidedStep(facts, now) ?? uncertifiedStep(facts, now);
+}
+
+/** A dispute does not end the claim. The claimant gets one mail that asks for an override, and one with its date. */
+function findDisputeStep({ dispute }: ClaimantFacts): ClaimantStep | null {
+  if (dispute === undefined) return null;
+  const key = dispute.endsAt === null ? 'disputed' : 'overridden';
+  return { ...step('stopped', { date: dispute.endsAt }), key, isEnding: false, isDisputed: true };
 }
 
 /** Wills that are ready together share each mail. An expiry is the current step for a week, since other items may follow. */

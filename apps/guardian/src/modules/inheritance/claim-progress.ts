@@ -1,5 +1,11 @@
 // The inheritance part of the response to a claim query.
-import { type ClaimQueryResponse, MAX_JOINS_PER_RESPONSE, LIMITS, findLaterClaim } from '@wardkeep/protocol/internal';
+import {
+  type ClaimQueryResponse,
+  MAX_JOINS_PER_RESPONSE,
+  LIMITS,
+  disputeOf,
+  findLaterClaim,
+} from '@wardkeep/protocol/internal';
 import type { KnownFacts, ClaimSnapshot } from '../claims/status/claim-snapshot.js';
 import { inheritanceFactsOf, laterChecksOf } from './inheritance-facts.js';
 
@@ -8,7 +14,7 @@ export const hasJoined = (facts: KnownFacts, key: string): boolean =>
   inheritanceFactsOf(facts).joins.some((join) => join.signer_key === key);
 
 /** Each backup's progress. Hides those meant for someone else, but shows one if there is no other, to explain. */
-export function heirsProgressOf(snapshot: ClaimSnapshot): NonNullable<ClaimQueryResponse['heirs']> {
+export function heirsProgressOf(snapshot: ClaimSnapshot, now: number): NonNullable<ClaimQueryResponse['heirs']> {
   const { claim, facts, backups, ballots, membership } = snapshot;
   const { matches } = inheritanceFactsOf(facts);
   const decided = {
@@ -25,7 +31,7 @@ export function heirsProgressOf(snapshot: ClaimSnapshot): NonNullable<ClaimQuery
     const { at = null, joined = null, together = null } = refusal?.details ?? {};
     const about = { backupId: row.backup_id, committedAt: row.committed_at ?? 0 };
     const later = findLaterClaim(backup, decided, membership);
-    return [{ ...about, missing: refusal?.code ?? null, at, joined, together, ...later }];
+    return [{ ...about, missing: refusal?.code ?? null, at, joined, together, ...later, ...disputeOf([backup], now) }];
   });
   const own = progress.filter((each) => each.missing !== 'EXECUTOR_NOT_NAMED' || 'claimAgainAt' in each);
   // Unmatched backups and relayed joins may be planted, so they only fill the space left in the response.

@@ -47,7 +47,7 @@ describeOnBothEngines('when people are notified of claims', (databases) => {
     expect(await read()).toEqual([]);
     const about = { claimId: claim.id, backupId: sealed.manifest.body.header.backupId, ownerKey: textOf(keyOf('ada')) };
     for (const index of node.quorum) await node.takeAs(index, 'override', about);
-    expect(await read()).toEqual(['ada@example.org: Wardkeep: A recovery that you stopped is going ahead']);
+    expect(await read()).toEqual(['ada@example.org: Wardkeep: A disputed recovery is going ahead']);
   });
 
   it('notifies the owner from the admission and others from the certificate, once per step', async () => {

@@ -21,13 +21,13 @@ import { fromInput } from '../../platform/problem/index.js';
 import { upgradeNeeded } from '../backups/storage/backup-problems.js';
 import { EvidenceRepository } from '../claims/evidence/evidence.repository.js';
 import { isPauseShown } from '../claims/pause/objections.js';
-import { type ClaimSnapshot, type BackupSnapshot } from '../claims/status/claim-snapshot.js';
+import type { BackupSnapshot, ClaimSnapshot } from '../claims/status/claim-snapshot.js';
 import { ClaimStatusService } from '../claims/status/claim-status.service.js';
 import { hasJoined, heirsProgressOf } from '../inheritance/claim-progress.js';
 import { FederationService } from '../membership/federation.service.js';
 import { QuorumReadService } from '../replication/quorum-read.service.js';
 import { ClaimedItemsService } from './claimed-items.service.js';
-import { isInterrupted, shownItems } from './shown-items.js';
+import { isInterrupted, shownDispute, shownItems } from './shown-items.js';
 import { UnavailableBackupsService } from './unavailable-backups.service.js';
 
 /** Prefetch limit. With more backups under one identity, the next request cannot be predicted. */
@@ -84,7 +84,7 @@ export class ClaimQueryService {
       this.quorumRead.prefetch({ claimId: claim.claim_id, backupId: row.backup_id, manifestId: row.manifest_id });
     }
     const [described, lost, wills] = await Promise.all([
-      Promise.all(visible.map((backup) => this.items.describeBackup(backup, snapshot))),
+      Promise.all(visible.map((backup) => this.items.describeBackup(backup, snapshot, this.clock.now()))),
       this.unavailable.list(snapshot, this.clock.now()),
       isJoined ? [] : this.items.listWills(snapshot, this.clock.now(), kemKey),
     ]);
@@ -105,6 +105,7 @@ export class ClaimQueryService {
       evidence: (await this.evidence.list(this.db, claim.claim_id)).map(({ digest, isHere }) => ({ digest, isHere })),
       delayEndsAt: shownDelayEnd(state, hasPause, this.clock.now()),
       ...(hasPause && { hasPause }),
+      ...shownDispute(snapshot, this.clock.now()),
       backups: described.flat(),
       ...(claim.kind === 'recovery' && (state.approvedAt !== null || wills.length > 0) && { wills }),
       ...(unavailable.length === 0 ? {} : { unavailable: unavailable.slice(0, LIMITS.backupsPerClaim) }),
@@ -119,7 +120,7 @@ export class ClaimQueryService {
 
   private async describeHeirs(snapshot: ClaimSnapshot): Promise<ClaimQueryResponse['heirs']> {
     const unconfirmedNames = await this.unavailable.listUnconfirmedNames(snapshot);
-    return { ...heirsProgressOf(snapshot), ...(unconfirmedNames.length > 0 && { unconfirmedNames }) };
+    return { ...heirsProgressOf(snapshot, this.clock.now()), ...(unconfirmedNames.length > 0 && { unconfirmedNames }) };
   }
 
   /** Backups can extend a claim's lifetime. Before the delay ends, the real expiry would reveal that one exists. */

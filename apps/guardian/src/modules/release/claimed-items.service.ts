@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import {
   type ClaimQueryResponse,
+  disputeOf,
   isWillAtStake,
   LIMITS,
   parseEnvelopeOf,
@@ -38,8 +39,9 @@ export class ClaimedItemsService {
   async describeBackup(
     backup: BackupSnapshot,
     { membership, claim, backups }: ClaimSnapshot,
+    now: number,
   ): Promise<ClaimedBackup[]> {
-    const { row, on, state, deletedAt, policies, disputedPolicies } = backup;
+    const { row, on, state, deletedAt, voidDeletedAt, policies, disputedPolicies } = backup;
     // An undated override voids even the oldest version, which is the likeliest to be hers.
     const hasOlder = backups.some(
       (each) => each.backupId === backup.backupId && each.backupVersion < backup.backupVersion,
@@ -53,10 +55,12 @@ export class ClaimedItemsService {
         epochPart: contents.epochPart,
         policy: await this.policies.get(row, backup.policies, backup.closedPaths),
         status: state.status,
+        ...disputeOf([backup], now),
         approvalsNeeded: state.approvalsNeeded,
         releasableAt: state.releasableAt,
         committedAt: row.committed_at ?? 0,
         ...(claim.kind === 'recovery' && deletedAt !== null && { deletedAt }),
+        ...(claim.kind === 'recovery' && voidDeletedAt !== null && { voidDeletedAt }),
         ...(backup.isOlder && { isOlder: true }),
         ...((backup.isSuspect || (backup.isVoid && hasOlder)) && { isVoid: true }),
         ...(claim.kind === 'recovery' && policies.length + disputedPolicies.length > 1 && { hasOtherPolicies: true }),
@@ -77,10 +81,13 @@ export class ClaimedItemsService {
     const isSupported = (await this.features.listLacking('willTakeOver')).length === 0;
     const found: ReportedWill[] = [];
     for (const will of wills) {
-      const { backupId, manifestId, readyAt, row, state, takenBy } = will;
+      const { backupId, manifestId, readyAt, row, state, takenBy, voidDeletedAt } = will;
+      const status = willStatusOf(snapshot.state, will, now, isSupported);
       found.push({
         ...{ backupId, manifestId, readyAt, approvalsNeeded: state.approvalsNeeded },
-        status: willStatusOf(snapshot.state, will, now, isSupported),
+        status,
+        ...(status === 'vetoed' && disputeOf([will], now)),
+        ...(voidDeletedAt !== null && { voidDeletedAt }),
         committedAt: row.committed_at ?? 0,
         ...(takenBy === row.owner_key && (await this.describeOwned(will, snapshot, kemKey))),
       });

@@ -1,8 +1,16 @@
-import { findVoidingTheft, startOf, visibleWills } from '@wardkeep/protocol/internal';
+import {
+  claimRules,
+  disputeOf,
+  findVoidingTheft,
+  isFinalClaimStatus,
+  startOf,
+  visibleWills,
+} from '@wardkeep/protocol/internal';
 import {
   type BackupSnapshot,
   type ClaimSnapshot,
   type ItemSnapshot,
+  itemsOf,
   visibleBackups,
   type WillSnapshot,
 } from '../claims/status/claim-snapshot.js';
@@ -30,4 +38,16 @@ export function shownItems(snapshot: ClaimSnapshot, now: number): ShownItems {
     backups: backups.filter((backup) => backup.isClaimable && wasShown(backup)),
     wills: wills.filter((will) => will.takenBy !== null || (will.renamedAt === null && wasShown(will))),
   };
+}
+
+/** The dispute that a claimant may learn of: that of an item which she is shown, or which makes her whole claim `vetoed`. */
+export function shownDispute(snapshot: ClaimSnapshot, now: number): ReturnType<typeof disputeOf> {
+  const { claim, state } = snapshot;
+  if (state.status === 'vetoed') return disputeOf(itemsOf(snapshot), now);
+  const hasEnded =
+    state.status === 'released' ? state.isWithdrawn || state.isRejected === true : isFinalClaimStatus(state.status);
+  if (hasEnded || now > state.expiresAt) return {};
+  const { backups, wills } = shownItems(snapshot, now);
+  const forHeirs = claimRules(claim.kind).isForHeirs && state.approvedAt !== null ? snapshot.backups : [];
+  return disputeOf([...backups, ...wills, ...forHeirs.filter(({ isClaimable }) => isClaimable)], now);
 }

@@ -147,3 +147,10 @@ describe('when a claim can open nothing', () => {
     expect(stageAndConditions(approved([], { heirs }))).toEqual(['too-early', 'TOO_EARLY']);
   });
 });
+
+it('keeps a disputed claim alive, and does not call its item vetoed', () => {
+  const dispute = { endsAt: null };
+  expect(heirsStatus(report({ status: 'vetoed', dispute }), NOW)).toMatchObject({ stage: 'disputed', isLive: true });
+  const heirs = [{ backupId: 'a', missing: 'CLAIM_VETOED', at: null, dispute }];
+  expect(stageAndConditions(approved([], { heirs, dispute }))).toEqual(['disputed', 'DISPUTED']);
+});

@@ -12,7 +12,9 @@ export type HeirsReport = Pick<
   ClaimSummary,
   'status' | 'approvals' | 'approvalsNeeded' | 'rejections' | 'decisions' | 'expiresAt' | 'heirs' | 'guardians'
 > &
-  Partial<Pick<ClaimStatusReport, 'backups' | 'evidence' | 'unavailable' | 'unconfirmedNames' | 'hasPause'>>;
+  Partial<
+    Pick<ClaimStatusReport, 'backups' | 'evidence' | 'unavailable' | 'unconfirmedNames' | 'hasPause' | 'dispute'>
+  >;
 
 /** The stage that each condition of an item implies, most pressing first. The claim is in the first that occurs. */
 const STAGE_BY_CONDITION = {
@@ -26,6 +28,7 @@ const STAGE_BY_CONDITION = {
   DELAY_NOT_OVER: 'waiting',
   OWNER_NOT_SILENT: 'waiting',
   HELD: 'waiting',
+  DISPUTED: 'disputed',
   TOO_EARLY: 'too-early',
   NOT_MATCHED: 'confirming',
   EXECUTOR_NOT_NAMED: 'not-named',
@@ -71,7 +74,12 @@ const isCondition = (code: string): code is Condition => Object.hasOwn(STAGE_BY_
 const isReleasable = ({ status }: ClaimedBackupStatus): boolean => status === 'releasable' || status === 'released';
 
 /** @param hasJoined - a joined device never learns whether enough guardians would release the item */
-function conditionOf({ missing, at, claimAgainAt }: HeirsBackupStatus, hasJoined: boolean, now: number): Condition {
+function conditionOf(
+  { missing, at, claimAgainAt, dispute }: HeirsBackupStatus,
+  hasJoined: boolean,
+  now: number,
+): Condition {
+  if (dispute !== undefined) return 'DISPUTED';
   if (missing === null) return hasJoined ? 'READY' : 'ALMOST_READY';
   if (missing === 'EXECUTOR_NOT_NAMED' && claimAgainAt !== undefined) return 'TOO_EARLY';
   if (!isCondition(missing)) return 'OTHER';
@@ -116,6 +124,7 @@ function stageOf(report: HeirsReport, items: readonly Item[]): Stage {
  */
 export function heirsStatus(report: HeirsReport | undefined, now: number): Status {
   if (report === undefined) return { stage: 'unknown', items: [], isLive: true };
+  if (report.status === 'vetoed' && report.dispute !== undefined) return { stage: 'disputed', items: [], isLive: true };
   if (isClosedStatus(report.status)) return { stage: report.status, items: [], isLive: false };
   const items = itemsOf(report, now);
   const stage = stageOf(report, items);

@@ -1,6 +1,7 @@
 import { Text } from '@mantine/core';
 import { SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
+import { useDisputeStep } from '../../recovery/use-dispute-step.js';
 import { isClaimants, type Item } from './claim-status.js';
 
 interface ItemListProps {
@@ -11,15 +12,21 @@ interface ItemListProps {
 function OwnItems(props: ItemListProps): React.JSX.Element | null {
   const { t } = useTranslation();
   const format = useFormat();
+  const disputeStep = useDisputeStep('inheritance');
   if (props.items.length === 0) return null;
   return (
     <SectionCard title={props.title}>
       <ul className="portal-rows" style={{ margin: 0 }}>
-        {props.items.map(({ backupId, number, condition, at, joined, together, claimAgainAt }) => (
+        {props.items.map(({ backupId, number, condition, at, joined, together, claimAgainAt, dispute }) => (
           <li key={backupId}>
             <strong>{t('heirs.item', { number })}</strong>
             <Text w="100%">
-              {t(`heirs.missing.${condition}`, { joined, together, when: at === null ? '' : format.time(at) })}
+              {t(`heirs.missing.${condition}`, {
+                joined,
+                together,
+                step: disputeStep(dispute),
+                when: at === null ? '' : format.time(at),
+              })}
               {claimAgainAt === undefined ? null : ` ${t('heirs.claimAgain', { when: format.time(claimAgainAt) })}`}
             </Text>
           </li>

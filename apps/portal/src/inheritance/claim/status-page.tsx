@@ -6,6 +6,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { PauseNotice } from '../../recovery/pause-notice.js';
 import { UnavailableNotice } from '../../recovery/unavailable-notice.js';
+import { useDisputeStep } from '../../recovery/use-dispute-step.js';
 import { StorageWarning } from '../../shell/storage-warning.js';
 import { type HeirsReport, isMeeting, type Stage, type Status } from './claim-status.js';
 import { GuardianList } from './guardian-list.js';
@@ -35,12 +36,14 @@ export function StatusPage(props: {
 }): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
+  const disputeStep = useDisputeStep('inheritance');
   const { status, report, federation, words, names = [], hasJoined = false, top, children } = props;
   const { stage, items, isLive } = status;
   const facts = {
     needed: report?.approvalsNeeded,
     date: report === undefined ? '' : format.date(report.expiresAt),
     days: DAYS_TO_OPEN,
+    step: disputeStep(report?.dispute),
   };
   const text = hasJoined && DIFFERS_IF_JOINED.has(stage) ? `joining.texts.${stage}` : `heirs.texts.${stage}`;
   const canOpen = stage === 'open' && !hasJoined;

@@ -16,9 +16,11 @@ import {
   thresholdTime,
   summarizeOutcomes,
   quorumError,
+  type Dispute,
   type GuardianOutcome,
 } from '../../core/index.js';
 import type { ClaimParticipant } from './claim-session.js';
+import { disputeIn } from './dispute.js';
 import { type HeirsBackupStatus, type JoinedHeir, unconfirmedNamesIn } from './heirs-status.js';
 import type { QueriedClaim } from './query-claim.js';
 import { unavailableIn } from './unavailable.js';
@@ -46,6 +48,8 @@ export interface ClaimSummary {
   readonly expiresAt: number;
   /** Present while t guardians report that someone has paused the claim. Its dates include the extra week. */
   readonly hasPause?: true;
+  /** Present if an item is disputed; of several, the dispute that ends first. If `status` is `vetoed`, show this instead. */
+  readonly dispute?: Dispute;
   /** The unmet conditions of each backup, once enough guardians have approved; null for a recovery claim. */
   readonly heirs: readonly HeirsBackupStatus[] | null;
   /**
@@ -94,6 +98,7 @@ export function summarizeClaim(participant: ClaimParticipant, queried: QueriedCl
     ...(unavailable.length === 0 ? {} : { unavailable }),
     ...(unconfirmedNames.length === 0 ? {} : { unconfirmedNames }),
     ...(participant.federation.config.size.hasRecoverQuorum(pausing) && { hasPause: true }),
+    ...disputeIn(responses.values(), participant.federation.config.size),
     joins: queried.joins,
     guardians: summarizeOutcomes(outcomes),
     culprits: culpritsOf(outcomes),

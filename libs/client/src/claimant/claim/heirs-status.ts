@@ -9,6 +9,7 @@ import {
 } from '@wardkeep/protocol/internal';
 import { groupByAgreement, thresholdTime, median } from '../../core/index.js';
 import type { VerifiedClaimResponse } from './claim-response.js';
+import { disputeIn } from './dispute.js';
 
 /** The release conditions of one backup under an inheritance claim. */
 export interface HeirsBackupStatus extends Omit<HeirsBackup, 'committedAt'> {
@@ -75,7 +76,11 @@ export function heirsIn(
       const dates = views.flatMap(({ value }) => value.at ?? []);
       const times = views.map(({ value }) => value.committedAt);
       const at = thresholdTime(dates, size.approvalThreshold);
-      return [{ backupId, committedAt: median(times), missing, at, joined, together, ...claimAgainIn(values, size) }];
+      const notes = {
+        ...claimAgainIn(values, size),
+        ...(missing === 'CLAIM_VETOED' && disputeIn(values.values(), size)),
+      };
+      return [{ backupId, committedAt: median(times), missing, at, joined, together, ...notes }];
     });
 }
 

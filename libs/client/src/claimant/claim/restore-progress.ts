@@ -7,7 +7,7 @@ import {
   type FederationSize,
   type ParsedStatement,
 } from '@wardkeep/protocol/internal';
-import type { DeviceState, StoredClaim } from '../../core/index.js';
+import type { DeviceState, Dispute, StoredClaim } from '../../core/index.js';
 import type { ClaimedWill } from '../wills/will-status.js';
 import type { ClaimSummary } from './claim-summary.js';
 import { isRecovery, isSaved, takeOversOf, uninstalledKeys } from './erased-secrets.js';
@@ -28,6 +28,8 @@ export interface RestoreItem {
   readonly isDeletionVoid?: true;
   /** `restored`: this device has taken it over. `locked`: no guesses are left. */
   readonly status: 'restored' | 'ready' | 'waiting' | 'vetoed' | 'locked' | 'expired';
+  /** Set if it is `vetoed` although the owner is not known to have vetoed. */
+  readonly dispute?: Dispute;
   /** Whether it is restored, rotated and saved, so that there is no reason to open it again. */
   readonly isFinished: boolean;
   readonly releasableAt: number | null;
@@ -59,6 +61,7 @@ interface VersionStatus {
   readonly manifestId: string;
   readonly backupId: string;
   readonly status: 'waiting' | 'releasable' | 'vetoed' | 'released';
+  readonly dispute?: Dispute;
   readonly releasableAt: number | null;
   readonly guessesLeft: number;
   readonly deletedAt?: number;
@@ -174,7 +177,7 @@ export function restoreItems(
     const isRotated = state.backups.every((each) => each.backupId !== backupId || each.receipts.length > 0);
     const isFinished =
       taken === undefined ? earlier.has(backupId) : restored.has(backupId) && isRotated && guesses.some(isSaved);
-    const { deletedAt, isDeletionVoid } = newest;
+    const { deletedAt, isDeletionVoid, dispute } = newest;
     const isExpired = unavailable.some((each) => each.backupId === backupId && each.reason === 'expired');
     const status = isExpired
       ? 'expired'
@@ -188,6 +191,7 @@ export function restoreItems(
       isOfOtherKey: !own.has(backupId) && !restored.has(backupId),
       committedAt,
       status: restored.has(backupId) ? 'restored' : status,
+      ...(status === 'vetoed' && dispute && { dispute }),
       ...(deletedAt !== undefined && { deletedAt }),
       ...(isDeletionVoid && { isDeletionVoid }),
       isFinished,

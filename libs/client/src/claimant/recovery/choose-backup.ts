@@ -33,7 +33,7 @@ export function chooseBackup(
   if (!size.hasApprovalQuorum(responses.keys())) throw quorumError('query-claim', size.approvalThreshold, outcomes);
   const report = buildStatusReport(claim, queried);
   const { status, delayEndsAt, approvalsNeeded, approvals: approvers, heirs, unavailable = [] } = report;
-  if (isClosedStatus(status)) throw new ClaimClosedError(status);
+  if (isClosedStatus(status)) throw new ClaimClosedError(status, status === 'vetoed' ? report.dispute : undefined);
   const hasOthers = backups.length > 0 || (heirs ?? []).length > 0;
   const lost = unavailable.find(({ backupId }) => backupId === wanted) ?? (hasOthers ? undefined : unavailable[0]);
   if (lost !== undefined) throw unavailableError(lost.reason);

@@ -38,9 +38,16 @@ export async function takeOverWills(context: ClientContext, claimId?: string): P
   return takeOverDue(context, claimId);
 }
 
+/** Input to {@link restoreDeletedWill}. */
+export interface RestoreDeletedWillInput {
+  /** Defaults to the newest claim of this device. */
+  readonly claimId?: string | undefined;
+  readonly backupId: string;
+}
+
 /**
- * As {@link takeOverWills}, and also takes over one `ready` will that has a `voidDeletedAt`. That cancels its deletion, so its
- * heirs can inherit it again: ask the user first.
+ * Takes over a `ready` will whose deletion an override has voided. That cancels the deletion, so its heirs can inherit it
+ * again: ask the user first.
  *
  * @example
  * ```ts
@@ -48,12 +55,14 @@ export async function takeOverWills(context: ClientContext, claimId?: string): P
  *   if (status === 'ready' && voidDeletedAt && (await ownerWants(backupId))) await restoreDeletedWill(context, { backupId });
  * }
  * ```
+ * @returns all wills under the claim, with their status afterwards
  * @throws InputError BACKUP_NOT_FOUND if the claim has no such will; as {@link takeOverWills}
  */
 export async function restoreDeletedWill(
   context: ClientContext,
-  { claimId, backupId }: { readonly claimId?: string | undefined; readonly backupId: string },
+  input: RestoreDeletedWillInput,
 ): Promise<readonly ClaimedWill[]> {
+  const { claimId, backupId } = input;
   const wills = await takeOverDue(context, claimId, backupId);
   if (wills.every((will) => will.backupId !== backupId))
     throw new InputError('BACKUP_NOT_FOUND', 'this claim lists no such will');

@@ -9,7 +9,8 @@ import {
   type SealedConfig,
   type WillStatus,
 } from '@wardkeep/protocol/internal';
-import { groupByAgreement, median, thresholdTime } from '../../core/index.js';
+import { groupByAgreement, median, thresholdTime, type Dispute } from '../../core/index.js';
+import { disputeIn } from '../claim/dispute.js';
 
 /** An item that only heirs can open. A recovery takes it over unopened. Times are milliseconds since 1970. */
 export interface ClaimedWill {
@@ -18,15 +19,23 @@ export interface ClaimedWill {
   readonly manifestId: string;
   readonly committedAt: number;
   /**
-   * - `needs-backup`: its wait starts once this claim has taken over a backup of the same owner key.
-   * - `needs-meeting`: no backup proves it hers, so guardians must meet her again and match it. It may be a stranger's.
-   * - `needs-approvals`: it asks for `approvalsNeeded` approvals.
-   * - `waiting`, until `readyAt`; then `ready`, and `taken-over`.
-   * - `vetoed`, `deleted`: by the former key. Either stands unless guardians override that key.
-   * - `expired`: it needs a new claim.
-   * - `unsupported`: not every guardian has upgraded.
+   * `needs-backup`: its wait starts once this claim has taken over a backup of the same owner key.
+   *
+   * `needs-meeting`: no backup proves it hers, so guardians must meet her again and match it. It may be a stranger's.
+   *
+   * `needs-approvals`: it asks for `approvalsNeeded` approvals.
+   *
+   * `waiting`, until `readyAt`; then `ready`, and `taken-over`.
+   *
+   * `vetoed`, `deleted`: by the former key. Either stands unless guardians override that key.
+   *
+   * `expired`: it needs a new claim.
+   *
+   * `unsupported`: not every guardian has upgraded.
    */
   readonly status: WillStatus;
+  /** Set if it is `vetoed` only by a key that is reported stolen. */
+  readonly dispute?: Dispute;
   readonly readyAt: number | null;
   readonly approvalsNeeded: number;
   /**
@@ -56,6 +65,7 @@ export function willsIn(responses: WillResponses, { size }: Pick<SealedConfig, '
         committedAt: median(views.map(({ committedAt }) => committedAt)),
         // A later release may report a stage that this one does not know.
         status: ranked[needed - 1] ?? 'unsupported',
+        ...disputeIn(views, size),
         readyAt: thresholdTime(
           views.map(({ readyAt }) => readyAt),
           needed,

@@ -145,11 +145,7 @@ export async function sealVersion(
 ): Promise<SealedVersion> {
   const { federationId } = federation;
   const state = await readState(context);
-  const known = numbers.origin === null ? null : backupIdOf(numbers.origin);
-  const owner =
-    known === null && numbers.hasNewKey
-      ? makeOwnerKey(context, federationId)
-      : ownerOf(context, state, federation, known);
+  const owner = ownerOf(context, state, federation, numbers);
   const origin = numbers.origin ?? newOrigin(owner.stored.key, context.rng);
   const backupId = backupIdOf(origin);
   const isNewName = state.backups.every((old) => old.backupId !== backupId || old.newIdentity !== undefined);
@@ -238,12 +234,12 @@ function ownerOf(
   context: ClientContext,
   state: DeviceState,
   { federationId }: JoinedFederation,
-  backupId: BackupId | null,
+  { origin, hasNewKey }: VersionNumbers,
 ): DeviceOwnerKey {
   const entries = [...state.backups, ...state.enrolments];
-  const known = entries.find((old) => backupId !== null && isSameBackup(old, { federationId, backupId }));
+  const known = entries.find((old) => origin && isSameBackup(old, { federationId, backupId: backupIdOf(origin) }));
   if (known !== undefined) return getOwnerKey(state, known);
-  return findOwnerKey(state, federationId) ?? makeOwnerKey(context, federationId);
+  return (hasNewKey ? null : findOwnerKey(state, federationId)) ?? makeOwnerKey(context, federationId);
 }
 
 export async function lookupIdOf(

@@ -54,6 +54,17 @@ describeOnBothEngines('mail to an owner about a claim', (databases) => {
     expect(await her.after()).toEqual(['Your guardians believe that someone else has your device']);
   });
 
+  it('calls a claim disputed if a reported key has vetoed it', async () => {
+    const { claim } = await warnedAndApproved();
+    const about = { claimId: claim.id, backupId: idOf(her.first), ownerKey: textOf(keyOf('ada')) };
+    for (const index of node.quorum) await node.takeAs(index, 'dated-override', { ...about, since: node.clock.now() });
+    await her.after(DAY);
+    const second = await her.ada.approvedClaim();
+    await her.after();
+    await her.ada.veto(second);
+    expect(await her.after()).toEqual(['A claim on your backup is disputed']);
+  });
+
   it('does not call a claim ended that another one continues', async () => {
     await warnedAndApproved();
     await her.after();

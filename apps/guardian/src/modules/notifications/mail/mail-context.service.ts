@@ -35,6 +35,7 @@ export class MailContextService {
       finishedAt,
       rest,
       isVetoed,
+      isDisputed: items?.isDisputed === true,
       isOverridden: place.role === 'owner' && (await this.#namesReader(message, topic, items?.overridden)),
       language,
       isReminder: reminder !== null,

@@ -113,3 +113,27 @@ describe.each(['en', 'es'])('subjects in %s', (language) => {
       expect(`${subject}\n${text}`.match(/\{\w*\}|undefined/g)).toEqual(['{date}']);
   });
 });
+
+describe.each(['en', 'es'])('mail about a dispute in %s', (language) => {
+  it.each(['owner', 'executors'] as const)('does not tell the %s that the claim has ended', (role) => {
+    const about = { ...ABOUT, language, role, kind: 'inheritance', isVetoed: true, isDisputed: true } as const;
+    const { subject, text } = renderNotification({ ...about, event: 'ended' });
+    expect([subject, text]).toEqual([expect.stringContaining('disput'), expect.stringContaining('90')]);
+  });
+
+  it('does not say that the owner stopped an overridden claim', () => {
+    for (const kind of ['recovery', 'inheritance', 'will'] as const)
+      expect(renderNotification({ ...ABOUT, language, kind, event: 'overruled' }).subject).toContain('disput');
+  });
+
+  it.each([
+    ['recovery', null, / 7 d/],
+    ['inheritance', null, / 90 d/],
+    ['inheritance', ABOUT.date, /2031/],
+  ] as const)('names the next step of a claim for %s, whose override takes effect at %s', (kind, date, next) => {
+    const step = { event: 'stopped', key: '', isEnding: false, isDisputed: true, date, count: 0, total: 0 } as const;
+    const { text } = renderClaimantStep({ kind, step, language, federation: 'Harbour', openedAt: 0, guardians: [] });
+    expect(text).toMatch(next);
+    expect(text).toContain('disput');
+  });
+});

@@ -34,6 +34,8 @@ export interface MailContext {
   /** For a release or an end: whether the claim can still reach another item under this address, or has. */
   readonly rest?: 'threatened' | 'released' | undefined;
   readonly isVetoed?: boolean;
+  /** Whether what has stopped the claim is a dispute, which must not pass for the owner's veto. */
+  readonly isDisputed?: boolean;
   /** Whether guardians have overridden a key with which the reader would veto. */
   readonly isOverridden?: boolean;
   /** Whether a mail about backups covers wills too. */
@@ -146,7 +148,7 @@ interface ClaimantContext extends Pick<MailContext, 'language' | 'federation'> {
  * link to the claim, whose key is stored under whichever guardian's web address the claimant used.
  */
 export function renderClaimantStep(about: ClaimantContext): { readonly subject: string; readonly text: string } {
-  const { event, date, count, total } = about.step;
+  const { event, date, count, total, isDisputed } = about.step;
   const { locale, claimant } = messagesIn(about.language);
   const values = {
     federation: about.federation,
@@ -157,7 +159,8 @@ export function renderClaimantStep(about: ClaimantContext): { readonly subject: 
   };
   const byKind: Readonly<Partial<Record<string, string>>> = claimant;
   const translate = (key: keyof ClaimantMessages) => fill(byKind[`${about.kind}.${key}`] ?? claimant[key], values);
-  const name = event === 'ready' && count < total && about.kind === 'inheritance' ? 'ready.some' : event;
+  const usual = event === 'ready' && count < total && about.kind === 'inheritance' ? 'ready.some' : event;
+  const name = isDisputed === true ? (date === null ? 'disputed' : 'overridden') : usual;
   const paragraphs = [
     translate('about'),
     translate(name),
@@ -183,7 +186,8 @@ export function closingOf({ language, guardians }: Pick<MailContext, 'language' 
 }
 
 /** The key of the first paragraph and of the subject. */
-function textOf({ kind, event, role, rest, isVetoed }: MailContext): string {
+function textOf({ kind, event, role, rest, isVetoed, isDisputed = false }: MailContext): string {
+  if (event === 'ended' && isDisputed && rest === undefined) return role === 'owner' ? 'disputed' : 'others.disputed';
   if (role !== 'owner') return `others.${event}`;
   if (event === 'ended' && rest !== undefined) return `stopped.${rest}`;
   if (event === 'overruled' && isVetoed === false) return 'overridden';
@@ -191,13 +195,13 @@ function textOf({ kind, event, role, rest, isVetoed }: MailContext): string {
 }
 
 /** The keys of the paragraphs that name further items and date the event. */
-function detailsOf({ kind, event, role, rest, hasWills, finishedAt }: MailContext): string[] {
+function detailsOf({ kind, event, role, rest, hasWills, finishedAt, isDisputed }: MailContext): string[] {
   if (kind === 'loss' || kind === 'reshare') return ['when.checked'];
   if (!['recovery', 'inheritance', 'will'].includes(kind)) return [`when.${kind}`];
   return [
     ...(hasWills === true && event !== 'ended' ? ['also.wills'] : []),
     ...(event === 'released' && role === 'owner' && rest === 'threatened' ? ['also.threatened'] : []),
-    finishedAt === undefined ? 'when.claim' : 'when.finished',
+    finishedAt === undefined || (event === 'ended' && isDisputed === true) ? 'when.claim' : 'when.finished',
   ];
 }
 

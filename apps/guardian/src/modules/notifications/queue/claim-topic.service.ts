@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { compareTimes, earliest, isWillAtStake, itemStatusOf, latest, voidFrom } from '@wardkeep/protocol/internal';
+import { compareTimes, earliest, isDoubted, isWillAtStake, itemStatusOf, latest } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
 import type { BackupRow } from '../../backups/storage/backup.repository.js';
@@ -61,7 +61,10 @@ export class ClaimTopicService {
       finishedAt: await this.#findFinish(notification, snapshot, items),
       items: {
         isVetoed: items.some(isStoppedByVeto),
-        overridden: all.filter((item) => voidFrom(item.record, item.row.owner_key, now) !== null).map(({ row }) => row),
+        isDisputed: items.some((item) => item.isDisputed && itemStatusOf(snapshot, item, now) === 'vetoed'),
+        overridden: all
+          .filter(({ record, row }) => isDoubted(record, { by: row.owner_key, notBefore: now }))
+          .map(({ row }) => row),
         wills: wills.map(({ backupId }) => backupId),
         earlier: alike.filter((item) => precedes(item, items, dueAt)).map(({ backupId }) => backupId),
         threatened: others.filter((item) => isThreatened(item, snapshot, now)).map(({ row }) => row),

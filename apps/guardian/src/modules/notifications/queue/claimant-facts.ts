@@ -19,6 +19,7 @@ import { isPauseShown } from '../../claims/pause/objections.js';
 import { type BackupSnapshot, type ClaimSnapshot, visibleBackups } from '../../claims/status/claim-snapshot.js';
 import { heirsProgressOf } from '../../inheritance/claim-progress.js';
 import { inheritanceFactsOf } from '../../inheritance/inheritance-facts.js';
+import { shownDispute } from '../../release/shown-items.js';
 
 /** The facts of a claim that its claimant may learn. Backups are chosen by the same rules as in a claim query. */
 export function claimantFactsOf(snapshot: ClaimSnapshot, now: number): ClaimantFacts {
@@ -53,6 +54,7 @@ export function claimantFactsOf(snapshot: ClaimSnapshot, now: number): ClaimantF
     voidedIn: findVoidingTheft(facts.votes, snapshot.membership)?.config.epoch,
     needsNewClaim: backupsNeedingNewClaim(state, snapshot.backups).length > 0,
     hasOverride: facts.overrides.length > 0,
+    ...shownDispute(snapshot, now),
     items: [...items.values()].slice(0, LIMITS.backupsPerClaim),
   };
 }
@@ -70,7 +72,7 @@ function deadlineOf(claim: ClaimState, { state, vetoedBy }: ClaimedWill): number
 
 function shownBackups(snapshot: ClaimSnapshot, now: number): readonly BackupSnapshot[] {
   if (snapshot.claim.kind === 'recovery') return visibleBackups(snapshot, now);
-  const shown = new Set<string>(heirsProgressOf(snapshot).backups.map(({ backupId }) => backupId));
+  const shown = new Set<string>(heirsProgressOf(snapshot, now).backups.map(({ backupId }) => backupId));
   return snapshot.backups.filter(({ row, isClaimable }) => isClaimable && shown.has(row.backup_id));
 }
 

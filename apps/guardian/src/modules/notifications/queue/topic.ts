@@ -10,7 +10,9 @@ export const SAME_STEP_MS = 3_600_000;
 interface ClaimItems {
   /** Whether a veto holds for one of the notification's items. */
   readonly isVetoed: boolean;
-  /** The items for which a veto by the key that holds them would be void, now or after a delay. */
+  /** Whether one of them is stopped only by a key that is reported stolen, or by a change after the certified death. */
+  readonly isDisputed: boolean;
+  /** The items whose key is reported or overridden, so that its veto is void or can be made so. */
   readonly overridden: readonly BackupRow[];
   /** Ids of the wills, which a recovery takes over without a release. */
   readonly wills: readonly string[];

@@ -85,6 +85,22 @@ describeOnBothEngines('mail to an owner who recovers her wills', (databases) => 
     }
   });
 
+  it('asks for an override of a disputed claim, and then names its date', async () => {
+    const override = async ({ claim }: BuiltClaim, since: number) => {
+      const about = { claimId: claim.id, backupId: idOf(first), ownerKey: textOf(keyOf('ada')), since };
+      for (const index of node.quorum) await node.takeAs(index, 'dated-override', about);
+    };
+    const since = node.clock.now();
+    await override(await ada.approvedClaim(), since);
+    await after(1);
+    const built = await ada.approvedClaim();
+    await after(0);
+    await ada.veto(built);
+    expect(await after(0)).toEqual(['Your claim is disputed']);
+    await override(built, since);
+    expect(await after(0)).toEqual([expect.stringMatching(/^Your claim goes on from 9 January 2031/)]);
+  });
+
   it('sends nothing between two take-overs, or after them', async () => {
     const { built, wills } = await recovered();
     expect(await after(14)).toEqual([READY]);

@@ -27,6 +27,8 @@ export const claimantEn = {
   'subject.will-expired': 'Your will did not move to your new device',
   'subject.will-stopped': 'Your will cannot move to your new device',
   'subject.stopped': 'Your claim was stopped',
+  'subject.disputed': 'Your claim is disputed',
+  'subject.overridden': 'Your claim goes on from {date}',
   'subject.rejected': 'The guardians have declined your claim',
   'subject.withdrawn': 'Your claim was withdrawn',
   'subject.expired': 'Your claim has expired',
@@ -89,9 +91,15 @@ export const claimantEn = {
   'will-stopped':
     'The device that holds your will has deleted it, replaced it or stopped your recovery. If that was not you, contact your guardians today: they can overrule it.',
   stopped:
-    'Your claim was stopped from a device that belongs to the owner, or by a disputed change that was made on it. If the owner has died and someone else has used that device, contact the guardians: they can overrule it.',
+    'Your claim was stopped from a device that belongs to the owner. If the owner has died and someone else has used that device, contact the guardians: they can overrule it.',
   'recovery.stopped':
     'Your recovery was stopped from a device that holds your backup. If that was not you, contact your guardians: they can overrule it.',
+  disputed:
+    'Something that you claim is disputed: the owner’s device is reported stolen, or was used after the date of death. Keep your claim, and ask the guardians to override the stolen key for this claim. That then takes 90 days.',
+  'recovery.disputed':
+    'A backup or will under your name is disputed, because a device that is reported stolen has changed it or objected to your recovery. Keep your claim, and ask your guardians to override the stolen key for this claim. That then takes 7 days.',
+  overridden:
+    'The guardians have overridden the stolen key for your claim. What was disputed stays closed until {date}, and your claim then goes on. Keep it: a new claim would need a new override.',
   rejected: 'The guardians have declined your claim. Ask them why before you open a new one.',
   withdrawn: 'Your claim was withdrawn, or replaced by a newer claim. If you did not expect this, contact a guardian.',
   expired: 'Your claim has expired. You can open a new one, which the guardians will need to approve again.',

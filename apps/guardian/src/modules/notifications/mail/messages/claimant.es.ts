@@ -29,6 +29,8 @@ export const claimantEs: ClaimantMessages = {
   'subject.will-expired': 'Su testamento no ha pasado a su nuevo dispositivo',
   'subject.will-stopped': 'Su testamento no puede pasar a su nuevo dispositivo',
   'subject.stopped': 'Se ha detenido su solicitud',
+  'subject.disputed': 'Su solicitud está en disputa',
+  'subject.overridden': 'Su solicitud continúa a partir del {date}',
   'subject.rejected': 'Los guardianes han rechazado su solicitud',
   'subject.withdrawn': 'Se ha retirado su solicitud',
   'subject.expired': 'Su solicitud ha caducado',
@@ -92,9 +94,15 @@ export const claimantEs: ClaimantMessages = {
   'will-stopped':
     'El dispositivo que tiene su testamento lo ha eliminado, lo ha sustituido o ha detenido su recuperación. Si no fue usted, contacte hoy con sus guardianes: pueden anularlo.',
   stopped:
-    'Su solicitud se ha detenido desde un dispositivo del titular, o por un cambio en disputa hecho en él. Si el titular ha fallecido y otra persona ha usado ese dispositivo, contacte con los guardianes: pueden dejar la detención sin efecto.',
+    'Su solicitud se ha detenido desde un dispositivo del titular. Si el titular ha fallecido y otra persona ha usado ese dispositivo, contacte con los guardianes: pueden dejar la detención sin efecto.',
   'recovery.stopped':
     'Su recuperación se ha detenido desde un dispositivo que tiene su copia. Si no fue usted, contacte con sus guardianes: pueden dejar la detención sin efecto.',
+  disputed:
+    'Algo de lo que solicita está en disputa: el dispositivo del titular consta como robado, o se usó después de la fecha de fallecimiento. Conserve su solicitud y pida a los guardianes que anulen la clave robada para esta solicitud. Después tarda 90 días.',
+  'recovery.disputed':
+    'Una copia o un testamento a su nombre está en disputa, porque un dispositivo que consta como robado lo modificó o se opuso a su recuperación. Conserve su solicitud y pida a sus guardianes que anulen la clave robada para esta solicitud. Después tarda 7 días.',
+  overridden:
+    'Los guardianes han anulado la clave robada para su solicitud. Lo que estaba en disputa sigue cerrado hasta el {date}, y entonces su solicitud continúa. Consérvela: una solicitud nueva necesitaría otra anulación.',
   rejected: 'Los guardianes han rechazado su solicitud. Pregúnteles el motivo antes de presentar otra.',
   withdrawn:
     'Su solicitud se ha retirado o se ha sustituido por otra más reciente. Si no lo esperaba, contacte con un guardián.',

@@ -6,20 +6,20 @@ export const en = {
   'subject.recovery.ready': 'Your backup has not been recovered yet',
   'subject.recovery.released': 'Your backup was released',
   'subject.recovery.ended': 'The recovery of your backup has ended',
-  'subject.recovery.overruled': 'A recovery that you stopped is going ahead',
+  'subject.recovery.overruled': 'A disputed recovery is going ahead',
   'subject.inheritance.opened': 'Someone has claimed your inheritance',
   'subject.inheritance.certified': 'Your guardians believe that you have died',
   'subject.inheritance.soon': 'Less than a week is left to stop an inheritance claim',
   'subject.inheritance.ready': 'A claimant can now open your backup',
   'subject.inheritance.released': 'Your backup was released as an inheritance',
   'subject.inheritance.ended': 'The inheritance claim on your backup has ended',
-  'subject.inheritance.overruled': 'An inheritance claim that you stopped is going ahead',
+  'subject.inheritance.overruled': 'A disputed inheritance claim is going ahead',
   'subject.will.certified': 'Your inheritance plan is moving to a new device',
   'subject.will.soon': 'Your inheritance plan can move within a week',
   'subject.will.ready': 'Your inheritance plan is ready to move',
   'subject.will.released': 'Your inheritance plan has moved to a new device',
   'subject.will.ended': 'Your inheritance plan is no longer moving',
-  'subject.will.overruled': 'Your inheritance plan is moving although you stopped it',
+  'subject.will.overruled': 'The disputed move of your inheritance plan is going ahead',
   'subject.restore.afresh': 'Your guardians lost recent changes: please repeat them',
   'subject.restore.older': 'Your backup went back to an older version: save it again',
   'subject.death.asked': 'Your death was reported: please check in',
@@ -30,6 +30,7 @@ export const en = {
   'subject.changed.others': 'New addresses to keep',
   'subject.stopped.threatened': 'A claim is still running for another of your backups',
   'subject.stopped.released': 'A claim was stopped, but too late for one of your backups',
+  'subject.disputed': 'A claim on your backup is disputed',
   'subject.overridden': 'Your guardians believe that someone else has your device',
   'subject.change.deleted': 'A backup of yours was deleted',
   'subject.change.replaced': 'A backup of yours was replaced',
@@ -43,6 +44,7 @@ export const en = {
   'subject.others.ready': 'An inheritance has not been opened yet',
   'subject.others.released': 'An inheritance was released',
   'subject.others.ended': 'An inheritance claim has ended',
+  'subject.others.disputed': 'An inheritance claim is disputed',
   'subject.others.silent': 'Someone who named you in their plan may have died',
   'subject.others.answered': 'The person who was reported dead has responded',
   'subject.others.unheard': 'Someone who named you needs to move their backup',
@@ -113,6 +115,8 @@ export const en = {
     'Someone named you in their inheritance plan. The guardians of {federation} have started releasing what that person left.',
   'others.ended':
     'The inheritance claim at {federation} was stopped, declined or withdrawn, or has expired. Nothing is being released for now.',
+  'others.disputed':
+    'The inheritance claim at {federation} is disputed. Nothing is being released for now. The claim goes on 90 days after the guardians override the owner’s key for it.',
   'others.silent':
     'Someone named you in their inheritance plan. A guardian of {federation} has been told that this person has died, and they have not responded for two weeks. This alone releases nothing.',
   'others.answered':
@@ -124,8 +128,10 @@ export const en = {
     'A claim at {federation} was stopped from one of your devices. It can still reach another backup that has this email address, because each device stops a claim only for its own backups.',
   'stopped.released':
     'A claim at {federation} was stopped from one of your devices. However, another backup that has this email address was handed over to the claimant.',
+  disputed:
+    'A claim on your backup at {federation} is disputed: it was stopped from a device that is reported stolen. Nothing is being released for now. If your guardians override that device for this claim, it goes on after 7 days, or after 90 for an inheritance.',
   overridden:
-    'Someone has claimed your backup at {federation}, and your guardians believe that its present or former device is in the wrong hands. From {date}, that device can no longer stop the claim or change the backup, and changes made with it can be undone.',
+    'Someone has claimed your backup at {federation}, and your guardians believe that its present or former device is in the wrong hands. From {date}, that device can no longer stop the claim, and changes made with it can be undone. Its new changes may be refused already.',
   'also.wills':
     'This also concerns control of what you left only to your beneficiaries. The claimant cannot read that, but with control can replace or delete it.',
   'also.threatened':
@@ -152,12 +158,14 @@ export const en = {
   'when.changed': 'The change was recorded on {since}.',
 
   'act.blocked':
-    'Stopping it there is not enough: your guardians have blocked your device, because they believe that someone else has it. If the claim is not yours, call them today. They can reject the claim and lift the block.',
+    'Stopping it there may not be enough: your guardians have blocked your device, because they believe that someone else has it. If the claim is not yours, call them today. They can reject the claim and lift the block.',
   'act.blocked.pause': 'Need time to reach your guardians? Pause the claim for a week from any browser:',
   'act.pause': 'No such device at hand? Pause the claim for a week from any browser, then call your guardians:',
   'act.stopped.threatened': 'Open this page on each of your other devices, and stop the claim there too:',
   'act.stopped.released':
     'If the claim was not yours, move those funds or change that secret now. To see which backup it is, open this page on each of your devices:',
+  'act.disputed':
+    'If the claim is yours, ask your guardians to override the stolen key for it. If not, call them today, so that they decline it. For details, open this page:',
   'act.overridden':
     'If you did not ask for this, call your guardians today and meet them. Only they can correct it. For details, open this page on a device that holds your backup:',
   'act.change':

@@ -8,20 +8,20 @@ export const es: Messages = {
   'subject.recovery.ready': 'Su copia de seguridad aún no se ha recuperado',
   'subject.recovery.released': 'Se ha entregado su copia de seguridad',
   'subject.recovery.ended': 'La recuperación de su copia se ha cerrado',
-  'subject.recovery.overruled': 'Una recuperación que usted detuvo sigue adelante',
+  'subject.recovery.overruled': 'Una recuperación en disputa sigue adelante',
   'subject.inheritance.opened': 'Alguien ha solicitado su herencia',
   'subject.inheritance.certified': 'Sus guardianes creen que usted ha fallecido',
   'subject.inheritance.soon': 'Queda menos de una semana para detener una solicitud de herencia',
   'subject.inheritance.ready': 'Un solicitante ya puede abrir su copia de seguridad',
   'subject.inheritance.released': 'Su copia de seguridad se ha entregado como herencia',
   'subject.inheritance.ended': 'La solicitud de herencia sobre su copia se ha cerrado',
-  'subject.inheritance.overruled': 'Una solicitud de herencia que usted detuvo sigue adelante',
+  'subject.inheritance.overruled': 'Una solicitud de herencia en disputa sigue adelante',
   'subject.will.certified': 'Su plan de herencia va a pasar a otro dispositivo',
   'subject.will.soon': 'Su plan de herencia puede trasladarse en menos de una semana',
   'subject.will.ready': 'Su plan de herencia ya puede trasladarse',
   'subject.will.released': 'Su plan de herencia ha pasado a otro dispositivo',
   'subject.will.ended': 'Su plan de herencia ya no se traslada',
-  'subject.will.overruled': 'Su plan de herencia se traslada aunque usted lo detuvo',
+  'subject.will.overruled': 'El traslado en disputa de su plan de herencia sigue adelante',
   'subject.restore.afresh': 'Sus guardianes han perdido cambios recientes: repítalos',
   'subject.restore.older': 'Su copia ha vuelto a una versión anterior: guárdela de nuevo',
   'subject.death.asked': 'Han comunicado su fallecimiento: confirme que sigue aquí',
@@ -32,6 +32,7 @@ export const es: Messages = {
   'subject.changed.others': 'Nuevas direcciones que conviene guardar',
   'subject.stopped.threatened': 'Una solicitud sigue en curso para otra de sus copias',
   'subject.stopped.released': 'Se detuvo una solicitud, pero tarde para una de sus copias',
+  'subject.disputed': 'Una solicitud de su copia está en disputa',
   'subject.overridden': 'Sus guardianes creen que otra persona tiene su dispositivo',
   'subject.change.deleted': 'Se ha eliminado una de sus copias',
   'subject.change.replaced': 'Se ha sustituido una de sus copias',
@@ -45,6 +46,7 @@ export const es: Messages = {
   'subject.others.ready': 'Una herencia sigue sin abrirse',
   'subject.others.released': 'Se ha entregado una herencia',
   'subject.others.ended': 'Se ha cerrado una solicitud de herencia',
+  'subject.others.disputed': 'Una solicitud de herencia está en disputa',
   'subject.others.silent': 'Alguien que le incluyó en su plan podría haber fallecido',
   'subject.others.answered': 'La persona dada por fallecida ha respondido',
   'subject.others.unheard': 'Alguien que le incluyó en su plan debe trasladar su copia',
@@ -117,6 +119,8 @@ export const es: Messages = {
     'Una persona le incluyó en su plan de herencia. Los guardianes de {federation} han empezado a entregar lo que dejó.',
   'others.ended':
     'La solicitud de herencia en {federation} se ha detenido, rechazado o retirado, o ha caducado. Por ahora no se entrega nada.',
+  'others.disputed':
+    'La solicitud de herencia en {federation} está en disputa. Por ahora no se entrega nada. Continuará 90 días después de que los guardianes anulen para ella la clave del titular.',
   'others.silent':
     'Una persona le incluyó en su plan de herencia. Han comunicado su fallecimiento a un guardián de {federation}, y lleva dos semanas sin responder. Esto, por sí solo, no entrega nada.',
   'others.answered':
@@ -128,8 +132,10 @@ export const es: Messages = {
     'Se detuvo una solicitud en {federation} desde uno de sus dispositivos. Aún puede alcanzar otra copia que tiene esta dirección de correo, porque cada dispositivo solo la detiene para sus propias copias.',
   'stopped.released':
     'Se detuvo una solicitud en {federation} desde uno de sus dispositivos. Sin embargo, otra copia que tiene esta dirección de correo se entregó al solicitante.',
+  disputed:
+    'Una solicitud de su copia en {federation} está en disputa: se detuvo desde un dispositivo que consta como robado. Por ahora no se entrega nada. Si sus guardianes anulan ese dispositivo para esta solicitud, continuará a los 7 días, o a los 90 si es una herencia.',
   overridden:
-    'Alguien ha solicitado su copia en {federation}, y sus guardianes creen que el dispositivo que la tiene o la tuvo está en manos ajenas. A partir del {date}, ese dispositivo ya no podrá detener la solicitud ni modificar la copia, y los cambios hechos con él podrán anularse.',
+    'Alguien ha solicitado su copia en {federation}, y sus guardianes creen que el dispositivo que la tiene o la tuvo está en manos ajenas. A partir del {date}, ese dispositivo ya no podrá detener la solicitud, y los cambios hechos con él podrán anularse. Puede que sus nuevos cambios ya se rechacen.',
   'also.wills':
     'Esto también afecta al control de lo que dejó solo a sus beneficiarios. El solicitante no puede leerlo, pero con el control puede sustituirlo o eliminarlo.',
   'also.threatened':
@@ -156,7 +162,7 @@ export const es: Messages = {
   'when.changed': 'El cambio se registró el {since}.',
 
   'act.blocked':
-    'No basta con detenerla ahí: sus guardianes han bloqueado su dispositivo porque creen que lo tiene otra persona. Si la solicitud no es suya, llámelos hoy. Pueden rechazarla y levantar el bloqueo.',
+    'Puede que no baste con detenerla ahí: sus guardianes han bloqueado su dispositivo porque creen que lo tiene otra persona. Si la solicitud no es suya, llámelos hoy. Pueden rechazarla y levantar el bloqueo.',
   'act.blocked.pause':
     '¿Necesita tiempo para hablar con sus guardianes? Pause la solicitud una semana desde cualquier navegador:',
   'act.pause':
@@ -165,6 +171,8 @@ export const es: Messages = {
     'Abra esta página en cada uno de sus otros dispositivos y detenga también allí la solicitud:',
   'act.stopped.released':
     'Si la solicitud no era suya, mueva esos fondos o cambie ese secreto de inmediato. Para ver de qué copia se trata, abra esta página en cada uno de sus dispositivos:',
+  'act.disputed':
+    'Si la solicitud es suya, pida a sus guardianes que anulen para ella la clave robada. Si no, llámelos hoy para que la rechacen. Para ver los detalles, abra esta página:',
   'act.overridden':
     'Si usted no lo ha pedido, llame hoy a sus guardianes y reúnase con ellos. Solo ellos pueden corregirlo. Para ver los detalles, abra esta página en un dispositivo que tenga su copia:',
   'act.change':
