@@ -9,7 +9,7 @@ export const CALLS: Readonly<Record<string, readonly string[]>> = {
   check: ['checkWallets'],
   respond: ['checkIn', 'veto', 'fetchConditions', 'chooseConditions'],
   restore: ['restoreWallet'],
-  finish: ['finishRecovery', 'withdrawClaim', 'dropClaim'],
+  finish: ['restoreDeletedWill', 'finishRecovery', 'withdrawClaim', 'dropClaim'],
 };
 
 /** Names for anonymous types, in place of the owner's name followed by the member's. */

@@ -116,8 +116,9 @@ pub enum WalletNotice {
         needs_phrase: bool,
         wallet: usize,
     },
-    /// Guardians believe that this device is stolen. She must call them, and can pause a claim from its warning
-    /// mail.
+    /// Guardians believe that this device is stolen, and refuse its changes. If it never was, she must ask them to
+    /// revoke that, and can pause a claim from its warning mail. Otherwise she imports her new device's state, or
+    /// backs up with `may_make_new_key`.
     #[non_exhaustive]
     Overridden {
         backup_id: String,
@@ -182,6 +183,10 @@ pub enum WalletNotice {
         #[serde(default, skip_serializing_if = "std::ops::Not::not")]
         is_lost: bool,
         is_recoverable: bool,
+        /// A restore made the guardians forget that this device recovered it. Do not call it lost: she must restore it
+        /// again.
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        is_recovery_forgotten: bool,
         #[serde(default, skip_serializing_if = "Option::is_none")]
         wallet: Option<usize>,
     },

@@ -4,6 +4,14 @@ use crate::*;
 use serde::{Deserialize, Serialize};
 
 impl Client {
+    /// Takes over a `ready` will whose deletion an override has voided. That cancels the deletion, so its heirs
+    /// can inherit it again: ask the user first.
+    ///
+    /// Returns all wills under the claim, with their status afterwards.
+    pub async fn restore_deleted_will(&self, input: &RestoreDeletedWillInput) -> Result<Vec<ClaimedWill>, Error> {
+        self.call("restoreDeletedWill", (input,)).await
+    }
+
     /// Call this once the user has saved the recovered secrets. It erases the blinds of all guesses, with which a
     /// thief of the device could test memorable information offline.
     ///
@@ -28,6 +36,67 @@ impl Client {
     pub async fn drop_claim(&self, claim_id: &str) -> Result<(), Error> {
         self.call("dropClaim", (claim_id,)).await
     }
+}
+
+/// Input to `restore_deleted_will`.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct RestoreDeletedWillInput {
+    pub backup_id: String,
+    /// Defaults to the newest claim of this device.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub claim_id: Option<String>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+#[serde(rename_all = "kebab-case")]
+pub enum ClaimedWillStatus {
+    Deleted,
+    Expired,
+    NeedsApprovals,
+    NeedsBackup,
+    NeedsMeeting,
+    Ready,
+    TakenOver,
+    Unsupported,
+    Vetoed,
+    Waiting,
+}
+
+/// An item that only heirs can open. A recovery takes it over unopened. Times are milliseconds since 1970.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+#[serde(rename_all = "camelCase")]
+pub struct ClaimedWill {
+    pub approvals_needed: u64,
+    pub backup_id: String,
+    pub committed_at: u64,
+    /// Set if it is `vetoed` only by a key that is reported stolen.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub dispute: Option<Dispute>,
+    /// Its newest version.
+    pub manifest_id: String,
+    pub ready_at: Option<u64>,
+    /// `needs-backup`: its wait starts once this claim has taken over a backup of the same owner key.
+    ///
+    /// `needs-meeting`: no backup proves it hers, so guardians must meet her again and match it. It may be a
+    /// stranger's.
+    ///
+    /// `needs-approvals`: it asks for `approvals_needed` approvals.
+    ///
+    /// `waiting`, until `ready_at`; then `ready`, and `taken-over`.
+    ///
+    /// `vetoed`, `deleted`: by the former key. Either stands unless guardians override that key.
+    ///
+    /// `expired`: it needs a new claim.
+    ///
+    /// `unsupported`: not every guardian has upgraded.
+    pub status: ClaimedWillStatus,
+    /// When the former key deleted it, if an override has voided that. The deletion may still be her own, so the
+    /// will stays `ready` until she asks for `restore_deleted_will`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub void_deleted_at: Option<u64>,
 }
 
 /// Input to `finish_recovery`. The backup's ids are those that `recover` returned.

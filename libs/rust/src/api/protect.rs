@@ -134,6 +134,11 @@ pub struct ProtectWalletRequest {
     /// The user agrees that the backup loses the federations, API secrets and guardians that `wallet` lacks.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub may_drop_invites: bool,
+    /// The user agrees to a new backup under a new owner key if guardians refuse this device's key with
+    /// `OWNER_KEY_OVERRIDDEN`. First tell her that the key is a separate owner. An earlier backup of the wallet is
+    /// treated as with `instead_of`.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub may_make_new_key: bool,
     /// As typed. Without it, the call only finishes an interrupted one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub memorable: Option<Secret>,

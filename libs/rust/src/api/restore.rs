@@ -58,6 +58,17 @@ pub struct RestoreWalletRequest {
     pub takes_over: bool,
 }
 
+/// What stops a claim if it is not the owner's veto: a key that is reported stolen, or a change after her
+/// certified death. Say "disputed", and keep the claim.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+#[serde(rename_all = "camelCase")]
+pub struct Dispute {
+    /// When the claim goes on, in milliseconds since 1970. If `None`, the claimant must ask the guardians to
+    /// override the stolen key for this claim, which then takes 7 days, or 90 for heirs.
+    pub ends_at: Option<u64>,
+}
+
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 #[serde(rename_all = "kebab-case")]
@@ -91,7 +102,13 @@ pub struct ClaimedBackupStatus {
     pub deleted_at: Option<u64>,
     /// Ordinal of the device that made this version, starting at 1 for the oldest version's device.
     pub device: u64,
+    /// Set if it is `vetoed` although the owner is not known to have vetoed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub dispute: Option<Dispute>,
     pub guesses_left: u64,
+    /// Set if an override covers that deletion. A thief may have signed it, or the owner herself.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_deletion_void: bool,
     /// True if `recover` picks this backup by default. False for all versions if only the owner can choose.
     pub is_meant: bool,
     /// Set if the guardians lost a newer version. This one opens with the words of its own time, and may lack
@@ -107,6 +124,16 @@ pub struct ClaimedBackupStatus {
     pub status: ReleaseStatus,
     /// The unlock method of the claimed path; `quorum` needs no input. `None` if the backup lacks that path.
     pub unlock: Option<Unlock>,
+}
+
+/// A will that the lost device has deleted, in the hands of a thief or of its owner.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+#[serde(rename_all = "camelCase")]
+pub struct DeletedWill {
+    pub backup_id: String,
+    /// In milliseconds since 1970.
+    pub deleted_at: u64,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -242,6 +269,14 @@ pub enum WalletRestore {
     #[non_exhaustive]
     Stopped {
         claim_id: String,
+        /// With `deleted`: wills whose deletion an override has voided. Ask her about each, and call
+        /// `restore_deleted_will` if she wants it.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        deleted_wills: Option<Vec<DeletedWill>>,
+        /// Set if only a key that is reported stolen stops it. Say "disputed", and do not start again: she must ask
+        /// the guardians to override that key for this claim, which then takes 7 days.
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        is_disputed: bool,
         /// `finished`: everything is restored and saved. `locked`: no guesses are left. Others are as in
         /// `claim_status`.
         reason: StopReason,
@@ -252,6 +287,9 @@ pub enum WalletRestore {
         approvals: u64,
         approvals_needed: u64,
         claim_id: String,
+        /// Set if it waits for the guardians' override of a stolen key to take effect.
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        is_disputed: bool,
         /// In milliseconds since 1970; `None` while approvals are missing.
         releasable_at: Option<u64>,
         words: Vec<String>,
