@@ -1,0 +1,116 @@
+// @tier full
+/** The portal of a phone whose key is reported stolen, and of the claimants whom that key holds up. */
+import { afterAll, beforeAll, expect, it } from '@jest/globals';
+import * as client from '@wardkeep/client/internal';
+import type { Browser, Page } from 'playwright-core';
+import { RunningFederation, waitFor } from '../e2e/harness/index.js';
+import { approveHeirs } from '../e2e/support/claims/heirs.js';
+import { claimAs, enrolPerson, newIdentity, untilReleasable } from '../e2e/support/claims/people.js';
+import { enrolWill, robbedOwner } from '../e2e/support/claims/reported-phone.js';
+import { DAY, MEMORABLE as memorable } from '../e2e/support/claims/stolen-phone.js';
+import { forgetInFire } from '../e2e/support/forget-in-fire.js';
+import {
+  BrowserTime,
+  goToPath,
+  importDeviceState,
+  launchChromium,
+  Person,
+  Reviewer,
+  typeIdentity,
+  typeMemorable,
+  typeNote,
+} from './harness/index.js';
+
+const reviewer = new Reviewer();
+let browser: Browser;
+let federation: RunningFederation;
+let time: BrowserTime;
+
+beforeAll(async () => {
+  [browser, federation] = await Promise.all([
+    launchChromium(),
+    RunningFederation.found({ inProcess: true, guardians: 3, policies: { trial: true, recoveryDelaySeconds: 0 } }),
+  ]);
+  time = new BrowserTime(federation);
+});
+afterAll(async () => {
+  await browser?.close();
+  await federation?.close();
+}, 30_000);
+
+async function open(device: client.ClientContext, path: string): Promise<Page> {
+  const person = await Person.with(browser);
+  await time.follow(person);
+  const page = await importDeviceState(person, federation.at(1).url, device);
+  await goToPath(page, path);
+  return page;
+}
+
+async function expectScreen(page: Page, text: RegExp, name: string): Promise<void> {
+  await expect(page.getByText(text)).toBeVisible();
+  await reviewer.look(page, name);
+  expect(reviewer.faults).toEqual([]);
+}
+
+it('tells an owner and an heir that their claims are disputed, and what comes next', async () => {
+  const her = await robbedOwner(federation, time);
+  const { phone, identity, backupId } = her;
+  const [claim, device, heir] = [await her.claim(), await time.device(), newIdentity()];
+  await client.veto(phone, { claimId: claim.claimId, backupId });
+  await her.report(claim);
+  await time.pass(2 * DAY);
+  const { claimId } = await client.openClaim(device, { identity, heir: { identity: heir } });
+  const diedOn = new Date(time.clock.now()).toISOString().slice(0, 10);
+  await approveHeirs(federation, [1, 2], { claimId, dead: identity, heir, diedOn });
+  await client.veto(phone, { claimId, backupId });
+  await expectScreen(await open(claim.device, `/claims/${claim.claimId}`), /your claim goes on from/, 'claim-disputed');
+  await expectScreen(await open(device, `/heirs/${claimId}`), /override the stolen key.*90 days/, 'heirs-disputed');
+}, 120_000);
+
+it('says that a refused backup changed nothing, and saves it with a new key', async () => {
+  const her = await robbedOwner(federation, time);
+  await client.checkIn(her.phone, her.backupId);
+  await her.report(await her.claim());
+  const page = await open(her.phone, '/backups');
+  await expectScreen(page, /key is reported stolen/, 'backups-reported');
+  await goToPath(page, '/protect');
+  await page.getByRole('button', { name: 'Valley mint' }).click();
+  await typeNote(page, 'a new seed');
+  await typeIdentity(page, her.identity);
+  await typeMemorable(page, memorable);
+  await page.getByRole('button', { name: 'Protect it now' }).click();
+  await expectScreen(page, /^Nothing was changed/, 'protect-reported');
+  await page.getByRole('button', { name: 'Save with a new key' }).click();
+  await page.waitForURL(/#\/kit\//);
+}, 120_000);
+
+it('moves a will with a void deletion only when its owner asks', async () => {
+  const her = await robbedOwner(federation, time, enrolWill);
+  await client.deleteBackup(her.phone, her.more);
+  const claim = await her.claim();
+  const { device, claimId } = claim;
+  await her.report(claim, her.more);
+  await time.pass(8 * DAY);
+  await untilReleasable(claim);
+  await client.finishRecovery(device, await client.recover(device, { memorable }));
+  const { readyAt } = await waitFor('its wait', async () =>
+    (await client.claimStatus(device)).wills?.find(({ status }) => status === 'waiting'),
+  );
+  await time.pass(readyAt! - time.clock.now() + DAY);
+  const page = await open(device, `/claims/${claimId}`);
+  await expectScreen(page, /when someone else may have had your device/, 'claim-void-deletion');
+  await page.getByRole('button', { name: 'Restore this will' }).click();
+  await expect(page.getByText(/This device manages it now/)).toBeVisible();
+}, 120_000);
+
+it('asks for a new recovery after a fire that forgot the first', async () => {
+  const her = await enrolPerson(federation, { device: await time.device() });
+  const device = await time.device();
+  await forgetInFire(federation, async () => {
+    await untilReleasable(await claimAs(federation, her.identity, { device, approvedBy: [1, 2] }));
+    await client.finishRecovery(device, await client.recover(device, { memorable: her.memorable }));
+  });
+  const page = await open(device, '/backups');
+  await expectScreen(page, /files older than your recovery/, 'backups-recovery-forgotten');
+  await expect(page.getByRole('link', { name: 'Recover it again' })).toBeVisible();
+}, 180_000);
