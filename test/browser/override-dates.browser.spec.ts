@@ -111,7 +111,7 @@ it('keeps the override when a signer rejects the claim as given up', async () =>
   await openAs(1);
   await page.getByText('More actions').click();
   await followLink(page, 'Revoke your approval');
-  await expectText('choose the first reason');
+  await expectText('Rejecting does not end this claim’s override');
   await reviewer.look(page, 'override-reject');
   await page.getByLabel('The theft was real').check();
   await hold(page, 'Hold to revoke');

@@ -125,7 +125,7 @@ it('revokes only with a confirmation', async () => {
   expect((await wardkeepAnswering(revoke(1), ['yes'])).stderr).toMatch(/own again.*vetoed this claim/s);
   await mustSucceed(...revoke(3, '--yes'));
   await untilDate(undefined);
-  expect(await show(2)).toContain('revoked or lapsed');
+  expect(await show(2)).toMatch(/Override of key .*: revoked$/m);
 });
 
 it('overrides the key that a recovery has already replaced, and never her new one unasked', async () => {

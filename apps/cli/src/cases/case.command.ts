@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { makeFolder } from '@wardkeep/client/node';
 import { decodeBase64url } from '@wardkeep/crypto/internal';
-import { CASE_FILTERS, VOTE_REASONS, mayEndOverride, CLAIM_GIVEN_UP } from '@wardkeep/protocol/internal';
+import { CASE_FILTERS, VOTE_REASONS, hasUnusedOverride, CLAIM_GIVEN_UP } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { defineCommand, oneOf, wholeNumber, type Session, type CommandOutcome } from '../command/define-command.js';
@@ -12,6 +12,7 @@ import { toFileError } from '../input/file-error.js';
 import { IDENTITY_HELP } from '../input/identity.js';
 import { NewFiles } from '../input/out-file.js';
 import { type NodeConsole, DIR_OPTION, dirField, consoleOf } from '../node/node-console.js';
+import { joinLines } from '../terminal/safe-terminal.js';
 import { formatTime } from '../terminal/time.js';
 import { confirmOmittedNames, defineConfirmName, withClaimedSpellings } from './case-names.js';
 import { caseLines, caseListLines } from './case.view.js';
@@ -30,6 +31,11 @@ import { defineObjectionCommands } from './objection.command.js';
 import { defineOverrideCommand } from './override.command.js';
 import { reviewAndConfirm, reviewCase } from './review-case.js';
 import { defineRevokeOverrideCommand } from './revoke-override.command.js';
+
+const OVERRIDE_STAYS = [
+  "Rejecting does not end this claim's override. If the key was never stolen, also run: wardkeep case revoke-override",
+  'If the theft was real, one rejection should have --reason given-up, or the key can still check in and rehearse.',
+];
 
 /** `case …`: the operators' view of claims. */
 export function addCaseCommands(program: Command, session: Session): void {
@@ -131,7 +137,7 @@ export function addCaseCommands(program: Command, session: Session): void {
     help: `A rejection is final: this guardian cannot approve the claim later. The claimant and all guardians can read the reason.`,
     options: {
       ...DIR_OPTION,
-      '--reason <reason>': `reason: ${VOTE_REASONS.join(', ')}, or given-up, which keeps the claim's override and takes no note`,
+      '--reason <reason>': `reason: ${VOTE_REASONS.join(', ')}, or given-up if the theft was real but the claimant no longer uses this claim (takes no note)`,
       '--note <text>': 'free-text explanation; requires --reason',
       ...METHOD_OPTION,
     },
@@ -149,10 +155,7 @@ export function addCaseCommands(program: Command, session: Session): void {
       const node = consoleOf(dir);
       const view = await reviewCase(node, claim, terminal);
       const { claimId } = view;
-      if (kind !== 'given-up' && mayEndOverride(view))
-        terminal.err(
-          "Rejecting can end this claim's override. If the theft was real, have the others reject with --reason given-up, or override the key again in a new claim.\n",
-        );
+      if (kind !== 'given-up' && hasUnusedOverride(view)) terminal.err(joinLines(OVERRIDE_STAYS));
       const reason = kind === 'given-up' ? CLAIM_GIVEN_UP : kind && { kind, text: note };
       return caseOutcome(
         await node.send('vote', {

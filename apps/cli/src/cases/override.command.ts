@@ -23,7 +23,8 @@ import { effectLines, overrideLines } from './override.view.js';
 import { reviewCase } from './review-case.js';
 
 const HELP = `Ask when someone else could first have used the owner's device. What the key did before then stands.
-Its later acts give nobody anything once an approval quorum has signed. They stop blocking the claim ${formatDuration(LIMITS.overrideSeconds)} later, or ${formatDuration(LIMITS.overrideForHeirsSeconds)} for heirs.
+Once an approval quorum has signed, the key can change nothing under this name, and its later acts give nobody anything.
+They stop blocking this claim ${formatDuration(LIMITS.overrideSeconds)} later, or ${formatDuration(LIMITS.overrideForHeirsSeconds)} for heirs. Any other claim needs its own override.
 ${SINCE_HELP} Run the command again to sign another date.
 Without a terminal, heirs' days start at midnight UTC and default to the death, and a recovery without --since voids all that the key ever did.
 The override also covers the owner's other backups in the case that the same key holds or has vetoed.

@@ -60,10 +60,10 @@ export function effectLines(acts: readonly KeyAct[], since: number | null): stri
 
 function keyLines({ ownerKey, backupIds, standing, isEnded, signatures, revocations }: CaseKey): string[] {
   const title = `  Override of key ${ownerKey} on ${backupIds.join(', ')}`;
-  const without = isEnded ? 'revoked or lapsed' : 'signed by too few guardians';
+  const without = isEnded ? 'revoked' : 'signed by too few guardians';
   const from = (since: number | null): string => (since === null ? 'without a date' : `since ${dateOf(since)}`);
   return [
-    `${title}: ${standing === null ? without : `${from(standing.since)}, in effect from ${formatTime(standing.effectiveAt)}`}`,
+    `${title}: ${standing === null ? without : `${from(standing.since)}, in effect for this claim from ${formatTime(standing.effectiveAt)}`}`,
     ...signatures.map(({ name, since }) => `    ${name}: the owner key is compromised, ${from(since)}`),
     ...revocations.map(
       ({ name, since }) => `    ${name} asks to ${since === null ? 'revoke it' : `move its date to ${dateOf(since)}`}`,

@@ -95,7 +95,7 @@ const namingLines = (named: NonNullable<CaseBackup['heirs']>['named']): string[]
     namedAt === undefined
       ? []
       : [
-          `${displayOf(identity)} was named ${formatTime(namedAt)}${isSuspect ? ', WITH A STOLEN KEY according to an override' : ''}`,
+          `${displayOf(identity)} was named ${formatTime(namedAt)}${isSuspect ? ', AFTER A REPORTED THEFT OR THE CERTIFIED DEATH' : ''}`,
         ],
   );
 

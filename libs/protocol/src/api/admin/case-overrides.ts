@@ -37,8 +37,8 @@ export const caseKey = z.object({
 });
 export type CaseKey = ReadonlyView<z.infer<typeof caseKey>>;
 
-/** Whether rejecting a case can end its override. That is meant for an impostor, but would also help a real thief. */
-export const mayEndOverride = (one: {
+/** Whether an override stands in a case that has released nothing. It outlasts a rejection, whose reason then matters. */
+export const hasUnusedOverride = (one: {
   readonly status: string;
   readonly overriddenKeys?: readonly CaseKey[] | undefined;
 }): boolean => one.status !== 'released' && (one.overriddenKeys ?? []).some(({ standing }) => standing !== null);

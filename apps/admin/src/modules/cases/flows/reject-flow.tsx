@@ -1,7 +1,7 @@
 import { Alert, Radio, Stack, Text, TextInput } from '@mantine/core';
 import {
   type CaseView,
-  mayEndOverride,
+  hasUnusedOverride,
   REASON_CHARACTERS,
   VOTE_REASONS,
   type VoteReason,
@@ -19,7 +19,7 @@ export function RejectFlow({ caseView }: { readonly caseView: CaseView }): React
   const signing = useSigning('vote', caseView, t('vote.sent'));
   const isTakenBack = caseView.ownDecision === 'approve';
   const reasons = [
-    ...(mayEndOverride(caseView) ? (['given-up'] as const) : []),
+    ...(hasUnusedOverride(caseView) ? (['given-up'] as const) : []),
     ...VOTE_REASONS.filter((each) => isTakenBack || each !== 'mistake'),
   ];
   const isGivenUp = kind === 'given-up';
@@ -48,7 +48,7 @@ export function RejectFlow({ caseView }: { readonly caseView: CaseView }): React
         />
       )}
       <Text size="sm">{t('vote.rejectFinal')}</Text>
-      {mayEndOverride(caseView) && !isGivenUp ? <Alert color="red">{t('vote.endsOverride')}</Alert> : null}
+      {hasUnusedOverride(caseView) ? <Alert color="yellow">{t('vote.keepsOverride')}</Alert> : null}
       <Signature
         signing={signing}
         label={t(isTakenBack ? 'vote.takeBackNow' : 'vote.rejectNow')}
