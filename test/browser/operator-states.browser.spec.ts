@@ -304,7 +304,7 @@ describe('when the inbox has many cases', () => {
     const expected = {
       Released: 1,
       Closed: 2,
-      Vetoed: 1,
+      'Vetoed or disputed': 1,
       'Ready to collect': 1,
       'Waiting for others': 0,
       'Needs my action': 3,

@@ -53,19 +53,23 @@ export function noBackupText(view: CaseView): string {
 }
 
 /** An owner can veto heirs before their claim's status shows it. */
-export const statusOf = (summary: CaseSummary): string =>
-  progressOfCase(summary).stage === 'vetoed' ? 'vetoed' : summary.status;
+export function statusOf(summary: CaseSummary): string {
+  const { stage, isDisputed } = progressOfCase(summary);
+  if (stage !== 'vetoed') return summary.status;
+  return isDisputed === true ? 'disputed' : 'vetoed';
+}
 
 /** Describes the claim's stage and this guardian's tasks. */
 export function stageLines(summary: CaseSummary): string[] {
-  const { stage, tasks, waitEndsAt, hasVeto } = progressOfCase(summary);
+  const { stage, tasks, waitEndsAt, hasVeto, isDisputed } = progressOfCase(summary);
+  const partly = isDisputed === true ? 'One of the backups is disputed' : 'An owner has vetoed one of the backups';
   // A node of an earlier release does not say what an approved claim is waiting for.
   const isUnknown = summary.progress === undefined || (stage === 'approved' && findLookupGap(summary) !== null);
   const meaning = isUnknown ? undefined : STAGES[stage];
   return [
     ...(meaning === undefined ? [] : [meaning]),
     ...(waitEndsAt === null ? [] : [`The waiting period ends ${formatTime(waitEndsAt)}`]),
-    ...(hasVeto && stage !== 'vetoed' ? ['An owner has vetoed one of the backups'] : []),
+    ...(hasVeto && stage !== 'vetoed' ? [partly] : []),
     ...tasks.map(({ kind }) => `TO DO: ${TASKS[kind]}`),
   ].map((line) => `  ${line}`);
 }

@@ -14,7 +14,7 @@ import { formatTime } from '../terminal/time.js';
 import { nextStepLines, noBackupText, stageLines, statusOf } from './case-progress.view.js';
 import { contestedLines } from './contested.view.js';
 import { enrolmentLines } from './enrolment.view.js';
-import { overrideLines } from './override.view.js';
+import { overriddenLines, overrideLines } from './override.view.js';
 import { willLines } from './will.view.js';
 import { pauseLines } from './objection.view.js';
 import { nameOf } from '../claims/spellings.js';
@@ -113,8 +113,17 @@ function historyLines(backup: CaseBackup): string[] {
 
 /** @param isOver - Whether the claim has ended without a release. */
 function backupLines(backup: CaseBackup, isOver: boolean): string[] {
-  const { backupId, backupVersion, committedAt, status, guesses, isSuperseded, isVetoed, overriddenAt, contact } =
-    backup;
+  const {
+    backupId,
+    backupVersion,
+    committedAt,
+    status,
+    guesses,
+    isSuperseded,
+    isVetoed,
+    isDisputed = false,
+    contact,
+  } = backup;
   const since = committedAt === null ? '' : ` of ${formatTime(committedAt)}`;
   const which = `  Backup ${backupId}, version ${String(backupVersion)}${since}`;
   if (isSuperseded) return [`${which}: ${UNCLAIMABLE[backup.unclaimable ?? 'replaced']}`, ...historyLines(backup)];
@@ -122,13 +131,14 @@ function backupLines(backup: CaseBackup, isOver: boolean): string[] {
   const isGuessed = guesses.limit <= LIMITS.guessLimitMaximum;
   const left = isGuessed ? `, ${String(guesses.left)} of ${String(guesses.limit)} guesses left` : '';
   const until = status === 'waiting' && backup.heirs === null ? waitOf(backup) : '';
-  const lines = [`${which}: ${isOver ? 'not released' : status + until}${left}`, ...historyLines(backup)];
+  const state = isDisputed ? 'disputed' : status + until;
+  const lines = [`${which}: ${isOver ? 'not released' : state}${left}`, ...historyLines(backup)];
   if (contact !== null)
     lines.push(
       `    owner's contact: ${contact}; a confirmation proves nothing, but a denial is a reason to investigate`,
     );
-  if (isVetoed)
+  if (isVetoed && !isDisputed)
     lines.push('    vetoed by the owner key; meet the claimant again before you run: wardkeep case override');
-  if (overriddenAt !== null) lines.push(`    the owner key is revoked from ${formatTime(overriddenAt)}`);
+  if (!isOver) lines.push(...overriddenLines(backup).map((line) => `    ${line}`));
   return lines;
 }

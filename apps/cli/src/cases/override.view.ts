@@ -1,4 +1,11 @@
-import { type CaseKey, type CaseView, doubtsAboutDate, effectOfDate, type KeyAct } from '@wardkeep/protocol/internal';
+import {
+  type CaseKey,
+  type CaseView,
+  type CaseWill,
+  doubtsAboutDate,
+  effectOfDate,
+  type KeyAct,
+} from '@wardkeep/protocol/internal';
 import { formatDuration, formatTime } from '../terminal/time.js';
 
 const ACTS: Readonly<Record<KeyAct['kind'], (backupId: string) => string>> = {
@@ -56,6 +63,21 @@ export function effectLines(acts: readonly KeyAct[], since: number | null): stri
     ),
     ...(since === null ? [] : doubtsAboutDate(acts, since).map((doubt) => DOUBTS[doubt])),
   ];
+}
+
+/** What ends a dispute, and when. It never says that the owner objects, because the key may be a thief's. */
+function disputeText(overriddenAt: number | null): string {
+  const next =
+    overriddenAt === null
+      ? 'override the key in this case if the theft was real, or else revoke the override that reported it'
+      : `this case's override ends that ${formatTime(overriddenAt)}`;
+  return `a key that was reported stolen stops it; ${next}`;
+}
+
+/** What stops an item, if a dispute does, or else when this claim's override takes effect. */
+export function overriddenLines({ isDisputed, overriddenAt }: Pick<CaseWill, 'isDisputed' | 'overriddenAt'>): string[] {
+  if (isDisputed === true) return [disputeText(overriddenAt)];
+  return overriddenAt === null ? [] : [`the override is in effect for this claim from ${formatTime(overriddenAt)}`];
 }
 
 function keyLines({ ownerKey, backupIds, standing, isEnded, signatures, revocations }: CaseKey): string[] {

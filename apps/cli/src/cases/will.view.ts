@@ -1,6 +1,7 @@
 import type { CaseWill } from '@wardkeep/protocol/internal';
 import { formatTime } from '../terminal/time.js';
 import { enrolmentLines } from './enrolment.view.js';
+import { overriddenLines } from './override.view.js';
 
 const STATUSES: Readonly<Record<CaseWill['status'], string>> = {
   'taken-over': 'taken over by the claimant, unopened',
@@ -17,7 +18,7 @@ const STATUSES: Readonly<Record<CaseWill['status'], string>> = {
 
 /** A will under a recovery, with all that bears on matching it. */
 export function willLines(will: CaseWill): string[] {
-  const { backupId, status, readyAt, deletedAt, changedAt, overriddenAt, matchedBy } = will;
+  const { backupId, status, readyAt, deletedAt, changedAt, matchedBy } = will;
   const named = will.named.map((name, at) => {
     const namedAt = will.namedAt?.[at] ?? null;
     return namedAt === null ? name : `${name}, named ${formatTime(namedAt)}`;
@@ -36,11 +37,11 @@ export function willLines(will: CaseWill): string[] {
     will.instruction !== null && `instruction: ${will.instruction}`,
     will.contact !== null && `owner's contact: ${will.contact}`,
     matchedBy.length > 0 && `matched by ${matchedBy.join(', ')}`,
-    overriddenAt !== null && `the owner key is revoked from ${formatTime(overriddenAt)}`,
+    ...overriddenLines(will),
     will.mayMatch && status === 'needs-meeting' && 'meet the claimant again before you run: wardkeep case match-will',
   ];
   return [
-    `  Will ${backupId}: ${STATUSES[status]}${until}`,
+    `  Will ${backupId}: ${will.isDisputed === true ? 'disputed' : STATUSES[status]}${until}`,
     ...details.filter((line) => line !== false).map((line) => `    ${line}`),
   ];
 }

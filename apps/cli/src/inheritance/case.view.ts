@@ -47,7 +47,7 @@ export function contradictionLines({ contradictions, heirs }: CaseView): string[
 
 /** A backup's release conditions, the unmet one, and the owner's notes for guardians. */
 export function heirsBackupLines(
-  { heirs, path, status, isSuperseded }: CaseBackup,
+  { heirs, path, status, isSuperseded, isDisputed = false }: CaseBackup,
   named: ReturnType<typeof executorsOf>,
   isOver: boolean,
 ): string[] {
@@ -66,7 +66,7 @@ export function heirsBackupLines(
     ...(waitsUntil === null || missing === null || isStopped ? [] : [`waits until ${formatTime(waitsUntil)}${twice}`]),
   ];
   return [
-    ...(isOver || isSuperseded || status === 'released' ? [] : progress),
+    ...(isOver || isSuperseded || isDisputed || status === 'released' ? [] : progress),
     ...(heirs.bouncedAt === null
       ? []
       : [`email to the owner bounced, recorded on this node ${formatTime(heirs.bouncedAt)}`]),

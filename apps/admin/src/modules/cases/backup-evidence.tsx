@@ -6,6 +6,7 @@ import { useTranslation } from 'react-i18next';
 import { currentVersions, noBackupMessage } from './case-state.js';
 import { WillsEvidence } from './case-wills.js';
 import { EnrolmentDates } from './enrolment-dates.js';
+import { DisputeNotice } from './overrides/dispute-notice.js';
 import { OwnerChanges } from './owner-changes.js';
 
 /** The owner's instructions to guardians, and the facts that help to match the backup to the deceased. */
@@ -66,10 +67,11 @@ function OwnerWords({
 /** All that a guardian must see of a backup before signing anything about it. */
 export function BackupEvidence({ backup }: { readonly backup: CaseBackup }): React.JSX.Element {
   const { t } = useTranslation();
-  const { heirs, contact } = backup;
+  const { heirs, contact, isDisputed = false } = backup;
   return (
     <Stack gap="sm">
-      {backup.isVetoed ? <Alert color="red">{t('heirs.missing.CLAIM_VETOED')}</Alert> : null}
+      {isDisputed ? <DisputeNotice of="item" overriddenAt={backup.overriddenAt} /> : null}
+      {backup.isVetoed && !isDisputed ? <Alert color="red">{t('heirs.missing.CLAIM_VETOED')}</Alert> : null}
       {contact === null ? null : (
         <Text fw={600} style={{ overflowWrap: 'anywhere' }}>
           {t('backup.contact')}: {contact}

@@ -5,6 +5,7 @@ import { useTranslation } from 'react-i18next';
 import { Fact } from '../../shell/facts.js';
 import { hasReleaseDate, isGuessed, isInReach, isUnderWay, noBackupMessage } from './case-state.js';
 import { EnrolmentDates } from './enrolment-dates.js';
+import { DisputeNotice } from './overrides/dispute-notice.js';
 import { OwnerChanges } from './owner-changes.js';
 import { ScreenLink } from './screen-link.js';
 
@@ -21,6 +22,7 @@ function HeirsMissing({ caseView, backup }: Props): React.JSX.Element | null {
   const { heirs, status, isSuperseded } = backup;
   if (heirs === null || status === 'released' || isSuperseded || !isUnderWay(caseView, now)) return null;
   const { missing, waitsUntil, doubledBy } = heirs;
+  if (missing === 'CLAIM_VETOED' && backup.isDisputed === true) return null;
   const isWaiting = missing !== null && waitsUntil !== null && hasReleaseDate(caseView, backup, now);
   return (
     <Alert color={missing === null ? 'green' : 'gray'} icon={<Icon name={isWaiting ? 'clock' : 'info'} />}>
@@ -61,7 +63,7 @@ export function Decisions({ caseView, backup }: Props): React.JSX.Element | null
 function BackupRow({ caseView, backup }: Props): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
-  const { guesses } = backup;
+  const { guesses, isDisputed = false } = backup;
   const why = backup.unclaimable ?? 'replaced';
   const now = useNow(60_000);
   return (
@@ -76,10 +78,11 @@ function BackupRow({ caseView, backup }: Props): React.JSX.Element {
             {backup.isOlder === true ? <Badge color="yellow">{t('backup.older')}</Badge> : null}
             <Badge color={backup.held ? 'green' : 'yellow'}>{t(backup.held ? 'backup.held' : 'backup.notHeld')}</Badge>
             {backup.status === 'released' ? <Badge color="green">{t('status.released')}</Badge> : null}
-            {backup.isVetoed ? <Badge color="red">{t('status.vetoed')}</Badge> : null}
+            {backup.isVetoed ? <Badge color="red">{t(isDisputed ? 'status.disputed' : 'status.vetoed')}</Badge> : null}
             {guesses.left === 0 ? <Badge color="red">{t('backup.locked')}</Badge> : null}
           </Group>
         </Group>
+        {isDisputed ? <DisputeNotice of="item" overriddenAt={backup.overriddenAt} /> : null}
         <HeirsMissing caseView={caseView} backup={backup} />
         {!isInReach(backup) ? (
           <Text size="sm">{t(why === 'replaced' ? 'backup.supersededText' : 'backup.afterReleaseText')}</Text>
@@ -110,7 +113,7 @@ function BackupRow({ caseView, backup }: Props): React.JSX.Element {
             <Hint>{t(backup.heirs === null ? 'backup.contactText' : 'heirs.contactText')}</Hint>
           </div>
         )}
-        {backup.overriddenAt === null ? null : (
+        {backup.overriddenAt === null || isDisputed ? null : (
           <Alert color="yellow" icon={<Icon name="info" />}>
             {t(now < backup.overriddenAt ? 'backup.overridePending' : 'backup.overrideInForce', {
               time: format.time(backup.overriddenAt),

@@ -60,7 +60,8 @@ export function noBackupMessage(caseView: CaseView): string {
 
 /** The message that explains a case's stage. */
 export function meaningOf(caseView: CaseView): string {
-  const { stage } = progressOfCase(caseView);
+  const { stage, isDisputed } = progressOfCase(caseView);
+  if (stage === 'vetoed' && isDisputed === true) return 'case.meaning.disputed';
   if (stage === 'ready' && caseView.isDateEstimated === true) return 'case.overHere';
   if (stage === 'approved' && caseView.practice) return 'case.practiceOver';
   if (caseView.wills !== undefined && (stage === 'approved' || stage === 'matching')) return 'wills.meaning';

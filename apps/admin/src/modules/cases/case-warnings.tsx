@@ -5,6 +5,7 @@ import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { useVoteVerdicts } from './case-votes.js';
 import { OtherOverrides } from './overrides/case-overrides.js';
+import { DisputeNotice, findDisputeLifted } from './overrides/dispute-notice.js';
 import { VerdictBadge } from './verdict-badge.js';
 import { VoteReasonText } from './vote-reason.js';
 import { ContestedClaims } from './contested-claims.js';
@@ -50,7 +51,7 @@ export function CaseWarnings({ caseView }: { readonly caseView: CaseView }): Rea
   const { t } = useTranslation();
   const format = useFormat();
   const now = useNow(60_000);
-  const { hasVeto } = progressOfCase(caseView);
+  const { hasVeto, isDisputed = false } = progressOfCase(caseView);
   const vetoedAt = caseView.vetoes.at(-1)?.issuedAt;
   const { rivals = [], holds = [] } = caseView.heirs ?? {};
   const { contradictions = [], contestedClaims = [] } = caseView;
@@ -67,7 +68,8 @@ export function CaseWarnings({ caseView }: { readonly caseView: CaseView }): Rea
           {t('case.identityDiffersText')}
         </Alert>
       ) : null}
-      {hasVeto && vetoedAt !== undefined ? (
+      {hasVeto && isDisputed ? <DisputeNotice of="claim" overriddenAt={findDisputeLifted(caseView)} /> : null}
+      {hasVeto && !isDisputed && vetoedAt !== undefined ? (
         <Alert color="red" icon={<Icon name="warning" />} title={t('case.vetoed')}>
           {t('case.vetoedText', { time: format.time(vetoedAt) })}
         </Alert>

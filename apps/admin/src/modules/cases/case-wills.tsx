@@ -4,6 +4,7 @@ import { Icon, SectionCard, useFormat, useNow } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Fact } from '../../shell/facts.js';
 import { EnrolmentDates } from './enrolment-dates.js';
+import { DisputeNotice } from './overrides/dispute-notice.js';
 import { RenamedNotice } from './renamed-notice.js';
 import { ScreenLink } from './screen-link.js';
 
@@ -15,7 +16,7 @@ function WillFacts({ will }: { readonly will: CaseWill }): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
   const now = useNow(60_000);
-  const { deletedAt, changedAt, overriddenAt } = will;
+  const { deletedAt, changedAt, overriddenAt, isDisputed = false } = will;
   const named = will.named.map((name, at) => {
     const namedAt = will.namedAt?.[at] ?? null;
     return namedAt === null ? name : `${name}, ${t('changes.namedAt', { date: format.date(namedAt) })}`;
@@ -30,6 +31,7 @@ function WillFacts({ will }: { readonly will: CaseWill }): React.JSX.Element {
   ] as const;
   return (
     <>
+      {isDisputed ? <DisputeNotice of="item" overriddenAt={overriddenAt} /> : null}
       <RenamedNotice renamedAt={will.renamedAt} />
       {deletedAt === null ? null : (
         <Alert color="red" icon={<Icon name="warning" />}>
@@ -45,7 +47,7 @@ function WillFacts({ will }: { readonly will: CaseWill }): React.JSX.Element {
         <EnrolmentDates item={will} />
         {facts.map(([label, value]) => (value === '' ? null : <Fact key={label} label={label} value={value} />))}
       </dl>
-      {overriddenAt === null ? null : (
+      {overriddenAt === null || isDisputed ? null : (
         <Alert color="yellow" icon={<Icon name="info" />}>
           {t(now < overriddenAt ? 'backup.overridePending' : 'backup.overrideInForce', {
             time: format.time(overriddenAt),
@@ -84,9 +86,11 @@ function WillRow({ will }: { readonly will: CaseWill }): React.JSX.Element {
     <li className="admin-row">
       <Stack gap="sm">
         <Text fw={650}>{t('wills.version', { id: will.backupId.slice(0, 8), version: will.backupVersion })}</Text>
-        <Text size="sm">
-          {t(`wills.status.${will.status}`, { time: will.readyAt === null ? '' : format.time(will.readyAt) })}
-        </Text>
+        {will.isDisputed === true ? null : (
+          <Text size="sm">
+            {t(`wills.status.${will.status}`, { time: will.readyAt === null ? '' : format.time(will.readyAt) })}
+          </Text>
+        )}
         <WillFacts will={will} />
         <Group gap="sm">
           <ScreenLink to={`will-match.${will.backupId}`} label={t('wills.match')} />

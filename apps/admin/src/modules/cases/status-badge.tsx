@@ -19,7 +19,7 @@ const COLORS: Readonly<Record<CaseStage, string>> = {
 
 export function StatusBadges({ summary }: { readonly summary: CaseSummary }): React.JSX.Element {
   const { t } = useTranslation();
-  const { stage, tasks, hasVeto } = progressOfCase(summary);
+  const { stage, tasks, hasVeto, isDisputed = false } = progressOfCase(summary);
   return (
     <Group gap={6} component="span">
       {summary.practice ? (
@@ -35,9 +35,13 @@ export function StatusBadges({ summary }: { readonly summary: CaseSummary }): Re
       {stage === 'ready' && summary.isDateEstimated === true ? (
         <Badge color="yellow">{t('status.overHere')}</Badge>
       ) : (
-        <Badge color={COLORS[stage]}>{t(`status.${stage}`)}</Badge>
+        <Badge color={COLORS[stage]}>
+          {t(stage === 'vetoed' && isDisputed ? 'status.disputed' : `status.${stage}`)}
+        </Badge>
       )}
-      {hasVeto && stage !== 'vetoed' ? <Badge color="red">{t('case.partlyVetoed')}</Badge> : null}
+      {hasVeto && stage !== 'vetoed' ? (
+        <Badge color="red">{t(isDisputed ? 'case.partlyDisputed' : 'case.partlyVetoed')}</Badge>
+      ) : null}
       {summary.kind === 'inheritance' ? <Badge color="gray">{t('case.inheritance')}</Badge> : null}
       {summary.identityStatus === 'differs' ? <Badge color="red">{t('case.identityDiffers')}</Badge> : null}
     </Group>
