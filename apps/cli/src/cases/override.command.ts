@@ -3,6 +3,7 @@ import {
   backupIdField,
   type CaseKey,
   type CaseView,
+  heirsAtDate,
   type KeyHistory,
   LIMITS,
 } from '@wardkeep/protocol/internal';
@@ -62,7 +63,7 @@ export function defineOverrideCommand(group: Command, session: Session): void {
       '--since <date>': 'when someone else could first have used the key (prompts if omitted)',
       '--adopt <claim>': "inheritance: take the key and the date from this recovery's override",
       '--key <key>': 'the owner key, as case show prints it; required for a former key, or if several are overridden',
-      '--preview': 'show what the date would void, and sign nothing',
+      '--preview': 'show what the date would void and who would inherit, and sign nothing',
     },
     schema,
     async run({ options, args: [claim = ''], terminal }) {
@@ -75,12 +76,14 @@ export function defineOverrideCommand(group: Command, session: Session): void {
           : adoptionOf(view, await findCase(node, options.adopt), options);
       const history = scope && (await findHistory(node, claimId, scope));
       const since = adopted?.since ?? (await readSince(options.since, view, history, terminal));
-      const effects = history === null ? [] : effectLines(history.acts, since ?? deathOf(history));
+      const effects = history === null ? [] : effectLines(history, since ?? deathOf(history));
       if (options.preview) {
         if (history === null)
           throw new CliError('USAGE', 'this node cannot show a preview: approve the claim, or upgrade the node');
+        const { acts, hasOtherNames = false } = history;
+        const date = since ?? deathOf(history);
         return {
-          json: { claimId, since: since ?? deathOf(history), acts: history.acts },
+          json: { claimId, since: date, acts, heirs: heirsAtDate(history, date), hasOtherNames },
           text: [...effects, 'Nothing was signed.'],
         };
       }

@@ -4,7 +4,9 @@ import {
   type CaseWill,
   doubtsAboutDate,
   effectOfDate,
+  heirsAtDate,
   type KeyAct,
+  type KeyHistory,
 } from '@wardkeep/protocol/internal';
 import { formatDuration, formatTime } from '../terminal/time.js';
 
@@ -22,7 +24,7 @@ const ACTS: Readonly<Record<KeyAct['kind'], (backupId: string) => string>> = {
 const EFFECTS = [
   ['stands', "Stands as the owner's own:"],
   ['unsure', 'Reached this node too late to tell; ask another guardian:'],
-  ['void', 'Becomes void:'],
+  ['void', 'Becomes void for this claim:'],
 ] as const;
 
 const DOUBTS = Object.freeze({
@@ -31,6 +33,11 @@ const DOUBTS = Object.freeze({
   voidsNothing: 'This date voids nothing that is listed here.',
   voidsEnrolment: 'This date is before a backup was first made. If the owner made it, the date is too early.',
 });
+
+const ASK_ABOUT_REMOVED =
+  'Ask who named the removed people. If the owner named one of them, the date is too early: correct it, or do not match that backup.';
+const ASK_ABOUT_NAMES =
+  'This key also holds items under ANOTHER NAME, which this override does not reach. Ask about former names: the owner needs a claim and an override under each.';
 
 /** The option that names an instant alike in every time zone. */
 export const sinceOption = (since: number): string => `--since ${new Date(since).toISOString()}`;
@@ -49,8 +56,25 @@ export function describeAct({ at, kind, backupId, conditions }: KeyAct): string 
 export const actLines = (title: string, acts: readonly KeyAct[]): string[] =>
   acts.length === 0 ? [] : [title, ...acts.map((act) => `  ${describeAct(act)}`)];
 
-/** Lists the acts that a date voids, and those that it leaves standing. */
-export function effectLines(acts: readonly KeyAct[], since: number | null): string[] {
+const namesOf = (named: readonly (string | null)[]): string => named.map((name) => name ?? '(not readable)').join('; ');
+
+/** Whom a date makes the heir, and whom it removes. Too early a date brings back someone whom the owner replaced. */
+export function heirsAtDateLines(history: KeyHistory, since: number | null): string[] {
+  const items = heirsAtDate(history, since).filter(({ heirs, removed }) => heirs.length + removed.length > 0);
+  if (items.length === 0) return [];
+  return [
+    'Who inherits with this date:',
+    ...items.map(({ backupId, heirs, removed }) => {
+      const without = removed.length === 0 ? '' : `. REMOVED: ${namesOf(removed)}`;
+      return `  backup ${backupId.slice(0, 8)} ${heirs.length === 0 ? 'names nobody' : `goes to ${namesOf(heirs)}`}${without}`;
+    }),
+    ...(items.some(({ removed }) => removed.length > 0) ? [ASK_ABOUT_REMOVED] : []),
+  ];
+}
+
+/** Lists the acts that a date voids, those that it leaves standing, and what the override does not reach. */
+export function effectLines(history: KeyHistory, since: number | null): string[] {
+  const { acts, hasOtherNames } = history;
   return [
     since === null
       ? "Without a date, the override voids all that the key ever did, the owner's own changes included."
@@ -62,6 +86,8 @@ export function effectLines(acts: readonly KeyAct[], since: number | null): stri
       ),
     ),
     ...(since === null ? [] : doubtsAboutDate(acts, since).map((doubt) => DOUBTS[doubt])),
+    ...heirsAtDateLines(history, since),
+    ...(hasOtherNames === true ? [ASK_ABOUT_NAMES] : []),
   ];
 }
 

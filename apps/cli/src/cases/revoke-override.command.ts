@@ -7,7 +7,7 @@ import { consoleOf, DIR_OPTION, dirField } from '../node/node-console.js';
 import { confirmSigning } from '../terminal/confirm.js';
 import { caseOutcome, CLAIM_ARGUMENT, findCase, getCase } from './find-case.js';
 import { resolveSince, SINCE_HELP, sinceField } from './override-date.js';
-import { actLines, overrideLines } from './override.view.js';
+import { actLines, heirsAtDateLines, overrideLines } from './override.view.js';
 
 const HELP = `Sign only after you have verified who held the owner's device: a thief would ask for this too.
 It takes an approval quorum of the current guardians, and restarts the waits that the override blocked.
@@ -50,7 +50,8 @@ export function defineRevokeOverrideCommand(group: Command, session: Session): v
       const bounded = { ...history, acts, earliestSince: present === null ? null : present + 1 };
       const since = options.since === undefined ? undefined : await resolveSince(options.since, bounded, terminal);
       const freed = actLines("Counts as the owner's own again:", freedActs(acts, present, since ?? null));
-      await confirmSigning(options.yes, [...overrideLines(view), ...freed], terminal);
+      const heirs = since === undefined ? [] : heirsAtDateLines(bounded, since);
+      await confirmSigning(options.yes, [...overrideLines(view), ...freed, ...heirs], terminal);
       return caseOutcome(await node.send('revokeOverride', { params: { claimId }, body: { ownerKey, since } }));
     },
   });

@@ -5,7 +5,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { KeyStatus } from '../overrides/case-overrides.js';
 import { type KeyScope, useDateQuestion, useKeyHistory } from '../overrides/date-question.js';
-import { ActList, DateDoubts, DateEffects } from '../overrides/key-acts.js';
+import { ActList, DateDoubts, DateEffects, HeirsPreview } from '../overrides/key-acts.js';
 import { useSecondMeeting } from './second-meeting.js';
 import { Signature, type Step, Steps, useSigning } from './steps.js';
 
@@ -21,9 +21,9 @@ const isAbout = (override: KeyScope, { ownerKey, backupIds: [chosen] }: KeyScope
 function OverrideEffect({
   caseView,
   scope,
-  isDated,
+  history,
   since,
-}: Props & { readonly isDated: boolean; readonly since: number | null }): React.JSX.Element {
+}: Props & { readonly history: KeyHistory | undefined; readonly since: number | null }): React.JSX.Element {
   const { t } = useTranslation();
   const seconds = caseView.heirs === null ? LIMITS.overrideSeconds : LIMITS.overrideForHeirsSeconds;
   const time = useFormat().duration(seconds * 1000);
@@ -34,13 +34,14 @@ function OverrideEffect({
   return (
     <>
       <Text>
-        {t('override.text', { time })} {isDated ? t('override.restricts') : null}
+        {t('override.text', { time })} {history?.isDated === true ? t('override.restricts') : null}
       </Text>
       {others.map((id) => (
         <Text key={id} fw={600}>
           {t('override.also', { id: id.slice(0, 8) })}
         </Text>
       ))}
+      {history?.hasOtherNames === true ? <Alert color="yellow">{t('override.otherNames')}</Alert> : null}
     </>
   );
 }
@@ -76,7 +77,10 @@ function useOverrideDate({ caseView, scope }: Props, history: KeyHistory | undef
       {since === null ? (
         <ActList title={t('override.history')} acts={acts} />
       ) : (
-        <DateEffects acts={acts} since={since} />
+        <>
+          <HeirsPreview history={history} since={since} />
+          <DateEffects acts={acts} since={since} />
+        </>
       )}
     </>
   );
@@ -93,7 +97,7 @@ function OverrideSteps(props: Props): React.JSX.Element {
   const { history, error } = useKeyHistory(caseView.claimId, scope);
   const date = useOverrideDate(props, history);
   const overridden = caseView.overriddenKeys?.find((each) => isAbout(each, scope));
-  const effect = <OverrideEffect {...props} isDated={history?.isDated === true} since={date.since} />;
+  const effect = <OverrideEffect {...props} history={history} since={date.since} />;
   const meeting = useSecondMeeting(caseView, backupIds, {
     title: t('override.open'),
     content: (
@@ -120,6 +124,7 @@ function OverrideSteps(props: Props): React.JSX.Element {
         {date.since === null ? t('override.undated') : t('override.dated', { time: format.time(date.since) })}
       </Text>
       {(overridden?.standing ?? null) === null ? null : <Text>{t('override.moveText')}</Text>}
+      <HeirsPreview history={history} since={date.since} />
       <DateDoubts acts={history?.acts ?? []} since={date.since} />
       <Signature
         signing={signing}

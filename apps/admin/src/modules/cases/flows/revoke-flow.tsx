@@ -5,7 +5,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { KeyStatus } from '../overrides/case-overrides.js';
 import { useDateQuestion, useKeyHistory } from '../overrides/date-question.js';
-import { ActList } from '../overrides/key-acts.js';
+import { ActList, HeirsPreview } from '../overrides/key-acts.js';
 import { Signature, type Step, Steps, useSigning } from './steps.js';
 
 interface Props {
@@ -51,6 +51,7 @@ export function RevokeFlow({ caseView, overridden }: Props): React.JSX.Element {
         {since === null ? t('revoke.wholeText') : t('revoke.laterText', { time: format.time(since) })}
       </Text>
       <ActList title={t('revoke.freed')} acts={freed} />
+      {since === null ? null : <HeirsPreview history={history} since={since} />}
       <Text>{t('revoke.effect')}</Text>
       <Signature
         signing={signing}

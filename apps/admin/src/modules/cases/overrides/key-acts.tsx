@@ -1,18 +1,23 @@
-import { Alert, List, Text } from '@mantine/core';
-import { doubtsAboutDate, effectOfDate, type KeyAct } from '@wardkeep/protocol/internal';
+import { Alert, List, Stack, Text } from '@mantine/core';
+import { doubtsAboutDate, effectOfDate, heirsAtDate, type KeyAct, type KeyHistory } from '@wardkeep/protocol/internal';
 import { Icon, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Fold } from '../fold.js';
+
+function useNames(): (named: readonly (string | null)[]) => string {
+  const { t } = useTranslation();
+  return (named) => named.map((name, at) => name ?? t('match.namedUnknown', { number: at + 1 })).join('; ');
+}
 
 /** One thing that an owner key did, with the conditions that it set. */
 export function ActText({ act }: { readonly act: KeyAct }): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
   const { named = [], contact = null, delaySeconds = null } = act.conditions ?? {};
-  const names = named.map((name, at) => name ?? t('match.namedUnknown', { number: at + 1 }));
+  const namesOf = useNames();
   const sentences = [
     t(`override.acts.${act.kind}`, { id: act.backupId.slice(0, 8) }),
-    names.length > 0 && t('override.named', { names: names.join('; ') }),
+    named.length > 0 && t('override.named', { names: namesOf(named) }),
     delaySeconds !== null && t('override.delay', { time: format.duration(delaySeconds * 1000) }),
     contact !== null && t('override.contact', { contact }),
   ];
@@ -62,6 +67,35 @@ export function DateDoubts({ acts, since }: Props): React.JSX.Element {
         </Alert>
       ))}
     </>
+  );
+}
+
+/** Shows whom a date makes the beneficiary, and whom it removes. Too early a date brings back someone whom the owner replaced. */
+export function HeirsPreview(props: {
+  readonly history: KeyHistory | undefined;
+  readonly since: number | null;
+}): React.JSX.Element | null {
+  const { t } = useTranslation();
+  const namesOf = useNames();
+  const items = (props.history === undefined ? [] : heirsAtDate(props.history, props.since)).filter(
+    ({ heirs, removed }) => heirs.length + removed.length > 0,
+  );
+  if (items.length === 0) return null;
+  return (
+    <Alert color="yellow" icon={<Icon name="warning" />} title={t('override.heirs.title')}>
+      <Stack gap="xs" style={{ overflowWrap: 'anywhere' }}>
+        {items.map(({ backupId, heirs, removed }) => (
+          <span key={backupId}>
+            {t(heirs.length === 0 ? 'override.heirs.nobody' : 'override.heirs.named', {
+              id: backupId.slice(0, 8),
+              names: namesOf(heirs),
+            })}{' '}
+            {removed.length === 0 ? null : <strong>{t('override.heirs.removed', { names: namesOf(removed) })}</strong>}
+          </span>
+        ))}
+        {items.some(({ removed }) => removed.length > 0) ? <span>{t('override.heirs.advice')}</span> : null}
+      </Stack>
+    </Alert>
   );
 }
 
