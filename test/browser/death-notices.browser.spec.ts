@@ -159,9 +159,7 @@ describe("when a claim is vetoed with the deceased's owner key", () => {
   it('asks the other approver to sign too, beginning with the evidence', async () => {
     await addOperator(federation.at(2));
     const other = await signIn(people[0]!, federation.at(2), `/cases/${claim.claimId}`);
-    await expect(
-      other.getByText('The owner key was reported as compromised, in this case or an earlier one'),
-    ).toBeVisible();
+    await expect(other.getByText('Someone else may have used the owner key')).toBeVisible();
     expect(await other.getByRole('heading', { level: 1 }).innerText()).toBe('Override the owner key');
     await reviewer.look(other, 'override-task');
   });

@@ -4,11 +4,13 @@ import {
   type CaseTaskKind,
   type CaseView,
   findLookupGap,
+  type KeyQuestionView,
   type LookupGap,
   progressOfCase,
 } from '@wardkeep/protocol/internal';
 import { table } from '../terminal/table.js';
 import { formatTime } from '../terminal/time.js';
+import { questionSteps } from './key-question.view.js';
 import { objectionSteps } from './objection.view.js';
 import { overrideSteps, revocationSteps } from './override.view.js';
 
@@ -28,8 +30,8 @@ const TASKS: Readonly<Record<CaseTaskKind, string>> = {
   vote: 'vote',
   'check-death': 'verify the death from more than a copy',
   'confirm-name': 'ask for proof of a name of the deceased that is not searched yet',
-  'revoke-override': "decide on another guardian's request to revoke an override, or to move its date",
-  override: 'decide on an override that another guardian has signed',
+  'revoke-override': 'decide whether an override is wrong, or starts too early',
+  override: 'find out whether someone else has used the owner key',
   match: 'match the backups',
   'match-will': 'decide on a will that another guardian has matched to the claimant',
   rematch: 'match again, because there is a new heir or backup',
@@ -83,6 +85,18 @@ export function nextStepLines(view: CaseView): string[] {
   return [...distinct.values()].flatMap(({ advice, command }) => ['', advice, ...table(command.map((line) => [line]))]);
 }
 
+const askedOn = ({ keyQuestions = [] }: CaseView, backupIds: readonly string[]): KeyQuestionView[] =>
+  keyQuestions.filter((each) => !each.isDismissed && each.backupIds.some((id) => backupIds.includes(id)));
+
+/** An item without a question has the task because a colleague has begun an override. */
+function keySteps(view: CaseView, backupIds: readonly string[], named: string): string[][] {
+  const begun = backupIds.filter((id) => view.ownDecision !== null && askedOn(view, [id]).length === 0);
+  return [
+    ...askedOn(view, backupIds).flatMap((each) => questionSteps(each, view, named, MET)),
+    ...overrideSteps(view, begun, `${named} ${MET}`),
+  ];
+}
+
 /** @returns For each step, a sentence and the lines of its command. */
 function stepsOf(kind: CaseTaskKind, backupIds: readonly string[], view: CaseView): string[][] {
   const named = `"${view.words.join(' ')}"`;
@@ -125,9 +139,12 @@ function stepsOf(kind: CaseTaskKind, backupIds: readonly string[], view: CaseVie
         ],
       ];
     case 'override':
-      return view.ownDecision === null ? [approve] : overrideSteps(view, backupIds, `${named} ${MET}`);
+      return [...(view.ownDecision === null ? [approve] : []), ...keySteps(view, backupIds, named)];
     case 'revoke-override':
-      return revocationSteps(view, named);
+      return [
+        ...revocationSteps(view, named),
+        ...askedOn(view, backupIds).flatMap((each) => questionSteps(each, view, named, MET)),
+      ];
     case 'match-will':
       return backupIds.map((id) => [
         'Meet the claimant again. If the will is theirs:',

@@ -17,6 +17,8 @@ import { formatTime } from '../terminal/time.js';
 import { confirmOmittedNames, defineConfirmName, withClaimedSpellings } from './case-names.js';
 import { caseLines, caseListLines } from './case.view.js';
 import { caseOutcome, chooseBackup, CLAIM_ARGUMENT, findCase, getCase, listCases } from './find-case.js';
+import { findQuestionHistories } from './key-history.js';
+import { shownQuestions } from './key-question.view.js';
 import {
   BACKUP_OPTION,
   documentsField,
@@ -62,7 +64,8 @@ export function addCaseCommands(program: Command, session: Session): void {
     async run({ options: { dir }, args: [claim = ''] }) {
       const node = consoleOf(dir);
       const view = await getCase(node, await findCase(node, claim));
-      return { json: { case: view }, text: caseLines(view) };
+      const histories = await findQuestionHistories(node, view.claimId, shownQuestions(view));
+      return { json: { case: view }, text: caseLines(view, histories) };
     },
   });
 

@@ -14,6 +14,7 @@ import { formatTime } from '../terminal/time.js';
 import { nextStepLines, noBackupText, stageLines, statusOf } from './case-progress.view.js';
 import { contestedLines } from './contested.view.js';
 import { enrolmentLines } from './enrolment.view.js';
+import { type QuestionHistories, questionLines, shownQuestions } from './key-question.view.js';
 import { overriddenLines, overrideLines } from './override.view.js';
 import { willLines } from './will.view.js';
 import { pauseLines } from './objection.view.js';
@@ -30,7 +31,7 @@ export function caseListLines(cases: readonly CaseSummary[]): string[] {
 }
 
 /** The details of a case, and the guardian's next step. */
-export function caseLines(view: CaseView): string[] {
+export function caseLines(view: CaseView, histories?: QuestionHistories): string[] {
   const { identity, votes, backups, earlierClaims, equivocations, kind } = view;
   const isOfHeirs = kind === 'inheritance';
   const named = executorsOf(view);
@@ -39,6 +40,7 @@ export function caseLines(view: CaseView): string[] {
     `Case ${view.claimId}: ${practiceOf(view)}${statusOf(view)}, ${approvalsOf(view)}`,
     ...stageLines(view),
     ...pauseLines(view),
+    ...shownQuestions(view).flatMap((each) => questionLines(each, view, histories).map((line) => `  ${line}`)),
     ...contestedLines(view).map((line) => `  ${line}`),
     `  Verification words, which the claimant must read to you: ${view.words.join(' ')}`,
     '  Never ask for the secret phrase or the memorable information.',

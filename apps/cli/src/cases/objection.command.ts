@@ -21,8 +21,11 @@ export function defineObjectionCommands(group: Command, session: Session): void 
   defineCommand(group, session, {
     usage: 'dismiss <claim>',
     args: [CLAIM_ARGUMENT],
-    summary: 'record that you found objections unfounded; a pause still runs its course',
-    options: { ...DIR_OPTION, '--objection <id...>': 'the pauses and rejections that you checked, from case show' },
+    summary: 'record that objections or questions about a key need nothing from you; a pause or a dispute stays',
+    options: {
+      ...DIR_OPTION,
+      '--objection <id...>': 'the pauses, rejections and questions that you checked, from case show',
+    },
     schema: z.strictObject({ dir: dirField, objection: z.array(statementIdField) }),
     async run({ options: { dir, objection: ids }, args: [claim = ''] }) {
       const node = consoleOf(dir);

@@ -1,5 +1,4 @@
 import {
-  actsOnItems,
   backupIdField,
   type CaseKey,
   type CaseView,
@@ -9,15 +8,16 @@ import {
 } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
-import { CliError, NodeError } from '../command/cli-error.js';
+import { CliError } from '../command/cli-error.js';
 import { defineCommand, type Session } from '../command/define-command.js';
 import { IDENTITY_HELP } from '../input/identity.js';
-import { consoleOf, DIR_OPTION, dirField, type NodeConsole } from '../node/node-console.js';
+import { consoleOf, DIR_OPTION, dirField } from '../node/node-console.js';
 import { confirmSigning } from '../terminal/confirm.js';
 import { joinLines } from '../terminal/safe-terminal.js';
 import type { Terminal } from '../terminal/terminal.js';
 import { formatDuration } from '../terminal/time.js';
 import { caseOutcome, chooseBackup, CLAIM_ARGUMENT, findCase, getCase } from './find-case.js';
+import { findHistory } from './key-history.js';
 import { BACKUP_OPTION, MEETING_OPTIONS, meetingFields, readMeeting } from './meeting-options.js';
 import { askSince, resolveSince, SINCE_HELP, sinceField } from './override-date.js';
 import { effectLines, overrideLines } from './override.view.js';
@@ -99,10 +99,11 @@ export function defineOverrideCommand(group: Command, session: Session): void {
 
 /** Selects the key that blocks the claim, or the one that guardians have begun to override. */
 function targetOf(view: CaseView, { backup, key, since }: Options): Target {
-  const { backups, wills = [], overriddenKeys = [], formerKeys = [] } = view;
+  const { backups, wills = [], overriddenKeys = [], formerKeys = [], keyQuestions = [] } = view;
   const items = backup === undefined && backups.length > 0 ? backups : [...backups, ...wills];
   const { backupId, status, toOverride = null } = chooseBackup({ backups: items }, backup);
-  const begun = [...overriddenKeys, ...formerKeys.filter(({ ownerKey }) => ownerKey === key)]
+  const named = [...formerKeys, ...keyQuestions].filter(({ ownerKey }) => ownerKey === key);
+  const begun = [...overriddenKeys, ...named]
     .filter(({ backupIds }) => backupIds.includes(backupId))
     .map((each) => each.toOverride ?? each);
   // After a recovery, the key in force is the owner's new one.
@@ -138,21 +139,6 @@ function adoptionOf({ otherOverrides = [] }: CaseView, recovery: string, { since
   if (others.length > 0)
     throw new CliError('AMBIGUOUS', 'that claim has several overrides: select one with --key or --backup');
   return { backupId: backupIdField.parse(backup ?? adopted.backupIds[0]), scope: adopted.toOverride, adopted };
-}
-
-/** Null for a node from before 0.12. */
-async function findHistory(
-  node: NodeConsole,
-  claimId: string,
-  { ownerKey, backupIds }: NonNullable<Target['scope']>,
-): Promise<KeyHistory | null> {
-  try {
-    const history = await node.send('keyHistory', { params: { claimId, ownerKey } });
-    return { ...history, acts: actsOnItems(history.acts, backupIds) };
-  } catch (error) {
-    if (error instanceof NodeError && error.code === 'NOT_FOUND') return null;
-    throw error;
-  }
 }
 
 /** The date that a node signs for heirs if it is given none. */

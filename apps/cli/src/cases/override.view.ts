@@ -126,7 +126,11 @@ function signatureLine({ name, guardian, since, issuedAt }: CaseView['overrides'
 }
 
 /** The overrides under a claim, and those of other claims that restrict it. */
-export function overrideLines({ overrides, overriddenKeys, formerKeys = [], otherOverrides = [] }: CaseView): string[] {
+export function overrideLines(view: CaseView): string[] {
+  const { overrides, overriddenKeys, formerKeys = [], otherOverrides = [], keyQuestions = [] } = view;
+  // A question has its own advice.
+  const isAsked = (key: string): boolean =>
+    keyQuestions.some(({ kind, ownerKey, isDismissed }) => kind === 'dispute' && ownerKey === key && !isDismissed);
   return [
     ...(overriddenKeys?.flatMap(keyLines) ?? overrides.map(signatureLine)),
     ...formerKeys.map(
@@ -135,7 +139,11 @@ export function overrideLines({ overrides, overriddenKeys, formerKeys = [], othe
     ),
     ...otherOverrides.flatMap(({ claimId, ownerKey, backupIds, since, isAdoptable }) => [
       `  STOLEN KEY: case ${claimId} overrides key ${ownerKey} on ${backupIds.join(', ')} since ${formatTime(since)}`,
-      ...(isAdoptable ? [`    if that blocks the rightful heirs, run: wardkeep case override --adopt=${claimId}`] : []),
+      ...(isAdoptable && !isAsked(ownerKey)
+        ? [
+            `    if the key still holds this claim up, and the theft was real, run: wardkeep case override --adopt=${claimId}`,
+          ]
+        : []),
     ]),
   ];
 }
@@ -147,12 +155,6 @@ const keysWithTask = ({ overriddenKeys = [] }: CaseView, kind: string): readonly
 export function overrideSteps(view: CaseView, backupIds: readonly string[], args: string): string[][] {
   return backupIds.map((id) => {
     const key = keysWithTask(view, 'override').find((each) => each.backupIds.includes(id));
-    const reported = view.otherOverrides?.find((each) => each.isAdoptable && each.backupIds.includes(id));
-    if (key === undefined && reported !== undefined)
-      return [
-        'The owner reported this key as stolen. If its later acts block the rightful heirs, meet the claimant again:',
-        `wardkeep case override ${args} --backup=${id} --adopt=${reported.claimId}`,
-      ];
     return [
       'Meet the claimant again. If the owner key is compromised, ask since when:',
       `wardkeep case override ${args} --backup=${id}${key === undefined ? '' : ` --key=${key.ownerKey} --since DATE`}`,

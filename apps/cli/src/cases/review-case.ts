@@ -6,11 +6,17 @@ import { joinLines } from '../terminal/safe-terminal.js';
 import type { Terminal } from '../terminal/terminal.js';
 import { contestedLines } from './contested.view.js';
 import { findCase, getCase } from './find-case.js';
+import { findQuestionHistories } from './key-history.js';
+import { questionLines } from './key-question.view.js';
 
-/** Returns the named case, and warns on standard error if other claims on its person were contested. */
+const otherNamesIn = ({ keyQuestions = [] }: CaseView) => keyQuestions.filter(({ kind }) => kind === 'other-name');
+
+/** Returns the named case. Warns on standard error of contested claims on its person, and of a key reported under another name. */
 export async function reviewCase(node: NodeConsole, named: string, terminal: Terminal): Promise<CaseView> {
   const view = await getCase(node, await findCase(node, named));
-  const warning = contestedLines(view);
+  const reported = otherNamesIn(view);
+  const histories = await findQuestionHistories(node, view.claimId, reported);
+  const warning = [...contestedLines(view), ...reported.flatMap((each) => questionLines(each, view, histories))];
   if (warning.length > 0) terminal.err(joinLines(warning));
   return view;
 }
@@ -22,6 +28,7 @@ export async function reviewCase(node: NodeConsole, named: string, terminal: Ter
  */
 export async function reviewAndConfirm(node: NodeConsole, named: string, terminal: Terminal): Promise<CaseView> {
   const view = await reviewCase(node, named, terminal);
-  if (contestedLines(view).length > 0) await confirmSigning(!terminal.isInteractive, [], terminal);
+  if (contestedLines(view).length > 0 || otherNamesIn(view).length > 0)
+    await confirmSigning(!terminal.isInteractive, [], terminal);
   return view;
 }

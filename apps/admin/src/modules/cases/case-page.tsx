@@ -5,7 +5,7 @@ import { useTranslation } from 'react-i18next';
 import { useNavigate, useParams, useSearchParams } from 'react-router';
 import { useCase, useFederation, useMe } from '../../api/queries.js';
 import { Loading } from '../../shell/loading.js';
-import { type CaseScreen, keyScreen, openFlows, taskFlows } from './case-screens.js';
+import { type CaseScreen, isQuestion, keyScreen, keysOf, openFlows, taskFlows } from './case-screens.js';
 import { isUnderWay } from './case-state.js';
 import { CaseDetails, CaseOverview, InboxLink } from './case-views.js';
 import { AdmitFlow } from './flows/admit-flow.js';
@@ -13,6 +13,7 @@ import { ConfirmDeathFlow, ConfirmNameFlow } from './flows/confirm-flows.js';
 import { MatchFlow } from './flows/match-flow.js';
 import { ObjectionFlow, PauseFlow } from './flows/objection-flows.js';
 import { OverrideFlow } from './flows/override-flow.js';
+import { QuestionFlow } from './flows/question-flow.js';
 import { RejectFlow } from './flows/reject-flow.js';
 import { RevokeFlow } from './flows/revoke-flow.js';
 import { FlowContext } from './flows/steps.js';
@@ -46,13 +47,12 @@ function Flow({
   const backup = caseView.backups.find(({ manifestId }) => manifestId === id);
   if (name === 'unlock' && backup !== undefined) return <UnlockFlow caseView={caseView} backup={backup} />;
   if (name === 'will-match') return <WillMatchFlow caseView={caseView} backupId={id} />;
-  const { wills = [], overriddenKeys = [], otherOverrides = [], formerKeys = [] } = caseView;
+  if (name === 'question') return <QuestionFlow caseView={caseView} id={id} />;
+  const { wills = [], overriddenKeys = [] } = caseView;
   // The flow must outlast the signature that ends its override.
   const revocable = findRevocable(overriddenKeys, id) ?? overriddenKeys.find(({ ownerKey }) => ownerKey === id) ?? null;
   if (name === 'revoke') return revocable && <RevokeFlow caseView={caseView} overridden={revocable} />;
-  const key = [...overriddenKeys, ...otherOverrides, ...formerKeys].find(
-    (each) => keyScreen(each) === screen && each.toOverride !== null,
-  );
+  const key = keysOf(caseView).find((each) => keyScreen(each) === screen && each.toOverride !== null);
   const scope = (key ?? backup ?? wills.find(({ backupId }) => backupId === id))?.toOverride ?? null;
   return <OverrideFlow caseView={caseView} scope={scope} />;
 }
@@ -81,7 +81,7 @@ function CaseScreens(props: {
   }, [shown]);
   return (
     <OpenScreens value={open}>
-      <UnsavedInputGuard isStored={!begun.some((screen) => flows.includes(screen))}>
+      <UnsavedInputGuard isStored={!begun.some((screen) => flows.includes(screen) && !isQuestion(screen))}>
         {begun.map((screen) => (
           <FlowContext key={screen} value={{ screen, step: screen === shown ? step : null, onSigned }}>
             <Flow caseView={caseView} screen={screen} />

@@ -1,4 +1,11 @@
-import { type CaseKey, type CaseTaskKind, type CaseView, LIMITS, progressOfCase } from '@wardkeep/protocol/internal';
+import {
+  type CaseKey,
+  type CaseTaskKind,
+  type CaseView,
+  type KeyQuestionView,
+  LIMITS,
+  progressOfCase,
+} from '@wardkeep/protocol/internal';
 import { backupsWithTask, isInReach, isUnderWay } from './case-state.js';
 
 /** A screen of one case, as the `show` parameter of its address names it. A flow about one item ends with that item's id. */
@@ -15,11 +22,14 @@ export type CaseScreen =
   | 'match'
   | 'confirm-name'
   | 'confirm-death'
-  | `${'override' | 'unlock' | 'will-match' | 'will-override' | 'key' | 'revoke'}.${string}`;
+  | `${'override' | 'unlock' | 'will-match' | 'will-override' | 'key' | 'revoke' | 'question'}.${string}`;
 
 export const linkTo = (screen: CaseScreen, step = 1): { readonly search: string } => ({
   search: `?show=${screen}${step === 1 ? '' : `&step=${String(step)}`}`,
 });
+
+/** A question's screen explains its task itself, and takes no input. */
+export const isQuestion = (screen: CaseScreen): boolean => screen.startsWith('question.');
 
 /** What a guardian's standing approval says of the death. */
 export const deathStatedBy = (guardian: number | null | undefined, { votes }: CaseView) =>
@@ -61,23 +71,39 @@ function objectionFlows(caseView: CaseView, now: number): CaseScreen[] {
   ];
 }
 
-/** The flow that signs a date for a key which guardians have already overridden, under this claim or another. */
+/** The flow that signs a date for one key, which need not be the key in force. */
 export const keyScreen = ({ ownerKey, backupIds: [first = ''] }: Pick<CaseKey, 'ownerKey' | 'backupIds'>): CaseScreen =>
   `key.${ownerKey}.${first}`;
 
+/** Every key that a `key` screen can be about. */
+export function keysOf({ overriddenKeys = [], otherOverrides = [], formerKeys = [], keyQuestions = [] }: CaseView) {
+  return [...overriddenKeys, ...otherOverrides, ...formerKeys, ...keyQuestions];
+}
+
+/** A guardian answers a question by dismissing it, or by signing what it is about. */
+function isAnswered(question: KeyQuestionView, { overriddenKeys = [] }: CaseView, self: number | null): boolean {
+  const { kind, ownerKey, backupIds, isDismissed } = question;
+  const ofKey = overriddenKeys.filter((each) => each.ownerKey === ownerKey);
+  if (isDismissed) return true;
+  if (kind === 'unused-report')
+    return ofKey.some(({ revocations }) => revocations.some((each) => each.guardian === self && each.since === null));
+  const signed = ofKey.filter(({ signatures }) => signatures.some(({ guardian }) => guardian === self));
+  return backupIds.every((id) => signed.some((each) => each.backupIds.includes(id)));
+}
+
 /** An override outlives its claim, so the node says which of these are open. */
-function keyFlows({ overriddenKeys = [], otherOverrides = [], formerKeys = [] }: CaseView): CaseScreen[] {
+function keyFlows(caseView: CaseView, self: number | null): CaseScreen[] {
+  const { overriddenKeys = [], keyQuestions = [] } = caseView;
   return [
-    ...[...overriddenKeys, ...otherOverrides, ...formerKeys].flatMap((key) =>
-      when(key.toOverride !== null, keyScreen(key)),
-    ),
+    ...keyQuestions.flatMap((each) => when(!isAnswered(each, caseView, self), `question.${each.id}`)),
+    ...keysOf(caseView).flatMap((key) => when(key.toOverride !== null, keyScreen(key))),
     ...overriddenKeys.flatMap(({ ownerKey, mayRevoke }) => when(mayRevoke, `revoke.${ownerKey}`)),
   ];
 }
 
 /** The flows that this guardian could sign now, whether or not a task asks for them. */
 export function openFlows(caseView: CaseView, self: number | null, now: number): CaseScreen[] {
-  const lasting = [...objectionFlows(caseView, now), ...keyFlows(caseView)];
+  const lasting = [...objectionFlows(caseView, now), ...keyFlows(caseView, self)];
   if (!isUnderWay(caseView, now)) return lasting;
   return [
     ...lasting,
@@ -100,17 +126,18 @@ function flowsOfTask(caseView: CaseView, kind: CaseTaskKind, backupIds: readonly
   if (kind === 'rematch' || kind === 'documents') return ['match'];
   if (kind === 'match-will') return backupIds.map((id) => `will-match.${id}` as const);
   const keys = (caseView.overriddenKeys ?? []).filter(({ tasks }) => tasks.includes(kind));
-  if (kind === 'revoke-override') return keys.map(({ ownerKey }) => `revoke.${ownerKey}` as const);
+  const questions = (caseView.keyQuestions ?? [])
+    .filter((each) => (each.kind === 'unused-report') === (kind === 'revoke-override'))
+    .map(({ id }) => `question.${id}` as const);
+  if (kind === 'revoke-override') return [...questions, ...keys.map(({ ownerKey }) => `revoke.${ownerKey}` as const)];
   if (kind !== 'override' && kind !== 'unlock') return [kind];
   const ofBackups = backupsWithTask(caseView, kind).map(({ manifestId }) => `${kind}.${manifestId}` as const);
-  const adoptable = (caseView.otherOverrides ?? []).filter(
-    (each) => each.isAdoptable && each.backupIds.some((id) => backupIds.includes(id)),
-  );
   return kind === 'unlock'
     ? ofBackups
     : [
+        ...questions,
         'vote',
-        ...[...keys, ...adoptable].map(keyScreen),
+        ...keys.map(keyScreen),
         ...ofBackups,
         ...backupIds.map((id) => `will-override.${id}` as const),
       ];

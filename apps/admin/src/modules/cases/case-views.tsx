@@ -26,6 +26,7 @@ import { MatchPanel } from './inheritance/match-panel.js';
 import { NamesPanel } from './inheritance/names-panel.js';
 import { RivalClaims } from './inheritance/rival-claims.js';
 import { CaseOverrides, FormerKeys } from './overrides/case-overrides.js';
+import { KeyQuestions } from './overrides/key-questions.js';
 import { ScreenLink } from './screen-link.js';
 
 interface Props {
@@ -63,6 +64,7 @@ export function CaseOverview({ caseView, mayAct }: Props): React.JSX.Element {
         ) : null}
         {caseView.isDateEstimated === true ? <Hint>{t('case.estimated')}</Hint> : null}
         <CaseWarnings caseView={caseView} />
+        <KeyQuestions caseView={caseView} />
         <CaseOverrides caseView={caseView} />
         <Fold label={t('screens.more')} isOpen={caseView.ownDecision === null}>
           <ScreenLink to="backups" label={t('backup.title')} />
@@ -93,6 +95,7 @@ export function CaseDetails({
   const mayContinue = mayAct && isUnderWay(caseView, now);
   const panels: Readonly<Record<string, ReactNode>> = {
     notice: <TaskNotice caseView={caseView} mayAct={mayAct} />,
+    questions: <KeyQuestions caseView={caseView} />,
     vote: mayContinue && (
       <SectionCard title={t('vote.title')} text={t('vote.text')}>
         <OwnVote caseView={caseView} />

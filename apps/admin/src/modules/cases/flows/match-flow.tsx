@@ -17,6 +17,7 @@ import {
   personsOf,
   STAND_IN,
 } from '../inheritance/match-draft.js';
+import { OtherNameWarnings } from '../overrides/key-questions.js';
 import { Signature, type Step, Steps, useSigning } from './steps.js';
 import { readableName } from '../readable-name.js';
 
@@ -129,11 +130,13 @@ export function MatchFlow({ caseView }: { readonly caseView: CaseView }): React.
     const needsAppointment = backup.path === 'recovery' || Object.values(draft.persons).includes(STAND_IN);
     return [...backup.heirs.papers, ...(needsAppointment ? ['appointment', 'court-order'] : [])];
   });
+  const warnings = <OtherNameWarnings caseView={caseView} backupIds={found.map(({ backup }) => backup.backupId)} />;
   const review: Step = {
     title: t('steps.backups'),
     evidence: found.map(({ backup }) => ownerActsOn(backup)),
     content: (
       <>
+        {warnings}
         <AskTheOwner caseView={caseView} />
         {found.map(({ backup, legend, draft, onChange }) => (
           <Fieldset key={backup.backupId} legend={legend}>
@@ -151,6 +154,7 @@ export function MatchFlow({ caseView }: { readonly caseView: CaseView }): React.
   };
   const content = (
     <>
+      {warnings}
       <JoinedHeirs caseView={caseView} />
       {ticked.map(({ legend, ...each }) => (
         <Fieldset key={each.backup.backupId} legend={legend}>

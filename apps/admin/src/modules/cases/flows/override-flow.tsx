@@ -1,5 +1,5 @@
 import { Alert, Text } from '@mantine/core';
-import { type CaseView, isBeyondOverride, type KeyHistory, LIMITS } from '@wardkeep/protocol/internal';
+import { type CaseView, isBeyondOverride, isReached, type KeyHistory, LIMITS } from '@wardkeep/protocol/internal';
 import { ErrorNotice, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -49,13 +49,21 @@ function OverrideEffect({
 /** The step that dates the override, and its part of the request. */
 function useOverrideDate({ caseView, scope }: Props, history: KeyHistory | undefined) {
   const { t } = useTranslation();
-  const { overriddenKeys = [], otherOverrides = [] } = caseView;
+  const { overriddenKeys = [], otherOverrides = [], keyQuestions = [] } = caseView;
   const adoptable = otherOverrides.filter((each) => each.isAdoptable && isAbout(each, scope));
+  // Only a recovery's date lets heirs go back before the death.
+  const reported = keyQuestions
+    .filter((each) => each.claimId !== null && each.claimId !== caseView.claimId && isAbout(each, scope))
+    .filter((each) => adoptable.every(({ claimId }) => claimId !== each.claimId))
+    .filter(
+      (each) => caseView.heirs === null || (each.since !== null && isReached(history?.earliestSince, each.since)),
+    );
   const { since, fields } = useDateQuestion({
     history,
     likelyDay: history?.diedOn ?? '',
     offers: [
       ...adoptable.map((each) => ({ name: t('override.ofRecovery'), since: each.since })),
+      ...reported.map((each) => ({ name: t('override.ofOtherCase'), since: each.since })),
       ...overriddenKeys.flatMap((each) => (each.ownerKey === scope.ownerKey ? each.signatures : [])),
     ],
   });

@@ -5,7 +5,7 @@ import { createContext, type ReactNode, useContext, useEffect, useState } from '
 import { useTranslation } from 'react-i18next';
 import { Link, useNavigate } from 'react-router';
 import { useAction } from '../../../api/use-action.js';
-import { type CaseScreen, linkTo, taskFlows } from '../case-screens.js';
+import { type CaseScreen, isQuestion, linkTo, taskFlows } from '../case-screens.js';
 import { CaseWarnings, PracticeNotice } from '../case-warnings.js';
 import { type FormParts, isComplete, MissingParts } from '../missing-parts.js';
 import { OpenScreens, ScreenLink } from '../screen-link.js';
@@ -113,7 +113,8 @@ function StepScreen(props: {
   useEffect(() => {
     window.scrollTo(0, 0);
   }, []);
-  const reasons = tasks.filter((task) => number === 1 && task.screen === screen && !ROUTINE.includes(task.kind));
+  const needsReason = number === 1 && !isQuestion(screen);
+  const reasons = tasks.filter((task) => needsReason && task.screen === screen && !ROUTINE.includes(task.kind));
   const subject = t(`steps.subject.${caseView.kind}`, { name: caseView.name ?? t('case.nameUnreadable') });
   return (
     <Stack maw="38rem" mx="auto">

@@ -2,6 +2,7 @@ import { Text } from '@mantine/core';
 import { type CaseView, LIMITS } from '@wardkeep/protocol/internal';
 import { useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
+import { OtherNameWarnings } from '../overrides/key-questions.js';
 import { useSecondMeeting } from './second-meeting.js';
 import { Signature, Steps, useSigning } from './steps.js';
 
@@ -16,7 +17,12 @@ export function WillMatchFlow({
   const { t } = useTranslation();
   const time = useFormat().duration(LIMITS.matchedWillSeconds * 1000);
   const signing = useSigning('matchWill', caseView, t('wills.done'));
-  const effect = <Text>{t('wills.matchText', { time })}</Text>;
+  const effect = (
+    <>
+      <OtherNameWarnings caseView={caseView} backupIds={[backupId]} />
+      <Text>{t('wills.matchText', { time })}</Text>
+    </>
+  );
   const { steps, body } = useSecondMeeting(caseView, [backupId], { title: t('wills.match'), content: effect });
   const content = (
     <>

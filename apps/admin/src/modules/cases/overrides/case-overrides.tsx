@@ -65,13 +65,16 @@ export function CaseOverrides({ caseView }: Props): React.JSX.Element | null {
   );
 }
 
-/** Warns that another claim's override restricts this one, and leads to adopting or revoking it. */
+/** Warns that another claim's override restricts this one. Where it raises a question, that has the advice instead. */
 export function OtherOverrides({ caseView }: Props): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
+  const { otherOverrides = [], keyQuestions = [] } = caseView;
+  const disputes = keyQuestions.filter(({ kind, isDismissed }) => kind === 'dispute' && !isDismissed);
+  const unasked = otherOverrides.filter(({ ownerKey }) => disputes.every((each) => each.ownerKey !== ownerKey));
   return (
     <>
-      {caseView.otherOverrides?.map(({ claimId, ownerKey, backupIds, since, isAdoptable }) => (
+      {unasked.map(({ claimId, ownerKey, backupIds, since, isAdoptable }) => (
         <Alert
           key={[claimId, ownerKey, ...backupIds].join()}
           color="red"
@@ -81,7 +84,7 @@ export function OtherOverrides({ caseView }: Props): React.JSX.Element {
           <Stack gap="xs" align="flex-start">
             <span>
               {t('override.otherText', { ids: shortIds(backupIds), time: format.time(since) })}{' '}
-              <Link to={`/cases/${claimId}`}>{t('override.otherCase')}</Link>
+              <Link to={`/cases/${claimId}?show=overview`}>{t('override.otherCase')}</Link>
             </span>
             {isAdoptable ? <span>{t('override.adoptText')}</span> : null}
             {isAdoptable ? <ScreenLink to={keyScreen({ ownerKey, backupIds })} label={t('override.adopt')} /> : null}
