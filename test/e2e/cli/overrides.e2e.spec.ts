@@ -1,10 +1,11 @@
 // @tier full
 /** Guardians date, move, adopt and revoke an override on the command line. The phone was stolen on the day of the enrolment. */
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
-import { checkIn, recover, veto } from '@wardkeep/client/internal';
-import type { CaseView } from '@wardkeep/protocol/internal';
+import { changePolicy, checkIn, recover, veto, withdrawClaim } from '@wardkeep/client/internal';
+import { type CaseView, EMPTY_PLAN } from '@wardkeep/protocol/internal';
 import { writeFileSync } from 'node:fs';
 import {
+  approveHeirs,
   caseOn,
   claimAs,
   enrolPerson,
@@ -16,6 +17,7 @@ import {
   untilReleasable,
 } from '../support/claims/index.js';
 import { claimRecentDeath } from '../support/claims/recent-death.js';
+import { DAY, MEMORABLE, stealPhone } from '../support/claims/stolen-phone.js';
 import { RunningFederation, waitFor } from '../harness/index.js';
 import { mustSucceed, wardkeep, wardkeepAnswering, wardkeepText } from '../support/wardkeep.js';
 
@@ -45,6 +47,17 @@ const override = (index: number, ...args: string[]) => [
 const revoke = (index: number, ...args: string[]) => ['case', 'revoke-override', claim.claimId, ...args, ...dir(index)];
 const show = async (index: number, claimId = claim.claimId) =>
   (await wardkeepText(['case', 'show', claimId, ...dir(index)])).stdout;
+const untilShown = (index: number, claimId: string, pattern: RegExp): Promise<string> =>
+  waitFor(String(pattern), async () => {
+    const text = await show(index, claimId);
+    return pattern.test(text) && text;
+  });
+/** The first such command that `case show` has printed, without the placeholders for the meeting. */
+function printed(text: string, command: string): string[] {
+  const [, line = ''] = new RegExp(`^ *wardkeep (case ${command} .*)`, 'm').exec(text) ?? [];
+  const words = line.replace(/--identity-file.*passport/, '').match(/"[^"]*"|\S+/g) ?? [];
+  return words.map((word) => word.replaceAll('"', ''));
+}
 async function untilDate(date: number | undefined): Promise<void> {
   for (const index of [1, 2, 3])
     await waitFor('the date to spread', async () => {
@@ -54,7 +67,7 @@ async function untilDate(date: number | undefined): Promise<void> {
 }
 
 beforeAll(async () => {
-  federation = await RunningFederation.found({ inProcess: true, guardians: 3 });
+  federation = await RunningFederation.found({ inProcess: true, guardians: 3, policies: { trial: true } });
   time = new SharedTime(federation);
   owner = await enrolPerson(federation, { device: await time.device() });
   day = iso(time.clock.now()).slice(0, 10);
@@ -164,11 +177,80 @@ it('keeps the override of a claim that is rejected as given up', async () => {
   }
 });
 
-it('warns that any other rejection ends an override', async () => {
+it('warns that a rejection leaves the override, and then asks whether to revoke it', async () => {
   await overrideAnotherKey();
   expect((await wardkeepText(['case', 'reject', claim.claimId, ...dir(1)])).stderr).toContain(
-    "end this claim's override",
+    "does not end this claim's override",
   );
   await mustSucceed('case', 'reject', claim.claimId, ...dir(2));
+  for (const index of [1, 3]) {
+    const text = await untilShown(index, claim.claimId, /QUESTION: this claim ended without opening anything/);
+    await untilDate(since);
+    await mustSucceed(...printed(text, 'revoke-override'), '--yes', ...dir(index));
+  }
   await untilDate(undefined);
+  expect(await show(2)).not.toMatch(/QUESTION|TO DO/);
+});
+
+it('proposes the date of a recovered owner to her heirs, and calls their claim disputed', async () => {
+  const theft = await stealPhone(federation, time, { override: 'exact' });
+  await recover(theft.device, { memorable: MEMORABLE, afterwards: 'install' });
+  await time.pass(3 * DAY);
+  const heir = newIdentity();
+  const { claimId } = await claimRecentDeath(federation, time, theft.renewal.identity, heir);
+  const text = await untilShown(1, claimId, /QUESTION: the owner reported this key/);
+  expect(text).toMatch(/^Case \S+: disputed.*done since:.*THIEF.*goes to \w+, CARA.*REMOVED: \w+, THIEF/s);
+  expect(text).not.toMatch(/vetoed/i);
+  const adopt = [...printed(text, 'override'), ...met(heir)];
+  expect((await mustSucceed(...adopt, '--preview', ...dir(1))).heirs).toEqual([
+    { backupId: theft.backupId, heirs: [expect.stringContaining('CARA')], removed: [expect.stringContaining('THIEF')] },
+  ]);
+  for (const index of [1, 2]) await mustSucceed(...adopt, ...dir(index));
+  expect(await untilShown(1, claimId, /override ends that \S*\d/)).not.toContain('QUESTION');
+});
+
+it('proposes no date from a claim that opened nothing, and shows that too early a date removes her heir', async () => {
+  const theft = await stealPhone(federation, time, { override: 'too early' });
+  await withdrawClaim(theft.device);
+  await time.pass(3 * DAY);
+  const heir = newIdentity();
+  const { claimId } = await claimRecentDeath(federation, time, theft.renewal.identity, heir);
+  const text = await untilShown(1, claimId, /may have been an impostor/);
+  const { stdout } = await wardkeepText([...printed(text, 'override'), ...met(heir), '--preview', ...dir(1)]);
+  expect(stdout).toMatch(/goes to \w+, BEN.*REMOVED: \w+, CARA.*the date is too early/s);
+  for (const index of [1, 2]) await mustSucceed(...printed(text, 'revoke-override'), '--yes', ...dir(index));
+  await waitFor('the dispute to end', async () => !/QUESTION|disputed/.test(await show(1, claimId)));
+});
+
+it('asks about a change after the death, and warns of a report under another name even once dismissed', async () => {
+  const former = await enrolPerson(federation, { device: await time.device() });
+  owner = await enrolPerson(federation, { device: former.device });
+  await time.pass(3 * DAY);
+  since = time.clock.now();
+  await time.pass(3 * DAY);
+  await changePolicy(former.device, {
+    backupId: former.backupId,
+    paths: { recovery: { delaySeconds: 86_400 } },
+    plan: EMPTY_PLAN,
+  });
+  claim = await claimAs(federation, owner.identity, { device: await time.device(), approvedBy: [1, 2] });
+  await untilApproved(federation, claim, [1, 2, 3], 2);
+  for (const index of [1, 2])
+    expect((await wardkeepText(override(index, '--since', iso(since)))).stderr).toContain('Ask about former names');
+  await untilDate(since);
+  const heir = newIdentity();
+  const { claimId } = await claimAs(federation, former.identity, {
+    device: await time.device(),
+    heir: { identity: heir },
+  });
+  const diedOn = iso(since).slice(0, 10);
+  await approveHeirs(federation, [1, 2], { claimId, dead: former.identity, heir, diedOn });
+  const text = await untilShown(1, claimId, /certified day of death.*set the conditions.*ANOTHER NAME/s);
+  const late = await mustSucceed(...printed(text, 'override'), ...met(heir), '--preview', ...dir(1));
+  expect(late.since).toBe(Date.parse(diedOn));
+  await mustSucceed(...printed(text, 'dismiss'), ...dir(1));
+  await mustSucceed(...printed(await show(1, claimId), 'dismiss'), ...dir(1));
+  expect(await show(1, claimId)).not.toContain('QUESTION');
+  const { stderr } = await wardkeepAnswering(['case', 'match', claimId, '--seen', 'death', ...dir(1)], ['']);
+  expect(stderr).toMatch(/Do not match anyone whom a thief named.*not signed/s);
 });
