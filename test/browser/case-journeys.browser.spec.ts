@@ -27,8 +27,9 @@ import { RunningFederation, waitFor } from '../e2e/harness/index.js';
 import { DEAD, HEIR, MARRIED } from './harness/estate.js';
 import { addOperator, Journey, launchChromium, Person, Reviewer, SIZES, stepUp, typeLogin } from './harness/index.js';
 import { holdByTouch, TOUCH_PHONE } from './harness/touch.js';
+import { DIED, inHerLifetime } from './harness/lifetime.js';
 
-const DIED = '2026-01-05';
+const KELLER = { ...DEAD, surname: 'Keller' };
 const contact = '+41441111111';
 
 let browser: Browser;
@@ -36,6 +37,9 @@ let federation: RunningFederation;
 let person: Person;
 let page: Page;
 let origin: string;
+let keller: ClientContext;
+let own: BackupId;
+let siblings: BackupId;
 const reviewer = new Reviewer();
 
 const expectText = (text: string | RegExp) => expect(page.getByText(text).first()).toBeVisible();
@@ -122,10 +126,16 @@ async function repeatMatch(claimId: string): Promise<void> {
 }
 
 beforeAll(async () => {
-  [browser, federation] = await Promise.all([
-    launchChromium(),
-    RunningFederation.found({ inProcess: true, guardians: 3, policies: { trial: true, recoveryDelaySeconds: 3600 } }),
-  ]);
+  await inHerLifetime(async () => {
+    [browser, federation] = await Promise.all([
+      launchChromium(),
+      RunningFederation.found({ inProcess: true, guardians: 3, policies: { trial: true, recoveryDelaySeconds: 3600 } }),
+    ]);
+    await leaveTo(await joinedDevice(federation), DEAD, HEIR);
+    keller = await joinedDevice(federation);
+    own = await leaveTo(keller, KELLER, HEIR);
+    siblings = await leaveTo(keller, KELLER, MARRIED);
+  });
   await addOperator(federation.at(1));
   // Passkeys need a host name.
   origin = federation.at(1).adminUrl.replace('127.0.0.1', 'localhost');
@@ -178,7 +188,6 @@ describe('from the first screen after sign-in to the result', () => {
   });
 
   it('admits, approves and matches an inheritance in at most 9 screens and 600 words', async () => {
-    await leaveTo(await joinedDevice(federation), DEAD, HEIR);
     const { claimId, device } = await claimAs(federation, DEAD, { heir: { identity: HEIR }, contact });
     const bytes = await page.screenshot({ clip: { x: 0, y: 0, width: 300, height: 200 } });
     await addEvidence(device, { evidence: [{ mediaType: 'image/png', kind: 'death', bytes }] });
@@ -222,16 +231,10 @@ describe('from the first screen after sign-in to the result', () => {
 });
 
 describe('when guardians saw copies, and the deceased also left a backup to a sibling', () => {
-  const dead = { ...DEAD, surname: 'Keller' };
-  let device: ClientContext;
-  let own: BackupId;
-  let siblings: BackupId;
+  const dead = KELLER;
   let claimId: string;
 
   beforeAll(async () => {
-    device = await joinedDevice(federation);
-    own = await leaveTo(device, dead, HEIR);
-    siblings = await leaveTo(device, dead, MARRIED);
     ({ claimId } = await claimAs(federation, dead, { heir: { identity: HEIR } }));
     await untilKnown(federation, claimId, [1, 2, 3]);
     for (const index of [1, 2]) await approveOnCopy(index, claimId, dead);
@@ -246,7 +249,7 @@ describe('when guardians saw copies, and the deceased also left a backup to a si
 
   it('returns to the evidence when the owner key deletes a backup meanwhile', async () => {
     await tick('On paper: proof of identity', 'On paper: proof of death');
-    await deleteBackup(device, siblings);
+    await deleteBackup(keller, siblings);
     await expectText('Something here has changed');
     await expectText('Deleted with the owner key');
     await continueTo('Identify the beneficiaries');
@@ -268,6 +271,9 @@ describe('when guardians saw copies, and the deceased also left a backup to a si
     await look('original');
     await continueTo('Confirm the death');
     await holdByTouch(page, 'Hold to confirm the death');
+    await expectStep('Who used the key after the death?');
+    await expectText('Deleted backup');
+    await holdByTouch(page, 'Hold to dismiss the question');
     await expectText('The owner can object until');
     await page.getByRole('link', { name: 'Details' }).tap();
     await expectText(/^Guardian 1 added on .*: I saw the original$/);

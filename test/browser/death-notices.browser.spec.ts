@@ -23,8 +23,7 @@ import {
   stepUp,
 } from './harness/index.js';
 import { claimEstate, DEAD, enrolEstate, HEIR } from './harness/estate.js';
-
-const DIED = '2026-11-02';
+import { daysAgo, DIED, inHerLifetime } from './harness/lifetime.js';
 
 let browser: Browser;
 let federation: RunningFederation;
@@ -52,13 +51,15 @@ async function pageOf(name: string, path: string): Promise<Page> {
 }
 
 beforeAll(async () => {
-  [browser, federation] = await Promise.all([
-    launchChromium(),
-    RunningFederation.found({ inProcess: true, guardians: 3, policies: { trial: true } }),
-  ]);
+  await inHerLifetime(async () => {
+    [browser, federation] = await Promise.all([
+      launchChromium(),
+      RunningFederation.found({ inProcess: true, guardians: 3, policies: { trial: true } }),
+    ]);
+    owner = await enrolEstate(federation);
+  });
   await addOperator(federation.at(1), 'paul', 'case-officer');
   await addOperator(federation.at(1), 'vera', 'viewer');
-  owner = await enrolEstate(federation);
   claim = await claimEstate(federation, HEIR);
   page = await pageOf('paul', '/cases');
 });
@@ -134,7 +135,8 @@ describe('when a node has its own country checklists', () => {
 
 describe("when a claim is vetoed with the deceased's owner key", () => {
   it('signs an override with a compromise date, which defaults to the date of death', async () => {
-    for (const index of [1, 2]) await approveHeirs(federation, index, claim.claimId, { dead: DEAD, heir: HEIR });
+    for (const index of [1, 2])
+      await approveHeirs(federation, index, claim.claimId, { dead: DEAD, heir: HEIR, date: DIED });
     await waitFor('the backup to be found', async () => {
       return (await caseOn(federation, 1, claim.claimId)).backups.length === 1;
     });
@@ -147,13 +149,14 @@ describe("when a claim is vetoed with the deceased's owner key", () => {
     const since = backups.getByLabel('First day in other hands');
     expect(await since.inputValue()).toBe(DIED);
     await reviewer.look(page, 'heirs-override');
-    await since.fill('2026-11-05');
+    const day = daysAgo(4);
+    await since.fill(day);
     await nextStep(page, 'Your signature');
     await hold(backups, 'Hold to sign override');
     await showSigned(page);
-    await expectText(/^Guardian 1 signed: in other hands since Nov 5, 2026/);
+    await expectText(/^Guardian 1 signed: in other hands since \w+ \d+, \d{4}/);
     const { overrides } = await caseOn(federation, 1, claim.claimId);
-    expect(overrides).toMatchObject([{ since: Date.parse('2026-11-05T00:00') }]);
+    expect(overrides).toMatchObject([{ since: Date.parse(`${day}T00:00`) }]);
   });
 
   it('asks the other approver to sign too, beginning with the evidence', async () => {

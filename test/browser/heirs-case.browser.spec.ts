@@ -20,6 +20,7 @@ import {
   stepUp,
 } from './harness/index.js';
 import { claimEstate, DEAD, enrolEstate, HEIR, joinEstate, MARRIED, sendEstateEvidence } from './harness/estate.js';
+import { DIED, inHerLifetime } from './harness/lifetime.js';
 
 let browser: Browser;
 let federation: RunningFederation;
@@ -63,14 +64,16 @@ async function signed(route: string, act: () => Promise<void>): Promise<void> {
 }
 
 beforeAll(async () => {
-  [browser, federation] = await Promise.all([
-    launchChromium(),
-    RunningFederation.found({ inProcess: true, guardians: 3, policies: { trial: true } }),
-  ]);
+  await inHerLifetime(async () => {
+    [browser, federation] = await Promise.all([
+      launchChromium(),
+      RunningFederation.found({ inProcess: true, guardians: 3, policies: { trial: true } }),
+    ]);
+    await enrolEstate(federation);
+  });
   await addOperator(federation.at(1), 'paul', 'case-officer');
   inbox = await MailInbox.start();
   await inbox.serve(federation.at(1));
-  await enrolEstate(federation);
   claim = await claimEstate(federation, HEIR);
   person = await Person.with(browser);
   page = await signIn(person, federation.at(1), '/cases', 'paul');
@@ -129,7 +132,7 @@ describe('when guardians vote on a death', () => {
     await page.getByRole('button', { name: 'Continue' }).click();
     await expectText('enter who died and when, and confirm how you verified it');
     await typeIdentity(group('Copy from the death certificate'), DEAD);
-    await page.getByLabel('Date of death').fill('2026-01-05');
+    await page.getByLabel('Date of death').fill(DIED);
     await page.getByLabel('I checked the register').check();
     await page.getByRole('button', { name: 'Continue' }).click();
     await expectText('enter who died and when');
@@ -141,7 +144,7 @@ describe('when guardians vote on a death', () => {
     });
     await showSigned(page);
     const vote = section('Votes').locator('li');
-    await expect(vote.getByText(/^Date of death: .*2026.*I checked the register$/)).toBeVisible();
+    await expect(vote.getByText(/^Date of death: .*\d{4}.*I checked the register$/)).toBeVisible();
     await expect(vote.getByText('signature verified')).toBeVisible();
   });
 });
@@ -151,7 +154,7 @@ describe('when a quorum has approved', () => {
   const other = (path: string, body: object) => federation.at(2).post(`/admin/v1/cases/${claim.claimId}/${path}`, body);
 
   it('asks for the match in the inbox and the navigation, and first warns that the owner may be alive', async () => {
-    const death = { names: [DEAD], date: '2026-01-05', check: 'copy', independent: true };
+    const death = { names: [DEAD], date: DIED, check: 'copy', independent: true };
     await other('vote', { decision: 'approve', identity: HEIR, method: 'video', documents: ['passport'], death });
     await page.getByRole('link', { name: 'All cases' }).click();
     await expectText('needs your match');

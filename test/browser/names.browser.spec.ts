@@ -24,6 +24,7 @@ import {
   stepUp,
   stepUpIfAsked,
 } from './harness/index.js';
+import { DIED, inHerLifetime } from './harness/lifetime.js';
 
 const MARRIED = { ...MAIDEN, surname: 'Okafor' };
 
@@ -34,12 +35,14 @@ const reviewer = new Reviewer();
 const text = (page: Page, wanted: string): Locator => page.getByText(wanted).first();
 
 beforeAll(async () => {
-  [browser, federation] = await Promise.all([
-    launchChromium(),
-    RunningFederation.found({ inProcess: true, guardians: 3, policies: { trial: true } }),
-  ]);
+  await inHerLifetime(async () => {
+    [browser, federation] = await Promise.all([
+      launchChromium(),
+      RunningFederation.found({ inProcess: true, guardians: 3, policies: { trial: true } }),
+    ]);
+    await enrolEstate(federation);
+  });
   await addOperator(federation.at(1));
-  await enrolEstate(federation);
   admin = await signIn(await Person.with(browser), federation.at(1), '/cases');
 });
 afterAll(async () => {
@@ -73,12 +76,12 @@ it('leads a guardian from a married claimant’s passport to her former name', a
 it('tells the heir which name needs proof, and finds the will once guardians confirm it', async () => {
   const { claimId, device } = await claimAs(federation, MARRIED, { heir: { identity: HEIR, otherNames: [MAIDEN] } });
   await untilKnown(federation, claimId, [1, 2, 3]);
-  await approveHeirs(federation, 2, claimId, { dead: MARRIED, heir: HEIR });
+  await approveHeirs(federation, 2, claimId, { dead: MARRIED, heir: HEIR, date: DIED });
   await goToPath(admin, `/cases/${claimId}`);
   await fillApproval(admin, HEIR, 'Verify the death');
   await expect(admin.getByRole('group', { name: 'Name 2', exact: true })).toBeVisible();
   await reviewer.look(admin, 'names-vote');
-  await approveHeirs(federation, 1, claimId, { dead: MARRIED, heir: HEIR });
+  await approveHeirs(federation, 1, claimId, { dead: MARRIED, heir: HEIR, date: DIED });
 
   const portal = await importDeviceState(await Person.with(browser), federation.at(1).url, device);
   await goToPath(portal, `/heirs/${claimId}`);

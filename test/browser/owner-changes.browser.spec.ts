@@ -34,10 +34,12 @@ async function newPerson(): Promise<Person> {
   return person;
 }
 
-/** The friend claims, two guardians approve, and one of them opens the case. */
+/** The owner dies three days later. The friend claims, two guardians approve, and one of them opens the case. */
 async function openCase(operator: string): Promise<[TestClaim, Page]> {
+  await time.pass(3 * 86_400_000);
+  const diedOn = new Date(time.clock.now()).toISOString().slice(0, 10);
   const claim = await claimAs(federation, DEAD, { heir: { identity: FRIEND }, device: await time.device() });
-  await approveHeirs(federation, [1, 2], { claimId: claim.claimId, dead: DEAD, heir: FRIEND });
+  await approveHeirs(federation, [1, 2], { claimId: claim.claimId, dead: DEAD, heir: FRIEND, diedOn });
   await addOperator(federation.at(1), operator, 'case-officer');
   return [claim, await signIn(await newPerson(), federation.at(1), `/cases/${claim.claimId}`, operator)];
 }
@@ -54,7 +56,8 @@ beforeAll(async () => {
     RunningFederation.found({ inProcess: true, guardians: 3, policies: { trial: true } }),
   ]);
   time = new BrowserTime(federation);
-  estate = await enrolEstate(federation);
+  const { device, backupId } = await enrolEstate(federation);
+  estate = { device: { ...device, clock: time.clock }, backupId };
 });
 afterAll(async () => {
   await browser?.close();

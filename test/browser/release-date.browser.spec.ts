@@ -11,6 +11,7 @@ import { MailInbox } from '../e2e/support/mail-inbox.js';
 import { claimEstate, DEAD, HEIR } from './harness/estate.js';
 import { approveHeirs, matchHeirs } from './harness/heirs-steps.js';
 import { addOperator, launchChromium, Person, showDetails, signIn } from './harness/index.js';
+import { DIED, inHerLifetime } from './harness/lifetime.js';
 
 const DAY = 86_400_000;
 
@@ -30,29 +31,32 @@ async function openCase(index: number, text: string): Promise<Page> {
 }
 
 beforeAll(async () => {
-  [browser, federation, inbox] = await Promise.all([
-    launchChromium(),
-    RunningFederation.found({ inProcess: true, guardians: 3, policies: { trial: true } }),
-    MailInbox.start(),
-  ]);
-  await inbox.serve(federation.at(1));
-  const device = await joinedDevice(federation);
-  const { named, told } = await nameExecutors(device, [{ identity: HEIR }]);
-  const { backupId } = await enrol(device, {
-    identity: DEAD,
-    memorable: null,
-    secrets: [{ label: 'wallet', kind: 'note', bytes: SecretBytes.from(utf8('under the third stone')) }],
-    inheritance: { phrase: null, policy: { ...DEFAULT_INHERITANCE, executors: named, waitingSeconds: 30 * 86_400 } },
-    plan: { ...EMPTY_PLAN, executors: told, owner: { contact: '', mail: 'ada@example.org', language: 'en' } },
+  const left = await inHerLifetime(async () => {
+    [browser, federation, inbox] = await Promise.all([
+      launchChromium(),
+      RunningFederation.found({ inProcess: true, guardians: 3, policies: { trial: true } }),
+      MailInbox.start(),
+    ]);
+    await inbox.serve(federation.at(1));
+    const device = await joinedDevice(federation);
+    const { named, told } = await nameExecutors(device, [{ identity: HEIR }]);
+    const { backupId } = await enrol(device, {
+      identity: DEAD,
+      memorable: null,
+      secrets: [{ label: 'wallet', kind: 'note', bytes: SecretBytes.from(utf8('under the third stone')) }],
+      inheritance: { phrase: null, policy: { ...DEFAULT_INHERITANCE, executors: named, waitingSeconds: 30 * 86_400 } },
+      plan: { ...EMPTY_PLAN, executors: told, owner: { contact: '', mail: 'ada@example.org', language: 'en' } },
+    });
+    return { backupId, executors: [named[0]!.digest] };
   });
   ({ claimId } = await claimEstate(federation, HEIR));
   for (const index of [1, 2]) {
     await addOperator(federation.at(index));
-    await approveHeirs(federation, index, claimId, { dead: DEAD, heir: HEIR });
+    await approveHeirs(federation, index, claimId, { dead: DEAD, heir: HEIR, date: DIED });
   }
   for (const index of [1, 2]) {
     await waitFor('the backup', async () => (await shown(index)).backups.length > 0);
-    await matchHeirs(federation, index, claimId, [{ backupId, executors: [named[0]!.digest] }], [claimId]);
+    await matchHeirs(federation, index, claimId, [left], [claimId]);
   }
   for (const [index, days] of [
     [3, 60],
