@@ -34,6 +34,13 @@ describe('messages', () => {
     expect(findMessageFaults(FOLDER)).toEqual({ different: [], missing: [], unused: [] });
   });
 
+  it('have each group in one file, because one would replace the other when they are merged', () => {
+    const groups = readdirSync(join(FOLDER, 'messages'))
+      .filter((name) => name.endsWith('en.json'))
+      .flatMap((name) => Object.keys(JSON.parse(readFileSync(join(FOLDER, 'messages', name), 'utf8')) as object));
+    expect(groups.filter((group, at) => groups.indexOf(group) !== at)).toEqual([]);
+  });
+
   it('cover every error code that an operator can encounter', () => {
     const { errors } = JSON.parse(readFileSync(join(FOLDER, 'messages/errors.en.json'), 'utf8')) as { errors: object };
     const met = declaredByNode().filter((entry) => !NOT_SHOWN_TO_OPERATORS.some((pattern) => pattern.test(entry)));

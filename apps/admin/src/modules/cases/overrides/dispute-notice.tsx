@@ -19,10 +19,10 @@ export function DisputeNotice(props: {
   const now = useNow(60_000);
   const { overriddenAt } = props;
   return (
-    <Alert color="yellow" icon={<Icon name="warning" />} title={t(`dispute.title.${props.of}`)}>
+    <Alert color="yellow" icon={<Icon name="warning" />} title={t(`disputed.title.${props.of}`)}>
       {overriddenAt !== null && now < overriddenAt
-        ? t('dispute.until', { time: format.time(overriddenAt) })
-        : t('dispute.next')}
+        ? t('disputed.until', { time: format.time(overriddenAt) })
+        : t('disputed.next')}
     </Alert>
   );
 }
