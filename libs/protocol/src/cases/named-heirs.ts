@@ -1,10 +1,11 @@
-/** Shows a guardian whom an override's date makes the heir, and whom it removes. Times are milliseconds since 1970. */
+/** Shows a guardian what an override's date does to heirs. Times are milliseconds since 1970. */
 import { effectOfDate } from './override-date.js';
 
 /** An act that may have set an item's conditions. A null name is one that this node cannot read. */
 interface Naming {
   readonly backupId: string;
   readonly at: number;
+  readonly kind?: string;
   readonly conditions: { readonly named: readonly (string | null)[] } | null;
 }
 
@@ -14,10 +15,14 @@ export interface HeirsAtDate {
   readonly heirs: readonly (string | null)[];
   /** The other people whom the key has named since. If the owner chose one of them herself, the date is too early. */
   readonly removed: readonly (string | null)[];
+  /** Those of `heirs` whom the key has struck out since. If the owner did that herself, the date is too early. */
+  readonly restored: readonly (string | null)[];
+  /** Whether the date brings back an item that the key has deleted. */
+  readonly undoesDeletion: boolean;
 }
 
 /**
- * Lists the items on which a date voids conditions.
+ * Lists the items on which a date voids conditions or a deletion.
  *
  * @param history - `acts` are those of the key in question, and `otherKeys` the conditions that other keys have set
  */
@@ -28,16 +33,23 @@ export function heirsAtDate(
   },
   since: number | null,
 ): HeirsAtDate[] {
-  const namings = history.acts.filter(({ conditions }) => conditions !== null);
-  const voided = namings.filter((act) => effectOfDate(act, since) === 'void');
-  const standing = [...namings.filter((act) => !voided.includes(act)), ...(history.otherKeys ?? [])];
-  return [...new Set(voided.map(({ backupId }) => backupId))].map((backupId) => {
-    const onItem = (acts: readonly Naming[]) =>
-      acts.filter((act) => act.backupId === backupId).sort((a, b) => a.at - b.at);
-    const last = onItem(standing).at(-1);
+  const voided = history.acts.filter((act) => effectOfDate(act, since) === 'void');
+  const standing = [...history.acts.filter((act) => !voided.includes(act)), ...(history.otherKeys ?? [])];
+  const changes = voided.filter(({ kind, conditions }) => kind === 'deletion' || conditions !== null);
+  return [...new Set(changes.map(({ backupId }) => backupId))].map((backupId) => {
+    const namingsIn = (acts: readonly Naming[]) =>
+      acts.filter((act) => act.backupId === backupId && act.conditions !== null).sort((a, b) => a.at - b.at);
+    const last = namingsIn(standing).at(-1);
     const heirs = last?.conditions?.named ?? [];
-    const later = onItem(voided).filter(({ at }) => last === undefined || at > last.at);
-    const named = new Set(later.flatMap(({ conditions }) => conditions?.named ?? []));
-    return { backupId, heirs, removed: [...named].filter((name) => name === null || !heirs.includes(name)) };
+    const later = namingsIn(voided)
+      .filter(({ at }) => last === undefined || at > last.at)
+      .map(({ conditions }) => conditions?.named ?? []);
+    return {
+      backupId,
+      heirs,
+      removed: [...new Set(later.flat())].filter((name) => name === null || !heirs.includes(name)),
+      restored: heirs.filter((name) => later.some((named) => !named.includes(name))),
+      undoesDeletion: changes.some((act) => act.backupId === backupId && act.kind === 'deletion'),
+    };
   });
 }

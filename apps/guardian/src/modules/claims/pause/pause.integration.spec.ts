@@ -49,7 +49,7 @@ describeOnBothEngines('pausing a claim', (databases) => {
   const task = async () =>
     (await node.get(CaseTasksService).listWaiting()).find(({ kind }) => kind === 'objection')?.key;
   const objections = async () => (await node.cases.get(claimId)).objections!.map(({ id }) => id);
-  const dismiss = (ids: string[]) => node.get(DismissalService).dismiss(claimId, ids, OPERATOR);
+  const dismiss = (ids: string[]) => node.get(DismissalService).dismiss(claimId, ids, [], OPERATOR);
   const query = () =>
     node.queries.query(
       node.signAsClaimant(built, 'claim-query', { claimId, nonce: encodeBase64url(systemRng.bytes(32)) }),
