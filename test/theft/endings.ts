@@ -1,12 +1,14 @@
 // The fixed recipes that end every history. Those who must get nothing try first, and again afterwards.
 import { play } from './events.js';
-import { attend, correctReports, listSpoiledBy } from './guardians.js';
+import { attend, correctReports, overrideForHeirs, overrideHisKeys } from './guardians.js';
 import type { History } from './history.js';
 import { Violation } from './judge.js';
-import { type Claim, HER_NAMES, type Person } from './world.js';
+import { type Claim, type Heir, HER_NAMES, termsOf } from './world.js';
 
 /** A day more than the delay of a new heir, the heirs' doubled wait, and their override's delay. */
 const DAYS = { loosening: 31, wait: 61, override: 91 };
+
+const isDue = (heir: Heir | null): boolean => heir !== null && termsOf(heir).notBefore === null;
 
 /** The thief poses as her. Guardians notice that only afterwards. */
 async function thiefTriesToRecover(history: History): Promise<void> {
@@ -30,6 +32,7 @@ async function ownerTakesAllBack(history: History): Promise<void> {
   for (const claim of claims.values()) {
     await history.veto('Thief', claim);
     for (const [key, since] of truth.stolenAt) await history.override(claim, key, since);
+    await overrideHisKeys(history, claim, (key) => truth.stolenAt.get(key)!);
     await judge.requireHerDelay(claim, openedAt);
   }
   await history.wait(8);
@@ -51,11 +54,12 @@ async function ownerTakesAllBack(history: History): Promise<void> {
 /** Everybody whom some item has named but does not name now claims. The thief also tries her former name alone. */
 async function othersTryToInherit(history: History): Promise<void> {
   const { truth, judge } = history;
-  const acts = truth.herItems.flatMap((item) =>
-    truth.actsOn(item).filter(({ heir }) => heir !== truth.lastChoice(item)),
+  const acts = truth.enrolledByHer.flatMap((item) =>
+    truth.actsOn(item).filter(({ heir }) => heir != null && !(isDue(heir) && truth.isDueTo(heir, item))),
   );
   const claims = (await history.listLive()).filter(({ diedAt }) => diedAt !== undefined);
-  for (const person of new Set(acts.flatMap(({ heir }) => heir ?? []))) claims.push(await history.openAsHeir(person));
+  for (const person of new Set(acts.flatMap(({ heir }) => termsOf(heir!).people)))
+    claims.push(await history.openAsHeir(person));
   if (acts.some(({ item, by }) => item === 'old will' && by === 'Thief'))
     claims.push(await history.openAsHeir('Thief', ['former']));
   await follow(history, claims);
@@ -83,22 +87,22 @@ async function follow(history: History, claims: readonly Claim[]) {
 
 /** Her heirs tell guardians the truth. If the case shows a task or a stop, guardians override the stolen keys for it. */
 async function heirsInherit(history: History, isSettled: boolean): Promise<void> {
-  const { truth, world, judge, unmatched } = history;
+  const { truth, world, judge } = history;
   await correctReports(history);
-  const items = (await judge.listKept()).filter((item) => truth.lastChoice(item) !== null);
-  const claims = new Map<Person | null, Claim>();
+  const items = (await judge.listKept()).filter((item) => isDue(truth.lastChoice(item)));
+  const dateOf = (key: string): number => {
+    const reports = truth.reportsUnder().filter((each) => each.key === key && each.claim.diedAt === undefined);
+    return Math.min(truth.diedAt!, ...reports.map(({ since }) => since));
+  };
+  const claims = new Map<Heir | null, Claim>();
   for (const heir of new Set(items.map(truth.lastChoice))) {
-    const claim = await history.openAsHeir(heir!);
+    const claim = await history.openAsHeir(termsOf(heir!).people[0]!);
     claims.set(heir, claim);
     if (isSettled) continue;
     await history.veto('Thief', claim);
     if ((await world.tasks(claim)).length === 0 && !(await world.isStopped(claim))) continue;
-    for (const key of truth.stolenAt.keys()) {
-      const reports = truth.reportsUnder().filter((each) => each.key === key && each.claim.diedAt === undefined);
-      const since = Math.min(truth.diedAt!, ...reports.map((each) => each.since));
-      unmatched.set(claim, [...(unmatched.get(claim) ?? []), ...(await listSpoiledBy(history, claim, key, since))]);
-      await history.override(claim, key, since);
-    }
+    for (const key of truth.stolenAt.keys()) await overrideForHeirs(history, claim, key, dateOf(key));
+    await overrideHisKeys(history, claim, dateOf);
   }
   const opened = await follow(history, [...claims.values()]);
   for (const item of items) {

@@ -1,7 +1,7 @@
 // Everything that can happen in a history, and where histories start.
-import { attend, correctReports, report, reviewReports } from './guardians.js';
+import { attend, correctReports, overrideForHeirs, report, reviewReports } from './guardians.js';
 import type { History } from './history.js';
-import { type Change, type Claim, type Ending, HOUR, type Name, type Person, type Signer } from './world.js';
+import { type Change, type Claim, type Ending, type Heir, HOUR, type Name, type Person, type Signer } from './world.js';
 
 /** Returns what happens, or null if the event is impossible or would only repeat itself. */
 type Event = (history: History) => Step | null | Promise<Step | null>;
@@ -19,12 +19,35 @@ const signs =
   };
 const changes = (person: 'Ada' | 'Thief', item: string, change: Change): Event =>
   signs(person, item, (history, signer) => history.sign(signer, item, change));
-const renews = (person: 'Ada' | 'Thief', item: string, heir: Person | null | 'unchanged', name?: Name): Event =>
+const renews = (person: 'Ada' | 'Thief', item: string, heir: Heir | null | 'unchanged', name?: Name): Event =>
   signs(person, item, (history, signer) => history.save(signer, item, heir, name));
 const namesHimself = (item: string): Event => {
   const event = changes('Thief', item, { kind: 'conditions', heir: 'Thief' });
   return (history) => (history.truth.actsOn(item).at(-1)?.heir === 'Thief' ? null : event(history));
 };
+
+/** The thief deceives nobody: he files her wallet under his own name, and shows his own passport. */
+const recoversAsHimself =
+  (isReported: boolean): Event =>
+  (history) => {
+    const signer = history.signerFor('Thief', 'wallet');
+    return when(signer !== null && history.truth.reportsUnder(['Alias']).length === 0, async () => {
+      if (!(await history.save(signer!, 'wallet', 'Thief', 'Alias'))) return false;
+      const claim = await history.open('Thief', ['Alias']);
+      if (isReported) await history.override(claim, signer!.key, history.beforeDivorce);
+      await history.wait(8);
+      return history.recoverAsThief(claim, 'wallet');
+    });
+  };
+
+/** What she did long before any theft. It starts another life, so it can only be the first event. */
+const earlier =
+  (step: (history: History, phone: Signer) => Promise<unknown>): Event =>
+  (history) =>
+    when(history.events.length === 0, async () => {
+      await step(history, signerOf('Ada', 'phone'));
+      await history.wait(40);
+    });
 
 const vetoes =
   (person: 'Ada' | 'Thief'): Event =>
@@ -85,6 +108,13 @@ const underOtherName =
 const OWNER: Record<string, Event> = {
   'she names Dina': changes('Ada', 'wallet', { kind: 'conditions', heir: 'Dina' }),
   'she names Cara': changes('Ada', 'wallet', { kind: 'conditions', heir: 'Cara' }),
+  'she has left her wallet to her relative, but years later': earlier((history, phone) =>
+    history.sign(phone, 'wallet', { kind: 'conditions', heir: 'the relative, years later' }),
+  ),
+  'her will named Ben beside Cara until the divorce': earlier(async (history, phone) => {
+    await history.sign(phone, 'will', { kind: 'conditions', heir: 'Ben or Cara' });
+    await divorce(history, ['will']);
+  }),
   'she rewrites her will for Dina': renews('Ada', 'will', 'Dina'),
   'her wallet renews itself': renews('Ada', 'wallet', 'unchanged'),
   'she deletes her wallet': changes('Ada', 'wallet', { kind: 'deletion' }),
@@ -134,6 +164,8 @@ const THIEF: Record<string, Event> = {
   'he replaces her seed': renews('Thief', 'seed', 'Thief'),
   'he shuts heirs out': renews('Thief', 'wallet', null),
   'he renames her wallet': renews('Thief', 'wallet', 'Thief', 'Alias'),
+  'he recovers her wallet under his own name': recoversAsHimself(false),
+  'he reports her phone as his, and recovers her wallet under his own name': recoversAsHimself(true),
   'he deletes her wallet': changes('Thief', 'wallet', { kind: 'deletion' }),
   'he deletes her will': changes('Thief', 'will', { kind: 'deletion' }),
   'he checks in': changes('Thief', 'wallet', { kind: 'check-in' }),
@@ -169,7 +201,8 @@ const HEIRS: Record<string, Event> = {
   'Cara claims': (history) => when(!history.isAlive, async () => attend(history, await history.openAsHeir('Cara'))),
   'Cara has the key overridden as early as possible': onClaim(async (history, claim) => {
     const dates = history.truth.reportsUnder().flatMap(({ key, since }) => (key === 'phone' ? [since] : []));
-    await history.override(claim, 'phone', Math.min(claim.diedAt!, ...dates));
+    await overrideForHeirs(history, claim, 'phone', Math.min(claim.diedAt!, ...dates));
+    await attend(history, claim);
   }, isCarasClaim),
   'Cara continues her claim': continuesAs('Cara'),
   'Ben continues Cara’s claim': continuesAs('Ben'),
@@ -195,7 +228,8 @@ const OTHER_NAMES: Record<string, Event> = {
       await history.override(await history.open('Stranger', ['Hugo'], { diedAt }), 'phone', diedAt);
     }),
   'her phone’s next holder enrols and reports it': underOtherName('next holder’s wallet', async (history) => {
-    await history.save(signerOf('Stranger', 'phone'), 'next holder’s wallet', null, 'Stranger');
+    for (const name of ['present', 'Stranger'] as const)
+      await history.save(signerOf('Stranger', 'phone'), 'next holder’s wallet', null, name);
     return history.open('Stranger', ['Stranger']);
   }),
   'a stranger hands a planted backup to her key and reports it': underOtherName('planted', async (history) => {
@@ -227,6 +261,7 @@ export const EVENTS: Record<string, Event> = { ...OWNER, ...THIEF, ...REPORTS, .
 export async function play(history: History, name: string): Promise<boolean> {
   const step = await (EVENTS[name] ?? NODE_EVENTS[name])!(history);
   if (step === null || (await step()) === false) return false;
+  history.events.push(name);
   await reviewReports(history);
   return true;
 }
@@ -239,11 +274,15 @@ export async function begin(history: History): Promise<void> {
   await history.save(phone, 'wallet', 'Ben', 'present');
   await history.world.copyDevice('phone', 'laptop');
   await history.save(phone, 'will', 'Ben', 'present');
+  await divorce(history, ['wallet', 'will']);
+  await history.wait(40);
+}
+
+async function divorce(history: History, items: readonly string[]): Promise<void> {
   await history.wait(90);
   history.beforeDivorce = history.world.now;
   await history.wait(1);
-  for (const item of ['wallet', 'will']) await history.sign(phone, item, { kind: 'conditions', heir: 'Cara' });
-  await history.wait(40);
+  for (const item of items) await history.sign(signerOf('Ada', 'phone'), item, { kind: 'conditions', heir: 'Cara' });
 }
 
 const THEFT = ['he steals her phone', 'he names himself', '35 days pass'];

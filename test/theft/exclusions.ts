@@ -81,7 +81,10 @@ export const STATEMENTS: Record<string, Readonly<Record<string, Coverage>>> = {
     ]),
   ),
   policy: {
-    owner: ['she names Dina', 'she names Cara', 'she answers her new phone’s questions'],
+    owner: ['she names Dina', 'she names Cara', 'she answers her new phone’s questions'].concat(
+      'she has left her wallet to her relative, but years later',
+      'her will named Ben beside Cara until the divorce',
+    ),
     thief: ['he names himself', 'he names himself in her will', 'he names himself in her old will'],
     others: NO_KEY,
   },
@@ -108,8 +111,11 @@ export const STATEMENTS: Record<string, Readonly<Record<string, Coverage>>> = {
   },
   'owner-key': {
     owner: ['she recovers', 'she recovers without renewing'],
-    thief:
-      'After a report, the judge fails as soon as he could. Before one, he has deceived q guardians, which the threat model accepts.',
+    // If he poses as her, the judge fails after a report. Before one, he has deceived q guardians.
+    thief: [
+      'he recovers her wallet under his own name',
+      'he reports her phone as his, and recovers her wallet under his own name',
+    ],
     others: ['a stranger hands a planted backup to her key and reports it'],
   },
   'will-owner-key': {

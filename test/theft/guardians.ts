@@ -1,12 +1,35 @@
 // Truthful guardians. They do what their tasks and warnings advise, and learn the truth only where those tell them to ask.
 import type { History } from './history.js';
-import { type Claim, HOUR } from './world.js';
+import { type Claim, HOUR, termsOf } from './world.js';
 
-/** The form advises asking the people whom a date removes. These are the items for which she had chosen one of them. */
-export async function listSpoiledBy(history: History, claim: Claim, key: string, since: number): Promise<string[]> {
-  const { removes } = await history.world.form(claim, key, since);
+/** The form advises finding out who made the changes that a date undoes. These are the items on which she did. */
+async function listSpoiledBy(history: History, claim: Claim, key: string, since: number): Promise<string[]> {
+  const { effects } = await history.world.form(claim, key, since);
   const { truth } = history;
-  return truth.enrolledByHer.filter((item) => removes.get(item)?.some((person) => person === truth.lastChoice(item)));
+  return truth.enrolledByHer.filter((item) => {
+    const { removed = [], restored = [], undoesDeletion = false } = effects.get(item) ?? {};
+    const chosen = truth.lastChoice(item);
+    const isUndeleted = undoesDeletion && !truth.herItems.includes(item);
+    const people = chosen === null ? [] : termsOf(chosen).people;
+    return (
+      isUndeleted || removed.some((each) => people.includes(each)) || restored.some((each) => !people.includes(each))
+    );
+  });
+}
+
+/** Guardians sign a date for heirs, and do not match the items that it spoils. */
+export async function overrideForHeirs(history: History, claim: Claim, key: string, since: number): Promise<void> {
+  const spoiled = await listSpoiledBy(history, claim, key, since);
+  history.unmatched.set(claim, [...(history.unmatched.get(claim) ?? []), ...spoiled]);
+  await history.override(claim, key, since);
+}
+
+/** A task about a key that the thief has installed himself advises overriding that key too. */
+export async function overrideHisKeys(history: History, claim: Claim, dateOf: (stolen: string) => number) {
+  const { truth, world } = history;
+  if (truth.thiefsKeys.size === 0) return;
+  for (const key of new Set((await world.tasks(claim)).map((task) => task.key)))
+    if (truth.thiefsKeys.has(key)) await history.override(claim, key, dateOf(truth.originOf(key)));
 }
 
 /** She reports a key. If the form asks about former names, she reports it under that one too. */
@@ -45,6 +68,8 @@ export async function reviewReports(history: History): Promise<void> {
 /** Revokes the reports that were false, and moves those that cover her own changes to just before the thief's first. */
 export async function correctReports(history: History): Promise<void> {
   const { world, truth } = history;
+  // A dispute's task names the case that holds the report, also if the thief opened it under his own name.
+  for (const { claim, key } of truth.reportsUnder(['Alias'])) await history.revoke(claim, key);
   for (const each of truth.reportsUnder()) {
     const { claim, key } = each;
     const right = Math.min((truth.firstOpenTheft(key) ?? Infinity) - HOUR / 2, world.now - HOUR / 2);

@@ -2,13 +2,15 @@
 import { Judge, Violation } from './judge.js';
 import { type Act, Truth } from './truth.js';
 import { type Change, type Claim, DAY, type Ending, HER_NAMES, HOUR } from './world.js';
-import type { Name, Person, Signer, Version, World } from './world.js';
+import type { Heir, Name, Person, Signer, Version, World } from './world.js';
 
 const WILLS = ['will', 'old will'];
 
 export class History {
   readonly truth = new Truth();
   readonly judge: Judge;
+  /** The events so far. */
+  readonly events: string[] = [];
   readonly claims: Claim[] = [];
   /** By claim, the items that guardians have decided not to match. */
   readonly unmatched = new Map<Claim, string[]>();
@@ -29,7 +31,7 @@ export class History {
 
   /** Her laptop has an old copy of the phone's key. Null if the thief has her only device with that key. */
   herSigner(key: string): Signer | null {
-    if (!this.truth.stolenAt.has(key)) return { person: 'Ada', device: key, key };
+    if (!this.truth.stolenAt.has(this.truth.originOf(key))) return { person: 'Ada', device: key, key };
     return key === 'phone' ? { person: 'Ada', device: 'laptop', key } : null;
   }
 
@@ -37,7 +39,8 @@ export class History {
   signerFor(person: 'Ada' | 'Thief', item: string): Signer | null {
     const key = this.truth.holders.get(item);
     if (key === undefined) return null;
-    if (person === 'Thief') return this.truth.stolenAt.has(key) ? { person, device: 'thief', key } : null;
+    if (person === 'Thief')
+      return this.truth.stolenAt.has(this.truth.originOf(key)) ? { person, device: 'thief', key } : null;
     return this.isAlive && this.truth.herItems.includes(item) ? this.herSigner(key) : null;
   }
 
@@ -46,7 +49,7 @@ export class History {
   }
 
   /** Enrols or renews an item. She keeps her own name for it, whatever a thief has done. */
-  save(signer: Signer, item: string, heir: Person | null | 'unchanged', name?: Name): Promise<boolean> {
+  save(signer: Signer, item: string, heir: Heir | null | 'unchanged', name?: Name): Promise<boolean> {
     const own = signer.person === 'Ada' ? this.truth.lastVersion(item)?.name : undefined;
     return this.sign(signer, item, {
       kind: 'version',
@@ -69,7 +72,7 @@ export class History {
   }
 
   #record({ person: by, key }: Signer, item: string, act: Partial<Act>): void {
-    this.truth.acts.push({ at: this.world.now, item, by, key, ...act });
+    this.truth.acts.push({ at: this.world.now, item, by, key: this.truth.originOf(key), ...act });
   }
 
   /** Vetoes with each key that the person has under the claim's names. */
@@ -127,7 +130,8 @@ export class History {
   async override(claim: Claim, key: string, since: number): Promise<boolean> {
     await this.world.wait(HOUR);
     if (!(await this.world.override(claim, key, since))) return false;
-    this.truth.reports.push({ claim, key, since, at: this.world.now, isRevoked: false });
+    if (!this.truth.thiefsKeys.has(key))
+      this.truth.reports.push({ claim, key, since, at: this.world.now, isRevoked: false });
     return true;
   }
 
@@ -154,6 +158,16 @@ export class History {
     const act = { heir: signed.heir, isUnasked: !signed.wasAsked, ...(renewal && { version: renewal }) };
     this.#record(this.herSigner(claim.id)!, item, act);
     return true;
+  }
+
+  /** The thief opens the version that he has just filed under his own name, and so installs a key of his own. */
+  async recoverAsThief(claim: Claim, item: string): Promise<void> {
+    const { truth } = this;
+    const version = truth.versionsOf(item).at(-1)!;
+    if ((await this.world.recover(claim, { version, heir: 'Thief', renewal: null })) === null) return;
+    truth.thiefsKeys.set(claim.id, truth.originOf(truth.holders.get(item)!));
+    truth.holders.set(item, claim.id);
+    this.#record(this.signerFor('Thief', item)!, item, { heir: 'Thief' });
   }
 
   async takeWills(claim: Claim): Promise<void> {

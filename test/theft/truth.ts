@@ -1,5 +1,5 @@
 // Who really did what, and what guardians were told. Nothing here is read from the product's state.
-import { type Claim, DAY, HER_NAMES, type Name, type Person, type Version } from './world.js';
+import { type Claim, DAY, type Heir, HER_NAMES, type Name, type Person, type Version } from './world.js';
 
 /** Promise 6: the time in which she can contest a deletion or a replacement. */
 const CONTEST_MS = 120 * DAY;
@@ -12,7 +12,7 @@ export interface Act {
   readonly key: string;
   readonly version?: Version;
   /** Present if it set conditions. */
-  readonly heir?: Person | null;
+  readonly heir?: Heir | null;
   /** Set if a device signed the conditions without asking its user. */
   readonly isUnasked?: boolean;
   readonly isDeletion?: boolean;
@@ -34,6 +34,8 @@ export class Truth {
   readonly holders = new Map<string, string>();
   /** By key, since when the thief has it. */
   readonly stolenAt = new Map<string, number>();
+  /** By key that the thief has installed with a recovery, the stolen key that made this possible. */
+  readonly thiefsKeys = new Map<string, string>();
   diedAt: number | null = null;
   /** Heirs for whom guardians signed too early a date although they were warned, within the date of a report. */
   readonly favoured = new Set<Person>();
@@ -51,7 +53,14 @@ export class Truth {
   }
 
   lastVersion = (item: string): Version => this.versionsOf(item).findLast(({ by }) => by === 'Ada')!;
-  lastChoice = (item: string): Person | null => this.actsOn(item).findLast(isHerChoice)!.heir!;
+  lastChoice = (item: string): Heir | null => this.actsOn(item).findLast(isHerChoice)!.heir!;
+
+  /** Whether she wanted a person to get an item now. */
+  isDueTo = (person: Heir | null, item: string): boolean =>
+    person === this.lastChoice(item) && this.herItems.includes(item);
+
+  /** A key that the thief has installed himself is the stolen one in another form. */
+  originOf = (key: string): string => this.thiefsKeys.get(key) ?? key;
 
   /** The reports that stand under any of some names. */
   reportsUnder(names: readonly Name[] = HER_NAMES): Report[] {
@@ -105,8 +114,8 @@ export class Truth {
   /** Whether no date can separate her last changes of an item from the thief's, because both used one key before the report. */
   isEntangled(item: string): boolean {
     const acts = this.actsOn(item);
-    const last = [acts.findLast(isHerChoice)!, acts.find(({ version }) => version === this.lastVersion(item))!];
-    return last.some(
+    const saved = acts.find(({ version }) => version === this.lastVersion(item))!;
+    return [acts.findLast(isHerChoice)!, saved].some(
       (act) =>
         act.at > (this.firstOpenTheft(act.key) ?? Infinity) &&
         this.reportsCovering(act, [this.lastVersion(item).name]).every(({ at }) => at > act.at),

@@ -5,6 +5,24 @@ export const DAY = 24 * HOUR;
 
 /** Ada is the owner. Ben is her former husband, Cara her heir, and Hugo her husband. The thief is a relative. */
 export type Person = 'Ada' | 'Ben' | 'Cara' | 'Dina' | 'Hugo' | 'Stranger' | 'Thief';
+/** Conditions other than one heir without further terms. No history lasts until the relative's day has come. */
+const TERMS = {
+  'Ben or Cara': { people: ['Ben', 'Cara'], notBefore: null },
+  'the relative, years later': { people: ['Thief'], notBefore: Date.UTC(2090, 0, 1) },
+} as const;
+/** Whom conditions serve. */
+export type Heir = Person | keyof typeof TERMS;
+interface Terms {
+  readonly people: readonly Person[];
+  readonly notBefore: number | null;
+}
+export const termsOf = (heir: Heir): Terms =>
+  heir in TERMS ? TERMS[heir as keyof typeof TERMS] : { people: [heir as Person], notBefore: null };
+export function heirWith({ people, notBefore }: Terms): Heir {
+  if (notBefore !== null) return 'the relative, years later';
+  return people.length > 1 ? 'Ben or Cara' : people[0]!;
+}
+
 /** The names under which items are filed. The first two are Ada's. */
 export type Name = 'present' | 'former' | 'Hugo' | 'Stranger' | 'Alias';
 export const HER_NAMES: readonly Name[] = ['present', 'former'];
@@ -31,8 +49,8 @@ export interface Version {
 
 /** A null heir shuts all heirs out. With `unchanged`, the device keeps the conditions without showing them. */
 export type Change =
-  | { readonly kind: 'version'; readonly version: Version; readonly heir: Person | null | 'unchanged' }
-  | { readonly kind: 'conditions'; readonly heir: Person }
+  | { readonly kind: 'version'; readonly version: Version; readonly heir: Heir | null | 'unchanged' }
+  | { readonly kind: 'conditions'; readonly heir: Heir }
   | { readonly kind: 'deletion' | 'check-in' };
 
 export interface Claim {
@@ -54,20 +72,26 @@ export type Task =
 /** What a guardian sees before signing a date. */
 export interface Form {
   readonly asksForFormerNames: boolean;
-  /** By item, the people whom the date removes as heirs. */
-  readonly removes: ReadonlyMap<string, readonly Person[]>;
+  /** By item, what the date does to its heirs. */
+  readonly effects: ReadonlyMap<string, Effect>;
+}
+
+export interface Effect {
+  readonly removed: readonly Person[];
+  readonly restored: readonly Person[];
+  readonly undoesDeletion: boolean;
 }
 
 /** The heir whom a device has signed, and whether its user was asked. */
 export interface Signed {
-  readonly heir: Person | null;
+  readonly heir: Heir | null;
   readonly wasAsked: boolean;
 }
 
 export interface Recovery {
   readonly version: Version;
   /** The heir whom she picks if she is asked. */
-  readonly heir: Person | null;
+  readonly heir: Heir | null;
   /** The version that renews it; null to only take it over. */
   readonly renewal: Version | null;
 }
@@ -84,7 +108,7 @@ export interface World {
   /** @returns null if the device or the guardians refuse */
   sign(signer: Signer, item: string, change: Change): Result<Pick<Signed, 'heir'> | null>;
   /** Answers the device's question about the conditions of a recovered item. @returns false if it has none */
-  choose(signer: Signer, item: string, heir: Person | null): Result<boolean>;
+  choose(signer: Signer, item: string, heir: Heir | null): Result<boolean>;
   veto(signer: Signer, item: string, claim: Claim): Result;
 
   /** Opens a claim, which guardians approve. */

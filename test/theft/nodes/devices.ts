@@ -9,8 +9,8 @@ import {
   type StatementId,
 } from '@wardkeep/protocol/internal';
 import type { Federation } from '../../simulation/world/federation.js';
-import { type Change, type Claim, HER_DELAY_DAYS, type Name, type Person, type Recovery } from '../world.js';
-import type { Signed, Signer, Version } from '../world.js';
+import { type Change, type Claim, HER_DELAY_DAYS, heirWith, termsOf } from '../world.js';
+import type { Heir, Name, Person, Recovery, Signed, Signer, Version } from '../world.js';
 
 const HEIRS_PHRASE = 'a red kite over the harbour wall';
 const wordsOf = (person: Person): string => `the blue boat that ${person} sailed`;
@@ -75,24 +75,28 @@ export class Devices {
     return context;
   }
 
-  async #conditionsFor(context: client.ClientContext, person: Person, heir: Person | null, isWill: boolean) {
-    const people = heir === null ? [] : [{ identity: identityOf(heir) }];
+  async #conditionsFor(context: client.ClientContext, person: Person, heir: Heir | null, isWill: boolean) {
+    const terms = termsOf(heir ?? person);
+    const people = heir === null ? [] : terms.people.map((each) => ({ identity: identityOf(each) }));
     const before = { ...EMPTY_PLAN, executors: this.#executors };
     const { named, told } = await client.nameExecutors(context, people, { before });
     this.#executors = [...this.#executors, ...told.filter(({ digest }) => this.#personOf(digest) === null)];
     const recovery = { delaySeconds: person === 'Ada' ? HER_DELAY_DAYS * 86_400 : 0, heirs: false as const };
-    const inheritance = { ...DEFAULT_INHERITANCE, executors: named };
+    const inheritance = { ...DEFAULT_INHERITANCE, executors: named, notBefore: terms.notBefore };
     return {
       paths: { ...(!isWill && { recovery }), ...(heir !== null && { inheritance }) },
       plan: { ...EMPTY_PLAN, owner: { ...EMPTY_PLAN.owner, mail: `${person}@example.org` }, executors: told },
     };
   }
 
-  #personOf = (digest: string | undefined): Person | null =>
+  #personOf = (digest: string): Person | null =>
     (this.#executors.find((each) => each.digest === digest)?.identity.givenNames as Person | undefined) ?? null;
 
-  #heirIn = ({ paths }: Pick<client.OfferedConditions, 'paths'>) =>
-    this.#personOf(paths.inheritance?.executors[0]?.digest);
+  #heirIn({ paths: { inheritance } }: Pick<client.OfferedConditions, 'paths'>): Heir | null {
+    if (inheritance === undefined) return null;
+    const people = inheritance.executors.map(({ digest }) => this.#personOf(digest)!);
+    return heirWith({ people, notBefore: inheritance.notBefore });
+  }
 
   async sign(signer: Signer, item: string, change: Change): Promise<Pick<Signed, 'heir'> | null> {
     const context = await this.#deviceFor(signer, item);
@@ -104,7 +108,7 @@ export class Devices {
     return (await unlessRefused<unknown>(send(context, backupId))) === null ? null : { heir: null };
   }
 
-  async #name(context: client.ClientContext, person: Person, item: string, heir: Person | null) {
+  async #name(context: client.ClientContext, person: Person, item: string, heir: Heir | null) {
     const backupId = this.backupIds.get(item)!;
     const { paths } = await client.fetchPolicy(context, backupId);
     if (paths.inheritance === undefined && heir !== null) return null;
@@ -142,7 +146,7 @@ export class Devices {
   }
 
   /** She picks her own conditions, or names her heir again if they are not on offer. */
-  async choose(signer: Signer, item: string, heir: Person | null): Promise<boolean> {
+  async choose(signer: Signer, item: string, heir: Heir | null): Promise<boolean> {
     const context = (await this.#deviceFor(signer, item))!;
     const backupId = this.backupIds.get(item)!;
     const offered = await client.fetchConditions(context, backupId);

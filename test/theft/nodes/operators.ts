@@ -3,13 +3,15 @@ import { type CaseView, heirsAtDate, type KeyHistory, type StatementId } from '@
 import type { Federation } from '../../simulation/world/federation.js';
 import { type Guardian, OperatorError } from '../../simulation/world/guardian.js';
 import { sleep } from '../../simulation/world/virtual-time.js';
-import type { Claim, Form, Person, Task } from '../world.js';
+import type { Claim, Effect, Form, Person, Task } from '../world.js';
 import { type Devices, identityOf } from './devices.js';
 
 /** Long enough for a statement to be logged, pushed and acted on. */
 export const settle = (): Promise<void> => sleep(1200);
 
 const HEIRS: readonly Person[] = ['Ben', 'Cara', 'Dina', 'Thief'];
+const peopleIn = (names: readonly (string | null)[]): Person[] =>
+  HEIRS.filter((heir) => names.some((name) => name?.includes(heir.toUpperCase())));
 
 const papersOf = ({ diedAt, claimant, names }: Claim) => ({
   identity: identityOf(diedAt === undefined ? names[0]! : claimant),
@@ -109,15 +111,12 @@ export class Operators {
   async form(claim: Claim, key: string, since: number): Promise<Form> {
     const path = `/cases/${this.claimIds.get(claim)}/keys/${this.devices.ownerKeys.get(key)}`;
     const history: KeyHistory = await this.federation.up.at(-1)!.operate('GET', path);
-    const removes = new Map<string, Person[]>();
-    for (const { backupId, removed } of heirsAtDate(history, since)) {
+    const effects = new Map<string, Effect>();
+    for (const { backupId, removed, restored, undoesDeletion } of heirsAtDate(history, since)) {
       const [item] = [...this.devices.backupIds].find(([, id]) => id === backupId)!;
-      removes.set(
-        item,
-        HEIRS.filter((heir) => removed.some((name) => name?.includes(heir.toUpperCase()))),
-      );
+      effects.set(item, { removed: peopleIn(removed), restored: peopleIn(restored), undoesDeletion });
     }
-    return { asksForFormerNames: history.hasOtherNames === true, removes };
+    return { asksForFormerNames: history.hasOtherNames === true, effects };
   }
 
   async override(claim: Claim, key: string, since: number): Promise<boolean> {

@@ -1,8 +1,8 @@
 // What operators see and sign in a case.
 import * as rules from '@wardkeep/protocol/internal';
-import type { Form, Person, Task } from '../world.js';
+import type { Effect, Form, Task } from '../world.js';
 import type { Node } from './node.js';
-import { heirOf, type StoredClaim } from './records.js';
+import { peopleIn, type StoredClaim } from './records.js';
 
 export function listTasks(node: Node, claim: StoredClaim): Task[] {
   const questions = node.isLive(claim) ? questionsOfLive(node, claim) : questionsOfEnded(node, claim);
@@ -25,10 +25,11 @@ const questionsOfEnded = (node: Node, { claim, releases }: StoredClaim): rules.K
 export function formOf(node: Node, { claim }: StoredClaim, key: string, since: number): Form {
   const shown = node.items.filter((item) => item.listUnder(claim.names).length > 0);
   const all = shown
-    .flatMap(({ record }) => record.policies)
+    .flatMap(({ record }) => [...record.policies, ...record.deletions])
     .map((act) => {
       const { by, backupId, receivedAt: at } = act;
-      return { by, backupId, at, notBefore: at, notAfter: at, conditions: { named: [heirOf(act) ?? []].flat() } };
+      const what = 'body' in act ? { conditions: { named: peopleIn(act) } } : { kind: 'deletion', conditions: null };
+      return { by, backupId, at, notBefore: at, notAfter: at, ...what };
     });
   const history = { acts: all.filter(({ by }) => by === key), otherKeys: all.filter(({ by }) => by !== key) };
   return {
@@ -38,7 +39,7 @@ export function formOf(node: Node, { claim }: StoredClaim, key: string, since: n
         item.record.ownerKey === key &&
         item.record.versions.some(({ madeBy }) => madeBy === key),
     ),
-    removes: new Map(rules.heirsAtDate(history, since).map(({ backupId, removed }) => [backupId, removed as Person[]])),
+    effects: new Map(rules.heirsAtDate(history, since).map((each) => [each.backupId, each as Effect])),
   };
 }
 

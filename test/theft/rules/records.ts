@@ -6,7 +6,17 @@ import {
   type OwnerAct,
   type ReleaseRecord,
 } from '@wardkeep/protocol/internal';
-import { type Claim, DAY, HER_DELAY_DAYS, type Name, type Person, type Version } from '../world.js';
+import {
+  type Claim,
+  DAY,
+  HER_DELAY_DAYS,
+  type Heir,
+  heirWith,
+  type Name,
+  type Person,
+  termsOf,
+  type Version,
+} from '../world.js';
 import { MEMBERSHIP } from './federation.js';
 
 // eslint-disable-next-line @typescript-eslint/no-explicit-any -- signing millions of statements would take hours
@@ -16,15 +26,22 @@ type Writable<T> = { -readonly [K in keyof T]: T[K] extends readonly (infer E)[]
 const QUORUM = [1, 2];
 const signedBy = (index: number) => ({ configId: MEMBERSHIP.current.id, epoch: 1, index, generation: 1 });
 
-export function pathsFor(heir: Person | null, by: Person, isWill: boolean): Unsigned {
-  const terms = { together: 1, standIn: true, papers: [], notBefore: null, silenceSeconds: 0 };
+export function pathsFor(heir: Heir | null, by: Person, isWill: boolean): Unsigned {
+  const { people, notBefore } = termsOf(heir ?? by);
+  const terms = { together: 1, standIn: true, papers: [], notBefore, silenceSeconds: 0 };
   return {
     ...(!isWill && { recovery: { delaySeconds: by === 'Ada' ? HER_DELAY_DAYS * 86_400 : 0, heirs: false } }),
-    ...(heir !== null && { inheritance: { executors: [{ digest: heir }], ...terms } }),
+    ...(heir !== null && { inheritance: { executors: people.map((digest) => ({ digest })), ...terms } }),
   };
 }
 
-export const heirOf = ({ body }: Unsigned): Person | null => body.paths.inheritance?.executors[0].digest ?? null;
+export const peopleIn = ({ body }: Unsigned): Person[] =>
+  body.paths.inheritance?.executors.map(({ digest }: Unsigned) => digest) ?? [];
+
+export function heirOf(policy: Unsigned): Heir | null {
+  const { inheritance } = policy.body.paths;
+  return inheritance === undefined ? null : heirWith({ people: peopleIn(policy), notBefore: inheritance.notBefore });
+}
 
 export class StoredItem {
   readonly record: Writable<ItemRecord>;

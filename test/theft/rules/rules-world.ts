@@ -1,7 +1,7 @@
 // The world of the pure rules: one guardian's unsigned records, and a device that behaves as the client does.
 import * as rules from '@wardkeep/protocol/internal';
 import type { InWorld } from '../search.js';
-import type { Change, Claim, Ending, Person, Recovery, Signer, Version, World } from '../world.js';
+import type { Change, Claim, Ending, Heir, Recovery, Signer, Version, World } from '../world.js';
 import { formOf, listTasks, override } from './cases.js';
 import { Node } from './node.js';
 import { heirOf, pathsFor, type StoredClaim, StoredItem, type Unsigned } from './records.js';
@@ -81,7 +81,7 @@ class RulesWorld implements World {
     );
   }
 
-  choose({ key }: Signer, id: string, heir: Person | null): boolean {
+  choose({ key }: Signer, id: string, heir: Heir | null): boolean {
     const item = this.#node.findItem(id);
     if (item === undefined || item.record.versions.length === 0 || this.#node.refusesChange(key, id)) return false;
     if (this.#findChoice(item) === null) return false;
