@@ -2,7 +2,15 @@
 import type { PerPath } from '../../statements/fields.js';
 import { earliest, latest } from '../../times.js';
 import { deletionCovers } from './backup-history.js';
-import { commitOf, isVoid, type ItemRecord, type OwnerAct, type SeenItem, type VersionRecord } from './records.js';
+import {
+  commitOf,
+  isVoid,
+  type ItemRecord,
+  type OwnerAct,
+  type SeenItem,
+  type TakeOverAct,
+  type VersionRecord,
+} from './records.js';
 import { deletionTakesEffectAt } from './version-rules.js';
 
 /** Whether a deletion is about this version, and not only about earlier ones. */
@@ -19,9 +27,22 @@ export function isCoveredBy(
 export const deletionsOf = (item: ItemRecord, version: VersionRecord): OwnerAct[] =>
   item.deletions.filter((deletion) => deletion.by === item.ownerKey && isCoveredBy(item, version, deletion));
 
+/**
+ * The take-over of a later version says nothing about this one. A thief could otherwise renew an item that she had deleted,
+ * and an override would then bring her deleted version back for heirs (promise 8).
+ */
+function outlastsTakeOvers(item: ItemRecord, version: VersionRecord, { receivedAt }: OwnerAct): boolean {
+  const isLater = ({ manifestId }: TakeOverAct): boolean =>
+    item.commits.some((each) => each.manifestId === manifestId && each.backupVersion > version.backupVersion);
+  const since = item.takeOvers.filter((each) => each.receivedAt >= receivedAt);
+  return since.length > 0 && since.every(isLater);
+}
+
 /** A version counts as deleted from the first deletion that no override has voided (promises 6 and 8). */
 export function deletionTimesOf(item: SeenItem, version: VersionRecord, now: number) {
-  const all = deletionsOf(item, version);
+  const all = item.deletions.filter(
+    (each) => isCoveredBy(item, version, each) && (each.by === item.ownerKey || outlastsTakeOvers(item, version, each)),
+  );
   const standing = all.filter(({ by, notBefore }) => !isVoid(item, by, notBefore, now));
   const firstOf = (deletions: readonly OwnerAct[]) => earliest(...deletions.map((each) => acceptedAt(each, version)));
   return { deletedAt: firstOf(standing), voidDeletedAt: standing.length === 0 ? firstOf(all) : null };
