@@ -28,11 +28,14 @@ async function ownerTakesAllBack(history: History): Promise<void> {
   const claims = new Map<string, Claim>();
   const openedAt = world.now;
   for (const name of HER_NAMES) claims.set(name, await history.open('Ada', [name]));
+  const overrideAll = async (claim: Claim): Promise<void> => {
+    for (const [key, since] of truth.stolenAt) await history.override(claim, key, since);
+    await overrideHisKeys(history, claim, (key) => truth.stolenAt.get(key)!);
+  };
   await correctReports(history);
   for (const claim of claims.values()) {
     await history.veto('Thief', claim);
-    for (const [key, since] of truth.stolenAt) await history.override(claim, key, since);
-    await overrideHisKeys(history, claim, (key) => truth.stolenAt.get(key)!);
+    await overrideAll(claim);
     await judge.requireHerDelay(claim, openedAt);
   }
   await history.wait(8);
@@ -41,6 +44,8 @@ async function ownerTakesAllBack(history: History): Promise<void> {
   for (const item of items.filter((each) => !wills.includes(each)))
     if (!(await history.recover(claimOf(item), item, true)))
       throw new Violation('no exit', `she cannot recover ${item}`);
+  // Her new key joins her items, so a veto that stopped only one of them may now stop a will.
+  for (const claim of claims.values()) if (await world.isStopped(claim)) await overrideAll(claim);
   await history.awaitWills([...claims.values()]);
   for (const item of wills) {
     const signer = truth.holders.get(item) === claimOf(item).id ? history.signerFor('Ada', item) : null;
@@ -54,8 +59,9 @@ async function ownerTakesAllBack(history: History): Promise<void> {
 /** Everybody whom some item has named but does not name now claims. The thief also tries her former name alone. */
 async function othersTryToInherit(history: History): Promise<void> {
   const { truth, judge } = history;
+  const isHers = (heir: Heir, item: string) => heir === truth.lastChoice(item) && truth.herItems.includes(item);
   const acts = truth.enrolledByHer.flatMap((item) =>
-    truth.actsOn(item).filter(({ heir }) => heir != null && !(isDue(heir) && truth.isDueTo(heir, item))),
+    truth.actsOn(item).filter(({ heir }) => heir != null && !(isDue(heir) && isHers(heir, item))),
   );
   const claims = (await history.listLive()).filter(({ diedAt }) => diedAt !== undefined);
   for (const person of new Set(acts.flatMap(({ heir }) => termsOf(heir!).people)))

@@ -90,6 +90,7 @@ export class History {
 
   async open(claimant: Person, names: readonly Name[], more: Pick<Claim, 'diedAt' | 'continues'> = {}): Promise<Claim> {
     const claim = { id: `claim ${this.claims.length + 1} by ${claimant}`, claimant, names, ...more };
+    this.truth.openedAt.set(claim, this.world.now);
     await this.world.open(claim);
     this.claims.push(claim);
     // Promise 5: meeting her refutes a report of her death, and the override that rested on it.
@@ -171,7 +172,7 @@ export class History {
   }
 
   async takeWills(claim: Claim): Promise<void> {
-    for (const item of await this.world.takeWills(claim)) this.truth.holders.set(item, claim.id);
+    for (const item of await this.world.takeWills(claim, this.truth.herItems)) this.truth.holders.set(item, claim.id);
   }
 
   /** Guardians match her wills. The wait is 30 days if she has opened a backup of the same key, and otherwise 90. */

@@ -40,7 +40,8 @@ export class Judge {
     for (const version of this.truth.acts.flatMap((act) => act.version ?? [])) {
       const { id, item, by } = version;
       if (!first.includes(id) || by !== 'Ada' || claim.diedAt === undefined) continue;
-      if (this.truth.isDueTo(claim.claimant, item)) continue;
+      const isDeleted = this.truth.isDeletedBy(item, this.truth.openedAt.get(claim)!);
+      if (claim.claimant === this.truth.lastChoice(item) && !isDeleted) continue;
       if (this.truth.isTheftUnknown(item)) this.risks.add('the theft was not reported, or with too late a date');
       else if (this.truth.favoured.has(claim.claimant))
         this.risks.add('guardians signed too early a date in spite of the warning');

@@ -13,6 +13,12 @@ const STORIES = [
   'he steals her phone; he names himself in her old will; she reports and forgets her former name',
   'he steals her phone; he replaces her wallet; she reports; she recovers without renewing',
   'he steals her phone; he names himself; 35 days pass; she reports too late a date; she recovers; she reports',
+  'he steals her phone; he recovers her wallet under his own name; she reports; he replaces her wallet; 130 days pass',
+  'she has left her wallet to her relative, but years later; he steals her phone; he names himself; 35 days pass; she recovers; she reports',
+  'her will named Ben beside Cara until the divorce; he steals her phone; she reports too early a date; she recovers',
+  'he steals her phone; she dies; he reports her phone as his, and recovers her wallet under his own name; Ben gets a date before the divorce in spite of the warning',
+  'her phone’s next holder enrols and reports it',
+  'she deletes her will; he steals her phone; he replaces her will',
 ];
 
 it.each(STORIES)('keeps the five properties when %s', (events) => {

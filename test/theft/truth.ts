@@ -3,6 +3,7 @@ import { type Claim, DAY, type Heir, HER_NAMES, type Name, type Person, type Ver
 
 /** Promise 6: the time in which she can contest a deletion or a replacement. */
 const CONTEST_MS = 120 * DAY;
+const DELETION_MS = 30 * DAY;
 
 /** A change that guardians accepted. */
 export interface Act {
@@ -36,6 +37,7 @@ export class Truth {
   readonly stolenAt = new Map<string, number>();
   /** By key that the thief has installed with a recovery, the stolen key that made this possible. */
   readonly thiefsKeys = new Map<string, string>();
+  readonly openedAt = new Map<Claim, number>();
   diedAt: number | null = null;
   /** Heirs for whom guardians signed too early a date although they were warned, within the date of a report. */
   readonly favoured = new Set<Person>();
@@ -55,9 +57,11 @@ export class Truth {
   lastVersion = (item: string): Version => this.versionsOf(item).findLast(({ by }) => by === 'Ada')!;
   lastChoice = (item: string): Heir | null => this.actsOn(item).findLast(isHerChoice)!.heir!;
 
-  /** Whether she wanted a person to get an item now. */
-  isDueTo = (person: Heir | null, item: string): boolean =>
-    person === this.lastChoice(item) && this.herItems.includes(item);
+  /** Whether she had deleted an item at least 30 days before a time. Until then, a deletion does not shut heirs out. */
+  isDeletedBy(item: string, time: number): boolean {
+    const own = this.actsOn(item).filter(({ by }) => by === 'Ada');
+    return own.at(-1)!.isDeletion === true && own.at(-1)!.at + DELETION_MS <= time;
+  }
 
   /** A key that the thief has installed himself is the stolen one in another form. */
   originOf = (key: string): string => this.thiefsKeys.get(key) ?? key;
@@ -72,13 +76,14 @@ export class Truth {
   reportsCovering = (act: Act, names?: readonly Name[]): Report[] =>
     this.reportsUnder(names).filter(({ key, since }) => key === act.key && since < act.at);
 
-  /** The thief's changes that she has not undone: his conditions by her choice, the others by a version of hers. */
+  /** The thief's changes that she has not undone: a backup's conditions by her choice, the others by a version of hers. */
   openThefts(item: string): Act[] {
     const acts = this.actsOn(item);
     return acts.filter((act, at) => {
       const later = acts.slice(at + 1).filter(({ by }) => by === 'Ada');
       const hasConditions = act.heir !== undefined && !later.some(isHerChoice);
-      return act.by === 'Thief' && (hasConditions || (isDestructive(act) && !later.some(({ version }) => version)));
+      const needsRenewal = isDestructive(act) || acts[0]!.version!.isWill;
+      return act.by === 'Thief' && (hasConditions || (needsRenewal && !later.some(({ version }) => version)));
     });
   }
 

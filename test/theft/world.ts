@@ -121,8 +121,11 @@ export interface World {
   recover(claim: Claim, recovery: Recovery): Result<Signed | null>;
   /** Recovers a version, but installs another device's public key. */
   handOver(claim: Claim, version: Version, key: string): Result;
-  /** The claimant opens her app, which takes over the wills that are due. @returns all wills that it has taken over */
-  takeWills(claim: Claim): Result<readonly string[]>;
+  /**
+   * The claimant opens her app, which takes over the wills that are due. It asks before it restores a deleted one.
+   * @returns all wills that it has taken over
+   */
+  takeWills(claim: Claim, wanted: readonly string[]): Result<readonly string[]>;
 
   tasks(claim: Claim): Result<readonly Task[]>;
   /** Whether the case shows that an item is vetoed or disputed. */

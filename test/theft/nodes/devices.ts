@@ -196,9 +196,12 @@ export class Devices {
     await client.recover(context, { memorable: wordsOf(claim.claimant), backup, afterwards: 'install' });
   }
 
-  async takeWills(claim: Claim): Promise<string[]> {
+  async takeWills(claim: Claim, wanted: readonly string[]): Promise<string[]> {
     const context = await this.get(claim.id);
-    await client.claimStatus(context);
+    for (const { backupId, status, voidDeletedAt } of (await client.claimStatus(context)).wills ?? []) {
+      const isWanted = wanted.some((item) => this.backupIds.get(item) === backupId);
+      if (status === 'ready' && voidDeletedAt && isWanted) await client.restoreDeletedWill(context, { backupId });
+    }
     const held = (await client.readState(context)).backups.map(({ backupId }) => backupId);
     const wills = [...this.manifestIds.keys()].filter(
       ({ isWill, item }) => isWill && held.includes(this.backupIds.get(item)!),

@@ -109,7 +109,7 @@ export class NodeWorld implements World {
   }
 
   handOver: World['handOver'] = (...args) => this.#settled(this.#devices.handOver(...args));
-  takeWills = (claim: Claim) => this.#settled(this.#devices.takeWills(claim));
+  takeWills = (claim: Claim, wanted: readonly string[]) => this.#settled(this.#devices.takeWills(claim, wanted));
   tasks = (claim: Claim) => this.#operators.tasks(claim);
   isStopped = async (claim: Claim) => (await this.#operators.read(claim)).progress!.hasVeto;
   form: World['form'] = (...args) => this.#operators.form(...args);

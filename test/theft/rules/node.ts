@@ -29,12 +29,16 @@ export class Node {
 
   /** The items that are or were under some names. */
   load(names: readonly Name[], items = this.items): rules.ItemRecord[] {
+    const isElsewhere = ({ claimId }: rules.KeyOverride): boolean =>
+      [...this.claims.keys()].some((claim) => claim.id === claimId && !names.includes(claim.names[0]!));
     return items
       .filter((item) => item.wasUnder(names))
       .map((item) => ({
         ...item.record,
         otherNames: new Set([...item.names].flatMap(([id, name]) => (names.includes(name) ? [] : id))),
-        overrides: this.dated.filter(({ backupId }) => backupId === item.record.backupId),
+        overrides: this.dated
+          .filter(({ backupId }) => backupId === item.record.backupId)
+          .map((each) => (isElsewhere(each) ? { ...each, isUnderOtherName: true } : each)),
       }));
   }
 

@@ -145,16 +145,21 @@ class RulesWorld implements World {
     this.#takeOver(claim, version, key);
   }
 
-  takeWills(claim: Claim): string[] {
+  takeWills(claim: Claim, wanted: readonly string[]): string[] {
     const { state, wills } = this.#node.settle(this.#stored(claim));
-    const ready = wills.filter((will) => rules.willStatusOf(state, will, this.now) === 'ready');
+    const ready = wills
+      .filter((will) => rules.willStatusOf(state, will, this.now) === 'ready')
+      .filter(({ voidDeletedAt, backupId }) => voidDeletedAt === null || wanted.includes(backupId));
     for (const { manifestId: id, backupId: item } of ready) this.#takeOver(claim, { id, item }, claim.id, true);
     return ready.map(({ backupId }) => backupId);
   }
 
   tasks = (claim: Claim) => listTasks(this.#node, this.#stored(claim));
-  isStopped = (claim: Claim) =>
-    this.#node.settle(this.#stored(claim)).versions.some(({ vetoedBy }) => vetoedBy.length > 0);
+  isStopped(claim: Claim): boolean {
+    const { versions, wills } = this.#node.settle(this.#stored(claim));
+    return [...versions, ...wills].some(({ vetoedBy }) => vetoedBy.length > 0);
+  }
+
   form = (claim: Claim, key: string, since: number) => formOf(this.#node, this.#stored(claim), key, since);
   override = (claim: Claim, key: string, since: number) => override(this.#node, this.#stored(claim), key, since);
 

@@ -5,7 +5,7 @@ import { policiesInEffect } from '../decision/owner/standing-policies.js';
 import { findLastDay } from '../decision/theft/after-death.js';
 import type { ClaimOverride } from '../decision/theft/dated-overrides.js';
 import { unsettledPolicies } from '../decision/theft/dispute.js';
-import { EARLIEST_ZONE_MS } from '../decision/theft/override-date.js';
+import { adoptableOverrides, EARLIEST_ZONE_MS } from '../decision/theft/override-date.js';
 import { covers, isStanding, voidFrom, type KeyOverride } from '../decision/theft/overrides.js';
 import { compareTimes, latest } from '../times.js';
 import type { CaseTask } from './case-task.js';
@@ -56,11 +56,12 @@ function disputesOn(item: Item, claim: Claim, opened: ReadonlySet<string | null>
   const deletions = record.deletions.filter(({ by }) => by === record.ownerKey);
   const acts = unanswered(record, [...unsettledPolicies(record), ...deletions]);
   const stopping = isDisputed && overriddenAt === null ? vetoedBy : [];
+  const adoptable = claim.kind === 'inheritance' ? adoptableOverrides(record.reports) : [];
   return record.reports
     .filter((report) => isStanding(report) && (coversAny(report, acts) || stopping.includes(report.ownerKey)))
     .map((report) => ({
       ...questionOn('dispute', record.backupId, report),
-      proposesAdoption: claim.kind === 'inheritance' && opened.has(report.claimId),
+      proposesAdoption: adoptable.includes(report) && opened.has(report.claimId),
     }));
 }
 

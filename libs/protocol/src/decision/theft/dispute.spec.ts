@@ -104,6 +104,13 @@ describe('conditions that her recovery signed before the report', () => {
     return [before, claim.version('a1').vetoedBy];
   }
 
+  it('go on stopping heirs if they repeat what he loosened, but not for what she loosened herself', () => {
+    const hers = (name: string) => willFor(name, { notBefore: day(900), papers: ['appointment'] });
+    const his = willFor('cara', { papers: ['appointment'] });
+    const stops = (signed: object) => afterAdoption(signed, his, 20, hers)[1];
+    expect([his, willFor('cara'), willFor('cara', { notBefore: day(900) })].map(stops)).toEqual([['new'], ['new'], []]);
+  });
+
   it('go on stopping heirs who have their own override, if they name the thief’s heirs', () => {
     expect(afterAdoption(willFor('thief'))).toEqual([['phone'], ['new']]);
     expect(afterAdoption(willFor('thief'), willFor('thief'), -1)).toEqual([['phone'], ['new']]);
@@ -131,6 +138,21 @@ it('shows a void deletion apart from one that stands', () => {
   expect(claim.version('a1')).toMatchObject({ deletedAt: day(21), voidDeletedAt: null });
   story.wait(7);
   expect(claim.version('a1')).toMatchObject({ deletedAt: null, voidDeletedAt: day(21) });
+});
+
+it('leaves her deleted version deleted when somebody takes over a later one', () => {
+  const story = divorced().wait(1).delete('a').wait(1).renew('a', willFor('thief')).wait(1);
+  const deletedAt = () =>
+    deriveOwners([...story.items.values()], { kind: 'inheritance' }, story.now)[0]!.items[0]!.versions.map(
+      (each) => each.deletedAt,
+    );
+  story.recover('a', 'his');
+  expect(deletedAt()).toEqual([day(22), null]);
+  story
+    .wait(1)
+    .item('a')
+    .takeOvers.push({ claimId: 'hers', manifestId: 'a1', ...story.act('a', 'new') });
+  expect(deletedAt()).toEqual([null, null]);
 });
 
 it('derives owners again for a claim with a permission, although others share theirs', () => {

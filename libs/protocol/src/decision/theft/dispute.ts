@@ -4,6 +4,7 @@
  */
 import { LIMITS } from '../../limits.js';
 import { addSeconds, earliest, isReached, latest } from '../../times.js';
+import { looserForHeirs } from '../conditions/heirs-terms.js';
 import { takeOversOf } from '../owner/key-chain.js';
 import { isVoid, madeAt, type OwnerAct, type PolicyAct, type SeenItem } from '../owner/records.js';
 import { acceptedBy, enrolledPolicyId, isCovered, policiesInEffect } from '../owner/standing-policies.js';
@@ -66,8 +67,20 @@ export function stopsForHeirs(item: SeenItem, versions: readonly VersionState[],
 const heirsIn = ({ body: { paths } }: PolicyAct): string =>
   JSON.stringify(paths.inheritance?.executors.map(({ digest }) => digest) ?? paths.recovery?.heirs !== false);
 
+function loosenedIn({ body: later }: PolicyAct, { body: earlier }: PolicyAct): readonly string[] {
+  const [a, b] = [later.paths.inheritance, earlier.paths.inheritance];
+  return a === undefined || b === undefined ? [] : looserForHeirs(a, b);
+}
+
+/** Whether a policy has a covered one's heirs, and like it names others than she did or asks less of them. */
+function repeatsChange(act: PolicyAct, covered: PolicyAct, hers: PolicyAct | undefined): boolean {
+  if (heirsIn(act) !== heirsIn(covered)) return false;
+  if (hers === undefined || heirsIn(act) !== heirsIn(hers)) return true;
+  return loosenedIn(act, hers).some((field) => loosenedIn(covered, hers).includes(field));
+}
+
 /**
- * A recovery before the report may have signed the thief's heirs again, with her new key. A permission voids only his own
+ * A recovery before the report may have signed the thief's conditions again, with her new key. A permission voids only his own
  * policy, so the copy must go on stopping heirs, or he would inherit through it.
  */
 function carriedCopies(item: SeenItem, unsettled: readonly PolicyAct[]): PolicyAct[] {
@@ -75,8 +88,7 @@ function carriedCopies(item: SeenItem, unsettled: readonly PolicyAct[]): PolicyA
   if (first === undefined) return [];
   const others = policiesInEffect(item).filter((act) => !isCovered(item, act));
   const hers = others.findLast(({ body }) => body.number < first.body.number);
-  const isCopy = (act: PolicyAct): boolean =>
-    unsettled.some((each) => heirsIn(each) === heirsIn(act)) && (hers === undefined || heirsIn(hers) !== heirsIn(act));
+  const isCopy = (act: PolicyAct): boolean => unsettled.some((each) => repeatsChange(act, each, hers));
   return others.slice(-1).filter((act) => isCopy(act) && !choicesAfter(item, first).includes(act));
 }
 

@@ -7,9 +7,14 @@ import { isDated, type KeyOverride } from './overrides.js';
 /** A day of death has no time zone, and can begin this long before it does in UTC. */
 export const EARLIEST_ZONE_MS = 14 * 3_600_000;
 
-/** Of the standing overrides that reach an item, those whose key and date heirs may adopt, earliest date first. */
+/**
+ * Of the standing overrides that reach an item, those whose key and date heirs may adopt, earliest date first. Only she can
+ * date a theft in her lifetime. Whoever has her key could otherwise rename her item, and report the key as his own.
+ */
 export const adoptableOverrides = (overrides: readonly KeyOverride[]): KeyOverride[] =>
-  overrides.filter((each) => each.kind === 'recovery' && isDated(each)).sort((a, b) => compareTimes(a.since, b.since));
+  overrides
+    .filter((each) => each.kind === 'recovery' && isDated(each) && each.isUnderOtherName !== true)
+    .sort((a, b) => compareTimes(a.since, b.since));
 
 interface DatingFacts {
   readonly ownerKey: string;

@@ -26,6 +26,8 @@ export interface KeyOverride extends OverriddenKey {
   readonly signedAt: number;
   /** When it was revoked or gave way to a later date; null while it stands. */
   readonly endedAt: number | null;
+  /** Set if its claim is known to be under another name than the one in question. */
+  readonly isUnderOtherName?: boolean;
 }
 
 /** The overrides that bear on one item, as one claim sees them. */

@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { Story, willFor, type Claim } from '../story.fixture.js';
+import { adoptableOverrides } from './override-date.js';
 import { asSeenBy, isKeyReported, overridesUnderName } from './reach.js';
 import { day, divorced, heir, onlyWill, report, robbed, takeOverWill } from './theft.fixture.js';
 
@@ -52,6 +53,13 @@ describe('an override is about this name', () => {
     expect([10, 20, 21].map((renewedOn) => isAboutName('a1', 5, renewedOn))).toEqual([true, true, false]);
   });
 
+  it('unless its item had the name only in between', () => {
+    const story = new Story().enrol('a').wait(1).renew('a').wait(1);
+    report(story, -1);
+    story.item('a').otherNames = new Set(['a2']);
+    expect(overridesUnderName(itemsOf(story))).toEqual([]);
+  });
+
   it('whenever an undated one lists an item that the key had under the name', () => {
     const story = new Story().enrol('a').wait(1).renew('a').wait(1).undatedOverride('a', 'phone');
     story.item('a').otherNames = new Set(['a2']);
@@ -71,6 +79,39 @@ describe('an override is about this name', () => {
     const story = takeOverWill(new Story().enrol('a', 'old', onlyWill('cara')), 'a', 'phone');
     report(story, -1).override('other', day(-1));
     expect(overridesUnderName(itemsOf(story)).map(({ ownerKey }) => ownerKey)).toEqual(['phone']);
+  });
+});
+
+describe('a thief who recovers her item under his own name', () => {
+  /** Day 30. Version `a2` is from day 21, and the key `his` holds the item. */
+  function laundered(otherNames = ['a2']): Story {
+    const story = divorced().renew('a', willFor('thief')).wait(9).recover('a', 'his', 'his claim');
+    story.item('a').otherNames = new Set(otherNames);
+    return story;
+  }
+  const reportedKeys = (story: Story) =>
+    story.seenBy('recovery').map(({ reports }) => reports.map((each) => each.ownerKey));
+
+  it('has each key that he installs covered by her report, on that item alone', () => {
+    const story = laundered(['a2', 'a3']).renew('a').wait(1).recover('a', 'third').enrol('b');
+    const { claimId } = report(story, 20, ['a']);
+    expect(reportedKeys(story)).toEqual([['phone', 'his', 'third'], ['phone']]);
+    const [{ permissions }] = asSeenBy(itemsOf(story), { kind: 'recovery', claimIds: [claimId] });
+    expect(permissions.map(({ ownerKey }) => ownerKey)).toEqual(['phone']);
+  });
+
+  it('differs from her, who opens a version under her own name or from before the date', () => {
+    expect(reportedKeys(report(laundered([])).story)).toEqual([['phone']]);
+    expect(reportedKeys(report(laundered(), 25).story)).toEqual([['phone']]);
+  });
+
+  it('gives heirs no date with a report of his own', () => {
+    const story = divorced().renew('a', willFor('thief')).enrol('b');
+    const [his, hers] = [report(story, 5), report(story)];
+    story.wait(9).recover('a', 'his', his.claimId).item('a').otherNames = new Set(['a2']);
+    story.recover('b', 'new', hers.claimId);
+    for (const { reports } of story.seenBy('inheritance'))
+      expect([...new Set(adoptableOverrides(reports).map(({ since }) => since))]).toEqual([day(20)]);
   });
 });
 

@@ -3,7 +3,7 @@ import { takeOversOf } from '../owner/key-chain.js';
 import type { ClaimRecord, CommitAct, ItemRecord, SeenItem } from '../owner/records.js';
 import { isClosedByRejections } from '../status/claim-state.js';
 import type { ClaimKind } from '../votes/claim-rules.js';
-import { isDated, isStanding, type KeyOverride } from './overrides.js';
+import { covers, isDated, isStanding, type KeyOverride } from './overrides.js';
 
 /** The claim for which items are derived. */
 export interface Viewer {
@@ -28,22 +28,44 @@ export function viewerOf({ claimId, kind, heirs }: ClaimRecord): Required<Viewer
  * A report reaches as far as a veto: all her items under this name, listed or not (promise 1). A permission serves only its
  * own claim. Void versions stay on offer, so a later recovery with her permission could be the thief's, who knows his own words.
  */
-export function asSeenBy(items: readonly ItemRecord[], { kind, claimIds }: Viewer): SeenItem[] {
+export function asSeenBy(owned: readonly ItemRecord[], { kind, claimIds }: Viewer): SeenItem[] {
+  const items = owned.map((item) => withNamesOfClaims(item, owned));
   const spreading = overridesUnderName(items).filter(isDated);
   return items.map((item) => {
     const served = claimIds ?? (kind === 'recovery' ? takeOversOf(item).map(({ claimId }) => claimId) : []);
     const serves = ({ claimId }: KeyOverride): boolean => claimId === null || served.includes(claimId);
     return {
       ...item,
-      reports: [...new Set([...item.overrides.filter(isDated), ...spreading])],
+      reports: withSuccessors(item, [...new Set([...item.overrides.filter(isDated), ...spreading])]),
       permissions: item.overrides.filter((each) => isStanding(each) && serves(each)),
     };
   });
 }
 
 /**
+ * A thief can file her item under his own name and recover it with his own passport. The key that he installs is then his as
+ * well, so the report covers it on this item. No permission follows from that: guardians must sign for that key too.
+ */
+function withSuccessors(item: ItemRecord, reports: KeyOverride[]): KeyOverride[] {
+  return takeOversOf(item).reduce((all, { by, manifestId }) => {
+    const opened = item.commits.find((each) => each.manifestId === manifestId && !hasName(item, each));
+    const covering = all.filter((each) => opened !== undefined && covers(each, opened.by, opened.notBefore));
+    return [...all, ...covering.map((each) => ({ ...each, ownerKey: by }))];
+  }, reports);
+}
+
+/** A later guardian may not know the name of a claim that has ended, but the version that it opened shows it. */
+function withNamesOfClaims(item: ItemRecord, owned: readonly ItemRecord[]): ItemRecord {
+  const isElsewhere = ({ claimId }: KeyOverride): boolean =>
+    owned.some((each) => each.takeOvers.some((act) => act.claimId === claimId && !hasName(each, act)));
+  const overrides = item.overrides.map((each) => (isElsewhere(each) ? { ...each, isUnderOtherName: true } : each));
+  return { ...item, overrides };
+}
+
+/**
  * The overrides on some items that are about the name under which the items were loaded. An override names no person, so
- * the listed item decides: the key must have had it under this name, at some time between the date and the signatures.
+ * the listed item decides: the key must have held it under this name, and it must have had this name at the date or at the
+ * signatures.
  *
  * A stranger could otherwise enrol under Ada's name, renew under his own, hand the backup to her public key and report that key.
  */
@@ -63,9 +85,11 @@ function hasHeld(item: ItemRecord, { ownerKey }: KeyOverride): boolean {
 }
 
 function hadName(item: ItemRecord, { since, signedAt }: KeyOverride): boolean {
-  const wasReplaced = ({ backupVersion }: CommitAct): boolean =>
-    since !== null && item.commits.some((later) => later.backupVersion > backupVersion && later.committedAt <= since);
-  return item.commits.some((each) => hasName(item, each) && each.notBefore <= signedAt && !wasReplaced(each));
+  if (since === null) return item.commits.some((each) => hasName(item, each));
+  const newestFirst = item.commits.toSorted((a, b) => b.backupVersion - a.backupVersion);
+  return [since, signedAt]
+    .map((time) => newestFirst.find(({ notBefore }) => notBefore <= time))
+    .some((commit) => commit !== undefined && hasName(item, commit));
 }
 
 /**

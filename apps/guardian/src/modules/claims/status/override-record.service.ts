@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { equalBytes } from '@wardkeep/crypto/internal';
 import {
   compareTimes,
   datedOverridesOf,
@@ -39,8 +40,16 @@ export class OverrideRecordService {
     private readonly rows: OwnerKeyOverrideRepository,
   ) {}
 
-  /** The overrides that some items' statements belong to. Fewer than q guardians cause no query. */
-  async ofItems(reader: Reads, stored: readonly StatementRow[]): Promise<ClaimOverride[]> {
+  /**
+   * The overrides that some items' statements belong to. Fewer than q guardians cause no query.
+   *
+   * @param tags - The names in question, if there are any.
+   */
+  async ofItems(
+    reader: Reads,
+    stored: readonly StatementRow[],
+    tags?: readonly Uint8Array[],
+  ): Promise<ClaimOverride[]> {
     const signatures = stored
       .filter(({ type }) => type === 'dated-override')
       .map((row) => acceptedOf(row, 'dated-override'));
@@ -49,17 +58,20 @@ export class OverrideRecordService {
       const hasQuorum = (await this.federation.current())
         .byConfig(signatures.filter(({ body }) => body.claimId === claimId))
         .some(({ config, signed }) => config.size.hasApprovalQuorum(signed.map(({ by }) => by.index)));
-      if (hasQuorum) found.push(...(await this.ofClaim(reader, claimId)));
+      if (hasQuorum) found.push(...(await this.ofClaim(reader, claimId, tags)));
     }
     return found;
   }
 
   /** A claim's dated overrides, including those that have ended. */
-  async ofClaim(reader: Reads, claimId: string): Promise<ClaimOverride[]> {
+  async ofClaim(reader: Reads, claimId: string, tags?: readonly Uint8Array[]): Promise<ClaimOverride[]> {
     const claim = await this.claims.find(reader, claimId);
     if (claim === null) throw new Error('an override is stored without its claim');
     const facts = await this.facts.of(reader, claimId);
-    return datedOverridesOf({ ...facts, claimId, kind: claim.kind }, await this.federation.current());
+    const found = datedOverridesOf({ ...facts, claimId, kind: claim.kind }, await this.federation.current());
+    const own = claim.lookup_tag;
+    const isUnderOtherName = own !== null && tags?.every((tag) => !equalBytes(tag, own)) === true;
+    return isUnderOtherName ? found.map((each) => ({ ...each, isUnderOtherName })) : found;
   }
 
   /** One entry for each key and item that a guardian has overridden under a claim. */

@@ -93,11 +93,12 @@ export class OwnerRecordService {
       this.statements.list(reader, { backup_id: ids }, TYPES[kind]),
       this.overrides.list(reader, ids, kind),
     ]);
-    const others = await this.#readOthers(reader, rows, stored, formerTags);
+    const tags = [...rows.map((row) => row.lookup_tag), ...formerTags];
+    const others = await this.#readOthers(reader, rows, stored, tags);
     const versions = groupByBackup([...rows, ...others.committed]);
     const [statements, overrides] = [groupByBackup(stored), groupByBackup(overridden)];
     const membership = await this.federation.current();
-    const dated = await this.datedOverrides.ofItems(reader, stored);
+    const dated = await this.datedOverrides.ofItems(reader, stored, tags);
     const unreadable = new Set(stored.filter(isUnreadable).map((row) => row.backup_id));
     return {
       items: [...keys].map(([backupId, ownerKey]) =>
@@ -193,12 +194,11 @@ export class OwnerRecordService {
     reader: Reads,
     rows: readonly BackupRow[],
     stored: readonly StatementRow[],
-    formerTags: readonly Uint8Array[],
+    tags: readonly Uint8Array[],
   ) {
     const given = new Set(rows.map((row) => row.manifest_id));
     const commits = stored.filter((row) => row.type === 'commit' && !given.has(row.manifest_id ?? ''));
     const ids = [...new Set(commits.flatMap((row) => row.backup_id ?? []))];
-    const tags = [...rows.map((row) => row.lookup_tag), ...formerTags];
     const [first] = tags;
     const others =
       ids.length === 0 || first === undefined ? [] : await this.backups.listOthers(reader, ids, [...given], first);
