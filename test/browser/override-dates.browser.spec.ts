@@ -209,7 +209,7 @@ describe('when the owner reported a theft, recovered, and died before she chose 
     await reviewer.look(page, 'question-inbox');
     await row.getByRole('link').click();
     await expectTitle('The owner reported this key stolen');
-    await expectText(/goes to \w+, CARA.*Removed: \w+, THIEF/);
+    await expectText(/goes to \w+, CARA.*Removed: \w+, THIEF.*brought back: \w+, CARA/);
     expect(await listed('What the device has done since')).toMatch(/^(?!.*CARA).*THIEF/s);
     await reviewer.look(page, 'question-adopt');
   });
@@ -218,7 +218,7 @@ describe('when the owner reported a theft, recovered, and died before she chose 
     await followLink(page, 'Override the key for this claim');
     await fillSecondMeeting(page, heir, { nextTitle: 'Since when?' });
     await page.getByRole('radio', { name: "from the owner's recovery" }).check();
-    await expectText('If the owner named one of them, the date is too early');
+    await expectText('tightened its conditions, the date is too early');
     await sign('Hold to sign override', 'question-adopt-sign');
     await postOverride(2, heirsId, heir, { backupId: theft.backupId, adopts: theft.claimId });
     await showDetails(page);

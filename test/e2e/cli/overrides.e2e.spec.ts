@@ -203,7 +203,13 @@ it('proposes the date of a recovered owner to her heirs, and calls their claim d
   expect(text).not.toMatch(/vetoed/i);
   const adopt = [...printed(text, 'override'), ...met(heir)];
   expect((await mustSucceed(...adopt, '--preview', ...dir(1))).heirs).toEqual([
-    { backupId: theft.backupId, heirs: [expect.stringContaining('CARA')], removed: [expect.stringContaining('THIEF')] },
+    {
+      backupId: theft.backupId,
+      heirs: [expect.stringContaining('CARA')],
+      removed: [expect.stringContaining('THIEF')],
+      restored: [expect.stringContaining('CARA')],
+      undoesDeletion: false,
+    },
   ]);
   for (const index of [1, 2]) await mustSucceed(...adopt, ...dir(index));
   expect(await untilShown(1, claimId, /override ends that \S*\d/)).not.toContain('QUESTION');

@@ -15,7 +15,7 @@ export type QuestionHistories = ReadonlyMap<string, KeyHistory | null>;
 const TEXTS = Object.freeze({
   adopt: [
     'the owner reported this key as stolen, and recovered a backup. What the key did since stops these heirs.',
-    'Sign the same date for this claim, unless it removes someone whom the owner named.',
+    "Sign the same date for this claim, unless it undoes one of the owner's own changes.",
   ],
   dispute: [
     'another case reports this key as stolen, which stops this claim. That claimant may have been an impostor.',
@@ -78,7 +78,7 @@ export function questionLines(question: KeyQuestionView, view: CaseView, histori
 }
 
 const WHEN_TO_OVERRIDE = Object.freeze({
-  adopt: 'Meet the claimant again. Unless the date removes someone whom the owner named:',
+  adopt: "Meet the claimant again. Unless the date undoes one of the owner's own changes:",
   dispute: 'If the theft was real, meet the claimant again:',
   unlisted: 'If the owner did not make these changes, meet the claimant again:',
   'late-change': 'Only if someone has the phone, meet the claimant again and override from the day of death:',

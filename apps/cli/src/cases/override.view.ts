@@ -34,8 +34,8 @@ const DOUBTS = Object.freeze({
   voidsEnrolment: 'This date is before a backup was first made. If the owner made it, the date is too early.',
 });
 
-const ASK_ABOUT_REMOVED =
-  'Ask who named the removed people. If the owner named one of them, the date is too early: correct it, or do not match that backup.';
+const ASK_ABOUT_CHANGES =
+  'Ask who made the changes that this date undoes. If it was the owner who named or struck out one of these people, deleted the backup or tightened its conditions, the date is too early: correct it, or do not match that backup.';
 const ASK_ABOUT_NAMES =
   'This key also holds items under ANOTHER NAME, which this override does not reach. Ask about former names: the owner needs a claim and an override under each.';
 
@@ -58,17 +58,23 @@ export const actLines = (title: string, acts: readonly KeyAct[]): string[] =>
 
 const namesOf = (named: readonly (string | null)[]): string => named.map((name) => name ?? '(not readable)').join('; ');
 
-/** Whom a date makes the heir, and whom it removes. Too early a date brings back someone whom the owner replaced. */
+/** Whom a date makes the heir, and which changes it undoes. Too early a date undoes the owner's own. */
 export function heirsAtDateLines(history: KeyHistory, since: number | null): string[] {
-  const items = heirsAtDate(history, since).filter(({ heirs, removed }) => heirs.length + removed.length > 0);
+  const items = heirsAtDate(history, since).filter(
+    ({ heirs, removed, undoesDeletion }) => heirs.length + removed.length > 0 || undoesDeletion,
+  );
   if (items.length === 0) return [];
   return [
     'Who inherits with this date:',
-    ...items.map(({ backupId, heirs, removed }) => {
-      const without = removed.length === 0 ? '' : `. REMOVED: ${namesOf(removed)}`;
-      return `  backup ${backupId.slice(0, 8)} ${heirs.length === 0 ? 'names nobody' : `goes to ${namesOf(heirs)}`}${without}`;
-    }),
-    ...(items.some(({ removed }) => removed.length > 0) ? [ASK_ABOUT_REMOVED] : []),
+    ...items.map(({ backupId, heirs, removed, restored, undoesDeletion }) =>
+      [
+        `  backup ${backupId.slice(0, 8)} ${heirs.length === 0 ? 'names nobody' : `goes to ${namesOf(heirs)}`}`,
+        ...(removed.length === 0 ? [] : [`REMOVED: ${namesOf(removed)}`]),
+        ...(restored.length === 0 ? [] : [`STRUCK OUT, BUT BROUGHT BACK: ${namesOf(restored)}`]),
+        ...(undoesDeletion ? ['It was DELETED, and this date brings it back'] : []),
+      ].join('. '),
+    ),
+    ASK_ABOUT_CHANGES,
   ];
 }
 

@@ -70,7 +70,7 @@ export function DateDoubts({ acts, since }: Props): React.JSX.Element {
   );
 }
 
-/** Shows whom a date makes the beneficiary, and whom it removes. Too early a date brings back someone whom the owner replaced. */
+/** Shows whom a date makes the beneficiary, and which changes it undoes. Too early a date undoes the owner's own. */
 export function HeirsPreview(props: {
   readonly history: KeyHistory | undefined;
   readonly since: number | null;
@@ -78,22 +78,26 @@ export function HeirsPreview(props: {
   const { t } = useTranslation();
   const namesOf = useNames();
   const items = (props.history === undefined ? [] : heirsAtDate(props.history, props.since)).filter(
-    ({ heirs, removed }) => heirs.length + removed.length > 0,
+    ({ heirs, removed, undoesDeletion }) => heirs.length + removed.length > 0 || undoesDeletion,
   );
   if (items.length === 0) return null;
   return (
     <Alert color="yellow" icon={<Icon name="warning" />} title={t('override.heirs.title')}>
       <Stack gap="xs" style={{ overflowWrap: 'anywhere' }}>
-        {items.map(({ backupId, heirs, removed }) => (
+        {items.map(({ backupId, heirs, removed, restored, undoesDeletion }) => (
           <span key={backupId}>
             {t(heirs.length === 0 ? 'override.heirs.nobody' : 'override.heirs.named', {
               id: backupId.slice(0, 8),
               names: namesOf(heirs),
-            })}{' '}
-            {removed.length === 0 ? null : <strong>{t('override.heirs.removed', { names: namesOf(removed) })}</strong>}
+            })}
+            {removed.length === 0 ? null : <strong> {t('override.heirs.removed', { names: namesOf(removed) })}</strong>}
+            {restored.length === 0 ? null : (
+              <strong> {t('override.heirs.restored', { names: namesOf(restored) })}</strong>
+            )}
+            {undoesDeletion ? <strong> {t('override.heirs.undeleted')}</strong> : null}
           </span>
         ))}
-        {items.some(({ removed }) => removed.length > 0) ? <span>{t('override.heirs.advice')}</span> : null}
+        <span>{t('override.heirs.advice')}</span>
       </Stack>
     </Alert>
   );

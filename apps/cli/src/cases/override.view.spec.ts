@@ -1,0 +1,23 @@
+import { expect, it } from '@jest/globals';
+import type { KeyHistory } from '@wardkeep/protocol/internal';
+import { heirsAtDateLines } from './override.view.js';
+
+const act = (at: number, kind: string, named?: string[]) => ({
+  ...{ backupId: 'b1', kind, at, notBefore: at, notAfter: at },
+  conditions: named === undefined ? null : { named },
+});
+const preview = (...acts: object[]): string => heirsAtDateLines({ acts } as unknown as KeyHistory, 5).join('\n');
+
+it('warns of an heir whom a date brings back', () => {
+  expect(preview(act(1, 'enrolment', ['Ben', 'Cara']), act(10, 'policy', ['Cara']))).toMatch(
+    /goes to Ben; Cara\. STRUCK OUT, BUT BROUGHT BACK: Ben\n.*the date is too early/,
+  );
+});
+
+it('warns of a deletion that a date undoes, even if the backup names nobody', () => {
+  expect(preview(act(1, 'enrolment', []), act(10, 'deletion'))).toMatch(/DELETED.*\n.*the date is too early/);
+});
+
+it('asks about changed conditions that leave the heirs as they were', () => {
+  expect(preview(act(1, 'enrolment', ['Ben']), act(10, 'policy', ['Ben']))).toContain('tightened its conditions');
+});
