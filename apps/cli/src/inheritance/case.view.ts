@@ -6,6 +6,10 @@ import { describeMissing } from './claim.view.js';
 type Identity = CaseView['identity'];
 
 const CHANGES = Object.freeze({ added: 'named too recently for this claim', removed: 'no longer named' });
+const SUSPECT_CHANGES = Object.freeze({
+  added: 'does not count: named after a reported theft or the certified death',
+  removed: 'struck out after a reported theft or the certified death; counts again only with an override',
+});
 
 /** The deceased, the claimants and the executors, as far as this guardian can decrypt them. */
 export function heirsCaseLines(view: CaseView): string[] {
@@ -54,9 +58,7 @@ export function heirsBackupLines(
   if (heirs === null) return [];
   const { missing, waitsUntil, isDoubled, together, standIn, papers, facts, instruction, informed, invite } = heirs;
   const numbers = named.flatMap(({ number, digests }) =>
-    heirs.named
-      .filter(({ digest }) => digests.has(digest))
-      .map(({ change }) => `${String(number)}${change === undefined ? '' : ` (${CHANGES[change]})`}`),
+    heirs.named.filter(({ digest }) => digests.has(digest)).map((person) => `${String(number)}${changeNoteOf(person)}`),
   );
   const { change } = heirs;
   const twice = isDoubled ? ', twice as long as usual' : '';
@@ -88,6 +90,11 @@ export function heirsBackupLines(
       ? 'enrolled without a known invite: verify that it belonged to the deceased'
       : `enrolled with the invite “${invite}”`,
   ].map((line) => `    ${line}`);
+}
+
+function changeNoteOf({ change, suspectChange }: NonNullable<CaseBackup['heirs']>['named'][number]): string {
+  if (suspectChange !== undefined) return ` (${SUSPECT_CHANGES[suspectChange]})`;
+  return change === undefined ? '' : ` (${CHANGES[change]})`;
 }
 
 const namingLines = (named: NonNullable<CaseBackup['heirs']>['named']): string[] =>

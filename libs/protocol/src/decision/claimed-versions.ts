@@ -31,6 +31,8 @@ export interface ClaimedVersion extends VersionSummary, Pick<Target, 'on' | 'pat
   readonly state: BackupState;
   /** The conditions for heirs; null for a recovery. */
   readonly terms: HeirsTerms | null;
+  /** `policies`, with those from after the certified death marked as pending. Explain `terms` from these. */
+  readonly markedPolicies: VersionState['policies'];
   /** The owner keys whose vetoes or disputed acts stop the claim, also after a release. */
   readonly vetoedBy: readonly string[];
   /** Whether it is stopped, and only by acts that may not be hers. Nobody must then be told that she has vetoed. */
@@ -152,6 +154,7 @@ function deriveClaimedVersion(
     renamedAt: renaming?.version === version ? renaming.at : null,
     state: derived.state,
     terms: derived.terms,
+    markedPolicies: withLatePoliciesPending(item.record, version, history.lastDay).policies,
     overriddenAt: overrideFor(item, claim),
     isHidden: version.deletedAt === null && item.versions.every(({ isCurrent }) => !isCurrent),
     closedPaths: version.fallback?.closedPaths ?? [],

@@ -1,6 +1,6 @@
 /** Explains conditions for heirs that came too late for a claim (docs/protocol/inheritance.md). It decides no release. */
 import type { ClaimedVersion } from '../decision/claimed-versions.js';
-import { replacesFrom, type KnownPolicy } from '../decision/conditions/applicable-policies.js';
+import { replacesFrom, trustedPolicies, type KnownPolicy } from '../decision/conditions/applicable-policies.js';
 import { heirsTerms, looserForHeirs, policiesForHeirs, type HeirsTerms } from '../decision/conditions/heirs-terms.js';
 import { effectiveMatches, heirsCertificate } from '../decision/heirs/heirs-certificate.js';
 import type { ClaimRecord, HeirsRecord } from '../decision/owner/records.js';
@@ -37,8 +37,9 @@ function looserFields(policies: readonly KnownPolicy[], openedAt: number): strin
   return newest === undefined ? [] : [...new Set(asked.flatMap((earlier) => looserForHeirs(newest, earlier)))];
 }
 
-/** Finds the owner's loosening that does not count for a claim, but will for a later one. */
-export function findPendingChange(policies: readonly KnownPolicy[], openedAt: number): PendingChange | null {
+/** Finds the owner's loosening that does not count for a claim, but will for a later one. A suspect policy never will. */
+export function findPendingChange(known: readonly KnownPolicy[], openedAt: number): PendingChange | null {
+  const policies = trustedPolicies(known);
   const fields = looserFields(policies, openedAt);
   if (fields.length === 0) return null;
   const effectiveAt = delayEnds(policies, openedAt).find((at) => looserFields(policies, at).length === 0);
@@ -46,21 +47,33 @@ export function findPendingChange(policies: readonly KnownPolicy[], openedAt: nu
   return { changedAt: effectiveAt - LIMITS.looserInheritanceSeconds * 1000, effectiveAt, fields };
 }
 
-/** Everyone whom a policy that applies to a claim names, newest first. Those with a `change` do not count in it. */
+interface NamedPerson {
+  readonly digest: string;
+  /** The owner's change, which a later claim gets. */
+  readonly change?: 'added' | 'removed';
+  /** A change from after a reported theft or the certified death, which no later claim gets. */
+  readonly suspectChange?: 'added' | 'removed';
+}
+
+const digestsNamedBy = ({ body }: KnownPolicy): string[] =>
+  (body.paths.inheritance?.executors ?? []).map(({ digest }) => digest);
+
+/** Everyone whom a policy that applies to a claim names, newest first. Those with either kind of change do not count in it. */
 export function namedSince(
-  { on, policies, terms }: Pick<ClaimedVersion, 'on' | 'policies' | 'terms'>,
+  { on, markedPolicies, terms }: Pick<ClaimedVersion, 'on' | 'markedPolicies' | 'terms'>,
   openedAt: number,
-): { readonly digest: string; readonly change?: 'added' | 'removed' }[] {
+): NamedPerson[] {
   if (on !== 'inheritance' || terms === null) return [];
-  const lists = policiesForHeirs(policies, openedAt)
-    .map(({ body }) => (body.paths.inheritance?.executors ?? []).map(({ digest }) => digest))
-    .toReversed();
-  const [newest = []] = lists;
-  return [...new Set(lists.flat())].map((digest) =>
-    terms.named.some((each) => each.digest === digest)
-      ? { digest }
-      : { digest, change: newest.includes(digest) ? 'added' : 'removed' },
-  );
+  const applying = policiesForHeirs(markedPolicies, openedAt);
+  const trusted = trustedPolicies(applying).map(digestsNamedBy);
+  const suspect = applying.filter(({ isSuspect }) => isSuspect === true).map(digestsNamedBy);
+  return [...new Set(applying.toReversed().flatMap(digestsNamedBy))].map((digest): NamedPerson => {
+    if (terms.named.some((each) => each.digest === digest)) return { digest };
+    if (!trusted.flat().includes(digest)) return { digest, suspectChange: 'added' };
+    if (trusted.at(-1)?.includes(digest) !== true) return { digest, change: 'removed' };
+    const isStruckOut = suspect.some((named) => named.length > 0 && !named.includes(digest));
+    return isStruckOut ? { digest, suspectChange: 'removed' } : { digest, change: 'added' };
+  });
 }
 
 /**
@@ -68,7 +81,7 @@ export function namedSince(
  * people whom enough guardians have identified as beneficiaries therefore learn of the change.
  */
 export function findLaterClaim(
-  { backupId, on, path, policies, state, deletedAt }: ClaimedVersion,
+  { backupId, on, path, markedPolicies: policies, state, deletedAt }: ClaimedVersion,
   claim: Pick<ClaimRecord, 'claimId' | 'openedAt' | 'ballots'> & Pick<HeirsRecord, 'matches' | 'laterChecks'>,
   membership: Membership,
 ): { readonly claimAgainAt: number; readonly missing: string } | null {

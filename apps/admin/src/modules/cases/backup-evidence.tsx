@@ -19,7 +19,7 @@ function OwnerWords({
 }): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
-  const named = heirs.named.filter(({ change }) => change === undefined);
+  const named = heirs.named.filter(({ change, suspectChange }) => change === undefined && suspectChange === undefined);
   const papers = heirs.papers.map((kind) => t(`evidence.kinds.${kind}`));
   if (backup.path === 'recovery') papers.push(t('match.appointed'));
   const facts: readonly (readonly [label: string, value: ReactNode])[] = [

@@ -48,6 +48,7 @@ export function OwnerChanges({ backup }: { readonly backup: CaseBackup }): React
                 )}
                 {each.namedAt === undefined ? null : `, ${t('changes.namedAt', { date: format.date(each.namedAt) })}`}
                 {each.isSuspect === true ? <strong> ({t('changes.suspect')})</strong> : null}
+                {each.suspectChange === 'removed' ? <strong> ({t('changes.struckOut')})</strong> : null}
               </List.Item>
             ))}
           </List>

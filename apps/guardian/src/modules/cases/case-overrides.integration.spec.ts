@@ -14,6 +14,7 @@ import { APPROVE, DAY, DEATH, HEIR, heirsOn, INHERITANCE_POLICY, NOTARY } from '
 import { DismissalService } from '../claims/pause/dismissal.service.js';
 import { ClaimSettlementService } from '../claims/status/claim-settlement.service.js';
 import { OverrideRevocationService } from '../claims/voting/override-revocation.service.js';
+import { heirsProgressOf } from '../inheritance/claim-progress.js';
 import { FeatureService } from '../peers/feature.service.js';
 import { CaseTasksService } from './case-tasks.service.js';
 import { KeyHistoryService } from './key-history.service.js';
@@ -127,6 +128,38 @@ describeOnBothEngines('a case about a stolen key', (databases) => {
     expect(await history(claim)).toMatchObject({ diedOn: DEATH.date, earliestSince: since });
     await expect(sign({ identity: HEIR, since: since - 1 }, claim)).rejects.toMatchObject({ code: 'SINCE_INVALID' });
     await sign({ identity: HEIR, since }, claim);
+  });
+
+  describe('when the key replaced the heir, and the new one claims', () => {
+    const thief = digestField.parse(textOf(keyOf('thief')));
+    async function claimAfterDeathOn(diedAt: number) {
+      const heirs = heirsOn(node);
+      const claim = await heirs.claim(THIEF);
+      const date = new Date(diedAt).toISOString().slice(0, 10);
+      for (const index of node.quorum) await heirs.approveAs(index, claim, { date });
+      await node.identityChecked(claim.claim.id);
+      const backups = [{ backupId, persons: [{ personId: claim.claim.id, executorDigest: thief }] }];
+      for (const index of node.quorum) await heirs.matchAs(index, claim, [sealed], { backups });
+      const progress = heirsProgressOf(await node.standing.get(node.db, claim.claim.id), node.clock.now());
+      return { ofGuardian: (await shown(claim)).backups.at(-1)!.heirs!, ofClaimant: progress.backups[0] };
+    }
+
+    it('says when to claim again if that was before the death', async () => {
+      const { ofGuardian, ofClaimant } = await claimAfterDeathOn(MISUSED);
+      expect(ofGuardian.named).toMatchObject([{ change: 'added' }, { change: 'removed' }]);
+      expect(ofClaimant).toMatchObject({ missing: 'EXECUTOR_NOT_NAMED', claimAgainAt: MISUSED + 30 * DAY });
+    });
+
+    it('promises no later claim if that was after the death', async () => {
+      const { ofGuardian, ofClaimant } = await claimAfterDeathOn(MISUSED - 5 * DAY);
+      expect(ofGuardian.named.map((each) => [each.digest, each.isSuspect, each.suspectChange, each.change])).toEqual([
+        [thief, true, 'added', undefined],
+        [NOTARY, undefined, 'removed', undefined],
+      ]);
+      expect(ofGuardian.change).toBeUndefined();
+      expect(ofClaimant).toMatchObject({ missing: 'EXECUTOR_NOT_NAMED' });
+      expect(ofClaimant).not.toHaveProperty('claimAgainAt');
+    });
   });
 
   it('offers no date and no revocation until every guardian has upgraded', async () => {

@@ -37,8 +37,8 @@ type Identity = ClaimantDetails['identity'];
 /** The claimant and the heirs who joined, keyed by the person id that a match uses. */
 export type People = ReadonlyMap<string, Pick<ClaimantDetails, 'identity' | 'contact'>>;
 
-function namingOf({ policies }: BackupSnapshot, digest: string) {
-  const policy = findNamingPolicy(policies, digest);
+function namingOf({ markedPolicies }: BackupSnapshot, digest: string) {
+  const policy = findNamingPolicy(markedPolicies, digest);
   return policy && { namedAt: policy.receivedAt, ...(policy.isSuspect === true && { isSuspect: true }) };
 }
 
@@ -113,7 +113,7 @@ export class InheritanceCaseService {
 
   /** Describes the owner's conditions for heirs and instructions to guardians. */
   async describeBackup(backup: BackupSnapshot, snapshot: ClaimSnapshot, people: People): Promise<CaseBackup['heirs']> {
-    const { row, on, state, policies, terms } = backup;
+    const { row, on, state, markedPolicies: policies, terms } = backup;
     if (state.heirs === undefined || terms === null) return null;
     const { refusal, waiting } = state.heirs;
     const { claim } = snapshot;

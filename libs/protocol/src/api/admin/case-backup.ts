@@ -68,10 +68,12 @@ export const caseBackup = z.object({
           sameAs: z.string().nullable(),
           /** When the owner key last added this person. Absent before 0.12.0. */
           namedAt: timestampField.optional(),
-          /** Set if an override says that the key was in the wrong hands by then. */
+          /** Set if an override says that the key was in the wrong hands by then, or if that was after the certified death. */
           isSuspect: z.boolean().optional(),
           /** Set if the owner named this person too late for this claim, or no longer does. Neither counts in it. */
           change: z.enum(['added', 'removed']).optional(),
+          /** Set instead of `change` if the key did so after a reported theft or the certified death. No later claim helps. */
+          suspectChange: z.enum(['added', 'removed']).optional(),
         }),
       ),
       /** Looser conditions that apply only to claims opened from `effectiveAt` on. `fields` are those of the policy. */

@@ -48,7 +48,7 @@ export const claimantEn = {
   'missing-death-check':
     'So far, the guardians have seen only copies of the proof of death. Show one of them the original, or ask them to check with the office that issued it.',
   'missing-name':
-    'Too few guardians have identified you as a beneficiary who can claim now. If you were named only recently, your claim page shows when to open a new claim. Otherwise contact the guardians. If your name has changed or you were officially appointed, bring documents that show it.',
+    'Too few guardians have identified you as a beneficiary who can claim now. If a later claim would help, your claim page shows when to open it. Otherwise contact the guardians. If your name has changed or you were officially appointed, bring documents that show it.',
   'missing-heirs':
     'The plan requires several beneficiaries to act together, and too few have done so. Your claim page shows how to invite the others. Each of them also needs to meet the guardians.',
   'missing-approvals':

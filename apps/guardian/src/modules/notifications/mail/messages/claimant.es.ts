@@ -50,7 +50,7 @@ export const claimantEs: ClaimantMessages = {
   'missing-death-check':
     'Hasta ahora, los guardianes solo han visto copias del certificado de defunción. Muestre el original a uno de ellos o pídale que lo confirme con la oficina que lo expidió.',
   'missing-name':
-    'Aún no hay suficientes guardianes que hayan confirmado que usted ya puede solicitar como beneficiario. Si le designaron hace poco, la página de su solicitud indica cuándo abrir una nueva. Si no, contacte con los guardianes. Si ha cambiado de nombre o tiene un nombramiento oficial, lleve los documentos que lo acrediten.',
+    'Aún no hay suficientes guardianes que hayan confirmado que usted ya puede solicitar como beneficiario. Si una solicitud posterior puede servir, la página de su solicitud indica cuándo abrirla. Si no, contacte con los guardianes. Si ha cambiado de nombre o tiene un nombramiento oficial, lleve los documentos que lo acrediten.',
   'missing-heirs':
     'El plan exige que varios beneficiarios actúen juntos, y aún falta alguno. En la página de su solicitud verá cómo invitarlos. Cada uno debe reunirse también con los guardianes.',
   'missing-approvals':
