@@ -4,6 +4,7 @@ import {
   type CaseTaskKind,
   type CaseView,
   findLookupGap,
+  isOpenQuestion,
   type KeyQuestionView,
   type LookupGap,
   progressOfCase,
@@ -86,7 +87,7 @@ export function nextStepLines(view: CaseView): string[] {
 }
 
 const askedOn = ({ keyQuestions = [] }: CaseView, backupIds: readonly string[]): KeyQuestionView[] =>
-  keyQuestions.filter((each) => !each.isDismissed && each.backupIds.some((id) => backupIds.includes(id)));
+  keyQuestions.filter((each) => isOpenQuestion(each) && each.backupIds.some((id) => backupIds.includes(id)));
 
 /** An item without a question has the task because a colleague has begun an override. */
 function keySteps(view: CaseView, backupIds: readonly string[], named: string): string[][] {

@@ -85,3 +85,26 @@ describe('when a case is printed', () => {
     expect(shown(caseOf(null))).not.toContain('no backup');
   });
 });
+
+describe('when a case has a question about a key', () => {
+  const question = {
+    ...{ id: 'q', kind: 'dispute', ownerKey: 'K2', backupIds: ['b1'], since: 0, claimId: 'other', isOpen: true },
+    ...{ proposesAdoption: false, isDismissed: false, toOverride: { ownerKey: 'K2', backupIds: ['b1'] } },
+  };
+  const asked = (changes: object): string =>
+    shown(
+      caseOf(
+        { stage: 'waiting', tasks: [{ kind: 'override', backupIds: ['b1'] }] },
+        { keyQuestions: [{ ...question, ...changes }] },
+      ),
+    );
+
+  it('prints it until this guardian has signed', () => {
+    expect(asked({})).toMatch(/QUESTION.*case dismiss/s);
+    expect(asked({ isOpen: false })).not.toMatch(/QUESTION|case dismiss/);
+  });
+
+  it('keeps the warning about another name', () => {
+    expect(asked({ kind: 'other-name', isOpen: false })).toContain('WARNING: this key was reported stolen');
+  });
+});

@@ -3,6 +3,7 @@ import {
   type CaseView,
   EARLIEST_ZONE_MS,
   effectOfDate,
+  isOpenQuestion,
   type KeyHistory,
   type KeyQuestionView,
 } from '@wardkeep/protocol/internal';
@@ -46,9 +47,9 @@ function topicOf({ kind, claimId, proposesAdoption }: KeyQuestionView, view: Cas
   return proposesAdoption ? 'adopt' : 'dispute';
 }
 
-/** A dismissed question about another name stays a warning, because only the guardians' match keeps a thief from that item. */
+/** An answered question about another name stays a warning, because only the guardians' match keeps a thief from that item. */
 export const shownQuestions = ({ keyQuestions = [] }: CaseView): KeyQuestionView[] =>
-  keyQuestions.filter(({ kind, isDismissed }) => !isDismissed || kind === 'other-name');
+  keyQuestions.filter((each) => isOpenQuestion(each) || each.kind === 'other-name');
 
 function sinceLines({ kind, since, proposesAdoption }: KeyQuestionView, history: KeyHistory): string[] {
   // A day of death has no time zone.
@@ -62,7 +63,7 @@ function sinceLines({ kind, since, proposesAdoption }: KeyQuestionView, history:
 
 /** What happened, what the key did if its history is given, and the advice. */
 export function questionLines(question: KeyQuestionView, view: CaseView, histories?: QuestionHistories): string[] {
-  const { id, ownerKey, backupIds, since, claimId, isDismissed } = question;
+  const { id, ownerKey, backupIds, since, claimId } = question;
   const [what, advice] = TEXTS[topicOf(question, view)];
   const history = histories?.get(id) ?? null;
   const dateOf = (at: number): string =>
@@ -74,7 +75,7 @@ export function questionLines(question: KeyQuestionView, view: CaseView, histori
     ...(history === null ? [] : sinceLines(question, history)),
     advice,
   ];
-  return [`${isDismissed ? 'WARNING' : 'QUESTION'}: ${what}`, ...details.map((line) => `  ${line}`)];
+  return [`${isOpenQuestion(question) ? 'QUESTION' : 'WARNING'}: ${what}`, ...details.map((line) => `  ${line}`)];
 }
 
 const WHEN_TO_OVERRIDE = Object.freeze({

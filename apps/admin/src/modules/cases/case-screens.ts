@@ -2,7 +2,7 @@ import {
   type CaseKey,
   type CaseTaskKind,
   type CaseView,
-  type KeyQuestionView,
+  isOpenQuestion,
   LIMITS,
   progressOfCase,
 } from '@wardkeep/protocol/internal';
@@ -80,22 +80,11 @@ export function keysOf({ overriddenKeys = [], otherOverrides = [], formerKeys = 
   return [...overriddenKeys, ...otherOverrides, ...formerKeys, ...keyQuestions];
 }
 
-/** A guardian answers a question by dismissing it, or by signing what it is about. */
-function isAnswered(question: KeyQuestionView, { overriddenKeys = [] }: CaseView, self: number | null): boolean {
-  const { kind, ownerKey, backupIds, isDismissed } = question;
-  const ofKey = overriddenKeys.filter((each) => each.ownerKey === ownerKey);
-  if (isDismissed) return true;
-  if (kind === 'unused-report')
-    return ofKey.some(({ revocations }) => revocations.some((each) => each.guardian === self && each.since === null));
-  const signed = ofKey.filter(({ signatures }) => signatures.some(({ guardian }) => guardian === self));
-  return backupIds.every((id) => signed.some((each) => each.backupIds.includes(id)));
-}
-
 /** An override outlives its claim, so the node says which of these are open. */
-function keyFlows(caseView: CaseView, self: number | null): CaseScreen[] {
+function keyFlows(caseView: CaseView): CaseScreen[] {
   const { overriddenKeys = [], keyQuestions = [] } = caseView;
   return [
-    ...keyQuestions.flatMap((each) => when(!isAnswered(each, caseView, self), `question.${each.id}`)),
+    ...keyQuestions.flatMap((each) => when(isOpenQuestion(each), `question.${each.id}`)),
     ...keysOf(caseView).flatMap((key) => when(key.toOverride !== null, keyScreen(key))),
     ...overriddenKeys.flatMap(({ ownerKey, mayRevoke }) => when(mayRevoke, `revoke.${ownerKey}`)),
   ];
@@ -103,7 +92,7 @@ function keyFlows(caseView: CaseView, self: number | null): CaseScreen[] {
 
 /** The flows that this guardian could sign now, whether or not a task asks for them. */
 export function openFlows(caseView: CaseView, self: number | null, now: number): CaseScreen[] {
-  const lasting = [...objectionFlows(caseView, now), ...keyFlows(caseView, self)];
+  const lasting = [...objectionFlows(caseView, now), ...keyFlows(caseView)];
   if (!isUnderWay(caseView, now)) return lasting;
   return [
     ...lasting,

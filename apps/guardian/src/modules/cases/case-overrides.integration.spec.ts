@@ -296,8 +296,10 @@ describeOnBothEngines('a case about a stolen key', (databases) => {
     it('asks an heirs’ approver to adopt it, until she has signed', async () => {
       const claim = await claimAsHeir();
       expect(await waiting()).toContain('override');
+      expect((await shown(claim)).keyQuestions).toMatchObject([{ isOpen: true }]);
       await sign({ identity: HEIR, adopts: built.claim.id }, claim);
       expect(await waiting()).not.toContain('override');
+      expect((await shown(claim)).keyQuestions).toMatchObject([{ isOpen: false, isDismissed: false }]);
     });
 
     it('keeps her alarm on for heirs whom only the thief’s version stops', async () => {

@@ -42,7 +42,8 @@ export class CaseOverridesService {
 
   async listTasks(snapshot: ClaimSnapshot, self: number | undefined): Promise<CaseTask[]> {
     const ofKeys = (await this.listKeys(snapshot)).flatMap((key) => this.tasksOf(key, snapshot, self));
-    const asked = self === undefined ? [] : await this.questions.list(snapshot);
+    if (self === undefined) return ofKeys;
+    const asked = await this.questions.list(snapshot);
     return [...ofKeys, ...asked.filter((each) => isOpenFor(each, snapshot, self)).map(taskOfQuestion)];
   }
 
@@ -74,6 +75,7 @@ export class CaseOverridesService {
     const formerKeys = await this.listFormerKeys(snapshot, self);
     const keyQuestions = (await this.questions.list(snapshot)).map(({ occasion, ...question }) => ({
       ...question,
+      isOpen: self !== undefined && isOpenFor(question, snapshot, self),
       toOverride: this.findScope(
         { backupId: question.backupIds[0] ?? '', ownerKey: question.ownerKey },
         snapshot,
@@ -164,7 +166,7 @@ export class CaseOverridesService {
 }
 
 /** A guardian has answered a question by dismissing it, by rejecting the claim, or by signing what the question is about. */
-function isOpenFor(question: AskedQuestion, snapshot: ClaimSnapshot, self: number | undefined): boolean {
+function isOpenFor(question: Omit<AskedQuestion, 'occasion'>, snapshot: ClaimSnapshot, self: number): boolean {
   const { kind, ownerKey, backupIds, isDismissed } = question;
   const { facts, membership } = snapshot;
   if (isDismissed) return false;

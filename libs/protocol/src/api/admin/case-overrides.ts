@@ -85,9 +85,14 @@ export const keyQuestion = z.object({
   /** Whether guardians are advised to sign the report's date for these heirs. */
   proposesAdoption: z.boolean(),
   isDismissed: z.boolean(),
+  /** False once this guardian has dismissed it, signed what it is about or rejected the claim, and for a former guardian. */
+  isOpen: z.boolean().optional(),
   toOverride,
 });
 export type KeyQuestionView = ReadonlyView<z.infer<typeof keyQuestion>>;
+
+/** Whether a question still waits for this guardian. */
+export const isOpenQuestion = ({ isOpen, isDismissed }: KeyQuestionView): boolean => isOpen ?? !isDismissed;
 
 const keyAct = z.object({
   id: idText,

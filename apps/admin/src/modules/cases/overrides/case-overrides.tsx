@@ -1,5 +1,5 @@
 import { Alert, Group, List, Stack, Text } from '@mantine/core';
-import type { CaseKey, CaseView } from '@wardkeep/protocol/internal';
+import { type CaseKey, type CaseView, isOpenQuestion } from '@wardkeep/protocol/internal';
 import { Icon, SectionCard, useFormat, useNow } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
@@ -71,7 +71,11 @@ export function OtherOverrides({ caseView }: Props): React.JSX.Element {
   const format = useFormat();
   const { otherOverrides = [], keyQuestions = [] } = caseView;
   const disputes = keyQuestions.filter(({ kind, isDismissed }) => kind === 'dispute' && !isDismissed);
-  const unasked = otherOverrides.filter(({ ownerKey }) => disputes.every((each) => each.ownerKey !== ownerKey));
+  const unasked = otherOverrides.filter(({ ownerKey }) =>
+    disputes.every((each) => each.ownerKey !== ownerKey || !isOpenQuestion(each)),
+  );
+  // A guardian who has signed for a question needs no second invitation.
+  const mayAdopt = (key: string): boolean => disputes.every(({ ownerKey }) => ownerKey !== key);
   return (
     <>
       {unasked.map(({ claimId, ownerKey, backupIds, since, isAdoptable }) => (
@@ -86,8 +90,10 @@ export function OtherOverrides({ caseView }: Props): React.JSX.Element {
               {t('override.otherText', { ids: shortIds(backupIds), time: format.time(since) })}{' '}
               <Link to={`/cases/${claimId}?show=overview`}>{t('override.otherCase')}</Link>
             </span>
-            {isAdoptable ? <span>{t('override.adoptText')}</span> : null}
-            {isAdoptable ? <ScreenLink to={keyScreen({ ownerKey, backupIds })} label={t('override.adopt')} /> : null}
+            {isAdoptable && mayAdopt(ownerKey) ? <span>{t('override.adoptText')}</span> : null}
+            {isAdoptable && mayAdopt(ownerKey) ? (
+              <ScreenLink to={keyScreen({ ownerKey, backupIds })} label={t('override.adopt')} />
+            ) : null}
           </Stack>
         </Alert>
       ))}

@@ -1,5 +1,11 @@
 import { Alert, Stack, Text } from '@mantine/core';
-import { type CaseView, EARLIEST_ZONE_MS, effectOfDate, type KeyQuestionView } from '@wardkeep/protocol/internal';
+import {
+  type CaseView,
+  EARLIEST_ZONE_MS,
+  effectOfDate,
+  isOpenQuestion,
+  type KeyQuestionView,
+} from '@wardkeep/protocol/internal';
 import { ErrorNotice, Icon, SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
@@ -51,10 +57,10 @@ export function QuestionFacts(props: Props): React.JSX.Element {
   );
 }
 
-/** The questions that this guardian has not dismissed. */
+/** The questions that this guardian has not answered. */
 export function KeyQuestions({ caseView }: { readonly caseView: CaseView }): React.JSX.Element | null {
   const { t } = useTranslation();
-  const asked = (caseView.keyQuestions ?? []).filter(({ isDismissed }) => !isDismissed);
+  const asked = (caseView.keyQuestions ?? []).filter(isOpenQuestion);
   if (asked.length === 0) return null;
   return (
     <Stack>
