@@ -31,3 +31,16 @@ it.each([...CASE_TASKS, ...NODE_TASKS, 'veto', 'repair', 'copies'] as const)(
     expect(JSON.stringify(renderOperatorMail(notice, 'es'))).toMatch(/Ortiz.*Chen/);
   },
 );
+
+it.each(['en', 'es'] as const)('implies no signature in the task about an owner key (%s)', (language) => {
+  const notice = {
+    headline: 'override',
+    tasks: [],
+    page: '/',
+    federation: 'F',
+    guardian: 'G',
+    link: 'https://a.example/',
+  } as const;
+  const { title, text } = renderOperatorNtfy(notice, language);
+  expect(`${title} ${text}`).not.toMatch(/override|sign|anulación|firm/i);
+});

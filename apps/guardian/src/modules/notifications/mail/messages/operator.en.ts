@@ -49,7 +49,7 @@ export const operatorEn = {
     subject: 'An override may be wrong',
     text: 'Decide whether to revoke an override, or to move its date',
   },
-  override: { subject: 'An override needs your decision', text: 'Decide on an override of an owner key' },
+  override: { subject: 'An owner key is in doubt', text: 'Find out whether someone else has used an owner key' },
   match: { subject: 'An inheritance needs your match', text: 'Sign the match, so that the waiting period can start' },
   'match-will': {
     subject: 'A will needs your match',

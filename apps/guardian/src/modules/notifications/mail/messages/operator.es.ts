@@ -56,7 +56,10 @@ export const operatorEs: OperatorMessages = {
     subject: 'Una anulación puede ser errónea',
     text: 'Decidir si se revoca una anulación o se cambia su fecha',
   },
-  override: { subject: 'Una anulación necesita su decisión', text: 'Decidir si se anula la clave de un titular' },
+  override: {
+    subject: 'Hay dudas sobre la clave de un titular',
+    text: 'Averiguar si otra persona ha usado la clave de un titular',
+  },
   match: { subject: 'Una herencia necesita su cotejo', text: 'Firmar el cotejo para que empiece el plazo de espera' },
   'match-will': {
     subject: 'Un testamento necesita su cotejo',
