@@ -104,6 +104,10 @@ describe('when a case has a question about a key', () => {
     expect(asked({ isOpen: false })).not.toMatch(/QUESTION|case dismiss/);
   });
 
+  it("prints the override of a second key that the case's own override omits", () => {
+    expect(asked({ claimId: 'id' })).toMatch(/a second key.*case override .* --backup=b1 --key=K2 --since DATE/s);
+  });
+
   it('keeps the warning about another name', () => {
     expect(asked({ kind: 'other-name', isOpen: false })).toContain('WARNING: this key was reported stolen');
   });

@@ -23,8 +23,8 @@ const TEXTS = Object.freeze({
     'Find out whether the theft was real. If so, override the key for this claim. If not, revoke the override in the other case.',
   ],
   unlisted: [
-    "the key also changed an item that this case's override does not list.",
-    'Ask who made these changes. If it was not the owner, override the key on that item too.',
+    "this case's override leaves something out: an item that it does not list, or a second key, which a thief may have put there.",
+    'Ask who made these changes. If it was not the owner, override this key on these items too.',
   ],
   'late-change': [
     'the key changed something on or after the certified day of death. Nobody named after that day inherits as a named heir.',
@@ -40,7 +40,7 @@ const TEXTS = Object.freeze({
   ],
 } as const);
 
-/** A dispute can also come from this case's own override, on an item that it does not list. */
+/** A dispute can also come from this case's own override, if that omits an item or a second key. */
 function topicOf({ kind, claimId, proposesAdoption }: KeyQuestionView, view: CaseView): keyof typeof TEXTS {
   if (kind !== 'dispute') return kind;
   if (claimId === view.claimId) return 'unlisted';

@@ -18,6 +18,7 @@ import { heirsProgressOf } from '../inheritance/claim-progress.js';
 import { FeatureService } from '../peers/feature.service.js';
 import { CaseTasksService } from './case-tasks.service.js';
 import { KeyHistoryService } from './key-history.service.js';
+import { KeyQuestionsService } from './key-questions.service.js';
 import { CheckUpClaimsService } from '../claims/status/check-up-claims.service.js';
 
 const MET = { identity: IDENTITY, method: 'in-person' as const, documents: ['passport'] };
@@ -202,6 +203,23 @@ describeOnBothEngines('a case about a stolen key', (databases) => {
     expect(await waiting()).toEqual(['override']);
     await answer();
     expect(await waiting()).toEqual([]);
+  });
+
+  it('leads from a question about a second key to an override of that key on each item', async () => {
+    const secondKey = textOf(keyOf('namesake'));
+    const other = (await node.enrol('namesake')).manifest.body.header.backupId;
+    await overrideByOthers();
+    const question = {
+      ...{ id: built.claim.id, kind: 'dispute', claimId: built.claim.id, since: STOLEN, occasion: '' },
+      ...{ ownerKey: secondKey, backupIds: [other, backupId], proposesAdoption: false, isDismissed: false },
+    } as const;
+    jest.spyOn(node.get(KeyQuestionsService), 'list').mockResolvedValue([question]);
+    const first = { ownerKey: secondKey, backupIds: [other] };
+    expect((await shown()).keyQuestions).toMatchObject([{ isOpen: true, toOverride: first }]);
+    await sign({ backupId: other, ownerKey: secondKey, since: STOLEN });
+    expect((await shown()).keyQuestions).toMatchObject([
+      { isOpen: true, backupIds: [backupId, other], toOverride: { ownerKey: secondKey, backupIds: [backupId, other] } },
+    ]);
   });
 
   async function expireUnused(): Promise<void> {

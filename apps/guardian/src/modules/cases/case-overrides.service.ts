@@ -73,15 +73,16 @@ export class CaseOverridesService {
     });
     const others = [...snapshot.backups, ...snapshot.wills].flatMap((item) => this.othersOn(item, snapshot, self));
     const formerKeys = await this.listFormerKeys(snapshot, self);
-    const keyQuestions = (await this.questions.list(snapshot)).map(({ occasion, ...question }) => ({
-      ...question,
-      isOpen: self !== undefined && isOpenFor(question, snapshot, self),
-      toOverride: this.findScope(
-        { backupId: question.backupIds[0] ?? '', ownerKey: question.ownerKey },
-        snapshot,
-        self,
-      ),
-    }));
+    const keyQuestions = (await this.questions.list(snapshot)).map(({ occasion, ...question }) => {
+      // Programs override the first item, and one signature may not cover the others.
+      const backupIds = [...new Set([...unsignedItemsOf(question, snapshot, self), ...question.backupIds])];
+      return {
+        ...question,
+        backupIds,
+        isOpen: self !== undefined && isOpenFor(question, snapshot, self),
+        toOverride: this.findScope({ backupId: backupIds[0] ?? '', ownerKey: question.ownerKey }, snapshot, self),
+      };
+    });
     return {
       ...(keyQuestions.length > 0 && { keyQuestions }),
       ...(formerKeys.length > 0 && { formerKeys }),
@@ -167,7 +168,7 @@ export class CaseOverridesService {
 
 /** A guardian has answered a question by dismissing it, by rejecting the claim, or by signing what the question is about. */
 function isOpenFor(question: Omit<AskedQuestion, 'occasion'>, snapshot: ClaimSnapshot, self: number): boolean {
-  const { kind, ownerKey, backupIds, isDismissed } = question;
+  const { kind, ownerKey, isDismissed } = question;
   const { facts, membership } = snapshot;
   if (isDismissed) return false;
   if (kind === 'unused-report')
@@ -175,12 +176,19 @@ function isOpenFor(question: Omit<AskedQuestion, 'occasion'>, snapshot: ClaimSna
       ({ statement: { by, body } }) =>
         by.index === self && membership.countsNow(by) && body.ownerKey === ownerKey && body.since === undefined,
     );
+  return decisionOf(snapshot, self) !== 'reject' && unsignedItemsOf(question, snapshot, self).length > 0;
+}
+
+/** The items of a question on which this guardian has not overridden its key. */
+function unsignedItemsOf(
+  { ownerKey, backupIds }: Pick<AskedQuestion, 'ownerKey' | 'backupIds'>,
+  { facts, membership }: ClaimSnapshot,
+  self: number | undefined,
+): string[] {
   const own = currentSignatures(facts, membership).filter(
     (each) => each.guardian === self && each.ownerKey === ownerKey,
   );
-  return (
-    decisionOf(snapshot, self) !== 'reject' && backupIds.some((id) => own.every(({ backupId }) => backupId !== id))
-  );
+  return backupIds.filter((id) => own.every(({ backupId }) => backupId !== id));
 }
 
 /** Shows items together if their override is in the same state, as it usually is. */

@@ -77,6 +77,7 @@ export const keyQuestion = z.object({
   id: idText,
   kind: z.enum(KEY_QUESTIONS),
   ownerKey: z.string(),
+  /** Those that this guardian has yet to sign for come first. */
   backupIds: z.array(idText),
   /** The date of the report, or the start of the day of death. */
   since: timestampField.nullable(),

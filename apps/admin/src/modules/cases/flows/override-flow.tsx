@@ -53,7 +53,11 @@ function useOverrideDate({ caseView, scope }: Props, history: KeyHistory | undef
   const adoptable = otherOverrides.filter((each) => each.isAdoptable && isAbout(each, scope));
   // Only a recovery's date lets heirs go back before the death.
   const reported = keyQuestions
-    .filter((each) => each.claimId !== null && each.claimId !== caseView.claimId && isAbout(each, scope))
+    .filter((each) => each.claimId !== null && isAbout(each, scope))
+    // This case's own date is offered only for a second key, which has no signatures to offer.
+    .filter(
+      (each) => each.claimId !== caseView.claimId || overriddenKeys.every(({ ownerKey }) => ownerKey !== each.ownerKey),
+    )
     .filter((each) => adoptable.every(({ claimId }) => claimId !== each.claimId))
     .filter(
       (each) => caseView.heirs === null || (each.since !== null && isReached(history?.earliestSince, each.since)),
@@ -63,7 +67,10 @@ function useOverrideDate({ caseView, scope }: Props, history: KeyHistory | undef
     likelyDay: history?.diedOn ?? '',
     offers: [
       ...adoptable.map((each) => ({ name: t('override.ofRecovery'), since: each.since })),
-      ...reported.map((each) => ({ name: t('override.ofOtherCase'), since: each.since })),
+      ...reported.map((each) => ({
+        name: t(each.claimId === caseView.claimId ? 'override.ofFirstKey' : 'override.ofOtherCase'),
+        since: each.since,
+      })),
       ...overriddenKeys.flatMap((each) => (each.ownerKey === scope.ownerKey ? each.signatures : [])),
     ],
   });

@@ -19,7 +19,7 @@ interface Props {
   readonly question: KeyQuestionView;
 }
 
-/** The group of messages for a question. A dispute can also come from this case's own override, on an item that it does not list. */
+/** The group of messages for a question. A dispute can also come from this case's own override, if that omits an item or a second key. */
 export function messagesOf({ caseView, question: { kind, proposesAdoption, claimId } }: Props): string {
   if (kind !== 'dispute') return `question.${kind}`;
   if (claimId === caseView.claimId) return 'question.unlisted';
