@@ -34,9 +34,13 @@ describeOnBothEngines('what guardians and claimants are told', (databases) => {
   const shown = async ({ claim }: BuiltClaim) => (await node.cases.get(claim.id)).backups.at(-1)!;
   const query = (built: BuiltClaim) =>
     node.queries.query(node.signAsClaimant(built, 'claim-query', { claimId: built.claim.id, nonce: built.claim.id }));
+  /** Ada has died today, so every change is her own. */
   async function claimAsHeir(...matched: SealedBackup[]): Promise<BuiltClaim> {
     const built = await heirs.claim();
-    await heirs.certify(built, ...matched);
+    const date = new Date(node.clock.now()).toISOString().slice(0, 10);
+    for (const index of node.quorum) await heirs.approveAs(index, built, { date });
+    await node.identityChecked(built.claim.id);
+    for (const index of node.quorum) await heirs.matchAs(index, built, matched);
     return built;
   }
 
