@@ -35,7 +35,7 @@ const DOUBTS = Object.freeze({
 });
 
 const ASK_ABOUT_CHANGES =
-  'Ask who made the changes that this date undoes. If it was the owner who named or struck out one of these people, deleted the backup or tightened its conditions, the date is too early: correct it, or do not match that backup.';
+  'Ask who made the changes that this date undoes. If the owner named someone who is removed, struck out someone who is brought back, deleted the backup or tightened its conditions, the date is too early: correct it, or do not match that backup.';
 const ASK_ABOUT_NAMES =
   'This key also holds items under ANOTHER NAME, which this override does not reach. Ask about former names: the owner needs a claim and an override under each.';
 
