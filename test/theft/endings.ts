@@ -8,7 +8,7 @@ import { type Claim, type Heir, HER_NAMES, termsOf } from './world.js';
 /** A day more than the delay of a new heir, the heirs' doubled wait, and their override's delay. */
 const DAYS = { loosening: 31, wait: 61, override: 91 };
 
-const isDue = (heir: Heir | null): boolean => heir !== null && termsOf(heir).notBefore === null;
+const isDue = (heir: Heir | null): boolean => heir !== null && !termsOf(heir).isPostponed;
 
 /** The thief poses as her. Guardians notice that only afterwards. */
 async function thiefTriesToRecover(history: History): Promise<void> {

@@ -5,21 +5,24 @@ export const DAY = 24 * HOUR;
 
 /** Ada is the owner. Ben is her former husband, Cara her heir, and Hugo her husband. The thief is a relative. */
 export type Person = 'Ada' | 'Ben' | 'Cara' | 'Dina' | 'Hugo' | 'Stranger' | 'Thief';
-/** Conditions other than one heir without further terms. No history lasts until the relative's day has come. */
+/** From the start of a history to the day of a postponed heir. No history lasts that long. */
+export const POSTPONEMENT = 9 * 365 * DAY;
+
+/** Conditions other than one heir without further terms. */
 const TERMS = {
-  'Ben or Cara': { people: ['Ben', 'Cara'], notBefore: null },
-  'the relative, years later': { people: ['Thief'], notBefore: Date.UTC(2090, 0, 1) },
+  'Ben or Cara': { people: ['Ben', 'Cara'], isPostponed: false },
+  'the relative, years later': { people: ['Thief'], isPostponed: true },
 } as const;
 /** Whom conditions serve. */
 export type Heir = Person | keyof typeof TERMS;
 interface Terms {
   readonly people: readonly Person[];
-  readonly notBefore: number | null;
+  readonly isPostponed: boolean;
 }
 export const termsOf = (heir: Heir): Terms =>
-  heir in TERMS ? TERMS[heir as keyof typeof TERMS] : { people: [heir as Person], notBefore: null };
-export function heirWith({ people, notBefore }: Terms): Heir {
-  if (notBefore !== null) return 'the relative, years later';
+  heir in TERMS ? TERMS[heir as keyof typeof TERMS] : { people: [heir as Person], isPostponed: false };
+export function heirWith({ people, isPostponed }: Terms): Heir {
+  if (isPostponed) return 'the relative, years later';
   return people.length > 1 ? 'Ben or Cara' : people[0]!;
 }
 

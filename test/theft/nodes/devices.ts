@@ -9,7 +9,7 @@ import {
   type StatementId,
 } from '@wardkeep/protocol/internal';
 import type { Federation } from '../../simulation/world/federation.js';
-import { type Change, type Claim, HER_DELAY_DAYS, heirWith, termsOf } from '../world.js';
+import { type Change, type Claim, HER_DELAY_DAYS, heirWith, POSTPONEMENT, termsOf } from '../world.js';
 import type { Heir, Name, Person, Recovery, Signed, Signer, Version } from '../world.js';
 
 const HEIRS_PHRASE = 'a red kite over the harbour wall';
@@ -38,6 +38,7 @@ export class Devices {
   readonly manifestIds = new Map<Version, StatementId>();
   /** By key name, the public key. */
   readonly ownerKeys = new Map<string, string>();
+  readonly #lateDay = Date.now() + POSTPONEMENT;
   readonly #devices = new Map<string, client.ClientContext>();
   /** By item, the device that signed for it last. */
   readonly #lastSigners = new Map<string, string>();
@@ -58,10 +59,10 @@ export class Devices {
   }
 
   /** The thief's own program knows all that her devices know. Hers fetch an item that they lack, if guardians offer it. */
-  async #deviceFor({ person, device }: Signer, item: string): Promise<client.ClientContext | null> {
+  async #deviceFor({ device }: Signer, item: string): Promise<client.ClientContext | null> {
     const [backupId, last] = [this.backupIds.get(item), this.#lastSigners.get(item)];
-    const name = person === 'Thief' ? `thief with ${item}` : device;
-    if (person === 'Thief' && last !== name) await this.copy(last!, name);
+    const name = device === 'thief' ? `thief with ${item}` : device;
+    if (device === 'thief' && last !== name) await this.copy(last!, name);
     const context = await this.get(name);
     if (
       backupId !== undefined &&
@@ -82,7 +83,11 @@ export class Devices {
     const { named, told } = await client.nameExecutors(context, people, { before });
     this.#executors = [...this.#executors, ...told.filter(({ digest }) => this.#personOf(digest) === null)];
     const recovery = { delaySeconds: person === 'Ada' ? HER_DELAY_DAYS * 86_400 : 0, heirs: false as const };
-    const inheritance = { ...DEFAULT_INHERITANCE, executors: named, notBefore: terms.notBefore };
+    const inheritance = {
+      ...DEFAULT_INHERITANCE,
+      executors: named,
+      notBefore: terms.isPostponed ? this.#lateDay : null,
+    };
     return {
       paths: { ...(!isWill && { recovery }), ...(heir !== null && { inheritance }) },
       plan: { ...EMPTY_PLAN, owner: { ...EMPTY_PLAN.owner, mail: `${person}@example.org` }, executors: told },
@@ -95,7 +100,7 @@ export class Devices {
   #heirIn({ paths: { inheritance } }: Pick<client.OfferedConditions, 'paths'>): Heir | null {
     if (inheritance === undefined) return null;
     const people = inheritance.executors.map(({ digest }) => this.#personOf(digest)!);
-    return heirWith({ people, notBefore: inheritance.notBefore });
+    return heirWith({ people, isPostponed: inheritance.notBefore !== null });
   }
 
   async sign(signer: Signer, item: string, change: Change): Promise<Pick<Signed, 'heir'> | null> {
@@ -151,10 +156,12 @@ export class Devices {
     const backupId = this.backupIds.get(item)!;
     const offered = await client.fetchConditions(context, backupId);
     if (offered.length === 0) return false;
-    const hers = offered.findLast((each) => this.#heirIn(each) === heir && each.plan?.owner.mail === 'Ada@example.org');
+    const hers = offered.findLast(
+      (each) => this.#heirIn(each) === heir && each.plan?.owner.mail === `${signer.person}@example.org`,
+    );
     const signing: Promise<unknown> =
       hers === undefined
-        ? this.#name(context, 'Ada', item, heir)
+        ? this.#name(context, signer.person, item, heir)
         : client.chooseConditions(context, { backupId, conditions: hers.id });
     return (await unlessRefused(signing)) !== null;
   }
@@ -177,7 +184,7 @@ export class Devices {
     if (ownership.status === 'unchanged' && wasAsked) ownership = await recover({ isOwnVersion: true });
     this.#lastSigners.set(version.item, claim.id);
     if (ownership.conditions !== undefined) {
-      wasAsked = await this.choose({ person: 'Ada', device: claim.id, key: claim.id }, version.item, heir);
+      wasAsked = await this.choose({ person: claim.claimant, device: claim.id, key: claim.id }, version.item, heir);
       ownership = await recover({ isOwnVersion: true });
     }
     if (ownership.error !== undefined)

@@ -14,10 +14,11 @@ import {
   heirWith,
   type Name,
   type Person,
+  POSTPONEMENT,
   termsOf,
   type Version,
 } from '../world.js';
-import { MEMBERSHIP } from './federation.js';
+import { FOUNDED_AT, MEMBERSHIP } from './federation.js';
 
 // eslint-disable-next-line @typescript-eslint/no-explicit-any -- signing millions of statements would take hours
 export type Unsigned = any;
@@ -27,7 +28,8 @@ const QUORUM = [1, 2];
 const signedBy = (index: number) => ({ configId: MEMBERSHIP.current.id, epoch: 1, index, generation: 1 });
 
 export function pathsFor(heir: Heir | null, by: Person, isWill: boolean): Unsigned {
-  const { people, notBefore } = termsOf(heir ?? by);
+  const { people, isPostponed } = termsOf(heir ?? by);
+  const notBefore = isPostponed ? FOUNDED_AT + POSTPONEMENT : null;
   const terms = { together: 1, standIn: true, papers: [], notBefore, silenceSeconds: 0 };
   return {
     ...(!isWill && { recovery: { delaySeconds: by === 'Ada' ? HER_DELAY_DAYS * 86_400 : 0, heirs: false } }),
@@ -40,7 +42,9 @@ export const peopleIn = ({ body }: Unsigned): Person[] =>
 
 export function heirOf(policy: Unsigned): Heir | null {
   const { inheritance } = policy.body.paths;
-  return inheritance === undefined ? null : heirWith({ people: peopleIn(policy), notBefore: inheritance.notBefore });
+  return inheritance === undefined
+    ? null
+    : heirWith({ people: peopleIn(policy), isPostponed: inheritance.notBefore !== null });
 }
 
 export class StoredItem {
