@@ -9,7 +9,7 @@ import { lie, withFaults } from '@wardkeep/testing';
 import { FEDIMINT_WALLETS } from '../../vectors/fedimint-wallets.js';
 import { RunningFederation, waitFor, type Answer } from '../harness/index.js';
 import { approveHeirs } from '../support/claims/heirs.js';
-import { SharedTime } from '../support/claims/index.js';
+import { SharedTime, untilReplicated } from '../support/claims/index.js';
 import { claimAs, newIdentity, type TestClaim, untilApproved, untilReleasable } from '../support/claims/people.js';
 import { enrolWill, robbedOwner, secretsOf } from '../support/claims/reported-phone.js';
 import { DAY, MEMORABLE as memorable } from '../support/claims/stolen-phone.js';
@@ -180,3 +180,34 @@ it.each([0, 8])(
   },
   120_000,
 );
+
+it('lets her recover, and later change her name again, although her date is before she took her present name', async () => {
+  const [phone, former, present] = [await time.device(), newIdentity(), newIdentity()];
+  const request = { memorable, secrets: secretsOf('seed') };
+  const { backupId } = await client.enrol(phone, { ...request, identity: former });
+  await time.pass(DAY);
+  const since = phone.clock.now();
+  await time.pass(DAY);
+  await client.rotate(phone, { ...request, backupId, identity: present });
+  let claim!: TestClaim;
+  for (const identity of [former, present]) {
+    claim = await claimAs(federation, identity, { device: await time.device(), approvedBy: [1, 2] });
+    await untilApproved(federation, claim, [1, 2, 3], 2);
+    const body = { backupId, identity, method: 'in-person', documents: ['passport'], since };
+    for (const index of [1, 2]) await federation.at(index).post(`/admin/v1/cases/${claim.claimId}/override`, body);
+  }
+  await untilReplicated(federation);
+  await time.pass(8 * DAY);
+  const { device } = claim;
+
+  const input = { memorable, isOwnVersion: true, afterwards: 'install' } as const;
+  const { ownership } = await client.recover(device, input);
+  expect(ownership).toMatchObject({ status: 'installed' });
+  const isFree = async () => {
+    expect(await client.fetchConditions(device, backupId)).toEqual([]);
+    expect((await client.checkUp(device)).backups[0]).not.toHaveProperty('overriddenFrom');
+  };
+  await isFree();
+  await client.rotate(device, { ...request, backupId, identity: newIdentity() });
+  await isFree();
+}, 120_000);

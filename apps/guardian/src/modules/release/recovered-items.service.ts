@@ -8,6 +8,8 @@ import {
   readPlan,
   type CandidatePolicy,
   type RecoveredItem,
+  isTakeOver,
+  TAKE_OVER_TYPES,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';
@@ -15,7 +17,7 @@ import { OwnerClaimsRegistry, type WantedPolicies } from '../backups/enrolment/o
 import { PlanKeyService } from '../backups/policies/plan-key.service.js';
 import type { BackupRow } from '../backups/storage/backup-rows.js';
 import { BackupRepository } from '../backups/storage/backup.repository.js';
-import { findHeader, groupByBackup } from '../backups/storage/stored-backup.js';
+import { findBody, findHeader, groupByBackup } from '../backups/storage/stored-backup.js';
 import { ClaimRepository } from '../claims/claim.repository.js';
 import { OwnerRecordService } from '../claims/status/owner-record.service.js';
 import { FederationService } from '../membership/federation.service.js';
@@ -59,8 +61,7 @@ export class RecoveredItemsService {
   }
 
   async #describe(backupId: string, rows: readonly BackupRow[], kemKey: string | null): Promise<RecoveredItem | null> {
-    // A thief's newer version may be under another name.
-    const own = findOwnVersion(rows) ?? rows.at(-1);
+    const own = findOwnVersion(rows) ?? (await this.#findTaken(backupId, rows));
     if (own === undefined) return null;
     const item = await this.records.getItem(this.db, own, 'recovery');
     const heirsItem = await this.records.getItem(this.db, own, 'inheritance');
@@ -90,6 +91,16 @@ export class RecoveredItemsService {
     };
     if (choice === null || kemKey === null) return summary;
     return { ...summary, policies: await this.#offer(choice.offered, enrolledPolicyId(item.record, version), kemKey) };
+  }
+
+  /** The version that was taken over last has her name. A thief's newer one, or her own older one, may have another. */
+  async #findTaken(backupId: string, rows: readonly BackupRow[]): Promise<BackupRow | undefined> {
+    const takeOvers = await this.statements.list(this.db, { backup_id: [backupId] }, TAKE_OVER_TYPES);
+    const last = takeOvers
+      .map(({ text }) => findBody(text))
+      .filter(isTakeOver)
+      .findLast(({ newOwnerKey }) => newOwnerKey === rows[0]?.owner_key);
+    return rows.find((row) => row.manifest_id === last?.manifestId) ?? rows.at(-1);
   }
 
   /** Each signing encrypts the plan anew. One that this node cannot read equals no other. */

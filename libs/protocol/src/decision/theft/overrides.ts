@@ -28,6 +28,8 @@ export interface KeyOverride extends OverriddenKey {
   readonly endedAt: number | null;
   /** Set if its claim is known to be under another name than the one in question. */
   readonly isUnderOtherName?: boolean;
+  /** Set if guardians signed it for an earlier key, from which this one took the item over. */
+  readonly isPassedOn?: boolean;
 }
 
 /** The overrides that bear on one item, as one claim sees them. */

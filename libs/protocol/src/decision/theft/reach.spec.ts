@@ -105,6 +105,13 @@ describe('a thief who recovers her item under his own name', () => {
     expect(reportedKeys(report(laundered(), 25).story)).toEqual([['phone']]);
   });
 
+  it('differs from her, who has changed her name since she reported and recovered', () => {
+    const story = divorced().renew('a');
+    const { claimId } = report(story, 5);
+    story.wait(9).recover('a', 'new', claimId).renew('a').item('a').otherNames = new Set(['a1', 'a2']);
+    expect(reportedKeys(story)).toEqual([['phone']]);
+  });
+
   it('gives heirs no date with a report of his own', () => {
     const story = divorced().renew('a', willFor('thief')).enrol('b');
     const [his, hers] = [report(story, 5), report(story)];

@@ -49,8 +49,10 @@ export function asSeenBy(owned: readonly ItemRecord[], { kind, claimIds }: Viewe
 function withSuccessors(item: ItemRecord, reports: KeyOverride[]): KeyOverride[] {
   return takeOversOf(item).reduce((all, { by, manifestId }) => {
     const opened = item.commits.find((each) => each.manifestId === manifestId && !hasName(item, each));
-    const covering = all.filter((each) => opened !== undefined && covers(each, opened.by, opened.notBefore));
-    return [...all, ...covering.map((each) => ({ ...each, ownerKey: by }))];
+    if (opened === undefined) return all;
+    // She may have opened a covered version herself, and have changed her name since.
+    const covering = all.filter((each) => each.isUnderOtherName !== true && covers(each, opened.by, opened.notBefore));
+    return [...all, ...covering.map((each) => ({ ...each, ownerKey: by, isPassedOn: true }))];
   }, reports);
 }
 

@@ -69,7 +69,10 @@ export class OverriddenKeysService {
     for (const [backupId, row] of new Map(committed.map((each) => [each.backup_id, each]))) {
       if ((await this.backups.listOverriddenNamesakes(this.db, backupId, null)).length === 0) continue;
       const { reports } = (await this.owners.getItem(this.db, row, 'recovery')).record;
-      const standing = reports.filter(({ ownerKey, endedAt }) => ownerKey === row.owner_key && endedAt === null);
+      // Under her former name, the key of her own recovery can look like a thief's second one.
+      const standing = reports.filter(
+        ({ ownerKey, endedAt, isPassedOn }) => ownerKey === row.owner_key && endedAt === null && isPassedOn !== true,
+      );
       found.push(...standing.map((report) => ({ ...report, backupId })));
     }
     return found;
