@@ -6,7 +6,10 @@ import { digestOf, filesIn } from '../compatibility/release-set.js';
 import { CRATE } from './cargo.js';
 
 const PROGRAM = join(CRATE, 'tests/released');
-const DIGESTS = { v0_14_1: 'aac8bd70e5286aa00317045709aba35944ed7e29888df872f54e3eb7c6d025ae' };
+const DIGESTS = {
+  v0_14_1: 'aac8bd70e5286aa00317045709aba35944ed7e29888df872f54e3eb7c6d025ae',
+  v0_16_0: '1e7ecbe3ee86409b5d9e08d5bdb388285cc223744316dc83567fab3d946b1773',
+};
 
 /** The engine is a private module, so its `pub` items are not part of the API. */
 const sourcesIn = (folder: string): string =>

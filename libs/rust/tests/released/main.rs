@@ -63,3 +63,5 @@ impl<T: Clone + std::fmt::Debug + Eq + serde::Serialize + serde::de::Deserialize
 // A later rustfmt must not ask for changes to a frozen file.
 #[rustfmt::skip]
 mod v0_14_1;
+#[rustfmt::skip]
+mod v0_16_0;

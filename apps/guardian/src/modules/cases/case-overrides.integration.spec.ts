@@ -210,7 +210,7 @@ describeOnBothEngines('a case about a stolen key', (databases) => {
     const other = (await node.enrol('namesake')).manifest.body.header.backupId;
     await overrideByOthers();
     const question = {
-      ...{ id: built.claim.id, kind: 'dispute', claimId: built.claim.id, since: STOLEN, occasion: '' },
+      ...{ id: built.claim.id, kind: 'dispute' as const, claimId: built.claim.id, since: STOLEN, occasion: '' },
       ...{ ownerKey: secondKey, backupIds: [other, backupId], proposesAdoption: false, isDismissed: false },
     } as const;
     jest.spyOn(node.get(KeyQuestionsService), 'list').mockResolvedValue([question]);
