@@ -5,7 +5,7 @@ import { delimiter, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import { ROOT } from '#scripts/processes.mjs';
-import { approveHeirs, matchHeirs } from '../e2e/support/claims/heirs.js';
+import { approveHeirs, dayOf, matchHeirs } from '../e2e/support/claims/heirs.js';
 import { approveOn, findCase } from '../e2e/support/claims/people.js';
 import { GuardianNode } from '../e2e/harness/guardian-node.js';
 import { waitFor } from '../e2e/harness/wait.js';
@@ -151,7 +151,7 @@ export class FrozenFederation {
     const state = cli.newPath();
     const who = ['--identity-file', cli.file(identity), '--heir-file', cli.file(executor), '--state', state];
     const { claimId } = await cli.run('claim', 'open', invite, '--inheritance', ...who);
-    await approveHeirs(this, indexes, { claimId, dead: identity, heir: executor });
+    await approveHeirs(this, indexes, { claimId, dead: identity, heir: executor, diedOn: dayOf(this.set.frozenAt) });
     const { backupId } = await waitFor('the will', async () => (await findCase(this, 1, claimId))?.backups[0]);
     await matchHeirs(this, indexes, claimId, [backupId]);
     return cli.recover(state, memorable);

@@ -4,6 +4,7 @@ import { DEFAULT_INHERITANCE, EMPTY_PLAN, type BackupId, type IdentityInput } fr
 import type { Page } from 'playwright-core';
 import { joinedDevice } from '../../e2e/support/claims/index.js';
 import type { RunningFederation } from '../../e2e/harness/index.js';
+import { daysAgo } from './lifetime.js';
 import { clickContinue, typeIdentity } from './portal-steps.js';
 
 /** What somebody has left, and to whom. */
@@ -75,7 +76,7 @@ export async function approveHeirs(
   {
     dead,
     heir,
-    date = '2026-11-02',
+    date = daysAgo(0),
   }: { readonly dead: IdentityInput; readonly heir: IdentityInput; readonly date?: string },
 ): Promise<void> {
   await federation.at(index).post(`/admin/v1/cases/${claimId}/vote`, {

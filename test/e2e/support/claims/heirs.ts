@@ -3,13 +3,16 @@ import type { IdentityInput } from '@wardkeep/protocol/internal';
 import { waitFor, type Answer } from '../../harness/index.js';
 import { findCase, type Guardians } from './people.js';
 
+/** The day of a time in UTC, YYYY-MM-DD. */
+export const dayOf = (time: number): string => new Date(time).toISOString().slice(0, 10);
+
 /** A claim of heirs, and who they say has died. */
 interface InheritanceClaim {
   readonly claimId: string;
   readonly dead: IdentityInput;
   /** Who claims. */
   readonly heir: IdentityInput;
-  /** The certified day of death. */
+  /** The certified day of death; by default today, on the machine's clock. */
   readonly diedOn?: string;
 }
 
@@ -17,7 +20,7 @@ interface InheritanceClaim {
 export async function approveHeirs(
   federation: Guardians,
   indexes: readonly number[],
-  { claimId, dead, heir: identity, diedOn = '2026-03-01' }: InheritanceClaim,
+  { claimId, dead, heir: identity, diedOn = dayOf(Date.now()) }: InheritanceClaim,
 ): Promise<void> {
   const death = { names: [dead], date: diedOn, check: 'register', independent: true };
   const vote = { decision: 'approve', identity, method: 'in-person', documents: ['passport'], death };
