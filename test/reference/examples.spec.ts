@@ -29,7 +29,8 @@ declare const registration: ServiceWorkerRegistration, applicationServerKey: str
 declare const keychain: { set(key: string, value: string): Promise<void> };
 declare function save(label: string, bytes: SecretBytes): Promise<void>;
 declare function saveToWallet(secrets: Recovered['secrets']): Promise<void>;
-declare function ownerDisowns(claimId: string): Promise<boolean>;`;
+declare function ownerDisowns(claimId: string): Promise<boolean>;
+declare function ownerWants(backupId: string): Promise<boolean>;`;
 
 const CONFIG = {
   extends: join(ROOT, 'tsconfig.base.json'),
