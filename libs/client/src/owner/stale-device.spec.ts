@@ -157,6 +157,14 @@ const OWNER: readonly Row[] = [
       ),
     [],
   ],
+  ['fetchOwnItems', 'checkUp', (device) => client.fetchOwnItems(device), []],
+  ['adoptItems', 'checkUp', (device, backupId) => client.adoptItems(device, [backupId]), []],
+  [
+    'removeBeneficiary',
+    'checkUp',
+    (device, backupId) => client.removeBeneficiary(device, { backupIds: [backupId], person: IDENTITY }),
+    [],
+  ],
   ['resumeEnrolment', 'checkUp', (device) => client.resumeEnrolment(device), []],
   ['enrol', 'commit', (device) => client.enrol(device, request()), []],
   [
@@ -178,6 +186,12 @@ const CLAIMANT: readonly Row[] = [
   ['joinClaim', 'carry', (device) => client.joinClaim(device, { claim: OTHER_CLAIM, identity: IDENTITY }), []],
   ['claimStatus', 'queryClaim', (device) => client.claimStatus(device), [undecided]],
   ['takeOverWills', 'queryClaim', (device) => client.takeOverWills(device), [undecided]],
+  [
+    'restoreDeletedWill',
+    'queryClaim',
+    (device, backupId) => expect(client.restoreDeletedWill(device, { backupId })).rejects.toThrow('no such will'),
+    [undecided],
+  ],
   ['joinStatus', 'queryClaim', (device) => client.joinStatus(device), [undecided]],
   ['addEvidence', 'nameEvidence', (device) => client.addEvidence(device, { evidence }), [undecided]],
   ['sendEvidence', 'queryClaim', (device) => client.sendEvidence(device), [undecided]],
