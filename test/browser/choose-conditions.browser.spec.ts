@@ -79,10 +79,10 @@ it('tells the overridden device so, and that its veto has not stopped the claim'
   const page = await importDeviceState(person, federation.at(1).url, staleCopy);
   await goToPath(page, '/');
   await page.getByText('If it is yours, call them now.').click();
-  await expect(page.getByText('they can lift the block')).toBeVisible();
+  await expect(page.getByText('they can withdraw the report')).toBeVisible();
   await holdSpaceOn(page, 'Stop this claim');
   await expect(page.getByText('The claim is not stopped')).toBeVisible();
-  expect(await page.getByText('they can lift the block').count()).toBe(1);
+  expect(await page.getByText('they can withdraw the report').count()).toBe(1);
   await expect(page.getByRole('button', { name: 'Stop this claim' })).toBeVisible();
   await reviewer.look(page, 'backups-overridden');
 });
