@@ -48,11 +48,16 @@ async function approvedClaim(identity: IdentityInput) {
 }
 
 /** Reports the key that holds a backup, and waits until a device with that key can see it. */
-async function report(device: client.ClientContext, identity: IdentityInput, backupId: BackupId, isDated = true) {
+async function report(
+  device: client.ClientContext,
+  identity: IdentityInput,
+  backupId: BackupId,
+  { isDated = true, daysAgo = 1 } = {},
+) {
   const { claimId } = await approvedClaim(identity);
   // An undated override needs an act to undo.
   if (!isDated) await client.veto(device, { claimId, backupId });
-  const since = isDated ? time.clock.now() - DAY : undefined;
+  const since = isDated ? time.clock.now() - daysAgo * DAY : undefined;
   const body = { backupId, identity, method: 'in-person', documents: ['passport'], since };
   for (const index of [1, 2]) await federation.at(index).post(`/admin/v1/cases/${claimId}/override`, body);
   await waitFor('the report', async () => (await listedOn(device))[backupId] === 'reported');
@@ -125,7 +130,7 @@ describe('an old key file', () => {
 
   it.each([true, false])('adopts nothing while the key is reported on another item (dated: %s)', async (isDated) => {
     const { laptop, identity, seed, will } = await newOwner();
-    const claimId = await report(laptop, identity, seed, isDated);
+    const claimId = await report(laptop, identity, seed, { isDated });
     await fails(client.adoptItems(laptop, [will]), 'INPUT_INVALID');
     expect(statusesOf((await removeRolf(laptop, seed)).missed)).toEqual({ [seed]: 'reported', [will]: 'reported' });
     for (const index of [1, 2]) await federation.at(index).post(`/admin/v1/cases/${claimId}/override-revocation`, {});
@@ -134,7 +139,8 @@ describe('an old key file', () => {
 
   it.each(['offered', 'reported'])('finds her will %s after another key has taken the seed', async (status) => {
     const { laptop, identity, seed, will } = await newOwner();
-    if (status === 'reported') await report(laptop, identity, seed);
+    // An earlier date would make the seed disputed, and the claim below has no override of its own.
+    if (status === 'reported') await report(laptop, identity, seed, { daysAgo: 0 });
     const claim = await approvedClaim(identity);
     await untilReleasable(claim);
     await client.recover(claim.device, { memorable, afterwards: 'install', isOwnVersion: true });
