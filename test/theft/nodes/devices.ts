@@ -22,7 +22,13 @@ export const identityOf = (who: Name | Person) => ({
 });
 
 /** The refusals that tell a user why nothing was changed. Any other error fails the check. */
-const REFUSALS = ['OWNER_KEY_OVERRIDDEN', 'CONDITIONS_UNCONFIRMED', 'BACKUP_NOT_FOUND', 'VERSIONS_TOO_MANY'];
+const REFUSALS = [
+  'OWNER_KEY_OVERRIDDEN',
+  'CONDITIONS_UNCONFIRMED',
+  'BACKUP_NOT_FOUND',
+  'BACKUP_DELETED',
+  'VERSIONS_TOO_MANY',
+];
 
 async function unlessRefused<T>(operation: Promise<T>, codes = REFUSALS): Promise<T | null> {
   try {
