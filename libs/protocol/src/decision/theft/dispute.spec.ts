@@ -193,6 +193,23 @@ describe('nothing is erased of an item', () => {
     expect(keptAround(story.change('a', willFor('cara')))).toEqual(['a', '']);
   });
 
+  it('until 30 days after a revocation, even if another key takes it over later', () => {
+    const claim = report(divorced());
+    claim.story.wait(1);
+    const story = claim.revoke().story.wait(30);
+    expect([kept(story), kept(story.recover('a', 'new'))]).toEqual(['', '']);
+  });
+
+  it('but a revoked report keeps nothing for the items that it did not list', () => {
+    const story = divorced().enrol('b');
+    const first = report(story, 20, ['a']);
+    story.wait(1);
+    first.revoke();
+    story.wait(40).recover('a', 'new').change('a', willFor()).wait(40);
+    report(story, 25, ['b']);
+    expect(kept(story)).toBe('b');
+  });
+
   it('that lists a report which matters to an item that it does not list', () => {
     const keptAfter = (listed: string[], since = 20) => {
       const story = divorced().enrol('b').enrol('c');

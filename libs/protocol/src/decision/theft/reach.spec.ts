@@ -96,6 +96,7 @@ describe('a thief who recovers her item under his own name', () => {
     const story = laundered(['a2', 'a3']).renew('a').wait(1).recover('a', 'third').enrol('b');
     const { claimId } = report(story, 20, ['a']);
     expect(reportedKeys(story)).toEqual([['phone', 'his', 'third'], ['phone']]);
+    expect(story.seenBy('recovery')[0]!.reports.map(({ isPassedOn }) => isPassedOn)).toEqual([undefined, true, true]);
     const { permissions } = asSeenBy(itemsOf(story), { kind: 'recovery', claimIds: [claimId] })[0]!;
     expect(permissions.map(({ ownerKey }) => ownerKey)).toEqual(['phone']);
   });
