@@ -130,6 +130,9 @@ export class History {
 
   async override(claim: Claim, key: string, since: number): Promise<boolean> {
     await this.world.wait(HOUR);
+    // Guardians who sign a later date in the same case ask to move their report.
+    const own = this.truth.reports.filter((each) => each.claim === claim && each.key === key && !each.isRevoked);
+    if (own.some((each) => each.since < since)) await this.revoke(claim, key, since);
     if (!(await this.world.override(claim, key, since))) return false;
     if (!this.truth.thiefsKeys.has(key))
       this.truth.reports.push({ claim, key, since, at: this.world.now, isRevoked: false });
