@@ -61,7 +61,9 @@ async function othersTryToInherit(history: History): Promise<void> {
   const { truth, judge } = history;
   const isHers = (heir: Heir, item: string) => heir === truth.lastChoice(item) && truth.herItems.includes(item);
   const acts = truth.enrolledByHer.flatMap((item) =>
-    truth.actsOn(item).filter(({ heir }) => heir != null && !(isDue(heir) && isHers(heir, item))),
+    truth
+      .actsOn(item)
+      .filter(({ heir }) => heir !== undefined && heir !== null && !(isDue(heir) && isHers(heir, item))),
   );
   const claims = (await history.listLive()).filter(({ diedAt }) => diedAt !== undefined);
   for (const person of new Set(acts.flatMap(({ heir }) => termsOf(heir!).people)))

@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { deriveClaim } from '../derive-claim.js';
 import { deriveOwners } from '../owner/owner-state.js';
-import { DAY, Story, willFor, type Unsigned } from '../story.fixture.js';
+import { DAY, type Story, willFor, type Unsigned } from '../story.fixture.js';
 import { day, divorced, heir, onlyWill, report, robbed, takeOverWill } from './theft.fixture.js';
 
 const STOPPED = { a1: 'CLAIM_VETOED' };
