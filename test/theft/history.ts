@@ -188,7 +188,10 @@ export class History {
   }
 
   async choose(signer: Signer, item: string): Promise<void> {
-    const heir = this.truth.lastChoice(item);
+    const { truth } = this;
+    const heir = truth.lastChoice(item);
+    // A version without a path for heirs offers no conditions that name one. Only a renewal adds that path.
+    if (truth.actsOn(item).find(({ version }) => version === truth.lastVersion(item))!.heir === null) return;
     await this.world.wait(HOUR);
     if (await this.world.choose(signer, item, heir)) this.#record(signer, item, { heir });
   }
