@@ -61,7 +61,7 @@ function sinceLines({ kind, since, proposesAdoption }: KeyQuestionView, history:
   ];
 }
 
-/** What happened, what the key did if its history is given, and the advice. */
+/** Describes a question, the key's acts if its history is given, and the advice. */
 export function questionLines(question: KeyQuestionView, view: CaseView, histories?: QuestionHistories): string[] {
   const { id, ownerKey, backupIds, since, claimId } = question;
   const [what, advice] = TEXTS[topicOf(question, view)];

@@ -97,7 +97,7 @@ export function effectLines(history: KeyHistory, since: number | null): string[]
   ];
 }
 
-/** What ends a dispute, and when. It never says that the owner objects, because the key may be a thief's. */
+/** Says how and when a dispute ends. It never says that the owner objects, because the key may be a thief's. */
 function disputeText(overriddenAt: number | null): string {
   const next =
     overriddenAt === null
@@ -106,7 +106,7 @@ function disputeText(overriddenAt: number | null): string {
   return `a key that was reported stolen stops it; ${next}`;
 }
 
-/** What stops an item, if a dispute does, or else when this claim's override takes effect. */
+/** Describes an item's dispute, or else says when this claim's override takes effect. */
 export function overriddenLines({ isDisputed, overriddenAt }: Pick<CaseWill, 'isDisputed' | 'overriddenAt'>): string[] {
   if (isDisputed === true) return [disputeText(overriddenAt)];
   return overriddenAt === null ? [] : [`the override is in effect for this claim from ${formatTime(overriddenAt)}`];

@@ -1,4 +1,4 @@
-/** What the rules on theft leave to people (docs/operations/stolen-phone.md). Times are milliseconds since 1970. */
+/** Finds the questions that the rules on theft leave to guardians (docs/operations/stolen-phone.md). Times are milliseconds since 1970. */
 import type { ClaimedVersion } from '../decision/claimed-versions.js';
 import type { ClaimRecord, OwnerAct, SeenItem } from '../decision/owner/records.js';
 import { policiesInEffect } from '../decision/owner/standing-policies.js';

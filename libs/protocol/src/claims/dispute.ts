@@ -1,4 +1,4 @@
-/** What a claimant is told about disputed items. Times are milliseconds since 1970. */
+/** Describes disputed items to a claimant. Times are milliseconds since 1970. */
 import type { ClaimedVersion } from '../decision/claimed-versions.js';
 import { earliest } from '../times.js';
 

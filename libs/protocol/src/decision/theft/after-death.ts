@@ -1,4 +1,4 @@
-/** What an owner key has signed after her certified death, with or without a report. Times are milliseconds since 1970. */
+/** The rules for an owner key's acts after her certified death, with or without a report. Times are milliseconds since 1970. */
 import type { Membership } from '../../membership/membership.js';
 import { earliest, isReached, latest } from '../../times.js';
 import { termsForHeirs } from '../heirs-version.js';

@@ -19,7 +19,7 @@ export function QuestionFlow({ caseView, id }: Props): React.JSX.Element | null 
   const question = caseView.keyQuestions?.find((each) => each.id === id);
   if (question === undefined) return null;
   const { kind, ownerKey, proposesAdoption } = question;
-  // What colleagues have signed so far.
+  // The signatures that colleagues have given so far.
   const begun = caseView.overriddenKeys?.find(
     (each) => each.ownerKey === ownerKey && (each.standing === null || each.revocations.length > 0),
   );

@@ -26,7 +26,7 @@ export function messagesOf({ caseView, question: { kind, proposesAdoption, claim
   return proposesAdoption ? 'question.adopt' : 'question.dispute';
 }
 
-/** What happened, what the key did, and the advice. `test/theft/guardians.ts` assumes that guardians follow that advice. */
+/** Shows a question, the key's acts and the advice. `test/theft/guardians.ts` assumes that guardians follow that advice. */
 export function QuestionFacts(props: Props): React.JSX.Element {
   const { t } = useTranslation();
   const format = useFormat();
