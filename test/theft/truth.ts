@@ -100,14 +100,19 @@ export class Truth {
     );
   }
 
-  /** Whether the thief replaced or deleted her last version, and nobody reported that in time. */
+  /**
+   * Whether the thief replaced or deleted her last version, and nobody reported that in time. A report with too late a date
+   * also keeps her version, unless he has moved the item to a key of his own.
+   */
   isContestOver(item: string, now: number): boolean {
     const version = this.lastVersion(item);
     const acts = this.actsOn(item);
     const first = acts.slice(acts.findIndex((act) => act.version === version) + 1).find(isDestructive);
     if (first === undefined) return false;
     const inTime = this.reportsUnder([version.name]).filter(({ at }) => at < first.at + CONTEST_MS);
-    return now >= first.at + CONTEST_MS && !inTime.some(({ key }) => key === first.key);
+    const hasMoved = this.thiefsKeys.has(this.holders.get(item)!);
+    const isContested = inTime.some(({ key, since }) => key === first.key && (since < first.at || !hasMoved));
+    return now >= first.at + CONTEST_MS && !isContested;
   }
 
   /** Whether her own device has signed the thief's conditions again, and she has chosen none since. */
@@ -116,15 +121,19 @@ export class Truth {
     return own.heir !== this.lastChoice(item);
   }
 
-  /** Whether no date can separate her last changes of an item from the thief's, because both used one key before the report. */
+  /**
+   * Whether no date can separate her last changes of an item from the thief's, because both used one key before the report.
+   * If her recovery repeats such a choice before the report, guardians see the same as when it confirms his.
+   */
   isEntangled(item: string): boolean {
     const acts = this.actsOn(item);
     const saved = acts.find(({ version }) => version === this.lastVersion(item))!;
-    return [acts.findLast(isHerChoice)!, saved].some(
-      (act) =>
-        act.at > (this.firstOpenTheft(act.key) ?? Infinity) &&
-        this.reportsCovering(act, [this.lastVersion(item).name]).every(({ at }) => at > act.at),
-    );
+    const isMixed = (act: Act, lastSignedAt = act.at): boolean =>
+      act.at > (this.firstOpenTheft(act.key) ?? Infinity) &&
+      this.reportsCovering(act, [saved.version!.name]).every(({ at }) => at > lastSignedAt);
+    const choices = acts.filter(isHerChoice);
+    const last = choices.at(-1)!;
+    return isMixed(saved) || choices.some((act) => act.heir === last.heir && isMixed(act, last.at));
   }
 }
 
