@@ -19,6 +19,7 @@ const STORIES = [
   'he steals her phone; she dies; he reports her phone as his, and recovers her wallet under his own name; Ben gets a date before the divorce in spite of the warning',
   'her phone’s next holder enrols and reports it',
   'she deletes her will; he steals her phone; he replaces her will',
+  'he steals her phone; she recovers; she reports too early a date; she takes over her will; he steals her phone; he replaces her will; she recovers; she reports',
 ];
 
 it.each(STORIES)('keeps the five properties when %s', (events) => {

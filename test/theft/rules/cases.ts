@@ -22,14 +22,18 @@ function questionsOfLive(node: Node, claim: StoredClaim): rules.KeyQuestion[] {
 const questionsOfEnded = (node: Node, { claim, releases }: StoredClaim): rules.KeyQuestion[] =>
   releases.length > 0 ? [] : rules.questionsOnUnusedReports(node.dated.filter(({ claimId }) => claimId === claim.id));
 
-export function formOf(node: Node, { claim }: StoredClaim, key: string, since: number): Form {
+export function formOf(node: Node, stored: StoredClaim, key: string, since: number): Form {
+  const { claim } = stored;
+  const { claimIds } = rules.viewerOf(stored.recordOn([]));
+  const permissions = node.dated.filter((each) => rules.isStanding(each) && claimIds.includes(each.claimId!));
   const shown = node.items.filter((item) => item.listUnder(claim.names).length > 0);
   const all = shown
     .flatMap(({ record }) => [...record.policies, ...record.deletions])
     .map((act) => {
       const { by, backupId, receivedAt: at } = act;
       const what = 'body' in act ? { conditions: { named: peopleIn(act) } } : { kind: 'deletion', conditions: null };
-      return { by, backupId, at, notBefore: at, notAfter: at, ...what };
+      const isVoid = permissions.some((each) => each.backupId === backupId && rules.covers(each, by, at));
+      return { by, backupId, at, notBefore: at, notAfter: at, isVoid, ...what };
     });
   const history = { acts: all.filter(({ by }) => by === key), otherKeys: all.filter(({ by }) => by !== key) };
   return {

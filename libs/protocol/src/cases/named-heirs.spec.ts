@@ -25,6 +25,16 @@ it('removes nobody if another key has named heirs since', () => {
   ]);
 });
 
+it('counts no conditions of another key that the case has voided already', () => {
+  const otherKeys = [
+    { ...names(30, 'Dina'), isVoid: true },
+    { ...names(30, 'Dina'), backupId: 'b', isVoid: true },
+  ];
+  expect(heirsAtDate({ acts, otherKeys }, 5)).toEqual([
+    { backupId: 'a', heirs: ['Ben'], removed: ['Cara', 'Thief', 'Dina'], restored: ['Ben'], undoesDeletion: false },
+  ]);
+});
+
 it('does not take two unreadable names for one person', () => {
   expect(heirsAtDate({ acts: [names(1, null), names(10, null)] }, 5)).toMatchObject([{ removed: [null] }]);
 });

@@ -22,23 +22,26 @@ export interface HeirsAtDate {
 }
 
 /**
- * Lists the items on which a date voids conditions or a deletion.
+ * Lists the items on which a date voids conditions or a deletion. It shows the result together with the case's dates for
+ * other keys: after two thefts, each date alone can look harmless while both bring a former heir back.
  *
  * @param history - `acts` are those of the key in question, and `otherKeys` the conditions that other keys have set
  */
 export function heirsAtDate(
   history: {
     readonly acts: readonly (Naming & { readonly notBefore: number; readonly notAfter: number })[];
-    readonly otherKeys?: readonly Naming[] | undefined;
+    readonly otherKeys?: readonly (Naming & { readonly isVoid?: boolean | undefined })[] | undefined;
   },
   since: number | null,
 ): HeirsAtDate[] {
-  const voided = history.acts.filter((act) => effectOfDate(act, since) === 'void');
-  const standing = [...history.acts.filter((act) => !voided.includes(act)), ...(history.otherKeys ?? [])];
-  const changes = voided.filter(({ kind, conditions }) => kind === 'deletion' || conditions !== null);
+  const { acts, otherKeys = [] } = history;
+  const own = acts.filter((act) => effectOfDate(act, since) === 'void');
+  const voided: Naming[] = [...own, ...otherKeys.filter(({ isVoid }) => isVoid === true)];
+  const standing = [...acts, ...otherKeys].filter((act) => !voided.includes(act));
+  const changes = own.filter(({ kind, conditions }) => kind === 'deletion' || conditions !== null);
   return [...new Set(changes.map(({ backupId }) => backupId))].map((backupId) => {
-    const namingsIn = (acts: readonly Naming[]) =>
-      acts.filter((act) => act.backupId === backupId && act.conditions !== null).sort((a, b) => a.at - b.at);
+    const namingsIn = (some: readonly Naming[]) =>
+      some.filter((act) => act.backupId === backupId && act.conditions !== null).sort((a, b) => a.at - b.at);
     const last = namingsIn(standing).at(-1);
     const heirs = last?.conditions?.named ?? [];
     const later = namingsIn(voided)

@@ -93,6 +93,21 @@ describeOnBothEngines('a case about a stolen key', (databases) => {
     ]);
   });
 
+  it.each([
+    ['this guardian has', () => sign({ since: STOLEN })],
+    ['a quorum has', () => signAs(node.quorum.at(-1)!, STOLEN)],
+  ])('shows beside another key’s date which conditions are void, once %s signed for this key', async (_, answer) => {
+    const voided = async () =>
+      (await node.get(KeyHistoryService).get(built.claim.id, textOf(keyOf('second')))).otherKeys!.map(
+        ({ isVoid }) => isVoid,
+      );
+    await approve();
+    for (const index of node.quorum.slice(0, -1)) await signAs(index, STOLEN);
+    expect(await voided()).toEqual([false, false, false]);
+    await answer();
+    expect(await voided()).toEqual([false, false, true]);
+  });
+
   it('marks a renaming, and shows nothing that the key set under the new name', async () => {
     for (const number of [4, 5]) {
       node.clock.time += DAY;

@@ -2,10 +2,16 @@ import { Injectable } from '@nestjs/common';
 import { equalBytes } from '@wardkeep/crypto/internal';
 import {
   type Body,
+  currentSignatures,
   EARLIEST_ZONE_MS,
+  isDatedSignature,
   type KeyAct,
   type KeyHistory,
+  type OwnerAct,
   policiesInEffect,
+  type SeenItem,
+  signedDate,
+  voidFrom,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';
@@ -91,15 +97,30 @@ export class KeyHistoryService {
   }
 
   /** A renamed item is left out, because its later conditions could reveal the new name. */
-  private async listOtherKeys({ backups, wills }: ClaimSnapshot, ownerKey: string): Promise<KeyHistory['otherKeys']> {
+  private async listOtherKeys(snapshot: ClaimSnapshot, ownerKey: string): Promise<KeyHistory['otherKeys']> {
+    const { backups, wills, facts, membership } = snapshot;
     const items = [...backups, ...wills];
     const records = new Map(items.map(({ backupId, record }) => [backupId, record]));
     for (const { backupId, renamedAt } of items) if (renamedAt !== null) records.delete(backupId);
-    const policies = [...records.values()].flatMap(policiesInEffect).filter(({ by }) => by !== ownerKey);
+    const self = this.federation.findSelf(membership.current)?.index;
+    // Any two quorums share a guardian, so somebody sees what two dates do together before both are complete.
+    const signed = currentSignatures(facts, membership).filter(({ guardian }) => guardian === self);
+    const isVoid = (record: SeenItem, { backupId, by, notBefore }: OwnerAct): boolean =>
+      voidFrom(record, by, notBefore) !== null ||
+      signed
+        .filter(isDatedSignature)
+        .filter((each) => each.backupId === backupId && each.ownerKey === by)
+        .some((each) => notBefore > (signedDate(each, facts.revocations, membership) ?? Infinity));
+    const policies = [...records.values()].flatMap((record) =>
+      policiesInEffect(record)
+        .filter(({ by }) => by !== ownerKey)
+        .map((act) => ({ ...act, isVoid: isVoid(record, act) })),
+    );
     return Promise.all(
-      policies.slice(-MAX_PLANS).map(async ({ id, body, backupId, receivedAt: at }) => ({
+      policies.slice(-MAX_PLANS).map(async ({ id, body, backupId, receivedAt: at, ...act }) => ({
         backupId,
         at,
+        isVoid: act.isVoid,
         conditions: await this.conditionsOf(id, body),
       })),
     );

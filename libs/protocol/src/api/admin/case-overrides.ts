@@ -121,8 +121,13 @@ export type KeyAct = ReadonlyView<z.infer<typeof keyAct>>;
 export const keyHistory = z.object({
   /** Oldest first. Empty until a guardian has approved the claim. */
   acts: z.array(keyAct),
-  /** The conditions that other keys have set on the same items. Absent before 0.16.0. */
-  otherKeys: z.array(keyAct.pick({ backupId: true, at: true, conditions: true })).optional(),
+  /**
+   * The conditions that other keys have set on the same items. Absent before 0.16.0. `isVoid` is set if an override for this
+   * claim covers them, or this guardian's signature of one.
+   */
+  otherKeys: z
+    .array(keyAct.pick({ backupId: true, at: true, conditions: true }).extend({ isVoid: z.boolean() }))
+    .optional(),
   /** Set if the key also holds items under a name that the claim does not give. An override does not reach those. */
   hasOtherNames: z.boolean().optional(),
   /** Whether every guardian supports dated overrides. Until then a recovery's has no date, and none restricts at once. */
