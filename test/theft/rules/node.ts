@@ -90,7 +90,9 @@ export class Node {
       const { record } = item;
       if (record.versions.length + record.deletions.length < 2) continue;
       const due = record.versions.filter((version) => rules.isReached(rules.erasureDueAt(record, version), this.now));
-      const erased = due.filter(({ manifestId }) => !this.#isKept(item, item.names.get(manifestId)!));
+      const erased = due.filter((version) =>
+        rules.keptTogether(record, version).every(({ manifestId }) => !this.#isKept(item, item.names.get(manifestId)!)),
+      );
       record.versions = record.versions.filter((version) => !erased.includes(version));
       if (erased.length > 0) this.touch();
     }

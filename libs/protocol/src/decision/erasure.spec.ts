@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { erasureDueAt, isKeptByClaim, neededSuccessors } from './erasure.js';
+import { erasureDueAt, isKeptByClaim, keptTogether, neededSuccessors } from './erasure.js';
 import { isCoveredBy } from './owner/deletions.js';
 import { newestPolicyOf } from './owner/standing-policies.js';
 import { occupiesVersionSlot } from './owner/version-rules.js';
@@ -31,6 +31,12 @@ describe('the end of retention', () => {
   ])('is 120 days after %s was replaced', (_, paths) => {
     expect(daysOf(backup(paths).renew('a', PLAIN))).toEqual([121, null]);
   });
+});
+
+it('keeps a version that a recovery opened for as long as an earlier one, and no other', () => {
+  const item = backup().renew('a').renew('a').recover('a', 'new').renew('a').item('a');
+  const together = item.versions.map((version) => keptTogether(item, version).map(({ manifestId }) => manifestId));
+  expect(together).toEqual([['a1'], ['a2'], ['a3', 'a1', 'a2'], ['a4']]);
 });
 
 describe('the successors that guardians must hold before an erasure', () => {

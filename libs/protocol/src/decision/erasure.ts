@@ -45,6 +45,16 @@ const laterCommits = (item: ItemRecord, version: VersionRecord) =>
   replacingCommits(item).filter(({ backupVersion }) => backupVersion > version.backupVersion);
 
 /**
+ * Whatever keeps one of these versions also keeps the given one. A thief can file her item under his own name and recover it.
+ * Later guardians can tell that the new key is his only from the name of the version that he opened, so that version must
+ * stay as long as hers does (promise 7).
+ */
+export function keptTogether({ versions, takeOvers }: ItemRecord, version: VersionRecord): VersionRecord[] {
+  const wasOpened = takeOvers.some(({ manifestId }) => manifestId === version.manifestId);
+  return [version, ...versions.filter(({ backupVersion }) => wasOpened && backupVersion < version.backupVersion)];
+}
+
+/**
  * Whether a claim on its owner keeps an item's versions. A vetoed one does, because guardians may override the key.
  * Anybody can report a death, so heirs need a guardian's approval (promises 6 and 8).
  *

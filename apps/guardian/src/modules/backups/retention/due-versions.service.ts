@@ -1,5 +1,12 @@
 import { Injectable } from '@nestjs/common';
-import { isReached, erasureDueAt, neededSuccessors, isKeptAfterRestore, memoryOf } from '@wardkeep/protocol/internal';
+import {
+  isReached,
+  erasureDueAt,
+  neededSuccessors,
+  isKeptAfterRestore,
+  keptTogether,
+  memoryOf,
+} from '@wardkeep/protocol/internal';
 import type { Reads } from '../../../platform/database/index.js';
 import { FederationService } from '../../membership/federation.service.js';
 import type { BackupRow, DueRow } from '../storage/backup.repository.js';
@@ -36,7 +43,9 @@ export class DueVersionsService {
     if (row === undefined || version === undefined || !isReached(erasureDueAt(item, version), now)) return null;
     if (isKeptAfterRestore(memory, now, version)) return null;
     if ((await this.pending.findLocked(reader, [{ kind: 'backup', id: backupId }])).size > 0) return null;
-    for (const keeps of this.#keepers) if (await keeps(reader, row, now)) return null;
+    const together = new Set(keptTogether(item, version).map(({ manifestId }) => manifestId));
+    for (const each of rows.filter(({ manifest_id: manifestId }) => together.has(manifestId)))
+      for (const keeps of this.#keepers) if (await keeps(reader, each, now)) return null;
     return row.status === 'committed' ? neededSuccessors(item, version, now) : [];
   }
 }
