@@ -41,9 +41,14 @@ async function ownerTakesAllBack(history: History): Promise<void> {
   await history.wait(8);
   const claimOf = (item: string): Claim => claims.get(truth.lastVersion(item).name)!;
   const wills = items.filter((item) => truth.lastVersion(item).isWill);
-  for (const item of items.filter((each) => !wills.includes(each)))
-    if (!(await history.recover(claimOf(item), item, true)))
-      throw new Violation('no exit', `she cannot recover ${item}`);
+  for (const item of items.filter((each) => !wills.includes(each))) {
+    const claim = claimOf(item);
+    if (await history.recover(claim, item, true)) continue;
+    // A second key can be overridden on a renamed item only once the first override has given it her name back.
+    if ((await world.tasks(claim)).length > 0) await overrideAll(claim);
+    await history.wait(8);
+    if (!(await history.recover(claim, item, true))) throw new Violation('no exit', `she cannot recover ${item}`);
+  }
   // Her new key joins her items, so a veto that stopped only one of them may now stop a will.
   for (const claim of claims.values()) if (await world.isStopped(claim)) await overrideAll(claim);
   await history.awaitWills([...claims.values()]);
@@ -102,17 +107,26 @@ async function heirsInherit(history: History, isSettled: boolean): Promise<void>
     const reports = truth.reportsUnder().filter((each) => each.key === key && each.claim.diedAt === undefined);
     return Math.min(truth.diedAt!, ...reports.map(({ since }) => since));
   };
+  const overrideAll = async (claim: Claim): Promise<void> => {
+    if ((await world.tasks(claim)).length === 0 && !(await world.isStopped(claim))) return;
+    for (const key of truth.stolenAt.keys()) await overrideForHeirs(history, claim, key, dateOf(key));
+    await overrideHisKeys(history, claim, dateOf);
+  };
   const claims = new Map<Heir | null, Claim>();
   for (const heir of new Set(items.map(truth.lastChoice))) {
     const claim = await history.openAsHeir(termsOf(heir!).people[0]!);
     claims.set(heir, claim);
     if (isSettled) continue;
     await history.veto('Thief', claim);
-    if ((await world.tasks(claim)).length === 0 && !(await world.isStopped(claim))) continue;
-    for (const key of truth.stolenAt.keys()) await overrideForHeirs(history, claim, key, dateOf(key));
-    await overrideHisKeys(history, claim, dateOf);
+    await overrideAll(claim);
   }
   const opened = await follow(history, [...claims.values()]);
+  // A second key can be overridden on a renamed item only once the first override has given it her name back.
+  for (const claim of truth.stolenAt.size > 1 && !isSettled ? claims.values() : []) {
+    if (!(await world.isLive(claim)) || (await world.tasks(claim)).every(({ kind }) => kind !== 'dispute')) continue;
+    await overrideAll(claim);
+    opened.get(claim)!.push(...(await follow(history, [claim])).get(claim)!);
+  }
   for (const item of items) {
     const { id } = truth.lastVersion(item);
     const rounds = opened.get(claims.get(truth.lastChoice(item))!)!;

@@ -17,19 +17,25 @@ async function listSpoiledBy(history: History, claim: Claim, key: string, since:
   });
 }
 
-/** Guardians sign a date for heirs, and do not match the items that it spoils. */
+/** Guardians sign a date for heirs, and do not match the items that it spoils. If nodes refuse it, they sign the death's. */
 export async function overrideForHeirs(history: History, claim: Claim, key: string, since: number): Promise<void> {
   const spoiled = await listSpoiledBy(history, claim, key, since);
-  history.unmatched.set(claim, [...(history.unmatched.get(claim) ?? []), ...spoiled]);
-  await history.override(claim, key, since);
+  if (await history.override(claim, key, since))
+    history.unmatched.set(claim, [...(history.unmatched.get(claim) ?? []), ...spoiled]);
+  else if (since < claim.diedAt!) await overrideForHeirs(history, claim, key, claim.diedAt!);
 }
 
 /** A task about a key that the thief has installed himself advises overriding that key too. */
 export async function overrideHisKeys(history: History, claim: Claim, dateOf: (stolen: string) => number) {
   const { truth, world } = history;
   if (truth.thiefsKeys.size === 0) return;
-  for (const key of new Set((await world.tasks(claim)).map((task) => task.key)))
-    if (truth.thiefsKeys.has(key)) await history.override(claim, key, dateOf(truth.originOf(key)));
+  for (const key of new Set((await world.tasks(claim)).map((task) => task.key))) {
+    if (!truth.thiefsKeys.has(key)) continue;
+    const since = dateOf(truth.originOf(key));
+    await (claim.diedAt === undefined
+      ? history.override(claim, key, since)
+      : overrideForHeirs(history, claim, key, since));
+  }
 }
 
 /** She reports a key. If the form asks about former names, she reports it under that one too. */

@@ -42,7 +42,8 @@ export class Judge {
       if (!first.includes(id) || by !== 'Ada' || claim.diedAt === undefined) continue;
       const isDeleted = this.truth.isDeletedBy(item, this.truth.openedAt.get(claim)!);
       if (claim.claimant === this.truth.lastChoice(item) && !isDeleted) continue;
-      if (this.truth.isTheftUnknown(item)) this.risks.add('the theft was not reported, or with too late a date');
+      if (this.truth.isTheftUnknown(item) || this.truth.isCarriedAfterLateDate(item))
+        this.risks.add('the theft was not reported, or with too late a date');
       else if (this.truth.favoured.has(claim.claimant))
         this.risks.add('guardians signed too early a date in spite of the warning');
       else throw new Violation('wrong release', `${claim.claimant} gets ${id}`);

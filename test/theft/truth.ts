@@ -107,18 +107,28 @@ export class Truth {
   isContestOver(item: string, now: number): boolean {
     const version = this.lastVersion(item);
     const acts = this.actsOn(item);
-    const first = acts.slice(acts.findIndex((act) => act.version === version) + 1).find(isDestructive);
-    if (first === undefined) return false;
-    const inTime = this.reportsUnder([version.name]).filter(({ at }) => at < first.at + CONTEST_MS);
+    const later = acts.slice(acts.findIndex((act) => act.version === version) + 1).filter(isDestructive);
     const hasMoved = this.thiefsKeys.has(this.holders.get(item)!);
-    const isContested = inTime.some(({ key, since }) => key === first.key && (since < first.at || !hasMoved));
-    return now >= first.at + CONTEST_MS && !isContested;
+    const isContested = (act: Act): boolean =>
+      this.reportsUnder([version.name]).some(
+        ({ key, at, since }) => key === act.key && at < act.at + CONTEST_MS && (since < act.at || !hasMoved),
+      );
+    // Each theft needs its own report.
+    const firsts = later.filter((act) => act === later.find(({ key }) => key === act.key));
+    return firsts.some((act) => now >= act.at + CONTEST_MS && !isContested(act));
   }
 
   /** Whether her own device has signed the thief's conditions again, and she has chosen none since. */
   hasCarriedTheft(item: string): boolean {
     const own = this.actsOn(item).findLast(({ by, heir }) => by === 'Ada' && heir !== undefined)!;
     return own.heir !== this.lastChoice(item);
+  }
+
+  /** Whether the report under an item's own name has too late a date, so that her device has kept his conditions unasked. */
+  isCarriedAfterLateDate(item: string): boolean {
+    const hers = this.reportsUnder([this.lastVersion(item).name]).filter(({ claim }) => claim.diedAt === undefined);
+    const isMissed = (act: Act): boolean => !this.reportsCovering(act).some((report) => hers.includes(report));
+    return this.hasCarriedTheft(item) && hers.length > 0 && this.openThefts(item).some(isMissed);
   }
 
   /**
