@@ -27,16 +27,8 @@ export function formOf(node: Node, stored: StoredClaim, key: string, since: numb
   const { claimIds } = rules.viewerOf(stored.recordOn([]));
   const permissions = node.dated.filter((each) => rules.isStanding(each) && claimIds.includes(each.claimId!));
   const shown = node.items.filter((item) => item.listUnder(claim.names).length > 0);
-  const { versions, wills } = node.settle(stored);
-  const renamed = new Map(
-    [...versions, ...wills].flatMap(({ backupId, renamedAt }) => (renamedAt === null ? [] : [[backupId, renamedAt]])),
-  );
   const all = shown
     .flatMap(({ record }) => [...record.policies, ...record.deletions])
-    // The form shows nothing that could reveal an item's new name.
-    .filter(
-      ({ backupId, by, receivedAt }) => !renamed.has(backupId) || (by === key && receivedAt < renamed.get(backupId)!),
-    )
     .map((act) => {
       const { by, backupId, receivedAt: at } = act;
       const what = 'body' in act ? { conditions: { named: peopleIn(act) } } : { kind: 'deletion', conditions: null };

@@ -108,11 +108,12 @@ describeOnBothEngines('a case about a stolen key', (databases) => {
     expect(await voided()).toEqual([false, false, true]);
   });
 
-  it('marks a renaming, and shows nothing that the key set under the new name', async () => {
+  it('marks a renaming, and shows the heirs that the key named under the new name, but no contact', async () => {
     for (const number of [4, 5]) {
       node.clock.time += DAY;
       await node.enrol('ada', undefined, {
         ...leftTo(NOTARY, HEIR),
+        plan: { ...leftTo(NOTARY, HEIR).plan, owner: { contact: '', mail: 'new-name@example.org', language: 'en' } },
         number,
         backupVersion: number,
         lookup: 'new name',
@@ -120,7 +121,12 @@ describeOnBothEngines('a case about a stolen key', (databases) => {
     }
     await approve();
     const acts = (await history()).acts.slice(4);
-    expect(acts).toMatchObject([{ kind: 'renaming', conditions: null }]);
+    expect(acts).toMatchObject(
+      ['renaming', 'renewal'].map((kind) => ({
+        kind,
+        conditions: { named: [expect.stringContaining('BRUNO')], contact: null },
+      })),
+    );
     expect(doubtsAboutDate(acts, STOLEN)).toEqual([]);
     expect(doubtsAboutDate(acts, node.clock.now())).toContain('renamingStands');
   });

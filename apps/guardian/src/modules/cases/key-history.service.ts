@@ -3,8 +3,10 @@ import { equalBytes } from '@wardkeep/crypto/internal';
 import {
   type Body,
   currentSignatures,
+  earliest,
   EARLIEST_ZONE_MS,
   isDatedSignature,
+  isReached,
   type KeyAct,
   type KeyHistory,
   type OwnerAct,
@@ -67,19 +69,19 @@ export class KeyHistoryService {
   }
 
   /** Oldest first. */
-  async listActs({ claim, facts, backups, wills }: ClaimSnapshot, ownerKey: string): Promise<Act[]> {
+  async listActs(snapshot: ClaimSnapshot, ownerKey: string): Promise<Act[]> {
+    const { claim, facts, backups, wills } = snapshot;
     if (facts.votes.every(({ vote }) => vote.decision !== 'approve')) return [];
     const ids = new Set<string | null>([...backups, ...wills, ...facts.overrides].map(({ backupId }) => backupId));
     const rows = (await this.statements.list(this.db, { signer_key: ownerKey }, TYPES)).filter(
       (row) => (ids.has(row.backup_id) || row.claim_id === claim.claim_id) && !isUnreadable(row),
     );
     const byId = new Map(rows.map((row) => [row.id, row]));
-    const renamed = new Map(
-      [...backups, ...wills].flatMap(({ backupId, renamedAt }) => (renamedAt === null ? [] : [[backupId, renamedAt]])),
-    );
     return rows
       .flatMap((row) => findAct(row, claim.claim_id, byId) ?? [])
-      .flatMap((act) => upToRenaming(act, renamed.get(act.backupId)))
+      .map((act): Act =>
+        act.kind === 'renewal' && act.at === renamedAt(snapshot, act) ? { ...act, kind: 'renaming' } : act,
+      )
       .sort((a, b) => a.at - b.at);
   }
 
@@ -91,17 +93,17 @@ export class KeyHistoryService {
     return Promise.all(
       acts.map(async ({ policy, ...act }) => ({
         ...act,
-        conditions: policy !== undefined && shown.includes(policy) ? await this.findConditions(policy) : null,
+        conditions:
+          policy !== undefined && shown.includes(policy)
+            ? await this.findConditions(policy, isRenamed(snapshot, act))
+            : null,
       })),
     );
   }
 
-  /** A renamed item is left out, because its later conditions could reveal the new name. */
   private async listOtherKeys(snapshot: ClaimSnapshot, ownerKey: string): Promise<KeyHistory['otherKeys']> {
     const { backups, wills, facts, membership } = snapshot;
-    const items = [...backups, ...wills];
-    const records = new Map(items.map(({ backupId, record }) => [backupId, record]));
-    for (const { backupId, renamedAt } of items) if (renamedAt !== null) records.delete(backupId);
+    const records = new Map([...backups, ...wills].map(({ backupId, record }) => [backupId, record]));
     const self = this.federation.findSelf(membership.current)?.index;
     // Any two quorums share a guardian, so somebody sees what two dates do together before both are complete.
     const signed = currentSignatures(facts, membership).filter(({ guardian }) => guardian === self);
@@ -121,7 +123,7 @@ export class KeyHistoryService {
         backupId,
         at,
         isVoid: act.isVoid,
-        conditions: await this.conditionsOf(id, body),
+        conditions: await this.conditionsOf(id, body, isRenamed(snapshot, { backupId, at })),
       })),
     );
   }
@@ -138,28 +140,31 @@ export class KeyHistoryService {
     );
   }
 
-  private async findConditions({ id, text }: StatementRow): Promise<KeyAct['conditions']> {
+  private async findConditions({ id, text }: StatementRow, hidesContact: boolean): Promise<KeyAct['conditions']> {
     const body = findBody(text);
-    return body?.type === 'policy' ? this.conditionsOf(id, body) : null;
+    return body?.type === 'policy' ? this.conditionsOf(id, body, hidesContact) : null;
   }
 
-  private async conditionsOf(id: string, body: Body<'policy'>): Promise<KeyAct['conditions']> {
+  private async conditionsOf(id: string, body: Body<'policy'>, hidesContact: boolean): Promise<KeyAct['conditions']> {
     const plan = await this.plans.find(id);
     const named = (body.paths.inheritance?.executors ?? []).map(({ digest }) => {
       const person = plan?.executors.find((each) => each.digest === digest);
       return person === undefined ? null : identityView(person, this.clock.now()).display;
     });
-    const contact = plan === null ? '' : contactOf(plan.owner);
+    const contact = plan === null || hidesContact ? '' : contactOf(plan.owner);
     return { named, contact: contact === '' ? null : contact, delaySeconds: body.paths.recovery?.delaySeconds ?? null };
   }
 }
 
-/** Acts after a renaming stand or fall with it, and their contact details could reveal the new name. */
-function upToRenaming(act: Act, renamedAt: number | undefined): Act[] {
-  if (renamedAt === undefined || act.at < renamedAt || !['renewal', 'policy', 'deletion'].includes(act.kind))
-    return [act];
-  return act.kind === 'renewal' && act.at === renamedAt ? [{ ...act, kind: 'renaming', policy: undefined }] : [];
-}
+const renamedAt = ({ backups, wills }: ClaimSnapshot, { backupId }: Pick<Act, 'backupId'>): number | null =>
+  earliest(...[...backups, ...wills].filter((each) => each.backupId === backupId).map((each) => each.renamedAt));
+
+/**
+ * Contact details from a renaming on could reveal the new name. The heirs and deletions must be shown all the same: she may
+ * have made such a change herself, and a date that voids it would bring a former heir back (promise 1).
+ */
+const isRenamed = (snapshot: ClaimSnapshot, act: Pick<Act, 'backupId' | 'at'>): boolean =>
+  isReached(renamedAt(snapshot, act), act.at);
 
 /** Dates each statement as the rules do. A policy that came with a version is part of that version's commit. */
 function findAct(row: StatementRow, claimId: string, byId: ReadonlyMap<string, StatementRow>): Act | null {
