@@ -151,7 +151,9 @@ export class History {
   /** She recovers her last version of a backup, and picks her last heir if she is asked. */
   async recover(claim: Claim, item: string, isRenewed: boolean): Promise<boolean> {
     const { truth } = this;
-    const [version, heir] = [truth.lastVersion(item), truth.lastChoice(item)];
+    const version = truth.lastVersion(item);
+    const canChoose = isRenewed || this.#hasPathForHeirs(item);
+    const heir = canChoose ? truth.lastChoice(item) : null;
     const renewal = isRenewed ? this.nextVersion(item, 'Ada', version.name) : null;
     const signed = await this.world.recover(claim, { version, heir, renewal });
     if (signed === null) return false;
@@ -159,7 +161,7 @@ export class History {
       throw new Violation('wrong release', `her recovery names ${signed.heir} for ${item} without asking`);
     this.herKey = claim.id;
     truth.holders.set(item, claim.id);
-    const act = { heir: signed.heir, isUnasked: !signed.wasAsked, ...(renewal && { version: renewal }) };
+    const act = { heir: signed.heir, isUnasked: !signed.wasAsked || !canChoose, ...(renewal && { version: renewal }) };
     this.#record(this.herSigner(claim.id)!, item, act);
     return true;
   }
@@ -187,11 +189,14 @@ export class History {
     }
   }
 
+  /** A version without that path offers no conditions that name an heir. Only a renewal adds it. */
+  #hasPathForHeirs = (item: string): boolean =>
+    this.truth.actsOn(item).find(({ version }) => version === this.truth.lastVersion(item))!.heir !== null;
+
   async choose(signer: Signer, item: string): Promise<void> {
     const { truth } = this;
     const heir = truth.lastChoice(item);
-    // A version without a path for heirs offers no conditions that name one. Only a renewal adds that path.
-    if (truth.actsOn(item).find(({ version }) => version === truth.lastVersion(item))!.heir === null) return;
+    if (!this.#hasPathForHeirs(item)) return;
     await this.world.wait(HOUR);
     if (await this.world.choose(signer, item, heir)) this.#record(signer, item, { heir });
   }
