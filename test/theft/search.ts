@@ -55,9 +55,12 @@ export async function* everyHistory(
   const bare = await run(inWorld, start, null);
   if (bare.events.length < start.length && bare.failure === null) return;
   if (bare.failure !== null) return void (isWanted() && (yield bare));
-  if (isWanted()) for (const ending of bare.endings) yield await run(inWorld, start, ending);
-  if (depth > 0)
-    for (const name of Object.keys(EVENTS)) yield* everyHistory(inWorld, [...start, name], depth - 1, isWanted);
+  const isOwn = isWanted();
+  if (isOwn) for (const ending of bare.endings) yield await run(inWorld, start, ending);
+  // The last events stay with their history, or every part would have to try them all.
+  if (depth === 0 || (depth === 1 && !isOwn)) return;
+  for (const name of Object.keys(EVENTS))
+    yield* everyHistory(inWorld, [...start, name], depth - 1, depth === 1 ? () => true : isWanted);
 }
 
 const MOST_EVENTS = 12;
