@@ -1,6 +1,6 @@
 import { expect, it } from '@jest/globals';
 import type { KeyHistory } from '@wardkeep/protocol/internal';
-import { heirsAtDateLines } from './override.view.js';
+import { heirsAtDateLines, revocationWarningLines } from './override.view.js';
 
 const act = (at: number, kind: string, named?: string[]) => ({
   ...{ backupId: 'b1', kind, at, notBefore: at, notAfter: at },
@@ -20,4 +20,19 @@ it('warns of a deletion that a date undoes, even if the backup names nobody', ()
 
 it('asks about changed conditions that leave the heirs as they were', () => {
   expect(preview(act(1, 'enrolment', ['Ben']), act(10, 'policy', ['Ben']))).toContain('tightened its conditions');
+});
+
+it.each([
+  [
+    null,
+    /only if the key was never in the wrong hands\. .*changes will count/,
+    'also revoke the overrides of all heirs',
+  ],
+  [5, /never in the wrong hands before .*changes until then will count/, 'also move the overrides of all heirs'],
+])("warns that correcting a recovery's override to %s also reaches heirs", (since, rule, reach) => {
+  expect(revocationWarningLines({ kind: 'recovery' }, since)).toEqual([
+    expect.stringMatching(rule),
+    expect.stringContaining(reach),
+  ]);
+  expect(revocationWarningLines({ kind: 'inheritance' }, since)).toEqual([expect.stringMatching(rule)]);
 });

@@ -176,3 +176,23 @@ export function revocationSteps(view: CaseView, claim: string): string[][] {
     ]),
   );
 }
+
+/**
+ * What a guardian must know before revoking an override or moving its date. The node signs the same for heirs who adopted a recovery's date.
+ *
+ * @param since - the later date; null for a revocation
+ */
+export function revocationWarningLines({ kind }: Pick<CaseView, 'kind'>, since: number | null): string[] {
+  const [rule, effect] =
+    since === null
+      ? [
+          'Revoke only if the key was never in the wrong hands. If a thief had it, his changes will count, and anyone whom he named can inherit.',
+          'revoke',
+        ]
+      : [
+          `Move the date only if the key was never in the wrong hands before ${formatTime(since)}. If a thief had it earlier, his changes until then will count, and anyone whom he named can inherit.`,
+          'move',
+        ];
+  const adopters = `You also ${effect} the overrides of all heirs who adopted this date, in their own cases.`;
+  return [`WARNING: ${rule}`, ...(kind === 'recovery' ? [adopters] : [])];
+}

@@ -7,9 +7,11 @@ import { consoleOf, DIR_OPTION, dirField } from '../node/node-console.js';
 import { confirmSigning } from '../terminal/confirm.js';
 import { caseOutcome, CLAIM_ARGUMENT, findCase, getCase } from './find-case.js';
 import { resolveSince, SINCE_HELP, sinceField } from './override-date.js';
-import { actLines, heirsAtDateLines, overrideLines } from './override.view.js';
+import { actLines, heirsAtDateLines, overrideLines, revocationWarningLines } from './override.view.js';
 
 const HELP = `Sign only after you have verified who held the owner's device: a thief would ask for this too.
+Revoke only if the key was never in the wrong hands, because a thief's changes would count.
+In a recovery's case, you also revoke or move the overrides of heirs who adopted its date.
 It takes an approval quorum of the current guardians, and restarts the waits that the override blocked.
 ${SINCE_HELP}`;
 
@@ -51,7 +53,8 @@ export function defineRevokeOverrideCommand(group: Command, session: Session): v
       const since = options.since === undefined ? undefined : await resolveSince(options.since, bounded, terminal);
       const freed = actLines("Counts as the owner's own again:", freedActs(acts, present, since ?? null));
       const heirs = since === undefined ? [] : heirsAtDateLines(bounded, since);
-      await confirmSigning(options.yes, [...overrideLines(view), ...freed, ...heirs], terminal);
+      const warning = revocationWarningLines(view, since ?? null);
+      await confirmSigning(options.yes, [...overrideLines(view), ...freed, ...heirs, ...warning], terminal);
       return caseOutcome(await node.send('revokeOverride', { params: { claimId }, body: { ownerKey, since } }));
     },
   });

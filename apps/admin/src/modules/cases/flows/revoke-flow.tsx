@@ -1,6 +1,6 @@
-import { Radio, Stack, Text } from '@mantine/core';
+import { Alert, Radio, Stack, Text } from '@mantine/core';
 import { type CaseKey, type CaseView, freedActs } from '@wardkeep/protocol/internal';
-import { ErrorNotice, useFormat } from '@wardkeep/ui';
+import { ErrorNotice, Icon, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { KeyStatus } from '../overrides/case-overrides.js';
@@ -52,6 +52,10 @@ export function RevokeFlow({ caseView, overridden }: Props): React.JSX.Element {
       </Text>
       <ActList title={t('revoke.freed')} acts={freed} />
       {since === null ? null : <HeirsPreview history={history} since={since} />}
+      <Alert color="red" icon={<Icon name="warning" />}>
+        {t(since === null ? 'revoke.wholeRisk' : 'revoke.laterRisk')}
+        {caseView.kind === 'recovery' ? ` ${t(since === null ? 'revoke.wholeHeirs' : 'revoke.laterHeirs')}` : null}
+      </Alert>
       <Text>{t('revoke.effect')}</Text>
       <Signature
         signing={signing}
