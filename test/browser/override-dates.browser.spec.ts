@@ -252,7 +252,7 @@ describe('when a claim with an override has ended without opening anything', () 
     const heirs = await claimRecentDeath(federation, time, theft.renewal.identity, newIdentity());
     await untilAsked(heirs.claimId, 1);
     await openAs(1, `/cases/${heirs.claimId}?show=overview`);
-    await expectText('may have been an impostor');
+    await expectText('does not prove a theft');
     expect(await page.getByText('Override it here too').count()).toBe(0);
     await reviewer.look(page, 'question-overview');
     await followLink(page, 'Answer this question');

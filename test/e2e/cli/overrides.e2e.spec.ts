@@ -221,7 +221,7 @@ it('proposes no date from a claim that opened nothing, and shows that too early 
   await time.pass(3 * DAY);
   const heir = newIdentity();
   const { claimId } = await claimRecentDeath(federation, time, theft.renewal.identity, heir);
-  const text = await untilShown(1, claimId, /may have been an impostor/);
+  const text = await untilShown(1, claimId, /does not prove a theft/);
   const { stdout } = await wardkeepText([...printed(text, 'override'), ...met(heir), '--preview', ...dir(1)]);
   expect(stdout).toMatch(/goes to \w+, BEN.*REMOVED: \w+, CARA.*the date is too early/s);
   for (const index of [1, 2]) await mustSucceed(...printed(text, 'revoke-override'), '--yes', ...dir(index));

@@ -99,6 +99,10 @@ describe('when a case has a question about a key', () => {
       ),
     );
 
+  it("does not call the other case's claimant an impostor", () => {
+    expect(asked({})).not.toContain('impostor');
+  });
+
   it('prints it until this guardian has signed', () => {
     expect(asked({})).toMatch(/QUESTION.*case dismiss/s);
     expect(asked({ isOpen: false })).not.toMatch(/QUESTION|case dismiss/);

@@ -19,7 +19,7 @@ const TEXTS = Object.freeze({
     "Sign the same date for this claim, unless it undoes one of the owner's own changes.",
   ],
   dispute: [
-    'another case reports this key as stolen, which stops this claim. That claimant may have been an impostor.',
+    'another case reports this key as stolen, which stops this claim. A report alone does not prove a theft.',
     'Find out whether the theft was real. If so, override the key for this claim. If not, revoke the override in the other case.',
   ],
   unlisted: [
