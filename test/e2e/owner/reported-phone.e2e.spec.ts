@@ -104,7 +104,7 @@ it("tells an heir that a thief's change is disputed", async () => {
   );
   expect(will.dispute).toEqual({ endsAt: null });
   const printed = await runOn(device, 'claim', 'status');
-  expect(printed).toMatch(/disputed; ask the guardians/);
+  expect(printed).toMatch(/disputed; if it was left to you, ask the guardians/);
   expect(printed).not.toContain('vetoed');
 }, 120_000);
 

@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import {
+  ClaimClosedError,
   NotApprovedError,
   SeveralVersionsError,
   type ClaimedBackupStatus,
@@ -62,6 +63,14 @@ describe('when a claim is shown', () => {
     const guardians = [1, 2].map((index) => ({ index, outcome: 'ok' as const }));
     const report = { delayEndsAt: Date.now() - 60_000, guardians, approvalsNeeded: 2 };
     expect(linesWith({ ...report, clockCorrectedMs: 86_400_000 })).toContain('Next: wait');
+  });
+
+  it('tells the claimant to keep a vetoed claim for an override', () => {
+    const advice = /keep this claim\. Ask the guardians to approve it and to override the stolen key/;
+    expect(linesWith({ status: 'vetoed' })).toMatch(advice);
+    expect(linesWith({ status: 'vetoed' })).not.toMatch(/closed|new one/);
+    const { code, extras } = failureOf(new ClaimClosedError('vetoed'));
+    expect(adviceOn(code, extras).join()).toMatch(advice);
   });
 
   it('lists no versions if there is only one', () => {
@@ -153,6 +162,14 @@ describe('when heirs claim', () => {
     expect(lines).toMatch(/the waiting time is not over; until 5 Jan 2031/);
     expect(lines).toContain('must join the claim (1 of 2).');
     expect(lines).toMatch(/wardkeep claim join TARGET c$/);
+  });
+
+  it.each([
+    [undefined, /Next: if someone else has the owner's device, keep this claim/],
+    [{ endsAt: null }, /if it was left to you, ask the guardians.*\nNext: .*is meant for you, ask the guardians/],
+    [{ endsAt: 5 }, /goes on .*\nNext: wait/],
+  ])('advises waiting for a stopped backup only if its dispute has an end: %j', (dispute, advice) => {
+    expect(linesFor({ ...about, missing: 'CLAIM_VETOED', at: null, dispute })).toMatch(advice);
   });
 
   it('prints an unknown condition code from a newer node as it is', () => {

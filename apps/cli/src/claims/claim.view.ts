@@ -10,7 +10,7 @@ import { NO_BACKUP_ADVICE, versionLine } from '../command/advice.js';
 import { heirsLines } from '../inheritance/claim.view.js';
 import { openable, restoreLines, unavailableLines } from '../release/restore-lines.js';
 import { formatTime } from '../terminal/time.js';
-import { disputeStep, shownStatus } from './dispute.view.js';
+import { disputeStep, shownStatus, VETO_STEP } from './dispute.view.js';
 
 const REASONS: Readonly<Record<VoteReason['kind'], string>> = Object.freeze({
   'not-reached': 'the claimant could not be reached',
@@ -140,7 +140,8 @@ export function evidenceLines({ documents, admittedBy }: EvidenceReport): string
 
 function nextStep(report: ClaimStatusReport): string {
   const { items = [], wills = [], progress, dispute } = report;
-  if (report.status === 'vetoed' && dispute !== undefined) return `Next: keep this claim; ${disputeStep(dispute)}.`;
+  if (report.status === 'vetoed')
+    return dispute === undefined ? `Next: ${VETO_STEP}` : `Next: keep this claim; ${disputeStep(dispute)}.`;
   const left = items.filter(({ isFinished, isOfOtherKey }) => !isFinished && !isOfOtherKey);
   if (left.length === 0 && items.length + wills.length > 0 && ['approved', 'released'].includes(report.status))
     return progress?.isLockedOut === true ? 'Next: wardkeep check-up' : 'Next: follow the advice above.';
@@ -163,7 +164,14 @@ function nextStep(report: ClaimStatusReport): string {
   return 'This claim is closed. If you are the owner, open a new one and talk to the guardians.';
 }
 
-const approvedStep = (report: ClaimStatusReport): string =>
-  report.heirs === null && isKnownEmpty(report, Date.now() - (report.clockCorrectedMs ?? 0), report.approvalsNeeded)
+function approvedStep(report: ClaimStatusReport): string {
+  const { heirs, backups, approvalsNeeded, clockCorrectedMs = 0 } = report;
+  // Waiting ends neither a veto nor a dispute that has no date.
+  if (heirs?.every(({ missing, dispute }) => missing === 'CLAIM_VETOED' && dispute === undefined) === true)
+    return `Next: ${VETO_STEP}`;
+  if ([...backups, ...(heirs ?? [])].some(({ dispute }) => dispute?.endsAt === null))
+    return `Next: keep this claim. If a disputed backup is meant for you, ${disputeStep({ endsAt: null })}.`;
+  return heirs === null && isKnownEmpty(report, Date.now() - clockCorrectedMs, approvalsNeeded)
     ? `NO BACKUP was found under this identity. ${NO_BACKUP_ADVICE}`
     : 'Next: wait. wardkeep claim status --wait returns when you can recover.';
+}

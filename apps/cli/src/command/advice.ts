@@ -1,7 +1,7 @@
 import type { ClaimableVersion, Dispute, NotApprovedError } from '@wardkeep/client/internal';
 import type { IncompleteVersion } from '@wardkeep/client/emergency';
 import type { UnavailableBackup } from '@wardkeep/protocol/internal';
-import { describeDispute, disputeStep } from '../claims/dispute.view.js';
+import { describeHeirsDispute, disputeStep, VETO_STEP } from '../claims/dispute.view.js';
 import { describeMissing } from '../inheritance/claim.view.js';
 import { formatTime, formatDuration } from '../terminal/time.js';
 import { findKeysAdvice } from './keys-advice.js';
@@ -233,6 +233,7 @@ export function adviceOn(
   const lost = Object.entries(UNAVAILABLE_ADVICE).find(([reason]) => reason === extras.unavailable);
   if (lost !== undefined) return [lost[1]];
   if (extras.dispute !== undefined) return [`Keep this claim: ${disputeStep(extras.dispute as Dispute)}.`];
+  if (code === 'CLAIM_CLOSED' && extras.status === 'vetoed') return [`Next: ${VETO_STEP}`];
   const ofKeys = findKeysAdvice(code, extras);
   if (ofKeys !== null) return ofKeys;
   // Only a rehearsal has an outcome. Guardians cannot raise its limit.
@@ -251,7 +252,7 @@ export function adviceOn(
   const { heirs, approvals, approvalsNeeded, delayEndsAt } = (standing ?? {}) as NotApprovedError['standing'];
   if (heirs?.length === 0 && approvals >= approvalsNeeded) return [NOTHING_FOUND];
   for (const { missing, claimAgainAt, dispute } of heirs ?? []) {
-    if (dispute !== undefined) lines.push(`A backup is ${describeDispute(dispute)}.`);
+    if (dispute !== undefined) lines.push(`A backup is ${describeHeirsDispute(dispute)}.`);
     else if (missing !== null) lines.push(`Missing: ${describeMissing(missing, claimAgainAt)}.`);
   }
   const ends = heirs?.map(({ missing, at }) => (missing === 'DELAY_NOT_OVER' ? at : null)) ?? [delayEndsAt];

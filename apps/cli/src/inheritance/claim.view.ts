@@ -1,5 +1,5 @@
 import type { HeirsBackupStatus } from '@wardkeep/client/internal';
-import { describeDispute } from '../claims/dispute.view.js';
+import { describeHeirsDispute } from '../claims/dispute.view.js';
 import { formatTime } from '../terminal/time.js';
 
 /** Unmet release conditions by error code. */
@@ -39,7 +39,7 @@ export function heirsLines(heirs: readonly HeirsBackupStatus[]): string[] {
     .map(({ backupId, committedAt, missing, at, joined, together, claimAgainAt, dispute }) => {
       const which = `Backup ${backupId} of ${formatTime(committedAt)}`;
       if (missing === null) return `${which}: ready to recover.`;
-      if (dispute !== undefined) return `${which}: ${describeDispute(dispute)}.`;
+      if (dispute !== undefined) return `${which}: ${describeHeirsDispute(dispute)}.`;
       const people = joined === null || together === null ? '' : ` (${String(joined)} of ${String(together)})`;
       return `${which}: ${describeMissing(missing, claimAgainAt)}${people}${at === null ? '.' : `; until ${formatTime(at)}.`}`;
     });
