@@ -165,8 +165,8 @@ function stepsOf(kind: CaseTaskKind, backupIds: readonly string[], view: CaseVie
     case 'documents':
       return [
         [
-          'Record the backups of the deceased, the documents you checked, and which claimant (a, b …) is which executor (1, 2 …):',
-          `wardkeep case match ${named} --backup ID --seen death identity --person a=1`,
+          'Record the backups of the deceased and the documents you checked. Claimants are matched to executors by name; add --person only for a changed name or a stand-in:',
+          `wardkeep case match ${named} --backup ID --seen death identity`,
         ],
       ];
   }

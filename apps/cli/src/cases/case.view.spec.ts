@@ -75,7 +75,7 @@ describe('when a case is printed', () => {
     const view = caseOf({ stage: 'locked', tasks }, { unlocks: [{ manifestId: 'm1', limit: 15 }] });
     expect(caseListLines([view]).filter((line) => line.includes('TO DO'))).toHaveLength(3);
     expect(shown(view).match(/wardkeep case .*/g)).toEqual([
-      expect.stringContaining('case match "a b"'),
+      'wardkeep case match "a b" --backup ID --seen death identity',
       'wardkeep case unlock "a b" --backup=b1 --limit 15',
     ]);
   });
