@@ -260,3 +260,8 @@ it.each([[[]], [[2]]])(
     ).toBe(rejections.length > 0);
   },
 );
+
+it('allows that guardians have already blocked the lost device', () => {
+  const progress = { restored: 1, total: 2, isLockedOut: false, unavailable: [] };
+  expect(linesWith({ progress })).toContain('Unless guardians have blocked it as stolen, the lost device can still');
+});

@@ -122,5 +122,7 @@ function ownershipLines(backupId: string, { status, conditions = [] }: Ownership
       ...offerLines(backupId, conditions),
       'Recover the version from before the theft (--backup), or this one with --own-version if you made it.',
     ];
-  return code === null ? [] : [`The lost device's key is still valid (${code}): recover again, into another file.`];
+  return code === null
+    ? []
+    : [`The lost device's key is not replaced yet (${code}): recover again, into another file.`];
 }

@@ -78,6 +78,6 @@ export function restoreLines({
     ...willLines,
     progress.isLockedOut
       ? 'The lost device is locked out of everything under this name.'
-      : 'The lost device can still change or delete any backup or will of yours that is not restored.',
+      : 'Unless guardians have blocked it as stolen, the lost device can still change or delete any backup or will of yours that is not restored.',
   ];
 }
