@@ -35,6 +35,13 @@ describe('when a notification is rendered', () => {
     expect(text.match(/You do not need to do anything|Your device stays blocked/g)).toEqual([advice]);
   });
 
+  it.each([
+    ['en', 'a device that is reported stolen may not be able to stop it'],
+    ['es', 'un dispositivo denunciado como robado quizá no pueda detenerla'],
+  ])('warns in %s that a veto may not stop a claim of her death, even if no override is known', (language, caveat) => {
+    expect(renderNotification({ ...ABOUT, language, kind: 'inheritance', event: 'opened' }).text).toContain(caveat);
+  });
+
   it('uses the reader’s language, and falls back to English', () => {
     expect(renderNotification({ ...ABOUT, language: 'es' }).text).toContain('a partir del 3 de febrero de 2031');
     expect(renderNotification({ ...ABOUT, language: 'xx' })).toEqual(renderNotification(ABOUT));

@@ -192,7 +192,7 @@ export const en = {
   'act.recovery.released':
     'If this was not you, move your funds or change the secret now. For details, open this page on a device that holds your backup:',
   'act.inheritance.open':
-    'If you are the owner and are reading this, the claim is a mistake or fraud. Open this page on a device that holds your backup, and stop the claim:',
+    'If you are the owner and are reading this, the claim is a mistake or fraud. Tell your guardians today, because a device that is reported stolen may not be able to stop it. Open this page on a device that holds your backup, and stop the claim:',
   'act.inheritance.released':
     'If you are the owner and are reading this, move your funds or change the secret now. For details, open this page on a device that holds your backup:',
   'act.overruled':

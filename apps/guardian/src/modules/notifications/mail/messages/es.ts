@@ -200,7 +200,7 @@ export const es: Messages = {
   'act.recovery.released':
     'Si no ha sido usted, mueva sus fondos o cambie el secreto de inmediato. Para ver los detalles, abra esta página en un dispositivo que tenga su copia:',
   'act.inheritance.open':
-    'Si usted es el titular y está leyendo esto, la solicitud es un error o un fraude. Abra esta página en un dispositivo que tenga su copia y detenga la solicitud:',
+    'Si usted es el titular y está leyendo esto, la solicitud es un error o un fraude. Avise hoy a sus guardianes, porque un dispositivo denunciado como robado quizá no pueda detenerla. Abra esta página en un dispositivo que tenga su copia y detenga la solicitud:',
   'act.inheritance.released':
     'Si usted es el titular y está leyendo esto, mueva sus fondos o cambie el secreto de inmediato. Para ver los detalles, abra esta página en un dispositivo que tenga su copia:',
   'act.overruled':
