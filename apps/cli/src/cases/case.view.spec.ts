@@ -53,6 +53,21 @@ describe('when a case is printed', () => {
     expect(text).not.toContain('case approve');
   });
 
+  it("does not say that a newer version replaced a thief's", () => {
+    const passedOver = { ...BACKUP, backupVersion: 2, isSuperseded: true, unclaimable: 'replaced' };
+    expect(shown(caseOf(null, { backups: [BACKUP, passedOver] }))).toMatch(
+      /version 2 .*: no longer the current version/,
+    );
+  });
+
+  it('does not call an heir struck out whom the owner has named again', () => {
+    const named = [{ digest: 'd', identity: { display: 'CARA' }, namedAt: OWNERS, suspectChange: 'removed' }];
+    const unset = { missing: null, waitsUntil: null, bouncedAt: null, facts: null, instruction: null, invite: null };
+    const heirs = { ...unset, named, together: 1, papers: [], informed: [] };
+    const text = shown(caseOf(null, { backups: [{ ...BACKUP, heirs }] }));
+    expect(text).toMatch(/for 1 \(left out of other conditions.*for this version.*\n +CARA was last named/);
+  });
+
   it('shows both dates of a renamed backup', () => {
     const text = shown(caseOf(null, { backups: [{ ...BACKUP, firstEnrolledAt: FEDERATIONS, enrolledAt: OWNERS }] }));
     expect(text).toContain(

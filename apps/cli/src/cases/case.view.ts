@@ -96,7 +96,7 @@ function waitOf({ releasableAt, collectableAt, approvalsNeeded }: CaseBackup): s
 }
 
 const UNCLAIMABLE = Object.freeze({
-  replaced: 'replaced by a newer version',
+  replaced: 'no longer the current version',
   deleted: 'deleted',
   'after-release': 'made after a release to this claim, so it needs a new claim',
 });

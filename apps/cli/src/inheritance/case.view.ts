@@ -8,7 +8,8 @@ type Identity = CaseView['identity'];
 const CHANGES = Object.freeze({ added: 'named too recently for this claim', removed: 'no longer named' });
 const SUSPECT_CHANGES = Object.freeze({
   added: 'does not count: named after a reported theft or the certified death',
-  removed: 'struck out after a reported theft or the certified death; counts again only with an override',
+  removed:
+    'left out of other conditions, set after a reported theft or the certified death; counts for this version only with an override',
 });
 
 /** The deceased, the claimants and the executors, as far as this guardian can decrypt them. */
@@ -102,7 +103,7 @@ const namingLines = (named: NonNullable<CaseBackup['heirs']>['named']): string[]
     namedAt === undefined
       ? []
       : [
-          `${displayOf(identity)} was named ${formatTime(namedAt)}${isSuspect ? ', AFTER A REPORTED THEFT OR THE CERTIFIED DEATH' : ''}`,
+          `${displayOf(identity)} was last named ${formatTime(namedAt)}${isSuspect ? ', AFTER A REPORTED THEFT OR THE CERTIFIED DEATH' : ''}`,
         ],
   );
 
