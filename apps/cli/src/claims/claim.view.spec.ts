@@ -218,7 +218,6 @@ describe('when an approved claim can open nothing', () => {
 
   it.each([
     [{ status: 'ready' }, true],
-    [{ status: 'restored' }, true],
     [{ status: 'vetoed' }, false],
     [{ status: 'locked' }, false],
     [{ status: 'waiting' }, false],
@@ -227,6 +226,16 @@ describe('when an approved claim can open nothing', () => {
     const items = [{ status: 'restored', isFinished: true }, item];
     const text = textOf({ status: 'released', backups: [version(1, 1, true)], items });
     expect(text).toContain(isSuggested ? 'Next: wardkeep claim recover' : 'Next: follow the advice above.');
+  });
+
+  it("does not suggest `claim recover` for a thief's version of a restored backup", () => {
+    const backups = [
+      { ...version(2, 1, false), isVoid: true },
+      { ...version(1, 1, false), status: 'released' },
+    ];
+    const next = (...items: object[]) => textOf({ status: 'released', backups, items }).split('\n').at(-1);
+    expect(next({ status: 'restored' })).toContain('Next: wardkeep check-up');
+    expect(next({ status: 'restored' }, { status: 'waiting' })).toBe('Next: follow the advice above.');
   });
 
   it.each([

@@ -145,10 +145,14 @@ function nextStep(report: ClaimStatusReport): string {
   const left = items.filter(({ isFinished, isOfOtherKey }) => !isFinished && !isOfOtherKey);
   if (left.length === 0 && items.length + wills.length > 0 && ['approved', 'released'].includes(report.status))
     return progress?.isLockedOut === true ? 'Next: wardkeep check-up' : 'Next: follow the advice above.';
+  // A restored backup stays releasable until it is renewed, and so does a thief's version of it.
+  if (left.length > 0 && left.every(({ status }) => status === 'restored'))
+    return 'Next: wardkeep check-up, which says whether a restored backup still needs its conditions chosen or a renewal.';
   const hasToChoose =
     !report.backups.some(({ isMeant }) => isMeant) || new Set(left.map(({ madeBy }) => madeBy)).size > 1;
   if (isReleasable(report)) {
-    if (items.length > 0 && openable(report).length === 0) return 'Next: follow the advice above.';
+    if (items.length > 0 && openable(report).every(({ status }) => status === 'restored'))
+      return 'Next: follow the advice above.';
     if (report.heirs !== null) return `Next: wardkeep claim recover${hasToChoose ? ' --backup ID' : ''} --out F`;
     return `Next: wardkeep claim recover${hasToChoose ? ' --backup ID' : ''} --memorable-file F ${items.length > 1 ? '--all --out FOLDER' : '--out F'}`;
   }
