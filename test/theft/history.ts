@@ -152,18 +152,21 @@ export class History {
   async recover(claim: Claim, item: string, isRenewed: boolean): Promise<boolean> {
     const { truth } = this;
     const version = truth.lastVersion(item);
-    const canChoose = isRenewed || this.#hasPathForHeirs(item);
+    const hadPath = this.#hasPathForHeirs(item);
+    const canChoose = isRenewed || hadPath;
     const heir = canChoose ? truth.lastChoice(item) : null;
     const renewal = isRenewed ? this.nextVersion(item, 'Ada', version.name) : null;
     const signed = await this.world.recover(claim, { version, heir, renewal });
     if (signed === null) return false;
-    if (signed.heir !== heir && !truth.isTheftUnknown(item, claim.names))
+    const isWrong = signed.heir !== heir && !truth.isTheftUnknown(item, claim.names);
+    if (isWrong && (hadPath || signed.heir !== null))
       throw new Violation('wrong release', `her recovery names ${signed.heir} for ${item} without asking`);
     this.herKey = claim.id;
     truth.holders.set(item, claim.id);
     const act = { heir: signed.heir, isUnasked: !signed.wasAsked || !canChoose, ...(renewal && { version: renewal }) };
     this.#record(this.herSigner(claim.id)!, item, act);
-    return true;
+    // An earlier recovery has shown her that this version serves no heirs, so she names hers in a renewal.
+    return isWrong ? this.save(this.herSigner(claim.id)!, item, heir) : true;
   }
 
   /** The thief opens the version that he has just filed under his own name, and so installs a key of his own. */
