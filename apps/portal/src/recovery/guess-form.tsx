@@ -18,7 +18,7 @@ import {
 } from './claim-stage.js';
 import { GuessRefused } from './guess-refused.js';
 import { KeptConditions } from './kept-conditions.js';
-import { hasRenewed, isShownBeforehand, type Opened, openWithText } from './open-backups.js';
+import { hasRenewed, isShownBeforehand, type Opened, openWithText, restoredAmong } from './open-backups.js';
 import { useTries } from './use-tries.js';
 
 interface BackupChoiceProps {
@@ -91,7 +91,8 @@ interface GuessFormProps {
 export function GuessForm(props: GuessFormProps): React.JSX.Element {
   const { t } = useTranslation();
   const task = useTask();
-  const { claim, owned, federation, report, except = [], onOpened, onCounted } = props;
+  const { claim, federation, report, except = [], onOpened, onCounted } = props;
+  const owned = restoredAmong(props.owned, report);
   const backups = backupsToOpen(report, except);
   const [chosen, setChosen] = useState<string | null>(null);
   const [memorable, setMemorable] = useState('');

@@ -25,6 +25,7 @@ export interface Opened {
 
 interface Guess {
   readonly claim: ClaimOverview;
+  /** From {@link restoredAmong}. */
   readonly owned: DeviceOverview['backups'];
   /** The backups whose conditions the form has shown. */
   readonly shown: readonly RestoreItem[];
@@ -35,7 +36,17 @@ interface Guess {
   readonly isOwnVersion: boolean;
 }
 
-/** True once guardians have signed receipts for a version made by this device. */
+/**
+ * The device's backups that a recovery has taken over. The device may hold others under the lost device's key, as from a
+ * key file. Those need a take-over like any backup that it lacks.
+ */
+export const restoredAmong = (
+  held: DeviceOverview['backups'],
+  { items = [] }: Pick<ClaimStatusReport, 'items'>,
+): DeviceOverview['backups'] =>
+  held.filter(({ backupId }) => items.some((item) => item.backupId === backupId && item.status === 'restored'));
+
+/** True once guardians have signed receipts for the renewal of one of the backups from {@link restoredAmong}. */
 export const hasRenewed = (owned: DeviceOverview['backups'], id: string | undefined): boolean =>
   owned.some(({ backupId, holders }) => backupId === id && holders.length > 0);
 
