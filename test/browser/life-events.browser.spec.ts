@@ -203,7 +203,7 @@ it('says on both phones’ plans which items a recovery has moved, and which it 
   await recover(next, { memorable: MEMORABLE });
   for (const [state, text, offers] of [
     [device, 'Recovered on another device', 0],
-    [next, 'not on this device yet: 1', 1],
+    [next, 'still to be restored: 1', 1],
   ] as const) {
     const phone = await Person.with(browser);
     await time.follow(phone);

@@ -5,8 +5,8 @@ import * as client from '@wardkeep/client/internal';
 import type { Browser, Page } from 'playwright-core';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
 import { approveHeirs } from '../e2e/support/claims/heirs.js';
-import { claimAs, enrolPerson, newIdentity, untilReleasable } from '../e2e/support/claims/people.js';
-import { enrolWill, robbedOwner } from '../e2e/support/claims/reported-phone.js';
+import { claimAs, enrolPerson, newIdentity, untilApproved, untilReleasable } from '../e2e/support/claims/people.js';
+import { enrolWill, robbedOwner, secretsOf } from '../e2e/support/claims/reported-phone.js';
 import { DAY, MEMORABLE as memorable } from '../e2e/support/claims/stolen-phone.js';
 import { forgetInFire } from '../e2e/support/forget-in-fire.js';
 import {
@@ -20,6 +20,7 @@ import {
   typeMemorable,
   typeNote,
 } from './harness/index.js';
+import { finishRestoring, openBackups } from './harness/restore-steps.js';
 
 const reviewer = new Reviewer();
 let browser: Browser;
@@ -102,6 +103,51 @@ it('moves a will with a void deletion only when its owner asks', async () => {
   await page.getByRole('button', { name: 'Restore this will' }).click();
   await expect(page.getByText(/This device manages it now/)).toBeVisible();
 }, 120_000);
+
+it('takes over the items of a key file whose key is reported, and the one that the file lacks', async () => {
+  const her = await robbedOwner(federation, time, async (phone, identity) => {
+    await enrolWill(phone, identity);
+    const keyFile = (await phone.store.load()) ?? undefined;
+    await client.enrol(phone, { identity, memorable, secrets: secretsOf('second seed') });
+    return time.device({ store: client.memoryStore(keyFile) });
+  });
+  const { identity, backupId, more: laptop } = her;
+  await client.checkIn(her.phone, backupId);
+  const claim = await claimAs(federation, identity, { device: laptop, approvedBy: [1, 2] });
+  await untilApproved(federation, claim, [1, 2, 3], 2);
+  await her.report(claim);
+  await time.pass(8 * DAY);
+  await untilReleasable(claim);
+
+  const person = await Person.with(browser);
+  await time.follow(person);
+  let page = await importDeviceState(person, federation.at(1).url, laptop);
+  await goToPath(page, `/claims/${claim.claimId}`);
+  await openBackups(page, memorable);
+  await expect(page.getByText('2 of 3 restored')).toBeVisible();
+  await expect(page.getByText('Backup renewed')).toBeVisible();
+  await finishRestoring(page);
+  await expect(page.getByText('still to be restored: 1')).toBeVisible();
+  await page
+    .getByText(/guardians confirmed/)
+    .first()
+    .waitFor({ state: 'attached' });
+  expect(await page.getByText('blocked this device').count()).toBe(0);
+
+  const { wills } = await federation.at(1).get(`/admin/v1/cases/${claim.claimId}`);
+  await time.pass(wills[0].readyAt - time.clock.now() + DAY);
+  page = await person.reopen(page);
+  await waitFor('the phone to lose all three items', async () => {
+    const { backups } = await client.checkUp(her.phone);
+    return backups.length === 3 && backups.every(({ takenOver }) => takenOver !== null);
+  });
+  page = await person.reopen(page);
+  await page
+    .getByText(/guardians confirmed/)
+    .first()
+    .waitFor({ state: 'attached' });
+  expect(await page.getByText(/blocked this device|recovery is not finished/).count()).toBe(0);
+}, 240_000);
 
 it('asks for a new recovery after a fire that forgot the first', async () => {
   const her = await enrolPerson(federation, { device: await time.device() });

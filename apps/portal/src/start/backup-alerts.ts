@@ -1,5 +1,6 @@
 import { liveClaims, recoveredElsewhere, type CheckUpResult } from '@wardkeep/client/internal';
 import type { DeviceOverview, FederationView } from '@wardkeep/client/browser';
+import { isBlocked } from '../backups/is-blocked.js';
 
 export type BackupAlert =
   | 'recovery'
@@ -40,7 +41,7 @@ export function backupAlerts(
   const conditions: readonly (readonly [BackupAlert, boolean])[] = [
     ['recovery', others.some(({ kind }) => kind === 'recovery')],
     ['inheritance', others.some(({ kind }) => kind === 'inheritance')],
-    ['overridden', found.backups.some(({ overriddenFrom }) => overriddenFrom !== undefined)],
+    ['overridden', isBlocked(found, { claims, backups })],
     ['death', found.deaths.some(({ isAnswered }) => !isAnswered)],
     [
       'takenOver',

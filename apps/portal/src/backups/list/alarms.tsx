@@ -6,6 +6,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { CheckIns } from '../check-ins.js';
 import { ClaimAlarm } from '../claim-alarm.js';
+import { isBlocked } from '../is-blocked.js';
 import { OverriddenNotice } from '../overridden-notice.js';
 import { useCheckUp } from '../use-check-up.js';
 
@@ -26,7 +27,7 @@ export function Alarms(props: {
   const found = useCheckUp(federation.federationId).checkUp.data;
   const isReportedDead = useDeathReport(found);
   const [hasVoidVeto, setVoidVeto] = useState(false);
-  const isOverridden = found?.backups.some(({ overriddenFrom }) => overriddenFrom !== undefined) === true;
+  const isOverridden = found !== undefined && isBlocked(found, overview);
   return (
     <>
       {liveClaims(found?.claims ?? [], overview.claims, federation.size).map((claim) => (
