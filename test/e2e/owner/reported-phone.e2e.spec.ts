@@ -211,3 +211,39 @@ it('lets her recover, and later change her name again, although her date is befo
   await client.rotate(device, { ...request, backupId, identity: newIdentity() });
   await isFree();
 }, 120_000);
+
+it('previews no renewal once guardians refuse its rehearsal for the overridden key', async () => {
+  const her = await robbedOwner(federation, time);
+  const { phone, identity, backupId } = her;
+  await client.checkIn(phone, backupId);
+  await her.report(await her.claim());
+  await time.pass(8 * DAY);
+  const renewal = { backupId, identity, memorable, secrets: secretsOf('seed') };
+  await expect(client.previewRenewal(phone, renewal)).rejects.toMatchObject(REFUSED);
+});
+
+it('counts nothing as restored that an earlier recovery put under a key that is now overridden', async () => {
+  const her = await robbedOwner(federation, time);
+  const { identity, backupId } = her;
+  const first = await her.claim();
+  const { device } = first;
+  await untilReleasable(first);
+  await client.finishRecovery(device, await client.recover(device, { memorable }));
+  const other = await client.enrol(await time.device(), { identity, memorable, secrets: secretsOf('other') });
+  await time.pass(4 * DAY);
+  await client.checkIn(device, backupId);
+  const second = await claimAs(federation, identity, { device, approvedBy: [1, 2] });
+  await untilApproved(federation, second, [1, 2, 3], 2);
+  const since = time.clock.now() - DAY;
+  const body = { backupId, identity, method: 'in-person', documents: ['passport'], since };
+  for (const index of [1, 2]) await federation.at(index).post(`/admin/v1/cases/${second.claimId}/override`, body);
+  await waitFor('the report to spread', async () => (await client.checkUp(device)).backups[0]?.overriddenFrom);
+  await time.pass(8 * DAY);
+  await untilReleasable(second);
+  await client.recover(device, { memorable, backup: other.backupId });
+  const { items, progress } = await client.claimStatus(device);
+  expect(items?.find((item) => item.backupId === backupId)).toMatchObject({ status: 'ready', isFinished: false });
+  expect(progress).toMatchObject({ restored: 1, isLockedOut: false });
+  expect((await client.recover(device, { memorable, backup: backupId })).ownership.status).toBe('rotated');
+  expect((await client.claimStatus(device)).progress).toMatchObject({ restored: 2, isLockedOut: true });
+});

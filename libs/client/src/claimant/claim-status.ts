@@ -30,6 +30,7 @@ import { isFinished, isRecovery } from './claim/erased-secrets.js';
 import { queryClaim, type AgreedBackup, type QueriedClaim } from './claim/query-claim.js';
 import {
   preferOwn,
+  restoredEarlier,
   restoreItems,
   restoreProgress,
   withEarlierWills,
@@ -38,6 +39,7 @@ import {
 } from './claim/restore-progress.js';
 import { deletionOf, describeVersion, selectBackup, withoutExpired, isOlder } from './claim/select-backup.js';
 import { sentDetailsOf, type SentDetails } from './claim/sent-details.js';
+import { unreportedVersions } from './claim/unreported-versions.js';
 import { confirmTakeOvers } from './recovery/confirm-take-overs.js';
 import { rememberListed } from './recovery/early-stretch.js';
 import { settleWills } from './wills/take-over-wills.js';
@@ -125,10 +127,12 @@ export async function claimStatus(context: ClientContext, claimId?: string): Pro
   if (status !== claim.stored.status) await changeClaim(context, claim.claimId, (stored) => ({ ...stored, status }));
   if (!isRecovery(known) || report.backups.length + wills.length + known.takeOvers.length === 0) return report;
   const [state, latest] = [await readState(context), await getStoredClaim(context, claim.claimId)];
+  const held = restoredEarlier(state, latest, queried.backups);
+  const earlier = await unreportedVersions(context, current.federation, state, held);
   const listed = {
     ...report,
-    ...(wills.length > 0 && { wills: withEarlierWills(state, latest, queried.backups, wills) }),
-    items: restoreItems(state, latest, queried.backups, report),
+    ...(wills.length > 0 && { wills: withEarlierWills(state, earlier, wills) }),
+    items: restoreItems(state, latest, queried.backups, earlier, report),
   };
   const asked = {
     responses: queried.responses,

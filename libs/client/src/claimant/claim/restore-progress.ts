@@ -121,7 +121,7 @@ function linkedIds(own: readonly AgreedBackup[], listed: readonly AgreedBackup[]
  * The backups that this device holds under a key from an earlier recovery. None if it also holds a key that this claim
  * replaces, because the lost device is then a copy of this one and may have all its keys.
  */
-function restoredEarlier(
+export function restoredEarlier(
   { owners, backups, claims }: DeviceState,
   claim: StoredClaim,
   listed: readonly AgreedBackup[],
@@ -141,14 +141,15 @@ function restoredEarlier(
 /**
  * Marks the wills that an earlier recovery moved to this device together with a backup. Guardians do not report a will's
  * key, but `needs-backup` says that it made a listed backup. With any other status, someone else may hold the will by now.
+ *
+ * @param earlier - from {@link restoredEarlier}
  */
 export function withEarlierWills(
   state: DeviceState,
-  claim: StoredClaim,
-  listed: readonly AgreedBackup[],
+  earlier: readonly AgreedBackup[],
   wills: readonly ClaimedWill[],
 ): ClaimedWill[] {
-  const keys = new Set(restoredEarlier(state, claim, listed).map(makerOf));
+  const keys = new Set(earlier.map(makerOf));
   const held = state.backups.filter(({ ownerKey }) => keys.has(ownerKey));
   const versions = new Set<string>(held.map(({ manifest }) => parseEnvelopeOf(manifest, 'manifest').id));
   return wills.map((will) =>
@@ -156,15 +157,19 @@ export function withEarlierWills(
   );
 }
 
-/** @param listed - newest first */
+/**
+ * @param listed - newest first
+ * @param earlier - from {@link restoredEarlier}
+ */
 export function restoreItems(
   state: DeviceState,
   claim: StoredClaim,
   listed: readonly AgreedBackup[],
+  earlier: readonly AgreedBackup[],
   { backups, delayEndsAt, unavailable = [] }: Listing,
 ): RestoreItem[] {
-  const earlier = new Set(restoredEarlier(state, claim, listed).map(idOf));
-  const restored = new Set([...restoredIds(state, claim), ...earlier]);
+  const earlierIds = new Set(earlier.map(idOf));
+  const restored = new Set([...restoredIds(state, claim), ...earlierIds]);
   const own = linkedIds(preferOwn(claim, listed), listed);
   return listed.flatMap(({ manifest, committedAt, policy }) => {
     const { backupId, ownerKey: madeBy } = manifest.body.header;
@@ -176,7 +181,7 @@ export function restoreItems(
     const guesses = claim.attempts.filter(({ manifestId }) => ids.has(manifestId));
     const isRotated = state.backups.every((each) => each.backupId !== backupId || each.receipts.length > 0);
     const isFinished =
-      taken === undefined ? earlier.has(backupId) : restored.has(backupId) && isRotated && guesses.some(isSaved);
+      taken === undefined ? earlierIds.has(backupId) : restored.has(backupId) && isRotated && guesses.some(isSaved);
     const { deletedAt, isDeletionVoid, dispute } = newest;
     const isExpired = unavailable.some((each) => each.backupId === backupId && each.reason === 'expired');
     const status = isExpired

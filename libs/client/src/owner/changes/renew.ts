@@ -5,6 +5,7 @@ import { readState, RefusedError, TooFewGuardiansError, type ClientContext } fro
 import { requireChosen } from '../health/open-choice.js';
 import { isDeletedElsewhere, requireNotTakenOver } from '../health/standing.js';
 import { fetchBackupReport, withNewest } from '../enrolment/latest-version.js';
+import { isKeyReported } from '../enrolment/reported-key.js';
 import { lookupIdOf, policyOf } from '../enrolment/seal-version.js';
 import type { EnrolmentResult } from '../enrolment/stage-and-commit.js';
 import { nameVaultShares } from '../inspect-vault-shares.js';
@@ -35,7 +36,8 @@ export interface RenewRequest extends RotateRequest {
  * ```ts
  * const { differences } = await previewRenewal(context, { backupId, identity, secrets, memorable });
  * ```
- * @throws InputError NOT_JOINED, NOT_ENROLLED, INPUT_INVALID, VAULT_SHARE_REPLACED; RefusedError OWNER_KEY_REPLACED
+ * @throws InputError NOT_JOINED, NOT_ENROLLED, INPUT_INVALID, VAULT_SHARE_REPLACED
+ * @throws RefusedError OWNER_KEY_REPLACED; OWNER_KEY_OVERRIDDEN if guardians refuse the rehearsal with that code
  * @throws ProtocolError as `normalizeIdentity` and `normalizeMemorable`
  */
 export async function previewRenewal(context: ClientContext, request: RenewRequest): Promise<ChangePreview> {
@@ -174,6 +176,8 @@ async function rehearseRenewal(context: ClientContext, { old, request }: Renewal
     );
     return outcome === 'right' || outcome === 'wrong' ? (keys[0] ?? 'other-memorable') : outcome;
   } catch (error) {
+    // Guardians would refuse the renewal for the same reason.
+    if (isKeyReported(error)) throw error;
     // A backup that guardians cannot rehearse must still be renewable, since that repairs it.
     if (error instanceof TooFewGuardiansError) return 'unavailable';
     if (error instanceof RefusedError) return error.code === 'REHEARSALS_TOO_MANY' ? 'used-up' : 'unavailable';

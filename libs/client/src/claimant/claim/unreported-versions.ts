@@ -1,0 +1,41 @@
+/** Asks guardians whether this device's keys are reported stolen, which the response to a claim does not say. */
+import { parseGuardianIndex } from '@wardkeep/protocol/internal';
+import { collect, type ClientContext, type DeviceState, type JoinedFederation } from '../../core/index.js';
+import { requestHealth } from '../../owner/health/request.js';
+import { getOwnerKey, type DeviceOwnerKey } from '../../owner/owner-key.js';
+import type { AgreedBackup } from './query-claim.js';
+
+/**
+ * Leaves out the versions of each key that t guardians report as overridden. A thief may have a copy of such a key, so its
+ * items need a take-over although this device holds them. Makes no request without a version.
+ *
+ * @param held - versions that keys of this device have made
+ */
+export async function unreportedVersions(
+  context: ClientContext,
+  federation: JoinedFederation,
+  state: DeviceState,
+  held: readonly AgreedBackup[],
+): Promise<AgreedBackup[]> {
+  const makerOf = ({ manifest }: AgreedBackup) => manifest.body.header.ownerKey;
+  const reported = new Set<string>();
+  for (const ownerKey of new Set(held.map(makerOf))) {
+    const owner = getOwnerKey(state, { federationId: federation.federationId, ownerKey });
+    if (await isReported(context, federation, owner)) reported.add(ownerKey);
+  }
+  return held.filter((version) => !reported.has(makerOf(version)));
+}
+
+async function isReported(context: ClientContext, federation: JoinedFederation, owner: DeviceOwnerKey) {
+  const { ok } = await collect(
+    context,
+    federation.guardians,
+    async (guardian, options) => {
+      const { response } = await requestHealth(context, federation, owner, guardian, options);
+      return (response.overridden ?? []).length > 0;
+    },
+    { step: 'check-up' },
+  );
+  const reporters = ok.filter(({ value }) => value).map(({ index }) => parseGuardianIndex(index));
+  return federation.config.size.hasRecoverQuorum(reporters);
+}
