@@ -81,13 +81,13 @@ export const claimantEn = {
   'will-meeting':
     'A will is stored under your name. Before it can move to your new device, more guardians need to meet you and confirm that it is yours. Contact them to arrange this.',
   'will-waiting':
-    'Your will has a waiting period of its own, which ends on {date}. Until it has moved, your old device can still change or delete it. You will get another email when the wait is over.',
+    'Your will has a waiting period of its own, which ends on {date}. Until it has moved, your old device may still be able to change or delete it. You will get another email when the wait is over.',
   'will-ready':
     'The wait for your will is over. Open Wardkeep on your new device now: it takes the will over unopened, or says what is still missing. Do this by {date}, or you will need to start again.',
   'will-expiring':
     'A will of yours has not moved yet. Open Wardkeep on your new device by {date}. After that, the will stays with your old device, and you would need to start a new recovery and wait again.',
   'will-expired':
-    'A will of yours was not moved by {date}, so this recovery can no longer move it. Your old device can still change or delete it. To get it back, start a new recovery now and contact your guardians. They will need to approve it, and the waiting period will start again.',
+    'A will of yours was not moved by {date}, so this recovery can no longer move it. Your old device may still be able to change or delete it. To get it back, start a new recovery now and contact your guardians. They will need to approve it, and the waiting period will start again.',
   'will-stopped':
     'The device that holds your will has deleted it, replaced it or stopped your recovery. If that was not you, contact your guardians today: they can overrule it.',
   stopped:
@@ -104,7 +104,7 @@ export const claimantEn = {
   withdrawn: 'Your claim was withdrawn, or replaced by a newer claim. If you did not expect this, contact a guardian.',
   expired: 'Your claim has expired. You can open a new one, which the guardians will need to approve again.',
   'recovery.expired':
-    'Your recovery was not finished in time, and has expired. Your old device can still change or delete any backup or will that it holds. You can start a new recovery now, which the guardians will need to approve again.',
+    'Your recovery was not finished in time, and has expired. Your old device may still be able to change or delete any backup or will that it holds. You can start a new recovery now, which the guardians will need to approve again.',
 
   page: 'To see your claim, open Wardkeep at the same web address, on the same device and in the same browser that you used to start it.',
   guardians: 'The guardians:',

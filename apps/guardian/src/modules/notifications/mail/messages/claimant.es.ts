@@ -84,13 +84,13 @@ export const claimantEs: ClaimantMessages = {
   'will-meeting':
     'Hay un testamento guardado a su nombre. Para que pase a su nuevo dispositivo, más guardianes deben reunirse con usted y confirmar que es suyo. Contacte con ellos.',
   'will-waiting':
-    'Su testamento tiene su propio plazo de espera, que termina el {date}. Hasta que se traslade, su dispositivo anterior aún puede cambiarlo o eliminarlo. Recibirá otro correo cuando termine la espera.',
+    'Su testamento tiene su propio plazo de espera, que termina el {date}. Hasta que se traslade, su dispositivo anterior quizá aún pueda cambiarlo o eliminarlo. Recibirá otro correo cuando termine la espera.',
   'will-ready':
     'La espera de su testamento ha terminado. Abra ahora Wardkeep en su nuevo dispositivo: recibirá el testamento sin abrirlo, o verá qué falta. Hágalo antes del {date}, o tendrá que empezar de nuevo.',
   'will-expiring':
     'Un testamento suyo aún no se ha trasladado. Abra Wardkeep en su nuevo dispositivo antes del {date}. Después, el testamento se quedará en su dispositivo anterior, y tendría que iniciar otra recuperación y volver a esperar.',
   'will-expired':
-    'Un testamento suyo no se trasladó antes del {date}, y esta recuperación ya no puede trasladarlo. Su dispositivo anterior aún puede cambiarlo o eliminarlo. Para recuperarlo, inicie ahora otra recuperación y contacte con sus guardianes. Tendrán que aprobarla, y el plazo de espera empezará de nuevo.',
+    'Un testamento suyo no se trasladó antes del {date}, y esta recuperación ya no puede trasladarlo. Su dispositivo anterior quizá aún pueda cambiarlo o eliminarlo. Para recuperarlo, inicie ahora otra recuperación y contacte con sus guardianes. Tendrán que aprobarla, y el plazo de espera empezará de nuevo.',
   'will-stopped':
     'El dispositivo que tiene su testamento lo ha eliminado, lo ha sustituido o ha detenido su recuperación. Si no fue usted, contacte hoy con sus guardianes: pueden anularlo.',
   stopped:
@@ -108,7 +108,7 @@ export const claimantEs: ClaimantMessages = {
     'Su solicitud se ha retirado o se ha sustituido por otra más reciente. Si no lo esperaba, contacte con un guardián.',
   expired: 'Su solicitud ha caducado. Puede presentar otra, que los guardianes tendrán que aprobar de nuevo.',
   'recovery.expired':
-    'Su recuperación no se terminó a tiempo y ha caducado. Su dispositivo anterior aún puede cambiar o eliminar cualquier copia o testamento que tenga. Ya puede iniciar otra recuperación, que los guardianes tendrán que aprobar de nuevo.',
+    'Su recuperación no se terminó a tiempo y ha caducado. Su dispositivo anterior quizá aún pueda cambiar o eliminar cualquier copia o testamento que tenga. Ya puede iniciar otra recuperación, que los guardianes tendrán que aprobar de nuevo.',
 
   page: 'Para ver su solicitud, abra Wardkeep en la misma dirección web, el mismo dispositivo y el mismo navegador con los que la inició.',
   guardians: 'Los guardianes:',
