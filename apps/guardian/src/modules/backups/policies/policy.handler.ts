@@ -7,7 +7,6 @@ import {
   type VerifiedStatement,
   isChoosable,
   looserThanKept,
-  TAKE_OVER_TYPES,
   versionsOf,
   hasClassicalPlan,
 } from '@wardkeep/protocol/internal';
@@ -29,7 +28,6 @@ import { OwnerRightsService } from './owner-rights.service.js';
 import { PendingRecordService } from '../storage/pending-record.service.js';
 import { QuotaService } from '../storage/quota.service.js';
 import { latestPolicyOf, requireSmallStep } from './sequence-numbers.js';
-import { itemRecordOf } from '../storage/item-records.js';
 
 /** Limits per owner key and backup, because evaluating a claim reads all policies. At most 16 may be pending. */
 const BOUNDS: readonly StatementBound[] = [
@@ -102,9 +100,7 @@ export class PolicyHandler implements StatementHandler<'policy'> {
   async #requireKeptConditions({ body }: ParsedStatement<'policy'>, newest: VersionRow): Promise<void> {
     const { backupId, paths } = body;
     const { item } = await this.columns.read(this.db, backupId);
-    const statements = await this.statements.list(this.db, { backup_id: backupId }, TAKE_OVER_TYPES);
-    const { takeOvers } = itemRecordOf({ ...item, statements, versions: [], overrides: [], renamedAfter: 0 });
-    const version = versionsOf({ ...item, takeOvers, reports: [], permissions: [] }, this.clock.now()).find(
+    const version = versionsOf({ ...item, reports: [], permissions: [] }, this.clock.now()).find(
       ({ manifestId }) => manifestId === newest.manifest_id,
     );
     if (version === undefined || paths.inheritance === undefined) return;

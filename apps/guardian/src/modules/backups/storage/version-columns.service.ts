@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { erasureDueAt, type ItemRecord, newestPolicyOf } from '@wardkeep/protocol/internal';
+import { erasureDueAt, type ItemRecord, newestPolicyOf, TAKE_OVER_TYPES } from '@wardkeep/protocol/internal';
 import { type Reads, together, type Tx } from '../../../platform/database/index.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { StatementRepository, type StatementRow } from '../../statements/statement.repository.js';
@@ -10,6 +10,8 @@ import { isIntact } from './stored-backup.js';
 
 /** The least time between a transfer or scrub and an erasure that it schedules, so that a claim can be matched first. */
 export const ERASURE_GRACE_MS = 86_400_000;
+
+const TYPES = ['commit', 'policy', 'deletion', 'renewal-lost', ...TAKE_OVER_TYPES] as const;
 
 interface HeldItem {
   /** The live versions, staged ones included. */
@@ -31,7 +33,7 @@ export class VersionColumnsService {
   async read(reader: Reads, backupId: string): Promise<HeldItem> {
     const [rows, statements] = await together([
       this.backups.listLive(reader, backupId),
-      this.statements.list(reader, { backup_id: backupId }, ['commit', 'policy', 'deletion', 'renewal-lost']),
+      this.statements.list(reader, { backup_id: backupId }, TYPES),
     ]);
     const item = itemRecordOf({
       backupId,

@@ -87,6 +87,19 @@ describeOnBothEngines('when a version is due for erasure', (databases) => {
     expect(await node.retirement.sweep(node.clock.now())).toBe(1);
   });
 
+  it('keeps a version that was recovered under another name while a claim keeps the one before it', async () => {
+    const hers = { surname: 'Former', givenNames: 'Ada', dateOfBirth: '1980-05-01' };
+    const { origin } = (await ada.addItem('ada', {}, { lookup: hers })).manifest.body.header;
+    await ada.recover(await ada.addItem('ada', {}, RENEWAL), 'thief');
+    await node.enrol('thief', {}, { origin, backupVersion: 3, number: 3 });
+    node.clock.time += 115 * DAY;
+    const { claim } = await node.openClaim(hers);
+    node.clock.time += 10 * DAY;
+    expect(await node.retirement.sweep(node.clock.now())).toBe(0);
+    node.clock.time = (await node.standing.getClaim(claim.id)).expires_at + DAY;
+    expect(await node.retirement.sweep(node.clock.now())).toBe(2);
+  });
+
   it('keeps a backup for 120 days although an earlier release stored seven', async () => {
     await remove(first);
     const onDay = (day: number) => node.clock.now() + day * DAY;
