@@ -3,9 +3,12 @@ import { expect, it } from '@jest/globals';
 import { runInVirtualTime, TIMEOUT_MS } from '../simulation/simulate.js';
 import { REMOVALS } from './without.js';
 
+const RESTORED = 'he steals her phone; 35 days pass; she recovers; a guardian restores an old share file';
+
 it.each([
   ['every history of two events', ['--depth', '2']],
   ['five seeded histories on nodes', ['--nodes', '--seed', '2', '--histories', '5']],
+  ['a second recovery, when a restored guardian lacks the version of the first', ['--nodes', '--events', RESTORED]],
 ])(
   'keeps the five properties in %s',
   (_, args) => {

@@ -9,10 +9,13 @@ import {
   type StatementId,
 } from '@wardkeep/protocol/internal';
 import type { Federation } from '../../simulation/world/federation.js';
+import { sleep } from '../../simulation/world/virtual-time.js';
 import { type Change, type Claim, HER_DELAY_DAYS, heirWith, POSTPONEMENT, termsOf } from '../world.js';
 import type { Heir, Name, Person, Recovery, Signed, Signer, Version } from '../world.js';
 
 const HEIRS_PHRASE = 'a red kite over the harbour wall';
+/** Nodes fetch the records that they lack once a minute. */
+const RECORD_PASS_MS = 65_000;
 const wordsOf = (person: Person): string => `the blue boat that ${person} sailed`;
 
 export const identityOf = (who: Name | Person) => ({
@@ -193,11 +196,22 @@ export class Devices {
       wasAsked = await this.choose({ person: claim.claimant, device: claim.id, key: claim.id }, version.item, heir);
       ownership = await recover({ isOwnVersion: true });
     }
+    if (this.#awaitsRestored(ownership.error)) {
+      await sleep(RECORD_PASS_MS);
+      ownership = await recover({ isOwnVersion: true });
+    }
     if (ownership.error !== undefined)
       throw new Error(`the take-over of ${version.id} failed`, { cause: ownership.error });
     if (renewal !== null) this.manifestIds.set(renewal, ownership.rotation!.manifestId);
     await this.#noteKey(context, claim.id, version.item);
     return { heir: this.#heirIn(await client.fetchPolicy(context, this.backupIds.get(version.item)!)), wasAsked };
+  }
+
+  /** A renewal needs all three guardians. She is told to try again later if a restored one has yet to learn of her new key. */
+  #awaitsRestored(error: unknown): boolean {
+    const refusals = error instanceof client.TooFewGuardiansError ? error.outcomes : [];
+    const isBehind = refusals.some((each) => each.kind === 'refused' && each.error.code === 'OWNER_KEY_REPLACED');
+    return isBehind && this.federation.up.some(({ wasRestored }) => wasRestored);
   }
 
   /** A take-over names only the public key. The client derives that from a seed that is stored with the claim. */

@@ -10,7 +10,7 @@ import {
   type ReceiptOptions,
   type EnrolmentResult,
 } from './enrolment/stage-and-commit.js';
-import { isKeyReported } from './enrolment/reported-key.js';
+import { isKeyReported } from './enrolment/refused-key.js';
 import { LATEST_NUMBER_FIELDS } from './enrolment/stage.js';
 import {
   FIRST_NUMBERS,

@@ -32,8 +32,8 @@ export function finishesByItself(pending: StoredEnrolment, state: DeviceState, n
 }
 
 /**
- * Resumes each enrolment or renewal of the last four weeks that failed because a guardian was unreachable. It needs all
- * guardians, and leaves alone those that were cancelled or whose backup is deleted or taken over, on whichever device.
+ * Resumes each enrolment or renewal of the last four weeks that failed because a guardian was unreachable or behind. It
+ * needs all guardians, and leaves alone those that were cancelled or whose backup is deleted or taken over, on whichever device.
  * Call it when the app starts.
  *
  * @example

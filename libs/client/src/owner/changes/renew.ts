@@ -5,7 +5,7 @@ import { readState, RefusedError, TooFewGuardiansError, type ClientContext } fro
 import { requireChosen } from '../health/open-choice.js';
 import { isDeletedElsewhere, requireNotTakenOver } from '../health/standing.js';
 import { fetchBackupReport, withNewest } from '../enrolment/latest-version.js';
-import { isKeyReported } from '../enrolment/reported-key.js';
+import { isKeyReported } from '../enrolment/refused-key.js';
 import { lookupIdOf, policyOf } from '../enrolment/seal-version.js';
 import type { EnrolmentResult } from '../enrolment/stage-and-commit.js';
 import { nameVaultShares } from '../inspect-vault-shares.js';

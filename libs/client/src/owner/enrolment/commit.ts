@@ -12,7 +12,7 @@ import {
   type Outcome,
   rejectionsWith,
 } from '../../core/index.js';
-import { findReportedKeyError } from './reported-key.js';
+import { weighKeyRefusals } from './refused-key.js';
 import { stageAgain } from './stage.js';
 import { hasFreshReceipts, parseEnvelopeOf } from '@wardkeep/protocol/internal';
 import { federationTime } from '../../core/clock-correction.js';
@@ -55,7 +55,7 @@ export async function commit(
   if (!committed.enough) {
     const { ok, outcomes } = committed;
     const missed = { step: 'commit', need, got: ok.length };
-    throw findReportedKeyError(missed, outcomes, federation.config.size) ?? quorumError('commit', need, outcomes);
+    throw weighKeyRefusals(quorumError('commit', need, outcomes), missed, outcomes, federation.config.size);
   }
   const lost = lacking.filter((index) => committed.ok.every((each) => each.index !== index));
   return { outcomes: committed.outcomes, lost };

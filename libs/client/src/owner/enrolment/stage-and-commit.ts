@@ -9,10 +9,11 @@ import {
   type StoredEnrolment,
   type GuardianOutcome,
   type JoinedFederation,
+  type Outcome,
 } from '../../core/index.js';
 import { commit } from './commit.js';
 import { stage } from './stage.js';
-import { isKeyReported } from './reported-key.js';
+import { isKeyReported, mayLackTakeOver } from './refused-key.js';
 import { discardPending, saveBackup, saveCommit, saveWaiting, stopWaiting } from './stored-enrolment.js';
 import { fewestReceipts, lacksSpare } from './spare.js';
 
@@ -111,14 +112,13 @@ export async function stageAndCommit(
   };
 }
 
+/** A guardian that is an epoch or a take-over behind returns like one that is offline. */
+const isAbsent = (outcome: Outcome<unknown>): boolean =>
+  outcome.kind === 'unreachable' || outcome.kind === 'moved' || mayLackTakeOver(outcome);
+
 /** Rethrows an error. If absent guardians caused it, first marks the enrolment so that a check-up finishes it. */
 export async function failWaiting(context: ClientContext, stored: StoredEnrolment, error: unknown): Promise<never> {
-  // A guardian that is an epoch behind returns like one that is offline.
-  if (
-    error instanceof TooFewGuardiansError &&
-    error.outcomes.some(({ kind }) => kind === 'unreachable' || kind === 'moved')
-  )
-    await saveWaiting(context, stored);
+  if (error instanceof TooFewGuardiansError && error.outcomes.some(isAbsent)) await saveWaiting(context, stored);
   throw error;
 }
 

@@ -21,7 +21,7 @@ import {
   type JoinedFederation,
   type Outcome,
 } from '../../core/index.js';
-import { findReportedKeyError } from './reported-key.js';
+import { weighKeyRefusals } from './refused-key.js';
 import { saveReceipts, versionOf } from './stored-enrolment.js';
 
 /** Milliseconds to wait for other guardians once there are enough receipts. */
@@ -57,7 +57,7 @@ export async function stage(
   if (receipts.length < need) {
     await saveReceipts(context, stored, receipts);
     const missed = { step: 'stage', need, got: receipts.length };
-    throw findReportedKeyError(missed, outcomes, federation.config.size) ?? failureOf(need, receipts.length, outcomes);
+    throw weighKeyRefusals(failureOf(need, receipts.length, outcomes), missed, outcomes, federation.config.size);
   }
   return { version, receipts, outcomes };
 }

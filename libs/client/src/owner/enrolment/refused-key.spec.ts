@@ -29,11 +29,11 @@ beforeEach(async () => {
 
 const device = (...faults: Fault[]) => deviceOf(store, nodes.transport, ...faults);
 const refusing =
-  (step: 'stage' | 'commit', by = urls): Fault =>
+  (step: 'stage' | 'commit', by = urls, code = REFUSED.code): Fault =>
   async (sent, next) => {
     const isAsked = by.some((url) => sent.url.startsWith(url)) && sent.url.endsWith(step);
     const isReported = (await readState({ store })).enrolments.some(({ ownerKey }) => ownerKey === reportedKey);
-    return isAsked && isReported ? problem(403, REFUSED.code) : next(sent);
+    return isAsked && isReported ? problem(403, code) : next(sent);
   };
 async function stored() {
   const { owners, backups, enrolments } = await readState({ store });
@@ -56,6 +56,18 @@ it('gives up neither the enrolment nor the key for one guardian', async () => {
   const misled = device(refusing('stage', urls.slice(0, 1)));
   await expect(enrol(misled, { ...request, mayMakeNewKey: true })).rejects.toMatchObject({ code: 'TOO_FEW_GUARDIANS' });
   expect(await stored()).toEqual({ keys: 1, backups: 1, pending: 1 });
+});
+
+it('waits for one guardian that calls the key replaced, and believes two', async () => {
+  const replacedBy = (count: number) => device(refusing('stage', urls.slice(0, count), 'OWNER_KEY_REPLACED'));
+  await expect(enrol(replacedBy(1), request)).rejects.toMatchObject({ code: 'TOO_FEW_GUARDIANS', missing: [1] });
+  expect(await finishEnrolments(device())).toMatchObject([{ status: 'finished' }]);
+  await expect(enrol(replacedBy(2), request)).rejects.toMatchObject({ code: 'OWNER_KEY_REPLACED' });
+});
+
+it.each([REFUSED.code, 'OWNER_KEY_REPLACED'])('lets no single %s hide why the others refuse', async (code) => {
+  const full = device(refusing('stage', urls.slice(0, 1), code), refusing('stage', urls.slice(1), 'QUOTA_EXCEEDED'));
+  await expect(enrol(full, request)).rejects.toMatchObject({ code: 'QUOTA_EXCEEDED' });
 });
 
 it('keeps a waiting enrolment until its owner has seen the refusal', async () => {
