@@ -169,7 +169,7 @@ it('revokes the override with the signature that completes the quorum', async ()
   await expectText('Guardian 1 asks to revoke it.');
   await followLink(page, 'Revoke or correct');
   await page.getByLabel('never in other hands').check();
-  await sign('Hold to revoke');
+  await sign('Hold to revoke', 'override-revoke');
   await expectText('The override was revoked');
 });
 
