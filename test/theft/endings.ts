@@ -129,14 +129,13 @@ async function heirsInherit(history: History, isSettled: boolean): Promise<void>
   }
   for (const item of items) {
     const { id } = truth.lastVersion(item);
-    const claim = claims.get(truth.lastChoice(item))!;
-    const rounds = opened.get(claim)!;
+    const rounds = opened.get(claims.get(truth.lastChoice(item))!)!;
     // These must open after the ordinary wait, before any override could take effect.
     const isUntouched = isSettled || truth.stolenAt.size === 0 || truth.holders.get(item) === 'tablet';
     if (isUntouched && !rounds[0]!.includes(id))
       throw new Violation(isSettled ? 'no exit' : 'side effect', `${id} does not open to her heir in the usual time`);
     if (rounds.some((each) => each.includes(id))) judge.served += 1;
-    else await judge.heirFailed(item, claim);
+    else judge.heirFailed(item);
   }
 }
 

@@ -89,14 +89,12 @@ export class Judge {
   }
 
   /** Her heir did not get an item, although guardians followed the recipe. */
-  async heirFailed(item: string, claim: Claim): Promise<void> {
+  heirFailed(item: string): void {
     const { truth } = this;
     if (truth.isTheftUnknown(item, [truth.lastVersion(item).name]))
       this.risks.add('the theft was not reported, or with too late a date');
     else if (truth.hasCarriedTheft(item) || truth.isEntangled(item))
       this.risks.add('her own last change cannot be told from the thief’s');
-    else if (truth.areConditionsUncontested(item) && (await this.world.lacksHeirsName(claim, item)))
-      this.risks.add('nobody contested a deletion or replacement in time');
     else throw new Violation('no exit', `${truth.lastChoice(item)} does not get ${truth.lastVersion(item).id}`);
   }
 

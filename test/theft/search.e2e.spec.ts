@@ -4,11 +4,13 @@ import { runInVirtualTime, TIMEOUT_MS } from '../simulation/simulate.js';
 import { REMOVALS } from './without.js';
 
 const RESTORED = 'he steals her phone; 35 days pass; she recovers; a guardian restores an old share file';
+const SLOW_ESTATE = 'he steals her phone; she dies; he names himself; 130 days pass; every guardian is replaced';
 
 it.each([
   ['every history of two events', ['--depth', '2']],
   ['five seeded histories on nodes', ['--nodes', '--seed', '2', '--histories', '5']],
   ['a second recovery, when a restored guardian lacks the version of the first', ['--nodes', '--events', RESTORED]],
+  ['a claim that comes months after the thief has replaced her heir', ['--nodes', '--events', SLOW_ESTATE]],
 ])(
   'keeps the five properties in %s',
   (_, args) => {

@@ -118,14 +118,6 @@ export class Truth {
     return firsts.some((act) => now >= act.at + CONTEST_MS && !isContested(act));
   }
 
-  /** Whether the thief replaced her conditions, and nobody claimed under the item's name in time. */
-  areConditionsUncontested(item: string): boolean {
-    const { name } = this.lastVersion(item);
-    const opened = [...this.openedAt].filter(([{ names }]) => names.includes(name)).map(([, at]) => at);
-    const first = this.openThefts(item).find(({ heir }) => heir !== undefined);
-    return first !== undefined && opened.every((at) => at < first.at || at >= first.at + CONTEST_MS);
-  }
-
   /** Whether her own device has signed the thief's conditions again, and she has chosen none since. */
   hasCarriedTheft(item: string): boolean {
     const own = this.actsOn(item).findLast(({ by, heir }) => by === 'Ada' && heir !== undefined)!;

@@ -133,8 +133,6 @@ export interface World {
   tasks(claim: Claim): Result<readonly Task[]>;
   /** Whether the case shows that an item is vetoed or disputed. */
   isStopped(claim: Claim): Result<boolean>;
-  /** Whether the case lists an heir of an item whose name guardians have erased. */
-  lacksHeirsName(claim: Claim, item: string): Result<boolean>;
   form(claim: Claim, key: string, since: number): Result<Form>;
   /** Overrides a key on every item for which the case offers that. @returns false if nodes refuse for all */
   override(claim: Claim, key: string, since: number): Result<boolean>;

@@ -175,4 +175,15 @@ describe('the oracle', () => {
     expect([129, 131].map((day) => mustKeepPlan(on(day), item, replaced!.policy))).toEqual([true, false]);
     expect([129, 131].map((day) => mustErasePlan(on(day), item, replaced!.policy))).toEqual([false, true]);
   });
+
+  it.each([
+    [['Ben'], [true, false]],
+    [[], [false, true]],
+  ])('keeps a replaced plan of the current version only if it names heirs: %j', (executors, expected) => {
+    const { owner, item, on } = claimedWill();
+    owner.claims.pop();
+    const replaced = policyOf(10, { executors });
+    item.policies.push(replaced, policyOf(20));
+    expect([mustKeepPlan, mustErasePlan].map((must) => must(on(900), item, replaced))).toEqual(expected);
+  });
 });

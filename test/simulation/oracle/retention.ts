@@ -89,12 +89,16 @@ export function mustBeErased(situation: Situation, item: Item, version: Version)
   return situation.now > afterClaims(situation, from + delay + RETENTION, keptUntil);
 }
 
-/** A plan is kept for as long as a version would be, and while it is the last that a retained version had. */
+/** Promise 7: whenever a theft comes to light, guardians must be able to identify the heirs to whom she had left a version. */
+const namesHeirs = ({ form }: Item, { will }: Policy): boolean =>
+  form !== 'unplanned' && will !== null && will.executors.length > 0;
+
+/** A plan is kept for as long as a version would be, and with a retained version if it is its last or names its heirs. */
 export function mustKeepPlan(situation: Situation, item: Item, policy: Policy): boolean {
   const version = item.versions.findLast(({ at }) => at <= policy.at)!;
   if (version.isLost || !mustBeKept(situation, item, version)) return false;
   const next = item.policies.find(({ at }) => at > policy.at);
-  if (next === undefined || item.versions.some((each) => each.policy === next)) return true;
+  if (next === undefined || namesHeirs(item, policy) || item.versions.some((each) => each.policy === next)) return true;
   return situation.now < dateOf(situation, next.at, 'earliest') + RETENTION;
 }
 
@@ -107,6 +111,8 @@ export function mustErasePlan(situation: Situation, item: Item, policy: Policy):
   const isOfVersion = item.versions.some((each) => each.policy === policy || each.policy === next);
   const isKeptCondition = item.form === 'will' && lastOf(item.takeOvers) > policy.at;
   if ((isOfVersion || isKeptCondition) && !mustBeErased(situation, item, version)) return false;
+  const leftToHeirs = namesHeirs(item, policy) ? item.versions.filter(({ at }) => at <= policy.at) : [];
+  if (leftToHeirs.some((each) => !mustBeErased(situation, item, each))) return false;
   const from = Math.max(
     dateOf(situation, Math.max(next.at, waitsRestartedAt(situation)), 'latest'),
     situation.guardian?.heldSince ?? 0,

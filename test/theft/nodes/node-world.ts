@@ -112,7 +112,6 @@ export class NodeWorld implements World {
   takeWills = (claim: Claim, wanted: readonly string[]) => this.#settled(this.#devices.takeWills(claim, wanted));
   tasks = (claim: Claim) => this.#operators.tasks(claim);
   isStopped = async (claim: Claim) => (await this.#operators.read(claim)).progress!.hasVeto;
-  lacksHeirsName: World['lacksHeirsName'] = (...args) => this.#operators.lacksHeirsName(...args);
   form: World['form'] = (...args) => this.#operators.form(...args);
   override: World['override'] = (...args) => this.#operators.override(...args);
   revoke: World['revoke'] = (...args) => this.#operators.revoke(...args);

@@ -97,13 +97,6 @@ export class Operators {
     await this.#postAll(claim, 'match', { seen, backups: matched });
   }
 
-  async lacksHeirsName(claim: Claim, item: string): Promise<boolean> {
-    const versions = (await this.read(claim)).backups.filter(
-      ({ backupId }) => backupId === this.devices.backupIds.get(item),
-    );
-    return versions.some(({ heirs }) => heirs?.named.some(({ identity }) => identity === null) === true);
-  }
-
   #keyNamed = (ownerKey: string): string => [...this.devices.ownerKeys].find(([, each]) => each === ownerKey)![0];
 
   async tasks(claim: Claim): Promise<Task[]> {

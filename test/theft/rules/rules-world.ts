@@ -18,7 +18,6 @@ class RulesWorld implements World {
   wait = (ms: number) => this.#node.wait(ms);
   copyDevice(): void {}
   restoreGuardian(): void {}
-  lacksHeirsName = (): boolean => false;
 
   #stored = (claim: Claim): StoredClaim => this.#node.claims.get(claim)!;
 

@@ -2,8 +2,8 @@
 import { LIMITS } from '../limits.js';
 import { applicablePolicies } from './conditions/applicable-policies.js';
 import type { ItemState } from './owner/owner-state.js';
-import type { ItemRecord } from './owner/records.js';
-import type { StandingPolicy } from './owner/standing-policies.js';
+import type { ItemRecord, PolicyAct } from './owner/records.js';
+import { enrolledPolicyId, policiesInEffect, type StandingPolicy } from './owner/standing-policies.js';
 import type { VersionState } from './owner/versions.js';
 
 /** A replaced plan is retained as long as a replaced version, whether its successor is looser or not. */
@@ -19,7 +19,8 @@ export function erasablePlans({ record, versions }: ItemState, now: number): str
   const retained = versions
     .flatMap((version) => [version.policies, ...version.keptPolicies, policiesUntilRenewal(record, version)])
     .map((policies) => applicablePolicies(policies, RETENTION, now));
-  const needed = new Set(retained.flat().map(({ id }) => id));
+  const naming = versions.flatMap((version) => policiesNamingHeirs(record, version));
+  const needed = new Set([...retained.flat(), ...naming].map(({ id }) => id));
   const oldestRetained = retained.flatMap((policies) => policies.slice(0, 1));
   return record.policies
     .filter(({ id, body }) => !needed.has(id) && oldestRetained.some((later) => later.body.number > body.number))
@@ -31,4 +32,16 @@ function policiesUntilRenewal(item: ItemRecord, { backupVersion, policies }: Ver
   const renewals = item.commits.filter((each) => each.backupVersion > backupVersion);
   const renewalPolicies = item.policies.filter(({ id }) => renewals.some(({ policyId }) => policyId === id));
   return policies.filter(({ body }) => renewalPolicies.every((renewal) => body.number < renewal.body.number));
+}
+
+/**
+ * A change of heirs can prove to be a thief's at any time, for example once a death certificate arrives. Guardians then need
+ * the names of the earlier heirs, so these stay as long as a version that was left to them (promise 7).
+ */
+function policiesNamingHeirs(item: ItemRecord, version: VersionState): PolicyAct[] {
+  const ownId = enrolledPolicyId(item, version);
+  const enrolledWith = item.policies.find(({ id }) => id === ownId)?.body.number ?? 0;
+  return policiesInEffect(item).filter(
+    ({ body }) => body.number >= enrolledWith && (body.paths.inheritance?.executors.length ?? 0) > 0,
+  );
 }

@@ -105,7 +105,7 @@ describeOnBothEngines('when personal data is no longer needed', (databases) => {
     });
 
     it('erases a replaced plan after 120 days, unless a claim is live', async () => {
-      const sealed = await node.enrol('ada', undefined, { heirs: INHERITANCE_POLICY });
+      const sealed = await node.enrol('ada', undefined, { heirs: { ...INHERITANCE_POLICY, executors: [] } });
       const { backupId } = sealed.manifest.body.header;
       const again = { backupId, number: 2, paths: sealed.policy.body.paths, plan: null, parcelDigests: [] };
       await node.sayAs('ada', 'policy', again);

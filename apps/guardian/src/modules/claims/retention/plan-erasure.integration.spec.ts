@@ -33,10 +33,10 @@ describeOnBothEngines('when the epoch in which a plan was sealed ends', (databas
     await node.moves.eraseEpoch(node.config.epoch - 1);
   };
   /** Replaces the policy with one that has no plan. */
-  const replace = () => {
-    const { backupId } = sealed.manifest.body.header;
-    const { paths } = sealed.policy.body;
-    return node.sayAs('ada', 'policy', { backupId, number: 2, paths, plan: null, parcelDigests: [] });
+  const replace = (owner: string, backup: SealedBackup) => {
+    const { backupId } = backup.manifest.body.header;
+    const { paths } = backup.policy.body;
+    return node.sayAs(owner, 'policy', { backupId, number: 2, paths, plan: null, parcelDigests: [] });
   };
 
   it('still shows the plan for an inheritance claim', async () => {
@@ -64,13 +64,16 @@ describeOnBothEngines('when the epoch in which a plan was sealed ends', (databas
     expect([await factsOf(sealed), await factsOf(later)]).toEqual([PLAN.facts, 'born in Wil']);
   });
 
-  it('keeps a replaced plan readable until its erasure after 120 days', async () => {
-    await replace();
+  it('keeps a replaced plan readable until its erasure after 120 days, unless it names an heir', async () => {
+    const unnamed = await node.enrol('bo', undefined, { plan: { facts: 'born in Wil' } });
+    await replace('ada', sealed);
+    await replace('bo', unnamed);
     await moveAndErase();
-    expect(await factsOf(sealed)).toBe(PLAN.facts);
+    expect([await factsOf(sealed), await factsOf(unnamed)]).toEqual([PLAN.facts, 'born in Wil']);
     node.clock.time += 120 * DAY;
     await node.get(PlanErasureService).sweep(node.clock.now());
-    expect([await factsOf(sealed), await node.count('plan_keys')]).toEqual([undefined, 0]);
+    expect([await factsOf(sealed), await factsOf(unnamed)]).toEqual([PLAN.facts, undefined]);
+    expect(await node.count('plan_keys')).toBe(1);
   });
 
   it('erases a plan that a renewal replaced, but not before its version', async () => {
