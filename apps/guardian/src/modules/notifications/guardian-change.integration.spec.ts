@@ -16,7 +16,7 @@ import { PushSubscriptionRepository } from './push/push-subscription.repository.
 import { AnnouncementRepository } from '../membership/announcement.repository.js';
 import { FederationService } from '../membership/federation.service.js';
 import { PeerUnreachableError } from '../peers/transport.js';
-import { IDENTITY } from '../../testing/claimants.fixture.js';
+import { IDENTITY, keyOf } from '../../testing/claimants.fixture.js';
 import { INHERITANCE_POLICY, DAY, NOTARY } from '../../testing/heirs.fixture.js';
 import { countWhere } from '../../testing/tables.js';
 import { enrolOn } from '../reshare/enrolled.fixture.js';
@@ -30,6 +30,7 @@ import { headerOf, type MailingNode, startMailingNode } from './mailing-node.fix
 const HOUR = 3_600_000;
 const TO_OWNER = 'ada@example.org: Wardkeep: Your guardians have changed';
 const TO_EXECUTOR = 'notary@example.org: Wardkeep: New addresses to keep';
+const reach = (name: string, language = 'en') => ({ contact: '', mail: `${name}@example.org`, language });
 
 describeOnBothEngines('when the guardians change', (databases) => {
   let notified: MailingNode;
@@ -60,7 +61,6 @@ describeOnBothEngines('when the guardians change', (databases) => {
 
   it('mails owners and executors once each, in their language, and nobody else', async () => {
     await notified.start();
-    const reach = (name: string, language = 'en') => ({ contact: '', mail: `${name}@example.org`, language });
     const executors = [{ digest: NOTARY, nonce: NOTARY, identity: IDENTITY, ...reach('notary') }];
     const bo = await node.enrol('bo', undefined, {
       heirs: INHERITANCE_POLICY,
@@ -71,6 +71,40 @@ describeOnBothEngines('when the guardians change', (databases) => {
     expect(await status()).toBe('done');
     await node.moveTo({});
     expect(await after(DAY)).toEqual([]);
+  });
+
+  it.each([
+    ['only the new heir', false, []],
+    ['both heirs, if a report disputes the change', true, [TO_EXECUTOR]],
+  ])('after a change of heirs, mails %s', async (_, isReported, former) => {
+    await notified.start();
+    const { backupId, ownerKey } = notified.sealed.manifest.body.header;
+    const since = node.clock.now() + DAY;
+    node.clock.time += 2 * DAY;
+    const executors = [{ digest: ownerKey, nonce: NOTARY, identity: IDENTITY, ...reach('rolf') }];
+    const { paths } = notified.sealed.policy.body;
+    const changed = { ...paths, inheritance: { ...INHERITANCE_POLICY, executors: [{ digest: ownerKey }] } };
+    const policy = { number: 2, paths: changed, plan: { ...EMPTY_PLAN, owner: reach('ada'), executors } };
+    const said = { membership: node.federation.membership, ownerKey: keyOf('ada'), issuedAt: node.clock.now() };
+    const built = await buildPolicy({ ...said, backupId, policy }, systemRng);
+    await node.statements.accept({ text: built.policy.text, parcels: [...built.parcels] }, 'client');
+    const { claim } = await node.openClaim();
+    for (const index of node.quorum) await node.voteAs(index, claim.id);
+    const about = { claimId: claim.id, backupId, ownerKey, since };
+    if (isReported) for (const index of node.quorum) await node.takeAs(index, 'dated-override', about);
+    await notified.read();
+    await node.moveOn(notified.sealed);
+    const addresses = (await after(0)).filter((mail) => mail.includes('New addresses'));
+    expect(addresses).toEqual([...former, 'rolf@example.org: Wardkeep: New addresses to keep']);
+  });
+
+  it('mails no heir of a version that she has replaced with one that has no heirs', async () => {
+    await notified.start();
+    const plan = { ...EMPTY_PLAN, owner: reach('ada') };
+    const renewed = await node.enrol('ada', undefined, { backupVersion: 2, number: 2, plan });
+    await notified.read();
+    await node.moveOn(notified.sealed, renewed);
+    expect(await after(0)).toEqual([TO_OWNER]);
   });
 
   it('mails after a refresh only if an address has changed', async () => {

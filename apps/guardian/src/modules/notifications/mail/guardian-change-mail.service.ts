@@ -66,14 +66,11 @@ export class GuardianChangeMailService {
     });
   }
 
-  /** The owner and the executors of the current policy. Informed people hold no letter that could be outdated. */
+  /** The owner and her current executors. Informed people hold no letter that could be outdated. */
   async #listPeople(owner: string) {
     const rows = (await this.backups.listOwned(this.database, owner)).filter(({ status }) => status === 'committed');
-    const inForce = new Set(rows.map((row) => row.policy_id));
     const people = await this.people.list({ kind: 'inheritance', opened_at: this.clock.now() }, rows);
-    return people.filter(
-      ({ place: { role, policyId } }) => role === 'owner' || (role === 'executors' && inForce.has(policyId)),
-    );
+    return people.filter(({ place: { role }, isCurrent }) => role === 'owner' || (role === 'executors' && isCurrent));
   }
 
   async #send({ payload, signal }: Delivery): Promise<void> {

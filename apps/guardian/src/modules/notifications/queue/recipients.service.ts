@@ -5,6 +5,7 @@ import {
   replacesFrom,
   findOwnerMail,
   policiesForHeirs,
+  trustedPolicies,
   type Plan,
   type ClaimedVersion,
 } from '@wardkeep/protocol/internal';
@@ -31,9 +32,14 @@ export interface Recipient {
   /** A keyed hash of role and address, meaningful only on this node. */
   readonly recipient: string;
   readonly backupIds: readonly string[];
+  /** Whether a current version's newest plan lists it or, if a report disputes that plan, the last undisputed one. */
+  readonly isCurrent: boolean;
   /** The executors who have this address. */
   readonly executors: readonly { readonly backupId: string; readonly digest: string }[];
 }
+
+/** A version as a claim sees it, or as its owner's records do. Only these say whether it has been replaced. */
+type PlannedVersion = Pick<ClaimedVersion, 'manifestId' | 'policies'> & { readonly isCurrent?: boolean };
 
 interface Address {
   readonly mail: string;
@@ -61,7 +67,7 @@ export class RecipientsService {
   async list(
     asked: Pick<ClaimRow, 'kind' | 'opened_at'> & { readonly until?: number },
     rows: readonly BackupRow[],
-    derived: readonly ClaimedVersion[] = [],
+    derived: readonly PlannedVersion[] = [],
   ): Promise<readonly Recipient[]> {
     const missing = rows.filter((row) => derived.every(({ manifestId }) => manifestId !== row.manifest_id));
     const items = await this.owners.derive(this.db, missing, asked.kind);
@@ -69,18 +75,23 @@ export class RecipientsService {
     const found = new Map<string, Recipient>();
     for (const row of rows) {
       const { backup_id: backupId } = row;
-      const { policies = [] } = versions.find((each) => each.manifestId === row.manifest_id) ?? {};
+      const { policies = [], isCurrent: isInForce = true } =
+        versions.find((each) => each.manifestId === row.manifest_id) ?? {};
       const known = policies.filter(
         (policy) => asked.until === undefined || isReached(replacesFrom(policy), asked.until),
       );
-      for (const { id } of policiesForHeirs(known, asked.opened_at).toReversed()) {
+      const applying = policiesForHeirs(known, asked.opened_at);
+      const current = isInForce ? [applying.at(-1)?.id, trustedPolicies(applying).at(-1)?.id] : [];
+      for (const { id } of applying.toReversed()) {
         const plan = await this.plans.find(id);
         for (const { place, mail } of peopleIn(id, plan)) {
           const recipient = this.recipientOf(place.role, mail);
-          const before = found.get(recipient) ?? { place, recipient, backupIds: [], executors: [] };
+          const before = found.get(recipient) ?? { place, recipient, backupIds: [], executors: [], isCurrent: false };
           const digest = place.role === 'executors' ? plan?.executors[place.at]?.digest : undefined;
           const executors = before.executors.concat(digest === undefined ? [] : { backupId, digest });
-          found.set(recipient, { ...before, executors, backupIds: [...new Set([...before.backupIds, backupId])] });
+          const backupIds = [...new Set([...before.backupIds, backupId])];
+          const isCurrent = before.isCurrent || current.includes(id);
+          found.set(recipient, { ...before, executors, backupIds, isCurrent });
         }
       }
     }
