@@ -25,12 +25,11 @@ import { StatementService } from '../statements/statement.service.js';
 import { BATCH_PAUSE_MS, OWNERS_PER_BATCH } from './mail/guardian-change-mail.service.js';
 import { GuardianChangeWorker } from './guardian-change.worker.js';
 import { MailTurnService } from './mail/mail-turn.service.js';
-import { headerOf, type MailingNode, startMailingNode } from './mailing-node.fixture.js';
+import { headerOf, type MailingNode, reach, startMailingNode } from './mailing-node.fixture.js';
 
 const HOUR = 3_600_000;
 const TO_OWNER = 'ada@example.org: Wardkeep: Your guardians have changed';
 const TO_EXECUTOR = 'notary@example.org: Wardkeep: New addresses to keep';
-const reach = (name: string, language = 'en') => ({ contact: '', mail: `${name}@example.org`, language });
 
 describeOnBothEngines('when the guardians change', (databases) => {
   let notified: MailingNode;

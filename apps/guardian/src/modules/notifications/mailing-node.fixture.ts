@@ -12,7 +12,7 @@ import { INHERITANCE_POLICY, NOTARY } from '../../testing/heirs.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 import { NotificationsModule } from './notifications.module.js';
 
-const reach = (name: string, language = 'en') => ({ contact: '', mail: `${name}@example.org`, language });
+export const reach = (name: string, language = 'en') => ({ contact: '', mail: `${name}@example.org`, language });
 const PLAN = {
   informed: [{ name: 'Cara', ...reach('cara', 'es') }],
   executors: [{ digest: NOTARY, nonce: NOTARY, identity: IDENTITY, ...reach('notary') }],
