@@ -9,7 +9,7 @@ export { checkSecretPhrase, generateSecretPhrase, type SecretPhraseCheck } from 
 export { connectClient, startClient, type BrowserClient, type CallOptions, type WorkerEnd } from './browser-client.js';
 export { BrowserError, type BrowserErrorCode } from './errors.js';
 export { type OperationName, type Operations } from './operations.js';
-export { browserSupport, isModernBrowser, requestPersistence } from './support.js';
+export { browserSupport, checkWebAssembly, isModernBrowser, requestPersistence } from './support.js';
 export type {
   BackupOverview,
   ClaimOverview,

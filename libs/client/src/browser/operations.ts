@@ -29,6 +29,8 @@ const exclusive = <Count extends number>(argumentCount: Count): Operation<Count>
 export const OPERATIONS = {
   /** Summarises the stored state. Makes no request. */
   overview: shared(0),
+  /** Checks that the worker, where Argon2id runs, may run WebAssembly. Call it before asking for a secret. */
+  checkWebAssembly: shared(0),
   join: shared(1),
   /** As `join`, but first asks the page's own server, given by its URL. It may be a guardian whom an old invite lacks. */
   joinFromPage: shared(2),
@@ -37,8 +39,8 @@ export const OPERATIONS = {
   /** Reads a joined federation from the stored state. Makes no request. */
   federation: shared(1),
   refreshFederation: shared(1),
-  /** Indexes of the guardians that do not respond now. */
   checkInvite: shared(1),
+  /** Indexes of the guardians that do not respond now. */
   listUnreachableGuardians: shared(1),
   /** Whether a new backup may be finished without a spare. */
   canEnrolWithoutSpare: shared(1),

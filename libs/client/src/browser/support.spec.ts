@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it } from '@jest/globals';
 import '@wardkeep/testing';
 import { browserStore } from './store/browser-store.js';
-import { browserSupport, isModernBrowser, type BrowserGlobals } from './support.js';
+import { browserSupport, checkWebAssembly, isModernBrowser, type BrowserGlobals } from './support.js';
 
 const crypto = globalThis.crypto;
 const locks = { request: async (_name: string, work: () => unknown) => work() } as unknown as LockManager;
@@ -74,5 +74,21 @@ describe('when IndexedDB fails to open', () => {
     const store = browserStore(modern);
     await expect(store.load()).rejects.toThrowCode(code, 'BrowserError');
     await expect(store.save('{}')).rejects.toThrowCode(code, 'BrowserError');
+  });
+});
+
+describe('checkWebAssembly', () => {
+  it('passes where a module runs', async () => {
+    await expect(checkWebAssembly()).resolves.toBeUndefined();
+  });
+
+  it('gives WEBASSEMBLY_UNAVAILABLE where a module compiles but may not run, as in Safari 15', async () => {
+    const { instantiate } = WebAssembly;
+    Reflect.set(WebAssembly, 'instantiate', () => Promise.reject(new Error('Refused to create a WebAssembly object')));
+    try {
+      await expect(checkWebAssembly()).rejects.toMatchObject({ code: 'WEBASSEMBLY_UNAVAILABLE' });
+    } finally {
+      Reflect.set(WebAssembly, 'instantiate', instantiate);
+    }
   });
 });

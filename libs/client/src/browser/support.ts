@@ -1,5 +1,5 @@
 /** Browser feature detection. */
-import type { BrowserErrorCode } from './errors.js';
+import { BrowserError, type BrowserErrorCode } from './errors.js';
 
 /** The features available to this page. */
 interface BrowserSupport {
@@ -47,6 +47,22 @@ export function browserSupport(globals: BrowserGlobals = globalThis): BrowserSup
 /** Checks for `throwIfAborted` (Chrome 100, Safari 15.4), the newest feature that the client needs. Call it once {@link browserSupport} has passed. */
 export function isModernBrowser(globals: BrowserGlobals = globalThis): Promise<boolean> {
   return Promise.resolve('throwIfAborted' in (globals.AbortSignal?.prototype ?? {}));
+}
+
+const EMPTY_MODULE = Uint8Array.of(0, 0x61, 0x73, 0x6d, 1, 0, 0, 0);
+
+/**
+ * Checks that this thread may run WebAssembly, which Argon2id needs. Compiling a module is not enough: under a content
+ * security policy, Safari 15 compiles one and then refuses to run it.
+ *
+ * @throws BrowserError WEBASSEMBLY_UNAVAILABLE
+ */
+export async function checkWebAssembly(): Promise<void> {
+  try {
+    await WebAssembly.instantiate(EMPTY_MODULE);
+  } catch (error) {
+    throw new BrowserError('WEBASSEMBLY_UNAVAILABLE', String(error));
+  }
 }
 
 /**

@@ -15,6 +15,7 @@ import { federationView, membershipView, type FoundFederationView } from '../dev
 import type { BrowserStore } from './store/browser-store.js';
 import { deviceOverview } from '../device/views.js';
 
+export { checkWebAssembly } from './support.js';
 export { checkInvite } from '../federation/check-invite.js';
 export { claimStatus } from '../claimant/claim-status.js';
 export { dropClaim } from '../claimant/drop-claim.js';
