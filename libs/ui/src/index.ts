@@ -7,6 +7,7 @@ export { ErrorNotice } from './feedback/error-notice.js';
 export { LeaveQuestion } from './leave/leave-question.js';
 export { UnsavedInputGuard } from './leave/unsaved-input-guard.js';
 export { canRunApps } from './loading/can-run.js';
+export { cancelOptionalLoads } from './loading/cancellable-fetch.js';
 export { loadWithNotice } from './loading/with-notice.js';
 export { QrCode } from './qr/qr-code.js';
 export { QrReader } from './qr/qr-reader.js';

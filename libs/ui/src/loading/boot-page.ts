@@ -1,6 +1,7 @@
 /** Starts a built app. It is bundled apart from the app, so that it arrives long before React on a slow line. */
 import { findSetting } from '../text/preferred-language.js';
 import { canRunApps } from './can-run.js';
+import { fetchUntilCancelled } from './cancellable-fetch.js';
 import { type ChunkGraph, chunkLoader } from './chunk-loader.js';
 import { loadWithNotice } from './with-notice.js';
 
@@ -46,7 +47,7 @@ export async function bootPage(showFirstScreen: (root: HTMLElement) => void): Pr
   const root = document.getElementById('root');
   if (root === null || !canRunApps()) return;
   const { src: base } = document.currentScript as HTMLScriptElement;
-  const loader = chunkLoader(CHUNK_GRAPH, { base, runScript, repeat: loadWithNotice });
+  const loader = chunkLoader(CHUNK_GRAPH, { base, runScript, prefetch: fetchUntilCancelled, repeat: loadWithNotice });
   Object.assign(window, { wardkeepChunk: loader.register });
   const advice = [...root.children];
   root.replaceChildren();

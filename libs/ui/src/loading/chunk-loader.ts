@@ -18,6 +18,8 @@ interface ChunkHost {
   readonly base: string;
   /** Fetches a script and runs it. */
   readonly runScript: (url: string) => Promise<unknown>;
+  /** Fetches an optional script into the browser's cache. Unlike running it, that can be cancelled. */
+  readonly prefetch?: (url: string) => Promise<unknown>;
   /** Repeats a load until it succeeds. */
   readonly repeat: (load: () => Promise<unknown>) => Promise<unknown>;
 }
@@ -25,14 +27,20 @@ interface ChunkHost {
 /** Whether the app can go on without this chunk. Its import then rejects instead of waiting for the network. */
 export const isOptional = (path: string): boolean => path.startsWith('./optional-');
 
-export function chunkLoader({ imports }: ChunkGraph, { base, runScript, repeat }: ChunkHost) {
+export function chunkLoader({ imports }: ChunkGraph, { base, runScript, prefetch, repeat }: ChunkHost) {
   const bodies = new Map<string, ChunkBody>();
   const modules = new Map<string, { exports: unknown }>();
   const fetching = new Map<string, Promise<unknown>>();
 
+  async function fetchScript(path: string): Promise<void> {
+    const url = new URL(path, base).href;
+    if (prefetch !== undefined && isOptional(path)) await prefetch(url);
+    await runScript(url);
+  }
+
   async function fetchChunk(path: string): Promise<void> {
     if (bodies.has(path)) return;
-    const running = fetching.get(path) ?? runScript(new URL(path, base).href).finally(() => fetching.delete(path));
+    const running = fetching.get(path) ?? fetchScript(path).finally(() => fetching.delete(path));
     fetching.set(path, running);
     await running;
     if (!bodies.has(path)) throw new TypeError(`script is not the chunk ${path}`);

@@ -26,8 +26,24 @@ export function StrengthMeter({ strength: typed, federation }: StrengthMeterProp
   if (strength.kind === 'refused') return <ErrorText>{t('strength.refused')}</ErrorText>;
   if (rating === null) return null;
   const { level, bits, warnings } = rating;
-  // The word lists can only lower a rating, so a low one is shown at once.
-  if (isPending && level !== 'name' && level !== 'weak') return <Hint>{t('strength.checking')}</Hint>;
+  // The word lists can only lower a rating, so a low one and every warning are shown at once.
+  const isUnsure = isPending && level !== 'name' && level !== 'weak';
+  const warningList =
+    warnings.length === 0 ? null : (
+      <List size="sm">
+        {warnings.map((warning) => (
+          <List.Item key={warning}>{t(`strength.warnings.${warning}`)}</List.Item>
+        ))}
+      </List>
+    );
+  if (isUnsure) {
+    return (
+      <Stack gap="xs" aria-live="polite">
+        <Hint>{t('strength.checking')}</Hint>
+        {warningList}
+      </Stack>
+    );
+  }
   const { unit, count } = collusionTime(bits);
   const needed = federation.size.recoverThreshold;
   const width = `${String(Math.max(4, Math.min(100, (bits / FULL_BITS) * 100)))}%`;
@@ -38,13 +54,7 @@ export function StrengthMeter({ strength: typed, federation }: StrengthMeterProp
           <div style={{ width }} />
         </div>
         <Text fw={650}>{t(`strength.levels.${level}`)}</Text>
-        {warnings.length === 0 ? null : (
-          <List size="sm">
-            {warnings.map((warning) => (
-              <List.Item key={warning}>{t(`strength.warnings.${warning}`)}</List.Item>
-            ))}
-          </List>
-        )}
+        {warningList}
         {level === 'name' ? <Text size="sm">{t('strength.collusionAtOnce', { needed })}</Text> : null}
         {estimator === undefined && !isPending ? <Hint>{t('strength.rough')}</Hint> : null}
       </Stack>

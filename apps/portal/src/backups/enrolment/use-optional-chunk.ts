@@ -1,4 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
+import { cancelOptionalLoads } from '@wardkeep/ui';
 
 const AGAIN_MS = 3000;
 
@@ -6,7 +7,11 @@ const AGAIN_MS = 3000;
 export function useOptionalChunk<T>(name: string, load: () => Promise<T>, enabled = true) {
   const { data, isLoading, errorUpdateCount } = useQuery({
     queryKey: [name],
-    queryFn: load,
+    queryFn: ({ signal }) => {
+      // The form has left the screen, and the enrolment that follows needs the line.
+      signal.addEventListener('abort', cancelOptionalLoads);
+      return load();
+    },
     enabled,
     staleTime: Infinity,
     retry: false,
