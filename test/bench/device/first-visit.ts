@@ -13,20 +13,39 @@ import { type Goal, type Row, rowOf } from '../frame/row.js';
 import type { BenchOptions } from '../frame/section.js';
 
 const BASELINE = '6b6911d9';
+/** The last version in which a newcomer waited for the guardians' names before she could do anything. */
+const INVITE_BASELINE = '112174ee';
 
-/** What the page has at each stage, in both versions. */
+/** What the page has at each stage, in every version. */
 const STAGES = {
   'first screen': 'a[href="#/protect"]',
   'start page with React': 'main details',
-  'guardians of an invite link': 'main input[type=checkbox]',
+  'first field of an invite link': 'main input',
+  'guardians of an invite link': 'main section input[type=checkbox], main input[type=radio]',
 };
 type Stage = keyof typeof STAGES;
 type Sample = Traffic & { readonly stage: Stage; readonly ms: number };
 
-const GOALS = { ms: { atMost: 0.333 }, requests: { atMost: 10 }, bytes: { atMost: 150_000 } };
+type Unit = 'ms' | 'requests' | 'bytes';
 
-async function buildBaseline(): Promise<string> {
-  const root = await buildCommit(BASELINE);
+const GOALS: Partial<Record<Stage, Partial<Record<Unit, Goal>>>> = {
+  'first screen': { ms: { atMost: 0.333 }, requests: { atMost: 10 }, bytes: { atMost: 150_000 } },
+  'first field of an invite link': { ms: { atMost: 0.5 } },
+};
+
+/** A way into the portal, and the commit to which it is compared. */
+const VISITS = [
+  { baseline: BASELINE, isInvited: false, stages: ['first screen', 'start page with React'] },
+  {
+    baseline: INVITE_BASELINE,
+    isInvited: true,
+    stages: ['first field of an invite link', 'guardians of an invite link'],
+  },
+] as const;
+type Visit = (typeof VISITS)[number];
+
+async function buildBaseline(commit: string): Promise<string> {
+  const root = await buildCommit(commit);
   const cwd = join(root, 'apps/portal');
   if (existsSync(join(cwd, 'dist/index.html'))) return root;
   const vite = join(existsSync(join(root, 'node_modules/vite')) ? root : ROOT, 'node_modules/vite/bin/vite.js');
@@ -54,15 +73,14 @@ function visit(federation: RunningFederation, fragment: string, stages: readonly
   });
 }
 
-async function measureCheckout(root: string, rounds: number): Promise<Sample[]> {
+async function measureCheckout(root: string, { isInvited, stages }: Visit, rounds: number): Promise<Sample[]> {
   const environment = { WARDKEEP_PORTAL_APP: join(root, 'apps/portal/dist') };
   const federation = await RunningFederation.found({ guardians: 3, program: guardianOf(root), environment });
   try {
     const { code } = await federation.createInvite();
     const samples: Sample[] = [];
     for (let round = 0; round < rounds; round += 1) {
-      samples.push(...(await visit(federation, '', ['first screen', 'start page with React'])));
-      samples.push(...(await visit(federation, `#${code}`, ['guardians of an invite link'])));
+      samples.push(...(await visit(federation, isInvited ? `#${code}` : '', stages)));
     }
     return samples;
   } finally {
@@ -70,22 +88,29 @@ async function measureCheckout(root: string, rounds: number): Promise<Sample[]> 
   }
 }
 
-/** A first visit to the portal at 400 kbit/s and 400 ms, beside the same visit to the baseline's own nodes. */
-export async function measureFirstVisit({ quick, say }: BenchOptions): Promise<Row[]> {
-  say(`  first visit, at ${BASELINE} and now`);
-  const rounds = quick ? 1 : 3;
-  const before = await measureCheckout(await buildBaseline(), rounds);
-  const now = await measureCheckout(ROOT, rounds);
-  return Object.keys(STAGES).flatMap((stage) =>
+async function compare(way: Visit, rounds: number): Promise<Row[]> {
+  const before = await measureCheckout(await buildBaseline(way.baseline), way, rounds);
+  const now = await measureCheckout(ROOT, way, rounds);
+  return way.stages.flatMap((stage) =>
     (['ms', 'requests', 'bytes'] as const).flatMap((unit) => {
       const figure = (of: string, samples: readonly Sample[]) => ({
         name: `${of}, ${stage}${unit === 'ms' ? '' : `: ${unit}`}`,
         unit,
         value: median(samples.filter((sample) => sample.stage === stage).map((sample) => sample[unit])),
       });
-      const baseline = figure(`portal of ${BASELINE}`, before);
-      const goal: Goal | null = stage === 'first screen' ? GOALS[unit] : null;
+      const baseline = figure(`portal of ${way.baseline}`, before);
+      const goal = GOALS[stage]?.[unit] ?? null;
       return [rowOf(baseline), rowOf(figure('portal', now), unit === 'ms' ? baseline : null, goal)];
     }),
   );
+}
+
+/** First visits to the portal at 400 kbit/s and 400 ms, beside the same visits to a baseline's own nodes. */
+export async function measureFirstVisit({ quick, say }: BenchOptions): Promise<Row[]> {
+  const rows: Row[] = [];
+  for (const way of VISITS) {
+    say(`  first visit${way.isInvited ? ' by invite' : ''}, at ${way.baseline} and now`);
+    rows.push(...(await compare(way, quick ? 1 : 3)));
+  }
+  return rows;
 }
