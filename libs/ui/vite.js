@@ -28,7 +28,8 @@ const oldest = Object.fromEntries(
 );
 export const target = Object.entries(oldest).map(([name, version]) => name + version);
 
-const BROWSERS = `Chrome ${oldest.chrome}, Firefox ${oldest.firefox}, iOS ${oldest.ios}`;
+/** Safari 15 runs the pages, and so a veto, but their policy lets it run no WebAssembly: it does not know `'wasm-unsafe-eval'`. */
+const BROWSERS = `Chrome ${oldest.chrome}, Firefox ${oldest.firefox}, iOS 16`;
 const ADVICE = `<div class="ward-advice">
       <p>Wardkeep has not started. Load this page again, with JavaScript allowed. If that does not help, your browser may be too old: update it, or use another device. The oldest that work: ${BROWSERS}.</p>
       <p lang="es">Wardkeep no se ha iniciado. Cargue esta página de nuevo, con JavaScript permitido. Si no sirve, puede que su navegador sea muy antiguo: actualícelo o use otro dispositivo. Los más antiguos que funcionan: ${BROWSERS}.</p>

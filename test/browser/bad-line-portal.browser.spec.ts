@@ -190,9 +190,8 @@ describe('when a family has a bad line', () => {
       await follow(/^Plan your inheritance/);
       await steps.typeIdentity(page, BEN);
       await steps.clickContinue(page);
-      await steps.enterInvite(page, (await federation.createInvite()).code);
+      await steps.enterInvite(page, (await federation.createInvite()).code, { ...ANNA, givenNames: 'Rosa' });
       await steps.typeNote(page, NOTE);
-      await steps.typeIdentity(page, { ...ANNA, givenNames: 'Rosa' });
       await page.getByLabel('Email for warnings').fill('rosa@example.org');
       await steps.typeMemorable(page, MEMORABLE);
       await page.getByLabel('Type it back').fill(await readWords('Secret phrase'));

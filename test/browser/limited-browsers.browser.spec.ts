@@ -68,6 +68,17 @@ const sees = (text: string | RegExp) => expect(page.getByText(text).first()).toB
 const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
 const clipboard = () => page.evaluate(() => navigator.clipboard.readText());
 
+/** Serves the portal's files with the policy as Safari 15 reads it, which does not know `'wasm-unsafe-eval'`. */
+async function forbidWebAssembly({ context }: Person, files: string): Promise<void> {
+  await context.route(files, async (route) => {
+    if (route.request().url().includes('/v1/')) return route.continue();
+    const response = await route.fetch();
+    const headers = response.headers();
+    const policy = headers['content-security-policy']!.replace(" 'wasm-unsafe-eval'", '');
+    return route.fulfill({ response, headers: { ...headers, 'content-security-policy': policy } });
+  });
+}
+
 /** Runs in a page. The first share fails, and later ones leave the file's text in the page's title. */
 function shareOnSecondTry(): void {
   let tries = 0;
@@ -155,7 +166,7 @@ describe('when the portal opens inside another app', () => {
     await press('Copy link');
     expect([page.url(), await clipboard()]).toEqual([link, link]);
     await press('Continue here anyway');
-    await sees('Check your guardians');
+    await sees('Where is your invite from?');
     expect(page.url()).toBe(`${url}/#/protect`);
   });
 
@@ -189,18 +200,28 @@ describe('before anything is typed', () => {
     await sees('Ask a guardian for a new one');
     await page.getByLabel(/^Invite code/).fill((await federation.createInvite()).code);
     await press('Continue');
-    await sees('Check your guardians');
+    await sees('Where is your invite from?');
+  });
+
+  it.each([
+    ['the page', '**/*'],
+    ['only the worker', '**/assets/client.worker*'],
+  ])('refuses an invite link where %s may run no WebAssembly', async (_, files) => {
+    const person = await newPerson();
+    await forbidWebAssembly(person, files);
+    page = await person.open(`${url}/#${(await federation.createInvite()).code}`);
+    await sees('This browser cannot lock or open secrets');
+    await sees('needs iOS 16');
+    expect(await page.getByRole('textbox').count()).toBe(0);
   });
 
   it('says that WebAssembly is missing, and still lets the owner veto', async () => {
     const identity = newIdentity();
     const owner = await enrolPerson(federation, { identity });
     const { claimId } = await claimAs(federation, identity, { approvedBy: [1] });
-    page = await importDeviceState(
-      await newPerson(() => void Reflect.deleteProperty(window, 'WebAssembly')),
-      url,
-      owner.device,
-    );
+    const person = await newPerson();
+    await forbidWebAssembly(person, '**/*');
+    page = await importDeviceState(person, url, owner.device);
     for (const path of ['/protect', '/recover', '/heirs', `/backups/${owner.backupId}/change`]) {
       await goHome(page);
       await goToPath(page, path);
@@ -235,7 +256,7 @@ describe('when a messenger has re-encoded a link', () => {
     async (form) => {
       const { code } = await federation.createInvite();
       page = await (await newPerson()).open(`${url}/${form.replace('CODE', code)}`);
-      await sees('Check your guardians');
+      await sees('Where is your invite from?');
       expect(page.url()).not.toContain(code);
     },
   );

@@ -19,7 +19,6 @@ import {
   Person,
   signIn,
   SIZES,
-  typeIdentity,
   typeNote,
 } from './harness/index.js';
 import { copyWithOldWorker, removeNewerApis } from './harness/old-browsers.js';
@@ -173,7 +172,7 @@ describe('when a file fails to load and the signal returns', () => {
       await cut(person, 'optional-strength'),
     ];
     const page = await person.open(`${portal}/#/protect`);
-    await enterInvite(page, invite);
+    await enterInvite(page, invite, IDENTITY);
     await page
       .getByRole('main')
       .locator('textarea:visible')
@@ -182,7 +181,6 @@ describe('when a file fails to load and the signal returns', () => {
     await restoreWords();
     await expect(page.getByText(/Valid seed/)).toBeVisible();
     await typeNote(page, NOTE);
-    await typeIdentity(page, IDENTITY);
     await page.getByLabel('Memorable information', { exact: true }).fill(MEMORABLE);
     await expect(page.getByText(/rough/i)).toBeVisible();
     await restoreStrength();
@@ -254,7 +252,7 @@ describe('in a browser that is older still', () => {
     await person.context.addInitScript(() => Reflect.deleteProperty(AbortSignal.prototype, 'throwIfAborted'));
     for (const url of [portal, federation.at(1).adminUrl, EMERGENCY]) {
       const page = await person.open(url);
-      await expect(page.getByText(/too old.*Chrome 100.*iOS 15\.4/)).toBeVisible();
+      await expect(page.getByText(/too old.*Chrome 100.*iOS 16/)).toBeVisible();
     }
   });
 });

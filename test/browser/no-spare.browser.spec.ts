@@ -10,7 +10,6 @@ import {
   Person,
   Reviewer,
   signIn,
-  typeIdentity,
   typeMemorable,
   typeNote,
 } from './harness/index.js';
@@ -37,10 +36,9 @@ afterAll(async () => {
 describe('when one guardian of four is down', () => {
   it('finishes a new backup once its owner agrees to keep her own copy', async () => {
     page = await (await Person.with(browser)).open(`${federation.at(1).url}/#/protect`);
-    await enterInvite(page, federation.plainInvite());
+    await enterInvite(page, federation.plainInvite(), newIdentity());
     await expect(page.getByText('or finish now and keep your own copy')).toBeVisible();
     await typeNote(page, 'a note');
-    await typeIdentity(page, newIdentity());
     await typeMemorable(page, 'the blue boat at Arosa sank in a dry winter');
     await page.getByRole('button', { name: 'Protect it now' }).click();
     await expect(page.getByText('Or finish without a spare')).toBeVisible();

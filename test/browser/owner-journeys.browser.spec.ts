@@ -97,11 +97,10 @@ describe('when an owner leaves a seed and a will to one person', () => {
     await typeIdentity(page, BEN);
     await look('beneficiary');
     await clickContinue(page);
-    await enterInvite(page, code);
+    await enterInvite(page, code, OWNER);
     await page.getByRole('textbox', { name: 'Wallet seed' }).fill(SEED);
     await clickContinue(page);
     await heading('About you');
-    await typeIdentity(page, OWNER);
     await typeMemorable(page, MEMORABLE);
     await expectText('SAMPLE, ADA MARIA, 1984-02-29');
     await expectText('SAMPLE, BEN, 1990-01-02');

@@ -94,7 +94,7 @@ describe('when somebody looks for their guardians', () => {
 describe('when a date of birth is entered', () => {
   beforeAll(async () => {
     await start('/protect');
-    await enterInvite(page, federation.plainInvite());
+    await enterInvite(page, federation.plainInvite(), { surname: 'Sample', givenNames: '', dateOfBirth: '1974-01-01' });
     await typeNote(page, 'under the third stone');
   });
 

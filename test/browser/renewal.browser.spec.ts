@@ -14,7 +14,6 @@ import {
   Person,
   reviewRenewal,
   Reviewer,
-  typeIdentity,
   typeMemorable,
   openItem,
 } from './harness/index.js';
@@ -77,9 +76,12 @@ beforeAll(async () => {
     if (request.url().endsWith(PUBLIC_ROUTES.ticketRehearsal.path)) rehearsals.add(request.postDataJSON().request);
   });
   await page.getByRole('link', { name: /^Protect a secret/ }).click();
-  await enterInvite(page, (await federation.createInvite()).code);
+  await enterInvite(page, (await federation.createInvite()).code, {
+    surname: 'Sample',
+    givenNames: 'Ada Maria',
+    dateOfBirth: '1984-02-29',
+  });
   await typeSeed('otter-mill-47');
-  await typeIdentity(page, { surname: 'Sample', givenNames: 'Ada Maria', dateOfBirth: '1984-02-29' });
   await typeMemorable(page, MEMORABLE);
   await press('Protect it now');
   await expectProtected();

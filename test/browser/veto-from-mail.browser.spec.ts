@@ -17,7 +17,6 @@ import {
   moveKeysTo,
   Person,
   Reviewer,
-  typeIdentity,
   typeMemorable,
   typeNote,
   vetoFromMail,
@@ -150,12 +149,11 @@ describe('when a guardian is down', () => {
       await federation.stopAll([3]);
       const owner = await Person.with(browser);
       const page = await owner.open(`${federation.at(1).url}/#/protect`);
-      await enterInvite(page, federation.plainInvite());
+      await enterInvite(page, federation.plainInvite(), newIdentity());
       await expect(page.getByText('Not responding: Guardian 3')).toBeVisible();
       const leaves = when === 'the next visit';
       if (leaves) await look(page, 'guardian-down');
       await typeNote(page, 'a note');
-      await typeIdentity(page, newIdentity());
       await typeMemorable(page, MEMORABLE);
       await page.getByRole('button', { name: 'Protect it now' }).click();
       await page.getByText('it finishes by itself').waitFor();

@@ -67,12 +67,11 @@ it('takes the seed and the memorable information once, and then both children', 
   await expectPlainPage('What do you want to do?');
   await page.getByRole('link', { name: /^Protect a secret/ }).click();
   await expectPlainPage('Enter your invite');
-  await steps.enterInvite(page, (await federation.createInvite()).code);
+  await steps.enterInvite(page, (await federation.createInvite()).code, ANNA);
   await expectPlainPage('What do you want to protect?');
   await page.getByRole('textbox', { name: 'Wallet seed' }).fill(SEED);
   await steps.clickContinue(page);
-  await expectPlainPage('About you');
-  await steps.typeIdentity(page, ANNA);
+  await expectPlainPage('One last step');
   await steps.typeMemorable(page, MEMORABLE);
   await expect(page.getByRole('heading', { name: 'Who gets this?' })).toBeVisible();
   await reviewer.look(page, 'who-nobody');

@@ -103,9 +103,8 @@ it('leaves a seed and a will to her son', async () => {
   await follow(/^Plan your inheritance/);
   await steps.typeIdentity(page, BEN);
   await steps.clickContinue(page);
-  await steps.enterInvite(page, (await federation.createInvite()).code);
+  await steps.enterInvite(page, (await federation.createInvite()).code, ANNA);
   await typeSeed(SAVINGS);
-  await steps.typeIdentity(page, ANNA);
   await page.getByLabel('Email for warnings').fill(MAIL);
   await steps.typeMemorable(page, MEMORABLE);
   await copyPhrase('Ben');

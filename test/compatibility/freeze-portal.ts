@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import { text } from 'node:stream/consumers';
 import type { Browser, Page } from 'playwright-core';
-import { enrolNote, openClaim } from '../browser/harness/portal-steps.js';
+import { continueToKit, enrolNote, openClaim } from '../browser/harness/portal-steps.js';
 import { dumpIndexedDb, plantStorageKey } from './indexed-db.js';
 import type { Identity } from './release-set.js';
 
@@ -32,6 +32,7 @@ export class PortalUser {
     kitNote: string,
   ): Promise<{ kit: string; sheets: string }> {
     await enrolNote(this.page, invite, owner);
+    await continueToKit(this.page);
     const kit = await this.#savePage();
     await this.page.getByRole('link', { name: 'Split the kit into several sheets' }).click();
     await this.page.getByLabel('Private note (optional)').fill(kitNote);

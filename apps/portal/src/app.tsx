@@ -3,12 +3,14 @@ import { ErrorNotice, Page } from '@wardkeep/ui';
 import { lazy, Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Navigate, Outlet, Route, Routes } from 'react-router';
+import { ProtectPage } from './backups/enrolment/protect-page.js';
+import { OpenPage } from './links/open-page.js';
+import { CheckFirst } from './shell/check-first.js';
 import { Frame } from './shell/frame.js';
 import { hasWebStorage } from './shell/browser-checks.js';
 import { Waiting } from './shell/waiting.js';
 import { StartPage } from './start/start-page.js';
 
-const ProtectPage = lazy(() => import('./backups/enrolment/protect-page.js'));
 const EnrolmentPage = lazy(() => import('./backups/enrolment/enrolment-page.js'));
 const KitPage = lazy(() => import('./kit/kit-page.js'));
 const SplitPage = lazy(() => import('./kit/split-page.js'));
@@ -26,7 +28,6 @@ const TestPhrasePage = lazy(() => import('./inheritance/plan/test-phrase-page.js
 const FamilyPage = lazy(() => import('./inheritance/plan/family-page.js'));
 const LettersPage = lazy(() => import('./inheritance/plan/letters-page.js'));
 const ReviewPage = lazy(() => import('./inheritance/plan/review-page.js'));
-const OpenPage = lazy(() => import('./links/open-page.js'));
 const PausePage = lazy(() => import('./links/pause-page.js'));
 const MovePage = lazy(() => import('./backups/move-page.js'));
 const NewAddressPage = lazy(() => import('./backups/key-address/new-address-page.js'));
@@ -36,7 +37,6 @@ const RecoverPage = lazy(() => import('./recovery/recover-page.js'));
 const ClaimPage = lazy(() => import('./recovery/claim-page.js'));
 const CorrectPage = lazy(() => import('./recovery/correct-page.js'));
 const HeirsPages = lazy(() => import('./inheritance/claim/heirs-pages.js'));
-const CheckFirst = lazy(() => import('./shell/check-first.js'));
 
 const problem = browserSupport().problem ?? (hasWebStorage() ? null : 'STORAGE_UNAVAILABLE');
 
@@ -53,11 +53,7 @@ function Unsupported({ code }: { readonly code: BrowserError['code'] }): React.J
 /** Suspends until the messages of the screens after the start page have loaded. */
 function WithLaterMessages(): React.JSX.Element {
   useTranslation('later');
-  return (
-    <CheckFirst>
-      <Outlet />
-    </CheckFirst>
-  );
+  return <Outlet />;
 }
 
 export function App(): React.JSX.Element {
@@ -74,39 +70,42 @@ export function App(): React.JSX.Element {
         <Routes>
           <Route path="/" element={<StartPage />} />
           <Route path="/pause/:token" element={<PausePage />} />
-          <Route element={<WithLaterMessages />}>
-            <Route path="/protect" element={<ProtectPage />} />
-            <Route path="/enrolments/:backupId" element={<EnrolmentPage />} />
-            <Route path="/kit/:federationId" element={<KitPage />} />
-            <Route path="/kit/:federationId/split" element={<SplitPage />} />
-            <Route path="/sheets" element={<SheetsPage />} />
-            <Route path="/backups" element={<BackupsPage />} />
-            <Route path="/backups/:backupId/rehearse" element={<RehearsalPage />} />
-            <Route path="/backups/:backupId/change" element={<ChangePage />} />
-            <Route path="/backups/:backupId/name" element={<NamePage />} />
-            <Route path="/backups/:backupId/delete" element={<DeletePage />} />
-            <Route path="/backups/:backupId/warnings" element={<WarningsPage />} />
-            <Route path="/backups/:backupId/family" element={<FamilyPage />} />
-            <Route path="/backups/:backupId/beneficiaries" element={<FamilyPage isPeopleOnly />} />
-            <Route path="/backups/:backupId/who" element={<FamilyPage isPeopleOnly isOneItem />} />
-            <Route path="/inheritance/letters" element={<LettersPage />} />
-            <Route path="/backups/:backupId/letters" element={<LettersPage />} />
-            <Route path="/backups/:backupId/review" element={<ReviewPage />} />
-            <Route path="/inheritance" element={<InheritancePage />} />
-            <Route path="/inheritance/new" element={<ProtectPage key="beneficiary" forBeneficiary />} />
-            <Route path="/inheritance/include/:backupId" element={<ChangePage forPlan />} />
-            <Route path="/inheritance/:backupId/item" element={<AddItemPage />} />
-            <Route path="/inheritance/:backupId/will" element={<AddItemPage isWill />} />
-            <Route path="/inheritance/:backupId/phrase" element={<TestPhrasePage />} />
-            <Route path="/move" element={<MovePage />} />
-            <Route path="/move/address" element={<NewAddressPage />} />
-            <Route path="/move/show" element={<ShowPage />} />
-            <Route path="/move/scan" element={<ScanPage />} />
+          <Route element={<CheckFirst />}>
+            {/* An invite's first screen is part of the first load. */}
             <Route path="/open" element={<OpenPage />} />
-            <Route path="/recover" element={<RecoverPage />} />
-            <Route path="/claims/:claimId" element={<ClaimPage />} />
-            <Route path="/claims/:claimId/correct" element={<CorrectPage />} />
-            <Route path="/heirs/*" element={<HeirsPages />} />
+            <Route path="/protect" element={<ProtectPage />} />
+            <Route element={<WithLaterMessages />}>
+              <Route path="/enrolments/:backupId" element={<EnrolmentPage />} />
+              <Route path="/kit/:federationId" element={<KitPage />} />
+              <Route path="/kit/:federationId/split" element={<SplitPage />} />
+              <Route path="/sheets" element={<SheetsPage />} />
+              <Route path="/backups" element={<BackupsPage />} />
+              <Route path="/backups/:backupId/rehearse" element={<RehearsalPage />} />
+              <Route path="/backups/:backupId/change" element={<ChangePage />} />
+              <Route path="/backups/:backupId/name" element={<NamePage />} />
+              <Route path="/backups/:backupId/delete" element={<DeletePage />} />
+              <Route path="/backups/:backupId/warnings" element={<WarningsPage />} />
+              <Route path="/backups/:backupId/family" element={<FamilyPage />} />
+              <Route path="/backups/:backupId/beneficiaries" element={<FamilyPage isPeopleOnly />} />
+              <Route path="/backups/:backupId/who" element={<FamilyPage isPeopleOnly isOneItem />} />
+              <Route path="/inheritance/letters" element={<LettersPage />} />
+              <Route path="/backups/:backupId/letters" element={<LettersPage />} />
+              <Route path="/backups/:backupId/review" element={<ReviewPage />} />
+              <Route path="/inheritance" element={<InheritancePage />} />
+              <Route path="/inheritance/new" element={<ProtectPage key="beneficiary" forBeneficiary />} />
+              <Route path="/inheritance/include/:backupId" element={<ChangePage forPlan />} />
+              <Route path="/inheritance/:backupId/item" element={<AddItemPage />} />
+              <Route path="/inheritance/:backupId/will" element={<AddItemPage isWill />} />
+              <Route path="/inheritance/:backupId/phrase" element={<TestPhrasePage />} />
+              <Route path="/move" element={<MovePage />} />
+              <Route path="/move/address" element={<NewAddressPage />} />
+              <Route path="/move/show" element={<ShowPage />} />
+              <Route path="/move/scan" element={<ScanPage />} />
+              <Route path="/recover" element={<RecoverPage />} />
+              <Route path="/claims/:claimId" element={<ClaimPage />} />
+              <Route path="/claims/:claimId/correct" element={<CorrectPage />} />
+              <Route path="/heirs/*" element={<HeirsPages />} />
+            </Route>
           </Route>
           <Route path="/yearly-mail/:token" element={<YearlyMailPage />} />
           <Route path="*" element={<Navigate replace to="/" />} />

@@ -19,6 +19,7 @@ export { CopyText } from './components/copy-text.js';
 export { Countdown } from './components/countdown.js';
 export { Form } from './components/form.js';
 export { Icon, type IconName } from './components/icon.js';
+export { ICON_PATHS } from './components/icon-paths.js';
 export { markPaper } from './components/mark-paper.js';
 export { Page } from './components/page.js';
 export { useSaving } from './saving/use-saving.js';

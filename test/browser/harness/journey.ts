@@ -5,6 +5,8 @@ import { SIZES } from './tab.js';
 interface Sighting {
   readonly title: string;
   readonly words: number;
+  /** Of the page's content, in pixels. */
+  readonly height: number;
   /** True the first time that the person changes a control. */
   readonly isNewField: boolean;
 }
@@ -13,6 +15,7 @@ interface CountedScreen {
   readonly title: string;
   fields: number;
   words: number;
+  height: number;
 }
 
 type Reporters = Record<string, (sighting?: Sighting) => Promise<void>>;
@@ -40,7 +43,8 @@ function watch(binding: string): void {
   };
   const report = async (isNewField: boolean): Promise<void> => {
     const title = document.querySelector('h1')?.textContent ?? '';
-    await reporters[binding]?.({ title, words: countWords(), isNewField });
+    const height = (document.querySelector('main')?.getBoundingClientRect().bottom ?? 0) + window.scrollY;
+    await reporters[binding]?.({ title, words: countWords(), height, isNewField });
   };
   const changed = new Set<unknown>();
   const onChange = ({ target }: Event): void => {
@@ -67,6 +71,7 @@ let journeys = 0;
  * - A screen is a view that the person acts on, or reads with {@link Journey.read}. A new main heading starts a new screen.
  * - A field is a control that the person fills, ticks or chooses. A group of radio buttons is one field.
  * - Words are all visible words of each screen in its fullest state, without closed sections and printed sheets.
+ * - Heights are those of each screen in its tallest state, in phone heights.
  */
 export class Journey {
   readonly screens: CountedScreen[] = [];
@@ -96,22 +101,25 @@ export class Journey {
   }
 
   /** Reads the last screen, stops counting and returns the totals. */
-  async end(page: Page): Promise<{ readonly screens: number; readonly fields: number; readonly words: number }> {
+  async end(page: Page): Promise<Readonly<Record<'screens' | 'fields' | 'words' | 'heights', number>>> {
     await this.read(page);
     this.#isOver = true;
-    const sum = (key: 'fields' | 'words'): number => this.screens.reduce((total, screen) => total + screen[key], 0);
-    return { screens: this.screens.length, fields: sum('fields'), words: sum('words') };
+    const sum = (key: 'fields' | 'words' | 'height'): number =>
+      this.screens.reduce((total, screen) => total + screen[key], 0);
+    const heights = sum('height') / SIZES.phone.height;
+    return { screens: this.screens.length, fields: sum('fields'), words: sum('words'), heights };
   }
 
-  #add({ title, words, isNewField }: Sighting): void {
+  #add({ title, words, height, isNewField }: Sighting): void {
     if (this.#isOver) return;
     let screen = this.screens.at(-1);
     if (screen?.title !== title || this.#startsScreen) {
-      screen = { title, fields: 0, words: 0 };
+      screen = { title, fields: 0, words: 0, height: 0 };
       this.screens.push(screen);
     }
     this.#startsScreen = false;
     screen.words = Math.max(screen.words, words);
+    screen.height = Math.max(screen.height, height);
     if (isNewField) screen.fields += 1;
   }
 }

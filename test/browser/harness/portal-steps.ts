@@ -17,13 +17,19 @@ export async function goHome(page: Page): Promise<void> {
   await page.getByRole('heading', { name: 'What do you want to do?' }).waitFor();
 }
 
-/** Enters an invite and confirms the fingerprint. */
-export async function enterInvite(page: Page, text: string): Promise<void> {
+/** Answers the welcome as someone who got her invite in person, and continues to the secret. */
+export async function passWelcome(page: Page, identity: IdentityInput): Promise<void> {
+  await page.getByRole('radio', { name: 'A guardian, in person' }).check();
+  await typeIdentity(page, identity);
+  await clickContinue(page);
+  await page.getByRole('heading', { name: 'What do you want to protect?' }).waitFor();
+}
+
+/** Enters an invite and the owner's name. */
+export async function enterInvite(page: Page, text: string, identity: IdentityInput): Promise<void> {
   await page.getByLabel(/^Invite code/).fill(text);
   await clickContinue(page);
-  await page.getByRole('heading', { name: 'Check your guardians' }).waitFor();
-  await page.getByRole('checkbox').check();
-  await clickContinue(page);
+  await passWelcome(page, identity);
 }
 
 /** Types who somebody is. */
@@ -47,11 +53,10 @@ export async function typeNote(page: Page, note: string): Promise<void> {
   await clickContinue(page);
 }
 
-/** Types the memorable information twice, below the owner's name, and continues to the review. */
+/** Types the memorable information twice, on the last step. */
 export async function typeMemorable(page: Page, memorable: string): Promise<void> {
   await page.getByLabel('Memorable information', { exact: true }).fill(memorable);
   await page.getByLabel('Type it again, from memory').fill(memorable);
-  await clickContinue(page);
 }
 
 /** Submits the review of a renewal that changes something. Returns lines such as "Removed: “Seed passphrase”". */
@@ -71,16 +76,20 @@ export async function confirmRenewal(page: Page): Promise<string[]> {
   return differences;
 }
 
-/** From the start page to the owner's kit. */
+/** From the start page to the end of an enrolment. */
 export async function enrolNote(page: Page, invite: string, { identity, memorable, note }: Protected): Promise<void> {
   await page.getByRole('link', { name: /^Protect a secret/ }).click();
-  await enterInvite(page, invite);
+  await enterInvite(page, invite, identity);
   await typeNote(page, note);
-  await typeIdentity(page, identity);
   await typeMemorable(page, memorable);
   await page.getByRole('button', { name: 'Protect it now' }).click();
-  await page.waitForURL(/#\/kit\//);
-  await page.getByRole('heading', { name: 'Protecting your secret' }).waitFor({ state: 'detached' });
+  await page.getByRole('heading', { name: 'Your backup is protected' }).waitFor();
+}
+
+/** From the end of an enrolment to the kit. */
+export async function continueToKit(page: Page): Promise<void> {
+  await page.getByRole('link', { name: 'Get your recovery kit' }).click();
+  await page.getByRole('heading', { level: 1, name: 'Recovery kit' }).waitFor();
 }
 
 /** From the start page to the six words; returns the id of the claim. */

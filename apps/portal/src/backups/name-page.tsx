@@ -9,7 +9,7 @@ import { useOverview } from '../device/use-overview.js';
 import { useTask } from '../device/use-task.js';
 import { Problem } from '../shell/problem.js';
 import { Waiting } from '../shell/waiting.js';
-import { NOBODY } from './enrolment/draft.js';
+import { NOBODY } from './enrolment/person.js';
 import { ownerNameOf, withOwnerName } from './enrolment/enrolled-identity.js';
 import { IdentityForm } from './enrolment/identity-form.js';
 import { presentNameOf } from './enrolment/same-owner.js';

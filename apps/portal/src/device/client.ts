@@ -42,3 +42,6 @@ export function portalClient(): BrowserClient {
   };
   return facade;
 }
+
+/** Argon2id runs in the worker, which has a content security policy of its own. */
+export const checkWorker = (): Promise<void> => portalClient().checkWebAssembly();

@@ -14,7 +14,7 @@ export const homeQuery = queryOptions({
 });
 
 /** Queries that ask no guardian at a stored address. */
-const UNAFFECTED: readonly unknown[] = ['overview', 'home', 'new-addresses'];
+const UNAFFECTED: readonly unknown[] = ['overview', 'home', 'new-addresses', 'webassembly'];
 
 const knowsThisPage = ({ guardians, formerGuardians = [] }: FederationView): boolean =>
   [...guardians, ...formerGuardians].some(({ urls }) =>

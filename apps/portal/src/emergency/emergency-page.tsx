@@ -11,7 +11,7 @@ import { isEarlyIdentity } from '@wardkeep/protocol/early-format';
 import { ErrorNotice, Icon, Page, useFormat } from '@wardkeep/ui';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { NOBODY, type Person } from '../backups/enrolment/draft.js';
+import { NOBODY, type Person } from '../backups/enrolment/person.js';
 import { IdentityForm } from '../backups/enrolment/identity-form.js';
 import { SecretCard } from '../recovery/secret-card.js';
 import { ShiftedSeedNotice } from '../recovery/shifted-seed-notice.js';

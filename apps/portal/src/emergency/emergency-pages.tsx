@@ -1,18 +1,20 @@
 import { Anchor, Text } from '@mantine/core';
+import { checkWebAssembly } from '@wardkeep/client/browser';
 import { ErrorNotice } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link, useLocation } from 'react-router';
 import SheetsPage from '../kit/sheets-page.js';
-import { findWebAssemblyError } from '../shell/browser-checks.js';
+import { useWebAssemblyCheck } from '../shell/use-webassembly-check.js';
 import { EmergencyPage } from './emergency-page.js';
 
 const SHEETS = '/sheets';
-const webAssemblyError = findWebAssemblyError();
 
 /** Recovery from share files, plus reassembly of the owner's split kit, whose note may hold forgotten information. */
 export function EmergencyPages(): React.JSX.Element {
   const { t } = useTranslation('later');
   const { t: say } = useTranslation('emergency');
+  // This page has no worker.
+  const webAssembly = useWebAssemblyCheck(checkWebAssembly);
   const isOfSheets = useLocation().pathname === SHEETS;
   const back = (
     <Anchor component={Link} to="/">
@@ -23,7 +25,7 @@ export function EmergencyPages(): React.JSX.Element {
     <>
       {/* Hidden rather than unmounted, to keep the chosen files and the input. */}
       <div hidden={isOfSheets}>
-        <ErrorNotice error={webAssemblyError} />
+        <ErrorNotice error={webAssembly.refusal} />
         <EmergencyPage />
         <Text mt="lg">
           <Anchor component={Link} to={SHEETS}>

@@ -1,10 +1,12 @@
-import { Alert } from '@mantine/core';
+import { Alert, Anchor, Text } from '@mantine/core';
+import type { BackupOverview } from '@wardkeep/client/browser';
 import { Icon } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
-import { ConfirmMailOffer } from '../backups/confirm-mail-offer.js';
-import { NoSenderNotice } from '../backups/no-sender-notice.js';
+import { Link } from 'react-router';
+import { useCheckUp } from '../backups/use-check-up.js';
+import { warningStateOf } from '../backups/warning-state.js';
 import { useOverview } from '../device/use-overview.js';
-import { StorageWarning } from '../shell/storage-warning.js';
+import { useEvictable } from '../shell/storage-warning.js';
 import { NoSpareNotice } from '../backups/enrolment/no-spare.js';
 
 /** Router state of a page that follows an enrolment or a saved plan. */
@@ -16,12 +18,31 @@ export interface Arrival {
   readonly saved?: boolean;
 }
 
+/** One line about what “My backups” will ask of her. The backup itself depends on neither. */
+function LeftForLater({ backup }: { readonly backup: BackupOverview }): React.JSX.Element | null {
+  const { t } = useTranslation('later');
+  const { checkUp } = useCheckUp(backup.federationId);
+  const isEvictable = useEvictable(true);
+  const health = checkUp.data?.backups.find(({ backupId }) => backupId === backup.backupId);
+  const warnings = warningStateOf(backup.mail, health);
+  const isUnwarned = warnings === 'unknown' ? checkUp.isFetched && !checkUp.isFetching : warnings !== 'ready';
+  if (!isUnwarned && !isEvictable) return null;
+  const what = isUnwarned ? (isEvictable ? 'both' : 'unwarned') : 'evictable';
+  return (
+    <Text size="sm" c="dimmed" role="status" className="ward-no-print">
+      {t(`kit.later.${what}`)}{' '}
+      <Anchor inherit underline="always" component={Link} to="/backups">
+        {t('kit.later.see')}
+      </Anchor>
+    </Text>
+  );
+}
+
 /** What an owner must know right after an enrolment. */
 export function EnrolledNotices({ arrival }: { readonly arrival: Arrival }): React.JSX.Element | null {
   const { t } = useTranslation('later');
   const { enrolled = false, missing = 0 } = arrival;
   const added = useOverview().data?.backups.filter(({ backupId }) => backupId === arrival.backupId) ?? [];
-  const addressed = added.find(({ mail }) => mail !== null);
   if (!enrolled) return null;
   return (
     <>
@@ -31,9 +52,7 @@ export function EnrolledNotices({ arrival }: { readonly arrival: Arrival }): Rea
           {t('kit.missing', { count: missing })}
         </Alert>
       ) : null}
-      {addressed === undefined ? null : <NoSenderNotice federationId={addressed.federationId} backups={[addressed]} />}
-      {addressed === undefined ? null : <ConfirmMailOffer backup={addressed} />}
-      <StorageWarning />
+      {added[0] === undefined ? null : <LeftForLater backup={added[0]} />}
     </>
   );
 }

@@ -2,7 +2,7 @@ import { Button } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
 import type { BackupOverview, FederationView } from '@wardkeep/client/browser';
 import type { IdentityInput } from '@wardkeep/protocol/internal';
-import { Page } from '@wardkeep/ui';
+import { Icon, Page } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, Navigate, useLocation, useParams } from 'react-router';
@@ -56,16 +56,13 @@ function Kit(props: {
 }): React.JSX.Element {
   const { federation, backups } = props;
   const { t } = useTranslation('later');
-  const arrival = (useLocation().state ?? {}) as Arrival;
   const choice = useNameChoice(backups);
   const [now] = useState(Date.now);
   const backupIds = backups.map(({ backupId }) => backupId);
   const groups = groupByOwner(backupIds, choice.findOwner, now);
   const owners = groups.length === 0 ? [null] : groups.map(({ owner }) => owner);
-  const isNew = arrival.enrolled === true;
   return (
-    <Page title={t(isNew ? 'kit.doneTitle' : 'kit.title')} text={t(isNew ? 'kit.doneText' : 'kit.text')}>
-      <EnrolledNotices arrival={arrival} />
+    <Page title={t('kit.title')} text={t('kit.text')}>
       {backupIds.length === 0 ? null : <NameOption choice={choice} unnamed={owners[0] === null ? backupIds : []} />}
       <PaperActions title={t('kit.title')} file="wardkeep-kit" />
       <Papers>
@@ -83,12 +80,32 @@ function Kit(props: {
   );
 }
 
+/** The end of an enrolment: the guardians have committed the backup, and the kit is the one thing left. */
+function Enrolled({ arrival }: { readonly arrival: Arrival }): React.JSX.Element {
+  const { t } = useTranslation('later');
+  return (
+    <>
+      <div className="portal-tick">
+        <Icon name="check" size={48} />
+      </div>
+      <Page title={t('kit.doneTitle')} text={t('kit.doneText')}>
+        <Button size="lg" component={Link} to=".">
+          {t('kit.get')}
+        </Button>
+        <EnrolledNotices arrival={arrival} />
+      </Page>
+    </>
+  );
+}
+
 export default function KitPage(): React.JSX.Element {
+  const arrival = (useLocation().state ?? {}) as Arrival;
   const { federationId } = useParams();
   const overview = useOverview();
   if (overview.data === undefined) return overview.error === null ? <Waiting /> : <Problem error={overview.error} />;
   const federation = overview.data.federations.find((each) => each.federationId === federationId);
   if (federation === undefined) return <Navigate replace to="/backups" />;
+  if (arrival.enrolled === true) return <Enrolled arrival={arrival} />;
   const backups = overview.data.backups.filter((each) => each.federationId === federationId && !each.isWill);
   return <Kit federation={federation} backups={backups} />;
 }

@@ -3,7 +3,7 @@ import type { BackupOverview } from '@wardkeep/client/browser';
 import type { IdentityInput } from '@wardkeep/protocol/internal';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { NOBODY } from '../backups/enrolment/draft.js';
+import { NOBODY } from '../backups/enrolment/person.js';
 import { keepEnrolledIdentity, ownerNameOf } from '../backups/enrolment/enrolled-identity.js';
 import { IdentityForm } from '../backups/enrolment/identity-form.js';
 

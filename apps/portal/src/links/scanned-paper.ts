@@ -3,6 +3,8 @@ import { encodeInvite, type PaperCode, parsePaperCode, ProtocolError } from '@wa
 
 export type Flow = 'protect' | 'recover' | 'inherit';
 
+export const ROUTES: Readonly<Record<Flow, string>> = { protect: '/protect', recover: '/recover', inherit: '/heirs' };
+
 export interface ScannedPaper {
   /** The invite alone, without names. */
   readonly invite: string;

@@ -1,7 +1,7 @@
 import { encodeClaimContact, parseClaimContact } from '@wardkeep/protocol/internal';
 import { useTranslation } from 'react-i18next';
 import { useNavigate } from 'react-router';
-import { NOBODY } from '../backups/enrolment/draft.js';
+import { NOBODY } from '../backups/enrolment/person.js';
 import { IdentityForm } from '../backups/enrolment/identity-form.js';
 import { useSessionPerson } from '../backups/enrolment/session-state.js';
 import { Correction, FindWrongClaim, type WrongClaim } from './correction.js';

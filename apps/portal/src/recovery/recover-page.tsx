@@ -5,7 +5,7 @@ import { AS_TYPED, ErrorNotice, Hint, Page, UnsavedInputGuard, useNow } from '@w
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, useNavigate } from 'react-router';
-import type { Person } from '../backups/enrolment/draft.js';
+import type { Person } from '../backups/enrolment/person.js';
 import { FingerprintCheck } from '../backups/enrolment/federation-check.js';
 import { IdentityForm } from '../backups/enrolment/identity-form.js';
 import { InviteStep } from '../backups/enrolment/invite-step.js';

@@ -1,7 +1,7 @@
 import { ColorSchemeSwitch, Icon, LanguageSwitch, Boundary } from '@wardkeep/ui';
 import { lazy, type ReactNode, useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Link, useLocation } from 'react-router';
+import { Link, NavigationType, useLocation, useNavigationType } from 'react-router';
 import { isInstalled, isKept } from './installed.js';
 
 const Kept = lazy(() => import('../offline-copy/kept.js'));
@@ -9,13 +9,15 @@ const Kept = lazy(() => import('../offline-copy/kept.js'));
 export function Frame({ children }: { readonly children: ReactNode }): React.JSX.Element {
   const { t } = useTranslation();
   // Changes with each wizard step too.
-  const place = useLocation().key;
-  const shown = useRef(place);
+  const { key: place, pathname } = useLocation();
+  const isReplaced = useNavigationType() === NavigationType.Replace;
+  const shown = useRef({ place, pathname });
   useEffect(() => {
-    // Not at the start: she may have scrolled the first screen.
-    if (shown.current !== place) window.scrollTo(0, 0);
-    shown.current = place;
-  }, [place]);
+    // Not at the start, and not when a screen only updates its history entry: she may have scrolled.
+    const isSame = shown.current.place === place || (isReplaced && shown.current.pathname === pathname);
+    if (!isSame) window.scrollTo(0, 0);
+    shown.current = { place, pathname };
+  }, [place, pathname, isReplaced]);
   return (
     <>
       <button

@@ -6,7 +6,7 @@ import { useCarriedCode } from './use-carried-code.js';
 
 /** Explains how to open this screen, with the code that led to it, in another browser. */
 export function OtherBrowser(): React.JSX.Element {
-  const { t } = useTranslation();
+  const { t } = useTranslation('later');
   const { pathname, search, key } = useLocation();
   const code = useCarriedCode();
   const route = `#${pathname}${search}`;

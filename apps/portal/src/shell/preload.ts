@@ -10,7 +10,7 @@ export async function preload(messages: i18n): Promise<void> {
   await Promise.allSettled([
     portalClient().overview(),
     messages.loadNamespaces('later'),
-    import('../links/open-page.js'),
+    import('../backups/enrolment/join-step.js'),
   ]);
   await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
   await import('../backups/backups-page.js');

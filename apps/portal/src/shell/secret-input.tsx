@@ -6,5 +6,13 @@ import { useTranslation } from 'react-i18next';
 export function SecretInput(props: PasswordInputProps): React.JSX.Element {
   const { t } = useTranslation();
   const toggle = { 'aria-label': t('memorable.show') };
-  return <PasswordInput {...AS_TYPED} autoComplete="off" visibilityToggleButtonProps={toggle} {...props} />;
+  return (
+    <PasswordInput
+      {...AS_TYPED}
+      autoComplete="off"
+      visibilityToggleButtonProps={toggle}
+      aria-invalid={Boolean(props.error)}
+      {...props}
+    />
+  );
 }

@@ -1,5 +1,5 @@
 import { useCallback } from 'react';
-import { useLocation, useNavigate } from 'react-router';
+import { type NavigateOptions, useLocation, useNavigate } from 'react-router';
 
 /**
  * Wizard state kept in the browser's history, so that Back goes one step back and a reload keeps the position. The
@@ -7,12 +7,16 @@ import { useLocation, useNavigate } from 'react-router';
  *
  * @param kind - changing a `place` counts as leaving the page and resets the `step` within it
  */
-export function usePlace<P>(kind: 'place' | 'step', first: P): readonly [P, (next: P) => void] {
+export function usePlace<P>(
+  kind: 'place' | 'step',
+  first: P,
+): readonly [P, (next: P, options?: Pick<NavigateOptions, 'replace'>) => void] {
   const { state } = useLocation() as { readonly state: Partial<Record<'place' | 'step', P>> | null };
   const navigate = useNavigate();
   const place = kind === 'place' ? undefined : state?.place;
   const goTo = useCallback(
-    (next: P) => void navigate('.', { state: kind === 'place' ? { place: next } : { place, step: next } }),
+    (next: P, options?: Pick<NavigateOptions, 'replace'>) =>
+      void navigate('.', { ...options, state: kind === 'place' ? { place: next } : { place, step: next } }),
     [navigate, kind, place],
   );
   return [state?.[kind] ?? first, goTo];

@@ -10,7 +10,7 @@ interface PageProps {
   readonly step?: readonly [number, number] | undefined;
   /** Shown opposite the heading. */
   readonly aside?: ReactNode;
-  readonly children: ReactNode;
+  readonly children?: ReactNode;
 }
 
 export function Page({ title, text, step, aside, children }: PageProps): React.JSX.Element {

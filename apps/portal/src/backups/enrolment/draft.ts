@@ -4,7 +4,6 @@ import {
   FEDIMINT_WALLET_KIND,
   hasFedimintWalletTitle,
   normalizeMemorableText,
-  type IdentityInput,
   foldFurtherMarks,
 } from '@wardkeep/protocol/internal';
 
@@ -63,16 +62,6 @@ export function sizeOf(secret: DraftSecret | null): number {
 export function wipeSecret(secret: DraftSecret | null): void {
   for (const bytes of partsOf(secret)) bytes.wipe();
 }
-
-export interface Person {
-  readonly identity: IdentityInput;
-  readonly contact: string;
-}
-
-export const NOBODY: Person = Object.freeze({
-  identity: Object.freeze({ surname: '', givenNames: '', dateOfBirth: '' }),
-  contact: '',
-});
 
 export function isSameMemorable(first: string, second: string): boolean {
   try {

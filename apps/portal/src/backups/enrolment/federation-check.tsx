@@ -18,39 +18,45 @@ interface FingerprintCheckProps {
   readonly onChange: (checked: boolean) => void;
 }
 
-/** A federation's name, guardians and fingerprint, with the box that confirms the comparison. */
-export function FingerprintCheck({
-  federation,
-  mustCompare,
-  paper,
-  checked,
-  onChange,
-}: FingerprintCheckProps): React.JSX.Element {
+/** The twelve public words, with the box that confirms the comparison. */
+export function FingerprintWords(props: FingerprintCheckProps): React.JSX.Element {
+  const { federation, mustCompare, paper, checked, onChange } = props;
   const { t } = useTranslation();
-  const { guardians, approvalThreshold: approvals } = federation.size;
   const hasEarlierWords = (federation.earlierFingerprints ?? []).length > 0;
   const withoutPaper = hasEarlierWords ? 'federation.paper.unscanned' : 'federation.fingerprintText';
   const compared = hasEarlierWords ? 'federation.comparedOrPrinted' : 'federation.compared';
   const known = hasEarlierWords ? 'federation.comparedKnownOrPrinted' : 'federation.comparedOrKnown';
   return (
     <>
+      <Text>{t(paper ? `federation.paper.${paper.kind}` : withoutPaper)}</Text>
+      <PublicWords
+        kind="fingerprint"
+        words={paper?.words ?? federation.fingerprint}
+        label={t('federation.fingerprint')}
+      />
+      {paper === undefined ? <EarlierWords federation={federation} /> : null}
+      {paper?.isEarlier === true ? <CurrentWords federation={federation} /> : null}
+      <Checkbox
+        size="md"
+        label={t(paper ? 'federation.matches' : mustCompare ? compared : known)}
+        checked={checked}
+        onChange={(event) => onChange(event.currentTarget.checked)}
+      />
+    </>
+  );
+}
+
+/** A federation's name, guardians and fingerprint. */
+export function FingerprintCheck(props: FingerprintCheckProps): React.JSX.Element {
+  const { t } = useTranslation();
+  const { federation } = props;
+  const { guardians, approvalThreshold: approvals } = federation.size;
+  return (
+    <>
       <WindingDownNotice federation={federation} />
       <SectionCard title={federation.name} text={t('federation.rule', { guardians, approvals })}>
         <GuardianContacts federation={federation} />
-        <Text>{t(paper ? `federation.paper.${paper.kind}` : withoutPaper)}</Text>
-        <PublicWords
-          kind="fingerprint"
-          words={paper?.words ?? federation.fingerprint}
-          label={t('federation.fingerprint')}
-        />
-        {paper === undefined ? <EarlierWords federation={federation} /> : null}
-        {paper?.isEarlier === true ? <CurrentWords federation={federation} /> : null}
-        <Checkbox
-          size="md"
-          label={t(paper ? 'federation.matches' : mustCompare ? compared : known)}
-          checked={checked}
-          onChange={(event) => onChange(event.currentTarget.checked)}
-        />
+        <FingerprintWords {...props} />
       </SectionCard>
     </>
   );

@@ -1,21 +1,16 @@
-import { Alert, NativeSelect, Stack, Text, TextInput } from '@mantine/core';
-import {
-  CYRILLIC_LANGUAGES,
-  type CyrillicLanguage,
-  normalizeIdentity,
-  ProtocolError,
-  plainDate,
-} from '@wardkeep/protocol/internal';
-import { AS_TYPED, BirthDateInput, ErrorNotice, Form, Hint, Icon, useNow } from '@wardkeep/ui';
+import { Alert, Stack, Text, TextInput } from '@mantine/core';
+import { ErrorNotice, Form, Hint, Icon, useNow } from '@wardkeep/ui';
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { BackAndNext } from '../../shell/back-and-next.js';
-import type { Person } from './draft.js';
+import type { Person } from './person.js';
+import { IdentityFields, type Whose } from './identity-fields.js';
+import { readIdentity } from './read-identity.js';
 
 interface IdentityFormProps {
   readonly initial: Person;
   /** Whose name the labels ask for. Defaults to `own`, or to `owner` in a form without a contact field. */
-  readonly whose?: 'own' | 'owner' | 'beneficiary' | 'deceased';
+  readonly whose?: Whose;
   /** Omit to hide the contact field. */
   readonly contactHint?: string;
   /** Called on every keystroke. */
@@ -30,15 +25,14 @@ interface IdentityFormProps {
   readonly children?: ReactNode;
 }
 
-const CYRILLIC = /\p{Script=Cyrillic}/u;
-
-function readIdentity(identity: Person['identity'], now: number) {
-  try {
-    return { normalized: normalizeIdentity(identity, now), error: null };
-  } catch (error) {
-    if (error instanceof ProtocolError) return { normalized: null, error };
-    throw error;
-  }
+/** Says how the stored name differs from the typed one. */
+export function NameWarnings({ warnings }: { readonly warnings: readonly string[] }): React.JSX.Element[] {
+  const { t } = useTranslation();
+  return warnings.map((warning) => (
+    <Alert key={warning} color="yellow" variant="light" mt="sm" icon={<Icon name="info" />}>
+      {t(`identity.warnings.${warning}`)}
+    </Alert>
+  ));
 }
 
 /** Asks for name, date of birth and contact, and shows the normalized identity to compare with the passport. */
@@ -55,18 +49,9 @@ export function IdentityForm(props: IdentityFormProps): React.JSX.Element {
   const [isSent, setSent] = useState(false);
   const isReached = props.contactHint !== undefined;
   const { whose = isReached ? 'own' : 'owner', disabled = false } = props;
-  const isOwn = whose === 'own';
   const now = useNow();
   const { normalized, error } = readIdentity(identity, now);
   const isTyped = identity.dateOfBirth !== '' && `${identity.surname}${identity.givenNames}`.trim() !== '';
-  const isCyrillic = CYRILLIC.test(`${identity.surname}${identity.givenNames}`);
-  const field = (name: 'surname' | 'givenNames') => ({
-    label: t(`identity.${whose}.${name}`),
-    value: identity[name],
-    onChange: (event: React.ChangeEvent<HTMLInputElement>) => {
-      change({ identity: { ...identity, [name]: event.currentTarget.value } });
-    },
-  });
   return (
     <Form
       noValidate
@@ -78,33 +63,7 @@ export function IdentityForm(props: IdentityFormProps): React.JSX.Element {
       }}
     >
       <Stack gap="lg">
-        <TextInput
-          {...field('givenNames')}
-          {...AS_TYPED}
-          description={t('identity.givenNamesHint')}
-          autoComplete={isOwn ? 'given-name' : 'off'}
-        />
-        <TextInput {...field('surname')} {...AS_TYPED} autoComplete={isOwn ? 'family-name' : 'off'} />
-        <BirthDateInput
-          read={plainDate}
-          label={t(`identity.${whose}.dateOfBirth`)}
-          value={identity.dateOfBirth}
-          autoComplete={isOwn ? 'bday' : 'off'}
-          onChange={(dateOfBirth) => change({ identity: { ...identity, dateOfBirth } })}
-        />
-        {isCyrillic ? (
-          <NativeSelect
-            label={t('identity.cyrillicLanguage')}
-            description={t('identity.cyrillicHint')}
-            value={identity.cyrillicLanguage ?? ''}
-            data={[{ value: '', label: t('identity.cyrillicUnknown') }, ...CYRILLIC_LANGUAGES]}
-            onChange={(event) => {
-              const language = event.currentTarget.value;
-              const cyrillicLanguage = language === '' ? undefined : (language as CyrillicLanguage);
-              change({ identity: { ...identity, cyrillicLanguage } });
-            }}
-          />
-        ) : null}
+        <IdentityFields {...{ whose, identity }} onChange={(typed) => change({ identity: typed })} />
         <div aria-live="polite">
           {normalized === null ? null : (
             <section className="ward-card">
@@ -112,18 +71,10 @@ export function IdentityForm(props: IdentityFormProps): React.JSX.Element {
               <Text fw={650} size="lg" translate="no" style={{ overflowWrap: 'anywhere' }}>
                 {normalized.display}
               </Text>
-              {normalized.warnings.map((warning) => (
-                <Alert key={warning} color="yellow" variant="light" mt="sm" icon={<Icon name="info" />}>
-                  {t(`identity.warnings.${warning}`)}
-                </Alert>
-              ))}
+              <NameWarnings warnings={normalized.warnings} />
             </section>
           )}
         </div>
-        <details className="ward-details">
-          <summary>{t('identity.help')}</summary>
-          <Text size="sm">{t('identity.surnameHint')}</Text>
-        </details>
         {(isTyped || isSent) && normalized === null ? <ErrorNotice error={error} /> : null}
         {isReached ? (
           <TextInput

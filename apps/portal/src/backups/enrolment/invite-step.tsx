@@ -19,6 +19,8 @@ interface InviteStepProps {
   readonly overview: DeviceOverview;
   /** `code` is the text that was typed, scanned or opened; it is empty for a known federation. */
   readonly onJoined: (federation: FederationView, isKnown: boolean, code: string) => void;
+  /** Called when a code could not be used, and this step shows why. */
+  readonly onFailed?: () => void;
   /** Whether a backup follows, so that an expired, revoked or used-up invite is an error. */
   readonly isForEnrolment?: boolean;
   /** If set, a guardian's URL is accepted too, and its federation is looked up. */
@@ -30,6 +32,7 @@ export function InviteStep({
   overview,
   onJoined,
   onFound,
+  onFailed,
   isForEnrolment = false,
 }: InviteStepProps): React.JSX.Element {
   const { t } = useTranslation();
@@ -50,6 +53,7 @@ export function InviteStep({
         onJoined(joined, false, invite);
       } catch (error) {
         if (OUTDATED_ADDRESSES.has(errorCode(error))) setUnanswered(invite);
+        onFailed?.();
         throw error;
       }
     });

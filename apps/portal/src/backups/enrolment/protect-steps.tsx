@@ -2,42 +2,33 @@ import { Alert } from '@mantine/core';
 import { type BackupOverview, type FederationView, generateSecretPhrase } from '@wardkeep/client/browser';
 import { distinctLabel, isSamePerson } from '@wardkeep/client/internal';
 import { findMailAddress } from '@wardkeep/protocol/internal';
-import { ErrorText, Hint, Icon, Page, UnsavedInputGuard, useFormat, useNow } from '@wardkeep/ui';
+import { Hint, Icon, Page, UnsavedInputGuard, useFormat, useNow } from '@wardkeep/ui';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useNavigate } from 'react-router';
 import { GuardianProgress } from '../../device/guardian-progress.js';
-import {
-  findPeopleFault,
-  type Heirs,
-  type HeirsChoice,
-  heirsOf,
-  templateOf,
-} from '../../inheritance/plan/heirs-choice.js';
+import { type Heirs, type HeirsChoice, heirsOf, templateOf } from '../../inheritance/plan/heirs-choice.js';
 import type { Plans } from '../../inheritance/plan/own-plans.js';
-import { RenewedPeople } from '../../inheritance/plan/people-changes.js';
 import { firstPhraseDraft, type PhraseDraft, type PhraseFault } from '../../inheritance/plan/phrase-draft.js';
 import { PhraseFields, PhraseSources } from '../../inheritance/plan/phrase-fields.js';
 import { personKey } from '../../inheritance/plan/plans.js';
 import { usePlanName } from '../../inheritance/plan/use-plan-name.js';
-import { WhoGetsThis } from '../../inheritance/plan/who-gets-this.js';
-import { BackAndNext } from '../../shell/back-and-next.js';
+import { fullName } from '../../shell/full-name.js';
 import { usePlace } from '../../shell/use-place.js';
 import { EnrolmentError } from '../overridden-notice.js';
-import { RenewalDifferences } from './differences.js';
-import { type DraftSecret, NOBODY, sizeOf, wipeSecret } from './draft.js';
+import { type DraftSecret, sizeOf, wipeSecret } from './draft.js';
 import { withOwnerName } from './enrolled-identity.js';
-import { Folded } from './folded.js';
+import { IdentityForm } from './identity-form.js';
+import { LastStep } from './last-step.js';
 import { MessageField } from './message-field.js';
-import { type OwnerDraft, OwnerStep, type RecoveryDraft, recoveryFault } from './owner-step.js';
-import { Review } from './review.js';
+import type { RecoveryDraft } from './owner-fields.js';
+import { NOBODY, type OwnerDraft } from './person.js';
+import { readIdentity } from './read-identity.js';
 import { presentNameOf, warningAddressOf } from './same-owner.js';
 import { SecretStep } from './secret-step.js';
-import { useSessionState } from './session-state.js';
-import { BEFORE, placeOf, type Step } from './steps.js';
+import { useSessionOwner, useSessionState } from './session-state.js';
 import { UnreachableNotice } from './unreachable-guardians.js';
 import { useEnrolment } from './use-enrolment.js';
-import { fullName } from '../../shell/full-name.js';
 
 /** Steps at which the encrypted backup is already stored on the device, so the enrolment can be resumed. */
 const STORED: ReadonlySet<string | null> = new Set(['stage', 'commit']);
@@ -53,8 +44,6 @@ interface ProtectStepsProps {
   readonly isWill?: boolean;
   /** The owner has forgotten the memorable information of the backup that is replaced. */
   readonly isNewMemorable?: boolean;
-  /** Number of steps that came before. */
-  readonly earlier?: number;
   readonly onStored?: () => void;
 }
 
@@ -73,7 +62,7 @@ function knownOwner({ own, federation, replaces }: ProtectStepsProps, heirs: Hei
 
 /** The enrolment wizard. The secret, the memorable information and the secret phrase exist only in its state. */
 export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
-  const { federation, replaces, earlier = 0 } = props;
+  const { federation, replaces } = props;
   // Preloads the `later` messages, or the page would flash at the steps that need them.
   const { t } = useTranslation(['app', 'later']);
   const navigate = useNavigate();
@@ -83,7 +72,7 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
   const { federationId } = federation;
   const backupId = replaces?.backupId;
   const plans = props.own.plans.filter((plan) => plan.federation.federationId === federationId);
-  const [wanted, goTo] = usePlace<Step>('step', 'secret');
+  const [wanted, goTo] = usePlace<'secret' | 'review'>('step', 'secret');
   const [secret, setSecret] = useState<DraftSecret | null>(null);
   // The people survive a reload, but are not carried over to her next backup.
   const [choice, setChoice, forgetChoice] = useSessionState(
@@ -94,7 +83,8 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
   const replaced = replaces && withOwnerName(replaces);
   const [known] = useState(() => knownOwner(props, heirsOf(choice, { plans, backupId, owner: replaced ?? {}, now })));
   const isOneScreen = props.isWill === true && known.identity !== NOBODY.identity;
-  const [typed, keepOwner, forgetOwner] = useSessionState(`wardkeep-owner${backupId ?? ''}`, known);
+  const [typed, keepOwner, forgetOwner] = useSessionOwner(known, backupId);
+  const [isChangingName, setChangingName] = useState(false);
   const place = { plans, backupId, owner: replaced ?? { identity: (isOneScreen ? known : typed).identity }, now };
   const heirs = heirsOf(choice, place);
   const [recovery, setRecovery] = useState<RecoveryDraft>({
@@ -119,7 +109,6 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
       props.onStored?.();
     },
   });
-  const { preview } = enrolment;
   const held = useRef<DraftSecret | null>(null);
   useEffect(
     () => () => {
@@ -130,10 +119,11 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
   const isLost = secret === null && wanted !== 'secret';
   useEffect(() => {
     // A reload loses the secret, so return to the first step.
-    if (isLost) void navigate(-BEFORE[wanted]);
-  }, [isLost, wanted, navigate]);
-  // The browser's Forward button must not skip the second entry of changed memorable information.
-  const step = isLost ? 'secret' : wanted !== 'secret' && recoveryFault(recovery) !== null ? 'owner' : wanted;
+    if (isLost) void navigate(-1);
+  }, [isLost, navigate]);
+  // A backup from an early release has no stored name.
+  const hasName = readIdentity(typed.identity, now).error === null;
+  const step = isLost || wanted === 'secret' ? 'secret' : hasName && !isChangingName ? 'review' : 'owner';
   const back = (): void => void navigate(-1);
   const { isWill } = recovery;
   const contact = typed.contact.trim();
@@ -172,7 +162,7 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
     held.current = next;
     setSecret(next);
     if (isOneScreen) start(next);
-    else goTo('owner');
+    else goTo('review');
   };
   const changePhrase = (next: PhraseDraft): void => {
     setFault(null);
@@ -189,7 +179,6 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
     );
   const room = federation.mostSecretBytes - (secret === null ? 0 : sizeOf(secret));
   const plan = heirs?.plan ?? null;
-  const peopleFault = findPeopleFault(heirs, federation, now);
   const shown = enrolment.isSending ? 'run' : step;
   const isRenamed =
     shown === 'review' &&
@@ -201,9 +190,8 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
     <UnsavedInputGuard isStored={enrolment.isSending && STORED.has(enrolment.progress.step)}>
       <Page
         key={shown}
-        step={shown === 'run' || isOneScreen ? undefined : placeOf(shown, earlier)}
         title={t(`protect.titles.${heading}`, { name: plan === null ? '' : nameOf(plan) })}
-        text={t(`protect.texts.${heading}`)}
+        {...(heading === 'review' ? {} : { text: t(`protect.texts.${heading}`) })}
       >
         {shown === 'secret' ? <UnreachableNotice federation={federation} isNew={replaces === undefined} /> : null}
         {shown === 'secret' && replaces?.holds !== undefined ? (
@@ -232,64 +220,47 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
           </SecretStep>
         ) : null}
         {shown === 'owner' ? (
-          <OwnerStep
-            federation={federation}
-            owner={typed}
-            recovery={recovery}
-            note={
-              replaces?.isWill === false
-                ? t(props.isNewMemorable === true ? 'change.newMemorable' : 'change.sameMemorable')
-                : null
-            }
-            onOwner={changeOwner}
-            onRecovery={setRecovery}
-            onBack={back}
-            onDone={() => goTo('review')}
+          <IdentityForm
+            whose="own"
+            initial={typed}
+            onBack={hasName ? () => setChangingName(false) : back}
+            onDone={({ identity }) => {
+              changeOwner({ ...typed, identity });
+              setChangingName(false);
+            }}
           />
         ) : null}
         {shown === 'review' && secret !== null ? (
-          <WhoGetsThis
-            known={place}
-            guardians={federation.guardians}
-            choice={choice}
-            onChange={(next) => {
+          <LastStep
+            {...{ federation, replaces, secret, typed, owner, recovery, place, choice, heirs, enrolment, onNewKey }}
+            isNewMemorable={props.isNewMemorable === true}
+            unlock={phrase.source === 'none' ? 'quorum' : 'phrase'}
+            heirsOptions={
+              heirs === null ? null : (
+                <>
+                  <PhraseSources heirs={heirs} draft={phrase} onChange={changePhrase} />
+                  <MessageField room={room} value={message} onChange={setMessage} />
+                </>
+              )
+            }
+            onOwner={changeOwner}
+            onRecovery={setRecovery}
+            onChoice={(next) => {
               if (enrolment.isRunning) return;
               resetPhraseFor(heirsOf(next, place));
               setChoice(next);
             }}
+            onChangeName={() => setChangingName(true)}
+            onBack={back}
+            onDone={() => start(secret)}
           >
-            <Review
-              {...{ federation, secret, owner, heirs, isWill }}
-              delaySeconds={replaces?.delaySeconds}
-              unlock={phrase.source === 'none' ? 'quorum' : 'phrase'}
-            />
-            {heirs === null ? null : <RenewedPeople {...{ plans, heirs }} />}
             {isRenamed ? (
               <Alert color="yellow" variant="light" icon={<Icon name="warning" />}>
                 {t('review.otherName', { name: fullName(known.identity) })}
               </Alert>
             ) : null}
             {phraseFields}
-            {heirs === null ? null : (
-              <Folded title={t('protect.more')}>
-                <PhraseSources heirs={heirs} draft={phrase} onChange={changePhrase} />
-                <MessageField room={room} value={message} onChange={setMessage} />
-              </Folded>
-            )}
-            {heirs !== null && heirs.previous !== null ? <Hint>{t('review.message')}</Hint> : null}
-            <Hint>{t(isWill ? 'protect.texts.will' : 'review.forgets')}</Hint>
-            {peopleFault === null ? null : <ErrorText>{t(`family.faults.${peopleFault}`)}</ErrorText>}
-            {isWill && heirs === null ? <ErrorText>{t('review.willNeedsBeneficiary')}</ErrorText> : null}
-            <EnrolmentError error={enrolment.error} onNewKey={onNewKey} />
-            {preview === null ? null : <RenewalDifferences differences={preview.differences} />}
-            <BackAndNext
-              onBack={back}
-              onNext={() => start(secret)}
-              next={t(preview === null ? 'review.go' : 'differences.go')}
-              loading={enrolment.isRunning}
-              disabled={(isWill && heirs === null) || peopleFault !== null}
-            />
-          </WhoGetsThis>
+          </LastStep>
         ) : null}
       </Page>
     </UnsavedInputGuard>

@@ -1,3 +1,4 @@
+import { Button, Group } from '@mantine/core';
 import type { FederationView } from '@wardkeep/client/browser';
 import { normalizeIdentity } from '@wardkeep/protocol/internal';
 import { useFormat, useNow, readableIdentity } from '@wardkeep/ui';
@@ -7,11 +8,15 @@ import { type Heirs, peopleOf, templateOf } from '../../inheritance/plan/heirs-c
 import { waitingSecondsOf } from '../../inheritance/plan/plans.js';
 import { Facts } from '../../shell/facts.js';
 import { type DraftSecret, sizeOf } from './draft.js';
-import type { OwnerDraft } from './owner-step.js';
+import { NameWarnings } from './identity-form.js';
+import type { OwnerDraft } from './person.js';
 
-interface ReviewProps {
+export interface ReviewProps {
   readonly federation: FederationView;
   readonly secret: DraftSecret;
+  /** What the fields of this screen hold. */
+  readonly typed: OwnerDraft;
+  /** What will be stored: an empty field keeps the value of her earlier backups. */
   readonly owner: OwnerDraft;
   readonly heirs: Heirs | null;
   readonly unlock: 'phrase' | 'quorum';
@@ -19,15 +24,17 @@ interface ReviewProps {
   readonly isWill: boolean;
   /** The owner's own waiting period for a recovery, which a renewal keeps. */
   readonly delaySeconds: number | undefined;
+  readonly onChangeName: () => void;
 }
 
-/** The summary before enrolment. It lists everyone involved, and does not show the secret. */
+/** The summary before enrolment. It names everyone who can claim the secret, and does not show the secret. */
 export function Review(props: ReviewProps): React.JSX.Element {
-  const { federation, secret, owner, heirs, unlock, isWill, delaySeconds } = props;
+  const { federation, secret, typed, owner, heirs, unlock, isWill, onChangeName } = props;
   const { t } = useTranslation('later');
   const format = useFormat();
   const now = useNow();
-  const { size, policies, guardians } = federation;
+  const { size, policies } = federation;
+  const { delaySeconds = policies.recoveryDelaySeconds } = props;
   const span = (seconds: number): string => (seconds === 0 ? t('review.noDelay') : format.duration(seconds * 1000));
   const lines = (texts: readonly string[]): React.JSX.Element[] => texts.map((text) => <div key={text}>{text}</div>);
   const kind = t(secret.passphrase === undefined ? `secret.names.${secret.kind}` : 'secret.withPassphrase');
@@ -35,26 +42,39 @@ export function Review(props: ReviewProps): React.JSX.Element {
     ...(kind === secret.label ? [] : [kind]),
     ...(secret.kind === 'file' ? [format.bytes(sizeOf(secret))] : []),
   ];
+  const label = details.length === 0 ? secret.label : `${secret.label} (${details.join(', ')})`;
   const template = heirs === null ? null : templateOf(heirs);
   const readable = ({ identity }: Pick<typeof owner, 'identity'>): string =>
     readableIdentity({ identity, display: normalizeIdentity(identity, now).display });
   const people = heirs === null ? [] : peopleOf(heirs).map(readable);
   const informed = template === null ? [] : draftOf(template).informed.map(({ name }) => name);
-  const reach = [owner.mail, owner.contact].filter((text) => text !== '');
+  const unseen = (['mail', 'contact'] as const).flatMap((key) => (owner[key] === typed[key].trim() ? [] : owner[key]));
+  const approval = { needed: size.approvalThreshold, all: size.guardians, wait: span(delaySeconds) };
+  const name = (
+    <>
+      <Group justify="space-between" wrap="nowrap" gap="xs">
+        <span translate="no">{readable(owner)}</span>
+        <Button variant="subtle" size="sm" flex="none" aria-label={t('review.changeNameLabel')} onClick={onChangeName}>
+          {t('review.changeName')}
+        </Button>
+      </Group>
+      <NameWarnings warnings={normalizeIdentity(owner.identity, now).warnings} />
+    </>
+  );
   const facts: readonly (readonly [string, React.ReactNode] | null)[] = [
-    [t('review.secret'), details.length === 0 ? secret.label : `${secret.label} (${details.join(', ')})`],
-    [t('review.identity'), readable(owner)],
-    [t('review.reach'), reach.length === 0 ? t('review.noContact') : lines(reach)],
+    [t('review.secretOf', { secret: label }), name],
     [
-      t('review.beneficiary', { count: Math.max(1, people.length) }),
-      people.length > 0 ? lines(people) : t(heirs === null ? 'review.nobody' : 'family.way.anyone'),
+      t('review.delay'),
+      isWill ? t('review.noRecovery') : t(delaySeconds === 0 ? 'review.approval' : 'review.approvalAndWait', approval),
     ],
+    unseen.length === 0 ? null : [t('review.reach'), lines(unseen)],
+    heirs === null
+      ? null
+      : [
+          t('review.beneficiary', { count: Math.max(1, people.length) }),
+          people.length > 0 ? lines(people) : t('family.way.anyone'),
+        ],
     informed.length === 0 ? null : [t('family.informed.title'), format.list(informed)],
-    [
-      t('review.guardians', { needed: size.approvalThreshold, all: size.guardians }),
-      format.list(guardians.map(({ name }) => name)),
-    ],
-    [t('review.delay'), isWill ? t('review.noRecovery') : span(delaySeconds ?? policies.recoveryDelaySeconds)],
     heirs === null ? null : [t('review.waiting'), span(waitingSecondsOf(template, federation, unlock))],
   ];
   return (

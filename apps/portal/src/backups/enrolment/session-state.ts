@@ -1,5 +1,5 @@
 import { useCallback, useState } from 'react';
-import { NOBODY, type Person } from './draft.js';
+import { NOBODY, type OwnerDraft, type Person } from './person.js';
 
 /**
  * Form state kept in `sessionStorage`, because phones reload pages under memory pressure. Not for secrets.
@@ -28,4 +28,14 @@ export function useSessionPerson(
   claimId = '',
 ): readonly [Person, (person: Person) => void, () => void] {
   return useSessionState(`wardkeep-person${claimId}`, first);
+}
+
+const NEW_OWNER: OwnerDraft = Object.freeze({ ...NOBODY, mail: '' });
+
+/** The owner's details during an enrolment, which the welcome begins. `backupId` gives a renewal its own entry. */
+export function useSessionOwner(
+  first = NEW_OWNER,
+  backupId = '',
+): readonly [OwnerDraft, (owner: OwnerDraft) => void, () => void] {
+  return useSessionState(`wardkeep-owner${backupId}`, first);
 }

@@ -10,7 +10,7 @@ import { forHeirs, type Heirs, messageIn } from '../../inheritance/plan/heirs-ch
 import { type PhraseDraft, type PhraseFault, settlePhrase } from '../../inheritance/plan/phrase-draft.js';
 import { findPlan } from '../../inheritance/plan/plans.js';
 import { type DraftSecret, secretsOf } from './draft.js';
-import type { OwnerDraft } from './owner-step.js';
+import type { OwnerDraft } from './person.js';
 
 /** Everything that the owner has entered for one backup version. */
 interface EnrolmentDraft {
@@ -48,7 +48,7 @@ interface Prepared extends Pick<EnrolmentTarget, 'inputs'> {
   readonly preview: ChangePreview | null;
 }
 
-interface Enrolment extends Omit<ReturnType<typeof useTask>, 'run'> {
+export interface Enrolment extends Omit<ReturnType<typeof useTask>, 'run'> {
   /** True from the acceptance of the input until the page is left, or the enrolment fails. */
   readonly isSending: boolean;
   /** The differences of a renewal. While they are set, `start` means that the owner agrees to them. */

@@ -9,7 +9,7 @@ import {
   type StatementId,
   withOtherSpellings,
 } from '@wardkeep/protocol/internal';
-import { NOBODY } from '../../backups/enrolment/draft.js';
+import { NOBODY } from '../../backups/enrolment/person.js';
 import type { ScannedPaper } from '../../links/scanned-paper.js';
 import { fullName } from '../../shell/full-name.js';
 

@@ -2,7 +2,7 @@ import { Button, NativeSelect } from '@mantine/core';
 import type { FederationView } from '@wardkeep/client/browser';
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { NOBODY } from '../../backups/enrolment/draft.js';
+import { NOBODY } from '../../backups/enrolment/person.js';
 import { Folded } from '../../backups/enrolment/folded.js';
 import { IdentityForm } from '../../backups/enrolment/identity-form.js';
 import { isMailFit } from './draft-fault.js';
