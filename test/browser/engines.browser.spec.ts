@@ -56,17 +56,16 @@ for (const engine of ENGINES) {
       'an owner protects a note from an invite link, and has her keys after a reload',
       async () => {
         const page = await open(`${federation.at(1).url}/#${(await federation.createInvite()).code}`);
-        await page.check('It matches');
+        await page.check('A guardian, in person');
+        await page.typeIdentity(owner);
         await page.press('Continue');
         await page.check('Note');
         await page.type('Note', NOTE);
         await page.press('Continue');
-        await page.typeIdentity(owner);
         await page.type('Memorable information', MEMORABLE);
         await page.type('Type it again', MEMORABLE);
-        await page.press('Continue');
         await page.press('Protect it now');
-        await page.sees('This browser may erase your key');
+        await page.sees('this browser may forget you');
         await page.press('My backups');
         await page.sees('guardians confirmed');
         await page.driver.navigate().refresh();

@@ -10,6 +10,7 @@ import {
   typeIdentity,
   typeMemorable,
   typeNote,
+  enterInvite,
 } from './harness/index.js';
 
 const IDENTITY = { surname: 'Sample', givenNames: 'Ada Maria', dateOfBirth: '1984-02-29' };
@@ -58,25 +59,13 @@ describe('when somebody goes back while protecting something', () => {
   it('goes back one step at a time, and keeps the input', async () => {
     const { code } = await federation.createInvite();
     await page.getByRole('link', { name: /^Protect a secret/ }).click();
-    await page.getByLabel(/^Invite code/).fill(code);
-    await clickContinue(page);
-    await heading('Check your guardians');
-    await page.getByRole('checkbox').check();
-    await clickContinue(page);
+    await enterInvite(page, code, IDENTITY);
     await typeNote(page, NOTE);
-    await typeIdentity(page, IDENTITY);
     await typeMemorable(page, MEMORABLE);
-    await heading('Review and protect');
-    await expect(page.getByText('Step 5 of 5')).toBeVisible();
     await page.goBack();
-    await heading('About you');
-    expect(await valueOf('Memorable information')).toBe(MEMORABLE);
-    await page.getByLabel('Memorable information', { exact: true }).fill(`${MEMORABLE} again`);
-    // Forward must not skip the second entry.
+    await heading('What do you want to protect?');
     await page.goForward();
-    await expect(page.getByText('Step 4 of 5')).toBeVisible();
-    await page.goBack();
-    expect(await valueOf('Your surname')).toBe(IDENTITY.surname);
+    expect(await valueOf('Memorable information')).toBe(MEMORABLE);
     await page.goBack();
     await heading('What do you want to protect?');
     expect(await page.getByRole('textbox', { name: 'Note' }).inputValue()).toBe(NOTE);
@@ -97,13 +86,14 @@ describe('when somebody goes back while protecting something', () => {
 
   it('asks before a reload, then keeps the guardians and the name but stores no secret', async () => {
     await clickContinue(page);
-    await heading('About you');
+    await heading('One last step');
     await reloadAnyway();
     await heading('What do you want to protect?');
     const kept = await page.evaluate(() => JSON.stringify([sessionStorage, localStorage, history.state]));
     expect(kept).toContain(IDENTITY.surname);
     for (const secret of [NOTE, MEMORABLE]) expect(kept).not.toContain(secret);
     await typeNote(page, NOTE);
+    await page.getByRole('button', { name: 'Change your name or date of birth' }).click();
     expect(await valueOf('Your surname')).toBe(IDENTITY.surname);
     expect(await valueOf('Your date of birth')).toBe(IDENTITY.dateOfBirth);
   });
@@ -146,10 +136,7 @@ describe('when a file is protected', () => {
   it('rejects an empty file as soon as it is chosen', async () => {
     const { code } = await federation.createInvite();
     await page.goto(`${federation.at(1).url}/#/protect`);
-    await page.getByLabel(/^Invite code/).fill(code);
-    await clickContinue(page);
-    await page.getByRole('checkbox').check();
-    await clickContinue(page);
+    await enterInvite(page, code, IDENTITY);
     await page.getByRole('radio', { name: 'File' }).check();
     const limit = await page.getByText(/^Or drop it here/).innerText();
     promised = Math.floor(Number(/Up to ([\d.]+) KiB/.exec(limit)?.[1]) * KIB);
@@ -196,14 +183,13 @@ describe('when a file is protected', () => {
     await choose(promised);
     await expect(page.getByRole('alert')).toBeDetached();
     await clickContinue(page);
-    await typeIdentity(page, IDENTITY);
     await typeMemorable(page, MEMORABLE);
     await page.getByRole('button', { name: 'Protect it now' }).click();
     await heading('Your backup is protected');
   });
 
   it('shows a long file name without overflow on a phone', async () => {
-    await page.getByRole('link', { name: 'Go to my backups' }).click();
+    await page.getByRole('link', { name: 'My backups' }).click();
     await heading(`${LONG} No beneficiary`);
     await reviewer.look(page, 'long-name');
     expect(reviewer.faults).toEqual([]);

@@ -16,6 +16,7 @@ import {
   typeIdentity,
   typeMemorable,
   typeNote,
+  correctName,
 } from './harness/index.js';
 
 const AMINA = { surname: 'Okello', givenNames: 'Amina', dateOfBirth: '1988-03-14' };
@@ -146,9 +147,7 @@ describe('on the last step', () => {
     await reachLastStep({ ...AMINA, givenNames: 'Dr Amna' });
     const summary = page.getByRole('region', { name: 'Summary' });
     await expect(summary.getByText(/Titles and suffixes/)).toBeVisible();
-    await press('Change your name or date of birth');
-    await typeIdentity(page, { ...AMINA, givenNames: 'Amina Grace' });
-    await clickContinue(page);
+    await correctName(page, { ...AMINA, givenNames: 'Amina Grace' });
     await expect(summary.getByText(/Amina Grace/i)).toBeVisible();
     await press('Leave it to someone');
     await typeIdentity(page, { surname: 'Okello', givenNames: 'Ben', dateOfBirth: '2001-01-02' });

@@ -47,6 +47,7 @@ async function reachReview(page: Page, { identity }: Owner): Promise<void> {
   await page.getByRole('textbox', { name: 'Wallet seed' }).fill(SEED);
   await clickContinue(page);
   await typeIdentity(page, identity);
+  await clickContinue(page);
   await typeMemorable(page, memorable);
 }
 

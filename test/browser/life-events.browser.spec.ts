@@ -20,7 +20,6 @@ import { RunningFederation } from '../e2e/harness/index.js';
 import {
   BrowserTime,
   changeName,
-  clickContinue,
   confirmRenewal,
   draftReplacement,
   EXECUTOR_PHRASE,
@@ -182,8 +181,7 @@ it('asks to renew a will that a recovery brought back after her marriage, before
   await look('will-first');
   await page.getByRole('link', { name: 'Renew', exact: true }).click();
   await typeNote(page, NOTE);
-  expect(await page.getByLabel('Your surname').inputValue()).toBe('Berg');
-  await clickContinue(page);
+  await expect(page.getByRole('region', { name: 'Summary' }).getByText(/Berg/i).first()).toBeVisible();
   await expect(page.getByRole('heading', { name: 'Who gets this?' })).toBeVisible();
 });
 

@@ -19,9 +19,10 @@ import {
   Reviewer,
   showDetails,
   signIn,
-  typeIdentity,
   typeMemorable,
   typeNote,
+  passWelcome,
+  continueToKit,
 } from './harness/index.js';
 import { scanCode } from './harness/scan.js';
 
@@ -91,7 +92,7 @@ describe('when an invite is scanned', () => {
 
   it('applies the invite at once, and removes it from the address bar and the history', async () => {
     protecting = await (await newPerson()).open(invite);
-    await heading(protecting, 'Check your guardians');
+    await heading(protecting, 'Valley mint');
     expect(await historyOf(protecting)).not.toContain('wk1');
   });
 
@@ -99,7 +100,7 @@ describe('when an invite is scanned', () => {
     const page = await (await newPerson()).open(`${federation.at(1).url}/#/backups`);
     await heading(page, 'My backups');
     await page.evaluate((link) => void (window.location.href = link), invite);
-    await heading(page, 'Check your guardians');
+    await heading(page, 'Valley mint');
     expect(await historyOf(page)).not.toContain('wk1');
   });
 
@@ -107,19 +108,17 @@ describe('when an invite is scanned', () => {
     const page = await (await newPerson()).open(`${federation.at(1).url}/#/protect`);
     await field(page).fill(`https://wk1qqqqqqqqqqqqqqqqqqqqqqqqqqqq.example/?a=wk1qqqqqqqq#${codeOf(invite)}`);
     await clickContinue(page);
-    await heading(page, 'Check your guardians');
+    await heading(page, 'Valley mint');
   });
 });
 
 describe("when an owner's kit is scanned", () => {
   it('links to the portal that created the kit', async () => {
-    await protecting.getByRole('checkbox').check();
-    await clickContinue(protecting);
+    await passWelcome(protecting, IDENTITY);
     await typeNote(protecting, 'the key of the boat is under the third stone');
-    await typeIdentity(protecting, IDENTITY);
     await typeMemorable(protecting, 'the blue boat at Arosa sank in a dry winter');
     await protecting.getByRole('button', { name: 'Protect it now' }).click();
-    await expect(protecting.getByRole('heading', { name: 'Your backup is protected' })).toBeVisible();
+    await continueToKit(protecting);
     kit = await scan(protecting, 'Code that finds your guardians');
     expect(kit).toMatch(new RegExp(`^${federation.at(1).url}/#wk1`));
   });
@@ -171,7 +170,7 @@ describe('when a letter or an older code is scanned', () => {
   it.each([
     [/^Claim an inheritance/, 'Check the guardians'],
     [/^Recover my backup/, 'Recover your own backup'],
-    [/^Create a backup/, 'Check your guardians'],
+    [/^Create a backup/, 'Meet your guardians'],
   ])('asks which flow an old code is for, and follows %s', async (choice, title) => {
     await page.evaluate((code) => void (window.location.hash = code), encodeInvite(bare()));
     await expect(page.getByText('This code finds the guardians.')).toBeVisible();

@@ -66,12 +66,12 @@ async function confirmRenewal(destination: RegExp): Promise<void> {
   await page.waitForURL(destination);
 }
 
-/** Renews the backup "Note" as far as the owner's details, which the device remembers. */
+/** Renews the backup "Note" as far as the last step. */
 async function renewNote(): Promise<void> {
   await goToPath(page, `/backups/${noteId}/change`);
   await press('Start');
   await typeNote(page, 'under the third stone');
-  await heading('About you');
+  await heading('One last step');
 }
 let noteId = '';
 
@@ -100,7 +100,6 @@ describe('when an owner leaves a seed and a will to one person', () => {
     await enterInvite(page, code, OWNER);
     await page.getByRole('textbox', { name: 'Wallet seed' }).fill(SEED);
     await clickContinue(page);
-    await heading('About you');
     await typeMemorable(page, MEMORABLE);
     await expectText('SAMPLE, ADA MARIA, 1984-02-29');
     await expectText('SAMPLE, BEN, 1990-01-02');
@@ -171,9 +170,9 @@ describe('when the owner has further backups', () => {
     await follow(/^Protect a secret/);
     await press('Valley mint');
     await typeNote(page, 'under the third stone');
-    expect(await page.getByLabel('Your given names').inputValue()).toBe(OWNER.givenNames);
+    await expectText(/Ada Maria/i);
     await typeMemorable(page, MEMORABLE);
-    await expectText('Inheritance isn’t set up.');
+    expect(await page.getByLabel('Ben Sample').isChecked()).toBe(false);
     await protect(/#\/kit\//);
   });
 
@@ -218,8 +217,6 @@ describe('when the owner has further backups', () => {
   it('warns that a new phrase leaves the other items with the earlier one', async () => {
     await renewNote();
     await typeMemorable(page, MEMORABLE);
-    // The previous step has its own “More options”.
-    await expect(page.getByRole('heading', { name: 'Who gets this?' })).toBeVisible();
     await page.getByText('More options', { exact: true }).click();
     await page.getByLabel('With a secret phrase I choose').check();
     await typePhrase('seven green lamps');
@@ -243,11 +240,9 @@ describe('when the owner has further backups', () => {
     await renewNote();
     await page.getByText('More options', { exact: true }).click();
     await page.getByLabel('Release only after my death').check();
-    await clickContinue(page);
     await expectText('You cannot recover a will.');
     await page.getByLabel('Ben Sample').uncheck();
     await addPerson(page, EVA);
-    await page.getByText('More options', { exact: true }).click();
     await page.getByLabel('Without a secret phrase').check();
     await expectText('2 guardians acting together could open this while you are alive.');
     const guardian = page.getByLabel('Is your beneficiary one of your guardians?');

@@ -137,12 +137,13 @@ describe('when an owner manages a backup', () => {
     await page.getByRole('button', { name: 'Start' }).click();
     await typeNote(page, 'the new share');
     await typeIdentity(page, { ...identity, surname: 'Example' });
+    await clickContinue(page);
     await typeMemorable(page, MEMORABLE);
     await page.getByRole('button', { name: 'Protect it now' }).click();
     await page.getByText('Your name or date of birth', { exact: true }).waitFor();
     await page.getByRole('button', { name: 'Make these changes' }).click();
     await heading('Your backup is protected');
-    await page.getByRole('link', { name: 'Go to my backups' }).click();
+    await page.getByRole('link', { name: 'My backups' }).click();
     await heading('wallet No beneficiary');
     await (await openItem(page)).getByText('Technical details').click();
     await expectText(/version 2/);

@@ -3,17 +3,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';
 import { RunningFederation } from '../e2e/harness/index.js';
-import {
-  goHome,
-  clickContinue,
-  goToPath,
-  launchChromium,
-  Person,
-  Reviewer,
-  enterInvite,
-  typeMemorable,
-  typeNote,
-} from './harness/index.js';
+import { goHome, clickContinue, goToPath, launchChromium, Person, Reviewer, typeNote } from './harness/index.js';
 
 let browser: Browser;
 let federation: RunningFederation;
@@ -94,23 +84,25 @@ describe('when somebody looks for their guardians', () => {
 describe('when a date of birth is entered', () => {
   beforeAll(async () => {
     await start('/protect');
-    await enterInvite(page, federation.plainInvite(), { surname: 'Sample', givenNames: '', dateOfBirth: '1974-01-01' });
-    await typeNote(page, 'under the third stone');
+    await page.getByLabel(/^Invite code/).fill(federation.plainInvite());
+    await clickContinue(page);
+    await page.getByRole('radio', { name: 'A guardian, in person' }).check();
   });
 
   it('rejects a date in the future', async () => {
     await page.getByLabel('Surname').fill('Sample');
     await page.getByLabel('Date of birth').fill('2999-01-01');
+    await clickContinue(page);
     await expectText('This date of birth is in the future');
   });
 
   it('accepts an unknown day and month, as a passport prints them', async () => {
     await page.getByLabel('Day or month is unknown').check();
     await page.getByRole('textbox', { name: 'Date of birth' }).fill('1974-xx-xx');
-    await expectText('SAMPLE, 1974-XX-XX');
     await look('birth-date-partial');
-    await typeMemorable(page, 'the blue boat at Arosa sank in a dry winter');
-    await heading('Review and protect');
+    await clickContinue(page);
+    await typeNote(page, 'under the third stone');
+    await expectText('SAMPLE, 1974-XX-XX');
   });
 });
 

@@ -17,6 +17,8 @@ import {
   typeInto,
   typeMemorable,
   typeNote,
+  continueToKit,
+  correctName,
 } from './harness/index.js';
 
 const IDENTITY = { surname: 'Sample', givenNames: 'Ada Maria', dateOfBirth: '1984-02-29' };
@@ -68,33 +70,32 @@ describe('when an owner protects a secret step by step', () => {
     await page.getByRole('button', { name: 'Use another invite' }).click();
     await page.getByLabel(/^Invite code/).fill(code);
     await clickContinue(page);
-    await heading('Check your guardians');
+    await page.getByRole('radio', { name: 'A message, or anywhere else' }).check();
     expect(await page.getByRole('list', { name: 'Fingerprint' }).getByRole('listitem').count()).toBe(12);
-    expect(await page.getByRole('button', { name: 'Continue' }).isDisabled()).toBe(true);
     await look('federation-check');
     page = await owner.reopen(page);
     await heading('Your guardians');
     await look('known-guardians');
     await page.getByRole('button', { name: 'Valley mint' }).click();
-    await page.getByRole('checkbox').check();
-    await clickContinue(page);
+    await page.getByRole('radio', { name: 'A guardian, in person' }).check();
   });
 
-  it('rejects a name in an unsupported script, and previews the normalised name', async () => {
-    await typeNote(page, 'under the third stone');
-    await heading('About you');
+  it('rejects a name in an unsupported script, and says how a name will be stored', async () => {
     await typeIdentity(page, { ...IDENTITY, surname: '\u16a0' });
+    await clickContinue(page);
     await expectText('These letters cannot be read');
     await look('identity-refused');
     await page.getByLabel('Surname').fill('L\u00f6we');
+    await clickContinue(page);
+    await typeNote(page, 'under the third stone');
     await expectText('Passports spell letters such as');
     await look('identity-warned');
-    await typeIdentity(page, IDENTITY);
+    await correctName(page, IDENTITY);
     await expectText('SAMPLE, ADA MARIA, 1984-02-29');
   });
 
   it('asks for the memorable information twice, and hides the first entry', async () => {
-    await clickContinue(page);
+    await page.getByRole('button', { name: 'Protect it now' }).click();
     await expectText('Enter your memorable information');
     const first = page.getByLabel('Memorable information', { exact: true });
     await first.fill(MEMORABLE);
@@ -103,13 +104,11 @@ describe('when an owner protects a secret step by step', () => {
     const field = page.getByLabel('Type it again, from memory');
     await field.fill('the red boat');
     expect(await first.getAttribute('type')).toBe('password');
-    await clickContinue(page);
+    await page.getByRole('button', { name: 'Protect it now' }).click();
     await expectText('The two entries differ.');
     await look('rehearsal-wrong');
     await field.fill(MEMORABLE.toUpperCase());
-    await clickContinue(page);
-    await heading('Review and protect');
-    await expectText('Guardians (2 of 3 must approve)');
+    await expectText('2 of 3 guardians confirm it’s you');
     await look('review');
   });
 
@@ -132,6 +131,7 @@ describe('when an owner protects a secret step by step', () => {
     federation.at(3).resume();
     await page.getByRole('button', { name: 'Finish now' }).click();
     await heading('Your backup is protected');
+    await continueToKit(page);
     await look('kit');
   });
 
@@ -149,19 +149,17 @@ describe('when only the keyboard is used', () => {
     await pressOn(page, 'Protect a secret');
     await typeInto(page, 'Invite code', code);
     await pressOn(page, 'Continue');
-    await heading('Check your guardians');
-    await pressOn(page, 'It matches', 'Space');
+    await heading('Valley mint');
+    await typeIdentityByKeys();
+    await pressOn(page, 'A guardian, in person', 'Space');
     await pressOn(page, 'Continue');
     await heading('What do you want to protect?');
     await pressTabTo(page, 'Seed');
     await page.keyboard.press('ArrowUp');
     await typeInto(page, 'Note', 'under the third stone');
     await pressOn(page, 'Continue');
-    await typeIdentityByKeys();
     await typeInto(page, 'Memorable information', MEMORABLE);
     await typeInto(page, 'Type it again', MEMORABLE);
-    await page.keyboard.press('Enter');
-    await heading('Review and protect');
     await pressOn(page, 'Protect it now');
     await heading('Your backup is protected');
   });

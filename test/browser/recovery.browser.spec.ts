@@ -14,6 +14,7 @@ import {
   Person,
   signIn,
   typeIdentity,
+  continueToKit,
 } from './harness/index.js';
 
 const IDENTITY = { surname: 'L\u00f6we', givenNames: 'Ada Maria', dateOfBirth: '1984-02-29' };
@@ -53,6 +54,7 @@ describe('when somebody loses a device and recovers on another, all in browsers'
     const phone = await owner.open(federation.at(1).url);
     const { code } = await federation.createInvite();
     await enrolNote(phone, code, { identity: IDENTITY, memorable: MEMORABLE, note: NOTE });
+    await continueToKit(phone);
     await expect(phone.getByText('a genuine copy of this portal')).toBeVisible();
     await phone.close();
   });

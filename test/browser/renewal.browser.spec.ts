@@ -123,7 +123,6 @@ it('names a dropped passphrase and a typo, and compares again after a correction
   await typeSeed();
   await typeMemorable(page, 'seven herons over the wier');
   expect(await reviewRenewal(page)).toEqual(['Removed: “Seed passphrase”', 'Replaced: Your memorable information']);
-  await page.goBack();
   await typeMemorable(page, 'seven herons over the weir');
   expect(await confirmRenewal(page)).toEqual(['Removed: “Seed passphrase”']);
   await expectProtected();

@@ -19,6 +19,7 @@ import {
   typeIdentity,
   typeMemorable,
   typeNote,
+  clickContinue,
 } from './harness/index.js';
 import { finishRestoring, openBackups } from './harness/restore-steps.js';
 
@@ -78,6 +79,7 @@ it('says that a refused backup changed nothing, and saves it with a new key', as
   await page.getByRole('button', { name: 'Valley mint' }).click();
   await typeNote(page, 'a new seed');
   await typeIdentity(page, her.identity);
+  await clickContinue(page);
   await typeMemorable(page, memorable);
   await page.getByRole('button', { name: 'Protect it now' }).click();
   await expectScreen(page, /^Nothing was changed/, 'protect-reported');

@@ -145,8 +145,8 @@ describe("when guardians view and change the federation's settings", () => {
     const owner = await Person.with(browser);
     people.push(owner);
     const portal = await owner.open(`${federation.at(1).url}/#/`);
-    await portal.getByRole('link', { name: /^Protect a secret/ }).click();
-    await portal.getByLabel(/^Invite code/).fill((await federation.createInvite()).code);
+    await portal.getByRole('link', { name: /^Recover a backup/ }).click();
+    await portal.getByRole('textbox').fill((await federation.createInvite()).code);
     await clickContinue(portal);
     await expect(portal.getByText('Harbour mint').first()).toBeVisible();
     await expect(portal.getByText('+41 44 000 00 00, ask for Nora')).toBeVisible();

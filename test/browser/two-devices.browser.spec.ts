@@ -124,11 +124,10 @@ it("brings the phone's key to a laptop, and goes on to enrol with it", async () 
   await page.getByLabel('Or paste its contents').fill(await exportPlainState(device));
   await press('Import keys');
   await follow('Continue');
-  await page.getByRole('checkbox').check();
+  await page.getByRole('radio', { name: 'A guardian, in person' }).waitFor();
   expect(await page.getByText('Backups on another device?').count()).toBe(0);
-  await steps.clickContinue(page);
+  await steps.passWelcome(page, identity);
   await steps.typeNote(page, 'behind the clock');
-  await steps.typeIdentity(page, identity);
   await steps.typeMemorable(page, memorable);
   await press('Protect it now');
   await page.waitForURL(/#\/kit\//);
@@ -175,7 +174,7 @@ describe('when the guardians have reshared twice since the papers were printed',
       expect(await shownWords()).not.toEqual(printedWords());
       await press('Back');
       await press('Valley mint');
-      await expectText('If it differs, stop.');
+      await expectText('If they differ from these, stop.');
     } finally {
       await other.close();
     }

@@ -8,17 +8,16 @@ import { MailInbox } from '../e2e/support/mail-inbox.js';
 import {
   addOperator,
   findUntranslated,
-  clickContinue,
   launchChromium,
   Person,
   Reviewer,
   signIn,
   stepUpIfAsked,
-  typeIdentity,
   typeMemorable,
   typeNote,
   openItem,
   showStep,
+  enterInvite,
 } from './harness/index.js';
 
 const identity = newIdentity();
@@ -50,22 +49,17 @@ afterAll(async () => {
 describe('when an owner types an e-mail address while protecting a secret', () => {
   it('rejects a malformed address, and says that no guardian can send email yet', async () => {
     await follow(/Protect a secret/);
-    await page.getByLabel(/^Invite code/).fill(federation.plainInvite());
-    await clickContinue(page);
-    await page.getByRole('checkbox').check();
-    await clickContinue(page);
+    await enterInvite(page, federation.plainInvite(), identity);
     await typeNote(page, 'a note');
-    await typeIdentity(page, identity);
     await page.getByLabel('Email for warnings').fill('ada@example');
     await page.keyboard.press('Tab');
     await expectText('Enter an email address such as name@example.org.');
     await reviewer.look(page, 'warnings-typed');
     await page.getByLabel('Email for warnings').fill('ada@example.org');
     await typeMemorable(page, 'the blue boat at Arosa');
-    await expectText('ada@example.org');
     await press('Protect it now');
     await page.getByRole('heading', { name: 'Your backup is protected' }).waitFor({ timeout: 60_000 });
-    await expectText('You may not be warned of a claim');
+    await expectText('Guardians may not be able to warn you by email yet');
     await reviewer.look(page, 'warnings-no-sender');
     await page.goto(`${federation.at(1).url}/#/`);
     await expectText('has no claims to warn you about');
@@ -124,18 +118,15 @@ describe('when an owner types an e-mail address while protecting a secret', () =
     expect(reviewer.faults).toEqual([]);
   });
 
-  it('offers to confirm the address right after an enrolment', async () => {
+  it('leads from an enrolment to the confirmation of the address', async () => {
     page = await (await Person.with(browser)).open(federation.at(1).url);
     await follow(/Protect a secret/);
-    await page.getByLabel(/^Invite code/).fill(federation.plainInvite());
-    await clickContinue(page);
-    await page.getByRole('checkbox').check();
-    await clickContinue(page);
+    await enterInvite(page, federation.plainInvite(), newIdentity());
     await typeNote(page, 'another note');
-    await typeIdentity(page, newIdentity());
     await page.getByLabel('Email for warnings').fill('bea@example.org');
     await typeMemorable(page, 'the red boat at Arosa');
     await press('Protect it now');
+    await follow(/My backups/);
     await press('Send me a code');
     await expectText(/^Sent by Guardian 2/);
     await reviewer.look(page, 'mail-offer');

@@ -61,7 +61,7 @@ async function typeSeed(seed: string): Promise<void> {
   await page.getByRole('textbox', { name: 'Wallet seed' }).fill(seed);
   await expectText(/^Valid/);
   await steps.clickContinue(page);
-  await heading('About you');
+  await heading('One last step');
 }
 
 async function typeWill(): Promise<void> {
@@ -195,7 +195,6 @@ it('puts all three items under her married name, and gives her daughter a new ph
   await steps.renewUnderNewName(page, 'Wallet seed 2');
   await typeSeed(PENSION);
   await steps.typeMemorable(page, MEMORABLE);
-  await heading('Review and protect');
   await page.getByText('More options', { exact: true }).click();
   await page.getByLabel('With a new secret phrase').check();
   await copyPhrase('Eva');
@@ -203,8 +202,6 @@ it('puts all three items under her married name, and gives her daughter a new ph
 
   await steps.renewUnderNewName(page, 'Will');
   await typeWill();
-  await steps.clickContinue(page);
-  await heading('About you');
   await steps.clickContinue(page);
   await typePhrase('Ben');
   await steps.reviewRenewal(page);

@@ -20,7 +20,7 @@ export async function renewUnderNewName(page: Page, label: string): Promise<void
 
 /** Names one more beneficiary under "Who gets this?". */
 export async function addPerson(page: Page, person: IdentityInput): Promise<void> {
-  await page.getByRole('button', { name: 'Add a person' }).click();
+  await page.getByRole('button', { name: /^(Add a person|Leave it to someone)$/ }).click();
   await typeIdentity(page, person);
   await page.getByRole('button', { name: 'Use these details' }).click();
 }

@@ -39,6 +39,13 @@ export async function typeIdentity(page: Page, identity: IdentityInput): Promise
   await page.getByLabel('Date of birth').fill(identity.dateOfBirth);
 }
 
+/** Changes the owner's name on the last step of an enrolment. */
+export async function correctName(page: Page, identity: IdentityInput): Promise<void> {
+  await page.getByRole('button', { name: 'Change your name or date of birth' }).click();
+  await typeIdentity(page, identity);
+  await clickContinue(page);
+}
+
 /** What somebody protects. */
 interface Protected {
   readonly identity: IdentityInput;
