@@ -3,7 +3,8 @@
 import { createCipheriv, createHash } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { recover } from '@wardkeep/client/internal';
+import { openFederation, recover } from '@wardkeep/client/internal';
+import { fingerprintOf } from '@wardkeep/protocol/internal';
 import { fedimintInvite } from '@wardkeep/testing';
 import type { Browser, Page } from 'playwright-core';
 import { claimAs, enrolPerson, newIdentity, untilReleasable } from '../e2e/support/claims/index.js';
@@ -27,6 +28,7 @@ const MEMORABLE = 'walnut ferry quietly purple ladder';
 let browser: Browser;
 let federation: RunningFederation;
 let page: Page;
+let fingerprint: string;
 const reviewer = new Reviewer();
 const requested: string[] = [];
 
@@ -39,11 +41,13 @@ const choose = (name: string, bytes: Uint8Array): Promise<void> =>
     .locator('input[type=file]')
     .setInputFiles({ name, mimeType: 'application/octet-stream', buffer: Buffer.from(bytes) });
 
+const switchTo = (kind: 'Seed' | 'File' | 'Note'): Promise<void> => page.getByRole('radio', { name: kind }).check();
+
 async function start(kind: 'Seed' | 'File'): Promise<void> {
   await goHome(page);
   await goToPath(page, '/protect');
   await page.getByRole('button', { name: 'Valley mint' }).click();
-  await page.getByRole('radio', { name: kind }).check();
+  await switchTo(kind);
 }
 
 /** Enrols from the owner's step on, then recovers on another device. Returns each secret's kind, label and text. */
@@ -93,6 +97,7 @@ beforeAll(async () => {
     RunningFederation.found({ inProcess: true, guardians: 3, policies: { recoveryDelaySeconds: 0 } }),
   ]);
   const { device } = await enrolPerson(federation);
+  fingerprint = fingerprintOf((await openFederation(device)).config.id).join(' ');
   page = await importDeviceState(await Person.with(browser), federation.at(1).url, device);
   page.on('request', (request) => requested.push(request.url()));
 }, 120_000);
@@ -263,6 +268,59 @@ describe('when a seed is typed with its Fedimint invite', () => {
       ['bip39-passphrase', 'Seed passphrase', 'Otter47'],
       ['note', 'Fedimint invite', `School fund: ${invite}`],
     ]);
+  });
+});
+
+describe('when the seed field holds something other than one seed', () => {
+  const wif = 'L5CLT7owd4BSVkgvHExuzXAjKUmxKm8Y9WyJTc9LjJAmxRDZyG97';
+  const address = '1NhPMnFbEjAX7ZAotC4uotB3yT5e24b3qp';
+  const offer = () => page.getByRole('button', { name: 'Save as seed passphrase' });
+
+  it("refuses the federation's public words, but not as a note", async () => {
+    await start('Seed');
+    await field('Wallet seed').fill(`Words: ${fingerprint}`);
+    await expectText('twelve public words, not your seed');
+    expect(await page.getByText('Valid seed').count()).toBe(0);
+    await clickContinue(page);
+    await reviewer.look(page, 'seed-fingerprint');
+    await switchTo('Note');
+    await expect(page.getByText('twelve public words, not your seed')).toBeHidden();
+  });
+
+  it('confirms a WIF key, and finds a wrong capital in a note too', async () => {
+    await switchTo('Seed');
+    await field('Wallet seed').fill(`Private key: ${wif}`);
+    await expectText('Valid key.');
+    await switchTo('Note');
+    await field('Note').fill(wif.replace('owd', 'oWd'));
+    await expectText('A character in this key is wrong');
+  });
+
+  it('warns of an address, and does not offer one as the passphrase', async () => {
+    await switchTo('Seed');
+    await field('Wallet seed').fill(address);
+    await expectText('This is an address');
+    await expectText('Continue anyway');
+    await reviewer.look(page, 'seed-address');
+    await field('Wallet seed').fill(`${SEED}\n${address}`);
+    await expectText('This text holds a valid seed');
+    expect(await offer().count()).toBe(0);
+  });
+
+  it('confirms two seeds', async () => {
+    await field('Wallet seed').fill(`${SEED}\n\n${'zoo '.repeat(11)}wrong`);
+    await expectText('This text holds 2 valid seeds');
+    await reviewer.look(page, 'seed-two');
+  });
+
+  it('keeps 25 words together, although the first 24 are a seed', async () => {
+    const typed = `${'zoo '.repeat(23)}vote victory`;
+    await field('Wallet seed').fill(typed);
+    await expectText('have seeds of 25 words');
+    expect(await offer().count()).toBe(0);
+    await reviewer.look(page, 'seed-25-words');
+    await clickContinue(page);
+    expect(await roundTrip()).toEqual([['seed', expect.stringMatching(/^Wallet seed/), typed]]);
   });
 });
 

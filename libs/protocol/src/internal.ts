@@ -183,6 +183,7 @@ export * from './input/lost-letters.js';
 export * from './input/mail-address.js';
 export * from './input/mangled-link.js';
 export * from './input/passphrase.js';
+export * from './input/quoted-mail.js';
 export * from './input/stray-files.js';
 export * from './input/text-file.js';
 export * from './input/url.js';

@@ -38,6 +38,7 @@ describe('when a secret file has a mistake', () => {
     ],
     ['key.txt', 'nsec', 'nsec165q80stffjzwuakq5xyrqa32l7tdn4efuhqyn029ecwj6j6u75ksy2rqsc', 'wrong-character'],
     ['public.txt', 'nsec', 'npub10elfcs4fr0l0r8af98jlmgdh9c8tcxjvz9qkw038js35mp4dma8qzvjptg', 'public-key'],
+    ['address.txt', 'file', '1NhPMnFbEjAX7ZAotC4uotB3yT5e24b3qp\n', 'address-only'],
     ['Will.gdoc', 'will', '{"doc_id":"1"}', 'link-file'],
   ])('warns about %s without quoting it, and keeps it unchanged', async (name, kind, content, code) => {
     const { codes, texts, out, err } = await read(write(name, content), { kind: [kind] });
@@ -76,6 +77,13 @@ describe('when two formats fit a seed', () => {
     expect(written.map(({ walletApp }) => walletApp)).toEqual([undefined, 'Sparrow']);
     expect(writtenLines(written)).toContain('Restore the wallet in this app: Sparrow');
   });
+});
+
+it('doubts a seed that fits only Electrum, unless that is the wallet app', async () => {
+  const file = write('typo.txt', 'legal winner thank year bid sausage worth useful legal winner thank yellow');
+  expect((await read(file)).codes).toEqual(['maybe-electrum']);
+  expect((await read(file, { walletApp: 'Sparrow' })).codes).toEqual(['maybe-electrum']);
+  expect((await read(file, { walletApp: 'Electrum 4' })).codes).toEqual([]);
 });
 
 it('wipes the secrets that it has read if a later step fails', async () => {

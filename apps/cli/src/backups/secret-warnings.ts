@@ -12,6 +12,8 @@ import type { Terminal } from '../terminal/terminal.js';
 const ADVICE: Readonly<Record<SecretWarning, string>> = Object.freeze({
   'wrong-character': 'A character in this key is wrong or missing. Compare it with your original.',
   'public-key': 'This key is public and can’t restore access on its own. Protect the seed or private key too.',
+  'address-only':
+    'This is an address. It receives money, but can’t restore a wallet. Protect the seed or private key instead.',
   'needs-password': 'This only works with its password. Protect the password too.',
   'one-of-several': 'This is one of several parts. Restoring the wallet takes enough of them.',
   multisig:
@@ -20,6 +22,8 @@ const ADVICE: Readonly<Record<SecretWarning, string>> = Object.freeze({
   'wrong-word': 'A word in this seed seems wrong, missing or out of order. Compare it with your original.',
   'extra-text': 'There is other text with this seed. Check the words, and save any seed passphrase separately.',
   'two-formats': 'These words fit two kinds of seed, which open different wallets. Name yours with --wallet-app.',
+  'maybe-electrum':
+    'This looks like an Electrum seed. If it is, say so with --wallet-app Electrum. If it’s from another wallet, a word is wrong.',
   'other-format': 'This looks like another kind of seed or key than you chose. Compare it with your original.',
   'weak-checksum':
     'This looks like a Monero seed. Some mistakes can’t be detected, so compare each word with your original.',
@@ -68,7 +72,9 @@ export async function reviewSecrets(
   }
   const isInFile = secrets.some(({ kind }) => kind === WALLET_APP_KIND);
   const app = walletApp ?? (isInFile ? '' : await askWalletApp(found, terminal));
-  const secretWarnings = found.filter(({ code }) => code !== 'two-formats' || (app === '' && !isInFile));
+  const isAnswered = (code: SecretWarning): boolean =>
+    code === 'two-formats' ? app !== '' || isInFile : code === 'maybe-electrum' && /electrum/i.test(app);
+  const secretWarnings = found.filter(({ code }) => !isAnswered(code));
   for (const { label, code } of secretWarnings) terminal.err(`Warning about “${label}”: ${ADVICE[code]}\n`);
   if (secretWarnings.length > 0) terminal.err('Files are saved as they are. To correct one later: wardkeep renew\n');
   const named = app === '' ? [] : [{ label: 'Wallet app', kind: WALLET_APP_KIND, bytes: SecretBytes.from(utf8(app)) }];

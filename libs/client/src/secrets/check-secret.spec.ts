@@ -65,16 +65,28 @@ describe('checkSecret', () => {
       'crim bam scamp gna limi woma wron tuit birth mundane donuts square cohesive dolphin titans narrate fue saved wrap aloof magic mirr toget upda wra',
       [],
     ],
-    ['Electrum, segwit', 'wild father tree among universe such mobile favorite target dynamic credit identify', []],
-    ['Electrum, 13 words', 'cram swing cover prefer miss modify ritual silly deliver chunk behind inform able', []],
-    ['Electrum, two-factor', 'science dawn member doll dutch real can brick knife deny drive list', []],
-    ['Electrum, Spanish', 'almíbar tibio superar vencer hacha peatón príncipe matar consejo polen vehículo odisea', []],
+    [
+      'Electrum, segwit',
+      'wild father tree among universe such mobile favorite target dynamic credit identify',
+      ['maybe-electrum'],
+    ],
+    [
+      'Electrum, 13 words',
+      'cram swing cover prefer miss modify ritual silly deliver chunk behind inform able',
+      ['maybe-electrum'],
+    ],
+    ['Electrum, two-factor', 'science dawn member doll dutch real can brick knife deny drive list', ['maybe-electrum']],
+    [
+      'Electrum, Spanish',
+      'almíbar tibio superar vencer hacha peatón príncipe matar consejo polen vehículo odisea',
+      ['maybe-electrum'],
+    ],
     [
       'Electrum, Japanese',
       'なのか ひろい しなん まなぶ つぶす さがす おしゃれ かわく おいかける けさき かいとう さたん',
-      [],
+      ['maybe-electrum'],
     ],
-    ['Electrum, Chinese', '眼 悲 叛 改 节 跃 衡 响 疆 股 遂 冬', []],
+    ['Electrum, Chinese', '眼 悲 叛 改 节 跃 衡 响 疆 股 遂 冬', ['maybe-electrum']],
   ])('recognises the words of %s, and notices a swapped, missing or misspelt one', async (_, text, warnings) => {
     expect(await check(text)).toEqual(warnings);
     for (const mistake of ['$2 $1', '$2', 'qqq $2'])

@@ -1,13 +1,20 @@
 /** Checks every seed and key in a text. */
 import { utf8 } from '@wardkeep/crypto/internal';
-import { FEDIMINT_WALLET_KIND, findFedimintWallet, hasFedimintWalletTitle } from '@wardkeep/protocol/internal';
+import {
+  FEDIMINT_WALLET_KIND,
+  findFedimintWallet,
+  hasFedimintWalletTitle,
+  withoutQuoteMarks,
+} from '@wardkeep/protocol/internal';
+import { splitAddresses } from './addresses.js';
 import { splitInvites } from './invites.js';
-import { findKeys, findOnlyKey } from './keys.js';
+import { findKeys, findOnlyKey, TOKEN } from './keys.js';
 import type { SecretWarning } from './secret-warning.js';
 import { LABEL } from './seed-heading.js';
 import {
   checkSeedPhrase,
   isSeed,
+  isUnchecked,
   MIN_WORDS,
   type SeedPhraseCheck,
   unknownIn,
@@ -24,8 +31,10 @@ interface Finding {
 
 export interface TextCheck {
   readonly warnings: SecretWarning[];
-  /** `only` means one valid key or descriptor, with nothing beside it. */
+  /** Keys, descriptors and addresses. `only` means a key or descriptor without a seed beside it. */
   readonly keys: 'none' | 'some' | 'only';
+  /** The number of seeds and shares whose checksum is right. */
+  readonly validSeeds: number;
 }
 
 /** Longer texts are documents, which are not searched. */
@@ -69,26 +78,37 @@ function findingOf(check: SeedPhraseCheck, text: string): Finding[] {
   // The Chinese lists hold the commonest characters, so only the spaces tell a mistyped seed from prose.
   if (CHINESE_PROSE.test(text) && words.filter((word) => word.length > 1).length < NEARLY_SEED) return [];
   if (status === 'maybe-monero') return [{ format: 'monero', warnings: ['weak-checksum'] }];
+  if (isUnchecked(check)) return [{ format: null, warnings: ['unrecognised'] }];
   if (status === 'extra' || status === 'stray') return [{ format: null, warnings: ['extra-text'] }];
   const isNearlySeed = words.length >= NEARLY_SEED && unknownIn(check) <= words.length * MAX_UNKNOWN_SHARE;
   return isNearlySeed ? [{ format: null, warnings: ['wrong-word'] }] : [];
 }
 
-/** The runs of lines that consist of seed words, without their labels. */
-function findPassages(text: string, list: WordList): string[] {
+const isLongEnough = (passage: string): boolean => wordsOf(passage).length >= NEARLY_SEED;
+
+/** Divides a run of lines that holds several seeds: at its blank lines, or else at its line ends. */
+function splitRun(run: string, lists: readonly WordList[]): string[] {
+  const isWhole = (part: string): boolean => isSeed(checkSeedPhrase(part, lists));
+  if (isWhole(run)) return [run];
+  const paragraphs = run.split(/\n\n+/).filter(isLongEnough);
+  if (paragraphs.length > 1) return paragraphs.flatMap((paragraph) => splitRun(paragraph, lists));
+  const lines = run.split(/\n+/);
+  return wordsOf(run).length > SEVERAL_SEEDS || lines.every(isWhole) ? lines.filter(isLongEnough) : [run];
+}
+
+/** The runs of lines that consist of seed words, without their labels. A line without words is left blank. */
+function findRuns(text: string, list: WordList): string[] {
   const runs: string[][] = [[]];
-  for (const labelled of text.split(/[\r\n]+/)) {
+  for (const labelled of text.split(/\r\n?|\n/)) {
     const line = labelled.replace(LABEL, '');
     const words = wordsOf(line);
     const unknown = words.filter((word) => list.find(word) === null).length;
     const isNumberedWord = words.length === 1 && /^\s*\d/.test(line);
     const isOfSeed = isNumberedWord || unknown <= words.length / 4;
     if (!isOfSeed || line !== labelled) runs.push([]);
-    if (isOfSeed && words.length > 0) runs.at(-1)?.push(line);
+    if (isOfSeed) runs.at(-1)?.push(words.length > 0 ? line : '');
   }
-  return runs
-    .flatMap((lines) => (wordsOf(lines.join('\n')).length > SEVERAL_SEEDS ? lines : [lines.join('\n')]))
-    .filter((passage) => wordsOf(passage).length >= NEARLY_SEED);
+  return runs.map((lines) => lines.join('\n').trim()).filter(isLongEnough);
 }
 
 function findSeeds(
@@ -99,9 +119,10 @@ function findSeeds(
   const asWhole = { seeds: findingOf(whole, text), isAmongText: whole.heading !== undefined };
   if (isSeed(whole) || whole.status === 'maybe-monero') return asWhole;
   // Lists share words, so the one that explains most of the text decides where its seeds are.
-  const [passages = []] = [ENGLISH, ...lists]
-    .map((list) => findPassages(text, list))
+  const [runs = []] = [ENGLISH, ...lists]
+    .map((list) => findRuns(text, list))
     .toSorted((a, b) => b.join('').length - a.join('').length);
+  const passages = runs.flatMap((run) => splitRun(run, lists));
   const leftOut = wordsOf(text).length - wordsOf(passages.join('\n')).length;
   const headingWords = wordsOf(whole.heading ?? '').length;
   // Half of a long seed with a misspelt word can pass a checksum by chance.
@@ -120,25 +141,39 @@ export function checkFedimintWallet(bytes: Uint8Array, kind: string): SecretWarn
   return FORMATS.includes(kind) ? ['other-format'] : [];
 }
 
+/** Whether nothing beside the addresses could be a secret of a kind that is not known here. */
+const isOnlyAddresses = ({ count, rest }: ReturnType<typeof splitAddresses>): boolean =>
+  rest.match(TOKEN) === null && wordsOf(rest).length < count * NEARLY_SEED;
+
 /** @param lists - the result of `loadWordLists`, if `needsWordLists` */
 export function checkText(text: string, kind: string, lists: readonly WordList[] = []): TextCheck {
   const ofWallet = checkFedimintWallet(utf8(text), kind);
-  if (ofWallet !== null) return { warnings: ofWallet, keys: 'none' };
-  const searched = text.length > MAX_TEXT_LENGTH ? '' : text;
-  const keys = findKeys(searched);
-  const { seeds, isAmongText } = findSeeds(searched, lists);
+  if (ofWallet !== null) return { warnings: ofWallet, keys: 'none', validSeeds: 0 };
+  const searched = text.length > MAX_TEXT_LENGTH ? '' : withoutQuoteMarks(text);
+  // Each reader gets what the one before has left, so that the letters of a key are not read as seed words.
+  const invites = splitInvites(searched);
+  const { keys, rest } = findKeys(invites.rest);
+  const addresses = splitAddresses(rest);
+  const { seeds, isAmongText } = findSeeds(addresses.rest, lists);
   const findings = [...seeds, ...keys];
   const warnings = new Set(findings.flatMap((each) => each.warnings));
   if (findings.some((each) => !each.warnings.includes('public-key'))) warnings.delete('public-key');
   if (findings.length === 0) {
-    if (kind === 'seed' || FORMATS.includes(kind)) warnings.add('unrecognised');
+    if (isOnlyAddresses(addresses)) warnings.add('address-only');
+    else if (kind === 'seed' || FORMATS.includes(kind)) warnings.add('unrecognised');
   } else if (FORMATS.includes(kind)) {
     const fits = ({ format }: Finding): boolean => format === null || format === kind || BROADER_KIND[format] === kind;
     if (!findings.some(fits)) warnings.add('other-format');
-    if (isAmongText) warnings.add('extra-text');
+    if (isAmongText || (seeds.length > 0 && addresses.rest !== text)) warnings.add('extra-text');
+  } else if (seeds.some(({ format }) => format === 'electrum') && !/electrum/i.test(text)) {
+    warnings.add('maybe-electrum');
   }
-  if (splitInvites(searched).brokenLine !== null) warnings.add('broken-invite');
-  return { warnings: [...warnings], keys: keys.length === 0 ? 'none' : findOnlyKey(text) === null ? 'some' : 'only' };
+  if (invites.brokenLine !== null) warnings.add('broken-invite');
+  return {
+    warnings: [...warnings],
+    keys: keys.length > 0 && seeds.length === 0 ? 'only' : keys.length + addresses.count > 0 ? 'some' : 'none',
+    validSeeds: seeds.filter(({ format, warnings }) => format !== null && !warnings.includes('weak-checksum')).length,
+  };
 }
 
 /** Whether the text could hold a seed that the English list of BIP-39 does not explain. */
@@ -153,7 +188,9 @@ export const loadListsFor = async (text: string): Promise<readonly WordList[]> =
 /** Devices store check values of the result, so it must never change for a text that has one. */
 export function findCanonicalText(text: string, lists: readonly WordList[]): string | null {
   const key = text.length > MAX_TEXT_LENGTH ? null : findOnlyKey(text);
-  if (key !== null) return key.warnings.includes('public-key') || key.format === 'descriptor' ? null : key.text;
+  // Earlier releases stored no check value for a WIF key, and a renewal compares theirs with ours.
+  if (key !== null)
+    return key.warnings.includes('public-key') || ['descriptor', 'wif'].includes(key.format) ? null : key.text;
   const check = checkBareSeed(text, lists);
   // One in 16 Chinese sentences of twelve characters is a valid seed, and a sentence can be guessed.
   return isSeed(check) && !CHINESE_PROSE.test(text) ? check.words.join(' ') : null;

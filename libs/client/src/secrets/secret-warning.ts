@@ -8,9 +8,11 @@ export type SecretWarning =
   | 'extra-text'
   /** The words are valid in two formats, which open different wallets. Ask for the wallet app. */
   | 'two-formats'
+  /** The words are valid only for Electrum, as one in 200 mistyped BIP-39 seeds is. The kind `electrum` settles it. */
+  | 'maybe-electrum'
   /** The secret is valid, but not in the format that its kind names. */
   | 'other-format'
-  /** Its kind names a seed or key, but none was found. */
+  /** Its kind names a seed or key, but none was found. Or it has 25 seed words, which cannot be checked. */
   | 'unrecognised'
   /** A Monero seed that is not in English has the right check word. Its spelling is unchecked. */
   | 'weak-checksum'
@@ -18,6 +20,8 @@ export type SecretWarning =
   | 'no-checksum'
   /** There are only public keys. */
   | 'public-key'
+  /** There are only addresses, which cannot restore a wallet. */
+  | 'address-only'
   /** The seed or key is encrypted. */
   | 'needs-password'
   /** A share needs others, or a descriptor has too few private keys to spend. */

@@ -22,6 +22,8 @@ export type SeedPhraseCheck = { readonly words: readonly string[]; readonly head
 );
 
 export const MIN_WORDS = 12;
+/** Algorand's seeds have this many words of the English list. Their checksum is not verified. */
+const UNCHECKED_WORDS = 25;
 /** A SLIP-39 share of 512 bits. */
 const MAX_WORDS = 59;
 /** This many unknown words suggest another language. A single one is usually a typo. */
@@ -176,6 +178,20 @@ function checkUnderHeadings(text: string, others: readonly WordList[], headings:
   return holdsSeed(whole) ? unclear(heading.text) : named;
 }
 
+/** One in 256 seeds of 25 words begins with a valid one of 24. Its last word must not pass for a passphrase. */
+function keepTogether(check: SeedPhraseCheck): SeedPhraseCheck {
+  if (check.status !== 'extra' || check.words.length !== UNCHECKED_WORDS - 1) return check;
+  const [, typed = ''] = /^\P{L}*(\p{L}+)[\s\p{P}]*$/u.exec(check.extra) ?? [];
+  const last = ENGLISH.find(typed.toLowerCase());
+  if (last === null) return check;
+  const { heading, words } = check;
+  return { status: 'wrong-count', words: [...words, last], ...(heading !== undefined && { heading }) };
+}
+
+/** Whether the words may be a whole seed of a kind that cannot be checked. */
+export const isUnchecked = ({ status, words }: SeedPhraseCheck): boolean =>
+  status === 'wrong-count' && words.length === UNCHECKED_WORDS;
+
 /**
  * Reads a seed for every field and file, and returns the first problem. A label such as `Seed:` is left out. Where two
  * readings give different wallets, it chooses neither.
@@ -183,5 +199,5 @@ function checkUnderHeadings(text: string, others: readonly WordList[], headings:
  * @param others - word lists of other languages, once loaded
  */
 export function checkSeedPhrase(text: string, others: readonly WordList[] = []): SeedPhraseCheck {
-  return checkUnderHeadings(text, others, MAX_HEADINGS);
+  return keepTogether(checkUnderHeadings(text, others, MAX_HEADINGS));
 }

@@ -1,8 +1,10 @@
 /** Reads a seed with any Fedimint invites beside it, for the portal's seed field and the command line's wallet file. */
-import { visibleLines } from '@wardkeep/protocol/internal';
+import { unquote, visibleLines } from '@wardkeep/protocol/internal';
+import type { EpochFingerprint } from '../federation/fingerprints.js';
+import { MAX_TEXT_LENGTH } from './check-text.js';
 import { type InvitesInText, splitInvites } from './invites.js';
-import { checkBareSeed, checkSeedPhrase, isSeed, type SeedPhraseCheck, wordsOf } from './seed-phrase.js';
-import type { WordList } from './word-lists.js';
+import { checkBareSeed, checkSeedPhrase, isSeed, MIN_WORDS, type SeedPhraseCheck, wordsOf } from './seed-phrase.js';
+import { ENGLISH, type WordList } from './word-lists.js';
 
 /** Two lines are a sentence that was wrapped, and no card. */
 const MIN_ROWS = 3;
@@ -32,8 +34,8 @@ function isOrderUnclear(text: string, check: SeedPhraseCheck, lists: readonly Wo
 }
 
 /**
- * Sets the invites aside, and checks the rest as one seed. If a table without numbers holds a seed down its columns, the
- * status is `unclear-order`.
+ * Sets a mail's quote marks and the invites aside, and checks the rest as one seed. If a table without numbers holds a
+ * seed down its columns, the status is `unclear-order`.
  *
  * @param lists - word lists of other languages, once loaded
  */
@@ -41,7 +43,27 @@ export function readSeedText(
   text: string,
   lists: readonly WordList[] = [],
 ): InvitesInText & { readonly seed: SeedPhraseCheck } {
-  const split = splitInvites(text);
+  const split = splitInvites(unquote(text));
   const seed = checkSeedPhrase(split.rest, lists);
   return { ...split, seed: isOrderUnclear(split.rest, seed, lists) ? { status: 'unclear-order', words: [] } : seed };
+}
+
+interface Fingerprints {
+  readonly fingerprint: readonly string[];
+  readonly earlierFingerprints?: readonly EpochFingerprint[];
+}
+
+/**
+ * Whether the text has a present or earlier fingerprint of one of these federations, in any form that a seed may have.
+ * A fingerprint is public, and a valid BIP-39 seed.
+ */
+export function holdsFingerprint(text: string, federations: readonly Fingerprints[]): boolean {
+  if (text.length > MAX_TEXT_LENGTH) return false;
+  const typed = wordsOf(text).map((word) => ENGLISH.find(word) ?? word);
+  const readings = [typed, readSeedText(text).seed.words, readDownColumns(text, MIN_WORDS) ?? []];
+  const fingerprints = federations.flatMap(({ fingerprint, earlierFingerprints = [] }) => [
+    fingerprint,
+    ...earlierFingerprints.map(({ words }) => words),
+  ]);
+  return fingerprints.some((words) => readings.some((each) => ` ${each.join(' ')} `.includes(` ${words.join(' ')} `)));
 }

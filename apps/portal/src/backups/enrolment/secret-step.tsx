@@ -8,7 +8,7 @@ import { hasHiddenSpace } from '../../recovery/secret-display.js';
 import { BackAndNext } from '../../shell/back-and-next.js';
 import type { DraftSecret } from './draft.js';
 import { fileFault, FileField } from './file-field.js';
-import { SeedNotice } from './seed-notice.js';
+import { SeedNotice, ValidNotice } from './seed-notice.js';
 import { FileWarnings, SecretWarnings } from './secret-warnings.js';
 import { useTextCheck } from './use-text-check.js';
 import { type SecretPlace, type ShareChoice, VaultShareNotice } from './vault-share.js';
@@ -70,6 +70,8 @@ export function SecretStep(props: SecretStepProps): React.JSX.Element {
     invites,
     warnings,
     isValidKey,
+    validSeeds,
+    isFingerprint,
     isDoubtful,
     isLoading,
   } = useTextCheck(kind === 'file' ? '' : text, isSeed ? 'seed' : 'note');
@@ -80,6 +82,7 @@ export function SecretStep(props: SecretStepProps): React.JSX.Element {
     if (kind === 'file' && file === null) return t('secret.missing.file');
     if (kind === 'file') return share?.isFit === false ? t('secret.missing.share') : null;
     if (text.trim() === '') return t(isSeed ? 'secret.missing.phrase' : 'secret.missing.note');
+    if (isFingerprint) return t('seed.fingerprint');
     if (new Blob(isSeed ? [text, passphrase, walletApp] : [text]).size > limit) {
       return t('secret.faults.long', { limit: format.mostBytes(limit) });
     }
@@ -159,11 +162,8 @@ export function SecretStep(props: SecretStepProps): React.JSX.Element {
         ) : null}
         {kind === 'file' && isFileFit ? <FileWarnings key={`check-${String(choices)}`} file={file} /> : null}
         <SecretWarnings warnings={warnings} />
-        {isValidKey ? (
-          <Text role="status" fw={600} c="var(--mantine-color-ward-light-color)">
-            {t('seed.validKey')}
-          </Text>
-        ) : null}
+        <ValidNotice isKey={isValidKey} seeds={validSeeds} />
+        {isFingerprint ? <ErrorText>{fault}</ErrorText> : null}
         {isSeed ? (
           <SeedNotice
             check={check}
@@ -218,7 +218,7 @@ export function SecretStep(props: SecretStepProps): React.JSX.Element {
         </details>
         {children}
         {isDoubtful ? <Text fw={600}>{t('seed.asTyped')}</Text> : null}
-        {wasSent && fault !== null ? <ErrorText>{fault}</ErrorText> : null}
+        {wasSent && fault !== null && !isFingerprint ? <ErrorText>{fault}</ErrorText> : null}
         <BackAndNext
           onBack={onBack}
           next={next ?? (isDoubtful || isUnanswered ? t('seed.anyway') : undefined)}

@@ -1,5 +1,5 @@
 import { Button, Stack, Text } from '@mantine/core';
-import type { SeedPhraseCheck } from '@wardkeep/client/internal';
+import { isUnchecked, type SeedPhraseCheck } from '@wardkeep/client/internal';
 import { SecretWords, Verbatim } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 
@@ -39,6 +39,7 @@ function Verdict({ check }: { readonly check: SeedPhraseCheck }): React.JSX.Elem
         </Text>
       );
     case 'wrong-count':
+      if (isUnchecked(check)) return warn(t('seed.unchecked'));
       return <Text c="dimmed">{t('seed.wrongCount', { count })}</Text>;
     case 'ambiguous':
       return warn(t('seed.ambiguous'));
@@ -47,7 +48,7 @@ function Verdict({ check }: { readonly check: SeedPhraseCheck }): React.JSX.Elem
     case 'wrong-share':
       return warn(t('seed.wrongShare'));
     case 'electrum':
-      return warn(t('seed.electrum'));
+      return warn(t('seed.warnings.maybe-electrum'));
     case 'extra':
       return warn(t('seed.extra', { count, text: check.extra }));
     case 'unclear-start':
@@ -66,6 +67,22 @@ function Verdict({ check }: { readonly check: SeedPhraseCheck }): React.JSX.Elem
       return warn(t('seed.unknownWords', { words }));
     }
   }
+}
+
+/** Confirms a key, or the seeds in a text that is saved as typed. */
+export function ValidNotice({
+  isKey,
+  seeds,
+}: {
+  readonly isKey: boolean;
+  readonly seeds: number;
+}): React.JSX.Element | null {
+  const { t } = useTranslation('later');
+  return isKey || seeds > 0 ? (
+    <Text role="status" fw={600} c="var(--mantine-color-ward-light-color)">
+      {isKey ? t('seed.validKey') : t('seed.validSeeds', { count: seeds })}
+    </Text>
+  ) : null;
 }
 
 /** Shows a seed as it was read, and what may be wrong with it. */

@@ -1,5 +1,6 @@
 import {
   checkText,
+  holdsFingerprint,
   isSeed,
   loadWordLists,
   mayBeForeign,
@@ -8,15 +9,25 @@ import {
   type SecretWarning,
   type SeedPhraseCheck,
   splitInvites,
+  type WordList,
 } from '@wardkeep/client/internal';
 import { hasFedimintWalletTitle } from '@wardkeep/protocol/internal';
 import { useMemo } from 'react';
+import { useOverview } from '../../device/use-overview.js';
 import { useOptionalChunk } from './use-optional-chunk.js';
 
 /** The warnings that suggest a typing mistake. The others are advice about a correct secret. */
-const MISTAKES: readonly SecretWarning[] = ['wrong-word', 'wrong-character', 'extra-text', 'public-key'];
+const MISTAKES: readonly SecretWarning[] = [
+  'wrong-word',
+  'wrong-character',
+  'extra-text',
+  'public-key',
+  'address-only',
+  'unrecognised',
+  'broken-invite',
+];
 
-const NO_SEED = { seed: { status: 'empty', words: [] }, invites: [] } as const;
+const NO_SEED = { seed: { status: 'empty', words: [] }, invites: [], isValidKey: false, validSeeds: 0 } as const;
 
 interface TypedTextCheck {
   /** Empty unless the seed field holds words. */
@@ -25,34 +36,52 @@ interface TypedTextCheck {
   readonly invites: readonly string[];
   readonly warnings: readonly SecretWarning[];
   readonly isValidKey: boolean;
+  /** The number of valid seeds in a text that is saved as typed: a note, or a seed with another seed or key. */
+  readonly validSeeds: number;
+  /** Whether the seed field holds the public words of a federation that this device knows. */
+  readonly isFingerprint: boolean;
   /** Whether the seed field holds something that may not restore a wallet. */
   readonly isDoubtful: boolean;
-  /** Whether a seed's verdict still waits for word lists. */
+  /** Whether a seed's verdict still waits for word lists, or for the device's federations. */
   readonly isLoading: boolean;
+}
+
+function checkTyped(
+  text: string,
+  kind: 'seed' | 'note',
+  lists: readonly WordList[] | undefined,
+): Omit<TypedTextCheck, 'isFingerprint' | 'isLoading'> {
+  const { keys, warnings, validSeeds } = checkText(text, kind, lists);
+  const isMistake = warnings.some((warning) => MISTAKES.includes(warning));
+  const isSeveral = keys !== 'none' || (validSeeds > 1 && !isMistake);
+  if (kind === 'note' || isSeveral || hasFedimintWalletTitle(new TextEncoder().encode(text))) {
+    return {
+      ...NO_SEED,
+      warnings,
+      isValidKey: keys === 'only' && !isMistake,
+      validSeeds: warnings.length === 0 ? validSeeds : 0,
+      isDoubtful: kind === 'seed' && isMistake,
+    };
+  }
+  const { seed, brokenLine, ...found } = readSeedText(text, lists);
+  // The seed's own verdict would take a broken invite for a passphrase.
+  if (brokenLine !== null) return { ...NO_SEED, warnings: ['broken-invite'], isDoubtful: true };
+  const invites = found.invites.map(({ label, code }) => `${label} ${code}`.trim());
+  const advice = seed.status === 'recognised' ? seed.warnings : [];
+  return { ...NO_SEED, seed, invites, warnings: advice, isDoubtful: text.trim() !== '' && !isSeed(seed) };
 }
 
 /** Checks a seed or a note while it is typed. */
 export function useTextCheck(text: string, kind: 'seed' | 'note'): TypedTextCheck {
   const enabled = kind === 'seed' ? mayBeForeign(splitInvites(text).rest) : needsWordLists(text);
   const { data: lists, isLoading } = useOptionalChunk('word-lists', loadWordLists, enabled);
+  const { data: overview, isPending } = useOverview();
   const check = useMemo(() => {
-    const { keys, warnings } = checkText(text, kind, lists);
-    if (kind === 'seed' && keys === 'none' && !hasFedimintWalletTitle(new TextEncoder().encode(text))) {
-      const { seed, brokenLine, ...found } = readSeedText(text, lists);
-      // The seed's own verdict would take a broken invite for a passphrase.
-      if (brokenLine !== null)
-        return { ...NO_SEED, warnings: ['broken-invite'] as const, isValidKey: false, isDoubtful: true };
-      const invites = found.invites.map(({ label, code }) => `${label} ${code}`.trim());
-      const advice = seed.status === 'recognised' ? seed.warnings : [];
-      return { seed, invites, warnings: advice, isValidKey: false, isDoubtful: text.trim() !== '' && !isSeed(seed) };
-    }
-    const isMistake = warnings.some((warning) => MISTAKES.includes(warning));
+    const isFingerprint = kind === 'seed' && holdsFingerprint(text, overview?.federations ?? []);
     return {
-      ...NO_SEED,
-      warnings,
-      isValidKey: keys === 'only' && !isMistake,
-      isDoubtful: kind === 'seed' && isMistake,
+      ...(isFingerprint ? { ...NO_SEED, warnings: [], isDoubtful: false } : checkTyped(text, kind, lists)),
+      isFingerprint,
     };
-  }, [text, kind, lists]);
-  return { ...check, isLoading: isLoading && check.isDoubtful };
+  }, [text, kind, lists, overview]);
+  return { ...check, isLoading: (isLoading && check.isDoubtful) || (isPending && kind === 'seed') };
 }
