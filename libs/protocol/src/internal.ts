@@ -179,6 +179,7 @@ export * from './inheritance/pending-change.js';
 export * from './input/control-characters.js';
 export * from './input/digits.js';
 export * from './input/engine-unicode.js';
+export * from './input/file-markers.js';
 export * from './input/lost-letters.js';
 export * from './input/mail-address.js';
 export * from './input/mangled-link.js';

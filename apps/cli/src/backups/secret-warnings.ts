@@ -15,6 +15,9 @@ const ADVICE: Readonly<Record<SecretWarning, string>> = Object.freeze({
   'address-only':
     'This is an address. It receives money, but can’t restore a wallet. Protect the seed or private key instead.',
   'needs-password': 'This only works with its password. Protect the password too.',
+  'may-need-password': 'This PDF may need a password. If it asks for one, protect the password too.',
+  'needs-account':
+    'Only the password manager’s account can open this export. Export it again with a password of its own, and protect that password too.',
   'one-of-several': 'This is one of several parts. Restoring the wallet takes enough of them.',
   multisig:
     'This is one of several keys (multisig). Restoring the wallet takes enough of them and its descriptor, so protect that too.',
@@ -29,6 +32,8 @@ const ADVICE: Readonly<Record<SecretWarning, string>> = Object.freeze({
     'This looks like a Monero seed. Some mistakes can’t be detected, so compare each word with your original.',
   unrecognised: 'This couldn’t be checked, and may have a mistake. Compare it with your original.',
   'broken-invite': 'This invite is altered or cut short. Copy it again from your wallet app.',
+  'blank-file': 'This file holds nothing: it has only zeros or blanks. Find a good copy, and protect that.',
+  'cut-short': 'This file seems to be cut short. Check that it opens, or save or download it again.',
   'link-file': 'This is a link, not the document. Download or export the document, and protect that file.',
   'database-in-use':
     'This database is in use, so the file may be incomplete. Close its app, or export a backup from it.',

@@ -1,4 +1,5 @@
 /** Recognises files that do not hold what their owner believes. */
+import { findEvidenceType, findPdfDoubts, findZipDoubts } from '@wardkeep/protocol/internal';
 import type { SecretWarning } from './secret-warning.js';
 
 const LINK_EXTENSIONS = [
@@ -28,6 +29,17 @@ const LINK_CONTENTS = [
   /<meta http-equiv="?refresh[^>]*url=/i,
   /^https?:\/\/\S+$/i,
 ];
+/** Files that open only with a password: KeePass databases, age files, PEM keys, Ethereum keystores and Bitwarden's exports. */
+const LOCKED_CONTENTS = [
+  // The text is decoded as UTF-8, which turns KeePass's bytes 03 D9 A2 9A 67 FB 4B B5 into this.
+  /^.\u0662\ufffd[e-g]\ufffdK\ufffd/,
+  /^age-encryption\.org\/v1\n-> scrypt /,
+  /^\s*-----BEGIN ENCRYPTED PRIVATE KEY-----/,
+  /"kdfparams"\s*:/,
+  /"passwordProtected"\s*:\s*true/,
+];
+/** Bitwarden's encrypted export. Without a password of its own, it is encrypted with the key of the account. */
+const ACCOUNT_EXPORT = /"encKeyValidation_DO_NOT_EDIT"\s*:/;
 /** The byte of SQLite's header that is 2 if changes go to a write-ahead log first. */
 const SQLITE_WAL_OFFSET = 18;
 
@@ -37,14 +49,27 @@ interface FileToCheck {
   readonly hasJournal?: boolean | undefined;
 }
 
+/** A failed copy or a crash leaves zeros, erased flash memory reads as 255, and an editor may save a lone line break. */
+const isBlank = (bytes: Uint8Array, text: string): boolean =>
+  [0, 255].some((filler) => bytes.every((byte) => byte === filler)) || /^[\s\p{Cf}]*$/u.test(text);
+
+function findContentWarnings(bytes: Uint8Array, text: string): SecretWarning[] {
+  if (isBlank(bytes, text)) return ['blank-file'];
+  if (findEvidenceType(bytes) === 'application/pdf') return findPdfDoubts(bytes);
+  if (text.startsWith('PK\u0003\u0004')) return findZipDoubts(bytes);
+  if (LOCKED_CONTENTS.some((content) => content.test(text))) return ['needs-password'];
+  return ACCOUNT_EXPORT.test(text) ? ['needs-account'] : [];
+}
+
 /** @param text - the start of the file, decoded */
-export function findFileWarning({ bytes, fileName = '', hasJournal }: FileToCheck, text: string): SecretWarning | null {
+export function findFileWarnings({ bytes, fileName = '', hasJournal }: FileToCheck, text: string): SecretWarning[] {
   const isLink =
     LINK_EXTENSIONS.some((extension) => fileName.toLowerCase().endsWith(`.${extension}`)) ||
     LINK_STARTS.some((start) => text.startsWith(start)) ||
     (text.length <= MAX_LINK_LENGTH && LINK_CONTENTS.some((content) => content.test(text.trim())));
-  if (isLink) return 'link-file';
+  if (isLink) return ['link-file'];
   // An encrypted database has a journal too, but no readable header.
-  if (hasJournal !== undefined) return hasJournal ? 'database-in-use' : null;
-  return text.startsWith('SQLite format 3\0') && bytes[SQLITE_WAL_OFFSET] === 2 ? 'database-may-be-in-use' : null;
+  if (hasJournal === true) return ['database-in-use'];
+  const usesLog = text.startsWith('SQLite format 3\0') && bytes[SQLITE_WAL_OFFSET] === 2;
+  return usesLog && hasJournal === undefined ? ['database-may-be-in-use'] : findContentWarnings(bytes, text);
 }

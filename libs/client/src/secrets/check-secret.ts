@@ -1,6 +1,6 @@
 /** Checks a secret before it is stored (docs/adr/versions.md). */
 import '@wardkeep/protocol/polyfills';
-import { findFileWarning } from './check-file.js';
+import { findFileWarnings } from './check-file.js';
 import { checkFedimintWallet, checkText, findCanonicalText, loadListsFor, MAX_TEXT_LENGTH } from './check-text.js';
 import type { SecretWarning } from './secret-warning.js';
 
@@ -32,8 +32,8 @@ export async function checkSecret(secret: SecretToCheck): Promise<SecretWarning[
   const { kind, bytes } = secret;
   if (kind === 'bip39-passphrase' || kind === WALLET_APP_KIND) return [];
   const text = decode(bytes.subarray(0, MAX_TEXT_LENGTH * MAX_CHARACTER_BYTES));
-  const warning = findFileWarning(secret, text);
-  if (warning !== null) return [warning];
+  const warnings = findFileWarnings(secret, text);
+  if (warnings.length > 0) return warnings;
   const readable = text.includes('\0') ? '' : text;
   return checkFedimintWallet(bytes, kind) ?? checkText(readable, kind, await loadListsFor(readable)).warnings;
 }

@@ -22,14 +22,22 @@ export type SecretWarning =
   | 'public-key'
   /** There are only addresses, which cannot restore a wallet. */
   | 'address-only'
-  /** The seed or key is encrypted. */
+  /** The seed, key or file is encrypted. */
   | 'needs-password'
+  /** A PDF is encrypted. It opens without a password if only printing or editing is restricted. */
+  | 'may-need-password'
+  /** Only the account that exported this file from a password manager can open it. */
+  | 'needs-account'
   /** A share needs others, or a descriptor has too few private keys to spend. */
   | 'one-of-several'
   /** A key of a multisig wallet, which also needs its descriptor. */
   | 'multisig'
   /** A Fedimint invite is altered or cut short. */
   | 'broken-invite'
+  /** The file has nothing but zeros, erased bytes or white space. */
+  | 'blank-file'
+  /** A PDF or a zip archive lacks its end. */
+  | 'cut-short'
   /** The file only points to a document. */
   | 'link-file'
   /** A journal beside the file holds part of its data. */

@@ -1,0 +1,63 @@
+import { describe, expect, it } from '@jest/globals';
+import { utf8 } from '@wardkeep/crypto/internal';
+import { checkSecret } from './check-secret.js';
+
+const check = (bytes: Uint8Array, kind = 'file') => checkSecret({ kind, bytes, hasJournal: false });
+const json = (value: object): Uint8Array => utf8(JSON.stringify(value, null, 2));
+const zip = (flags: number): Uint8Array =>
+  Uint8Array.of(
+    ...utf8('PK\u0003\u0004'),
+    20,
+    0,
+    flags,
+    ...new Uint8Array(40),
+    ...utf8('PK\u0005\u0006'),
+    ...new Uint8Array(18),
+  );
+
+describe('a file that holds nothing', () => {
+  it.each([
+    ['zeros', new Uint8Array(200_000)],
+    ['erased flash memory', new Uint8Array(64).fill(255)],
+    ['a line break', utf8('\uFEFF \r\n')],
+    ['a line break in UTF-16', Uint8Array.of(0xff, 0xfe, 13, 0, 10, 0)],
+  ])('gets a warning if it has %s', async (_, bytes) => expect(await check(bytes)).toEqual(['blank-file']));
+
+  it('is not confused with a PIN, a passphrase of spaces, or a disk image that begins with zeros', async () => {
+    expect(await check(utf8('0000'))).toEqual([]);
+    expect(await check(utf8('  '), 'bip39-passphrase')).toEqual([]);
+    expect(await check(new Uint8Array(400_000).fill(1, 100_000, 100_001))).toEqual([]);
+  });
+});
+
+describe('a file that needs something else to open', () => {
+  const encrypted = { encrypted: true, encKeyValidation_DO_NOT_EDIT: '2.AAAA|AAAA|AAAA' };
+
+  it("gets a warning if only a password manager's account opens it", async () => {
+    expect(await check(json({ folders: [{}], ...encrypted, items: [] }))).toEqual(['needs-account']);
+    expect(await check(json({ encrypted: false, items: [] }))).toEqual([]);
+  });
+
+  it.each([
+    ['an export with a password', json({ passwordProtected: true, ...encrypted, data: '' })],
+    ['a KeePass database', Uint8Array.of(0x03, 0xd9, 0xa2, 0x9a, 0x67, 0xfb, 0x4b, 0xb5, 0, 0, 4, 0)],
+    ['an age file', utf8('age-encryption.org/v1\n-> scrypt AAAA 18\n')],
+    ['a PEM key', utf8('-----BEGIN ENCRYPTED PRIVATE KEY-----\r\nAAAA')],
+    ['an Ethereum keystore', json({ address: `0x${'a1'.repeat(20)}`, crypto: { kdfparams: {} } })],
+    ['a zip archive', zip(1)],
+  ])('is said to need its password if it is %s', async (_, bytes) => {
+    expect(await check(bytes)).toEqual(['needs-password']);
+  });
+
+  it('may need its password if it is an encrypted PDF', async () => {
+    expect(await check(utf8('%PDF-1.7\ntrailer <</Encrypt 5 0 R>>\n%%EOF\n'))).toEqual(['may-need-password']);
+  });
+});
+
+it.each([
+  ['zip archive', zip(0), 30],
+  ['PDF', utf8('%PDF-1.7\ntrailer <</Root 1 0 R>>\n%%EOF\n'), 10],
+])('warns of a %s only if it is cut short', async (_, bytes, lost) => {
+  expect(await check(bytes, 'will')).toEqual([]);
+  expect(await check(bytes.subarray(0, -lost), 'will')).toEqual(['cut-short']);
+});
