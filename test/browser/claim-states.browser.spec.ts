@@ -224,7 +224,7 @@ describe('when a claimant follows a claim in the portal', () => {
     await show(open);
     await page.getByText('Documents: none added').click();
     await expectText('The guardians can now receive documents.');
-    const buffer = Buffer.from('%PDF-1.7 a passport');
+    const buffer = Buffer.from('%PDF-1.7 a passport\n%%EOF\n');
     await page.locator('input[type=file]').setInputFiles({ name: 'passport.pdf', mimeType: 'application/pdf', buffer });
     await page.getByRole('link', { name: 'Wardkeep' }).click();
     const question = page.getByRole('dialog', { name: 'Leave without sending your documents?' });

@@ -71,7 +71,7 @@ export async function makeFamily(folder: string): Promise<DemoFamily> {
   for (const [of, person] of Object.entries(PEOPLE)) await write(family.papers(of as Relative), JSON.stringify(person));
   await write(at('memorable'), MEMORABLE);
   await write(at('phrase'), phrase);
-  await write(at('death.pdf'), '%PDF-1.7 death certificate of Anna Maria Eriksson');
-  await write(at('probate.pdf'), '%PDF-1.7 probate: Nora Sandberg acts for the late Maja Lindqvist');
+  await write(at('death.pdf'), '%PDF-1.7 death certificate of Anna Maria Eriksson\n%%EOF\n');
+  await write(at('probate.pdf'), '%PDF-1.7 probate: Nora Sandberg acts for the late Maja Lindqvist\n%%EOF\n');
   return family;
 }

@@ -32,3 +32,4 @@ export * from './secrets/word-lists.js';
 export * from './secrets/secret-phrase.js';
 export * from './items/own-item.js';
 export * from './claimant/wills/will-status.js';
+export * from './claimant/read-document.js';

@@ -26,7 +26,7 @@ beforeAll(async () => {
   mkdirSync(federation.world.path('anna'));
   writeFileSync(file('seed'), SEED);
   writeFileSync(file('right'), 'The boat  we called Margit\n');
-  writeFileSync(file('letter.pdf'), '%PDF-1.7 a letter');
+  writeFileSync(file('letter.pdf'), '%PDF-1.7 a letter\n%%EOF\n');
   writeFileSync(file('photo.png'), Buffer.from('89504e470d0a1a0a0000000049454e44ae426082', 'hex'));
   writeFileSync(file('wrong'), 'the boat we called Marlene\n');
   writeFileSync(

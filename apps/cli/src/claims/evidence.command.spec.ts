@@ -18,3 +18,16 @@ describe('when an image is added to a claim', () => {
     await expect(read(png(place, pixels))).rejects.toMatchObject({ code: 'FILE_INVALID' });
   });
 });
+
+describe('when a PDF is added to a claim', () => {
+  it.each([
+    ['whole', '%PDF-1.7\ntrailer <</Root 1 0 R>>\n%%EOF\n', /^$/],
+    ['locked', '%PDF-1.7\ntrailer <</Encrypt 5 0 R>>\n%%EOF\n', /^Warning about .* may need a password/],
+    ['cut', '%PDF-1.7\n1 0 obj', /^Warning about .* cut short/],
+  ])('takes a %s one unchanged, and warns if it may not open', async (_, text, warning) => {
+    const terminal = fakeTerminal(text);
+    const [document] = await readEvidence(['-'], terminal);
+    expect(Buffer.from(document?.bytes ?? []).toString()).toBe(text);
+    expect(terminal.said.err).toMatch(warning);
+  });
+});

@@ -1,6 +1,5 @@
-import { addEvidence, type DocumentInput } from '@wardkeep/client/internal';
-import { withoutMetadata } from '@wardkeep/client/node';
-import { EVIDENCE_KINDS, findEvidenceType, LIMITS, MAX_EVIDENCE_BYTES } from '@wardkeep/protocol/internal';
+import { addEvidence, type DocumentInput, readDocument } from '@wardkeep/client/internal';
+import { EVIDENCE_KINDS, type PdfDoubt, LIMITS, MAX_EVIDENCE_BYTES } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { basename } from 'node:path';
 import { z } from 'zod';
@@ -11,6 +10,12 @@ import { evidenceLines } from './claim.view.js';
 import type { Terminal } from '../terminal/terminal.js';
 import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js';
 import { chooseSpelling } from './spellings.js';
+
+const ADVICE: Readonly<Record<PdfDoubt, string>> = Object.freeze({
+  'may-need-password':
+    'This PDF may need a password, which the guardians don’t have. If it asks for one, add a copy without it, or a photo.',
+  'cut-short': 'This PDF seems to be cut short. Check that it opens, or download it again and add that copy.',
+});
 
 export function defineAddEvidence(group: Command, session: Session): void {
   defineCommand(group, session, {
@@ -36,7 +41,10 @@ export function defineAddEvidence(group: Command, session: Session): void {
   });
 }
 
-/** Reads documents, accepting only the formats that guardians can view: PDF, PNG and JPEG. Strips image metadata. */
+/**
+ * Reads documents, accepting only the formats that guardians can view: PDF, PNG and JPEG. Strips image metadata, and
+ * warns on standard error of a PDF that may not open.
+ */
 export async function readEvidence(files: readonly string[], terminal: Terminal): Promise<DocumentInput[]> {
   if (files.length > LIMITS.evidenceFiles) {
     throw new CliError('FILE_INVALID', `evidence must be at most ${String(LIMITS.evidenceFiles)} files`);
@@ -44,13 +52,14 @@ export async function readEvidence(files: readonly string[], terminal: Terminal)
   const evidence: DocumentInput[] = [];
   for (const file of files) {
     const bytes = await readInput(file, terminal, 'evidence', MAX_EVIDENCE_BYTES);
-    const mediaType = findEvidenceType(bytes);
-    if (mediaType === null) throw new CliError('FILE_INVALID', `evidence file ${file} must be a PDF, PNG or JPEG`);
-    const clean = withoutMetadata(mediaType, Uint8Array.from(bytes));
-    if (clean === null) {
+    const read = readDocument(Uint8Array.from(bytes));
+    if (read === 'type') throw new CliError('FILE_INVALID', `evidence file ${file} must be a PDF, PNG or JPEG`);
+    if (read === 'damaged') {
       throw new CliError('FILE_INVALID', `image ${file} is damaged, so its metadata cannot be removed: save it again`);
     }
-    evidence.push({ mediaType, bytes: clean, name: basename(file) });
+    const name = basename(file);
+    for (const doubt of read.doubts) terminal.err(`Warning about “${name}”: ${ADVICE[doubt]}\n`);
+    evidence.push({ ...read.input, name });
   }
   return evidence;
 }

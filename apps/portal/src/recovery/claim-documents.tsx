@@ -7,7 +7,7 @@ import { useTranslation } from 'react-i18next';
 import { GuardianProgress } from '../device/guardian-progress.js';
 import { useTask } from '../device/use-task.js';
 import { documentsStatus } from './document-status.js';
-import { EvidenceField, type ChosenDocument, type DocumentKind } from './evidence-field.js';
+import { DocumentWarnings, EvidenceField, type ChosenDocument, type DocumentKind } from './evidence-field.js';
 
 /** Delay before retrying an upload that a guardian did not accept. */
 const AGAIN_MS = 60_000;
@@ -30,6 +30,8 @@ export function ClaimDocuments(props: {
   const { t } = useTranslation();
   const { claimId, federation, report, chosen, onChoose, onChanged, kinds } = props;
   const [isShown, setShown] = useState(props.isOpen === true || chosen.length > 0);
+  // “Delivered” must not be the last word on a document that may not open.
+  const [added, setAdded] = useState<readonly Pick<ChosenDocument, 'name' | 'doubts'>[]>([]);
   const task = useTask();
   const triedAt = useRef(-AGAIN_MS);
   const { run } = task;
@@ -45,6 +47,7 @@ export function ClaimDocuments(props: {
     void run(async (client, options) => {
       const evidence = chosen.map(({ name, input }) => ({ ...input, name }));
       await client.addEvidence({ claimId, evidence }, options);
+      setAdded((before) => [...before, ...chosen.map(({ name, doubts }) => ({ name, doubts }))]);
       onChoose([]);
       onChanged();
     });
@@ -76,6 +79,7 @@ export function ClaimDocuments(props: {
               ))}
             </ul>
           )}
+          <DocumentWarnings documents={added} />
           <EvidenceField documents={chosen} already={documents.length} kinds={kinds} onChange={onChoose} />
           {chosen.length === 0 ? null : (
             <Button loading={task.isRunning} onClick={add}>

@@ -1,4 +1,5 @@
-import { Button, FileButton, NativeSelect, Stack } from '@mantine/core';
+import { Alert, Button, FileButton, NativeSelect, Stack } from '@mantine/core';
+import type { ReadDocument } from '@wardkeep/client/internal';
 import { type EvidenceInput, MAX_EVIDENCE_BYTES } from '@wardkeep/protocol/internal';
 import { ErrorText, Hint, Icon, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
@@ -6,12 +7,30 @@ import { useTranslation } from 'react-i18next';
 import { type EvidenceFault, readEvidence } from './evidence.js';
 
 /** `name` never leaves this device. */
-export interface ChosenDocument {
+export interface ChosenDocument extends ReadDocument {
   readonly name: string;
-  readonly input: EvidenceInput;
 }
 
 export type DocumentKind = NonNullable<EvidenceInput['kind']>;
+
+/** Says which documents the guardians may be unable to open, and why. */
+export function DocumentWarnings(props: {
+  readonly documents: readonly Pick<ChosenDocument, 'name' | 'doubts'>[];
+}): React.JSX.Element | null {
+  const { t } = useTranslation('later');
+  const warnings = props.documents.flatMap(({ name, doubts }) =>
+    doubts.map((doubt) => t(`documentDoubts.${doubt}`, { name })),
+  );
+  return warnings.length === 0 ? null : (
+    <Alert color="yellow" variant="light" icon={<Icon name="warning" />} style={{ overflowWrap: 'anywhere' }}>
+      <Stack gap="xs">
+        {[...new Set(warnings)].map((warning) => (
+          <div key={warning}>{warning}</div>
+        ))}
+      </Stack>
+    </Alert>
+  );
+}
 
 /** Selects documents for the guardians: PDF, PNG or JPEG. */
 export function EvidenceField(props: {
@@ -34,7 +53,7 @@ export function EvidenceField(props: {
     for (const file of files) {
       const read = readEvidence(new Uint8Array(await file.arrayBuffer()), already + taken.length);
       if (typeof read === 'string') setFault(read);
-      else taken.push({ name: file.name, input: kind === undefined ? read : { ...read, kind } });
+      else taken.push({ ...read, name: file.name, input: kind === undefined ? read.input : { ...read.input, kind } });
     }
     onChange(taken);
   };
@@ -59,6 +78,7 @@ export function EvidenceField(props: {
           </li>
         ))}
       </ul>
+      <DocumentWarnings documents={documents} />
       {fault === null ? null : <ErrorText>{t(`evidence.faults.${fault}`, { limit })}</ErrorText>}
       {kind === undefined ? null : (
         <NativeSelect

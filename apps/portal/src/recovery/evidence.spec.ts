@@ -13,11 +13,17 @@ describe('when a document is chosen as evidence', () => {
     ['image/png', Uint8Array.of(...PNG, 0, 0, 0, 0, 0x49, 0x45, 0x4e, 0x44, 0xae, 0x42, 0x60, 0x82)],
     ['image/jpeg', Uint8Array.of(0xff, 0xd8, 0xff, 0xda, 0, 2, 1, 0xff, 0xd9)],
   ])('detects %s by its magic bytes', (mediaType, document) => {
-    expect(readEvidence(document, 0)).toEqual({ mediaType, bytes: document });
+    expect(readEvidence(document, 0)).toMatchObject({ input: { mediaType, bytes: document } });
   });
 
   it.each(['<svg xmlns="http://www.w3.org/2000/svg"/>', '<!doctype html>', 'PDF'])('rejects %j', (text) => {
     expect(readEvidence(bytes(text), 0)).toBe('type');
+  });
+
+  it('takes a PDF that may be locked or cut short, with a doubt', () => {
+    expect(readEvidence(bytes('%PDF-1.7 /Encrypt 5 0 R %%EOF'), 0)).toMatchObject({ doubts: ['may-need-password'] });
+    expect(readEvidence(bytes('%PDF-1.7 1 0 obj'), 0)).toMatchObject({ doubts: ['cut-short'] });
+    expect(readEvidence(bytes('%PDF-1.7 %%EOF'), 0)).toMatchObject({ doubts: [] });
   });
 
   it('rejects a truncated image', () => {
