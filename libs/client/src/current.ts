@@ -114,6 +114,7 @@ export {
   type NameChangeRequest,
 } from './owner/life-events/name-change.js';
 export { ownerDefaults, type OwnerDefaults, type OwnerDefaultsRequest } from './owner/life-events/owner-defaults.js';
+export { namesOwnerAsHeir } from './owner/life-events/own-heir.js';
 export type { NameChange } from './owner/life-events/same-person.js';
 export { nameExecutors, type ExecutorInput, type NamedExecutors } from './owner/name-executors.js';
 export { rehearse, type RehearsalRequest, type RehearsalResult } from './owner/rehearse.js';

@@ -88,6 +88,38 @@ describe('when an owner sets an inheritance policy', () => {
     expect(backups).toMatchObject([{ result }]);
   });
 
+  it('warns an owner who names herself as an heir, in each command that names heirs', async () => {
+    const nia = { ...ANNA, givenNames: 'Nia' };
+    const own = [
+      '--identity-file',
+      write('nia', nia),
+      '--secret-file',
+      file('seed'),
+      '--memorable-file',
+      file('memorable'),
+    ];
+    const policyOf = (heir: object) => [
+      '--policy-file',
+      write('named', { heirs: { unlock: 'quorum', executors: [heir] } }),
+    ];
+    const warns = async (folder: string, ...args: string[]): Promise<boolean> => {
+      const { code, stderr } = await wardkeepText([...args, ...state(folder)]);
+      expect(code).toBe(0);
+      return stderr.includes('an heir has your own name and date of birth');
+    };
+    for (const folder of ['nia-1', 'nia-2']) await mustSucceed('join', federation.plainInvite(), ...state(folder));
+    expect(await warns('nia-1', 'enrol', ...own, '--path', 'both', ...policyOf({ ...nia, surname: 'ERIKSSON' }))).toBe(
+      true,
+    );
+    expect(await warns('nia-1', 'policy', 'set', ...policyOf(LARS))).toBe(false);
+    expect(await warns('nia-1', 'beneficiary', '--add', file('nia'))).toBe(true);
+    expect(await warns('nia-1', 'policy', 'set', ...policyOf(nia))).toBe(true);
+    expect(await warns('nia-2', 'enrol', ...own)).toBe(false);
+    expect(await warns('nia-2', 'renew', ...own, '--leave-to', file('nia'), '--phrase-file', file('phrase'))).toBe(
+      true,
+    );
+  });
+
   it('shows the earliest date as written, west and east of Greenwich', async () => {
     const year = new Date().getFullYear() + 2;
     const policy = write('dated', { heirs: { ...HEIRS, notBefore: `${year}-06-01` } });

@@ -10,6 +10,7 @@ import { joinLines } from '../terminal/safe-terminal.js';
 import { formatTime } from '../terminal/time.js';
 import { chooseOwnBackup, OWN_BACKUP_OPTION, warnIfDeleted } from './choose-backup.js';
 import { askConsent, REFUSE_LOSS_OPTION } from './consent.js';
+import { warnOfOwnHeir } from './own-heir.js';
 import { nameOf } from './policy.view.js';
 import { fetchUnrestored, unrestoredLines } from './unrestored.js';
 
@@ -56,8 +57,14 @@ export function addBeneficiaryCommand(program: Command, session: Session): void 
       const add = (await read(options.add, 'the person to add')).map((identity) => ({ identity }));
       const remove = await read(options.remove, 'the person to remove');
       return withDevice(call, options.state, async (context) => {
-        const { backupId, federationId, endsAt } = await chooseOwnBackup(context, options.backup);
+        const chosen = await chooseOwnBackup(context, options.backup);
+        const { backupId, federationId, endsAt } = chosen;
         warnIfDeleted(endsAt, terminal);
+        warnOfOwnHeir(
+          chosen,
+          add.map(({ identity }) => identity),
+          terminal,
+        );
         const unrestored = await fetchUnrestored(context);
         const preview = await previewBeneficiaryChange(context, { backupId, federationId, add, remove });
         const { change, effects, differences } = preview;

@@ -17,6 +17,7 @@ import { readMemorable, readPassphrase } from '../input/ask-secret.js';
 import { readIdentity } from '../input/identity.js';
 import { readSecret, requireOneStandardInput } from '../input/read-input.js';
 import type { Terminal } from '../terminal/terminal.js';
+import { warnOfOwnHeir } from './own-heir.js';
 import { type PolicyFile, readPolicyFile } from './policy-file.js';
 import { type LabelledWarning, reviewSecrets } from './secret-warnings.js';
 import { checkSurplus } from './surplus-options.js';
@@ -146,6 +147,7 @@ export async function readBackup(
   requireConsistentOptions(options, said, openers);
   checkSurplus(options, { files: files.length, isWill: openers === 'inheritance' }, terminal);
   const { input: identity } = await readIdentity(identityFile, terminal);
+  warnOfOwnHeir(identity, said?.heirs?.executors, terminal);
   const text = openers === 'inheritance' ? null : await readMemorable(memorableFile, terminal, { isNew: true });
   const strength = text === null ? null : assessMemorable(text, identity);
   if (strength !== null && terminal.showsProgress) terminal.err(`${memorableLines(strength).join('\n')}\n`);

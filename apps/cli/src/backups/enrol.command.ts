@@ -54,6 +54,7 @@ import { POLICY_HELP } from './policy-file.js';
 import { type Enrolled, outcome } from './enrol.view.js';
 import { warnOfUnreachable } from './warn-of-unreachable.js';
 import { FINISHING_OPTIONS, finishingFields, readFinishing, type SpareOptions, withSpareAdvice } from './no-spare.js';
+import { warnOfOwnHeir } from './own-heir.js';
 import { NEW_KEY_OPTION, warnOfNewKey } from './new-key.js';
 
 const UNDELETES = 'you deleted this backup, and a renewal undoes that. To delete it again: wardkeep delete';
@@ -159,6 +160,11 @@ async function renewBackup(
   await warnOfUnreachable(call, known.federationId);
   const beneficiaries = await readBeneficiaries(call.options, known.version, call.terminal);
   const input = await readBackup(leavingOptions(call.options), files, call.terminal, known.version);
+  warnOfOwnHeir(
+    input.identity,
+    beneficiaries.map(({ identity }) => identity),
+    call.terminal,
+  );
   try {
     const { federationId, backupId, before } = known;
     return await withDevice(call, state, async (context) => {

@@ -17,6 +17,7 @@ import { chooseOwnBackup, OWN_BACKUP_OPTION, pathsOf, warnIfDeleted } from './ch
 import { defineChooseConditions } from './choose-conditions.command.js';
 import { askConsent, lossRuleOf, REFUSE_LOSS_OPTION } from './consent.js';
 import type { KnownPaths } from './enrol-options.js';
+import { warnOfOwnHeir } from './own-heir.js';
 import { policyFileOf, resolvePolicy } from './policy-conversion.js';
 import { POLICY_HELP, readPolicyFile, type PolicyFile } from './policy-file.js';
 import { policyLines } from './policy.view.js';
@@ -72,8 +73,10 @@ export function addPolicyCommands(program: Command, session: Session): void {
       const { state, backup, policyFile } = call.options;
       const file = await readPolicyFile(policyFile, call.terminal);
       const done = await withDevice(call, state, async (context) => {
-        const { backupId, federationId, endsAt } = await chooseOwnBackup(context, backup);
+        const chosen = await chooseOwnBackup(context, backup);
+        const { backupId, federationId, endsAt } = chosen;
         warnIfDeleted(endsAt, call.terminal);
+        warnOfOwnHeir(chosen, file.heirs?.executors, call.terminal);
         const { manifest, ...before } = await fetchPolicy(context, backupId, federationId);
         requireSamePaths(file, pathsOf(manifest));
         const {
