@@ -15,7 +15,7 @@ import { CliError } from '../command/cli-error.js';
 import { oneOf, wholeNumber } from '../command/define-command.js';
 import { readMemorable, readPassphrase } from '../input/ask-secret.js';
 import { readIdentity } from '../input/identity.js';
-import { readSecret, requireOneStandardInput } from '../input/read-input.js';
+import { readSecretFile, requireOneStandardInput } from '../input/read-input.js';
 import type { Terminal } from '../terminal/terminal.js';
 import { warnOfOwnHeir } from './own-heir.js';
 import { type PolicyFile, readPolicyFile } from './policy-file.js';
@@ -183,7 +183,7 @@ async function readSecrets(
   const secrets: SecretToEnrol[] = [];
   try {
     for (const [at, file] of files.entries()) {
-      const bytes = await readSecret(file, terminal);
+      const bytes = await readSecretFile(file, terminal);
       const names = namesOf(file, options.label[at]);
       const kind = options.kind[at] ?? defaultKindOf(names.label, bytes.reveal(), before);
       const password = passwords[at] ?? passwords[0];

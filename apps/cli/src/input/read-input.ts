@@ -59,7 +59,7 @@ export function requireOneStandardInput(...files: (string | undefined)[]): void 
  *
  * @throws CliError as {@link readInput}; FILE_INVALID if it is empty
  */
-export async function readSecret(file: string, terminal: Terminal): Promise<SecretBytes> {
+export async function readSecretFile(file: string, terminal: Terminal): Promise<SecretBytes> {
   const bytes = await readInput(file, terminal, 'secret', maxSecretBytes(LIMITS.payloadBytes));
   if (bytes.length === 0) throw new CliError('FILE_INVALID', 'secret file must not be empty');
   const secret = SecretBytes.from(bytes);

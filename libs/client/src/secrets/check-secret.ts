@@ -1,5 +1,6 @@
 /** Checks a secret before it is stored (docs/adr/versions.md). */
 import '@wardkeep/protocol/polyfills';
+import { encodingOf } from '@wardkeep/protocol/internal';
 import { findFileWarnings } from './check-file.js';
 import { checkFedimintWallet, checkText, findCanonicalText, loadListsFor, MAX_TEXT_LENGTH } from './check-text.js';
 import type { SecretWarning } from './secret-warning.js';
@@ -21,17 +22,12 @@ const MAX_CHARACTER_BYTES = 4;
 /** Twelve Chinese characters and their spaces. */
 const SHORTEST_SEED = 23;
 
-/** Unlike `findText`, this accepts any bytes, because links and databases are binary. */
-function decode(bytes: Uint8Array): string {
-  const mark = (bytes[0] ?? 0) * 256 + (bytes[1] ?? 0);
-  return new TextDecoder(mark === 0xff_fe ? 'utf-16le' : mark === 0xfe_ff ? 'utf-16be' : 'utf-8').decode(bytes);
-}
-
 /** Looks for mistakes that would make a secret useless later. Show the warnings, but let the owner continue. */
 export async function checkSecret(secret: SecretToCheck): Promise<SecretWarning[]> {
   const { kind, bytes } = secret;
   if (kind === 'bip39-passphrase' || kind === WALLET_APP_KIND) return [];
-  const text = decode(bytes.subarray(0, MAX_TEXT_LENGTH * MAX_CHARACTER_BYTES));
+  // Unlike `findText`, this accepts any bytes, because links and databases are binary.
+  const text = new TextDecoder(encodingOf(bytes)).decode(bytes.subarray(0, MAX_TEXT_LENGTH * MAX_CHARACTER_BYTES));
   const warnings = findFileWarnings(secret, text);
   if (warnings.length > 0) return warnings;
   const readable = text.includes('\0') ? '' : text;

@@ -18,6 +18,12 @@ export function findDocumentFormat(text: string): string | null {
   return DOCUMENT_STARTS.find(([known]) => start.startsWith(known))?.[1] ?? null;
 }
 
+/** The encoding that a file's byte order mark names. UTF-8 if it has none. */
+export function encodingOf(bytes: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' {
+  const mark = (bytes[0] ?? 0) * 256 + (bytes[1] ?? 0);
+  return mark === 0xff_fe ? 'utf-16le' : mark === 0xfe_ff ? 'utf-16be' : 'utf-8';
+}
+
 /**
  * Decodes UTF-8, or UTF-16 with a byte order mark, which Windows PowerShell and Notepad's "Unicode" write. Legacy code
  * pages are never guessed.
@@ -25,10 +31,8 @@ export function findDocumentFormat(text: string): string | null {
  * @returns the text without its byte order mark; null for any other encoding
  */
 export function findText(bytes: Uint8Array): string | null {
-  const mark = (bytes[0] ?? 0) * 256 + (bytes[1] ?? 0);
-  const encoding = mark === 0xff_fe ? 'utf-16le' : mark === 0xfe_ff ? 'utf-16be' : 'utf-8';
   try {
-    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
+    return new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes);
   } catch {
     return null;
   }

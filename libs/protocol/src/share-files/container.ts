@@ -10,6 +10,7 @@ import {
   type Chunks,
 } from '@wardkeep/crypto/internal';
 import { normalizePassphrase, passphraseForms } from '../input/passphrase.js';
+import { encodingOf } from '../input/text-file.js';
 
 /** Enough to detect the file type after a few blank lines. */
 const FIRST_BYTES = 128;
@@ -27,8 +28,8 @@ interface Container {
 export async function openContainer(file: Chunks | Uint8Array): Promise<Container> {
   const { start, rest } = await peek(file instanceof Uint8Array ? oneChunk(file) : file);
   // Windows PowerShell writes redirected output as UTF-16.
-  const encoding = { 0xff_fe: 'utf-16le', 0xfe_ff: 'utf-16be' }[(start[0] ?? 0) * 256 + (start[1] ?? 0)];
-  const text = encoding === undefined ? { start, rest } : await peek(toUtf8(joined(start, rest), encoding));
+  const encoding = encodingOf(start);
+  const text = encoding === 'utf-8' ? { start, rest } : await peek(toUtf8(joined(start, rest), encoding));
   let from = startsWith(text.start, BYTE_ORDER_MARK) ? BYTE_ORDER_MARK.length : 0;
   while (WHITE_SPACE.has(text.start[from] ?? 0)) from++;
   const first = text.start.subarray(from);
