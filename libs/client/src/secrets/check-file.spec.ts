@@ -61,3 +61,13 @@ it.each([
   expect(await check(bytes, 'will')).toEqual([]);
   expect(await check(bytes.subarray(0, -lost), 'will')).toEqual(['cut-short']);
 });
+
+it.each<[string, (text: string) => string]>([
+  ['padded with zeros', (text) => text.padEnd(512, '\0')],
+  ['in UTF-16 without a byte order mark', (text) => text.replace(/./g, '$&\0')],
+])('checks a seed that is %s', async (_, save) => {
+  const seed = 'legal winner thank year wave sausage worth useful legal winner thank yellow';
+  expect(await check(utf8(save(seed)))).toEqual([]);
+  expect(await check(utf8(save(seed)), 'bip39')).toEqual(['extra-text']);
+  expect(await check(utf8(save(seed.replace('yellow', 'year'))))).toEqual(['wrong-word']);
+});

@@ -30,8 +30,12 @@ export async function checkSecret(secret: SecretToCheck): Promise<SecretWarning[
   const text = new TextDecoder(encodingOf(bytes)).decode(bytes.subarray(0, MAX_TEXT_LENGTH * MAX_CHARACTER_BYTES));
   const warnings = findFileWarnings(secret, text);
   if (warnings.length > 0) return warnings;
-  const readable = text.includes('\0') ? '' : text;
-  return checkFedimintWallet(bytes, kind) ?? checkText(readable, kind, await loadListsFor(readable)).warnings;
+  // NULs alone do not make a file binary: padding and UTF-16 without a byte order mark have them too.
+  const readable = text.includes('\0') && /\ufffd|[^\P{Cc}\0\s]/u.test(text) ? '' : text;
+  return (
+    checkFedimintWallet(bytes, kind) ??
+    checkText(readable, kind, await loadListsFor(readable.replaceAll('\0', ''))).warnings
+  );
 }
 
 /**

@@ -149,7 +149,7 @@ const isOnlyAddresses = ({ count, rest }: ReturnType<typeof splitAddresses>): bo
 export function checkText(text: string, kind: string, lists: readonly WordList[] = []): TextCheck {
   const ofWallet = checkFedimintWallet(utf8(text), kind);
   if (ofWallet !== null) return { warnings: ofWallet, keys: 'none', validSeeds: 0 };
-  const searched = text.length > MAX_TEXT_LENGTH ? '' : withoutQuoteMarks(text);
+  const searched = text.length > MAX_TEXT_LENGTH ? '' : withoutQuoteMarks(text.replaceAll('\0', ''));
   // Each reader gets what the one before has left, so that the letters of a key are not read as seed words.
   const invites = splitInvites(searched);
   const { keys, rest } = findKeys(invites.rest);
