@@ -313,9 +313,13 @@ describe('when a claimant follows a claim in the portal', () => {
     const words = page.getByRole('list', { name: 'wallet' }).getByRole('listitem');
     expect(await words.count()).toBe(0);
     await look('claim-recovered');
+    await page.clock.install();
     await page.getByRole('button', { name: 'Show' }).click();
+    // Writing the words down takes a while.
+    await page.clock.fastForward('15:00');
+    await page.clock.setSystemTime(Date.now());
     expect(await words.allTextContents()).toEqual(person.seed.split(' '));
-    await expectText('Hides after one minute.');
+    await expectText('Choose “Hide” when you have finished.');
     await look('claim-shown');
     await page.getByRole('button', { name: 'Hide' }).click();
     expect(await words.count()).toBe(0);

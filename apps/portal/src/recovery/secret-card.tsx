@@ -9,8 +9,8 @@ import { asText, fileNameOf, hasHiddenSpace, isFile, seedWordsOf } from './secre
 
 export { asText };
 
-/** How long a secret stays on the screen and in the clipboard. */
-const SHOWN_MS = 60_000;
+/** How long a secret stays in the clipboard. On the screen it has no limit: copying a seed by hand takes minutes. */
+const COPIED_MS = 60_000;
 /** Anything longer is not a name, whatever its kind says. */
 const MAX_APP_NAME_BYTES = 320;
 
@@ -63,9 +63,6 @@ function HiddenCard(props: SecretCardProps): React.JSX.Element {
     const running = timers.current;
     return () => running.forEach(clearTimeout);
   }, []);
-  const later = (work: () => void): void => {
-    timers.current.push(setTimeout(work, SHOWN_MS));
-  };
   const words = shown === null ? null : seedWordsOf(secret.kind, shown);
   const isFedimint = secret.kind === FEDIMINT_WALLET_KIND;
   const wallet = useMemo(() => (isFedimint ? findFedimintWallet(secret.bytes.reveal()) : null), [isFedimint, secret]);
@@ -73,7 +70,6 @@ function HiddenCard(props: SecretCardProps): React.JSX.Element {
   const show = (): void => {
     setShown(asText(secret));
     onTaken();
-    later(() => setShown(null));
   };
   const copy = async (): Promise<void> => {
     const text = asText(secret);
@@ -86,11 +82,12 @@ function HiddenCard(props: SecretCardProps): React.JSX.Element {
     }
     setCopying('copied');
     onTaken();
-    later(() => {
+    const clear = (): void => {
       setCopying(null);
       // Browsers reject this while the page is not focused. The page tells the user to clear the clipboard too.
       navigator.clipboard.writeText('').catch(() => undefined);
-    });
+    };
+    timers.current.push(setTimeout(clear, COPIED_MS));
   };
   const download = (): void => {
     const name = fileNameOf(secret);
@@ -128,7 +125,7 @@ function HiddenCard(props: SecretCardProps): React.JSX.Element {
               {t('recovered.spaces')}
             </Text>
           ) : null}
-          <Hint>{t('recovered.hidesItself')}</Hint>
+          <Hint>{t('recovered.staysShown')}</Hint>
         </>
       )}
       <Group gap="sm">
