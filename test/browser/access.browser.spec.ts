@@ -94,7 +94,7 @@ describe('when operators sign in and vote', () => {
   it('signs in, finds the case and approves it using only the keyboard', async () => {
     // Day and month alike: which of them a date field asks for first depends on the browser.
     const identity = { ...newIdentity(), dateOfBirth: '1984-02-02' };
-    const { claimId, words } = await claimAs(federation, identity);
+    const { claimId } = await claimAs(federation, identity);
     const person = await newPerson();
     const page = await person.open(`${federation.at(2).adminUrl}/#/cases/${claimId}`);
     const tabTo = (name: string): Promise<void> => pressTabTo(page, name);
@@ -121,10 +121,9 @@ describe('when operators sign in and vote', () => {
     await page.keyboard.type(identity.dateOfBirth.split('-').reverse().join(''));
     await press('Passport', 'Their face', 'Continue');
     await expect(page.getByRole('heading', { name: 'Your vote' })).toBeVisible();
-    await press('Cannot hold?');
-    await tabTo('Or type the verification words');
-    await page.keyboard.type(words.join(' '));
-    await page.keyboard.press('Enter');
+    await press('Hold to approve');
+    await expect(page.getByRole('button', { name: 'Yes, go ahead', disabled: false })).toBeVisible();
+    await press('Yes, go ahead');
     await expect(page.getByRole('dialog', { name: 'Confirm it’s you' })).toBeVisible();
     await tabTo('Password');
     await page.keyboard.type(PASSWORD);

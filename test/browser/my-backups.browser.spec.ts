@@ -100,7 +100,27 @@ it('puts a claim and its veto before everything else, even with a row open', asy
   expect(await page.locator('main :is(a, button, summary)').first().innerText()).toContain('Stop this claim');
   expect(await page.getByText(/Protected:|Next step/).count()).toBe(0);
   await look('alarm');
-  await steps.hold(page, 'Stop this claim');
+});
+
+it('only asks after a tap, a double tap or a key press, and lets her cancel', async () => {
+  const veto = page.getByRole('button', { name: 'Stop this claim' });
+  for (const slip of [() => veto.click(), () => veto.dblclick(), () => veto.press('Enter')]) {
+    await slip();
+    await expect(page.getByRole('button', { name: 'Yes, go ahead', disabled: false })).toBeVisible();
+    await page.getByRole('button', { name: 'Cancel' }).click();
+    await expect(page.getByText('Do you want to go ahead?')).toBeDetached();
+    expect(await page.locator(':focus').innerText()).toBe('Stop this claim');
+  }
+});
+
+it('stops the claim by bare clicks, as assistive tools send them', async () => {
+  await page.reload();
+  await page.getByRole('button', { name: 'Stop this claim' }).dispatchEvent('click');
+  const yes = page.getByRole('button', { name: 'Yes, go ahead', disabled: false });
+  await expect(yes).toBeVisible();
+  expect(await page.locator(':focus').getAttribute('aria-label')).toBe('Stop this claim. Do you want to go ahead?');
+  await look('question');
+  await yes.dispatchEvent('click');
   await expect(page.getByText('Claim stopped')).toBeVisible();
 });
 

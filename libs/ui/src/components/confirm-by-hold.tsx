@@ -1,5 +1,8 @@
-/** A button for irreversible actions. It fires only after being held with the pointer, Space or Enter. */
-import { Button, type MantineColor, Text } from '@mantine/core';
+/**
+ * A button for irreversible actions. It fires after being held with the pointer, Space or Enter. A plain click only
+ * asks, and a second button confirms: screen readers, switches and voice control cannot hold anything.
+ */
+import { Button, type MantineColor, Stack, Text } from '@mantine/core';
 import { useEffect, useId, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 
@@ -12,14 +15,58 @@ interface ConfirmByHoldProps {
 }
 
 const HOLD_MS = 1500;
+/** The longest pause between two events of one gesture, such as the taps of a double tap. */
+const GESTURE_MS = 500;
 
 const isPress = (key: string): boolean => key === ' ' || key === 'Enter';
+
+function Question(
+  props: Pick<ConfirmByHoldProps, 'label' | 'onConfirm'> & {
+    readonly color: MantineColor;
+    readonly onCancel: () => void;
+  },
+): React.JSX.Element {
+  const { t } = useTranslation('ui');
+  const group = useRef<HTMLDivElement>(null);
+  // Taking the focus can scroll the answer under a finger that is about to tap again.
+  const [isReady, setReady] = useState(false);
+  useEffect(() => {
+    group.current?.focus();
+    const timer = setTimeout(() => setReady(true), GESTURE_MS);
+    return () => clearTimeout(timer);
+  }, []);
+  return (
+    <Stack
+      ref={group}
+      role="group"
+      aria-label={`${props.label}. ${t('sure.question')}`}
+      tabIndex={-1}
+      gap="xs"
+      mt="sm"
+      style={{ outline: 'none' }}
+    >
+      <Text fw={600} ta="center">
+        {t('sure.question')}
+      </Text>
+      <Button color={props.color} disabled={!isReady} onClick={props.onConfirm}>
+        {t('sure.yes')}
+      </Button>
+      <Button variant="default" onClick={props.onCancel}>
+        {t('sure.no')}
+      </Button>
+    </Stack>
+  );
+}
 
 export function ConfirmByHold(props: ConfirmByHoldProps): React.JSX.Element {
   const { label, onConfirm, color = 'ward', disabled = false, loading = false } = props;
   const { t } = useTranslation('ui');
   const hint = useId();
   const [isHolding, setHolding] = useState(false);
+  const [isAsking, setAsking] = useState(false);
+  if (isAsking && (disabled || loading)) setAsking(false);
+  const button = useRef<HTMLButtonElement>(null);
+  const letGoAt = useRef<number | null>(null);
   const timer = useRef<ReturnType<typeof setTimeout> | undefined>(undefined);
   const pressedAt = useRef(0);
   const pressedBox = useRef<DOMRect | null>(null);
@@ -31,6 +78,7 @@ export function ConfirmByHold(props: ConfirmByHoldProps): React.JSX.Element {
   };
   const confirm = (): void => {
     release();
+    setAsking(false);
     onConfirm();
   };
   const press = ({ timeStamp }: React.SyntheticEvent): void => {
@@ -51,13 +99,27 @@ export function ConfirmByHold(props: ConfirmByHoldProps): React.JSX.Element {
   };
   // On a busy page the release event can arrive before the timer fires, so compare the event timestamps.
   const letGo = ({ timeStamp }: React.SyntheticEvent): void => {
-    if (timer.current !== undefined && timeStamp - pressedAt.current >= HOLD_MS) confirm();
-    else release();
+    letGoAt.current = timeStamp;
+    const isPressed = timer.current !== undefined;
+    release();
+    if (!isPressed) return;
+    if (timeStamp - pressedAt.current >= HOLD_MS) confirm();
+    else setAsking(true);
+  };
+  // Assistive tools send a click alone. The click that follows a release belongs to a press that is dealt with.
+  const click = ({ timeStamp }: React.SyntheticEvent): void => {
+    if (letGoAt.current === null || timeStamp - letGoAt.current > GESTURE_MS) setAsking(true);
+  };
+  const answer = (isSure: boolean): void => {
+    button.current?.focus();
+    if (isSure) confirm();
+    else setAsking(false);
   };
   useEffect(() => () => clearTimeout(timer.current), []);
   return (
     <div>
       <Button
+        ref={button}
         fullWidth
         size="lg"
         color={color}
@@ -79,7 +141,10 @@ export function ConfirmByHold(props: ConfirmByHoldProps): React.JSX.Element {
             if (!event.repeat) press(event);
           }
         }}
-        onKeyUp={letGo}
+        onKeyUp={(event) => {
+          if (isPress(event.key)) letGo(event);
+        }}
+        onClick={click}
         onBlur={release}
       >
         <span className="ward-hold-fill" aria-hidden="true" />
@@ -88,6 +153,9 @@ export function ConfirmByHold(props: ConfirmByHoldProps): React.JSX.Element {
       <Text id={hint} size="sm" c="dimmed" mt={6} ta="center" aria-live="polite">
         {isHolding ? t('keepHolding') : t('holdHint')}
       </Text>
+      {isAsking ? (
+        <Question {...{ label, color }} onConfirm={() => answer(true)} onCancel={() => answer(false)} />
+      ) : null}
     </div>
   );
 }

@@ -1,6 +1,6 @@
-import { Alert, Button, Checkbox, Stack, Text, TextInput } from '@mantine/core';
+import { Alert, Checkbox, Text } from '@mantine/core';
 import { type CaseView, countNamesToType } from '@wardkeep/protocol/internal';
-import { Form, useFormat } from '@wardkeep/ui';
+import { useFormat } from '@wardkeep/ui';
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { AtStake } from '../backup-evidence.js';
@@ -15,52 +15,6 @@ import { useDeceasedSpellings, useSharedMeeting } from './spellings.js';
 import { identityOf } from '../identity-fields.js';
 
 const CALL_CHECKS = ['person', 'words', 'alone'] as const;
-
-function wordsMatch(typed: string, words: readonly string[]): boolean {
-  return (
-    typed
-      .trim()
-      .toLowerCase()
-      .split(/[\s,]+/)
-      .join(' ') === words.join(' ')
-  );
-}
-
-/** For operators who cannot hold a button. */
-function ApproveByWords(props: {
-  readonly words: readonly string[];
-  readonly isPending: boolean;
-  readonly onConfirm: () => void;
-}): React.JSX.Element {
-  const { t } = useTranslation();
-  const [typed, setTyped] = useState('');
-  const isRight = wordsMatch(typed, props.words);
-  const isMistyped = typed.trim().split(/[\s,]+/).length >= props.words.length && !isRight;
-  return (
-    <Fold label={t('vote.cannotHold')}>
-      <Form
-        onSubmit={() => {
-          if (isRight) props.onConfirm();
-        }}
-      >
-        <Stack gap="sm">
-          <TextInput
-            label={t('vote.typeWords')}
-            error={isMistyped ? t('vote.typeWordsWrong') : null}
-            autoComplete="off"
-            autoCapitalize="none"
-            spellCheck={false}
-            value={typed}
-            onChange={(event) => setTyped(event.currentTarget.value)}
-          />
-          <Button type="submit" variant="light" disabled={!isRight} loading={props.isPending}>
-            {t('vote.approveByWords')}
-          </Button>
-        </Stack>
-      </Form>
-    </Fold>
-  );
-}
 
 /** Repeats what was typed, because a vote cannot be corrected. */
 function DateOfDeath({ caseView, date }: { readonly caseView: CaseView; readonly date: string }): React.JSX.Element {
@@ -149,7 +103,6 @@ export function VoteFlow({ caseView }: { readonly caseView: CaseView }): React.J
         {proof === null ? null : <DateOfDeath caseView={caseView} date={proof.date} />}
         <AtStake caseView={caseView} />
         <Signature signing={signing} label={t('vote.approveNow')} body={body} />
-        <ApproveByWords words={caseView.words} isPending={signing.isPending} onConfirm={() => signing.sign(body)} />
       </>
     ),
   };
