@@ -1,6 +1,6 @@
 import { Button, Group } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
-import type { FederationView } from '@wardkeep/client/browser';
+import type { DeviceOverview, EnrolmentOverview, FederationView } from '@wardkeep/client/browser';
 import { EmptyState, Icon, Page, SectionCard } from '@wardkeep/ui';
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -17,7 +17,8 @@ import { FederationBackups } from './federation-backups.js';
 import { FindKeys } from './key-address/find-keys.js';
 import { MoveKeysLink } from './key-address/move-keys-link.js';
 import { hasKeysInUse } from './key-address/search.js';
-import { Alarms } from './list/alarms.js';
+import { type Notice, Ranked } from './notices/ranked.js';
+import { useBackupNotices } from './notices/use-backup-notices.js';
 import { UnrestoredNotice } from './unrestored-notice.js';
 import { useHealths } from './use-check-up.js';
 import { OtherItemsNotice } from './missing-items-notices.js';
@@ -38,54 +39,56 @@ function CallGuardians(props: { readonly federations: readonly FederationView[] 
   );
 }
 
-export default function BackupsPage(): React.JSX.Element {
-  // Preloads the `later` messages, or the page would flash when the guardians respond.
-  const { t } = useTranslation(['app', 'later']);
-  const overview = useOverview();
+function UnfinishedCard({ enrolment }: { readonly enrolment: EnrolmentOverview }): React.JSX.Element {
+  const { t } = useTranslation('later');
+  const { backupId, backupVersion, label } = enrolment;
+  const hindrance = hindranceOf(enrolment);
+  const review = backupVersion === 1 ? 'enrolment.reviewAttempt' : 'enrolment.review';
+  return (
+    <SectionCard title={label} text={t(hindrance === undefined ? 'backups.cutOff' : `enrolment.${hindrance}`)}>
+      <Group>
+        <Button component={Link} to={`/enrolments/${backupId}`}>
+          {t(hindrance === undefined ? 'enrolment.resume' : review)}
+        </Button>
+      </Group>
+    </SectionCard>
+  );
+}
+
+function Backups({ overview }: { readonly overview: DeviceOverview }): React.JSX.Element {
+  const { t } = useTranslation('later');
   const [query] = useSearchParams();
-  const joined = overview.data?.federations;
-  const takenOver = useHealths(joined ?? []).flatMap((each) => (each.takenOver === null ? [] : each.backupId));
+  const { backups, federations, enrolments } = overview;
+  const takenOver = useHealths(federations).flatMap((each) => (each.takenOver === null ? [] : each.backupId));
   // Without a backup there is no check-up, so the guardians stored here may be out of date.
-  const isEmpty = overview.data?.backups.length === 0;
+  const isEmpty = backups.length === 0;
   const home = useQuery({ ...homeQuery, enabled: isEmpty }).data?.federation;
-  const known = useMemo(() => (isEmpty && home !== undefined ? [home] : (joined ?? [])), [isEmpty, home, joined]);
-  if (overview.data === undefined) return overview.error === null ? <Waiting /> : <Problem error={overview.error} />;
-  const { backups, federations, enrolments } = overview.data;
+  const known = useMemo(() => (isEmpty && home !== undefined ? [home] : federations), [isEmpty, home, federations]);
   const canVeto = backups.some(({ backupId }) => !takenOver.includes(backupId));
-  const hasKeys = hasKeysInUse(overview.data, takenOver);
+  const hasKeys = hasKeysInUse(overview, takenOver);
   const findKeys = <FindKeys federations={known} isReplaced={takenOver.length > 0} hasKeys={hasKeys} />;
   const withBackups = federations.filter(({ federationId }) =>
     backups.some((backup) => backup.federationId === federationId),
   );
+  const notices: readonly Notice[] = [
+    ...useBackupNotices(withBackups, overview),
+    canVeto
+      ? { kind: 'leftBehind', content: <MoveKeysLink federations={withBackups} /> }
+      : { kind: 'keysElsewhere', content: findKeys },
+    { kind: 'unrestored', content: <UnrestoredNotice /> },
+    { kind: 'unrestored', id: 'others', content: <OtherItemsNotice /> },
+    { kind: 'finished', content: <FinishedEnrolments overview={overview} /> },
+    ...enrolments.map((enrolment): Notice => ({
+      kind: 'unfinished',
+      id: enrolment.backupId,
+      content: <UnfinishedCard enrolment={enrolment} />,
+    })),
+  ];
   return (
     <Page title={t('backups.title')}>
+      <Ranked notices={notices} />
       {withBackups.map((federation) => (
-        <Alarms key={federation.federationId} federation={federation} overview={overview.data} />
-      ))}
-      {canVeto ? <MoveKeysLink federations={withBackups} /> : findKeys}
-      <UnrestoredNotice />
-      <OtherItemsNotice />
-      <FinishedEnrolments overview={overview.data} />
-      {enrolments.map((enrolment) => {
-        const { backupId, backupVersion, label } = enrolment;
-        const hindrance = hindranceOf(enrolment);
-        const review = backupVersion === 1 ? 'enrolment.reviewAttempt' : 'enrolment.review';
-        return (
-          <SectionCard
-            key={backupId}
-            title={label}
-            text={t(hindrance === undefined ? 'backups.cutOff' : `enrolment.${hindrance}`)}
-          >
-            <Group>
-              <Button component={Link} to={`/enrolments/${backupId}`}>
-                {t(hindrance === undefined ? 'enrolment.resume' : review)}
-              </Button>
-            </Group>
-          </SectionCard>
-        );
-      })}
-      {withBackups.map((federation) => (
-        <FederationBackups key={federation.federationId} federation={federation} overview={overview.data} />
+        <FederationBackups key={federation.federationId} federation={federation} overview={overview} />
       ))}
       {backups.length === 0 && enrolments.length === 0 ? (
         <EmptyState icon="key" title={t('backups.emptyTitle')} text={t('backups.emptyText')}>
@@ -109,4 +112,12 @@ export default function BackupsPage(): React.JSX.Element {
       ) : null}
     </Page>
   );
+}
+
+export default function BackupsPage(): React.JSX.Element {
+  // Preloads the `later` messages, or the page would flash when the guardians respond.
+  useTranslation(['app', 'later']);
+  const { data, error } = useOverview();
+  if (data === undefined) return error === null ? <Waiting /> : <Problem error={error} />;
+  return <Backups overview={data} />;
 }

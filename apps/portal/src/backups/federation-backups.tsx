@@ -1,22 +1,18 @@
 import { ActionIcon, Button, Stack, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
-import { recoveredElsewhere } from '@wardkeep/client/internal';
-import { ErrorNotice, Icon, type IconName } from '@wardkeep/ui';
+import { Icon, type IconName } from '@wardkeep/ui';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { portalClient } from '../device/client.js';
-import { WindingDownNotice } from '../shell/winding-down-notice.js';
-import { backupAlerts } from '../start/backup-alerts.js';
 import { CheckIns } from './check-ins.js';
-import { NoSpareNotice } from './enrolment/no-spare.js';
-import { useDeathReport } from './list/alarms.js';
-import { AttendedNotice, UnheardNotice } from './list/federation-notices.js';
+import { useDeathReport } from './list/death-report.js';
 import { ItemDetails } from './list/item-details.js';
 import { ItemRow } from './list/item-row.js';
-import { findMostUrgent, itemOf, type ListStatus, statusOf } from './list/item-state.js';
+import { findMostUrgent, type ListStatus, statusOf } from './list/item-state.js';
 import { NextStepSection } from './list/next-step.js';
 import { type Listed, useNextStep } from './list/use-next-step.js';
+import { findingsOf, itemsOf } from './notices/findings.js';
 import { useCheckUp } from './use-check-up.js';
 import './list/list.css';
 
@@ -63,7 +59,7 @@ function StatusLine({ federation, items, isAlarmed }: Listed & { readonly isAlar
 /** The backups with one set of guardians: a status line, the next step, and a row for each item. */
 export function FederationBackups({ federation, overview }: Omit<Listed, 'items'>): React.JSX.Element {
   const { t } = useTranslation('later');
-  const { federationId, size } = federation;
+  const { federationId } = federation;
   const { checkUp, forgetMoved } = useCheckUp(federationId);
   // Fetches new declarations and URLs. The client stores them, which updates the overview.
   useQuery({
@@ -73,14 +69,10 @@ export function FederationBackups({ federation, overview }: Omit<Listed, 'items'
     retry: false,
   });
   const found = checkUp.data;
-  const recovered = recoveredElsewhere(found?.claims ?? [], overview, size);
-  const items = overview.backups
-    .filter((backup) => backup.federationId === federationId)
-    .map((backup) => itemOf(backup, found, recovered));
+  const items = itemsOf({ federation, found }, overview);
   const listed = { federation, overview, items };
   const mostUrgent = findMostUrgent(items);
-  const isAlarmed =
-    mostUrgent !== undefined || backupAlerts(found, false, overview, size).some((alert) => alert !== 'unchecked');
+  const isAlarmed = findingsOf({ federation, found, error: null }, overview).some(({ kind }) => kind !== 'unchecked');
   const isReportedDead = useDeathReport(found);
   const next = useNextStep(listed, isAlarmed);
   const { kind, backupId } = next.step ?? {};
@@ -95,11 +87,6 @@ export function FederationBackups({ federation, overview }: Omit<Listed, 'items'
         </Text>
       ) : null}
       <StatusLine {...listed} isAlarmed={isAlarmed} />
-      {found === undefined ? null : <UnheardNotice found={found} />}
-      <ErrorNotice error={checkUp.error} />
-      <WindingDownNotice federation={federation} />
-      <AttendedNotice attended={found?.attended ?? null} federation={federation} />
-      <NoSpareNotice backups={items.filter(({ state }) => state === 'noSpare').map(({ backup }) => backup)} />
       <NextStepSection {...listed} {...next} />
       <ul className="portal-items">
         {items.map((item) => (

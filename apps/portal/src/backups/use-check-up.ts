@@ -14,6 +14,7 @@ import { useLocation } from 'react-router';
 import { portalClient } from '../device/client.js';
 import { renewPushAfterCheckUp } from '../offline-copy/push-query.js';
 import { keepWarnings } from './keep-warnings.js';
+import type { Checked } from './notices/findings.js';
 
 const FRESH_MS = 60_000;
 const UNHEARD_MS = 15_000;
@@ -42,17 +43,26 @@ const checkUpQuery = (queries: QueryClient, federationId: FederationView['federa
     refetchOnReconnect: 'always',
   });
 
-/** This page's check-ups. Makes no request of its own unless `asks`. */
-export function useCheckUps(federations: readonly FederationView[], { asks = false } = {}): CheckUpResult[] {
+/** This page's check-up with each federation. Makes no request of its own unless `asks`. */
+export function useChecked(federations: readonly FederationView[], { asks = false } = {}): Checked[] {
   const queries = useQueryClient();
   const { pathname } = useLocation();
-  return useQueries({
+  const results = useQueries({
     queries: federations.map(({ federationId }) => ({
       ...checkUpQuery(queries, federationId, pathname),
       enabled: asks,
     })),
-  }).flatMap(({ data }) => data ?? []);
+  });
+  return federations.map((federation, at) => ({
+    federation,
+    found: results[at]?.data,
+    error: results[at]?.error ?? null,
+  }));
 }
+
+/** The results of those check-ups that have one. */
+export const useCheckUps = (...request: Parameters<typeof useChecked>): CheckUpResult[] =>
+  useChecked(...request).flatMap(({ found }) => found ?? []);
 
 /** Each backup's health, from those check-ups. */
 export const useHealths = (...request: Parameters<typeof useCheckUps>): CheckUpResult['backups'] =>

@@ -1,65 +1,78 @@
+import { Stack } from '@mantine/core';
 import type { DeviceOverview, FederationView } from '@wardkeep/client/browser';
 import { Hint } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { FinishedEnrolments } from '../backups/enrolment/finished-enrolments.js';
 import { MoveKeysLink } from '../backups/key-address/move-keys-link.js';
 import { NoSenderNotice } from '../backups/no-sender-notice.js';
-import { useCheckUp } from '../backups/use-check-up.js';
+import { findingsOf } from '../backups/notices/findings.js';
+import type { NoticeKind } from '../backups/notices/rank.js';
+import { type Notice, Ranked } from '../backups/notices/ranked.js';
+import { useChecked, useCheckUp } from '../backups/use-check-up.js';
 import { useNewAddresses } from '../device/home.js';
 import { ActionLink } from './action-link.js';
-import { type BackupAlert, backupAlerts } from './backup-alerts.js';
 
-const ALARMS: ReadonlySet<string> = new Set<BackupAlert>(['recovery', 'inheritance', 'death', 'takenOver']);
+const ALARMS: readonly NoticeKind[] = ['opened', 'takenOver', 'handed', 'recovery', 'inheritance', 'death'];
 
-function FederationAlerts(props: {
+interface FederationProps {
   readonly federation: FederationView;
-  readonly overview: DeviceOverview;
-}): React.JSX.Element {
+}
+
+function AlertLink({ kind, federation }: FederationProps & { readonly kind: NoticeKind }): React.JSX.Element {
   const { t } = useTranslation();
-  const { federationId, name, size } = props.federation;
-  const { checkUp, moved } = useCheckUp(federationId);
-  const alerts = [
-    ...backupAlerts(checkUp.data, checkUp.isError, props.overview, size),
-    ...(moved === null ? [] : ['moved']),
-  ];
   return (
-    <div aria-live="polite">
-      {alerts.length === 0 ? (
-        <Hint>{t(checkUp.isPending ? 'start.checking' : 'start.checked', { name })}</Hint>
-      ) : (
-        <ul className="portal-doors">
-          {alerts.map((alert) => (
-            <ActionLink
-              key={alert}
-              to="/backups"
-              icon="warning"
-              tone={ALARMS.has(alert) ? 'alarm' : 'task'}
-              title={t(`start.alerts.${alert}.title`)}
-              text={t(`start.alerts.${alert}.text`, { name })}
-            />
-          ))}
-        </ul>
-      )}
-    </div>
+    <ul className="portal-doors">
+      <ActionLink
+        to="/backups"
+        icon="warning"
+        tone={ALARMS.includes(kind) ? 'alarm' : 'task'}
+        title={t(`start.alerts.${kind}.title`)}
+        text={t(`start.alerts.${kind}.text`, { name: federation.name })}
+      />
+    </ul>
   );
+}
+
+function MovedLink({ federation }: FederationProps): React.JSX.Element | null {
+  return useCheckUp(federation.federationId).moved === null ? null : <AlertLink kind="moved" federation={federation} />;
+}
+
+/** For a federation without findings. */
+function CheckHint({ federation: { federationId, name } }: FederationProps): React.JSX.Element | null {
+  const { t } = useTranslation();
+  const { checkUp, moved } = useCheckUp(federationId);
+  return moved === null ? <Hint>{t(checkUp.isPending ? 'start.checking' : 'start.checked', { name })}</Hint> : null;
 }
 
 /** Checks this device's backups with their guardians, and warns of claims and other findings. */
 export default function DeviceAlerts({ overview }: { readonly overview: DeviceOverview }): React.JSX.Element {
   useNewAddresses();
+  const { backups } = overview;
   const federations = overview.federations.filter(({ federationId }) =>
-    overview.backups.some((backup) => backup.federationId === federationId),
+    backups.some((backup) => backup.federationId === federationId),
   );
+  const results = useChecked(federations, { asks: true }).map((checked) => ({
+    federation: checked.federation,
+    findings: findingsOf(checked, overview),
+  }));
+  const notices: readonly Notice[] = [
+    ...results.flatMap(({ federation, findings }): Notice[] => {
+      const id = federation.federationId;
+      return [
+        ...findings.map(({ kind }) => ({ kind, id, content: <AlertLink {...{ kind, federation }} /> })),
+        { kind: 'moved', id, content: <MovedLink federation={federation} /> },
+        { kind: 'noSender', id, content: <NoSenderNotice federationId={id} backups={backups} /> },
+      ];
+    }),
+    { kind: 'leftBehind', content: <MoveKeysLink federations={federations} /> },
+    { kind: 'finished', content: <FinishedEnrolments overview={overview} /> },
+  ];
   return (
-    <>
-      {federations.map((federation) => (
-        <FederationAlerts key={federation.federationId} federation={federation} overview={overview} />
-      ))}
-      {federations.map(({ federationId }) => (
-        <NoSenderNotice key={federationId} federationId={federationId} backups={overview.backups} />
-      ))}
-      <MoveKeysLink federations={federations} />
-      <FinishedEnrolments overview={overview} />
-    </>
+    <Stack gap="sm" aria-live="polite">
+      <Ranked notices={notices} />
+      {results.map(({ federation, findings }) =>
+        findings.length === 0 ? <CheckHint key={federation.federationId} federation={federation} /> : null,
+      )}
+    </Stack>
   );
 }

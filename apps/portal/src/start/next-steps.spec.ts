@@ -96,10 +96,4 @@ describe('when the start page suggests next steps', () => {
     })) as unknown as BackupOverview[];
     expect(nextSteps(overview({ backups }), 9000).map(({ label }) => label)).toEqual(['Ada', 'Bo']);
   });
-
-  it('warns the owner first of all that a backup was released to heirs', () => {
-    const handed = [{ label: 'wallet', endsAt: null, heirs: null, heirsSince: 7 }] as unknown as BackupOverview[];
-    const [first] = nextSteps(overview({ claims: [claim('a', 5)], backups: handed }), 9);
-    expect(first).toEqual({ kind: 'handed', to: '/backups', label: 'wallet', since: 7 });
-  });
 });

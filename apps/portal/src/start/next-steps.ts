@@ -20,7 +20,6 @@ interface NextStep {
     | 'renewal'
     | 'checkUp'
     | 'review'
-    | 'handed'
     | ClosedStatus;
   readonly to: string;
   readonly label: string;
@@ -29,7 +28,7 @@ interface NextStep {
 }
 
 /**
- * The user's pending tasks, most urgent first: backups released to heirs, open claims, unfinished enrolments, due
+ * The user's pending tasks, which follow all notices. Most urgent first: open claims, unfinished enrolments, due
  * check-ins, overdue check-ups, and closed claims.
  */
 export function nextSteps(
@@ -84,13 +83,9 @@ export function nextSteps(
     .map(({ backupId, label, signedAt }): NextStep => {
       return { kind: 'review', to: `/backups/${backupId}/review`, label, since: signedAt };
     });
-  const handed = backups.flatMap(({ label, heirsSince }): NextStep[] =>
-    heirsSince === null ? [] : [{ kind: 'handed', to: '/backups', label, since: heirsSince }],
-  );
   const isOpen = ({ kind }: NextStep): boolean => kind === 'claim' || kind === 'heirs';
   const ended = [...own, ...heirs].filter((step) => !isOpen(step));
   return [
-    ...handed,
     ...own.filter(isOpen),
     ...[...heirs.filter(isOpen), ...joined].sort(newest),
     ...cutOff.sort(newest),

@@ -18,7 +18,6 @@ const StorageWarning = lazy(async () => ({ default: (await import('../shell/stor
 const TEXTS: Readonly<Partial<Record<string, string>>> = {
   checkUp: 'start.nextCheckUp',
   review: 'start.nextReview',
-  handed: 'start.nextHanded',
 };
 
 /** @param claimId - set if the task is a recovery that has restored some items */

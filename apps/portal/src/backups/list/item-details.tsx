@@ -1,10 +1,8 @@
 import { Alert, Button, SimpleGrid, Stack, Text } from '@mantine/core';
 import type { FederationView } from '@wardkeep/client/browser';
-import type { BackupHealth } from '@wardkeep/client/internal';
 import { Hint, Icon, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
-import { HandedNotice } from '../../inheritance/plan/handed-notice.js';
 import { AfterRecovery } from '../after-recovery.js';
 import { BackupHealthList } from '../backup-health.js';
 import { GuardianContacts } from '../enrolment/federation-check.js';
@@ -16,25 +14,6 @@ import { isCurrent, type Item } from './item-state.js';
 interface ItemProps {
   readonly item: Item;
   readonly federation: FederationView;
-}
-
-/** Tells a replaced device when it was taken over, and whom to call if the owner did not do it. */
-function TakenOver(props: {
-  readonly takenOver: NonNullable<BackupHealth['takenOver']>;
-  readonly federation: FederationView;
-}): React.JSX.Element {
-  const { t } = useTranslation();
-  const format = useFormat();
-  const { at, approvals } = props.takenOver;
-  return (
-    <Stack gap="sm">
-      <Alert color="yellow" variant="light" icon={<Icon name="info" />} title={t('takenOver.title')}>
-        {t('takenOver.text', { when: format.time(at), count: approvals })}
-      </Alert>
-      <Text fw={600}>{t('takenOver.notMe')}</Text>
-      <GuardianContacts federation={props.federation} />
-    </Stack>
-  );
 }
 
 /** Replaces the item's actions, which guardians would all refuse. */
@@ -53,10 +32,11 @@ function RecoveryForgotten({ federation }: Pick<ItemProps, 'federation'>): React
   );
 }
 
-function Notices({ item: { backup, health, endsAt, state }, federation }: ItemProps): React.JSX.Element {
+function Notices({ item: { backup, health, endsAt } }: Pick<ItemProps, 'item'>): React.JSX.Element {
   const { t } = useTranslation('later');
   const format = useFormat();
   const { hasLaterRound, heirsSince } = backup;
+  const takenOver = health?.takenOver ?? null;
   return (
     <>
       {endsAt === null ? null : (
@@ -75,12 +55,13 @@ function Notices({ item: { backup, health, endsAt, state }, federation }: ItemPr
           {t('vault.laterRound')}
         </Alert>
       ) : null}
-      {heirsSince === null ? null : <HandedNotice since={heirsSince} federation={federation} />}
-      {state === 'opened' ? (
-        <Alert color="red" variant="light" icon={<Icon name="warning" />} title={t('takenOver.title')}>
-          {t('takenOver.opened')}
-        </Alert>
-      ) : null}
+      {heirsSince === null ? null : <Text>{t('family.handed', { when: format.date(heirsSince) })}</Text>}
+      {takenOver === null ? null : (
+        <Text>
+          {t('takenOver.text', { when: format.time(takenOver.at), count: takenOver.approvals })}{' '}
+          {t('takenOver.keepsHeirs')}
+        </Text>
+      )}
     </>
   );
 }
@@ -116,11 +97,8 @@ function Actions({ item: { backup, health, endsAt } }: Pick<ItemProps, 'item'>):
 }
 
 /** The inside of an item's row. `hasWarnings` is false while the page's next step shows them. */
-export function ItemDetails({
-  hasWarnings,
-  ...props
-}: ItemProps & { readonly hasWarnings: boolean }): React.JSX.Element {
-  const { item, federation } = props;
+export function ItemDetails(props: ItemProps & { readonly hasWarnings: boolean }): React.JSX.Element {
+  const { item, federation, hasWarnings } = props;
   const { backup, health, endsAt, state } = item;
   const { t } = useTranslation('later');
   const format = useFormat();
@@ -129,7 +107,7 @@ export function ItemDetails({
   return (
     <Stack gap="sm" pb="sm">
       <Hint>{t('backups.of', { federation: federation.name, when: format.date(backup.committedAt) })}</Hint>
-      <Notices {...props} />
+      <Notices item={item} />
       {state === 'recoveryForgotten' ? <RecoveryForgotten federation={federation} /> : null}
       {takenOver === null && state !== 'recoveryForgotten' ? (
         <>
@@ -145,7 +123,6 @@ export function ItemDetails({
           ) : null}
         </>
       ) : null}
-      {takenOver === null ? null : <TakenOver takenOver={takenOver} federation={federation} />}
     </Stack>
   );
 }

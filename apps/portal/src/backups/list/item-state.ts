@@ -1,8 +1,9 @@
 /** Reduces all that is known about an item to the state of its row, and the rows to the page's status line. */
 import type { BackupOverview } from '@wardkeep/client/browser';
 import type { BackupHealth, CheckUpResult } from '@wardkeep/client/internal';
+import { gravestFirst } from '../notices/rank.js';
 
-/** The states that the owner must act on, most urgent first. */
+/** The states that the owner must act on. Each has a notice, whose rank decides between them. */
 const TROUBLES = [
   'opened',
   'takenOver',
@@ -16,9 +17,11 @@ const TROUBLES = [
   'heirsBlocked',
   'atRisk',
 ] as const;
-const STATES = [...TROUBLES, 'deleted', 'noSpare', 'outdated', 'unchecked', 'partly'] as const;
+/** The states of an item without trouble. The first that applies is shown. */
+const REMARKS = ['deleted', 'noSpare', 'outdated', 'unchecked', 'partly'] as const;
 
-export type ItemState = (typeof STATES)[number] | 'held';
+export type Trouble = (typeof TROUBLES)[number];
+export type ItemState = Trouble | (typeof REMARKS)[number] | 'held';
 
 export interface Item {
   readonly backup: BackupOverview;
@@ -26,6 +29,8 @@ export interface Item {
   readonly health: BackupHealth | undefined;
   /** When this device's deletion takes effect. Null if there is none, or the guardians have lost it. */
   readonly endsAt: number | null;
+  /** Gravest first. */
+  readonly troubles: readonly Trouble[];
   readonly state: ItemState;
 }
 
@@ -41,35 +46,39 @@ export function itemOf(backup: BackupOverview, found: Found | undefined, recover
   const endsAt = known.hasForgottenChange === true ? null : backup.endsAt;
   const isKept = endsAt === null;
   const isTakenOver = (known.takenOver ?? null) !== null;
-  const applies: Record<(typeof STATES)[number], boolean> = {
+  // A version that is deleted, replaced or another device's is not expected to be held.
+  const isManaged = isCurrent({ endsAt, health });
+  const isExpected = isManaged && known.isRecoveryForgotten !== true;
+  const applies: Record<Exclude<ItemState, 'held'>, boolean> = {
     opened: !isTakenOver && recovered.includes(backup.backupId),
     takenOver: isTakenOver,
     handed: backup.heirsSince !== null,
     deletedElsewhere: isKept && known.deletedFrom !== undefined,
-    replaced: isKept && known.replacedBy !== undefined,
-    recoveryForgotten: isKept && known.isRecoveryForgotten === true,
-    lost: isKept && known.isLost === true,
+    replaced: isKept && known.deletedFrom === undefined && known.replacedBy !== undefined,
+    recoveryForgotten: isManaged && known.isRecoveryForgotten === true,
+    lost: isExpected && known.isLost === true,
     forgotten: known.hasForgottenChange === true,
-    choose: known.hasConditionsToChoose === true,
-    heirsBlocked: known.areHeirsBlocked === true,
+    choose: isManaged && known.hasConditionsToChoose === true,
+    heirsBlocked: isManaged && known.areHeirsBlocked === true,
     // Silence from too many guardians says nothing about what they hold.
-    atRisk: isKept && isHeard && known.isRecoverable === false,
+    atRisk: isExpected && isHeard && known.isRecoverable === false && known.isLost !== true,
     deleted: !isKept,
     noSpare: backup.hasNoSpare === true,
     outdated: backup.hasLaterRound,
     unchecked: !isHeard || health === undefined,
     partly: known.isUnderHeld === true,
   };
-  return { backup, health, endsAt, state: STATES.find((state) => applies[state]) ?? 'held' };
+  const troubles = gravestFirst(TROUBLES.map((kind) => ({ kind }))).flatMap(({ kind }) => (applies[kind] ? kind : []));
+  return { backup, health, endsAt, troubles, state: troubles[0] ?? REMARKS.find((state) => applies[state]) ?? 'held' };
 }
 
-export const isTrouble = (state: ItemState): boolean => TROUBLES.some((trouble) => trouble === state);
+export const isTrouble = (state: string): boolean => TROUBLES.some((trouble) => trouble === state);
 
 export const findMostUrgent = (items: readonly Item[]): Item | undefined =>
-  TROUBLES.flatMap((trouble) => items.filter(({ state }) => state === trouble))[0];
+  gravestFirst(items.flatMap((item) => item.troubles.map((kind) => ({ kind, item }))))[0]?.item;
 
 /** Whether this device still manages the item, and has its present contents. */
-export const isCurrent = ({ endsAt, health }: Item): boolean =>
+export const isCurrent = ({ endsAt, health }: Pick<Item, 'endsAt' | 'health'>): boolean =>
   endsAt === null && (health?.takenOver ?? health?.deletedFrom ?? health?.replacedBy) === undefined;
 
 export interface ListStatus {

@@ -11,8 +11,8 @@ import { nameChangesIn } from '../name-changes.js';
 import { isRehearsalDue } from '../rehearsal/rehearsal-link.js';
 import { useCheckUp } from '../use-check-up.js';
 import { warningStateOf } from '../warning-state.js';
-import { useDeathReport } from './alarms.js';
 import { orderSteps, type Step, type StepKind } from './choose-step.js';
+import { useDeathReport } from './death-report.js';
 import { isCurrent, type Item } from './item-state.js';
 
 export interface Listed {

@@ -165,7 +165,9 @@ function Inheritance({ overview, plans }: Plans): React.JSX.Element {
         <NameChanges backups={current?.backups ?? []} federationId={added.federationId} />
       )}
       {takenOver.length === 0 ? null : <SectionCard title={t('takenOver.title')} text={labelsOf(takenOver)} />}
-      {deleted.length === 0 ? null : <SectionCard title={t('start.alerts.deleted.title')} text={labelsOf(deleted)} />}
+      {deleted.length === 0 ? null : (
+        <SectionCard title={t('start.alerts.deletedElsewhere.title')} text={labelsOf(deleted)} />
+      )}
       {plans
         .filter(({ items }) => items.some(({ backup }) => isOwn(backup)))
         .map((plan) => (

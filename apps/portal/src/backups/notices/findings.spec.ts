@@ -2,20 +2,29 @@ import { describe, expect, it } from '@jest/globals';
 import type { CheckUpResult } from '@wardkeep/client/internal';
 import type { DeviceOverview, FederationView } from '@wardkeep/client/browser';
 import { encodeBase64url } from '@wardkeep/crypto/internal';
-import { backupAlerts } from './backup-alerts.js';
+import { findingsOf } from './findings.js';
 
 const claimId = encodeBase64url(new Uint8Array(32));
-const SIZE = { recoverThreshold: 2 } as FederationView['size'];
+const federation = { federationId: 'f', size: { recoverThreshold: 2 } } as FederationView;
+const backup = { backupId: 'b', federationId: 'f', endsAt: null, heirsSince: null };
 const health = { backupId: 'b', isRecoverable: true, takenOver: null };
 const claim = (kind: string, status = 'open') => ({ claimId, kind, reports: new Map([[1, { status, approvals: 1 }]]) });
 
 function alertsOf(found: object, device: object = {}, hasFailed = false): readonly string[] {
-  const result = { backups: [health], claims: [], deaths: [], isHeard: true, ...found } as unknown as CheckUpResult;
-  const overview = { claims: [], backups: [{ backupId: 'b', endsAt: null }], ...device } as unknown as DeviceOverview;
-  return backupAlerts(result, hasFailed, overview, SIZE);
+  const result = {
+    backups: [health],
+    claims: [],
+    deaths: [],
+    isHeard: true,
+    clockAheadMs: null,
+    ...found,
+  } as unknown as CheckUpResult;
+  const overview = { claims: [], backups: [backup], ...device } as unknown as DeviceOverview;
+  const error = hasFailed ? new Error('offline') : null;
+  return findingsOf({ federation, found: result, error }, overview).map(({ kind }) => kind);
 }
 
-describe('the alerts of the start page', () => {
+describe('the findings of a check-up', () => {
   it('are empty for a healthy backup', () => {
     expect(alertsOf({})).toEqual([]);
   });
@@ -26,8 +35,27 @@ describe('the alerts of the start page', () => {
     expect(alertsOf({ claims: [claim(kind)] }, { claims: [{ claimId, guesses: [] }] })).toEqual([]);
   });
 
+  it('put an exposed secret before a claim, and a claim before a damaged backup', () => {
+    const backups = [backup, { ...backup, backupId: 'c' }, { ...backup, backupId: 'd', heirsSince: 7 }];
+    const found = {
+      backups: [
+        { ...health, isRecoverable: false, isLost: true },
+        { ...health, backupId: 'c', takenOver: {} },
+      ],
+      claims: [claim('recovery')],
+      deaths: [{ isAnswered: false }],
+    };
+    expect(alertsOf(found, { backups })).toEqual(['takenOver', 'handed', 'recovery', 'death', 'lost']);
+  });
+
+  it('report a release to heirs even when no guardian responds', () => {
+    const backups = [{ ...backup, heirsSince: 7 }];
+    expect(alertsOf({ backups: [], isHeard: false }, { backups })).toEqual(['handed', 'unchecked']);
+  });
+
   it('report a failed check-up as unchecked, never as an absence of claims', () => {
-    expect(backupAlerts(undefined, true, { claims: [], backups: [] }, SIZE)).toEqual(['unchecked']);
+    const failed = { federation, found: undefined, error: new Error('offline') };
+    expect(findingsOf(failed, { claims: [], backups: [] })).toMatchObject([{ kind: 'unchecked' }]);
     expect(alertsOf({}, {}, true)).toEqual(['unchecked']);
     expect(alertsOf({ isHeard: false, claims: [claim('recovery')] })).toEqual(['recovery', 'unchecked']);
   });
@@ -39,7 +67,7 @@ describe('the alerts of the start page', () => {
 
   it('report a forgotten change, even of a backup that this device has deleted', () => {
     const found = { backups: [{ ...health, hasForgottenChange: true }] };
-    expect(alertsOf(found, { backups: [{ backupId: 'b', endsAt: 1 }] })).toEqual(['forgotten']);
+    expect(alertsOf(found, { backups: [{ ...backup, endsAt: 1 }] })).toEqual(['forgotten']);
   });
 
   it('flag a backup as at risk only if guardians responded and it is not deleted or taken over', () => {
@@ -48,6 +76,6 @@ describe('the alerts of the start page', () => {
     expect(alertsOf({ backups: [{ ...lost, replacedBy: 2 }] })).toEqual(['replaced']);
     expect(alertsOf({ backups: [lost], isHeard: false })).toEqual(['unchecked']);
     expect(alertsOf({ backups: [{ ...lost, takenOver: {} }] })).toEqual(['takenOver']);
-    expect(alertsOf({ backups: [lost] }, { backups: [{ backupId: 'b', endsAt: 1 }] })).toEqual([]);
+    expect(alertsOf({ backups: [lost] }, { backups: [{ ...backup, endsAt: 1 }] })).toEqual([]);
   });
 });

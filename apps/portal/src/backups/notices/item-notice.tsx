@@ -1,0 +1,36 @@
+import { Alert, Stack, Text } from '@mantine/core';
+import { Icon, useFormat } from '@wardkeep/ui';
+import { useTranslation } from 'react-i18next';
+import { GuardianContacts } from '../enrolment/federation-check.js';
+import { Folded } from '../enrolment/folded.js';
+import type { Checked, Finding } from './findings.js';
+
+const EXPOSED: ReadonlySet<Finding['kind']> = new Set(['opened', 'takenOver', 'handed']);
+
+/**
+ * Says what is wrong with some items, in the start page's words. Their rows have the details. It is short, so that the
+ * next notice is on the first screen too.
+ */
+export function ItemNotice(props: { readonly finding: Finding; readonly checked: Checked }): React.JSX.Element {
+  const { kind, items } = props.finding;
+  const { federation, found } = props.checked;
+  const { t } = useTranslation('later');
+  const format = useFormat();
+  const labels = format.list(items.map(({ backup: { label } }) => t('list.label', { label })));
+  return (
+    <Alert color="red" variant="light" icon={<Icon name="warning" />} title={t(`start.alerts.${kind}.title`)}>
+      <Stack gap="xs" style={{ overflowWrap: 'anywhere' }}>
+        <Text fw={EXPOSED.has(kind) ? 600 : 400}>{t(`start.alerts.${kind}.text`, { name: federation.name })}</Text>
+        {items.length === 0 ? null : <Text size="sm">{t('list.affected', { labels })}</Text>}
+        {kind === 'opened' && found?.otherReleases !== undefined ? (
+          <Text size="sm">{t('takenOver.otherItem')}</Text>
+        ) : null}
+      </Stack>
+      {EXPOSED.has(kind) ? (
+        <Folded title={t('list.contacts')}>
+          <GuardianContacts federation={federation} />
+        </Folded>
+      ) : null}
+    </Alert>
+  );
+}

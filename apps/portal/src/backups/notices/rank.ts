@@ -1,0 +1,43 @@
+/** The one order of all notices, for the start page, "My backups" and its rows (docs/adr/devices.md). */
+
+/** Gravest first. */
+const RANK = [
+  // Someone else may have her secret, and can move her funds at any moment.
+  'opened',
+  'takenOver',
+  'handed',
+  // Someone is trying to get it, or may be trying unseen. She can still stop that.
+  'recovery',
+  'inheritance',
+  'overridden',
+  'death',
+  'unchecked',
+  // A backup does not protect her as she thinks it does.
+  'deletedElsewhere',
+  'replaced',
+  'recoveryForgotten',
+  'lost',
+  'forgotten',
+  'choose',
+  'heirsBlocked',
+  'atRisk',
+  // Nothing is wrong yet, but something is unfinished or may fail later.
+  'ownClaim',
+  'keysElsewhere',
+  'leftBehind',
+  'unrestored',
+  'unfinished',
+  'windingDown',
+  'attended',
+  'noSpare',
+  'noSender',
+  'moved',
+  // Good news.
+  'finished',
+] as const;
+
+export type NoticeKind = (typeof RANK)[number];
+
+/** Notices of one kind keep their order. */
+export const gravestFirst = <Each extends { readonly kind: NoticeKind }>(notices: readonly Each[]): Each[] =>
+  [...notices].sort((a, b) => RANK.indexOf(a.kind) - RANK.indexOf(b.kind));

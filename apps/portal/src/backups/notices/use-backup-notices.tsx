@@ -1,0 +1,59 @@
+/** What "My backups" says above its list about each federation's backups. */
+import type { DeviceOverview, FederationView } from '@wardkeep/client/browser';
+import { liveClaims } from '@wardkeep/client/internal';
+import { ErrorNotice } from '@wardkeep/ui';
+import { useState } from 'react';
+import { WindingDownNotice } from '../../shell/winding-down-notice.js';
+import { ClaimAlarm } from '../claim-alarm.js';
+import { NoSpareNotice } from '../enrolment/no-spare.js';
+import { DeathReport } from '../list/death-report.js';
+import { AttendedNotice, UnheardNotice } from '../list/federation-notices.js';
+import { isTrouble } from '../list/item-state.js';
+import { OverriddenNotice } from '../overridden-notice.js';
+import { useChecked } from '../use-check-up.js';
+import { findingsOf, itemsOf } from './findings.js';
+import { ItemNotice } from './item-notice.js';
+import type { Notice } from './ranked.js';
+
+/** None of these can be folded away or put off. */
+export function useBackupNotices(federations: readonly FederationView[], overview: DeviceOverview): Notice[] {
+  // A veto without effect shows that this device is blocked, before a check-up does.
+  const [isVetoVoid, setVetoVoid] = useState<Readonly<Partial<Record<string, boolean>>>>({});
+  return useChecked(federations).flatMap((checked): Notice[] => {
+    const { federation, found, error } = checked;
+    const id = federation.federationId;
+    const findings = findingsOf(checked, overview);
+    const isOverridden = isVetoVoid[id] === true || findings.some(({ kind }) => kind === 'overridden');
+    const withoutSpare = itemsOf(checked, overview).filter(({ state }) => state === 'noSpare');
+    const claims = liveClaims(found?.claims ?? [], overview.claims, federation.size).map((claim): Notice => ({
+      kind: claim.isOwn ? 'ownClaim' : claim.kind,
+      id: claim.claimId,
+      content: (
+        <ClaimAlarm
+          {...{ claim, federation }}
+          clockAheadMs={found?.clockCorrectedMs}
+          onVeto={(isVoid) => setVetoVoid((before) => ({ ...before, [id]: isVoid }))}
+        />
+      ),
+    }));
+    const troubles = findings
+      .filter(({ kind }) => isTrouble(kind))
+      .map((finding): Notice => ({ kind: finding.kind, id, content: <ItemNotice {...{ finding, checked }} /> }));
+    const unchecked = (
+      <>
+        {found === undefined ? null : <UnheardNotice found={found} />}
+        <ErrorNotice error={error} />
+      </>
+    );
+    return [
+      ...claims,
+      ...troubles,
+      { kind: 'overridden', id, content: isOverridden ? <OverriddenNotice federation={federation} /> : null },
+      { kind: 'death', id, content: <DeathReport {...{ federation, found }} backups={overview.backups} /> },
+      { kind: 'unchecked', id, content: unchecked },
+      { kind: 'windingDown', id, content: <WindingDownNotice federation={federation} /> },
+      { kind: 'attended', id, content: <AttendedNotice attended={found?.attended ?? null} federation={federation} /> },
+      { kind: 'noSpare', id, content: <NoSpareNotice backups={withoutSpare.map(({ backup }) => backup)} /> },
+    ];
+  });
+}
