@@ -4,6 +4,7 @@ import type { Browser, Page } from 'playwright-core';
 import { newIdentity } from '../e2e/support/claims/index.js';
 import { RunningFederation } from '../e2e/harness/index.js';
 import {
+  addPerson,
   findUntranslated,
   EXECUTOR_PHRASE,
   clickContinue,
@@ -124,7 +125,6 @@ describe('when an owner edits an inheritance plan', () => {
     await goToPath(page, '/inheritance');
     await follow('Release conditions');
     await expectText(/^Last saved on/);
-    await press('Remove Eva Sample');
     await page.getByLabel('Waiting period', { exact: true }).selectOption({ label: '30 days' });
     await expectText(/^These changes take effect on .*:$/);
     await expectText('Shorter waiting period');
@@ -144,15 +144,16 @@ describe('when an owner edits an inheritance plan', () => {
     await expectText('You checked in on');
   });
 
-  it('says what removing the last beneficiary means, and asks for consent', async () => {
+  it('says what replacing the beneficiary means, and asks for consent', async () => {
     await goToPath(page, '/inheritance');
     await follow('Release conditions');
     await press('Remove Eva Sample');
-    await expectText('can claim, including Eva Sample');
+    await addPerson(page, { surname: 'Sample', givenNames: 'Ida', dateOfBirth: '1994-05-06' });
+    await expectText('Removed with immediate effect: Eva Sample.');
     await press('Save changes');
     await expectText('Beneficiary: Eva Sample');
     await expectText('These changes are not saved yet. They apply to:');
-    await expectText('Anyone with the secret phrase can claim');
+    await expectText('Beneficiary: Ida Sample');
     await look('family-consent');
     await press('Make these changes');
     await expectText('Plan saved.');

@@ -13,6 +13,7 @@ interface Item {
   readonly owner: IdentityInput;
   readonly label: string;
   readonly people: readonly IdentityInput[];
+  readonly isWill?: boolean;
   readonly conditions?: Partial<InheritancePolicy>;
   /** Stores the owner's name on the device, as the portal does. */
   readonly remembersName?: boolean;
@@ -21,7 +22,7 @@ interface Item {
 /** Enrols a note for named beneficiaries without a browser, and returns its backup id. */
 export async function leaveItem(
   device: ClientContext,
-  { owner, label, people, conditions, remembersName = false }: Item,
+  { owner, label, people, conditions, isWill = false, remembersName = false }: Item,
 ): Promise<string> {
   const { named, told } = await nameExecutors(
     device,
@@ -30,7 +31,7 @@ export async function leaveItem(
   const { backupId } = await enrol(device, {
     identity: owner,
     remembersName,
-    memorable: 'the blue boat at Arosa',
+    memorable: isWill ? null : 'the blue boat at Arosa',
     secrets: [{ label, kind: 'note', bytes: SecretBytes.from(utf8('under the third stone')) }],
     inheritance: { phrase: EXECUTOR_PHRASE, policy: { ...DEFAULT_INHERITANCE, ...conditions, executors: named } },
     plan: { ...EMPTY_PLAN, executors: told },

@@ -56,17 +56,22 @@ describe('when an owner edits the inheritance policy of a backup', () => {
 describe('when a plan cannot be signed yet', () => {
   const bounds = {
     unreadableCount: 0,
-    hasPhrase: false,
     federation: { guardians: [{ index: 1 }, { index: 2 }, { index: 3 }], size: { approvalThreshold: 2 } },
     signed: [],
     now: Date.UTC(2026, 11, 1),
   };
   const [sister] = draft.executors;
 
+  it('refuses to empty a list of beneficiaries, but keeps one that was empty', () => {
+    const emptied = { ...draft, executors: [] };
+    const signed = [{ ...DEFAULT_INHERITANCE, executors: [{ digest: 'sister' }] }];
+    expect(faultOf(emptied, { ...bounds, signed })).toBe('lastHeir');
+    expect(faultOf(emptied, { ...bounds, signed, unreadableCount: 1 })).toBeNull();
+    expect(faultOf(emptied, { ...bounds, signed: [DEFAULT_INHERITANCE] })).toBeNull();
+  });
+
   it('names the fault in the draft', () => {
     expect(faultOf(draft, bounds)).toBeNull();
-    expect(faultOf({ ...draft, executors: [] }, bounds)).toBe('nobody');
-    expect(faultOf({ ...draft, executors: [] }, { ...bounds, hasPhrase: true })).toBeNull();
     expect(faultOf(draft, { ...bounds, signed: [{ ...DEFAULT_INHERITANCE, approvals: 3 }] })).toBe('guardians');
     const forMoreGuardians = {
       ...DEFAULT_INHERITANCE,

@@ -18,6 +18,8 @@ import { ConsentStep } from './consent-step.js';
 import { faultOf } from './draft-fault.js';
 import { draftOf, type FamilyDraft, pendingChanges, unreadableExecutors } from './family-draft.js';
 import { GuardianNotesCard, InformedCard } from './guardian-notes-card.js';
+import { LastHeirCard } from './last-heir-card.js';
+import { OwnHeirNotice } from './own-heir-notice.js';
 import { PeopleCard } from './people-card.js';
 import { PeopleChanges, usePeopleEffects } from './people-changes.js';
 import { PeopleSaved } from './people-saved.js';
@@ -144,11 +146,14 @@ export function FamilyPlan({ plans, plan, shown, isPeopleOnly, isOneItem }: Fami
   const effects = usePeopleEffects(plans, ({ backup }) => chosen.some((each) => each.backup === backup), draft);
   const fault = faultOf(draft, {
     unreadableCount,
-    hasPhrase,
     federation,
     signed: chosen.flatMap((item) => item.policy.paths.inheritance ?? []),
     now,
   });
+  const isLastHeir = fault === 'lastHeir';
+  const isTimed = isPeopleOnly
+    ? waits.some((field) => field !== 'executors' || effects.addedFrom === null)
+    : changes.length > 0;
   const save = (agreed?: readonly PreviewedChange[]): void => {
     setAsked(null);
     void task.run(async (client, options) => {
@@ -177,7 +182,7 @@ export function FamilyPlan({ plans, plan, shown, isPeopleOnly, isOneItem }: Fami
   if (isSaved && isPeopleOnly) return <PeopleSaved effects={effects} backups={chosen.map(({ backup }) => backup)} />;
   const part = { draft, onChange: keep };
   return (
-    <UnsavedInputGuard isStored={isBusy || (step === 'plan' && (!isEdited || unrenewed.length > 0))}>
+    <UnsavedInputGuard isStored={isBusy || (step === 'plan' && (!isEdited || isLastHeir || unrenewed.length > 0))}>
       {step !== 'plan' ? (
         <Page key={step} title={t('family.person.title')} text={t('family.person.text')}>
           <BeneficiaryForm
@@ -213,8 +218,18 @@ export function FamilyPlan({ plans, plan, shown, isPeopleOnly, isOneItem }: Fami
           <UnrestoredNotice />
           <UnfinishedNotice items={unfinished} />
           <StillWaits policy={policy} />
-          <PeopleCard {...part} unreadableCount={unreadableCount} hasPhrase={hasPhrase} onPerson={goTo} />
-          {fault === 'nobody' ? null : <PeopleChanges effects={effects} />}
+          <PeopleCard
+            {...part}
+            unreadableCount={unreadableCount}
+            admitsAnyone={saved.executors.length + unreadableCount === 0}
+            onPerson={goTo}
+          />
+          <OwnHeirNotice people={draft.executors} owner={shown.backup} now={now} />
+          {isLastHeir ? (
+            <LastHeirCard backups={chosen.map(({ backup }) => backup)} />
+          ) : (
+            <PeopleChanges effects={effects} />
+          )}
           {isPeopleOnly ? null : (
             <>
               <ConditionsCard {...part} federation={federation} unlock={unlock} />
@@ -224,14 +239,8 @@ export function FamilyPlan({ plans, plan, shown, isPeopleOnly, isOneItem }: Fami
           )}
           {items.length > 1 ? <ItemsCard items={plan.items} excluded={excluded} onChange={keepExcluded} /> : null}
           {changes.length > 0 && !isEdited ? <Text>{t('family.items.differ', { labels: unsaved })}</Text> : null}
-          {(
-            isPeopleOnly
-              ? waits.some((field) => field !== 'executors' || effects.addedFrom === null)
-              : changes.length > 0
-          ) ? (
-            <TakesEffect waits={[...new Set(waits)]} />
-          ) : null}
-          {unrenewed.length === 0 ? null : (
+          {isTimed && !isLastHeir ? <TakesEffect waits={[...new Set(waits)]} /> : null}
+          {unrenewed.length === 0 || isLastHeir ? null : (
             <SectionCard title={t('family.changed.will')} text={t('family.changed.willText')}>
               <RenewalLinks backups={unrenewed.map(({ item }) => item.backup)} action={t('family.changed.renew')} />
             </SectionCard>

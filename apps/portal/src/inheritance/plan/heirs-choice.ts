@@ -11,7 +11,7 @@ import {
   type InheritancePolicy,
   type Plan,
 } from '@wardkeep/protocol/internal';
-import { faultOf } from './draft-fault.js';
+import { dropsLastHeir, faultOf } from './draft-fault.js';
 import { draftOf, type ExecutorDraft, executorsIn } from './family-draft.js';
 import {
   backupIdsOf,
@@ -100,12 +100,15 @@ export function findPeopleFault(
   heirs: Heirs | null,
   federation: FederationView,
   now: number,
-): ReturnType<typeof faultOf> {
+): ReturnType<typeof faultOf> | 'anyoneInstead' {
+  const before = heirs?.previous?.paths.inheritance;
+  if (heirs?.plan === null && before !== undefined && dropsLastHeir([before], heirs.people.length))
+    return 'anyoneInstead';
   const draft = {
     ...draftOf({ paths: {}, plan: null }),
     executors: withCurrentGuardians(heirs?.people ?? [], federation),
   };
-  return faultOf(draft, { unreadableCount: 0, hasPhrase: true, federation, signed: [], now });
+  return faultOf(draft, { unreadableCount: 0, federation, signed: [], now });
 }
 
 /** The policy whose release conditions the new version gets: its own, unless it joins another plan. */

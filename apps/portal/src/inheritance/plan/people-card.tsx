@@ -13,8 +13,8 @@ export interface PartProps {
 interface PeopleCardProps extends PartProps {
   /** Number of executors named on another device. */
   readonly unreadableCount: number;
-  /** With a phrase, naming executors is optional. */
-  readonly hasPhrase: boolean;
+  /** The saved conditions name nobody, and may stay so. */
+  readonly admitsAnyone: boolean;
   /** Edits the executor at this index. The index past the end adds one. */
   readonly onPerson: (place: number) => void;
 }
@@ -43,7 +43,7 @@ export function TogetherSelect(props: {
 /** The executors, how many must act together, and whether a stand-in is allowed. */
 export function PeopleCard(props: PeopleCardProps): React.JSX.Element {
   const { t } = useTranslation('later');
-  const { draft, onChange, unreadableCount, hasPhrase, onPerson } = props;
+  const { draft, onChange, unreadableCount, admitsAnyone, onPerson } = props;
   const { executors, together, standIn } = draft;
   const count = executors.length + unreadableCount;
   const remove = (place: number): void => {
@@ -51,7 +51,10 @@ export function PeopleCard(props: PeopleCardProps): React.JSX.Element {
     onChange({ ...draft, executors: left, together: Math.max(1, Math.min(together, left.length + unreadableCount)) });
   };
   return (
-    <SectionCard title={t('family.people.title')} text={t(hasPhrase ? 'family.people.phrase' : 'family.people.open')}>
+    <SectionCard
+      title={t('family.people.title')}
+      text={t(admitsAnyone ? 'family.people.phrase' : 'family.people.open')}
+    >
       {executors.length === 0 ? null : (
         <ul className="portal-rows">
           {executors.map(({ identity, contact }, at) => (

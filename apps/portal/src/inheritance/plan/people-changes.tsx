@@ -51,7 +51,7 @@ export function PeopleChanges({
 }): React.JSX.Element | null {
   const { t } = useTranslation(['app', 'later']);
   const format = useFormat();
-  const { removed, added, addedFrom, hasGap, admitsAnyone, suggestsNewPhrase, stillNamedIn, otherPhraseIn } = effects;
+  const { removed, added, addedFrom, hasGap, suggestsNewPhrase, stillNamedIn, otherPhraseIn } = effects;
   if (removed.length + added.length === 0) return null;
   const namesOf = (people: readonly IdentityInput[]) => ({ names: format.list(people.map(fullName)) });
   const labelsOf = (labels: readonly string[]) => ({
@@ -60,10 +60,8 @@ export function PeopleChanges({
   return (
     <Stack gap="xs">
       {isSaved ? null : <Text>{t('family.effect.onSave')}</Text>}
-      {removed.length === 0 ? null : (
-        <Text fw={600}>{t(admitsAnyone ? 'family.effect.nobodyLeft' : 'family.effect.removed', namesOf(removed))}</Text>
-      )}
-      {suggestsNewPhrase && !admitsAnyone ? <Text>{t('family.effect.newPhrase')}</Text> : null}
+      {removed.length === 0 ? null : <Text fw={600}>{t('family.effect.removed', namesOf(removed))}</Text>}
+      {suggestsNewPhrase ? <Text>{t('family.effect.newPhrase')}</Text> : null}
       {stillNamedIn.length === 0 ? null : <Text>{t('family.effect.stillNamed', labelsOf(stillNamedIn))}</Text>}
       {added.length === 0 ? null : (
         <Text fw={600}>
@@ -88,7 +86,29 @@ export function RenewedPeople({
 }): React.JSX.Element | null {
   const draft = { executors: peopleOf(heirs), together: togetherOf(heirs) };
   const effects = usePeopleEffects(plans, ({ policy }) => policy === heirs.previous, draft);
+  // `findPeopleFault` refuses such a renewal.
   return effects.admitsAnyone ? null : (
     <PeopleChanges effects={{ ...effects, suggestsNewPhrase: false, otherPhraseIn: [] }} />
+  );
+}
+
+/** The same for a renewal that leaves the item to nobody. The secret phrase then opens nothing of it. */
+export function DroppedPeople(props: {
+  readonly plans: readonly InheritancePlan[];
+  readonly backupId: string | undefined;
+}): React.JSX.Element {
+  const { t } = useTranslation('later');
+  const nobody = { executors: [], together: 1 };
+  const effects = usePeopleEffects(props.plans, ({ backup }) => backup.backupId === props.backupId, nobody);
+  const isWill = props.plans.some(({ items }) =>
+    items.some(({ backup }) => backup.backupId === props.backupId && backup.isWill),
+  );
+  // A will cannot be renewed so.
+  if (isWill) return <Text>{t('family.last.willText')}</Text>;
+  return (
+    <>
+      <PeopleChanges effects={{ ...effects, suggestsNewPhrase: false }} />
+      <Text size="sm">{t('family.last.appointed')}</Text>
+    </>
   );
 }

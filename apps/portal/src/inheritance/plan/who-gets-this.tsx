@@ -15,7 +15,9 @@ import {
   peopleOf,
   togetherOf,
 } from './heirs-choice.js';
+import { OwnHeirNotice } from './own-heir-notice.js';
 import { TogetherSelect } from './people-card.js';
+import { DroppedPeople } from './people-changes.js';
 import { canGrow, findPlan, idOf, mayBelongTo, personKey } from './plans.js';
 import { usePlanName } from './use-plan-name.js';
 import { fullName } from '../../shell/full-name.js';
@@ -98,7 +100,7 @@ export function WhoGetsThis(props: WhoGetsThisProps): React.JSX.Element {
   );
   return (
     <>
-      <SectionCard title={t('who.title')} text={heirs === null ? t('who.text') : undefined}>
+      <SectionCard title={t('who.title')} text={heirs === null && own === null ? t('who.text') : undefined}>
         {whole === null ? null : (
           <Checkbox
             size="md"
@@ -133,6 +135,7 @@ export function WhoGetsThis(props: WhoGetsThisProps): React.JSX.Element {
             </Group>
           );
         })}
+        <OwnHeirNotice {...{ people, owner, now }} />
         {isFull ? null : (
           <Button variant="light" leftSection={<Icon name="plus" />} onClick={() => setForm({})}>
             {t('family.people.add')}
@@ -164,6 +167,7 @@ export function WhoGetsThis(props: WhoGetsThisProps): React.JSX.Element {
           />
         ))}
         {withPhrase.length === 0 ? null : <Text size="sm">{t('who.ownPhrase', { names: namesOf(withPhrase) })}</Text>}
+        {heirs === null && own !== null ? <DroppedPeople {...{ plans, backupId }} /> : null}
       </SectionCard>
       {props.children}
     </>
