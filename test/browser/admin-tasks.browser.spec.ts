@@ -71,7 +71,7 @@ describe('when two guardians practise', () => {
     await page.getByRole('link', { name: 'Practise' }).click();
     await page.getByRole('button', { name: 'Open practice claim' }).click();
     await showDetails(page);
-    await expect(page.getByRole('heading', { name: /^PRACTICE, PENELOPE/ })).toBeVisible();
+    await expect(page.getByRole('heading', { name: /^Penelope Practice, born January 1, 1970/ })).toBeVisible();
     await expectText('This is a drill');
     await expectText('A practice claim has no backup.');
     await page.goBack();

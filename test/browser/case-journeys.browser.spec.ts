@@ -63,7 +63,8 @@ async function continueTo(title: string): Promise<void> {
 }
 
 async function copyName({ surname, givenNames, dateOfBirth }: IdentityInput): Promise<void> {
-  expect(await page.getByText(dateOfBirth).count()).toBe(0);
+  // Neither as typed nor as written out.
+  expect(await page.getByText(dateOfBirth.slice(0, 4)).count()).toBe(0);
   await page.getByLabel('Surname').fill(surname);
   await page.getByLabel('Given names').fill(givenNames);
   await page.getByLabel('Date of birth').fill(dateOfBirth);
@@ -211,7 +212,13 @@ describe('from the first screen after sign-in to the result', () => {
 
     await approveOnCopy(2, claimId, DEAD);
     await expectStep('Check the backups');
-    for (const text of ['The owner may be alive', '+41440000000', 'SAMPLE, BRUNO', 'First enrolled', 'Call my sister'])
+    for (const text of [
+      'The owner may be alive',
+      '+41440000000',
+      'Bruno Sample, born',
+      'First enrolled',
+      'Call my sister',
+    ])
       await expectText(text);
     await look('backups');
     await tick('This backup belonged');

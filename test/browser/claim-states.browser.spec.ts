@@ -182,7 +182,7 @@ describe('when a claimant follows a claim in the portal', () => {
     await claimant.context.route('**/v1/statements', (route) => route.abort());
     await page.getByRole('button', { name: 'Send corrected claim' }).click();
     await page.getByText('Details you sent').click();
-    await expectText(/BEATRIX/);
+    await expectText(/Beatrix/);
     await heading('Call your guardians');
     await expectText('Your first claim could not be withdrawn');
     await look('claim-corrected');

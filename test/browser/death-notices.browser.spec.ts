@@ -79,7 +79,7 @@ describe('when an operator reports a death', () => {
     await reviewer.look(page, 'deaths-typed');
     await hold(page, 'Hold to send notice');
     await stepUp(page);
-    await expect(section('Reported deaths').getByText('SAMPLE, ADA MARIA')).toBeVisible();
+    await expect(section('Reported deaths').getByText('Ada Maria Sample, born')).toBeVisible();
     await expectText('Reported by: Her neighbour, +41 44 333 33 33');
     await expectText(/^No response yet. If this person has a backup, the people they named will be notified on /);
     expect(await form.getByLabel('Surname').inputValue()).toBe('');
@@ -92,7 +92,7 @@ describe('when an operator reports a death', () => {
   it("shows the same notice for a person without a backup, and marks an owner's check-in", async () => {
     const identity = { surname: 'Nobody', givenNames: 'Nils', dateOfBirth: '1950-01-01' };
     await federation.at(2).post('/admin/v1/death-notices', { identity });
-    await expect(section('Reported deaths').getByText('NOBODY, NILS')).toBeVisible();
+    await expect(section('Reported deaths').getByText('Nils Nobody, born')).toBeVisible();
     expect(await page.getByText(/^No response yet/).count()).toBe(2);
     await checkIn(owner.device, owner.backupId);
     await page.reload();
@@ -104,7 +104,7 @@ describe('when an operator reports a death', () => {
   it('shows the notices read-only to a viewer, in Spanish', async () => {
     const visitor = await pageOf('vera', '/deaths');
     await visitor.getByRole('banner').getByLabel('Language').selectOption('es');
-    await expect(visitor.getByText('NOBODY, NILS')).toBeVisible();
+    await expect(visitor.getByText('Nils Nobody, born')).toBeVisible();
     expect(await findUntranslated(visitor, 'apps/admin')).toEqual([]);
     expect(await visitor.getByRole('textbox').count()).toBe(0);
   });

@@ -176,9 +176,9 @@ describe('when a quorum has approved', () => {
     await page.getByLabel('This backup belonged to the deceased').check();
     await nextStep(page, 'Identify the beneficiaries');
     await expect(page.getByRole('list', { name: `Verification words of ${MARRIED.givenNames}` })).toBeVisible();
-    const chosen = page.getByLabel('Who is SAMPLE, BRUNO').locator('option:checked');
-    expect(await chosen.innerText()).toMatch(/^SAMPLE, BRUNO/);
-    await page.getByLabel('Who is NEWMAN, CLARA').selectOption({ index: 2 });
+    const chosen = page.getByLabel('Who is Bruno Sample').locator('option:checked');
+    expect(await chosen.innerText()).toMatch(/^Bruno Sample/);
+    await page.getByLabel('Who is Clara Newman').selectOption({ index: 2 });
     await page.getByLabel('On paper: proof of identity').check();
     await page.getByLabel('Document 2: proof of death').check();
     await reviewer.look(page, 'heirs-match');
@@ -243,7 +243,7 @@ describe('when there is a rival claim on the same person', () => {
     await waitFor('guardian 1 to have compared the names', isSeen);
     await page.reload();
     const rivals = section('Other claims on this person');
-    await expect(rivals.getByRole('link', { name: /^RIVAL, ROLF/ })).toBeVisible();
+    await expect(rivals.getByRole('link', { name: /^Rolf Rival/ })).toBeVisible();
     await expect(rivals.getByText('this claim')).toBeVisible();
   });
 });

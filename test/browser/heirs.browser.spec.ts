@@ -228,7 +228,7 @@ describe('when two beneficiaries without a letter claim items with different phr
     expect(await page.getByLabel('Secret phrase').count()).toBe(0);
     expect(await page.getByText(/wallet seed|renewed/).count()).toBe(0);
     await page.getByText('Receipt', { exact: true }).click();
-    await expectText('KELLER');
+    await expectText(/Keller, born/);
     await expectText('Guardian 1 and Guardian 2');
     await page.getByRole('link', { name: 'I have saved everything' }).click();
     await expect(page.getByRole('dialog')).toBeVisible();

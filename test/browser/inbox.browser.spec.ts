@@ -79,16 +79,16 @@ describe('when an operator opens the inbox', () => {
     await page.getByLabel('Search').fill('nobody');
     await expectText('No matching cases');
     await page.getByLabel('Search').fill(words);
-    await expect(rows().getByRole('link', { name: /^MUNOZ/ })).toBeVisible();
+    await expect(rows().getByRole('link', { name: /^Ada Maria Muñoz, born/ })).toBeVisible();
     await page.getByLabel('Search').fill('');
   });
 
   it('sorts cases by a column in both directions', async () => {
     const first = (name: RegExp): Promise<void> => expect(rows().first().getByRole('link', { name })).toBeVisible();
     await page.getByRole('button', { name: 'Name' }).click();
-    await first(/^ABEL/);
+    await first(/^Ada Maria Abel/);
     await page.getByRole('button', { name: 'Name' }).click();
-    await first(/^MUNOZ/);
+    await first(/^Ada Maria Muñoz, born/);
     expect(await page.getByRole('columnheader', { name: 'Name' }).getAttribute('aria-sort')).toBe('descending');
     await reviewer.look(page, 'inbox-table');
   });
@@ -105,7 +105,7 @@ describe('when an operator opens the inbox', () => {
 
 describe('when operators share a case', () => {
   it('assigns the case and adds a note, and shows both in the inbox', async () => {
-    await page.getByRole('link', { name: /^YOUNG/ }).click();
+    await page.getByRole('link', { name: /^Ada Maria Young/ }).click();
     await showDetails(page);
     await page.getByLabel('Assigned to').selectOption('nora');
     await page.getByLabel('New note').fill('Calls again at noon');
@@ -113,7 +113,7 @@ describe('when operators share a case', () => {
     await expectText(/^paul · /);
     await reviewer.look(page, 'case-columns');
     await page.getByRole('link', { name: 'All cases' }).click();
-    const row = rows().filter({ hasText: 'YOUNG' });
+    const row = rows().filter({ hasText: 'Young' });
     await expect(row.getByText('Calls again at noon')).toBeVisible();
     await expect(row.getByText('nora')).toBeVisible();
     await reviewer.look(page, 'inbox-notes');

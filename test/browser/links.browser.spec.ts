@@ -202,14 +202,14 @@ describe("when a claim's QR code is scanned", () => {
     await reviewer.look(page, 'find-case');
     await code.fill(claim);
     await page.getByRole('button', { name: 'Open case' }).click();
-    await expect(page.getByText(/: SAMPLE, ADA MARIA/)).toBeVisible();
+    await expect(page.getByText(/: Ada Maria Sample, born/)).toBeVisible();
   });
 });
 
 describe('when an operator opens the link in a notification email', () => {
   it('leads to the case that needs a vote', async () => {
     const page = await signIn(await newPerson(), federation.at(1), '/waiting');
-    await expect(page.getByText(/: SAMPLE, ADA MARIA/)).toBeVisible();
+    await expect(page.getByText(/: Ada Maria Sample, born/)).toBeVisible();
     await showDetails(page);
     await page.getByRole('link', { name: 'All cases' }).first().click();
     await expect(page.getByRole('link', { name: 'Find by code' })).toBeVisible();

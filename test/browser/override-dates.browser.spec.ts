@@ -209,8 +209,8 @@ describe('when the owner reported a theft, recovered, and died before she chose 
     await reviewer.look(page, 'question-inbox');
     await row.getByRole('link').click();
     await expectTitle('The owner reported this key stolen');
-    await expectText(/goes to \w+, CARA.*Removed: \w+, THIEF.*brought back: \w+, CARA/);
-    expect(await listed('What the device has done since')).toMatch(/^(?!.*CARA).*THIEF/s);
+    await expectText(/goes to Cara \w+, born.*Removed: Thief \w+, born.*brought back: Cara \w+, born/);
+    expect(await listed('What the device has done since')).toMatch(/^(?!.*Cara).*Thief/s);
     await reviewer.look(page, 'question-adopt');
   });
 
@@ -238,7 +238,7 @@ describe('when a claim with an override has ended without opening anything', () 
     await openAs(1, `/cases/${theft.claimId}`);
     await expectTitle('Should this override stay?');
     await expect(page.getByRole('link', { name: 'Revoke or correct' })).toBeVisible();
-    await expectText('THIEF');
+    await expectText(/Thief \w+, born/);
     await reviewer.look(page, 'question-unused');
     await dismiss();
     expect(await caseOn(federation, 1, theft.claimId)).toMatchObject({
@@ -292,7 +292,7 @@ describe('when a key with two names changes a will after the death', () => {
     await openAs(1, `/cases/${heirsId}`);
     await expectTitle('Who used the key after the death?');
     await expect(page.getByRole('link', { name: 'Override the key for this claim' })).toBeVisible();
-    await expectText('THIEF');
+    await expectText(/Thief \w+, born/);
     await reviewer.look(page, 'question-late');
     await dismiss();
     await expectTitle('This key was reported stolen under another name');

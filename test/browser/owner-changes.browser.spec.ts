@@ -70,8 +70,8 @@ it('shows guardians a pending change, and tells the new beneficiary when to clai
   const paths = { inheritance: { ...DEFAULT_INHERITANCE, executors: named, waitingSeconds: 3600 } };
   await changePolicy(device, { backupId, paths, plan: { ...EMPTY_PLAN, executors: told } });
   const [claim, admin] = await openCase('paul');
-  await expectText(admin, 'KELLER, EMIL, 1950-03-04 (named too recently for this claim)');
-  await expectText(admin, 'SAMPLE, BRUNO, 1960-05-01 (no longer named)');
+  await expectText(admin, 'Emil Keller, born March 4, 1950 (named too recently for this claim)');
+  await expectText(admin, 'Bruno Sample, born May 1, 1960 (no longer named)');
   await reviewer.look(admin, 'case-pending-change');
   await admin.close();
 

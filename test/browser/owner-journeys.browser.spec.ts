@@ -101,8 +101,8 @@ describe('when an owner leaves a seed and a will to one person', () => {
     await page.getByRole('textbox', { name: 'Wallet seed' }).fill(SEED);
     await clickContinue(page);
     await typeMemorable(page, MEMORABLE);
-    await expectText('SAMPLE, ADA MARIA, 1984-02-29');
-    await expectText('SAMPLE, BEN, 1990-01-02');
+    await expectText('Ada Maria Sample, born February 29, 1984');
+    await expectText('Ben Sample, born January 2, 1990');
     phrase = (await page.getByRole('list', { name: 'Secret phrase' }).getByRole('listitem').allTextContents()).join(
       ' ',
     );

@@ -95,7 +95,7 @@ describe('when somebody loses a device and recovers on another, all in browsers'
       [1, 2].map(async (index) => {
         const tab = await signIn(guardians, federation.at(index), `/cases/${claimId}`);
         expect(await tab.getByRole('list', { name: 'Verification words' }).innerText()).toBe(words);
-        expect(await tab.getByText(/^Recovery: LOE?WE/).isVisible()).toBe(true);
+        expect(await tab.getByText(/^Recovery: Ada Maria L\u00f6we, born/).isVisible()).toBe(true);
         await approveCase(tab, IDENTITY);
         await tab.close();
       }),

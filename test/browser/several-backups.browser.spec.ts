@@ -155,7 +155,7 @@ it('shows the beneficiary before renewing, and says that the old device is locke
   const will = await leaveToEva(lost, identity, null);
   const { owner, page: first } = await newPhone(identity);
   await openBackups(first, TEXT);
-  await expect(first.getByText('Eva Lind (2004-05-06)')).toBeVisible();
+  await expect(first.getByText('Eva Lind, born May 6, 2004')).toBeVisible();
   expect(await first.getByText('Backup renewed').count()).toBe(0);
   await reviewer.look(first, 'restore-conditions');
   await keepConditions(first);

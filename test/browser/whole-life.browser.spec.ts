@@ -153,8 +153,8 @@ it('marries, loses her phone, and recovers both seeds with one claim and her new
   const vote = { decision: 'approve', identity: MARRIED, formerName, method: 'in-person', documents: ['passport'] };
   for (const index of [1, 2]) await federation.at(index).post(`/admin/v1/cases/${claimId}/vote`, vote);
   await steps.openBackups(page, MEMORABLE);
-  await expectText('Ben Keller (1998-06-07)');
-  await expectText('Eva Keller (2004-08-09)');
+  await expectText('Ben Keller, born June 7, 1998');
+  await expectText('Eva Keller, born August 9, 2004');
   await look('recovered');
   // She replaced her brother only days ago, as a thief might have.
   await page.getByRole('radio', { name: /^Set / }).last().check();

@@ -35,4 +35,4 @@ export { type Language, LANGUAGES, mergeMessages, type MessageFile, startMessage
 export { LanguageSwitch } from './text/language-switch.js';
 export { Verbatim } from './text/verbatim.js';
 export { ColorSchemeSwitch } from './theme/color-scheme-switch.js';
-export { readableIdentity } from './text/readable-identity.js';
+export { readableBirthDate, readableDisplay, readableIdentity } from './text/readable-identity.js';

@@ -1,10 +1,9 @@
 import { Stack, Text } from '@mantine/core';
 import type { OwnPolicy, RestoreItem } from '@wardkeep/client/internal';
-import { useFormat } from '@wardkeep/ui';
+import { readableIdentity, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { dayOf, startOf } from '../inheritance/plan/days.js';
 import { Facts } from '../shell/facts.js';
-import { fullName } from '../shell/full-name.js';
 
 /** Every condition that the owner has set, and what her plan tells guardians. A comparison also needs defaults and others' addresses. */
 export function Conditions({
@@ -19,7 +18,7 @@ export function Conditions({
   const yesOrNo = (value?: boolean) => (value === undefined ? undefined : t(value ? 'restoring.yes' : 'restoring.no'));
   const names = (heirs?.executors ?? []).map(({ digest }) => {
     const identity = plan?.executors.find((each) => each.digest === digest)?.identity;
-    return identity === undefined ? t('restoring.unreadable') : `${fullName(identity)} (${identity.dateOfBirth})`;
+    return identity === undefined ? t('restoring.unreadable') : readableIdentity({ identity });
   });
   const people = [...(plan?.executors ?? []), ...(plan?.informed ?? [])];
   const addresses = people.flatMap(({ mail, contact }) => [mail ?? '', contact]).filter((each) => each !== '');

@@ -25,7 +25,7 @@ export interface Sorting {
 /** The order in which the node returns cases. */
 export const NEWEST_FIRST: Sorting = { by: 'opened', isDescending: true };
 
-/** Lower case without diacritics: Latin names are shown in A–Z, but a search may use the real spelling. */
+/** Lower case without diacritics: a search may spell a name with or without them. */
 const plain = (text: string): string => text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase();
 
 /** Filters and sorts cases. Each term of `typed` must occur in the name, verification words, id, assignee or latest note. */
@@ -36,8 +36,17 @@ export function arrangeCases(cases: readonly CaseSummary[], typed: string, sorti
   const compare = COLUMNS[sorting.by];
   return cases
     .filter((summary) => {
+      const { givenNames, surname } = summary.typedIdentity ?? {};
       const text = plain(
-        [summary.name, ...summary.words, summary.claimId, summary.assignedTo, summary.lastNote].join(' '),
+        [
+          summary.name,
+          givenNames,
+          surname,
+          ...summary.words,
+          summary.claimId,
+          summary.assignedTo,
+          summary.lastNote,
+        ].join(' '),
       );
       return parts.every((part) => text.includes(part));
     })

@@ -1,6 +1,6 @@
 import { Alert, Text } from '@mantine/core';
 import { type CaseView, encodeClaimCode, parseClaimContact } from '@wardkeep/protocol/internal';
-import { CopyText, Icon, PublicWords, SectionCard, useFormat } from '@wardkeep/ui';
+import { CopyText, Icon, PublicWords, readableBirthDate, SectionCard, useFormat } from '@wardkeep/ui';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Fact } from '../../shell/facts.js';
@@ -29,7 +29,7 @@ function IdentityFacts({ identity, hasContact = true, children }: IdentityFactsP
     <dl className="admin-facts">
       <Fact label={t('identity.surname')} value={identity.surname} isLarge />
       <Fact label={t('identity.givenNames')} value={identity.givenNames} isLarge />
-      <Fact label={t('identity.dateOfBirth')} value={identity.dateOfBirth} isLarge />
+      <Fact label={t('identity.dateOfBirth')} value={readableBirthDate(identity.dateOfBirth)} isLarge />
       <div>
         <dt>{t('case.letters')}</dt>
         <dd className="ward-mono">{identity.display ?? t('case.lettersNone')}</dd>

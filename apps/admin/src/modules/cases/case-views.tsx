@@ -29,6 +29,7 @@ import { RivalClaims } from './inheritance/rival-claims.js';
 import { CaseOverrides, FormerKeys } from './overrides/case-overrides.js';
 import { KeyQuestions } from './overrides/key-questions.js';
 import { ScreenLink } from './screen-link.js';
+import { caseName } from './readable-name.js';
 
 interface Props {
   readonly caseView: CaseView;
@@ -52,7 +53,7 @@ export function CaseOverview({ caseView, mayAct }: Props): React.JSX.Element {
   const until = stage === 'waiting' ? knownWaitEnd(caseView) : null;
   return (
     <Stack maw="38rem" mx="auto">
-      <Page title={caseView.name ?? t('case.nameUnreadable')}>
+      <Page title={caseName(caseView) ?? t('case.nameUnreadable')}>
         <PracticeNotice caseView={caseView} />
         <TaskNotice caseView={caseView} mayAct={mayAct} />
         <OwnVote caseView={caseView} />
@@ -138,7 +139,7 @@ export function CaseDetails({
     );
   return (
     <Page
-      title={caseView.name ?? t('case.nameUnreadable')}
+      title={caseName(caseView) ?? t('case.nameUnreadable')}
       text={t(`case.kind.${caseView.kind}`)}
       aside={
         <Group gap="sm" className="ward-no-print">

@@ -1,6 +1,6 @@
 import { Alert, Fieldset, Group, Stack, Text } from '@mantine/core';
 import type { CaseView, CaseWill } from '@wardkeep/protocol/internal';
-import { Icon, SectionCard, useFormat, useNow } from '@wardkeep/ui';
+import { Icon, readableDisplay, SectionCard, useFormat, useNow } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Fact } from '../../shell/facts.js';
 import { EnrolmentDates } from './enrolment-dates.js';
@@ -17,7 +17,7 @@ function WillFacts({ will }: { readonly will: CaseWill }): React.JSX.Element {
   const format = useFormat();
   const now = useNow(60_000);
   const { deletedAt, changedAt, overriddenAt, isDisputed = false } = will;
-  const named = will.named.map((name, at) => {
+  const named = will.named.map(readableDisplay).map((name, at) => {
     const namedAt = will.namedAt?.[at] ?? null;
     return namedAt === null ? name : `${name}, ${t('changes.namedAt', { date: format.date(namedAt) })}`;
   });

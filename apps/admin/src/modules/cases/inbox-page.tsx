@@ -11,6 +11,7 @@ import { arrangeCases, type ColumnName, COLUMNS, NEWEST_FIRST, type Sorting } fr
 import { NoticesButton } from './case-notices.js';
 import { StatusBadges } from './status-badge.js';
 import { countOf, type FilterName, FILTERS, useCases } from './use-cases.js';
+import { caseName } from './readable-name.js';
 
 const isFilter = (text: string | null): text is FilterName => text !== null && Object.hasOwn(FILTERS, text);
 
@@ -23,7 +24,7 @@ function CaseRow({ summary, now }: { readonly summary: CaseSummary; readonly now
   return (
     <tr data-urgent={tasks.length > 0}>
       <td>
-        <Link to={`/cases/${summary.claimId}`}>{summary.name ?? t('case.nameUnreadable')}</Link>
+        <Link to={`/cases/${summary.claimId}`}>{caseName(summary) ?? t('case.nameUnreadable')}</Link>
         <Text component="span" display="block" size="sm" c="dimmed" mt={4} translate="no">
           {summary.words.join(' ')}
         </Text>

@@ -172,6 +172,13 @@ export class CasesService {
       status,
       identityStatus: claim.identity_status,
       name: identity?.display ?? null,
+      ...(identity?.display && {
+        typedIdentity: {
+          surname: identity.surname,
+          givenNames: identity.givenNames,
+          dateOfBirth: identity.dateOfBirth,
+        },
+      }),
       openedAt: claim.opened_at,
       expiresAt: state.expiresAt,
       approvals: approvals.size,

@@ -1,7 +1,7 @@
 import { Alert, Anchor, Button, Stack, Text, TextInput } from '@mantine/core';
 import type { FederationView } from '@wardkeep/client/browser';
 import { findClaimCode, isClosedStatus } from '@wardkeep/protocol/internal';
-import { AS_TYPED, ErrorNotice, Icon, Page, SectionCard, UnsavedInputGuard } from '@wardkeep/ui';
+import { AS_TYPED, ErrorNotice, Icon, Page, readableIdentity, SectionCard, UnsavedInputGuard } from '@wardkeep/ui';
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, useNavigate } from 'react-router';
@@ -53,15 +53,10 @@ function Deceased({
   readonly draft: HeirsDraft;
   readonly onChange: () => void;
 }): React.JSX.Element {
-  const { t, i18n } = useTranslation();
-  const { dateOfBirth } = draft.dead;
-  const day = Date.parse(dateOfBirth);
-  // A date of birth is a calendar day in no time zone, and its day or month may be XX.
-  const format = new Intl.DateTimeFormat(i18n.language, { dateStyle: 'long', timeZone: 'UTC' });
-  const born = /X/i.test(dateOfBirth) || Number.isNaN(day) ? dateOfBirth : format.format(day);
+  const { t } = useTranslation();
   return (
     <SectionCard title={t('heirs.sent.dead')}>
-      <Text style={{ overflowWrap: 'anywhere' }}>{t('heirs.born', { name: fullName(draft.dead), born })}</Text>
+      <Text style={{ overflowWrap: 'anywhere' }}>{readableIdentity({ identity: draft.dead })}</Text>
       <div>
         <Button variant="default" onClick={onChange}>
           {t('heirs.changeDead')}

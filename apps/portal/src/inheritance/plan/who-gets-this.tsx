@@ -1,7 +1,7 @@
 import { Button, Checkbox, Group, Text } from '@mantine/core';
 import type { FederationView } from '@wardkeep/client/browser';
 import { MAX_EXECUTORS } from '@wardkeep/protocol/internal';
-import { Icon, SectionCard, useFormat } from '@wardkeep/ui';
+import { Icon, readableBirthDate, SectionCard, useFormat } from '@wardkeep/ui';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { BeneficiaryForm, GuardianSelect } from './beneficiary-form.js';
@@ -117,7 +117,7 @@ export function WhoGetsThis(props: WhoGetsThisProps): React.JSX.Element {
               <Checkbox
                 size="md"
                 label={name}
-                description={person.identity.dateOfBirth}
+                description={readableBirthDate(person.identity.dateOfBirth)}
                 checked={isChosen}
                 disabled={isFull && !isChosen}
                 onChange={() => choose(isChosen ? without(people, person) : [...people, person])}

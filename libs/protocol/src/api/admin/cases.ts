@@ -53,6 +53,8 @@ const caseSummary = z.object({
   status,
   identityStatus: z.enum(['pending', 'matches', 'differs']),
   name: z.string().nullable(),
+  /** What `name` is the normalised form of. Absent if `name` is null, and before 0.18.0. */
+  typedIdentity: identityView.pick({ surname: true, givenNames: true, dateOfBirth: true }).optional(),
   openedAt: timestampField,
   expiresAt: timestampField,
   approvals: z.int(),

@@ -9,6 +9,7 @@ import { type CaseScreen, isQuestion, linkTo, taskFlows } from '../case-screens.
 import { CaseWarnings, PracticeNotice } from '../case-warnings.js';
 import { type FormParts, isComplete, MissingParts } from '../missing-parts.js';
 import { OpenScreens, ScreenLink } from '../screen-link.js';
+import { caseName } from '../readable-name.js';
 
 export interface Step {
   readonly title: string;
@@ -115,7 +116,7 @@ function StepScreen(props: {
   }, []);
   const needsReason = number === 1 && !isQuestion(screen);
   const reasons = tasks.filter((task) => needsReason && task.screen === screen && !ROUTINE.includes(task.kind));
-  const subject = t(`steps.subject.${caseView.kind}`, { name: caseView.name ?? t('case.nameUnreadable') });
+  const subject = t(`steps.subject.${caseView.kind}`, { name: caseName(caseView) ?? t('case.nameUnreadable') });
   return (
     <Stack maw="38rem" mx="auto">
       {total === 1 ? null : (

@@ -1,12 +1,15 @@
 import { Alert, List, Stack, Text } from '@mantine/core';
 import { doubtsAboutDate, effectOfDate, heirsAtDate, type KeyAct, type KeyHistory } from '@wardkeep/protocol/internal';
-import { Icon, useFormat } from '@wardkeep/ui';
+import { Icon, readableDisplay, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Fold } from '../fold.js';
 
 function useNames(): (named: readonly (string | null)[]) => string {
   const { t } = useTranslation();
-  return (named) => named.map((name, at) => name ?? t('match.namedUnknown', { number: at + 1 })).join('; ');
+  return (named) =>
+    named
+      .map((name, at) => (name === null ? t('match.namedUnknown', { number: at + 1 }) : readableDisplay(name)))
+      .join('; ');
 }
 
 /** One thing that an owner key did, with the conditions that it set. */

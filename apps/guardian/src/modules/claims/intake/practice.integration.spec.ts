@@ -70,6 +70,7 @@ describe('when an admin opens a practice claim', () => {
         words,
         needsVote: true,
         name: 'PRACTICE, PAULA, 1990-01-01',
+        typedIdentity: identity,
       });
     }
     const vote = { decision: 'approve', identity, method: 'video', documents: ['invented'] };
