@@ -1,10 +1,11 @@
 // @tier full
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Locator, Page } from 'playwright-core';
-import { claimAs, newIdentity, untilKnown } from '../e2e/support/claims/index.js';
+import { caseOn, claimAs, newIdentity, untilKnown } from '../e2e/support/claims/index.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
 import {
   addOperator,
+  goToPath,
   launchChromium,
   Person,
   Reviewer,
@@ -174,6 +175,19 @@ describe('when an operator works on a case', () => {
     });
     expect(colours).toEqual(['rgb(0, 0, 0)', 'rgb(255, 255, 255)']);
     await page.emulateMedia({ media: null });
+  });
+});
+
+describe('when more guardians approve than are needed', () => {
+  it('counts no further than the number that is needed', async () => {
+    const identity = newIdentity();
+    const { claimId } = await claimAs(federation, identity, { approvedBy: [1, 2, 3] });
+    await waitFor('all three approvals', async () => (await caseOn(federation, 1, claimId)).approvals === 3);
+    await goToPath(page, `/cases/${claimId}`);
+    await expect(page.getByRole('heading', { name: `${identity.givenNames} ${identity.surname}, born` })).toBeVisible();
+    await showDetails(page);
+    await expectText('2 of 2');
+    expect(await page.getByText('3 of 2').count()).toBe(0);
   });
 });
 

@@ -31,7 +31,7 @@ function declaredByNode(): string[] {
 
 describe('messages', () => {
   it('exist in every language, with no missing or unused key', () => {
-    expect(findMessageFaults(FOLDER)).toEqual({ different: [], missing: [], unused: [] });
+    expect(findMessageFaults(FOLDER)).toEqual({ different: [], missing: [], uncapped: [], unused: [] });
   });
 
   it('have each group in one file, because one would replace the other when they are merged', () => {

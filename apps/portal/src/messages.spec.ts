@@ -45,7 +45,7 @@ function emergencyCodes(): string[] {
 describe('messages', () => {
   it('exist in every language, with no missing or unused key', () => {
     const { unused, ...faults } = findMessageFaults(FOLDER);
-    expect(faults).toEqual({ different: [], missing: [] });
+    expect(faults).toEqual({ different: [], missing: [], uncapped: [] });
     // Errors are asked for by the code that comes with them.
     expect(unused.filter((key) => !key.startsWith('errors.'))).toEqual([]);
   });

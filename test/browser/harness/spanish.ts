@@ -24,7 +24,7 @@ const englishOf = (app: string): readonly string[] =>
     const [english, spanish] = [messages(folder, 'en'), messages(folder, 'es')];
     return [...english].flatMap(([key, text]) =>
       text
-        .split(/\{\{\w+\}\}/)
+        .split(/\{\{[^}]+\}\}/)
         .map((piece) => piece.trim())
         .filter((piece) => piece.length >= SHORTEST && spanish.get(key)?.includes(piece) !== true),
     );

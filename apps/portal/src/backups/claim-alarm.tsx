@@ -84,7 +84,7 @@ export function ClaimAlarm({ claim, federation, clockAheadMs, onVeto }: ClaimAla
         <Text>
           {t(isOfHeirs ? 'family.alarm.text' : 'alarm.text', {
             when: format.time(claim.openedAt),
-            approvals: Math.min(approvals, needed),
+            approvals,
             needed,
           })}
         </Text>

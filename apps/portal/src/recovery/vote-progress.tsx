@@ -34,7 +34,7 @@ function reasonOf(guardian: number, report: ClaimSummary | undefined): GuardianD
 export function VoteList({ federation, report }: Omit<VoteProgressProps, 'claimId' | 'words'>): React.JSX.Element {
   const { t } = useTranslation();
   const needed = report?.approvalsNeeded ?? federation.size.approvalThreshold;
-  const count = Math.min(report?.approvals.length ?? 0, needed);
+  const count = report?.approvals.length ?? 0;
   return (
     <SectionCard title={t('votes.title')}>
       {report === undefined ? null : (
@@ -42,7 +42,7 @@ export function VoteList({ federation, report }: Omit<VoteProgressProps, 'claimI
           <Text role="status" fw={600}>
             {t('votes.count', { count, needed })}
           </Text>
-          <Progress value={(count / needed) * 100} size="lg" aria-hidden />
+          <Progress value={Math.min(count / needed, 1) * 100} size="lg" aria-hidden />
         </>
       )}
       <ul className="portal-rows">

@@ -11,6 +11,8 @@ interface MessageFaults {
   readonly missing: readonly string[];
   /** Keys that no source uses. */
   readonly unused: readonly string[];
+  /** Keys that could read “4 of 3”, because they count towards a goal without the format `atMost`. */
+  readonly uncapped: readonly string[];
 }
 
 /** A language's message files: `en.json`, and parts such as `heirs.en.json`. */
@@ -27,10 +29,13 @@ function flatten(tree: Tree, prefix = ''): Map<string, string> {
 
 const withoutPlural = (key: string): string => key.replace(/_(one|many|other|zero)$/, '');
 const placeholders = (text: string | undefined): string =>
-  [...(text ?? '').matchAll(/\{\{(\w+)\}\}/g)]
+  [...(text ?? '').matchAll(/\{\{(\w+(?:,[^}]*)?)\}\}/g)]
     .map((match) => match[1])
     .sort()
     .join();
+
+/** A `number` is a position, as in “key 2 of 3”. */
+const UNCAPPED = /\{\{(?!number)\w+\}\} of (the )?\{\{(needed|limit|uses)\}\}/;
 
 function sources(folder: string): string {
   return readdirSync(folder, { recursive: true, encoding: 'utf8' })
@@ -62,6 +67,7 @@ export function findMessageFaults(folder: string): MessageFaults {
     different: [...both].filter(
       (key) => placeholders(en.get(key)) !== placeholders(es.get(key)) || !en.has(key) || !es.has(key),
     ),
+    uncapped: [...en].flatMap(([key, message]) => (UNCAPPED.test(message) ? key : [])),
     missing: [...new Set(asked)].filter((key) => !keys.has(key)),
     unused: [...keys].filter((key) => !quoted.has(key) && !prefixes.some((prefix) => key.startsWith(prefix))),
   };

@@ -2,6 +2,7 @@
 import i18next, { type BackendModule, type i18n } from 'i18next';
 import { initReactI18next } from 'react-i18next';
 import en from '../messages/en.json';
+import { atMost } from './at-most.js';
 import { type Language, LANGUAGE_KEY, LANGUAGES, preferredLanguage } from './preferred-language.js';
 
 export { type Language, LANGUAGES };
@@ -66,6 +67,7 @@ export async function startMessages({ en: english, es, parts = {} }: Messages): 
       interpolation: { escapeValue: false },
       returnNull: false,
     });
+  i18next.services.formatter?.add('atMost', atMost);
   // The first screen lets the user choose while these texts load.
   if (i18next.language !== preferredLanguage()) await i18next.changeLanguage(preferredLanguage());
   const tell = (language: string): void => {
