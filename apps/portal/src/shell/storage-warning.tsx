@@ -27,8 +27,10 @@ export function useEvictable(isWanted: boolean): boolean {
 /**
  * Asks the browser to keep this device's keys. If it will not, warns and offers a key file, until one has all the keys.
  * Contains a form, so it must not be placed inside another.
+ *
+ * @param isStep - shown as the next step of "My backups", and so without a warning's colour
  */
-export function StorageWarning(): React.JSX.Element | null {
+export function StorageWarning({ isStep = false }: { readonly isStep?: boolean }): React.JSX.Element | null {
   const { t } = useTranslation();
   const { data: overview } = useOverview();
   const [saved] = useSavedKeys();
@@ -45,11 +47,11 @@ export function StorageWarning(): React.JSX.Element | null {
   }
   return (
     <Alert
-      color="yellow"
+      color={isStep ? 'blue' : 'yellow'}
       variant="light"
       role="status"
       className="ward-no-print"
-      icon={<Icon name="warning" />}
+      icon={<Icon name={isStep ? 'info' : 'warning'} />}
       title={t('storage.title')}
     >
       <Text size="sm">
