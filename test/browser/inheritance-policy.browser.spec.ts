@@ -18,6 +18,7 @@ import {
   typeIdentity,
   typeInto,
   typeNote,
+  showStep,
 } from './harness/index.js';
 
 /** Day and month alike: which of them a date field asks for first depends on the browser. */
@@ -120,6 +121,7 @@ describe('when an owner edits an inheritance plan', () => {
 
   it('shows the saved plan, and announces a delay for looser conditions', async () => {
     await goToPath(page, '/backups');
+    await showStep(page, 'warnings');
     await expectText(/ada@example\.org/);
     await look('mail-no-sender');
     await goToPath(page, '/inheritance');

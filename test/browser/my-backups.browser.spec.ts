@@ -60,7 +60,7 @@ it('shows one status line, one next step, and who gets each item', async () => {
 
 it.each(['es', 'en'])('fits two screens and 12 controls, without jargon, in %s', async (language) => {
   await speak(language);
-  for (const kind of ['mail', 'keyFile', 'rehearsal']) {
+  for (const kind of ['keyFile', 'warnings', 'rehearsal']) {
     await steps.showStep(page, kind);
     expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBeLessThanOrEqual(2 * PHONE.height);
     expect(await page.locator('main :is(a, button, input, summary):visible').count()).toBeLessThanOrEqual(12);

@@ -65,6 +65,7 @@ describe('when an owner types an e-mail address while protecting a secret', () =
     await expectText('has no claims to warn you about');
     await expectText('You may not be warned of a claim');
     await follow(/My backups/);
+    await showStep(page, 'warnings');
     await expectText('Your guardians cannot email you');
   });
 

@@ -100,7 +100,13 @@ function Backups({ overview }: { readonly overview: DeviceOverview }): React.JSX
           </Button>
         </EmptyState>
       ) : null}
-      {backups.length === 0 ? <CallGuardians federations={known} /> : null}
+      {isEmpty ? (
+        <CallGuardians federations={known} />
+      ) : (
+        <Button variant="default" leftSection={<Icon name="plus" />} component={Link} to="/protect">
+          {t('list.add')}
+        </Button>
+      )}
       <Button variant="default" leftSection={<Icon name="phone" />} component={Link} to="/move">
         {t('backups.move')}
       </Button>

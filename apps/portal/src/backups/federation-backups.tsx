@@ -76,6 +76,7 @@ export function FederationBackups({ federation, overview }: Omit<Listed, 'items'
   const isReportedDead = useDeathReport(found);
   const next = useNextStep(listed, isAlarmed);
   const { kind, backupId } = next.step ?? {};
+  const warnedOf = kind === 'mail' || kind === 'warnings' ? backupId : undefined;
   const [isMoveSeen, setMoveSeen] = useState(false);
   if (kind === 'moved' && !isMoveSeen) setMoveSeen(true);
   useEffect(() => (isMoveSeen ? forgetMoved : undefined), [isMoveSeen, forgetMoved]);
@@ -93,9 +94,7 @@ export function FederationBackups({ federation, overview }: Omit<Listed, 'items'
           <ItemRow key={item.backup.backupId} item={item} isMostUrgent={item === mostUrgent}>
             <ItemDetails
               {...{ item, federation }}
-              hasWarnings={
-                (found !== undefined || checkUp.isFetched) && (kind !== 'mail' || backupId !== item.backup.backupId)
-              }
+              hasWarnings={(found !== undefined || checkUp.isFetched) && item.backup.backupId !== warnedOf}
             />
           </ItemRow>
         ))}

@@ -68,26 +68,26 @@ interface WarningsProps {
   readonly federation: FederationView;
   /** Undefined until the guardians have responded. */
   readonly health: BackupHealth | undefined;
-  /** Lists the guardians who can write only once the address works. */
-  readonly isBrief?: boolean;
+  /** Shown as the page's next step: without a warning's colour, and naming the senders only once the address works. */
+  readonly isStep?: boolean;
 }
 
 /** Says whether the owner will be warned of a claim by e-mail, and offers the next step. */
-export function Warnings({ backup, federation, health, isBrief = false }: WarningsProps): React.JSX.Element {
+export function Warnings({ backup, federation, health, isStep = false }: WarningsProps): React.JSX.Element {
   const { t } = useTranslation('later');
   const state = warningStateOf(backup.mail, health);
   const isReady = state === 'ready';
   const namesOf = (key: 'senders' | 'nonSenders'): string =>
     federation.guardians.flatMap(({ index, name }) => (health?.mail?.[key].includes(index) ? [name] : [])).join(', ');
   const lists =
-    (isBrief && !isReady) || state === 'noAddress' || state === 'noSender' ? [] : (['senders', 'nonSenders'] as const);
+    (isStep && !isReady) || state === 'noAddress' || state === 'noSender' ? [] : (['senders', 'nonSenders'] as const);
   const action = state === 'noAddress' ? 'add' : state === 'fromContact' ? 'check' : 'change';
   return (
     <Alert
       role="status"
-      color={isReady ? 'green' : 'yellow'}
+      color={isReady ? 'green' : isStep ? 'blue' : 'yellow'}
       variant="light"
-      icon={<Icon name={isReady ? 'check' : 'warning'} />}
+      icon={<Icon name={isReady ? 'check' : isStep ? 'info' : 'warning'} />}
       title={t(`warnings.${state}.title`)}
     >
       <Stack gap="sm" align="flex-start" style={{ overflowWrap: 'anywhere' }}>

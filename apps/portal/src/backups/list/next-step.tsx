@@ -13,16 +13,18 @@ import type { Listed, NextStep } from './use-next-step.js';
 
 /** One thing to do, and a button that leads through the others. */
 export function NextStepSection(props: Listed & NextStep): React.JSX.Element | null {
-  const { federation, overview, items, step, waiting, hold, showAnother } = props;
+  const { federation, overview, items, step, waiting, isDone, hold, showAnother } = props;
   const { t } = useTranslation('later');
   if (step === undefined && waiting === 0) return null;
   const item = items.find(({ backup }) => backup.backupId === step?.backupId);
+  const warnings = item && <Warnings backup={item.backup} health={item.health} federation={federation} isStep />;
   const content: Record<StepKind, React.ReactNode> = {
     name: <NameChanges backups={overview.backups} federationId={federation.federationId} />,
     moved: <MovedNotice federation={federation} />,
     checkIn: <CheckIns backups={overview.backups} federation={federation} />,
-    mail: item && <Warnings backup={item.backup} health={item.health} federation={federation} isBrief />,
-    keyFile: <StorageWarning />,
+    mail: warnings,
+    keyFile: <StorageWarning isStep />,
+    warnings,
     rehearsal: item && <RehearsalReminder backup={item.backup} />,
     push: <PushNotices />,
     quantum: item && <PostQuantumOffer backup={item.backup} />,
@@ -40,8 +42,13 @@ export function NextStepSection(props: Listed & NextStep): React.JSX.Element | n
         </Stack>
       )}
       {waiting === 0 ? null : (
-        <Button variant="subtle" size="sm" style={{ alignSelf: 'flex-end' }} onClick={showAnother}>
-          {t('list.another', { waiting })}
+        <Button
+          variant={isDone ? 'filled' : 'subtle'}
+          size="sm"
+          style={{ alignSelf: 'flex-end' }}
+          onClick={showAnother}
+        >
+          {isDone ? t('list.goOn') : t('list.another', { waiting })}
         </Button>
       )}
     </Stack>

@@ -25,6 +25,8 @@ export interface NextStep {
   readonly step: Step | undefined;
   /** Number of steps that are due but not shown. */
   readonly waiting: number;
+  /** Whether she has finished the step, which stays to show its result. */
+  readonly isDone: boolean;
   /** Keeps the step on screen once she has begun it, whatever later check-ups find. */
   readonly hold: () => void;
   readonly showAnother: () => void;
@@ -37,6 +39,9 @@ const IN_PLACE: ReadonlySet<StepKind> = new Set(['checkIn', 'mail', 'keyFile', '
 const PRESSING: ReadonlySet<StepKind> = new Set(['name', 'moved', 'checkIn']);
 
 const keyOf = (kind: StepKind): string => `wardkeep-postponed-${kind}`;
+
+const hasAddressToConfirm = ({ backup, health }: Item): boolean =>
+  ['unconfirmed', 'fromContact'].includes(warningStateOf(backup.mail, health));
 
 function lacksWarnings({ backup, health, state }: Item): boolean {
   const warnings = warningStateOf(backup.mail, health);
@@ -64,8 +69,9 @@ function useDueSteps(
     name,
     moved: moved !== null,
     checkIn: !isReportedDead && backups.some((backup) => isReviewDue(backup, now)),
-    mail: current.find(lacksWarnings)?.backup,
+    mail: current.find(hasAddressToConfirm)?.backup,
     keyFile: isFirst && isEvictable && unsavedRole(overview, saved) !== null,
+    warnings: current.find((item) => lacksWarnings(item) && !hasAddressToConfirm(item))?.backup,
     rehearsal: backups.find((backup) => isRehearsalDue(backup, now)),
     push: isFirst && (push.isError || push.data === 'off'),
     quantum: backups.find(({ postQuantum }) => postQuantum === 'renewable'),
@@ -83,14 +89,16 @@ export function useNextStep(listed: Listed, isAlarmed: boolean): NextStep {
   // Each renewal under a new name returns to this page for the next item.
   const step = held ?? steps.find(({ kind }) => !isAlarmed || isAsked === true || kind === 'name');
   const others = steps.filter(({ kind, backupId }) => kind !== step?.kind || backupId !== step.backupId);
+  const isDone = step !== undefined && others.length === steps.length;
   return {
     step,
     waiting: others.length,
+    isDone,
     hold: () => {
       if (step !== undefined && IN_PLACE.has(step.kind)) setChoice({ held: step });
     },
     showAnother: () => {
-      if (step !== undefined && others.length < steps.length) {
+      if (step !== undefined && !isDone) {
         // Later than every other, even if the clock was set back.
         const at = Math.max(Date.now(), ...others.map(({ kind }) => (postponedAt(kind) ?? 0) + 1));
         setPostponed({ ...postponed, [step.kind]: at });
