@@ -82,6 +82,7 @@ describe('when a newcomer accepts every default', () => {
     await passWelcome(page, AMINA);
     await page.getByRole('textbox', { name: 'Wallet seed' }).fill(SEED);
     await sees(/Valid seed/);
+    await look('first-seed');
     await clickContinue(page);
     await typeMemorable(page, MEMORABLE);
     await sees('Strong');
@@ -121,8 +122,9 @@ describe('when the invite came in a message', () => {
     await look('first-welcome-words');
     await page.getByLabel('A guardian read me this fingerprint').check();
     await clickContinue(page);
-    await heading('What do you want to protect?');
-    await look('first-secret');
+    await page.getByRole('textbox', { name: 'Wallet seed' }).fill(words.join(' '));
+    await clickContinue(page);
+    await expect(page.getByRole('alert').filter({ hasText: /public/ })).toBeVisible();
     await typeNote(page, 'the deed is in the tin box');
     await typeMemorable(page, MEMORABLE);
     await look('first-last-step');
@@ -146,9 +148,11 @@ describe('on the last step', () => {
   it('she corrects her name and names an heir without typing anything again', async () => {
     await reachLastStep({ ...AMINA, givenNames: 'Dr Amna' });
     const summary = page.getByRole('region', { name: 'Summary' });
+    await expect(summary.getByText('Stored as: Amna Okello, born March 14, 1988')).toBeVisible();
     await expect(summary.getByText(/Titles and suffixes/)).toBeVisible();
     await correctName(page, { ...AMINA, givenNames: 'Amina Grace' });
-    await expect(summary.getByText(/Amina Grace/i)).toBeVisible();
+    await expect(summary.getByText('Amina Grace Okello, born March 14, 1988')).toBeVisible();
+    await expect(summary.getByText('Stored as')).toBeHidden();
     await press('Leave it to someone');
     await typeIdentity(page, { surname: 'Okello', givenNames: 'Ben', dateOfBirth: '2001-01-02' });
     await page.locator('main button[type=submit]').click();

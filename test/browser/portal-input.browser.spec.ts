@@ -102,7 +102,7 @@ describe('when a date of birth is entered', () => {
     await look('birth-date-partial');
     await clickContinue(page);
     await typeNote(page, 'under the third stone');
-    await expectText('SAMPLE, 1974-XX-XX');
+    await expectText('Sample, born 1974');
   });
 });
 

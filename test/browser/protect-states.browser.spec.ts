@@ -91,7 +91,7 @@ describe('when an owner protects a secret step by step', () => {
     await expectText('Passports spell letters such as');
     await look('identity-warned');
     await correctName(page, IDENTITY);
-    await expectText('SAMPLE, ADA MARIA, 1984-02-29');
+    await expectText('Ada Maria Sample, born February 29, 1984');
   });
 
   it('asks for the memorable information twice, and hides the first entry', async () => {

@@ -18,7 +18,8 @@ import {
   Person,
   Reviewer,
   importDeviceState,
-  typeIdentity,
+  correctName,
+  typeMemorable,
 } from './harness/index.js';
 
 const SEED = 'legal winner thank year wave sausage worth useful legal winner thank yellow';
@@ -50,13 +51,12 @@ async function start(kind: 'Seed' | 'File'): Promise<void> {
   await switchTo(kind);
 }
 
-/** Enrols from the owner's step on, then recovers on another device. Returns each secret's kind, label and text. */
+/** Enrols from the last step on, under a new name, then recovers on another device. Returns each secret's kind, label and text. */
 async function roundTrip(): Promise<readonly (readonly string[])[]> {
   const identity = newIdentity();
-  await typeIdentity(page, identity);
-  await memorable().fill(MEMORABLE);
-  await page.getByLabel(/again/).fill(MEMORABLE);
-  await clickContinue(page);
+  await heading('One last step');
+  await correctName(page, identity);
+  await typeMemorable(page, MEMORABLE);
   await page.getByRole('button', { name: 'Protect it now' }).click();
   await page.waitForURL(/#\/kit\//);
   const claim = await claimAs(federation, identity, { approvedBy: [1, 2] });
@@ -96,7 +96,7 @@ beforeAll(async () => {
     launchChromium(),
     RunningFederation.found({ inProcess: true, guardians: 3, policies: { recoveryDelaySeconds: 0 } }),
   ]);
-  const { device } = await enrolPerson(federation);
+  const { device } = await enrolPerson(federation, { remembersName: true });
   fingerprint = fingerprintOf((await openFederation(device)).config.id).join(' ');
   page = await importDeviceState(await Person.with(browser), federation.at(1).url, device);
   page.on('request', (request) => requested.push(request.url()));
@@ -366,7 +366,7 @@ describe('when a file is chosen', () => {
     await expectText('tick the box to accept the warning');
     await page.getByLabel('I understand. Keep both').check();
     await clickContinue(page);
-    await heading('About you');
+    await heading('One last step');
   });
 });
 

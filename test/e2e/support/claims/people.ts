@@ -26,6 +26,8 @@ export interface Person {
 
 /** What a test chooses about a person. */
 interface PersonChoices extends Partial<Pick<EnrolRequest, 'policy' | 'minReceipts' | 'withoutSpare'>> {
+  /** The device keeps her name, as the portal does. */
+  readonly remembersName?: boolean;
   readonly identity?: IdentityInput;
   readonly memorable?: string;
   readonly device?: ClientContext;
@@ -56,6 +58,7 @@ export async function enrolPerson(federation: RunningFederation, choices: Person
     policy,
     minReceipts,
     withoutSpare,
+    remembersName: choices.remembersName,
   });
   return { device, identity, memorable, seed, backupId, manifestId };
 }

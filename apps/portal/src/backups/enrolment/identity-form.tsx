@@ -1,11 +1,12 @@
-import { Alert, Stack, Text, TextInput } from '@mantine/core';
-import { ErrorNotice, Form, Hint, Icon, useNow } from '@wardkeep/ui';
+import { Stack, TextInput } from '@mantine/core';
+import { ErrorNotice, Form, Hint, useNow } from '@wardkeep/ui';
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { BackAndNext } from '../../shell/back-and-next.js';
 import type { Person } from './person.js';
 import { IdentityFields, type Whose } from './identity-fields.js';
 import { readIdentity } from './read-identity.js';
+import { StoredName } from './stored-name.js';
 
 interface IdentityFormProps {
   readonly initial: Person;
@@ -25,17 +26,7 @@ interface IdentityFormProps {
   readonly children?: ReactNode;
 }
 
-/** Says how the stored name differs from the typed one. */
-export function NameWarnings({ warnings }: { readonly warnings: readonly string[] }): React.JSX.Element[] {
-  const { t } = useTranslation();
-  return warnings.map((warning) => (
-    <Alert key={warning} color="yellow" variant="light" mt="sm" icon={<Icon name="info" />}>
-      {t(`identity.warnings.${warning}`)}
-    </Alert>
-  ));
-}
-
-/** Asks for name, date of birth and contact, and shows the normalized identity to compare with the passport. */
+/** Asks for name, date of birth and contact, and shows them as they will be stored. */
 export function IdentityForm(props: IdentityFormProps): React.JSX.Element {
   const { t } = useTranslation();
   const [identity, setIdentity] = useState(props.initial.identity);
@@ -68,10 +59,7 @@ export function IdentityForm(props: IdentityFormProps): React.JSX.Element {
           {normalized === null ? null : (
             <section className="ward-card">
               <Hint>{t('identity.compare')}</Hint>
-              <Text fw={650} size="lg" translate="no" style={{ overflowWrap: 'anywhere' }}>
-                {normalized.display}
-              </Text>
-              <NameWarnings warnings={normalized.warnings} />
+              <StoredName identity={identity} normalized={normalized} />
             </section>
           )}
         </div>

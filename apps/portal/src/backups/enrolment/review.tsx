@@ -1,4 +1,4 @@
-import { Button, Group } from '@mantine/core';
+import { Button } from '@mantine/core';
 import type { FederationView } from '@wardkeep/client/browser';
 import { normalizeIdentity } from '@wardkeep/protocol/internal';
 import { useFormat, useNow, readableIdentity } from '@wardkeep/ui';
@@ -8,8 +8,8 @@ import { type Heirs, peopleOf, templateOf } from '../../inheritance/plan/heirs-c
 import { waitingSecondsOf } from '../../inheritance/plan/plans.js';
 import { Facts } from '../../shell/facts.js';
 import { type DraftSecret, sizeOf } from './draft.js';
-import { NameWarnings } from './identity-form.js';
 import type { OwnerDraft } from './person.js';
+import { StoredName } from './stored-name.js';
 
 export interface ReviewProps {
   readonly federation: FederationView;
@@ -51,15 +51,18 @@ export function Review(props: ReviewProps): React.JSX.Element {
   const unseen = (['mail', 'contact'] as const).flatMap((key) => (owner[key] === typed[key].trim() ? [] : owner[key]));
   const approval = { needed: size.approvalThreshold, all: size.guardians, wait: span(delaySeconds) };
   const name = (
-    <>
-      <Group justify="space-between" wrap="nowrap" gap="xs">
-        <span translate="no">{readable(owner)}</span>
-        <Button variant="subtle" size="sm" flex="none" aria-label={t('review.changeNameLabel')} onClick={onChangeName}>
-          {t('review.changeName')}
-        </Button>
-      </Group>
-      <NameWarnings warnings={normalizeIdentity(owner.identity, now).warnings} />
-    </>
+    <StoredName identity={owner.identity} normalized={normalizeIdentity(owner.identity, now)}>
+      <Button
+        variant="subtle"
+        size="sm"
+        px="xs"
+        flex="none"
+        aria-label={t('review.changeNameLabel')}
+        onClick={onChangeName}
+      >
+        {t('review.changeName')}
+      </Button>
+    </StoredName>
   );
   const facts: readonly (readonly [string, React.ReactNode] | null)[] = [
     [t('review.secretOf', { secret: label }), name],

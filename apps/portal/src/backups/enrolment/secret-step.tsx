@@ -167,6 +167,7 @@ export function SecretStep(props: SecretStepProps): React.JSX.Element {
         {isSeed ? (
           <SeedNotice
             check={check}
+            isAsTyped={text.trim() === check.words.join(' ')}
             invites={invites.length}
             onPassphrase={
               passphrase === ''

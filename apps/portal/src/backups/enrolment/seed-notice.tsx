@@ -2,9 +2,12 @@ import { Button, Stack, Text } from '@mantine/core';
 import { isUnchecked, type SeedPhraseCheck } from '@wardkeep/client/internal';
 import { SecretWords, Verbatim } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
+import { Folded } from './folded.js';
 
 interface SeedNoticeProps {
   readonly check: SeedPhraseCheck;
+  /** Whether the field holds exactly the words that will be saved. */
+  readonly isAsTyped: boolean;
   /** The number of Fedimint invites beside the seed. */
   readonly invites: number;
   /** Moves the text after the seed to the passphrase field. Omit if that field is taken. */
@@ -89,6 +92,8 @@ export function ValidNotice({
 export function SeedNotice(props: SeedNoticeProps): React.JSX.Element {
   const { check, invites, onPassphrase } = props;
   const { t } = useTranslation('later');
+  const grid = <SecretWords kind="seed" words={check.words} label={t('seed.grid')} />;
+  const isFolded = props.isAsTyped && check.status === 'valid';
   const passphrase = check.status === 'extra' ? check.passphrase : null;
   return (
     <Stack gap="sm">
@@ -104,7 +109,8 @@ export function SeedNotice(props: SeedNoticeProps): React.JSX.Element {
           </Button>
         </div>
       ) : null}
-      {check.words.length === 0 ? null : <SecretWords kind="seed" words={check.words} label={t('seed.grid')} />}
+      {isFolded ? <Folded title={t('seed.numbered')}>{grid}</Folded> : null}
+      {isFolded || check.words.length === 0 ? null : grid}
       {invites === 0 ? null : <Text role="status">{t('seed.invites', { count: invites })}</Text>}
     </Stack>
   );
