@@ -378,21 +378,21 @@ describe('when an owner recovers with a recovery kit', () => {
     await page.getByLabel('How guardians can reach you').fill('ada@example.org');
     await page.getByRole('button', { name: 'Start recovery' }).click();
     await expectText('0 of 2 approvals');
-    await expectText('This browser may erase your key');
+    await expectText('This browser may forget you');
     await journey.read(page);
     const claimId = page.url().split('/').at(-1) ?? '';
     await untilKnown(federation, claimId, QUORUM);
     for (const index of QUORUM) await approve(federation, index, claimId, identity);
     await page.reload();
     await expect(page.getByRole('timer')).toBeVisible();
-    await expectText('This browser may erase your key');
+    await expectText('This browser may forget you');
     await journey.read(page);
     await time.pass(25 * HOUR);
     page = await owner.reopen(page);
     await page.setViewportSize(SIZES.phone);
     await guess(memorable);
     await page.getByRole('button', { name: 'Show', exact: true }).click();
-    await expectText('This browser may erase your key');
+    await expectText('This browser may forget you');
     expect(await page.getByRole('list', { name: 'wallet' }).getByRole('listitem').allTextContents()).toEqual(
       seed.split(' '),
     );

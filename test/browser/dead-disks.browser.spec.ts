@@ -126,7 +126,7 @@ describe('when all three nodes burn, and two return at new addresses', () => {
     const mail = await waitFor('the mail', () => inbox.textsTo('owner@example.org', 'Your guardians have changed')[0]);
     expect(mail).toContain('open your key file');
     const page = await (await Person.with(browser)).open(/http:\/\/127\S+/.exec(mail)![0]);
-    await page.getByRole('link', { name: 'Move your keys' }).click();
+    await page.getByRole('link', { name: 'Move your Wardkeep keys' }).click();
     await page.getByLabel('Or paste its contents').fill(keyFile);
     await page.getByRole('button', { name: 'Import keys' }).click();
     await page.getByRole('link', { name: 'Go to the start page', exact: true }).last().click();

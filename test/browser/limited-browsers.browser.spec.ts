@@ -132,7 +132,7 @@ describe('when the browser drops downloads', () => {
     await press('Copy as text');
     const text = await clipboard();
     await page.reload();
-    await sees('This browser may erase your key');
+    await sees('This browser may forget you');
     page = await (await newPerson()).open(`${url}/#/move`);
     await page.getByLabel('Or paste its contents').fill(text);
     await page.getByLabel('Passphrase of the file').fill(PASSPHRASE);

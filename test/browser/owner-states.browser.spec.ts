@@ -81,7 +81,7 @@ async function openBackups(owner: Page): Promise<void> {
 /** What the device of an owner remembers, saved under {@link PASSPHRASE}. */
 async function savedBy(owner: Page): Promise<string> {
   await openBackups(owner);
-  await page.getByRole('link', { name: 'Move your keys' }).click();
+  await page.getByRole('link', { name: 'Move your Wardkeep keys' }).click();
   await page.getByLabel('Choose a passphrase').fill(PASSPHRASE);
   await page.getByLabel('Repeat the passphrase').fill(PASSPHRASE);
   const text = await textOfDownload(page, 'Save file');
@@ -158,7 +158,7 @@ describe('when the owner moves to a new phone', () => {
     page = await (await newPerson()).open(`${federation.at(2).url}/#/backups`);
     await expectText('No backups at this address');
     await look('backups-none');
-    await page.getByRole('link', { name: 'Move your keys' }).click();
+    await page.getByRole('link', { name: 'Move your Wardkeep keys' }).click();
     const file = { name: 'wardkeep-device.txt', mimeType: 'text/plain', buffer: Buffer.from(text) };
     await page.locator('input[type=file]').setInputFiles(file);
     await page.getByLabel('Passphrase of the file').fill('four words on papyrus');
@@ -191,7 +191,7 @@ describe('when the owner moves to a new phone', () => {
 });
 
 describe('when the browser may erase its storage', () => {
-  const warning = () => page.getByRole('status', { name: 'This browser may erase your key' });
+  const warning = () => page.getByRole('status', { name: 'This browser may forget you' });
   const userAgent = 'Mozilla/5.0 (iPhone; CPU iPhone OS 18_0 like Mac OS X) AppleWebKit/605.1.15 Safari/604.1';
 
   it('warns on the start page until a key file is saved', async () => {

@@ -116,7 +116,7 @@ it("brings the phone's key to a laptop, and goes on to enrol with it", async () 
   await steps.clickContinue(page);
   await expectText('Backups on another device?');
   await reviewer.look(page, 'bring-offer');
-  await follow('Bring your key over first');
+  await follow('Link this device first');
   await follow('Scan your other device');
   await expectText('No codes scanned yet.');
   await follow('Back');

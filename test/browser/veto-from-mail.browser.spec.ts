@@ -86,7 +86,7 @@ describe('when an owner has her backups at the address of guardian 1', () => {
     await recover(claim.device, { memorable: MEMORABLE });
     // Without the new key in this browser, the recovery may have been a thief's.
     const robbed = await owner.open(`${federation.at(2).url}/#/backups`);
-    await robbed.getByRole('button', { name: 'Find my keys' }).click();
+    await robbed.getByRole('button', { name: 'Find my Wardkeep keys' }).click();
     await robbed.waitForURL(`${federation.at(1).url}/#/backups?not-found`);
     await expect(robbed.getByText('move your funds to a new wallet and call your guardians now')).toBeVisible();
     await importDeviceState(owner, federation.at(3).url, claim.device);
@@ -135,7 +135,7 @@ describe('when a guardian is down', () => {
   it('ends a search without keys where it began, and says what to do', async () => {
     await federation.stopAll([3]);
     const page = await (await Person.with(browser)).open(`${federation.at(1).url}/#/backups`);
-    await page.getByRole('button', { name: 'Find my keys' }).click();
+    await page.getByRole('button', { name: 'Find my Wardkeep keys' }).click();
     await expect(page.getByText('No keys on the other pages that respond')).toBeVisible();
     expect(new URL(page.url()).origin).toBe(federation.at(1).url);
     await look(page, 'not-found');

@@ -50,6 +50,13 @@ describe('messages', () => {
     expect(unused.filter((key) => !key.startsWith('errors.'))).toEqual([]);
   });
 
+  it('never say “your key”, which an owner would take for the key of her wallet', () => {
+    const files = readdirSync(join(FOLDER, 'messages')).filter((name) => name.endsWith('en.json'));
+    const texts = files.map((name) => readFileSync(join(FOLDER, 'messages', name), 'utf8')).join();
+    expect(texts).toContain('your Wardkeep key');
+    expect(texts.match(/.*\b(your|my) keys?\b(?! file).*/gi)).toBeNull();
+  });
+
   it('cover every error code that an owner or a claimant can encounter', () => {
     const errors = Object.assign(
       {},

@@ -9,7 +9,7 @@ export async function vetoFromMail(owner: Person, mailText: string): Promise<Pag
   const page = await owner.open(link);
   const veto = page.getByRole('button', { name: 'Stop this claim' });
   // The search is the page's main action only if no key here is in use.
-  const search = page.getByRole('button', { name: 'Find my keys' }).and(page.locator('[data-variant=filled]'));
+  const search = page.getByRole('button', { name: 'Find my Wardkeep keys' }).and(page.locator('[data-variant=filled]'));
   await veto.or(search).waitFor();
   if (await search.isVisible()) await search.click();
   await veto.waitFor();
@@ -21,7 +21,7 @@ export async function vetoFromMail(owner: Person, mailText: string): Promise<Pag
 /** From the start page or “My backups” of a guardian that has left, to “Keys imported” at a current one. */
 export async function moveKeysTo(page: Page, url: string, beforeLeaving?: () => Promise<void>): Promise<void> {
   const passphrase = 'four words on paper';
-  await page.getByRole('link', { name: /^Take your keys to a new address/ }).click();
+  await page.getByRole('link', { name: /^Take your Wardkeep keys to a new address/ }).click();
   await page.getByRole('heading', { name: '1. Save a key file' }).waitFor();
   for (const field of await page.locator('input[autocomplete=new-password]').all()) await field.fill(passphrase);
   const buffer = Buffer.from(await textOfDownload(page, 'Save file'));

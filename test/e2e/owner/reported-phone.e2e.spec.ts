@@ -126,7 +126,9 @@ it('restores a backup and a will with void deletions only when asked', async () 
     backups: [deleted],
   });
   expect((await client.claimStatus(device)).progress).toMatchObject({ restored: 0, total: 2 });
-  expect(await recoverOn(device)).toMatch(/DELETED .*someone else may have had your key.*name it with --backup/s);
+  expect(await recoverOn(device)).toMatch(
+    /DELETED .*someone else may have had your Wardkeep key.*name it with --backup/s,
+  );
 
   await client.finishRecovery(device, await client.recover(device, { memorable, backup: her.backupId }));
   const { readyAt } = await waitFor('its wait', async () =>

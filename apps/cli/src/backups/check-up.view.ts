@@ -163,7 +163,7 @@ function backupLines(backup: CheckUpView['backups'][number]): string[] {
   }
   if (backup.replacedBy !== undefined && backup.deletedFrom === undefined)
     return [
-      `${name}: REPLACED by version ${String(backup.replacedBy)} from another device with your key. It may have other secrets and words.`,
+      `${name}: REPLACED by version ${String(backup.replacedBy)} from another device with your Wardkeep key. It may have other secrets and words.`,
       '  If that was you, use that device. If not, call your guardians now.',
     ];
   return [

@@ -89,7 +89,7 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   REHEARSAL_UNSUPPORTED: RENEWAL_ADVICE,
   REHEARSALS_USED_UP: RENEWAL_ADVICE,
   REHEARSALS_TOO_MANY: RENEWAL_ADVICE,
-  REHEARSAL_CONFLICT: 'Another device with your key was rehearsing at the same time. Try again.',
+  REHEARSAL_CONFLICT: 'Another device with your Wardkeep key was rehearsing at the same time. Try again.',
   TOO_FEW_GUARDIANS:
     'Nothing is lost, and progress is saved. Try again when more guardians are reachable. If their addresses have changed, ask a guardian for a current one. Add --address URL to the command that names your code, or on a device with keys run: wardkeep join URL',
   EPOCH_STALE:

@@ -23,7 +23,7 @@ function backupStep({ status, backupId, releasableAt, dispute }: RestoreItem, is
 
 function deletionNote(deletedAt: number | undefined, isVoid: boolean): string {
   if (deletedAt === undefined) return '';
-  const doubt = isVoid ? ', when someone else may have had your key' : '';
+  const doubt = isVoid ? ', when someone else may have had your Wardkeep key' : '';
   return `DELETED ${formatTime(deletedAt)}${doubt}. If you meant that, leave it. Restoring it cancels the deletion, also for heirs; `;
 }
 

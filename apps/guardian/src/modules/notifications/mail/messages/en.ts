@@ -105,7 +105,7 @@ export const en = {
   'reshare.left-behind':
     'Your guardians at {federation} have renewed their keys, but could not keep the latest version of your backup: too few of them still had an undamaged part. Neither you nor your beneficiaries can open it any more. Nobody else has gained access to it. If you had renewed it, ask them whether an older version remains.',
   rehearsal:
-    'On {date}, a device with your key asked the guardians of {federation} to test your memorable information. Nothing was released.',
+    'On {date}, a device with your Wardkeep key asked the guardians of {federation} to test your memorable information. Nothing was released.',
   'act.rehearsal':
     'If this was you, there is nothing to do. If not, someone has your device or your key file. Contact your guardians, and recover your backup on a new device.',
   'changed.owner': 'Your guardians at {federation}, or their addresses, have changed. These are your guardians now:',
@@ -145,13 +145,13 @@ export const en = {
   'also.threatened':
     'The claim has not yet reached everything that you keep with these guardians. If it is not yours, stop it now.',
   'change.deleted':
-    'On {date}, a device with your key deleted one or more of your backups at {federation}. For {kept} days from then, your guardians can still help you to get them back.',
+    'On {date}, a device with your Wardkeep key deleted one or more of your backups at {federation}. For {kept} days from then, your guardians can still help you to get them back.',
   'change.replaced':
-    'On {date}, a device with your key saved a new version of one or more of your backups at {federation}. For {kept} days from then, your guardians can still help you to get the earlier version back.',
+    'On {date}, a device with your Wardkeep key saved a new version of one or more of your backups at {federation}. For {kept} days from then, your guardians can still help you to get the earlier version back.',
   'change.loosened':
-    'On {date}, a device with your key changed the beneficiaries or eased the conditions of one or more of your backups at {federation}. Easier conditions apply after {recovery} days for a recovery, and after {heirs} days for an inheritance.',
+    'On {date}, a device with your Wardkeep key changed the beneficiaries or eased the conditions of one or more of your backups at {federation}. Easier conditions apply after {recovery} days for a recovery, and after {heirs} days for an inheritance.',
   'change.readdressed':
-    'On {date}, a device with your key removed this email address from one or more of your backups at {federation}. Warnings about them stop coming here {heirs} days after that.',
+    'On {date}, a device with your Wardkeep key removed this email address from one or more of your backups at {federation}. Warnings about them stop coming here {heirs} days after that.',
   'change.more':
     'This is in addition to the change in the previous email. More changes of this kind may have followed on the same day, so please check each backup.',
   yearly:
@@ -210,7 +210,7 @@ export const en = {
   'act.ended':
     'You do not need to do anything about this claim. Warnings about any other still apply. For details, open this page on a device that holds your backup:',
   'act.changed.owner':
-    'Open Wardkeep on the device that holds your backup, and check that these guardians have it. If the page that you use is not listed above, do it today: it will help you to move your keys before it closes. If the device cannot reach them, start a recovery, enter the code from your recovery kit, and give one of the addresses above when asked. If your page no longer opens, go to one of these addresses, and open your key file or recover your backup there. If your keys or your kit are refused, call a guardian.\n\nYour recovery kit and letters still work with these addresses, but print new ones when you can. Your beneficiaries also get the addresses, if you gave their email address. Their email does not name you.',
+    'Open Wardkeep on the device that holds your backup, and check that these guardians have it. If the page that you use is not listed above, do it today: it will help you to move your Wardkeep keys before it closes. If the device cannot reach them, start a recovery, enter the code from your recovery kit, and give one of the addresses above when asked. If your page no longer opens, go to one of these addresses, and open your key file or recover your backup there. If your Wardkeep keys or your kit are refused, call a guardian.\n\nYour recovery kit and letters still work with these addresses, but print new ones when you can. Your beneficiaries also get the addresses, if you gave their email address. Their email does not name you.',
   'act.changed.others':
     'Please keep this email. If you have a Wardkeep letter, or get one later, it still works: enter its code first, then one of these addresses if you are asked for one.',
   'act.others.open': 'If you know that this person is alive, call a guardian now. To learn what happens next, visit:',

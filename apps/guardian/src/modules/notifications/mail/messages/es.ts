@@ -109,7 +109,7 @@ export const es: Messages = {
   'reshare.left-behind':
     'Sus guardianes de {federation} han renovado sus claves, pero no han podido conservar la última versión de su copia: muy pocos tenían aún una parte intacta. Ni usted ni sus beneficiarios pueden abrirla ya. Nadie más ha obtenido acceso a ella. Si la había renovado, pregúnteles si queda una versión anterior.',
   rehearsal:
-    'El {date}, un dispositivo con su clave pidió a los guardianes de {federation} que comprobaran su información memorable. No se ha entregado nada.',
+    'El {date}, un dispositivo con su clave de Wardkeep pidió a los guardianes de {federation} que comprobaran su información memorable. No se ha entregado nada.',
   'act.rehearsal':
     'Si fue usted, no tiene que hacer nada. Si no, alguien tiene su dispositivo o su archivo de claves. Hable con sus guardianes y recupere su copia en un dispositivo nuevo.',
   'changed.owner': 'Sus guardianes de {federation}, o sus direcciones, han cambiado. Ahora son estos:',
@@ -149,13 +149,13 @@ export const es: Messages = {
   'also.threatened':
     'La solicitud aún no ha alcanzado todo lo que guarda con estos guardianes. Si no es suya, deténgala ahora.',
   'change.deleted':
-    'El {date}, un dispositivo con su clave eliminó una o varias de sus copias en {federation}. Durante {kept} días desde entonces, sus guardianes aún pueden ayudarle a recuperarlas.',
+    'El {date}, un dispositivo con su clave de Wardkeep eliminó una o varias de sus copias en {federation}. Durante {kept} días desde entonces, sus guardianes aún pueden ayudarle a recuperarlas.',
   'change.replaced':
-    'El {date}, un dispositivo con su clave guardó una nueva versión de una o varias de sus copias en {federation}. Durante {kept} días desde entonces, sus guardianes aún pueden ayudarle a recuperar la versión anterior.',
+    'El {date}, un dispositivo con su clave de Wardkeep guardó una nueva versión de una o varias de sus copias en {federation}. Durante {kept} días desde entonces, sus guardianes aún pueden ayudarle a recuperar la versión anterior.',
   'change.loosened':
-    'El {date}, un dispositivo con su clave cambió los beneficiarios o relajó las condiciones de una o varias de sus copias en {federation}. Las condiciones menos estrictas se aplican tras {recovery} días para una recuperación, y tras {heirs} días para una herencia.',
+    'El {date}, un dispositivo con su clave de Wardkeep cambió los beneficiarios o relajó las condiciones de una o varias de sus copias en {federation}. Las condiciones menos estrictas se aplican tras {recovery} días para una recuperación, y tras {heirs} días para una herencia.',
   'change.readdressed':
-    'El {date}, un dispositivo con su clave quitó esta dirección de correo de una o varias de sus copias en {federation}. Sus avisos dejarán de llegar aquí {heirs} días después.',
+    'El {date}, un dispositivo con su clave de Wardkeep quitó esta dirección de correo de una o varias de sus copias en {federation}. Sus avisos dejarán de llegar aquí {heirs} días después.',
   'change.more':
     'Esto se suma al cambio del correo anterior. Puede haber habido más cambios de este tipo ese mismo día, así que revise cada copia.',
   yearly:
@@ -218,7 +218,7 @@ export const es: Messages = {
   'act.ended':
     'No tiene que hacer nada respecto a esta solicitud. Los avisos sobre cualquier otra siguen vigentes. Para ver los detalles, abra esta página en un dispositivo que tenga su copia:',
   'act.changed.owner':
-    'Abra Wardkeep en el dispositivo que tiene su copia y compruebe que estos guardianes la conservan. Si la página que usa no aparece arriba, hágalo hoy: le ayudará a trasladar sus claves antes de cerrar. Si el dispositivo no logra conectar, inicie una recuperación, escriba el código de su kit de recuperación e indique una de estas direcciones cuando se le pida. Si su página ya no se abre, vaya a una de ellas y abra allí su archivo de claves o recupere su copia. Si se rechazan sus claves o su kit, llame a un guardián.\n\nSu kit y sus cartas siguen funcionando con estas direcciones, pero imprímalos de nuevo cuando pueda. Sus beneficiarios también reciben las direcciones, si usted indicó su correo. En su mensaje no aparece el nombre de usted.',
+    'Abra Wardkeep en el dispositivo que tiene su copia y compruebe que estos guardianes la conservan. Si la página que usa no aparece arriba, hágalo hoy: le ayudará a trasladar sus claves de Wardkeep antes de cerrar. Si el dispositivo no logra conectar, inicie una recuperación, escriba el código de su kit de recuperación e indique una de estas direcciones cuando se le pida. Si su página ya no se abre, vaya a una de ellas y abra allí su archivo de claves o recupere su copia. Si se rechazan sus claves o su kit, llame a un guardián.\n\nSu kit y sus cartas siguen funcionando con estas direcciones, pero imprímalos de nuevo cuando pueda. Sus beneficiarios también reciben las direcciones, si usted indicó su correo. En su mensaje no aparece el nombre de usted.',
   'act.changed.others':
     'Guarde este correo. Si tiene una carta de Wardkeep, o la recibe más adelante, sigue siendo válida: escriba primero su código y, si se le pide, una de estas direcciones.',
   'act.others.open':
