@@ -65,7 +65,7 @@ for (const engine of ENGINES) {
         await page.type('Memorable information', MEMORABLE);
         await page.type('Type it again', MEMORABLE);
         await page.press('Protect it now');
-        await page.sees('this browser may forget you');
+        await page.sees('This browser may forget you');
         await page.press('My backups');
         await page.sees('guardians confirmed');
         await page.driver.navigate().refresh();

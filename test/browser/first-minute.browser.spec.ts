@@ -88,7 +88,7 @@ describe('when a newcomer accepts every default', () => {
     await sees('Strong');
     await page.getByLabel('Email for warnings').fill('amina@example.org');
     await press('Protect it now');
-    await sees(/^Guardians may not be able to warn you by email yet, and this browser may forget you/);
+    await sees(/^You may get no email if someone asks for your backup. This browser may forget you/);
     const { words, heights } = await journey.end(page);
     expect(journey.screens.map(({ title }) => title)).toEqual([
       'Meet your guardians',

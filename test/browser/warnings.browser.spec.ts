@@ -59,7 +59,7 @@ describe('when an owner types an e-mail address while protecting a secret', () =
     await typeMemorable(page, 'the blue boat at Arosa');
     await press('Protect it now');
     await page.getByRole('heading', { name: 'Your backup is protected' }).waitFor({ timeout: 60_000 });
-    await expectText('Guardians may not be able to warn you by email yet');
+    await expectText('You may get no email if someone asks for your backup.');
     await reviewer.look(page, 'warnings-no-sender');
     await page.goto(`${federation.at(1).url}/#/`);
     await expectText('has no claims to warn you about');
@@ -127,6 +127,7 @@ describe('when an owner types an e-mail address while protecting a secret', () =
     await page.getByLabel('Email for warnings').fill('bea@example.org');
     await typeMemorable(page, 'the red boat at Arosa');
     await press('Protect it now');
+    await expectText('Your email for warnings isn’t confirmed yet.');
     await follow(/My backups/);
     await press('Send me a code');
     await expectText(/^Sent by Guardian 2/);

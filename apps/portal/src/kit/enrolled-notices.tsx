@@ -26,11 +26,14 @@ function LeftForLater({ backup }: { readonly backup: BackupOverview }): React.JS
   const health = checkUp.data?.backups.find(({ backupId }) => backupId === backup.backupId);
   const warnings = warningStateOf(backup.mail, health);
   const isUnwarned = warnings === 'unknown' ? checkUp.isFetched && !checkUp.isFetching : warnings !== 'ready';
-  if (!isUnwarned && !isEvictable) return null;
-  const what = isUnwarned ? (isEvictable ? 'both' : 'unwarned') : 'evictable';
+  const open = [
+    ...(isUnwarned ? [warnings === 'unconfirmed' ? 'unconfirmed' : 'unwarned'] : []),
+    ...(isEvictable ? ['evictable'] : []),
+  ];
+  if (open.length === 0) return null;
   return (
     <Text size="sm" c="dimmed" role="status" className="ward-no-print">
-      {t(`kit.later.${what}`)}{' '}
+      {open.map((what) => `${t(`kit.later.${what}`)} `)}
       <Anchor inherit underline="always" component={Link} to="/backups">
         {t('kit.later.see')}
       </Anchor>

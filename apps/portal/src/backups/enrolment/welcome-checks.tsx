@@ -48,7 +48,7 @@ export default function WelcomeChecks(props: WelcomeChecksProps): React.JSX.Elem
   return (
     <>
       {wasSent ? <ErrorNotice error={error} /> : null}
-      <Radio.Group label={t('welcome.origin')} value={origin} onChange={setOrigin}>
+      <Radio.Group size="md" label={t('welcome.origin')} value={origin} onChange={setOrigin}>
         <Stack gap="xs" mt="xs">
           {ORIGINS.map((each) => (
             <Radio key={each} size="md" value={each} label={t(`welcome.origins.${each}`)} />
