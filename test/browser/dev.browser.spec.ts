@@ -51,6 +51,12 @@ it('shows a saved screen and a saved text of each app, without loading the page 
   // Vite compiles each module when it is first requested.
   await frame('guardian').getByText('No cases yet').waitFor({ timeout: COMPILING_MS });
   await frame('owner')
+    .getByText(/Ada, Bruno, Chen/)
+    .waitFor({ timeout: COMPILING_MS });
+  await page.getByRole('button', { name: 'New phone' }).click();
+  await frame('kit').getByRole('article').waitFor({ timeout: COMPILING_MS });
+  await page.getByRole('button', { name: 'Owner' }).click();
+  await frame('owner')
     .getByText(/4 of 4 guardians confirmed/)
     .first()
     .waitFor({ timeout: COMPILING_MS });
@@ -95,6 +101,13 @@ it('stops the first node at a breakpoint, and restarts it from there when a libr
   edit('libs/protocol/src/api/admin/invites.ts', 'const DAY', "console.log('a saved library');\n$&");
   await untilRestarted();
   for (const name of ['Ada', 'Bruno', 'Chen', 'Dara']) expect(dev.output).toContain(`${name}: a saved library`);
+});
+
+it('starts over with new nodes that run the edited sources and have the new migration', async () => {
+  await page.getByRole('button', { name: 'Start over' }).click();
+  await page.getByText('Everything is back at the beginning.').waitFor({ timeout: COMPILING_MS });
+  await frame('guardian').getByText('A saved text').waitFor({ timeout: COMPILING_MS });
+  expect(await listInvites()).toMatchObject({ invites: [{ label: 'migrated', used: 1 }] });
 });
 
 it('leaves no process and no data after Ctrl-C', async () => {

@@ -2,14 +2,13 @@
  * Shows a node's web app on an origin of its own, so that each person has separate keys. Nodes forbid frames. This copy
  * of their page allows the playground's, and loads the scripts that skip time and fill in fields.
  */
-import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { request as send, type IncomingMessage } from 'node:http';
-import { text } from 'node:stream/consumers';
+import { json, text } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
 import { reply, type Handler } from './loopback-server.js';
 import type { ShiftedClock } from './shifted-clock.js';
-import type { DeviceSetup } from './views.js';
+import type { DeviceSetup, OwnerReport } from './views.js';
 
 interface Device {
   /** The node's listener that serves the app. */
@@ -17,16 +16,17 @@ interface Device {
   /** Vite's server, which then serves everything but the node's API. */
   readonly pages: string | undefined;
   readonly playground: string;
-  readonly setup: DeviceSetup;
+  /** Undefined until the story has this device. */
+  readonly setup: () => DeviceSetup | undefined;
+  readonly onReport: (report: OwnerReport) => Promise<void>;
   readonly scripts: { readonly start: string; readonly device: string };
   readonly clock: ShiftedClock;
 }
 
-const RUN = randomUUID();
 const API_PATH = /^(\/admin)?\/v1\//;
 const START_PAGE = '<!doctype html><title>Starting</title><script type="module" src="start.js"></script>';
 
-export function deviceProxy({ target, pages, playground, setup, scripts, clock }: Device): Handler {
+export function deviceProxy({ target, pages, playground, setup, onReport, scripts, clock }: Device): Handler {
   // Each module of an unbundled worker can get this code, so running it twice must not add up.
   const shiftTime = (): string =>
     `{ const now = (Date.realNow ??= Date.now); Date.now = () => now() + ${clock.skippedMs}; } `;
@@ -35,8 +35,15 @@ export function deviceProxy({ target, pages, playground, setup, scripts, clock }
     if (path === '/playground/start') return reply(response, 'text/html', START_PAGE);
     if (path === '/playground/start.js') return reply(response, 'text/javascript', scripts.start);
     if (path === '/playground/device.js') return reply(response, 'text/javascript', shiftTime() + scripts.device);
-    if (path === '/playground/setup')
-      return reply(response, 'application/json', JSON.stringify({ ...setup, run: RUN }));
+    if (path === '/playground/setup') {
+      const found = setup();
+      if (found === undefined) return reply(response, 'text/plain', 'The owner has not enrolled yet.', 404);
+      return reply(response, 'application/json', JSON.stringify(found));
+    }
+    if (path === '/playground/report' && method === 'POST') {
+      await onReport((await json(request)) as OwnerReport);
+      return reply(response, 'text/plain', '');
+    }
 
     const server = pages === undefined || API_PATH.test(path) ? target : pages;
     const own = {

@@ -1,11 +1,10 @@
 /** Four nodes with sample people, behind one link (docs/adr/development.md). */
 import { join } from 'node:path';
 import { DevFederation } from '../demo/dev-federation.js';
-import { MailSink } from '../demo/mail-sink.js';
 import { makeScratch } from '../demo/scratch-folder.js';
 import { servePlayground, type PageServers } from './serve-playground.js';
 import { ShiftedClock } from './shifted-clock.js';
-import type { Mail } from './views.js';
+import { Stage } from './stage.js';
 
 const PLAN = { guardians: 4, recoverThreshold: 3, approvalThreshold: 3, delaySeconds: 7 * 86_400 };
 export const say = (what: string): void => void process.stderr.write(`${what}\n`);
@@ -14,7 +13,7 @@ export const say = (what: string): void => void process.stderr.write(`${what}\n`
 interface Development {
   /** Runs before the nodes start. */
   prepare(federation: DevFederation): Promise<PageServers>;
-  /** Runs once the sample people are enrolled. */
+  /** Runs once the page is served. */
   watch(federation: DevFederation): Promise<void>;
 }
 
@@ -28,13 +27,7 @@ export async function runPlayground(development?: Development): Promise<never> {
     const federation = await DevFederation.make({ ...PLAN, folder: scratch.folder });
     scratch.atEnd(() => federation.killNow());
     const servers = await development?.prepare(federation);
-    await federation.start();
-    const mail: Mail[] = [];
-    const sink = await MailSink.start(say, (each) => mail.push(each));
-    for (const node of federation.nodes) await sink.serve(node);
-    await federation.found(() => undefined);
-    say('enrolling the sample people …');
-    const link = await servePlayground(federation, clock, mail, servers);
+    const link = await servePlayground(await Stage.open(federation, clock, say), servers);
     await development?.watch(federation);
     process.stdout.write(
       `\nOpen ${link}\n\nThe playground is no place for real secrets. Ctrl-C stops it and erases its guardians.\n`,

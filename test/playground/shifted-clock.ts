@@ -24,7 +24,16 @@ export class ShiftedClock {
   }
 
   skipTo(time: number): void {
-    this.#skippedMs = time - Date.now();
+    this.#shift(time - Date.now());
+  }
+
+  /** Returns to the real time. No node may be running, because it would see its clock jump back. */
+  reset(): void {
+    this.#shift(0);
+  }
+
+  #shift(skippedMs: number): void {
+    this.#skippedMs = skippedMs;
     // A node that read a half-written file would jump back.
     writeFileSync(`${this.file}.new`, String(this.#skippedMs));
     renameSync(`${this.file}.new`, this.file);

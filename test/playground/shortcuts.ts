@@ -1,9 +1,9 @@
-/** The playground's buttons. Each does through the nodes' consoles what operators could, and returns a sentence about it. */
+/** The playground's buttons. Each returns a sentence about what it did. Guardians act through their consoles, as operators could. */
 import { progressOfCase, type CaseView } from '@wardkeep/protocol/internal';
-import { until, type DevFederation } from '../demo/dev-federation.js';
+import { until } from '../demo/dev-federation.js';
 import type { DevNode } from '../demo/dev-node.js';
 import { ignoreCodes } from '../e2e/harness/wait.js';
-import type { ShiftedClock } from './shifted-clock.js';
+import type { Stage } from './stage.js';
 
 /** Guardians begin a wait at slightly different times. */
 const MARGIN_MS = 10 * 60_000;
@@ -63,10 +63,21 @@ async function matchHeirs(node: DevNode, { claimId, heirs, backups }: CaseView):
 }
 
 /** The visitor plays the first guardian, and these buttons play the others. */
-export function shortcuts(federation: DevFederation, clock: ShiftedClock): Record<string, () => Promise<string>> {
+export function shortcuts(stage: Stage): Record<string, () => Promise<string>> {
+  const { federation, clock } = stage;
   const { first } = federation;
   const others = (isUp: boolean): DevNode[] => federation.nodes.filter((node) => node !== first && node.isUp === isUp);
+  const switchOn = async (): Promise<void> => {
+    await Promise.all(others(false).map((node) => node.start()));
+    await federation.untilReady(federation.nodes);
+  };
   return {
+    async enrol() {
+      if (stage.story.isEnrolled) return '';
+      await switchOn();
+      await stage.story.skipEnrolment();
+      return 'Amina has made her backup without you.';
+    },
     async approve() {
       const cases = (await liveCases(first)).filter(({ status }) => status !== 'vetoed' && status !== 'released');
       const voters = others(true);
@@ -104,9 +115,12 @@ export function shortcuts(federation: DevFederation, clock: ShiftedClock): Recor
       return `${node.plan.name} is switched off. Three guardians are needed.`;
     },
     async on() {
-      await Promise.all(others(false).map((node) => node.start()));
-      await federation.untilReady(federation.nodes);
+      await switchOn();
       return 'All guardians are on.';
+    },
+    async restart() {
+      await stage.startOver();
+      return 'Everything is back at the beginning.';
     },
   };
 }

@@ -1,7 +1,14 @@
-/** What the playground's servers tell its pages. */
+/** What the playground's servers and its pages tell each other. */
 
 export const ROLES = ['owner', 'phone', 'heir', 'guardian'] as const;
 export type Role = (typeof ROLES)[number];
+
+/** A paper is drawn by the portal, on a copy of the device that printed it. */
+export const DEVICES = [...ROLES, 'kit', 'letter'] as const;
+export type Device = (typeof DEVICES)[number];
+
+/** The roles that have numbered steps. */
+export type Scene = Exclude<Role, 'guardian'>;
 
 export interface Mail {
   readonly from: string;
@@ -10,8 +17,10 @@ export interface Mail {
   readonly text: string;
 }
 
-/** How one person's device starts. */
+/** How one device starts. */
 export interface DeviceSetup {
+  /** A device that was prepared under another id is erased first. */
+  readonly id: string;
   /** The fragment of the first page, such as the code on a kit. */
   readonly link: string;
   /** The device state, for an owner who has enrolled already. */
@@ -21,11 +30,29 @@ export interface DeviceSetup {
   readonly answers: Readonly<Record<string, string>>;
 }
 
+/** What the owner's phone tells about her enrolment. */
+export interface OwnerReport {
+  /** The id of its setup. */
+  readonly id: string;
+  /** The device state. */
+  readonly keys: string | null;
+  readonly isPastWelcome: boolean;
+  /** The visitor has replaced the sample. The playground does not learn with what. */
+  readonly hasOwnMemorable: boolean;
+  readonly showsKit: boolean;
+}
+
 export interface PlaygroundView {
   readonly skippedMs: number;
   readonly guardians: readonly { readonly name: string; readonly isUp: boolean }[];
-  readonly people: readonly (Pick<DeviceSetup, 'answers'> & {
-    readonly role: Role;
+  readonly fingerprint: readonly string[];
+  /** The people whom a guardian may meet, as their documents name them. */
+  readonly documents: readonly string[];
+  /** The number of steps that are done, in each scene. */
+  readonly stepsDone: Readonly<Record<Scene, number>>;
+  /** The kit and the new phone are missing until the owner has enrolled. */
+  readonly devices: readonly (Pick<DeviceSetup, 'id' | 'answers'> & {
+    readonly name: Device;
     readonly origin: string;
     readonly mail: readonly Mail[];
   })[];

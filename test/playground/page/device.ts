@@ -1,5 +1,6 @@
 /** Runs in an app's page. Types the sample person's answers, and tells the playground which screen is open. */
 import type { DeviceSetup } from '../views.js';
+import { fetchSetup } from './setup.js';
 
 const filled = new WeakSet<Element>();
 
@@ -19,8 +20,7 @@ function fill(answers: DeviceSetup['answers']): void {
   }
 }
 
-void fetch('/playground/setup').then(async (response) => {
-  const { answers } = (await response.json()) as DeviceSetup;
+void fetchSetup().then(({ answers }) => {
   const onChange = (): void => {
     fill(answers);
     parent.postMessage(location.hash, '*');

@@ -2,6 +2,7 @@
 import { browserStore } from '../../../libs/client/dist/browser/store/browser-store.js';
 import { ADMIN_API, CSRF_HEADER } from '@wardkeep/protocol/internal';
 import type { DeviceSetup } from '../views.js';
+import { fetchSetup } from './setup.js';
 
 async function signIn(login: NonNullable<DeviceSetup['login']>): Promise<void> {
   const response = await fetch(ADMIN_API.logIn.path, {
@@ -12,14 +13,24 @@ async function signIn(login: NonNullable<DeviceSetup['login']>): Promise<void> {
   if (!response.ok) throw new Error(`signing in failed: ${await response.text()}`);
 }
 
+async function erase(): Promise<void> {
+  await browserStore().clear();
+  for (const name of await caches.keys()) await caches.delete(name);
+  localStorage.clear();
+}
+
 async function start(): Promise<void> {
-  const { link, keys, login, run } = (await (await fetch('setup')).json()) as DeviceSetup & { run: string };
-  // An earlier playground may have had the same port.
-  const isNew = localStorage.getItem('playground') !== run;
-  if (isNew) await (keys === undefined ? browserStore().clear() : browserStore().save(keys));
-  // The hints and the answers are in English.
-  if (isNew) localStorage.setItem('wardkeep-language', 'en');
-  localStorage.setItem('playground', run);
+  const { id, link, keys, login } = await fetchSetup();
+  // The visitor has started over, or an earlier playground had the same port.
+  if (localStorage.getItem('playground') !== id) {
+    await erase();
+    if (keys !== undefined) await browserStore().save(keys);
+    // The hints and the answers are in English.
+    localStorage.setItem('wardkeep-language', 'en');
+  }
+  // Each tab has its own.
+  if (sessionStorage.getItem('playground') !== id) sessionStorage.clear();
+  for (const storage of [localStorage, sessionStorage]) storage.setItem('playground', id);
   if (login !== undefined) await signIn(login);
   location.replace(`/${location.hash || link}`);
 }
