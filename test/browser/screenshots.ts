@@ -5,12 +5,17 @@
 import { copyFile, mkdir, mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import type { Browser, Page } from 'playwright-core';
 import { ROOT, run } from '#scripts/processes.mjs';
-import { RunningFederation } from '../e2e/harness/index.js';
+import { holdCeremony, RunningFederation, World } from '../e2e/harness/index.js';
+import { OWNER, SEEDS } from '../playground/sample-people.js';
 import { launchChromium } from './harness/chromium.js';
+import { clickContinue, passWelcome, typeIdentity, typeMemorable } from './harness/portal-steps.js';
 import { prepareScreens, type Screen, setDisplay, showScreen, finishAnimations } from './harness/screens.js';
+import { Person } from './harness/tab.js';
 
 const DOCS = join(ROOT, 'docs');
+const GUARDIANS = ['Ada', 'Bruno', 'Chen', 'Dara'];
 const LOOKS = (['phone', 'desktop'] as const).flatMap((size) => [[size, 'light'] as const, [size, 'dark'] as const]);
 
 async function usedPictures(): Promise<ReadonlySet<string>> {
@@ -26,17 +31,63 @@ async function showSettled(screen: Screen): Promise<void> {
   await finishAnimations(screen.page);
 }
 
+/** The tests' federations number their guardians, and pictures need names. */
+async function foundFederation(world: World): Promise<RunningFederation> {
+  const nodes = await Promise.all(GUARDIANS.map((name) => world.makeNode({ name })));
+  await Promise.all(nodes.map((node) => node.start()));
+  return new RunningFederation(world, nodes, await holdCeremony(nodes, { policies: { openEnrolment: true } }));
+}
+
+/** Takes the wanted pictures of a page. `settle` runs before each, once the window has its size. */
+type Photograph = (page: Page, name: string, settle: () => Promise<void>) => Promise<void>;
+
+/** The first and the last screen of a newcomer's enrolment from an invite link. */
+async function photographEnrolment(
+  browser: Browser,
+  federation: RunningFederation,
+  photograph: Photograph,
+): Promise<void> {
+  const newcomer = await Person.with(browser);
+  const page = await newcomer.open(`${federation.at(1).url}/#${(await federation.createInvite()).code}`);
+  const showTop = async (): Promise<void> => {
+    await page.getByRole('heading', { level: 1 }).click();
+    await page.evaluate(() => window.scrollTo(0, 0));
+    await finishAnimations(page);
+  };
+  await page.getByRole('radio').first().waitFor();
+  await typeIdentity(page, OWNER.identity);
+  await photograph(page, 'portal-welcome', showTop);
+  await passWelcome(page, OWNER.identity);
+  await page.getByRole('textbox', { name: 'Wallet seed' }).fill(SEEDS.owner);
+  await page.getByText(/Valid seed/).waitFor();
+  await clickContinue(page);
+  await typeMemorable(page, OWNER.memorable);
+  await page.getByLabel('Email for warnings').fill(OWNER.mail);
+  await page.getByRole('button', { name: 'Protect it now' }).click();
+  await page.waitForURL(/#\/kit\//);
+  // The line about what is left for later is complete once the guardians have answered.
+  await page.getByRole('status').filter({ hasText: /email/ }).waitFor();
+  await photograph(page, 'portal-protected', showTop);
+  await newcomer.context.close();
+}
+
 async function photographScreens(folder: string, isWanted: (file: string) => boolean): Promise<void> {
-  const [browser, federation] = await Promise.all([launchChromium(), RunningFederation.found({ guardians: 3 })]);
+  const photograph: Photograph = async (page, name, settle) => {
+    for (const [size, colorScheme] of LOOKS) {
+      const file = `${name}-${size}-${colorScheme}.png`;
+      if (!isWanted(file)) continue;
+      await setDisplay(page, size, colorScheme);
+      await settle();
+      await page.screenshot({ path: join(folder, file) });
+    }
+  };
+  const browser = await launchChromium();
+  const world = new World();
   try {
+    const federation = await foundFederation(world);
+    await photographEnrolment(browser, federation, photograph);
     for (const screen of (await prepareScreens(browser, federation)).screens) {
-      for (const [size, colorScheme] of LOOKS) {
-        const file = `${screen.name}-${size}-${colorScheme}.png`;
-        if (!isWanted(file)) continue;
-        await setDisplay(screen.page, size, colorScheme);
-        await showSettled(screen);
-        await screen.page.screenshot({ path: join(folder, file) });
-      }
+      await photograph(screen.page, screen.name, () => showSettled(screen));
       if (screen.name === 'portal-letters') {
         await setDisplay(screen.page, 'desktop', 'light');
         await showSettled(screen);
@@ -45,7 +96,7 @@ async function photographScreens(folder: string, isWanted: (file: string) => boo
     }
   } finally {
     await browser.close();
-    await federation.close();
+    await world.close();
   }
 }
 
