@@ -1,34 +1,13 @@
 /** Everything that a visitor can change: the nodes, their clock, the mail and the story. */
-import { type CaseStage, type CaseSummary, progressOfCase } from '@wardkeep/protocol/internal';
+import type { CaseSummary } from '@wardkeep/protocol/internal';
 import { rm } from 'node:fs/promises';
 import type { DevFederation } from '../demo/dev-federation.js';
 import { DevNode } from '../demo/dev-node.js';
 import { MailSink } from '../demo/mail-sink.js';
+import { claimStepsDone } from './claim-steps.js';
 import type { ShiftedClock } from './shifted-clock.js';
 import { Story } from './story.js';
 import type { Mail, PlaygroundView } from './views.js';
-
-/** Of a claim's four steps: opening it, the approvals, the wait and the release. After a claim that failed, she begins again. */
-const CLAIM_STEPS_DONE: Readonly<Record<CaseStage, number>> = {
-  unadmitted: 1,
-  voting: 1,
-  approved: 1,
-  matching: 1,
-  waiting: 2,
-  locked: 3,
-  ready: 3,
-  released: 4,
-  rejected: 0,
-  vetoed: 0,
-  withdrawn: 0,
-  expired: 0,
-};
-
-/** @param cases - newest first */
-function claimStepsDone(cases: readonly CaseSummary[], kind: CaseSummary['kind']): number {
-  const newest = cases.find((each) => each.kind === kind && !each.practice);
-  return newest === undefined ? 0 : CLAIM_STEPS_DONE[progressOfCase(newest).stage];
-}
 
 /** Starts new nodes, and founds their federation. */
 async function beginStory(federation: DevFederation, sink: MailSink): Promise<Story> {

@@ -10,6 +10,9 @@ export type Device = (typeof DEVICES)[number];
 /** The roles that have numbered steps. */
 export type Scene = Exclude<Role, 'guardian'>;
 
+/** The number of a scene's steps that are done. A claim that the owner has stopped has no next step. */
+export type StepsDone = number | 'stopped';
+
 export interface Mail {
   readonly from: string;
   readonly to: string;
@@ -48,8 +51,7 @@ export interface PlaygroundView {
   readonly fingerprint: readonly string[];
   /** The people whom a guardian may meet, as their documents name them. */
   readonly documents: readonly string[];
-  /** The number of steps that are done, in each scene. */
-  readonly stepsDone: Readonly<Record<Scene, number>>;
+  readonly stepsDone: Readonly<Record<Scene, StepsDone>>;
   /** The kit and the new phone are missing until the owner has enrolled. */
   readonly devices: readonly (Pick<DeviceSetup, 'id' | 'answers'> & {
     readonly name: Device;

@@ -1,5 +1,5 @@
 /** The playground's own page: the switch between people, their steps, papers and mailboxes, and the buttons. */
-import { type Device, DEVICES, type Mail, type PlaygroundView, type Role } from '../views.js';
+import { type Device, DEVICES, type Mail, type PlaygroundView, type Role, type StepsDone } from '../views.js';
 
 const POLL_MS = 1000;
 /** Until a backup is made or a claim is open, a reloaded device starts from its invite or paper again. */
@@ -52,12 +52,14 @@ function showAnswers(answers: Readonly<Record<string, string>>): void {
 }
 
 /** Marks the current step of the chosen scene, and the button that takes it. */
-function showSteps(done: number): void {
+function showSteps(stepsDone: StepsDone): void {
+  const done = stepsDone === 'stopped' ? -1 : stepsDone;
+  byId('stopped').hidden = stepsDone !== 'stopped';
   const steps = all(`article[data-role=${role}] ol > li`);
   for (const step of all('[aria-current]')) step.removeAttribute('aria-current');
   for (const [at, step] of steps.entries()) step.classList.toggle('done', at < done);
   steps[done]?.setAttribute('aria-current', 'step');
-  for (const end of all('.end')) end.hidden = done < steps.length;
+  for (const end of all('article .end')) end.hidden = done < steps.length;
   for (const button of all('#shortcuts button'))
     button.classList.toggle('next', button.id === steps[done]?.dataset.button);
 }
