@@ -1,4 +1,4 @@
-//! The cryptography that an interpreter runs too slowly, from dalek and RustCrypto. These are bare operations: the
+//! The cryptography that an interpreter runs too slowly, from Rust libraries. These are bare operations: the
 //! TypeScript decides which keys, points and signatures are acceptable, and tests each function when it starts.
 
 use super::bytes::{Bytes, invalid};
@@ -6,14 +6,13 @@ use crate::BoxError;
 use argon2::{Algorithm, Argon2, Block, Params, Version};
 use curve25519_dalek::{MontgomeryPoint, RistrettoPoint, Scalar, ristretto::CompressedRistretto};
 use ed25519_dalek::{Signature, Signer, SigningKey, Verifier, VerifyingKey};
-use ml_kem::{EncapsulateDeterministic, EncodedSizeUser, KemCore, MlKem768, kem::Decapsulate};
+use fips203::ml_kem_768::{CipherText, DecapsKey, EncapsKey, KG};
+use fips203::traits::{Decaps, Encaps, KeyGen, SerDes};
 use rquickjs::{Ctx, Exception, Object, Result, prelude::Func};
 use sha2::{Digest, Sha256, Sha512};
 use sha3::{Sha3_256, Shake256, digest::ExtendableOutput};
 use zeroize::Zeroize;
 
-type KemSecretKey = <MlKem768 as KemCore>::DecapsulationKey;
-type KemPublicKey = <MlKem768 as KemCore>::EncapsulationKey;
 type Unary = fn(Bytes) -> Result<Bytes>;
 type Binary = fn(Bytes, Bytes) -> Result<Bytes>;
 
@@ -26,7 +25,7 @@ const UNARY: &[(&str, Unary)] = &[
     ("x25519PublicKey", |secret| Ok(Bytes::copy(MontgomeryPoint::mul_base_clamped(*secret.array()?).0))),
     ("ristrettoFromHash", |hash| Ok(encode(RistrettoPoint::from_uniform_bytes(hash.array()?)))),
     ("ristrettoMultiplyBase", |factor| Ok(encode(RistrettoPoint::mul_base(&scalar(factor)?)))),
-    ("mlKemPublicKey", |seed| Ok(Bytes::copy(ml_kem_keys(seed)?.1.as_bytes()))),
+    ("mlKemPublicKey", |seed| Ok(Bytes::copy(ml_kem_keys(seed)?.0.into_bytes()))),
 ];
 
 const BINARY: &[(&str, Binary)] = &[
@@ -98,21 +97,21 @@ fn encode(point: RistrettoPoint) -> Bytes {
     Bytes::copy(point.compress().0)
 }
 
-fn ml_kem_keys(seed: Bytes) -> Result<(KemSecretKey, KemPublicKey)> {
+fn ml_kem_keys(seed: Bytes) -> Result<(EncapsKey, DecapsKey)> {
     match seed.as_ref().as_chunks::<32>() {
-        ([d, z], []) => Ok(MlKem768::generate_deterministic(d.into(), z.into())),
+        ([d, z], []) => Ok(KG::keygen_from_seed(*d, *z)),
         _ => Err(invalid("ML-KEM seed")),
     }
 }
 
 fn ml_kem_encapsulate(public: Bytes, message: Bytes) -> Result<Bytes> {
-    let (ciphertext, secret) = KemPublicKey::from_bytes(public.array::<1184>()?.into())
-        .encapsulate_deterministic(message.array::<32>()?.into())
-        .map_err(|_| invalid("ML-KEM key"))?;
-    Ok(Bytes([ciphertext.as_slice(), secret.as_slice()].concat().into()))
+    let key = EncapsKey::try_from_bytes(*public.array()?).map_err(|_| invalid("ML-KEM key"))?;
+    let (secret, ciphertext) = key.encaps_from_seed(message.array()?);
+    Ok(Bytes([ciphertext.into_bytes().as_slice(), &secret.into_bytes()].concat().into()))
 }
 
 fn ml_kem_decapsulate(seed: Bytes, ciphertext: Bytes) -> Result<Bytes> {
-    let secret = ml_kem_keys(seed)?.0.decapsulate(ciphertext.array::<1088>()?.into());
-    secret.map(Bytes::copy).map_err(|_| invalid("ML-KEM ciphertext"))
+    let key = ml_kem_keys(seed)?.1;
+    let secret = CipherText::try_from_bytes(*ciphertext.array()?).and_then(|ciphertext| key.try_decaps(&ciphertext));
+    secret.map(|secret| Bytes::copy(secret.into_bytes())).map_err(|_| invalid("ML-KEM ciphertext"))
 }
