@@ -52,6 +52,11 @@ describe('the single file', () => {
     for (const name of ['URL', 'TextDecoder', 'AbortSignal', 'crypto', 'setTimeout']) expect(name in realm).toBe(false);
   });
 
+  it('offers the other spellings of a name, which a host cannot import from the protocol package', () => {
+    const typed = { surname: 'Uddin', givenNames: 'Md.Jamal', dateOfBirth: '1979-03-04' };
+    expect(Wardkeep.otherSpellings(typed, Date.now())).toEqual([{ ...typed, givenNames: 'Md. Jamal' }]);
+  });
+
   it('is ASCII, and names no WebAssembly instance, worker or Node.js module', () => {
     expect(source.match(/[^\0-~]|WebAssembly\.(inst|comp)|new Worker|["']node:\w|\bimport\(/g)).toBeNull();
   });

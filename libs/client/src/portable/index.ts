@@ -16,6 +16,7 @@ export {
   FEDIMINT_WALLET_KIND,
   mergeFedimintInvites,
   normalizeIdentity,
+  otherSpellings,
   parseFedimintWallet,
   ProtocolError,
 } from '@wardkeep/protocol/internal';

@@ -27,9 +27,10 @@ import type { RestoreStep, RestoreWalletRequest, WalletRestore } from './restora
 import { restoreStepOf } from './restore-step.js';
 
 /**
- * Opens or continues the user's claim, and returns what to show. Call it until the status is `restored`, also after a
- * restart. Once the claim is ready and `memorable` is given, it opens her backups as `restoreBackups` does. It takes over
- * this app's, and another app's only with `takesOver`.
+ * Opens or continues the user's claim, and returns what to show. Call it again while the status is `waiting`, also after
+ * a restart. Every other status needs the user, and `stopped` does not pass by waiting. Once the claim is ready and
+ * `memorable` is given, it opens her backups as `restoreBackups` does. It takes over this app's, and another app's only
+ * with `takesOver`.
  *
  * It returns a wallet again until `checkWallets` is given that wallet or `finishRecovery` is called, so nothing is lost
  * if the app dies before it has saved the mnemonic.
