@@ -28,6 +28,20 @@ describe("the crate's bindings", () => {
     expect(constants.filter((name) => !codes.includes(`"${name}"`))).toEqual(['FEDIMINT_WALLET_KIND']);
   });
 
+  it('document every type (add it to bindings/docs.ts if TypeScript has no place for a comment)', () => {
+    const text = Object.values(renderBindings()).join('\n');
+    const types = [...text.matchAll(/^(.*)\n(?:#\[.*\n)+pub (?:struct|enum) (\w+)/gm)];
+    expect(types.length).toBeGreaterThan(40);
+    expect(types.filter(([, above]) => !above!.startsWith('///')).map(([, , name]) => name)).toEqual([]);
+  });
+
+  it("list the errors of the client README's table under protect_wallet", () => {
+    const [docs] = /^impl Client.*?pub async fn protect_wallet/ms.exec(read('libs/rust/src/api/protect.rs'))!;
+    const codes = section.match(/(?<=^\| (?:`\w+`, )?`)[A-Z_]+(?=`)/gm)!;
+    expect(codes).toContain('WRONG_MEMORABLE');
+    expect(codes.filter((code) => !docs.includes(`ErrorCode::${pascal(code.toLowerCase())}`))).toEqual([]);
+  });
+
   it.each(Object.keys(CRATE_ERRORS))('have a Rust test that expects %s', (code) => {
     expect(listFiles(ROOT, ['libs/rust/tests']).map(read).join()).toContain(`ErrorCode::${pascal(code.toLowerCase())}`);
   });

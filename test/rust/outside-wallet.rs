@@ -3,7 +3,8 @@
 mod readme;
 
 use serde_json::json;
-use wardkeep::{BoxError, ProtectWalletRequest};
+use std::time::Duration;
+use wardkeep::{BoxError, ProtectWalletRequest, WalletRestore};
 
 #[tokio::main]
 async fn main() -> Result<(), BoxError> {
@@ -11,10 +12,22 @@ async fn main() -> Result<(), BoxError> {
     let ProtectWalletRequest { wallet, invite, identity, memorable, .. } = request;
     let owner = readme::Owner { invite: invite.unwrap(), identity: identity.unwrap(), memorable: memorable.unwrap() };
     let client = readme::start(&folder, &[7; 32]).await?;
+    // The spec reads one file in place of a screen, and holds the loop with another.
+    let wait = async |shown: &WalletRestore| {
+        std::fs::write(format!("{folder}.next"), json!(shown).to_string()).unwrap();
+        std::fs::rename(format!("{folder}.next"), format!("{folder}.screen")).unwrap();
+        loop {
+            tokio::time::sleep(Duration::from_millis(200)).await;
+            if !std::fs::exists(format!("{folder}.hold")).unwrap() {
+                break;
+            }
+        }
+    };
     let result = match step.as_str() {
+        "guardians" => json!(readme::guardians(&client, &owner.invite).await?),
         "protect" => json!(readme::protect(&client, wallet, owner, "ada@example.org".into()).await?),
         "check" => json!(readme::check(&client, &[wallet], |_| true).await?),
-        _ => json!(readme::restore(&client, wallet.app, owner).await?),
+        _ => json!(readme::restore(&client, &wallet.app, owner, step == "start-again", wait).await?),
     };
     println!("{result}");
     Ok(())

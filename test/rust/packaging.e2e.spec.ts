@@ -1,4 +1,5 @@
 // @tier full
+import { existsSync } from 'node:fs';
 import { cp, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -79,21 +80,29 @@ describeWith(['cargo'], 'the crate outside the checkout', () => {
       const input = JSON.stringify([step, device, { wallet, invite, identity, memorable: 'the blue boat at Arosa' }]);
       return JSON.parse(await outputOf(join(TARGET, 'debug/outside-wallet'), [], { cwd, input, env: { PATH: '' } }));
     };
-    const approve = async (device: string) => {
-      const claim = await run('restore', device);
+    /** Runs the README's loop to its end. While it first waits, guardians approve its claim and `meanwhile` runs. */
+    const restore = async (step: string, meanwhile?: () => Promise<unknown>) => {
+      const [screen, hold] = [join(cwd, 'next.screen'), join(cwd, 'next.hold')];
+      await Promise.all([rm(screen, { force: true }), writeFile(hold, '')]);
+      const ended = run(step, 'next');
+      await Promise.race([ended, waitFor('the words', async () => existsSync(screen))]);
+      const claim = JSON.parse(await readFile(screen, 'utf8'));
       await approveOn(federation.nodes, claim, identity);
       for (const node of federation.nodes)
         await waitFor(
           'approval',
           async () => (await node.get(`/admin/v1/cases/${claim.claimId}`)).status === 'approved',
         );
+      await meanwhile?.();
+      await rm(hold);
+      return ended;
     };
+    const { guardians } = await run('guardians', 'phone');
+    expect(guardians).toMatchObject([1, 2, 3].map((index) => ({ name: `Guardian ${index}` })));
     await run('protect', 'phone');
-    await approve('thief');
-    await run('check', 'phone');
-    expect(await run('restore', 'thief')).toMatchObject({ status: 'stopped', reason: 'vetoed' });
-    await approve('next');
-    expect(await run('restore', 'next')).toMatchObject({ status: 'restored', wallets: [wallet] });
+    for (const step of ['restore', 'start-again'])
+      expect(await restore(step, () => run('check', 'phone'))).toMatchObject({ status: 'stopped', reason: 'vetoed' });
+    expect(await restore('start-again')).toMatchObject({ status: 'restored', wallets: [wallet] });
   }
 
   it.each(['exit 127', 'echo cargo 1.65.0'])('is left out of the archives if cargo does `%s`', async (cargo) => {

@@ -4,12 +4,23 @@ use crate::engine::{self, Call, Event, Host, SharedStore};
 use crate::{Error, ErrorCode, Http, RustlsHttp, Store};
 use serde::{Serialize, de::DeserializeOwned};
 use std::sync::{Arc, mpsc};
+use std::time::UNIX_EPOCH;
 use tokio::runtime::Handle;
 use tokio::sync::{oneshot, watch};
 
 /// One device's client. Clones share its engine and store, and calls may overlap.
 ///
 /// A call that has been polled runs to its end, even if its future or the client is dropped.
+///
+/// # Errors
+///
+/// Each call lists its likely errors. Guardians can refuse with other codes too, so show the `message` of one that you do
+/// not expect. Every call can also fail with these:
+///
+/// - [`ErrorCode::StoreFailed`]: repeat the call once the store works.
+/// - [`ErrorCode::StateMalformed`], [`ErrorCode::StateUnsupported`]: the store's text is damaged, or from a later release.
+/// - [`ErrorCode::EngineStopped`]: close the client, open another, and repeat the call.
+/// - [`ErrorCode::CallFailed`]: an error without a code, such as a lack of memory. The client remains usable.
 #[derive(Clone, Debug)]
 pub struct Client(Arc<Connection>);
 
@@ -36,11 +47,20 @@ impl Drop for Connection {
 impl Client {
     /// Starts the engine on a thread of its own. The store, HTTP and Argon2id run as tasks of the current tokio runtime,
     /// which needs I/O and time enabled, and must keep running.
+    ///
+    /// # Errors
+    ///
+    /// [`ErrorCode::HostInvalid`] outside a tokio runtime, [`ErrorCode::HttpFailed`] if TLS cannot be set up, and
+    /// [`ErrorCode::EngineStopped`] if the engine cannot start. Only the first call reads the store.
     pub async fn open(store: impl Store) -> Result<Self, Error> {
         Self::open_with_http(store, RustlsHttp::new()?).await
     }
 
     /// As [`Client::open`], with another way to reach the guardians.
+    ///
+    /// # Errors
+    ///
+    /// As [`Client::open`], except for TLS.
     pub async fn open_with_http(store: impl Store, http: impl Http) -> Result<Self, Error> {
         Self::open_with_script(store, http, None).await
     }
@@ -72,11 +92,20 @@ impl Client {
     /// Calls an operation that has no typed method, such as `renew`, by its TypeScript name. `arguments` is a tuple or
     /// array of those after the context, where `None` omits one. Use [`SecretBytes`](crate::SecretBytes) for its
     /// namesake, and `{"$bytes": base64url}` for a `Uint8Array`. Beware that a `serde_json::Value` prints its secrets.
+    ///
+    /// # Errors
+    ///
+    /// Those of the operation, [`ErrorCode::InputInvalid`] for an unknown operation or arguments that are no tuple or
+    /// array, and [`ErrorCode::CallFailed`] if the result is no `T`. The operation has then run.
     pub async fn call<T: DeserializeOwned>(&self, operation: &str, arguments: impl Serialize) -> Result<T, Error> {
         self.run(operation, true, arguments).await
     }
 
     /// As [`Client::call`], for a function that takes no context, such as `assessMemorable`.
+    ///
+    /// # Errors
+    ///
+    /// As [`Client::call`].
     pub async fn call_plain<T: DeserializeOwned>(&self, function: &str, arguments: impl Serialize) -> Result<T, Error> {
         self.run(function, false, arguments).await
     }
@@ -98,6 +127,11 @@ impl Client {
             .and_then(serde_json::from_value::<Result<T, Error>>)
             .map_err(|_| Error::new(ErrorCode::CallFailed, format!("the result of {name} has an unexpected type")))?
     }
+}
+
+/// Milliseconds since 1970, or 0 if the clock is set before that.
+pub(crate) fn now_ms() -> u128 {
+    UNIX_EPOCH.elapsed().unwrap_or_default().as_millis()
 }
 
 fn stopped() -> Error {

@@ -15,10 +15,13 @@ pub trait Http: Send + Sync + 'static {
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct HttpRequest {
+    /// The whole address, with any query.
     pub url: String,
     /// `GET` or `POST`.
     pub method: String,
+    /// Send all of them.
     pub headers: HashMap<String, String>,
+    /// `None` if the request has none.
     pub body: Option<SecretBytes>,
     /// Stop reading a longer body, and fail.
     pub max_response_bytes: usize,
@@ -27,9 +30,11 @@ pub struct HttpRequest {
 /// A response with any status.
 #[derive(Clone, Debug)]
 pub struct HttpResponse {
+    /// The HTTP status code.
     pub status: u16,
     /// At least `Content-Type` and `Retry-After`, if the response has them. The case of names does not matter.
     pub headers: HashMap<String, String>,
+    /// The whole body, which may be empty.
     pub body: SecretBytes,
 }
 
@@ -38,7 +43,11 @@ pub struct HttpResponse {
 pub struct RustlsHttp(reqwest::Client);
 
 impl RustlsHttp {
-    /// Fails with [`ErrorCode::HttpFailed`] if TLS cannot be set up.
+    /// Sets up a pool of connections, which clones share.
+    ///
+    /// # Errors
+    ///
+    /// [`ErrorCode::HttpFailed`] if TLS cannot be set up.
     pub fn new() -> Result<Self, Error> {
         let builder = reqwest::Client::builder().use_rustls_tls().redirect(reqwest::redirect::Policy::none());
         builder.build().map(Self).map_err(|error| Error::wrap(ErrorCode::HttpFailed, error))

@@ -1,10 +1,13 @@
 #![doc = include_str!("../README.md")]
 #![deny(unsafe_code)]
+// The tests turn warnings into errors. `test/rust/bindings/docs.ts` documents what has no comment in TypeScript.
+#![warn(missing_docs, clippy::missing_errors_doc)]
 
 // `npm run docs:reference` generates this module from the TypeScript.
 #[rustfmt::skip]
 mod api;
 mod client;
+mod constructors;
 mod engine;
 mod error;
 mod http;

@@ -34,8 +34,10 @@ pub struct FileStore(Arc<Mutex<Folder>>);
 impl FileStore {
     /// Creates the folder if it is missing. `key` must be random, and belongs in the platform's keychain.
     ///
-    /// Fails with [`ErrorCode::StateBusy`], [`ErrorCode::StoreUnreadable`] or [`ErrorCode::StoreFailed`], and then
-    /// leaves the state as it is.
+    /// # Errors
+    ///
+    /// [`ErrorCode::StateBusy`] if another store has the folder, [`ErrorCode::StoreUnreadable`] for a wrong key or a
+    /// damaged file, and [`ErrorCode::StoreFailed`] if the folder cannot be used. Each leaves the state as it is.
     pub async fn open(folder: impl Into<PathBuf>, key: &[u8; 32]) -> Result<Self, Error> {
         let (path, cipher) = (folder.into(), XChaCha20Poly1305::new(key.into()));
         let opened = blocking(move || Folder::open(&path, cipher)).await;

@@ -5,10 +5,11 @@ import { DEFAULT_INHERITANCE, EMPTY_PLAN } from '@wardkeep/protocol/internal';
 export const CALLS: Readonly<Record<string, readonly string[]>> = {
   wallet: ['parseFedimintWallet', 'encodeFedimintWallet', 'mergeFedimintInvites', 'findFedimintInvite'],
   heirs: ['join', 'nameExecutors', 'generateSecretPhrase'],
+  guardians: ['fetchGuardians', 'readGuardians'],
   protect: ['protectWallet', 'canEnrolWithoutSpare'],
   check: ['checkWallets'],
   respond: ['checkIn', 'veto', 'fetchConditions', 'chooseConditions'],
-  restore: ['restoreWallet'],
+  restore: ['restoreWallet', 'otherSpellings'],
   finish: ['restoreDeletedWill', 'finishRecovery', 'withdrawClaim', 'dropClaim'],
 };
 
@@ -48,7 +49,7 @@ export const GIVEN: Readonly<Record<string, string>> = {
 /** The text that `Debug` may show. All other text becomes a `Secret`, so that a new member is hidden by default. */
 export const SHOWN = [
   /^(id|\w+Id|backup|conditions|insteadOf|digest|nonce)$/,
-  /^(app|fileName|kind|label|message|words)$/,
+  /^(app|fileName|fingerprint|kind|label|message|words)$/,
   /^(contact|dateOfBirth|givenNames|language|mail|name|surname)$/,
 ];
 

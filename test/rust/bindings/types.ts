@@ -2,6 +2,7 @@
 import ts from 'typescript';
 import { commentOf } from '../../reference/source.js';
 import { DEFAULTS, GIVEN, NAMES, NUMBERS, PICKED, SHOWN } from './choices.js';
+import { documented } from './docs.js';
 import { docLines, docsOf, indent, pascal, snake } from './text.js';
 
 /** Where a type is used. Apps construct inputs, so those are not `non_exhaustive`. */
@@ -26,6 +27,7 @@ const alternatives = (type: ts.Type): readonly ts.Type[] => (type.isUnion() ? ty
 const has = (type: ts.Type, flags: ts.TypeFlags): boolean => alternatives(type).some((each) => each.flags & flags);
 const isText = (type: ts.Type): boolean =>
   type.isIntersection() ? type.types.some(isText) : has(type, ts.TypeFlags.String);
+const byName = (a: { name: string }, b: { name: string }): number => (a.name < b.name ? -1 : 1);
 const shapeOf = (lines: readonly string[]): string =>
   String(lines.filter((line) => !line.trim().startsWith('///')).sort());
 
@@ -105,7 +107,8 @@ export class RustTypes {
     // A required member that may be null is a choice for the app, such as whether heirs need a phrase.
     const isChoice = (member: ts.Type) => has(member, Null) && !has(member, Undefined);
     const hasDefault = isStruct && !type.getProperties().some((each) => isChoice(this.checker.getTypeOfSymbol(each)));
-    const fresh = { name, module: this.module, docs: docsOf(symbol, this.checker), lines, isStruct, hasDefault };
+    const docs = documented(docsOf(symbol, this.checker), name);
+    const fresh = { name, module: this.module, docs, lines, isStruct, hasDefault };
     const declaration = this.#declarations.get(name) ?? { ...fresh, isInput: false };
     if (shapeOf(declaration.lines) !== shapeOf(lines)) throw new Error(`two different types are named ${name}`);
     declaration.isInput ||= place.isInput;
@@ -121,12 +124,18 @@ export class RustTypes {
       ...indent(lines),
       '}',
     ];
-    if (parts.every((each) => each.isStringLiteral()))
-      return block('rename_all = "kebab-case"', 'enum', parts.map((each) => `${variantName(each)},`).sort());
+    if (parts.every((each) => each.isStringLiteral())) {
+      const variants = parts.map((each) => ({
+        name: variantName(each),
+        docs: documented([], place.owner, each.value),
+      }));
+      const lines = variants.sort(byName).flatMap(({ name, docs }) => [...docs, `${name},`]);
+      return block('rename_all = "kebab-case"', 'enum', lines);
+    }
     const tag = type.isUnion() && ['type', 'status'].find((each) => type.getProperty(each));
     if (tag) {
       const variants = parts.flatMap((each) => this.#variants(each, tag, place));
-      const lines = variants.sort((a, b) => (a.name < b.name ? -1 : 1)).flatMap((each) => each.lines);
+      const lines = variants.sort(byName).flatMap((each) => each.lines);
       return block(`tag = "${tag}", rename_all = "kebab-case", rename_all_fields = "camelCase"`, 'enum', lines);
     }
     const members = type.getProperties().filter(({ name }) => PICKED[place.owner]?.includes(name) ?? true);
@@ -137,31 +146,31 @@ export class RustTypes {
   #variants(type: ts.Type, tag: string, place: Place): { name: string; lines: string[] }[] {
     const symbol = type.getProperty(tag)!;
     const node = symbol.declarations![0]!;
-    const docs = docLines(commentOf(node) || commentOf(node.parent));
+    const own = docLines(commentOf(node) || commentOf(node.parent));
     const members = type.getProperties().filter((each) => each !== symbol);
     const fields = indent(this.#fields(members, '', place));
-    return alternatives(this.checker.getTypeOfSymbol(symbol))
-      .map(variantName)
-      .map((name) => ({ name, lines: [...docs, '#[non_exhaustive]', `${name} {`, ...fields, '},'] }));
+    return alternatives(this.checker.getTypeOfSymbol(symbol)).map((each) => {
+      const name = variantName(each);
+      const docs = documented(own, place.owner, (each as ts.StringLiteralType).value);
+      return { name, lines: [...docs, '#[non_exhaustive]', `${name} {`, ...fields, '},'] };
+    });
   }
 
   /** Sorted, because the compiler's order depends on which types it has met before. */
   #fields(members: readonly ts.Symbol[], visibility: string, place: Place): string[] {
-    return members
-      .toSorted((a, b) => (a.name < b.name ? -1 : 1))
-      .flatMap((symbol) => {
-        const type = this.checker.getTypeOfSymbol(symbol);
-        const isOptional = (symbol.flags & ts.SymbolFlags.Optional) !== 0;
-        const isFlag = /^(boolean|true) \| undefined$/.test(this.checker.typeToString(type));
-        const rust = isFlag ? 'bool' : this.translate(type, { ...place, member: symbol.name });
-        const skip = `#[serde(default, skip_serializing_if = "${isFlag ? 'std::ops::Not::not' : 'Option::is_none'}")]`;
-        const field = `${visibility}${snake(symbol.name)}: ${rust},`;
-        // `None` omits an optional member, so what its comment says of null does not apply.
-        const docs = docsOf(symbol, this.checker).map((line) =>
-          isOptional ? line.replace(/\. `None` [^.]+\./, '.') : line,
-        );
-        return [...docs, ...(isOptional ? [skip] : []), field];
-      });
+    return members.toSorted(byName).flatMap((symbol) => {
+      const type = this.checker.getTypeOfSymbol(symbol);
+      const isOptional = (symbol.flags & ts.SymbolFlags.Optional) !== 0;
+      const isFlag = /^(boolean|true) \| undefined$/.test(this.checker.typeToString(type));
+      const rust = isFlag ? 'bool' : this.translate(type, { ...place, member: symbol.name });
+      const skip = `#[serde(default, skip_serializing_if = "${isFlag ? 'std::ops::Not::not' : 'Option::is_none'}")]`;
+      const field = `${visibility}${snake(symbol.name)}: ${rust},`;
+      // `None` omits an optional member, so what its comment says of null does not apply.
+      const docs = documented(docsOf(symbol, this.checker), place.owner, symbol.name).map((line) =>
+        isOptional ? line.replace(/\. `None` [^.]+\./, '.') : line,
+      );
+      return [...docs, ...(isOptional ? [skip] : []), field];
+    });
   }
 }
 

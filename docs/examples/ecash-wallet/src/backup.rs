@@ -40,7 +40,11 @@ impl Backup {
         let meta = wallet.consensus_meta().await?;
         let invite = self.0.find_fedimint_invite(&meta).await?;
         let invite = invite.context("this federation names no Wardkeep guardians")?;
-        request.invite = Some(Invite::Meta(meta));
+        let meta = Invite::Meta(meta);
+        let FederationGuardians { name, guardians, .. } = self.0.fetch_guardians(&meta).await?;
+        let names: Vec<_> = guardians.into_iter().map(|guardian| guardian.name).collect();
+        println!("The guardians of {name} will keep your backup: {}", names.join(", "));
+        request.invite = Some(meta);
         request.identity = Some(ask_identity("Your")?);
         let memorable = ask("Memorable information")?;
         ensure!(ask("The same again")? == memorable, "the entries differ");
@@ -48,7 +52,7 @@ impl Backup {
         let phrase = ask("Phrase for your heir, or nothing for no heir")?;
         if !phrase.is_empty() {
             let identity = ask_identity("Your heir's")?;
-            let heir = ExecutorInput { identity, ..Default::default() };
+            let heir = ExecutorInput::new(identity);
             self.0.join(&invite).await?;
             let heirs = self.0.name_executors(&[heir], None).await?;
             request.inheritance = Some(InheritanceToEnrol {
@@ -67,8 +71,7 @@ impl Backup {
             if let WalletNotice::Claim { claim_id, backup_id, federation_id, .. } = notice
                 && ask("Someone claims your backup. Type veto to stop them")? == "veto"
             {
-                let federation_id = Some(federation_id);
-                let outcomes = self.0.veto(&VetoInput { claim_id, backup_id, federation_id }).await?;
+                let outcomes = self.0.veto(&VetoInput::new(federation_id, backup_id, claim_id)).await?;
                 if outcomes.iter().any(|outcome| outcome.is_void) {
                     println!("NOT STOPPED: your guardians believe that this device is stolen. Call them today.");
                 } else {
@@ -81,12 +84,7 @@ impl Backup {
 
     /// Takes the restore as far as guardians allow. True once the wallet is saved.
     pub async fn restore(&self, storage: &Storage) -> Result<bool> {
-        let mut request = RestoreWalletRequest {
-            app: APP.into(),
-            invite: Some(ask("Wardkeep invite")?.into()),
-            identity: Some(ask_identity("Your")?),
-            ..Default::default()
-        };
+        let mut request = RestoreWalletRequest::new(APP, ask("Wardkeep invite")?, ask_identity("Your")?);
         let mut step = self.0.restore_wallet(&request).await?;
         if let WalletRestore::Ready { .. } = step {
             request.memorable = Some(ask("Memorable information")?.into());

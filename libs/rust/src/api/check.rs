@@ -10,6 +10,13 @@ impl Client {
     ///
     /// Offline, it returns what the device knows and an `unchecked` notice. It never vetoes or checks in by
     /// itself.
+    ///
+    /// # Errors
+    ///
+    /// Besides [those of every call](Client#errors), these are likely:
+    ///
+    /// - [`ErrorCode::StateMalformed`]: The stored or exported device state cannot be parsed.
+    /// - [`ErrorCode::StateUnsupported`]: The device state was written by a newer version.
     pub async fn check_wallets(&self, wallets: &[FedimintWallet]) -> Result<Vec<WalletNotice>, Error> {
         self.call("checkWallets", (wallets,)).await
     }
@@ -20,8 +27,11 @@ impl Client {
 #[non_exhaustive]
 #[serde(rename_all = "camelCase")]
 pub struct AwaitedGuardian {
+    /// How to reach him. It may be empty.
     pub contact: String,
+    /// The guardian's number in the federation.
     pub index: i64,
+    /// The name that he chose.
     pub name: String,
 }
 
@@ -36,19 +46,25 @@ pub struct AwaitedGuardians {
     pub needed: u64,
 }
 
+/// Who a claimant says they are.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 #[serde(rename_all = "kebab-case")]
 pub enum ClaimKind {
+    /// An heir or executor, after the death of the owner.
     Inheritance,
+    /// The owner, on a new device.
     Recovery,
 }
 
+/// Why no mail would warn the owner of a claim.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 #[serde(rename_all = "kebab-case")]
 pub enum NoWarningReason {
+    /// The backup has no mail address.
     NoAddress,
+    /// No guardian that responded sends mail.
     NoSender,
 }
 
@@ -61,87 +77,120 @@ pub enum WalletNotice {
     /// `choose_conditions`.
     #[non_exhaustive]
     ChooseConditions {
+        /// Identifies the backup or will, in all its versions.
         backup_id: String,
+        /// The Wardkeep federation, not a Fedimint one.
         federation_id: String,
     },
     /// Another device claims the backup. Unless the user made the claim, pass this notice to `veto`.
     #[non_exhaustive]
     Claim {
+        /// How many guardians have approved the claim.
         approvals: u64,
         /// Present if no date is known. Show none, and urge a veto now: the release may follow at any time.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         awaited_guardians: Option<AwaitedGuardians>,
+        /// Identifies the backup or will, in all its versions.
         backup_id: String,
+        /// Identifies the claim.
         claim_id: String,
+        /// The Wardkeep federation, not a Fedimint one.
         federation_id: String,
         /// Set if `releasable_at` moves on until a warning reaches the user. Show the least time that is left, and no
         /// date.
         #[serde(default, skip_serializing_if = "std::ops::Not::not")]
         is_date_moving: bool,
+        /// Who the claimant says they are.
         kind: ClaimKind,
+        /// When guardians may release the backup; `None` while that is not known.
         releasable_at: Option<u64>,
+        /// The six words that the claimant reads to each guardian.
         words: Vec<String>,
     },
     /// The client corrects for it while t guardians agree on the time. Times in notices are the guardians'.
     #[non_exhaustive]
     ClockWrong {
+        /// How far the device's clock is ahead; negative if it is behind.
         ahead_ms: i64,
+        /// The Wardkeep federation, not a Fedimint one.
         federation_id: String,
     },
     /// Someone has reported her death. `check_in` refutes it.
     #[non_exhaustive]
     DeathNotice {
+        /// She must check in before this time.
         answer_by: u64,
+        /// Identifies the backup or will, in all its versions.
         backup_id: String,
+        /// The Wardkeep federation, not a Fedimint one.
         federation_id: String,
     },
     /// Another device with the same owner key has deleted or renewed the backup.
     #[non_exhaustive]
     Deleted {
+        /// Identifies the backup or will, in all its versions.
         backup_id: String,
+        /// The Wardkeep federation, not a Fedimint one.
         federation_id: String,
+        /// The position of the wallet among those given to `check_wallets`.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         wallet: Option<usize>,
     },
     /// A restore made the guardians forget her deletion, or her last change of conditions. She must repeat it.
     #[non_exhaustive]
     Forgotten {
+        /// Identifies the backup or will, in all its versions.
         backup_id: String,
+        /// The Wardkeep federation, not a Fedimint one.
         federation_id: String,
     },
     /// What the lost device did can keep her heirs from a restored item until she renews it.
     #[non_exhaustive]
     HeirsBlocked {
+        /// Identifies the backup or will, in all its versions.
         backup_id: String,
+        /// The Wardkeep federation, not a Fedimint one.
         federation_id: String,
     },
     /// `wallets[wallet]` is malformed, so its backup cannot be found or updated. The `message` names the field.
     #[non_exhaustive]
     Invalid {
+        /// Names the malformed field.
         message: String,
+        /// The position of the wallet among those given to `check_wallets`.
         wallet: usize,
     },
     /// The backup was made `without_spare`, and still has none. She must keep her own copy.
     #[non_exhaustive]
     NoSpare {
+        /// Identifies the backup or will, in all its versions.
         backup_id: String,
+        /// The Wardkeep federation, not a Fedimint one.
         federation_id: String,
     },
     /// No mail would warn her of a claim.
     #[non_exhaustive]
     NoWarning {
+        /// Identifies the backup or will, in all its versions.
         backup_id: String,
+        /// The Wardkeep federation, not a Fedimint one.
         federation_id: String,
+        /// What is missing.
         reason: NoWarningReason,
     },
     /// The backup of `wallets[wallet]` needs `protect_wallet`. It lacks `invites`; `None` if the device cannot
     /// tell which.
     #[non_exhaustive]
     Outdated {
+        /// Identifies the backup or will, in all its versions.
         backup_id: String,
+        /// The Wardkeep federation, not a Fedimint one.
         federation_id: String,
+        /// The invites that the backup lacks.
         invites: Option<Vec<Secret>>,
+        /// Whether the update needs the `phrase` for heirs.
         needs_phrase: bool,
+        /// The position of the wallet among those given to `check_wallets`.
         wallet: usize,
     },
     /// Guardians believe that this device is stolen, and refuse its changes. If it never was, she must ask them to
@@ -149,83 +198,114 @@ pub enum WalletNotice {
     /// backs up with `may_make_new_key`.
     #[non_exhaustive]
     Overridden {
+        /// Identifies the backup or will, in all its versions.
         backup_id: String,
+        /// The Wardkeep federation, not a Fedimint one.
         federation_id: String,
+        /// Since when guardians believe that the key is in the wrong hands.
         from: u64,
     },
     /// An interrupted backup or update. Unless it `is_waiting` for guardians, it needs `protect_wallet`.
     #[non_exhaustive]
     Pending {
+        /// Identifies the backup or will, in all its versions.
         backup_id: String,
+        /// The error that was in the way.
         code: Option<ErrorCode>,
+        /// The Wardkeep federation, not a Fedimint one.
         federation_id: String,
+        /// Whether it only waits for guardians, so that a later `check_wallets` finishes it.
         is_waiting: bool,
     },
     /// Another device now owns the backup, or has opened it. Unless that was the user, she should move her funds.
     #[non_exhaustive]
     Released {
+        /// When it happened, if that is known.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<u64>,
+        /// Identifies the backup or will, in all its versions.
         backup_id: String,
+        /// The Wardkeep federation, not a Fedimint one.
         federation_id: String,
+        /// The position of the wallet among those given to `check_wallets`.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         wallet: Option<usize>,
     },
     /// Another device with the same owner key has deleted or renewed the backup.
     #[non_exhaustive]
     Replaced {
+        /// Identifies the backup or will, in all its versions.
         backup_id: String,
+        /// The Wardkeep federation, not a Fedimint one.
         federation_id: String,
+        /// The position of the wallet among those given to `check_wallets`.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         wallet: Option<usize>,
     },
     /// Continue with `restore_wallet`, or end it with `withdraw_claim` or `drop_claim`.
     #[non_exhaustive]
     RestoreUnfinished {
+        /// Identifies the claim.
         claim_id: String,
+        /// The Wardkeep federation, not a Fedimint one.
         federation_id: String,
     },
     /// Another device now owns the backup, or has opened it. Unless that was the user, she should move her funds.
     #[non_exhaustive]
     TakenOver {
+        /// When it happened, if that is known.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<u64>,
+        /// Identifies the backup or will, in all its versions.
         backup_id: String,
+        /// The Wardkeep federation, not a Fedimint one.
         federation_id: String,
+        /// The position of the wallet among those given to `check_wallets`.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         wallet: Option<usize>,
     },
     /// Claims and health are unknown, usually because the device is offline. Earlier notices may still hold.
     #[non_exhaustive]
     Unchecked {
+        /// The error that was in the way.
         code: ErrorCode,
+        /// The Wardkeep federation, not a Fedimint one.
         federation_id: String,
     },
     /// Only `healthy` of the `guardians` proved that they hold their parts.
     #[non_exhaustive]
     Unhealthy {
+        /// Identifies the backup or will, in all its versions.
         backup_id: String,
+        /// The Wardkeep federation, not a Fedimint one.
         federation_id: String,
+        /// How many guardians should hold a part.
         guardians: u64,
+        /// How many proved that they do.
         healthy: u64,
+        /// Set if so many guardians report its loss that the rest cannot restore it.
         #[serde(default, skip_serializing_if = "std::ops::Not::not")]
         is_lost: bool,
+        /// Whether enough guardians proved it for a recovery.
         is_recoverable: bool,
         /// A restore made the guardians forget that this device recovered it. Do not call it lost: she must restore it
         /// again.
         #[serde(default, skip_serializing_if = "std::ops::Not::not")]
         is_recovery_forgotten: bool,
+        /// The position of the wallet among those given to `check_wallets`.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         wallet: Option<usize>,
     },
     /// `wallets[wallet]` has no backup.
     #[non_exhaustive]
     Unprotected {
+        /// The position of the wallet among those given to `check_wallets`.
         wallet: usize,
     },
     /// The guardians are closing their federation, so she needs a backup elsewhere.
     #[non_exhaustive]
     WindingDown {
+        /// The Wardkeep federation, not a Fedimint one.
         federation_id: String,
     },
 }

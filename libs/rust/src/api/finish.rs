@@ -8,6 +8,15 @@ impl Client {
     /// can inherit it again: ask the user first.
     ///
     /// Returns all wills under the claim, with their status afterwards.
+    ///
+    /// # Errors
+    ///
+    /// Besides [those of every call](Client#errors), these are likely:
+    ///
+    /// - [`ErrorCode::BackupNotFound`]: No matching backup exists under this identity.
+    /// - [`ErrorCode::NotClaimed`]: The device has no such claim.
+    /// - [`ErrorCode::TooFewGuardians`]: Too few guardians responded successfully.
+    /// - [`ErrorCode::WillNotReady`]: The claim cannot take over this will now. A claim query gives the reason.
     pub async fn restore_deleted_will(&self, input: &RestoreDeletedWillInput) -> Result<Vec<ClaimedWill>, Error> {
         self.call("restoreDeletedWill", (input,)).await
     }
@@ -20,12 +29,26 @@ impl Client {
     /// take-over erases them. An inheritance claim is left as it is.
     ///
     /// Returns whether the session keys are erased; `drop_claim` erases them in any case.
+    ///
+    /// # Errors
+    ///
+    /// Besides [those of every call](Client#errors), these are likely:
+    ///
+    /// - [`ErrorCode::NotClaimed`]: The device has no such claim.
     pub async fn finish_recovery(&self, input: &FinishRecoveryInput) -> Result<bool, Error> {
         self.call("finishRecovery", (input,)).await
     }
 
     /// Withdraws a claim permanently, without spending a guess. Once q guardians accept, the device deletes the
     /// claim and its keys. Until then it keeps the claim, and a retry resends the same statement.
+    ///
+    /// # Errors
+    ///
+    /// Besides [those of every call](Client#errors), these are likely:
+    ///
+    /// - [`ErrorCode::InputInvalid`]: An argument is invalid.
+    /// - [`ErrorCode::NotClaimed`]: The device has no such claim.
+    /// - [`ErrorCode::TooFewGuardians`]: Too few guardians responded successfully.
     pub async fn withdraw_claim(&self, claim_id: Option<&str>) -> Result<ClaimWithdrawn, Error> {
         self.call("withdrawClaim", (claim_id,)).await
     }
@@ -33,6 +56,12 @@ impl Client {
     /// Deletes an opened or joined claim and its keys from this device. Guardians are not notified and let the
     /// claim expire; `withdraw_claim` closes it. A new owner key that guardians may have accepted stays on the
     /// device.
+    ///
+    /// # Errors
+    ///
+    /// Besides [those of every call](Client#errors), these are likely:
+    ///
+    /// - [`ErrorCode::NotClaimed`]: The device has no such claim.
     pub async fn drop_claim(&self, claim_id: &str) -> Result<(), Error> {
         self.call("dropClaim", (claim_id,)).await
     }
@@ -42,25 +71,37 @@ impl Client {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct RestoreDeletedWillInput {
+    /// Identifies the backup or will, in all its versions.
     pub backup_id: String,
     /// Defaults to the newest claim of this device.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub claim_id: Option<String>,
 }
 
+/// How far a recovery is from taking over a will.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 #[serde(rename_all = "kebab-case")]
 pub enum ClaimedWillStatus {
+    /// The former key has deleted it.
     Deleted,
+    /// It needs a new claim.
     Expired,
+    /// It asks for more approvals.
     NeedsApprovals,
+    /// The claim must first take over a backup of the same owner key.
     NeedsBackup,
+    /// Guardians must meet her again and match it.
     NeedsMeeting,
+    /// It can be taken over.
     Ready,
+    /// This device owns it.
     TakenOver,
+    /// Not every guardian has upgraded.
     Unsupported,
+    /// The former key has vetoed the claim.
     Vetoed,
+    /// Its wait ends at `ready_at`.
     Waiting,
 }
 
@@ -69,14 +110,18 @@ pub enum ClaimedWillStatus {
 #[non_exhaustive]
 #[serde(rename_all = "camelCase")]
 pub struct ClaimedWill {
+    /// How many approvals it takes.
     pub approvals_needed: u64,
+    /// Identifies the backup or will, in all its versions.
     pub backup_id: String,
+    /// When its newest version was saved.
     pub committed_at: u64,
     /// Set if it is `vetoed` only by a key that is reported stolen.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub dispute: Option<Dispute>,
     /// Its newest version.
     pub manifest_id: String,
+    /// When its wait ends; `None` if that is not known.
     pub ready_at: Option<u64>,
     /// `needs-backup`: its wait starts once this claim has taken over a backup of the same owner key.
     ///
@@ -103,10 +148,12 @@ pub struct ClaimedWill {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct FinishRecoveryInput {
+    /// Identifies the backup or will, in all its versions.
     pub backup_id: String,
     /// Defaults to the newest claim of this device.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub claim_id: Option<String>,
+    /// Identifies one version of the backup.
     pub manifest_id: String,
 }
 
@@ -115,6 +162,7 @@ pub struct FinishRecoveryInput {
 #[non_exhaustive]
 #[serde(rename_all = "camelCase")]
 pub struct ClaimWithdrawn {
+    /// Identifies the claim.
     pub claim_id: String,
     /// Guardians that were offline get the withdrawal by replication.
     pub guardians: Vec<GuardianOutcome>,

@@ -3,6 +3,7 @@
 mod check;
 mod codes;
 mod finish;
+mod guardians;
 mod heirs;
 mod protect;
 mod respond;
@@ -12,6 +13,7 @@ mod wallet;
 pub use check::*;
 pub use codes::*;
 pub use finish::*;
+pub use guardians::*;
 pub use heirs::*;
 pub use protect::*;
 pub use respond::*;

@@ -11,6 +11,42 @@ impl Client {
     /// The first call enrols, so have the user type the memorable information twice. Later calls rehearse it,
     /// which mails her, and then update that backup with the same guardians, conditions and heirs. Another
     /// mnemonic, app or wallet number gets a backup of its own.
+    ///
+    /// # Errors
+    ///
+    /// Besides [those of every call](Client#errors), these are likely:
+    ///
+    /// - [`ErrorCode::BackupDeleted`]: Guardians report that the backup is deleted, perhaps by another device. A
+    ///   renewal undoes that.
+    /// - [`ErrorCode::BackupNotFound`]: No matching backup exists under this identity.
+    /// - [`ErrorCode::ChangeNotConfirmed`]: A change would replace, drop or loosen something, and the owner has not
+    ///   agreed to these differences.
+    /// - [`ErrorCode::ConditionsUnconfirmed`]: A thief may have set the conditions of a recovered backup or will.
+    ///   Choose your own conditions, or your own version.
+    /// - [`ErrorCode::FedimintWalletInvalid`]: A Fedimint wallet's mnemonic, invite, app or wallet number is
+    ///   invalid, or its text is malformed.
+    /// - [`ErrorCode::IdentityDateInvalid`]: The date of birth is not a real date from 1850-01-01 on.
+    /// - [`ErrorCode::IdentityMalformed`]: A name is missing, too long or has invalid characters, or a lookup id has
+    ///   the wrong length.
+    /// - [`ErrorCode::InputInvalid`]: An argument is invalid.
+    /// - [`ErrorCode::InvitesDropped`]: The backup may hold a Fedimint federation, API secret or guardians that the
+    ///   wallet lacks.
+    /// - [`ErrorCode::InviteAltered`]: An invite code has a wrong character.
+    /// - [`ErrorCode::InviteExpired`]: The invite has expired.
+    /// - [`ErrorCode::InvitePrefix`]: The text contains no code that starts with `wk1`.
+    /// - [`ErrorCode::InviteRevoked`]: The invite was revoked.
+    /// - [`ErrorCode::InviteTruncated`]: The end of an invite code is missing.
+    /// - [`ErrorCode::InviteUsedUp`]: The invite has no uses left.
+    /// - [`ErrorCode::MemorableMissing`]: The backup needs memorable information or the heirs' phrase.
+    /// - [`ErrorCode::MemorableUnconfirmed`]: Rehearsals are used up or unsupported, so nothing was changed. Renew
+    ///   the backup with `renew`.
+    /// - [`ErrorCode::OwnerKeyOverridden`]: The guardians have revoked this owner key for the backup.
+    /// - [`ErrorCode::OwnerKeyReplaced`]: Another owner key now controls the backup.
+    /// - [`ErrorCode::PhraseUnconfirmed`]: The backup has a phrase for heirs, and the same phrase was not given.
+    /// - [`ErrorCode::ScriptNotSupported`]: A name mixes scripts or has no transliteration. Enter the passport's
+    ///   Latin line.
+    /// - [`ErrorCode::TooFewGuardians`]: Too few guardians responded successfully.
+    /// - [`ErrorCode::WrongMemorable`]: The memorable information is wrong.
     pub async fn protect_wallet(&self, request: &ProtectWalletRequest) -> Result<ProtectedWallet, Error> {
         self.call("protectWallet", (request,)).await
     }
@@ -18,31 +54,50 @@ impl Client {
     /// Whether to offer `without_spare` when a new backup fails with `TOO_FEW_GUARDIANS`: as many guardians
     /// respond as a recovery needs, and all guardians run 0.13 or later. False if that many always include a
     /// spare. It is advice only.
+    ///
+    /// # Errors
+    ///
+    /// Besides [those of every call](Client#errors), these are likely:
+    ///
+    /// - [`ErrorCode::NotJoined`]: The device has not joined that federation, or the federation is ambiguous.
     pub async fn can_enrol_without_spare(&self, federation_id: Option<&str>) -> Result<bool, Error> {
         self.call("canEnrolWithoutSpare", (federation_id,)).await
     }
 }
 
+/// A document that heirs must show, besides proof of the death and of their identity.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 #[serde(rename_all = "kebab-case")]
 pub enum Paper {
+    /// Proof that they inherit or manage the estate.
     Appointment,
+    /// An order of a court.
     CourtOrder,
+    /// Another document.
     Other,
 }
 
+/// The owner's conditions for a release to her heirs.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct InheritancePolicy {
+    /// Number of approvals required. Defaults to the federation's threshold.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub approvals: Option<u64>,
+    /// The people who may claim. If the list is empty, anyone with the phrase may.
     pub executors: Vec<PolicyExecutor>,
+    /// Nothing is released before this time.
     pub not_before: Option<u64>,
+    /// Documents required in addition to proof of death and identity.
     pub papers: Vec<Paper>,
+    /// Required time without any signature by the owner; 0 for none.
     pub silence_seconds: u64,
+    /// Whether a person appointed by a court or register may replace a named executor.
     pub stand_in: bool,
+    /// Number of executors who must take part in the claim.
     pub together: u64,
+    /// Time between certificate and release. Defaults to the federation's waiting period.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub waiting_seconds: Option<u64>,
 }
@@ -77,6 +132,7 @@ pub struct InheritanceToEnrol {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct SecretToEnrol {
+    /// The secret itself.
     pub bytes: SecretBytes,
     /// Name of the file that the secret was read from, which identifies an encrypted vault share.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -90,13 +146,18 @@ pub struct SecretToEnrol {
     pub password: Option<Secret>,
 }
 
+/// The owner's conditions for her own recovery. A missing one is the federation's.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct RecoveryPolicy {
+    /// Number of approvals required.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub approvals: Option<u64>,
+    /// Time between certificate and release.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub delay_seconds: Option<u64>,
+    /// If present, heirs may not use the recovery path. By default they may when the backup has no inheritance
+    /// path.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub heirs: Option<bool>,
 }
@@ -167,12 +228,16 @@ pub struct ProtectWalletRequest {
     pub without_spare: bool,
 }
 
+/// What `protect_wallet` did.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 #[serde(rename_all = "kebab-case")]
 pub enum ProtectedWalletStatus {
+    /// It made a new backup.
     Enrolled,
+    /// The backup already held this wallet.
     Unchanged,
+    /// It stored a new version of the backup.
     Updated,
 }
 
@@ -181,7 +246,9 @@ pub enum ProtectedWalletStatus {
 #[non_exhaustive]
 #[serde(rename_all = "camelCase")]
 pub struct ProtectedWallet {
+    /// Identifies the backup or will, in all its versions.
     pub backup_id: String,
+    /// Counts from 1, and rises with each update or renewal.
     pub backup_version: u64,
     /// The Wardkeep federation, not a Fedimint one.
     pub federation_id: String,
@@ -189,5 +256,6 @@ pub struct ProtectedWallet {
     /// copy.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub has_no_spare: bool,
+    /// What the call did.
     pub status: ProtectedWalletStatus,
 }

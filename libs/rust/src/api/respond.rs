@@ -6,6 +6,15 @@ use serde::{Deserialize, Serialize};
 impl Client {
     /// Tells the guardians that the owner is alive. Succeeds once q guardians accept. It does not stop a claim;
     /// use `veto` for that.
+    ///
+    /// # Errors
+    ///
+    /// Besides [those of every call](Client#errors), these are likely:
+    ///
+    /// - [`ErrorCode::NotEnrolled`]: The device has no such backup, owner key or pending enrolment.
+    /// - [`ErrorCode::NotJoined`]: The device has not joined that federation, or the federation is ambiguous.
+    /// - [`ErrorCode::OwnerKeyReplaced`]: Another owner key now controls the backup.
+    /// - [`ErrorCode::TooFewGuardians`]: Too few guardians responded successfully.
     pub async fn check_in(&self, backup_id: &str, federation_id: Option<&str>) -> Result<CheckInResult, Error> {
         self.call("checkIn", (backup_id, federation_id,)).await
     }
@@ -16,6 +25,15 @@ impl Client {
     ///
     /// Returns each guardian's outcome; those that were offline get the veto by replication. With `is_void`, the
     /// claim is not stopped.
+    ///
+    /// # Errors
+    ///
+    /// Besides [those of every call](Client#errors), these are likely:
+    ///
+    /// - [`ErrorCode::InputInvalid`]: An argument is invalid.
+    /// - [`ErrorCode::NotEnrolled`]: The device has no such backup, owner key or pending enrolment.
+    /// - [`ErrorCode::OwnerKeyReplaced`]: Another owner key now controls the backup.
+    /// - [`ErrorCode::TooFewGuardians`]: Too few guardians responded successfully.
     pub async fn veto(&self, input: &VetoInput) -> Result<Vec<VetoOutcome>, Error> {
         self.call("veto", (input,)).await
     }
@@ -25,6 +43,14 @@ impl Client {
     /// reported by t guardians.
     ///
     /// Returns oldest first; empty if there is nothing to choose.
+    ///
+    /// # Errors
+    ///
+    /// Besides [those of every call](Client#errors), these are likely:
+    ///
+    /// - [`ErrorCode::NotEnrolled`]: The device has no such backup, owner key or pending enrolment.
+    /// - [`ErrorCode::NotJoined`]: The device has not joined that federation, or the federation is ambiguous.
+    /// - [`ErrorCode::TooFewGuardians`]: Too few guardians responded successfully.
     pub async fn fetch_conditions(&self, backup_id: &str, federation_id: Option<&str>) -> Result<Vec<OfferedConditions>, Error> {
         self.call("fetchConditions", (backup_id, federation_id,)).await
     }
@@ -32,20 +58,37 @@ impl Client {
     /// Signs the conditions that the owner has picked from `fetch_conditions`. She should then renew the item:
     /// until she does, a will also keeps the conditions that she did not pick. If none are hers, use
     /// `change_policy`.
+    ///
+    /// # Errors
+    ///
+    /// Besides [those of every call](Client#errors), these are likely:
+    ///
+    /// - [`ErrorCode::InputInvalid`]: An argument is invalid.
+    /// - [`ErrorCode::NotEnrolled`]: The device has no such backup, owner key or pending enrolment.
+    /// - [`ErrorCode::NotJoined`]: The device has not joined that federation, or the federation is ambiguous.
+    /// - [`ErrorCode::OwnerKeyReplaced`]: Another owner key now controls the backup.
+    /// - [`ErrorCode::TooFewGuardians`]: Too few guardians responded successfully.
     pub async fn choose_conditions(&self, choice: &ConditionsChoice) -> Result<Vec<GuardianOutcome>, Error> {
         self.call("chooseConditions", (choice,)).await
     }
 }
 
+/// How a request to one guardian ended.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 #[serde(rename_all = "kebab-case")]
 pub enum OutcomeKind {
+    /// Its response failed verification.
     Invalid,
+    /// It is in another epoch than this device.
     Moved,
+    /// It accepted the request.
     Ok,
+    /// It refused the request.
     Refused,
+    /// Its response was no longer needed.
     Skipped,
+    /// It did not respond.
     Unreachable,
 }
 
@@ -57,7 +100,9 @@ pub struct GuardianOutcome {
     /// The guardian's error code, or the code of the failed check.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub code: Option<ErrorCode>,
+    /// The guardian's number in the federation.
     pub index: i64,
+    /// How the request to this guardian ended.
     pub outcome: OutcomeKind,
 }
 
@@ -68,6 +113,7 @@ pub struct GuardianOutcome {
 pub struct CheckInResult {
     /// Time of the check-in as guardians recorded it, in milliseconds since 1970.
     pub at: u64,
+    /// One for each guardian.
     pub outcomes: Vec<GuardianOutcome>,
 }
 
@@ -75,7 +121,9 @@ pub struct CheckInResult {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct VetoInput {
+    /// Identifies the backup or will, in all its versions.
     pub backup_id: String,
+    /// Identifies the claim.
     pub claim_id: String,
     /// Optional if the device has joined only one federation.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -90,20 +138,25 @@ pub struct VetoOutcome {
     /// The guardian's error code, or the code of the failed check.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub code: Option<ErrorCode>,
+    /// The guardian's number in the federation.
     pub index: i64,
     /// Set on every outcome if guardians have overridden this key. The veto is stored, but stops the claim only if
     /// they revoke that.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_void: bool,
+    /// How the request to this guardian ended.
     pub outcome: OutcomeKind,
 }
 
+/// The conditions of each way in which an item can be claimed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 #[serde(rename_all = "camelCase")]
 pub struct OfferedConditionsPaths {
+    /// For her heirs, if the item has that path.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub inheritance: Option<InheritancePolicy>,
+    /// For the owner, if the item has that path.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub recovery: Option<RecoveryPolicy>,
 }
@@ -122,7 +175,9 @@ pub struct OfferedConditions {
     pub is_void: bool,
     /// Time of signing, in milliseconds since 1970.
     pub issued_at: u64,
+    /// Rises with every change of the conditions.
     pub number: u64,
+    /// The conditions themselves.
     pub paths: OfferedConditionsPaths,
     /// `None` if there is no plan or this device cannot decrypt it.
     pub plan: Option<Plan>,
@@ -132,6 +187,7 @@ pub struct OfferedConditions {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct ConditionsChoice {
+    /// Identifies the backup or will, in all its versions.
     pub backup_id: String,
     /// The `id` of the conditions that the user has picked.
     pub conditions: String,

@@ -4,14 +4,49 @@ use crate::*;
 use serde::{Deserialize, Serialize};
 
 impl Client {
-    /// Opens or continues the user's claim, and returns what to show. Call it until the status is `restored`, also
-    /// after a restart. Once the claim is ready and `memorable` is given, it opens her backups as
-    /// `restore_backups` does. It takes over this app's, and another app's only with `takes_over`.
+    /// Opens or continues the user's claim, and returns what to show. Call it again while the status is `waiting`,
+    /// also after a restart. Every other status needs the user, and `stopped` does not pass by waiting. Once the
+    /// claim is ready and `memorable` is given, it opens her backups as `restore_backups` does. It takes over this
+    /// app's, and another app's only with `takes_over`.
     ///
     /// It returns a wallet again until `check_wallets` is given that wallet or `finish_recovery` is called, so
     /// nothing is lost if the app dies before it has saved the mnemonic.
+    ///
+    /// # Errors
+    ///
+    /// Besides [those of every call](Client#errors), these are likely:
+    ///
+    /// - [`ErrorCode::BackupNotFound`]: No matching backup exists under this identity.
+    /// - [`ErrorCode::ClaimsFull`]: Too many claims are open. Ask a guardian for an admission code.
+    /// - [`ErrorCode::IdentityDateInvalid`]: The date of birth is not a real date from 1850-01-01 on.
+    /// - [`ErrorCode::IdentityMalformed`]: A name is missing, too long or has invalid characters, or a lookup id has
+    ///   the wrong length.
+    /// - [`ErrorCode::InputInvalid`]: An argument is invalid.
+    /// - [`ErrorCode::InviteAltered`]: An invite code has a wrong character.
+    /// - [`ErrorCode::InvitePrefix`]: The text contains no code that starts with `wk1`.
+    /// - [`ErrorCode::InviteTruncated`]: The end of an invite code is missing.
+    /// - [`ErrorCode::NotClaimed`]: The device has no such claim.
+    /// - [`ErrorCode::PathLocked`]: The guess limit is reached.
+    /// - [`ErrorCode::ScriptNotSupported`]: A name mixes scripts or has no transliteration. Enter the passport's
+    ///   Latin line.
+    /// - [`ErrorCode::TooFewGuardians`]: Too few guardians responded successfully.
+    /// - [`ErrorCode::WrongMemorable`]: The memorable information is wrong.
     pub async fn restore_wallet(&self, request: &RestoreWalletRequest) -> Result<WalletRestore, Error> {
         self.call("restoreWallet", (request,)).await
+    }
+
+    /// Lists other ways in which the owner may have typed her name: on another Arabic-script keyboard, or with
+    /// other spaces around a full stop. Each needs its own recovery claim, or a place among an heir's
+    /// `other_names`.
+    ///
+    /// Returns identities with distinct lookup ids, the likeliest first; none for most names, and for an invalid
+    /// identity.
+    ///
+    /// # Errors
+    ///
+    /// Only [those of every call](Client#errors).
+    pub async fn other_spellings(&self, identity: &IdentityInput) -> Result<Vec<IdentityInput>, Error> {
+        self.call_plain("otherSpellings", (identity, crate::client::now_ms(),)).await
     }
 }
 
@@ -39,6 +74,7 @@ pub struct RestoreWalletRequest {
     /// Contact details, visible only to guardians.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub contact: Option<String>,
+    /// The person's name and date of birth, as in their identity document.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub identity: Option<IdentityInput>,
     /// A Wardkeep invite, or Fedimint consensus meta that contains one.
@@ -69,22 +105,31 @@ pub struct Dispute {
     pub ends_at: Option<u64>,
 }
 
+/// Whether a claim can open a backup.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 #[serde(rename_all = "kebab-case")]
 pub enum ReleaseStatus {
+    /// It can be opened now.
     Releasable,
+    /// Guardians have released it to this claim.
     Released,
+    /// The owner has vetoed the claim, or it is disputed.
     Vetoed,
+    /// A delay or another condition remains.
     Waiting,
 }
 
+/// What a claimant needs besides the guardians' approval.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 #[serde(rename_all = "kebab-case")]
 pub enum Unlock {
+    /// The owner's memorable information.
     Memorable,
+    /// The phrase for heirs.
     Phrase,
+    /// Nothing.
     Quorum,
 }
 
@@ -93,7 +138,9 @@ pub enum Unlock {
 #[non_exhaustive]
 #[serde(rename_all = "camelCase")]
 pub struct ClaimedBackupStatus {
+    /// Identifies the backup or will, in all its versions.
     pub backup_id: String,
+    /// Counts from 1, and rises with each update or renewal.
     pub backup_version: u64,
     /// Milliseconds since 1970.
     pub committed_at: u64,
@@ -105,6 +152,7 @@ pub struct ClaimedBackupStatus {
     /// Set if it is `vetoed` although the owner is not known to have vetoed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub dispute: Option<Dispute>,
+    /// How often the memorable information may still be tried.
     pub guesses_left: u64,
     /// Set if an override covers that deletion. A thief may have signed it, or the owner herself.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
@@ -118,9 +166,11 @@ pub struct ClaimedBackupStatus {
     /// Set if an override covers it, so that a thief may have made it. Tell the user, and let her choose.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_void: bool,
+    /// Identifies one version of the backup.
     pub manifest_id: String,
     /// Time from which enough guardians may release it, in milliseconds since 1970.
     pub releasable_at: Option<u64>,
+    /// Whether the claim can open it.
     pub status: ReleaseStatus,
     /// The unlock method of the claimed path; `quorum` needs no input. `None` if the backup lacks that path.
     pub unlock: Option<Unlock>,
@@ -131,26 +181,40 @@ pub struct ClaimedBackupStatus {
 #[non_exhaustive]
 #[serde(rename_all = "camelCase")]
 pub struct DeletedWill {
+    /// Identifies the backup or will, in all its versions.
     pub backup_id: String,
     /// In milliseconds since 1970.
     pub deleted_at: u64,
 }
 
+/// Why a restore cannot go on.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 #[serde(rename_all = "kebab-case")]
 pub enum StopReason {
+    /// The backup was saved after a release to this claim, and needs a new claim.
     AfterRelease,
+    /// The guardians' record of the backup is damaged.
     Damaged,
+    /// The owner key has deleted the backup or will.
     Deleted,
+    /// The time to open the backup is over. It needs a new claim.
     Expired,
+    /// Everything is restored and saved.
     Finished,
+    /// A reshare did not transfer the backup.
     LeftBehind,
+    /// No guesses are left.
     Locked,
+    /// Guardians have no backup under this name and date of birth. Try `other_spellings`.
     NotFound,
+    /// The guardians rejected the claim.
     Rejected,
+    /// The owner key has moved the backup to another name.
     Renamed,
+    /// The owner's device has vetoed the claim.
     Vetoed,
+    /// The claimant withdrew the claim.
     Withdrawn,
 }
 
@@ -159,6 +223,7 @@ pub enum StopReason {
 #[non_exhaustive]
 #[serde(rename_all = "camelCase")]
 pub struct BackupSecret {
+    /// The secret itself.
     pub bytes: SecretBytes,
     /// A machine-readable type, such as "bip39", "vault-share", "nsec", "file" or "will".
     pub kind: String,
@@ -166,11 +231,14 @@ pub struct BackupSecret {
     pub label: String,
 }
 
+/// What an opened backup holds besides Fedimint wallets.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 #[serde(rename_all = "camelCase")]
 pub struct OtherItem {
+    /// Identifies the backup or will, in all its versions.
     pub backup_id: String,
+    /// Identifies the claim.
     pub claim_id: String,
     /// Void or recently changed conditions, none of which was signed again. Show them, and restore this `backup`
     /// again with the `id` of hers as `conditions`. If it has several versions, restore hers with `is_own_version`
@@ -182,8 +250,11 @@ pub struct OtherItem {
     /// its rights until that app restores it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_of_other_app: bool,
+    /// The user's name for the backup.
     pub label: String,
+    /// Identifies one version of the backup.
     pub manifest_id: String,
+    /// Show them, or let the user save them.
     pub secrets: Vec<BackupSecret>,
     /// Set if the take-over or renewal failed, so that the lost device may still have its rights. Restoring again
     /// retries it.
@@ -197,8 +268,11 @@ pub struct OtherItem {
 #[non_exhaustive]
 #[serde(rename_all = "camelCase")]
 pub struct RestoredWallet {
+    /// The app that made the backup.
     pub app: Option<String>,
+    /// Identifies the backup or will, in all its versions.
     pub backup_id: String,
+    /// Identifies the claim.
     pub claim_id: String,
     /// Void or recently changed conditions, none of which was signed again. Show them, and restore this `backup`
     /// again with the `id` of hers as `conditions`. If it has several versions, restore hers with `is_own_version`
@@ -216,7 +290,9 @@ pub struct RestoredWallet {
     pub is_of_other_app: bool,
     /// If false, this app may show a balance of zero. Tell the user which app to use.
     pub is_same_app: bool,
+    /// The user's name for the backup.
     pub label: String,
+    /// Identifies one version of the backup.
     pub manifest_id: String,
     /// English BIP-39 words, separated by spaces.
     pub mnemonic: Secret,
@@ -224,6 +300,7 @@ pub struct RestoredWallet {
     /// retries it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub take_over_error: Option<Error>,
+    /// The `wallet-number` of Fedimint's derivation path. Another one opens another wallet.
     pub wallet_number: Option<u64>,
 }
 
@@ -238,7 +315,9 @@ pub enum WalletRestore {
     Choose {
         /// Without `backup`, the first is tried first.
         backups: Vec<ClaimedBackupStatus>,
+        /// Identifies the claim.
         claim_id: String,
+        /// The six words that the claimant reads to each guardian.
         words: Vec<String>,
     },
     /// Call again with `memorable`. With `choose`, also give the `manifest_id` that the user picks by its date as
@@ -247,11 +326,15 @@ pub enum WalletRestore {
     Ready {
         /// Without `backup`, the first is tried first.
         backups: Vec<ClaimedBackupStatus>,
+        /// Identifies the claim.
         claim_id: String,
+        /// The six words that the claimant reads to each guardian.
         words: Vec<String>,
     },
+    /// A backup is open. Save the `wallets`.
     #[non_exhaustive]
     Restored {
+        /// Identifies the claim.
         claim_id: String,
         /// Why the next backup did not open, such as a `WrongMemorableError`.
         #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -263,11 +346,15 @@ pub enum WalletRestore {
         others: Vec<OtherItem>,
         /// How many of her items still wait or need other words; `None` if guardians could not be asked.
         remaining: Option<u64>,
+        /// Save each, then recover its federations.
         wallets: Vec<RestoredWallet>,
+        /// The six words that the claimant reads to each guardian.
         words: Vec<String>,
     },
+    /// Waiting will not help. Show the `reason`; only the user may ask for `starts_again`.
     #[non_exhaustive]
     Stopped {
+        /// Identifies the claim.
         claim_id: String,
         /// With `deleted`: wills whose deletion an override has voided. Ask her about each, and call
         /// `restore_deleted_will` if she wants it.
@@ -280,22 +367,28 @@ pub enum WalletRestore {
         /// `finished`: everything is restored and saved. `locked`: no guesses are left. Others are as in
         /// `claim_status`.
         reason: StopReason,
+        /// The six words that the claimant reads to each guardian.
         words: Vec<String>,
     },
+    /// Guardians have yet to approve, or a delay runs. Show the `words`, and call again later.
     #[non_exhaustive]
     Waiting {
+        /// How many guardians have approved the claim.
         approvals: u64,
+        /// How many approvals it takes.
         approvals_needed: u64,
         /// Present if no date is known, because restored guardians have yet to restart all waits. Show them instead of
         /// `releasable_at`.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         awaited_guardians: Option<AwaitedGuardians>,
+        /// Identifies the claim.
         claim_id: String,
         /// Set if it waits for the guardians' override of a stolen key to take effect.
         #[serde(default, skip_serializing_if = "std::ops::Not::not")]
         is_disputed: bool,
         /// In milliseconds since 1970; `None` while approvals are missing.
         releasable_at: Option<u64>,
+        /// The six words that the claimant reads to each guardian.
         words: Vec<String>,
     },
 }

@@ -8,12 +8,28 @@ impl Client {
     /// the user the bytes: they are text.
     ///
     /// Returns the wallet, with its invites sorted.
+    ///
+    /// # Errors
+    ///
+    /// Besides [those of every call](Client#errors), these are likely:
+    ///
+    /// - [`ErrorCode::FedimintWalletInvalid`]: A Fedimint wallet's mnemonic, invite, app or wallet number is
+    ///   invalid, or its text is malformed.
+    /// - [`ErrorCode::FedimintWalletTooNew`]: A Fedimint wallet's secret has a later version. Update the app, or
+    ///   read the secret as text.
     pub async fn parse_fedimint_wallet(&self, bytes: &SecretBytes) -> Result<FedimintWallet, Error> {
         self.call_plain("parseFedimintWallet", (bytes.as_array(),)).await
     }
 
     /// Encodes a secret of kind `fedimint-wallet`. The case of words and invites, and the order and repeats of
     /// invites, do not affect the bytes.
+    ///
+    /// # Errors
+    ///
+    /// Besides [those of every call](Client#errors), these are likely:
+    ///
+    /// - [`ErrorCode::FedimintWalletInvalid`]: A Fedimint wallet's mnemonic, invite, app or wallet number is
+    ///   invalid, or its text is malformed.
     pub async fn encode_fedimint_wallet(&self, wallet: &FedimintWallet) -> Result<SecretBytes, Error> {
         self.call_plain("encodeFedimintWallet", (wallet,)).await
     }
@@ -25,6 +41,13 @@ impl Client {
     /// content does not decode.
     ///
     /// Returns sorted by federation ID.
+    ///
+    /// # Errors
+    ///
+    /// Besides [those of every call](Client#errors), these are likely:
+    ///
+    /// - [`ErrorCode::FedimintWalletInvalid`]: A Fedimint wallet's mnemonic, invite, app or wallet number is
+    ///   invalid, or its text is malformed.
     pub async fn merge_fedimint_invites(&self, invites: &[Secret]) -> Result<Vec<MergedFedimintInvite>, Error> {
         self.call_plain("mergeFedimintInvites", (invites,)).await
     }
@@ -33,6 +56,12 @@ impl Client {
     /// pass only consensus meta, never the file behind `meta_override_url`.
     ///
     /// Returns the invite code; `None` if the meta has none.
+    ///
+    /// # Errors
+    ///
+    /// Besides [those of every call](Client#errors), these are likely:
+    ///
+    /// - [`ErrorCode::InputInvalid`]: An argument is invalid.
     pub async fn find_fedimint_invite(&self, meta: &serde_json::Map<String, serde_json::Value>) -> Result<Option<Secret>, Error> {
         self.call_plain("findFedimintInvite", (meta,)).await
     }

@@ -93,14 +93,18 @@ pub async fn ask(action: &str, input: Value) -> Value {
 
 /// A new person's first request.
 pub async fn first_request() -> ProtectWalletRequest {
-    let request = ask("introduce", json!({ "wallet": wallet(), "memorable": MEMORABLE })).await;
-    serde_json::from_value(request).unwrap()
+    let told = ask("introduce", json!({})).await;
+    let text = |pointer| told.pointer(pointer).unwrap().as_str().unwrap();
+    let owner =
+        IdentityInput::new(text("/identity/surname"), text("/identity/givenNames"), text("/identity/dateOfBirth"));
+    let request = ProtectWalletRequest::new(wallet(), text("/invite"), owner, MEMORABLE);
+    ProtectWalletRequest { mail: Some(text("/mail").into()), ..request }
 }
 
 /// Opens a claim on her backup and has it approved. Returns the request that opens it.
 pub async fn claim(device: &Client, owner: &ProtectWalletRequest) -> RestoreWalletRequest {
     let ProtectWalletRequest { wallet, invite, identity, memorable, .. } = owner.clone();
-    let request = RestoreWalletRequest { app: wallet.app, invite, identity, ..Default::default() };
+    let request = RestoreWalletRequest::new(wallet.app, invite.unwrap(), identity.unwrap());
     let step = device.restore_wallet(&request).await.unwrap();
     let WalletRestore::Waiting { claim_id, approvals: 0, releasable_at: None, .. } = step else { panic!("{step:?}") };
     ask("approve", json!({ "claimId": claim_id, "identity": request.identity })).await;

@@ -70,3 +70,33 @@ async fn debug_shows_no_secret() {
         assert!(!shown.contains(secret), "{shown}");
     }
 }
+
+#[tokio::test]
+async fn a_name_has_its_other_spellings_at_the_current_time() {
+    let client = new_device().await;
+    let spellings = async |given_names, born| {
+        json!(client.other_spellings(&IdentityInput::new("Uddin", given_names, born)).await.unwrap())
+    };
+    let other = json!([{ "surname": "Uddin", "givenNames": "Md. Jamal", "dateOfBirth": "2001-03-04" }]);
+    assert_eq!(spellings("Md.Jamal", "2001-03-04").await, other);
+    assert_eq!(spellings("Jamal", "2001-03-04").await, json!([]));
+    assert_eq!(spellings("Md.Jamal", "2999-03-04").await, json!([]));
+}
+
+#[test]
+fn constructors_put_each_value_into_its_field() {
+    let FedimintWallet { mnemonic, invites, app, wallet_number } = wallet();
+    let built = FedimintWallet::new(mnemonic.expose(), invites.iter().map(Secret::expose), app, wallet_number);
+    assert_eq!(built, wallet());
+    let will = serde_json::from_value(json!({ "backupId": "will", "deletedAt": 1 })).unwrap();
+    assert_eq!(json!(RestoreDeletedWillInput::new("claim", &will)), json!({ "backupId": "will", "claimId": "claim" }));
+}
+
+#[tokio::test]
+async fn bad_input_gives_the_errors_that_the_calls_document() {
+    let client = new_device().await;
+    assert_eq!(code_of(client.fetch_guardians(&"hello".into()).await), ErrorCode::InvitePrefix);
+    assert_eq!(code_of(client.fetch_guardians(&Invite::Meta(Default::default())).await), ErrorCode::InputInvalid);
+    assert_eq!(code_of(client.name_executors(&[], None).await), ErrorCode::NotJoined);
+    assert_eq!(code_of(client.drop_claim("none").await), ErrorCode::NotClaimed);
+}

@@ -14,20 +14,24 @@ async fn a_wallet_is_protected_updated_defended_and_restored() {
     let meta = json!({ "wardkeep:invite": request.invite });
     request.invite = Some(Invite::Meta(meta.as_object().unwrap().clone()));
     let phone = start().await;
+    let shown = phone.fetch_guardians(request.invite.as_ref().unwrap()).await.unwrap();
+    assert_eq!((&*shown.guardians[2].name, &*shown.guardians[2].contact), ("Guardian 3", "call Guardian 3"));
+    assert_eq!(code_of(phone.read_guardians(None).await), ErrorCode::NotJoined);
     let (first, second) = tokio::try_join!(phone.protect_wallet(&request), phone.protect_wallet(&request)).unwrap();
     assert_eq!([first.status, second.status], [ProtectedWalletStatus::Enrolled, ProtectedWalletStatus::Unchanged]);
     phone.close().await;
 
     let phone = start().await;
     assert!(matches!(notices(&phone).await[..], [WalletNotice::Outdated { wallet: 0, needs_phrase: false, .. }]));
-    let update = ProtectWalletRequest { wallet: wallet(), memorable: Some(MEMORABLE.into()), ..Default::default() };
+    let update = ProtectWalletRequest::update(wallet(), MEMORABLE);
     assert_eq!(phone.protect_wallet(&update).await.unwrap().backup_version, 2);
+    assert_eq!(phone.read_guardians(Some(&first.federation_id)).await.unwrap(), shown);
     assert!(phone.check_in(&first.backup_id, None).await.unwrap().at > 0);
 
     let thief = new_device().await;
     let theft = claim(&thief, &request).await;
     let WalletNotice::Claim { claim_id, backup_id, .. } = notices(&phone).await.remove(0) else { panic!("no claim") };
-    phone.veto(&VetoInput { claim_id: claim_id.clone(), backup_id, federation_id: None }).await.unwrap();
+    phone.veto(&VetoInput::new(&first.federation_id, backup_id, &claim_id)).await.unwrap();
     let step = thief.restore_wallet(&theft).await.unwrap();
     assert!(matches!(step, WalletRestore::Stopped { reason: StopReason::Vetoed, .. }), "{step:?}");
     thief.drop_claim(&claim_id).await.unwrap();
@@ -50,17 +54,17 @@ async fn heirs_other_secrets_and_chosen_conditions_survive_a_restore() {
     let (phone, mut request) = (new_device().await, first_request().await);
     let Some(Invite::Code(invite)) = &request.invite else { panic!("no invite") };
     phone.join(invite).await.unwrap();
-    let heir = ExecutorInput { identity: first_request().await.identity.unwrap(), ..Default::default() };
+    let heir = ExecutorInput::new(first_request().await.identity.unwrap());
     let heirs = phone.name_executors(&[heir], None).await.unwrap();
     let policy = Some(InheritancePolicy { executors: heirs.named, ..Default::default() });
     let phrase = Some(phone.generate_secret_phrase().await.unwrap());
     let bytes = SecretBytes::from(vec![0, 255, 7]);
-    let file = SecretToEnrol { label: "key".into(), kind: "file".into(), bytes: bytes.clone(), ..Default::default() };
+    let file = SecretToEnrol::new("key", "file", bytes.clone());
     request.inheritance = Some(InheritanceToEnrol { phrase, policy: policy.clone() });
     request.plan = Some(Plan { executors: heirs.told.clone(), ..Default::default() });
     request.other_secrets = Some(vec![file]);
     request.min_receipts = Some(MinReceipts::Count(3));
-    let backup_id = phone.protect_wallet(&request).await.unwrap().backup_id;
+    let ProtectedWallet { federation_id, backup_id, .. } = phone.protect_wallet(&request).await.unwrap();
     // A recent change makes the restore ask which conditions are hers.
     let change = json!({ "backupId": backup_id, "mail": "other@example.org" });
     phone.call::<serde_json::Value>("changeOwnerContact", [change]).await.unwrap();
@@ -68,11 +72,12 @@ async fn heirs_other_secrets_and_chosen_conditions_survive_a_restore() {
     let next = new_device().await;
     let restore = claim(&next, &request).await;
     let (found, others) = restored(next.restore_wallet(&restore).await.unwrap());
-    assert_eq!(others[0].secrets[0].bytes, bytes);
+    let BackupSecret { label, kind, bytes: found_bytes, .. } = &others[0].secrets[0];
+    assert_eq!((label.as_str(), kind.as_str(), found_bytes), ("key", "file", &bytes));
     assert_eq!(found.take_over_error.unwrap().code, ErrorCode::ConditionsUnconfirmed);
     let hers = next.fetch_conditions(&backup_id, None).await.unwrap().remove(0);
+    next.choose_conditions(&ConditionsChoice::new(federation_id, backup_id, &hers)).await.unwrap();
     assert_eq!((hers.paths.inheritance, hers.plan.unwrap().executors), (policy, heirs.told));
-    next.choose_conditions(&ConditionsChoice { backup_id, conditions: hers.id, federation_id: None }).await.unwrap();
     assert_eq!(restored(next.restore_wallet(&restore).await.unwrap()).0.take_over_error, None);
     assert!(next.finish_recovery(&(&others[0]).into()).await.unwrap());
 }

@@ -67,3 +67,5 @@ mod v0_14_1;
 mod v0_16_0;
 #[rustfmt::skip]
 mod v0_17_0;
+#[rustfmt::skip]
+mod v0_18_0;
