@@ -59,7 +59,7 @@ describe.each(MINTS)('with real guardians on %s', (mint) => {
   it(
     'finds nothing for unused words',
     async () => {
-      expect(await find()).toMatchObject({ msats: 0, wallets: [], failure: null });
+      expect(await find()).toMatchObject({ msats: 0, wallets: [], unreadModules: [], failure: null });
     },
     TIMEOUT_MS,
   );
@@ -93,7 +93,8 @@ describe.each(MINTS)('with real guardians on %s', (mint) => {
       const printedCommand = async () => /wardkeep fedimint run .*/.exec(await runProgram(inShell(FIND)))![0];
       const payOut = async (command: string) => own.receive(ecashIn(JSON.parse(await runProgram(inShell(command)))));
       const command = await printedCommand();
-      expect(command.split(' ').at(-1)).toBe(`${sent.msats()}`);
+      const subcommand = mint === 'mint' ? 'spend --allow-overpay' : 'send';
+      expect(command.split(' -- ')[1]).toBe(`module ${mint} ${subcommand} --include-invite ${sent.msats()}`);
       await payOut(command.replace(/\d+$/, '200000'));
       expect((await payOut(await printedCommand())) - before).toBeGreaterThan(0.95 * sent.msats());
       const emptied = mint === 'mint' ? [{ path: 0, msats: 0, hasOpenPayment: true }] : [];

@@ -4,6 +4,7 @@
  * `test/fedimint/find.fedimint.spec.ts` runs the same cases against the real program.
  *
  * Files beside it are the federation. One named after a secret holds that wallet's count of 1,024-msat notes, or `silent`.
+ * `commands` and `options` replace the lines of a mint's help, as in another release.
  */
 export const FAKE_FEDIMINT_CLI = `#!/bin/sh
 here=$(dirname "$0")
@@ -23,6 +24,12 @@ case "$*" in
     if [ -e "$db/pending" ]; then mv "$db/pending" "$db/notes"; fi
     echo null ;;
   module) cat "$here/modules" ;;
+  'module mint --help' | 'module mintv2 --help')
+    echo 'Commands:'
+    cat "$here/commands" 2> /dev/null || printf '  spend  Prepare notes\\n  send   Send ECash\\n' ;;
+  'module mint spend --help' | 'module mintv2 send --help')
+    echo 'Options:'
+    cat "$here/options" 2> /dev/null || printf '      --allow-overpay\\n      --include-invite  Embed\\n' ;;
   info) echo '{ "total_amount_msat":' $((1024 * $(cat "$db/notes"))) '}' ;;
   'module mintv2 count') echo '{ "10":' $(cat "$db/notes") '}' ;;
   'module mint spend'*) echo 0 > "$db/notes"; touch "$db/refund"; echo '{ "notes": "AAAA" }' ;;

@@ -25,6 +25,10 @@ function write(name: string, content: string | Uint8Array): string {
 const fund = (federation: number, path: WalletPath, notes: number | 'silent') =>
   write(secretOf(federation, path), `${notes}`);
 const setMint = (kind: string, status = 'Active') => write('modules', JSON.stringify({ list: [{ kind, status }] }));
+const setOtherModules = (modules: Record<string, string>) => {
+  const list = Object.entries({ mintv2: 'Active', ...modules }).map(([kind, status]) => ({ kind, status }));
+  write('modules', JSON.stringify({ list }));
+};
 const save = (invites: string[], walletNumber = 0) =>
   write('wallet', encodeFedimintWallet({ mnemonic, invites, app: 'Gone', walletNumber }));
 const calls = () => readFileSync(join(folder, 'calls'), 'utf8');
@@ -63,7 +67,7 @@ describe('fedimint find', () => {
     expect(await info('--wallet', '02020202-77')).toBe(102_400);
     expect((await wardkeep(onWallet('run', 'info'))).err).toContain('one of 01010101-0, 01010101-web, 02020202-4');
     expect(calls()).toContain(inviteOf(1, 0, 1));
-    expect(calls()).not.toMatch(/legal|[\da-f]{128}|send|spend/);
+    expect(calls()).not.toMatch(/legal|[\da-f]{128}|(send|spend)(?! --help$)/m);
     expect(statSync(join(folder, 'fedimint')).mode & 0o077).toBe(0);
   });
 
@@ -107,6 +111,62 @@ describe('fedimint find', () => {
   ])('gives no balance if the only module is %s and %s', async (kind, status) => {
     setMint(kind, status);
     expect(await balance()).toBeNull();
+  });
+
+  it.each([0, 3])('names the modules that it cannot read, beside %i notes', async (notes) => {
+    fund(1, 0, notes);
+    const [Active, Unsupported] = ['Active', 'UnsupportedByClient'];
+    const usual = { ln: Active, walletv2: Active, meta: Unsupported, unknown: Unsupported };
+    setOtherModules({ ...usual, stability_pool: Unsupported, lnv2: Unsupported, savings: Active });
+    const unreadModules = ['stability_pool', 'lnv2', 'savings'];
+    expect((await find()).federations).toMatchObject([{ msats: 1024 * notes, unreadModules }]);
+    const { out } = await wardkeep(onWallet('find'));
+    expect(out).toContain("cannot read these modules: stability_pool (Fedi's Stable Balance), lnv2, savings.");
+    setOtherModules(usual);
+    expect((await wardkeep(onWallet('find'))).out).not.toContain('cannot read');
+  });
+
+  it('still names them when a resumed search skips the whole federation', async () => {
+    setOtherModules({ multi_sig_stability_pool: 'UnsupportedByClient' });
+    fund(1, 0, 0);
+    save([inviteOf(1, 0), inviteOf(2, 0)]);
+    const interrupt = new AbortController();
+    const terminal = {
+      ...fakeTerminal(),
+      err: (text: string) => void (text.includes('02020202') && interrupt.abort()),
+    };
+    await wardkeep(onWallet('find'), terminal, interrupt.signal);
+    const [skipped] = (await find()).federations;
+    expect([skipped.unreadModules, restores()]).toEqual([['multi_sig_stability_pool'], 12]);
+  });
+
+  it.each<[string, () => unknown, string[]]>([
+    ['money', () => null, []],
+    ['money, as JSON', () => null, ['--json']],
+    ['nothing', () => fund(1, 0, 0), []],
+    ['no federation', () => write('dead', inviteOf(1, 0)), []],
+    [
+      'nothing in a doubtful order',
+      () => write('wallet', `${mnemonic.replace(/\w+/g, '1. $&')}\n${inviteOf(2, 0)}`),
+      [],
+    ],
+  ])('says once to keep the words when it finds %s', async (_, arrange, options) => {
+    arrange();
+    const { out, err } = await wardkeep(onWallet('find', ...options));
+    expect((out + err).match(/Keep the seed words/g)).toHaveLength(1);
+  });
+
+  it('prints only the options that the installed program has, and says what a missing one means', async () => {
+    expect((await wardkeep(onWallet('find'))).out).toMatch(/-- module mintv2 send --include-invite 3072\nThis search/);
+    write('options', '  -h, --help  Print help, which no longer has --include-invite\n');
+    expect((await wardkeep(onWallet('find'))).out).toMatch(/-- module mintv2 send 3072\n.*first join this federation/);
+  });
+
+  it('reports the money without a command if the installed program has none to pay with', async () => {
+    write('commands', '  count  Count the notes to send\n');
+    const { exit, out } = await wardkeep(onWallet('find'));
+    expect(out).toMatch(/3 sats and 72 msats in wallet number 0\.\n.*no known command/);
+    expect([exit, out]).toEqual([0, expect.not.stringContaining('fedimint run')]);
   });
 
   it("falls back to single invites, and takes another guardian's", async () => {

@@ -9,7 +9,7 @@ import { joinLines } from '../terminal/safe-terminal.js';
 import { requireFedimintCli, runFedimintCli } from './fedimint-cli.js';
 import { FoundWallets, nameOf, type WalletId } from './found-wallets.js';
 import { pathsToTry, searchFederations } from './search.js';
-import { reportLines, searchProgress } from './search.view.js';
+import { KEEP_THE_WORDS, reportLines, searchProgress } from './search.view.js';
 import { readInvites, readWallet } from './wallet-input.js';
 import { isReadable } from './wallet-text.js';
 
@@ -93,7 +93,10 @@ async function findMoney(call: Call<z.infer<typeof FIND_OPTIONS>>): Promise<Comm
     const paths = pathsToTry(walletNumber, options.lastNumber);
     const search = { wallets, paths, signal, timeoutSeconds: options.timeout, ...searchProgress(terminal, paths) };
     const federations = await searchFederations(search, merged);
-    if (doubt !== undefined && federations.every((report) => report.wallets.length === 0))
+    const isRefused = doubt !== undefined && federations.every((report) => report.wallets.length === 0);
+    // Otherwise the report says it.
+    if (isRefused || call.isJson) terminal.err(`${KEEP_THE_WORDS}\n`);
+    if (isRefused)
       throw new CliError('FILE_INVALID', `no money was seen with the words in the order typed, and ${doubt}`);
     const same = [file, ...(options.state === undefined ? [] : ['--state', options.state])].map(forShell);
     const text = reportLines(federations, `wardkeep fedimint run ${same.join(' ')}`, wallets.folder);

@@ -13,8 +13,8 @@ export interface WalletId {
   readonly path: WalletPath;
 }
 
-/** When each path was found empty. */
-const EMPTY_PATHS = z.record(z.string(), z.number());
+/** When each path was found empty, and the modules that were not read. A resumed search may not ask that federation again. */
+const EMPTY_PATHS = z.record(z.string(), z.object({ at: z.number(), unreadModules: z.array(z.string()) }));
 const EMPTY_LIFETIME_MS = 24 * 3_600_000;
 const TRIAL = 'trial-';
 
@@ -82,13 +82,15 @@ export class FoundWallets {
     await rename(trial.folder, folder);
   }
 
-  async wasEmpty(id: WalletId): Promise<boolean> {
-    const at = (await this.emptyPaths())[folderName(id)];
-    return at !== undefined && Math.abs(Date.now() - at) < EMPTY_LIFETIME_MS && !this.has(id);
+  /** Null unless an unfinished search has recently found the path empty. */
+  async findEmpty(id: WalletId): Promise<{ readonly unreadModules: readonly string[] } | null> {
+    const empty = (await this.emptyPaths())[folderName(id)];
+    return empty !== undefined && Math.abs(Date.now() - empty.at) < EMPTY_LIFETIME_MS && !this.has(id) ? empty : null;
   }
 
-  async markEmpty(id: WalletId): Promise<void> {
-    await this.store.save(JSON.stringify({ ...(await this.emptyPaths()), [folderName(id)]: Date.now() }));
+  async markEmpty(id: WalletId, unreadModules: readonly string[]): Promise<void> {
+    const empty = { at: Date.now(), unreadModules };
+    await this.store.save(JSON.stringify({ ...(await this.emptyPaths()), [folderName(id)]: empty }));
   }
 
   async forgetEmpty(federationId: string): Promise<void> {

@@ -2,15 +2,12 @@
 import type { MergedFedimintInvite } from '@wardkeep/protocol/internal';
 import type { WalletPath } from './derivation.js';
 import { nameOf, type FoundWallets, type WalletId } from './found-wallets.js';
-import { finishPayments, isUnanswered, recoverBalance, type Patience } from './settled-balance.js';
+import { finishPayments, isUnanswered, recoverBalance, type Balance, type Patience } from './settled-balance.js';
 
 /** One failure may be the path's own. After a second in a row, the federation is given up. */
 const MAX_FAILURES = 2;
 
-interface Result {
-  readonly msats: number;
-  /** The kinds of the mints that hold the money. */
-  readonly mints: readonly string[];
+interface Result extends Balance {
   readonly hasOpenPayment: boolean;
 }
 
@@ -28,7 +25,9 @@ export interface FederationReport {
   /** Null unless the federation answered for every path. */
   readonly msats: number | null;
   /** Those with money or an open payment. */
-  readonly wallets: readonly (Result & { readonly name: string; readonly path: WalletPath })[];
+  readonly wallets: readonly (Omit<Result, 'unreadModules'> & { readonly name: string; readonly path: WalletPath })[];
+  /** The kinds of the modules whose money `msats` leaves out. Empty also if the federation never answered. */
+  readonly unreadModules: readonly string[];
   /** Why `msats` is null. */
   readonly failure: string | null;
 }
@@ -55,12 +54,14 @@ async function tryInvites<T>(search: Search, invites: string[], work: (invite: s
 /** Always recovers into a new database, because an existing one never learns what another heir has spent. */
 async function tryPath(search: Search, id: WalletId, invites: string[]): Promise<Result> {
   const { wallets } = search;
-  if (await wallets.wasEmpty(id)) return { msats: 0, mints: [], hasOpenPayment: false };
+  const empty = await wallets.findEmpty(id);
+  if (empty !== null)
+    return { msats: 0, mints: [], payCommands: [], unreadModules: empty.unreadModules, hasOpenPayment: false };
   const hasOpenPayment = wallets.has(id) && !(await finishPayments(wallets.access(id), search));
   return tryInvites(search, invites, (invite) =>
     wallets.withTrial(id, async (trial) => {
       const result = { ...(await recoverBalance(trial, invite, search)), hasOpenPayment };
-      if (result.msats === 0 && !wallets.has(id)) await wallets.markEmpty(id);
+      if (result.msats === 0 && !wallets.has(id)) await wallets.markEmpty(id, result.unreadModules);
       else if (!hasOpenPayment) await wallets.keep(id, trial);
       return result;
     }),
@@ -69,6 +70,7 @@ async function tryPath(search: Search, id: WalletId, invites: string[]): Promise
 
 async function searchFederation(search: Search, federationId: string, invites: string[]): Promise<FederationReport> {
   const wallets: FederationReport['wallets'][number][] = [];
+  const unread = new Set<string>();
   let failure: string | null = null;
   let failuresInRow = 0;
   for (const path of search.paths) {
@@ -77,7 +79,9 @@ async function searchFederation(search: Search, federationId: string, invites: s
     search.onBegin(id);
     try {
       const result = await tryPath(search, id, invites);
-      if (result.msats > 0 || result.hasOpenPayment) wallets.push({ name: nameOf(id), path, ...result });
+      const { unreadModules, ...found } = result;
+      for (const kind of unreadModules) unread.add(kind);
+      if (found.msats > 0 || found.hasOpenPayment) wallets.push({ name: nameOf(id), path, ...found });
       failuresInRow = 0;
       search.onEnd(result);
     } catch (error) {
@@ -88,7 +92,7 @@ async function searchFederation(search: Search, federationId: string, invites: s
     }
   }
   const msats = failure === null ? wallets.reduce((sum, wallet) => sum + wallet.msats, 0) : null;
-  return { federationId, msats, wallets, failure };
+  return { federationId, msats, wallets, unreadModules: [...unread], failure };
 }
 
 /** Skips the paths that an unfinished search found empty. Money is always counted again, because it may be spent by now. */

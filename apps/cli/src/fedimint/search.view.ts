@@ -5,11 +5,20 @@ import type { FederationReport, Search } from './search.js';
 export const ONE_HEIR =
   'If there are several heirs, one restores the wallet and pays the others. Each copy shows the whole balance, even after another has spent it.';
 
-/** The command of `fedimint-cli` that hands out e-cash, by the kind of mint. */
-const PAY: Readonly<Record<string, string>> = {
-  mint: 'module mint spend --allow-overpay --include-invite',
-  mintv2: 'module mintv2 send --include-invite',
-};
+export const KEEP_THE_WORDS =
+  'Keep the seed words, also after taking the money out. Only e-cash is counted here, and the same words may open other money.';
+
+const STABLE_BALANCE = "Fedi's Stable Balance";
+/** What users know a module as. */
+const MODULE_NAMES = new Map([
+  ['stability_pool', STABLE_BALANCE],
+  ['multi_sig_stability_pool', `${STABLE_BALANCE} and Multispend`],
+]);
+
+const NO_INVITE =
+  '  E-cash from this fedimint-cli names no guardian, so first join this federation in the wallet that receives it.';
+const NO_COMMAND =
+  '  This fedimint-cli has no known command that takes all of it out. Install version 0.13, and search again.';
 
 const OPEN_PAYMENT = [
   '  fedimint-cli still watches an earlier payment from here for a refund, so it keeps using its earlier records.',
@@ -48,13 +57,26 @@ function headline({ federationId, msats, failure }: FederationReport): string {
   return `${titleOf(federationId)}: ${msats === 0 ? 'nothing found' : formatAmount(msats)}`;
 }
 
+function unreadLines({ unreadModules }: FederationReport): string[] {
+  if (unreadModules.length === 0) return [];
+  const names = unreadModules.map((kind) =>
+    MODULE_NAMES.has(kind) ? `${kind} (${MODULE_NAMES.get(kind) ?? ''})` : kind,
+  );
+  return [
+    `  Not counted, because this search cannot read these modules: ${names.join(', ')}.`,
+    '  They may hold money. To see it, restore the words in the app that made the wallet, or ask the guardians which app can.',
+  ];
+}
+
 function walletLines(wallet: FederationReport['wallets'][number], runCommand: string): string[] {
-  const { name, path, msats, mints, hasOpenPayment } = wallet;
+  const { name, path, msats, mints, payCommands, hasOpenPayment } = wallet;
   const run = `    ${runCommand} --wallet ${name} --`;
   const amount = mints.length === 1 ? String(msats) : 'MSATS';
   return [
-    `  ${formatAmount(msats)} in ${describePath(path)}.${msats === 0 ? '' : ' To take it out as e-cash:'}`,
-    ...mints.map((kind) => `${run} ${PAY[kind] ?? ''} ${amount}`),
+    `  ${formatAmount(msats)} in ${describePath(path)}.${payCommands.length === 0 ? '' : ' To take it out as e-cash:'}`,
+    ...payCommands.map((command) => `${run} ${command} ${amount}`),
+    ...(payCommands.every((command) => command.includes('--include-invite')) ? [] : [NO_INVITE]),
+    ...(payCommands.length < mints.length ? [NO_COMMAND] : []),
     ...(hasOpenPayment ? OPEN_PAYMENT : []),
   ];
 }
@@ -64,6 +86,7 @@ export function reportLines(reports: readonly FederationReport[], runCommand: st
   const lines = reports.flatMap((report) => [
     headline(report),
     ...report.wallets.flatMap((wallet) => walletLines(wallet, runCommand)),
+    ...unreadLines(report),
   ]);
   if (reports.some(({ wallets }) => wallets.length > 0))
     lines.push(
@@ -74,8 +97,8 @@ export function reportLines(reports: readonly FederationReport[], runCommand: st
     );
   if (reports.some(({ msats }) => msats === 0))
     lines.push(
-      'Where nothing was found, the money may be spent or under a higher wallet number (--last-number). Only e-cash is counted, so keep the words.',
+      'Where nothing was found, the money may be spent or under a higher wallet number (--last-number).',
       'Words in another order can open another, empty wallet. If you copied them from a card with columns, type each with its number.',
     );
-  return lines;
+  return [...lines, KEEP_THE_WORDS];
 }

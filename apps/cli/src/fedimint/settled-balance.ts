@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';
 import { findJson, runFedimintCli, type WalletAccess } from './fedimint-cli.js';
+import { findPayCommand, isMint, MODULES, unreadModulesOf } from './modules.js';
 
 /** How long to wait for a federation. `fedimint-cli` itself would wait for ever. */
 export interface Patience {
@@ -11,11 +12,20 @@ export interface Patience {
   readonly onProgress?: (percent: number) => void;
 }
 
+export interface Balance {
+  readonly msats: number;
+  /** The kinds of the mints that hold the money. */
+  readonly mints: readonly string[];
+  /** For each of those mints that this `fedimint-cli` can pay from, its arguments before the amount. */
+  readonly payCommands: readonly string[];
+  /** The kinds of the federation's modules that may hold further money. */
+  readonly unreadModules: readonly string[];
+}
+
 /** A payment can stay open for a week, so there is no point in waiting long. */
 const OPEN_PAYMENT_SECONDS = 20;
 const PROGRESS = /Recovery (?:progress|complete) .*progress="?(\d+)\/([1-9]\d*)/;
 const COUNT = z.int().nonnegative();
-const MODULES = z.object({ list: z.array(z.object({ kind: z.string(), status: z.string() })) });
 
 /** The command that reads each kind of mint, in millisatoshis. `info` ignores `mintv2` in a federation that has both. */
 const BALANCES: Readonly<Record<string, readonly [string[], z.ZodType<number>]>> = {
@@ -28,7 +38,7 @@ const BALANCES: Readonly<Record<string, readonly [string[], z.ZodType<number>]>>
   ],
 };
 
-async function ask<T>(wallet: WalletAccess, patience: Patience, args: string[], schema: z.ZodType<T>): Promise<T> {
+async function run(wallet: WalletAccess, patience: Patience, args: readonly string[]): Promise<string> {
   const stall = new AbortController();
   const message = `fedimint-cli made no progress for ${String(patience.timeoutSeconds)} seconds`;
   const timer = setTimeout(
@@ -44,8 +54,11 @@ async function ask<T>(wallet: WalletAccess, patience: Patience, args: string[], 
     if (step.includes('mint')) patience.onProgress?.(Math.floor((100 * Number(done)) / Number(total)));
   };
   const signal = AbortSignal.any([patience.signal, stall.signal]);
-  const output = await runFedimintCli(args, { wallet, signal, onLog }).finally(() => clearTimeout(timer));
-  const answer = findJson(output, schema);
+  return runFedimintCli(args, { wallet, signal, onLog }).finally(() => clearTimeout(timer));
+}
+
+async function ask<T>(wallet: WalletAccess, patience: Patience, args: string[], schema: z.ZodType<T>): Promise<T> {
+  const answer = findJson(await run(wallet, patience, args), schema);
   if (answer !== null) return answer;
   throw new CliError(
     'FEDIMINT_CLI_FAILED',
@@ -61,24 +74,27 @@ export const isUnanswered = (error: unknown): error is CliError =>
 
 /**
  * @param wallet - its folder is empty
- * @returns the balance in millisatoshis, and the kinds of the mints that hold it
  * @throws CliError FEDIMINT_UNANSWERED, FEDIMINT_CLI_FAILED if the balance is unknown
  */
-export async function recoverBalance(wallet: WalletAccess, invite: string, patience: Patience) {
+export async function recoverBalance(wallet: WalletAccess, invite: string, patience: Patience): Promise<Balance> {
   await ask(wallet, patience, ['restore', '--invite-code', invite], DONE);
   await ask(wallet, patience, ['dev', 'wait-complete'], DONE);
-  const modules = (await ask(wallet, patience, ['module'], MODULES)).list.filter(({ kind }) => kind.startsWith('mint'));
+  const { list } = await ask(wallet, patience, ['module'], MODULES);
+  const modules = list.filter(isMint);
   if (modules.length === 0) throw new CliError('FEDIMINT_CLI_FAILED', 'fedimint-cli lists no mint in this federation');
-  const balance = { msats: 0, mints: [] as string[] };
+  const balance = { msats: 0, mints: [] as string[], payCommands: [] as string[] };
   for (const [kind, status] of new Map(modules.map((module) => [module.kind, module.status]))) {
     const command = BALANCES[kind];
     if (status !== 'Active' || command === undefined)
       throw new CliError('FEDIMINT_CLI_FAILED', `cannot read the module ${kind}: update fedimint-cli and wardkeep`);
     const msats = await ask(wallet, patience, ...command);
     balance.msats += msats;
-    if (msats > 0) balance.mints.push(kind);
+    if (msats === 0) continue;
+    balance.mints.push(kind);
+    const payCommand = await findPayCommand(kind, (args) => run(wallet, patience, args));
+    if (payCommand !== null) balance.payCommands.push(payCommand);
   }
-  return balance;
+  return { ...balance, unreadModules: unreadModulesOf(list) };
 }
 
 /** Lets a wallet finish its payments. False if one stays open: only this database could take its refund. */
