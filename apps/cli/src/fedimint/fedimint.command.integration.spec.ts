@@ -238,6 +238,14 @@ describe('fedimint find', () => {
     expect(JSON.parse(out).federations).toMatchObject([{ msats: 3072 }, { msats: 0 }]);
   });
 
+  it('warns that a second seed beside the saved wallet is not searched', async () => {
+    expect((await wardkeep(onWallet('find'))).err).not.toContain('Warning');
+    write('wallet', `${readFileSync(join(folder, 'wallet'), 'utf8')}\nOld phone: ${'zoo '.repeat(11)}wrong`);
+    const { out, err } = await wardkeep(onWallet('find'));
+    expect(out).toContain('3 sats and 72 msats');
+    expect(err).toMatch(/^Warning: other seed words .* not searched/);
+  });
+
   it('refuses a mistyped word, and words without an invite', async () => {
     write('wallet', mnemonic.replace('yellow', 'year'));
     expect(await find()).toMatchObject({ code: 'FILE_INVALID', message: expect.not.stringContaining('legal') });

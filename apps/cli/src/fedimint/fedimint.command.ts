@@ -78,7 +78,11 @@ async function findMoney(call: Call<z.infer<typeof FIND_OPTIONS>>): Promise<Comm
   const [file = ''] = call.args;
   if (!terminal.isInteractive) requireOneStandardInput(file, options.inviteFile);
   await requireFedimintCli(signal);
-  const { mnemonic, invites, walletNumber, doubt } = await readWallet(file, terminal);
+  const { mnemonic, invites, walletNumber, doubt, hasOtherSeed } = await readWallet(file, terminal);
+  if (hasOtherSeed === true)
+    terminal.err(
+      'Warning: other seed words stand beside the saved wallet. They are not searched: put them in a file of their own.\n',
+    );
   const inviteFile = options.inviteFile ?? (invites.length === 0 && terminal.isInteractive ? '-' : undefined);
   const given = inviteFile === undefined ? [] : await readInvites(inviteFile, terminal);
   // Given invites come first, because the saved one may have an old address or API secret.

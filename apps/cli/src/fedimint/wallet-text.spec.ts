@@ -89,6 +89,32 @@ describe('parseWalletText', () => {
   });
 
   it.each([
+    ['a subject that repeats its title', `Subject: ${SAVED.split('\n')[0]}\nFrom: Ada\n\n${SAVED}`],
+    ['its lines joined', SAVED.replace(/\n+/g, ' ')],
+    ['a signature in place of its comments', `${wrap(SAVED.split('#')[0]!, 60)}Love, Ada\nPhone: 555`],
+    ['its words typed in from a card', SAVED.replace(mnemonic, `\n${card(numbered(mnemonic.split(' ')))}`)],
+    ['only its fields', SAVED.split('\n\n')[1]!],
+    ['the number after the words', `${mnemonic}\nwallet number 7\n${ONE}\n${TWO}`],
+    ['the names of the library', JSON.stringify({ mnemonic, invites, app: 'Lantern', walletNumber: 7 })],
+    ['its own words in the mail too', `Ben, the words are ${mnemonic}.\n\n${SAVED}`],
+  ])('reads a wallet and its number with %s', (_, text) => {
+    expect(parseWalletText(text)).toEqual({ mnemonic, invites, walletNumber: 7, app: expect.any(String) });
+  });
+
+  it('doubts or refuses a card without numbers in a saved wallet, as in a note', () => {
+    expect(() => parseWalletText(SAVED.replace(mnemonic, `\n${card(seedOf(0))}`))).toThrow('down the columns');
+    expect(parseWalletText(SAVED.replace(mnemonic, mnemonic.replace(/\w+/g, '1. $&'))).doubt).toContain('numbered');
+  });
+
+  it.each([
+    ['before it', `My old wallet\n${card(numbered(seedOf(1)))}\n\n${SAVED}`],
+    ['after it', `${SAVED}\nMy other wallet: ${seedOf(1).join(' ')}`],
+    ['in a comment', `${SAVED}# ${seedOf(1).join(' ')}`],
+  ])('reads a saved wallet, and reports a second seed %s', (_, text) => {
+    expect(parseWalletText(text)).toMatchObject({ mnemonic, walletNumber: 7, hasOtherSeed: true });
+  });
+
+  it.each([
     ['list: number 6', mnemonic.replace('sausage', 'sossage')],
     ['got 11', mnemonic.replace(' yellow', '')],
     ['wrong or out of order', mnemonic.replace('yellow', 'year')],

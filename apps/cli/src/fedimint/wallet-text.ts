@@ -1,5 +1,11 @@
 /** Parses a wallet or invites as people save, type and mail them. Errors give positions, and never quote the text. */
-import { type InvitesInText, readSeedText, type SeedPhraseCheck, splitInvites } from '@wardkeep/client/internal';
+import {
+  type InvitesInText,
+  MIN_WORDS,
+  readSeedText,
+  type SeedPhraseCheck,
+  splitInvites,
+} from '@wardkeep/client/internal';
 import { ENGLISH_MNEMONICS, utf8 } from '@wardkeep/crypto/internal';
 import {
   canonicalWallet,
@@ -12,6 +18,14 @@ import {
 } from '@wardkeep/protocol/internal';
 import { CliError } from '../command/cli-error.js';
 
+const SEED_LABEL = 'Seed words:';
+const FIELD = /^(?:App|Wallet number|Seed words|Invite):/;
+/** As a line or in JSON. Neither "wallet" nor "app" is a seed word. */
+const WALLET_NUMBER = /\bwallet[ _]?number"? ?[:=]? ?"?(\d+)(?=[",}]|$)/im;
+const APP = /^App:.*|"app": ?"[^"\n]*"/im;
+
+const isComment = (line: string): boolean => line.startsWith('#');
+const wordsIn = (text: string): string[] => text.toLowerCase().match(/\p{L}+/gu) ?? [];
 const invalid = (message: string): CliError => new CliError('FILE_INVALID', message);
 
 /** A backup checks only an invite's checksum, so it may hold one that Fedimint cannot decode. */
@@ -65,27 +79,66 @@ function describeFault(seed: SeedPhraseCheck): string {
   return faults[seed.status] ?? 'a seed word is wrong or out of order: compare each with the original, and number them';
 }
 
-/** Undoes what a mail does to a saved wallet: a greeting before it, wrapped lines, and a signature after its comments. */
-function parseMailedWallet(text: string): FedimintWallet {
-  const found = splitInvites(text);
-  const invites = wholeInvites(found);
-  const lines = found.rest.split('\n');
-  const title = lines.findIndex((line) => line.includes(FEDIMINT_WALLET_TITLE));
-  // Joined lines leave empty ones behind, so that the parser's line numbers are those of the file.
-  const unwrapped = lines.map(() => '');
-  let current = title;
-  for (const [at, line] of lines.entries()) {
-    if (at < title) continue;
-    const start = lines[current]?.startsWith('#') === true ? /^(?:App|Wallet number|Seed words|Invite):/ : /^#|:/;
-    if (start.test(line)) current = at;
-    unwrapped[current] = `${unwrapped[current] ?? ''} ${line}`;
-  }
-  return canonicalWallet({ ...parseFedimintWallet(utf8(unwrapped.join('\n'))), invites });
-}
-
 export interface TypedWallet extends Omit<FedimintWallet, 'app'> {
   /** Says why the words, which are a seed in the order typed, may be meant in another order. Finding money settles that. */
   readonly doubt?: string;
+  /** Set if the mail or comments around a saved wallet seem to hold another seed, which is not read. */
+  readonly hasOtherSeed?: true;
+}
+
+/** Reads seed words as the portal does, and the invites beside them. */
+function readSeed(text: string): Omit<TypedWallet, 'walletNumber'> {
+  // The portal reports such symbols, because they may be a passphrase. A Fedimint seed has none.
+  const { seed, ...found } = readSeedText(text.replace(/[^\p{L}\p{M}\p{N}\s:：=]/gu, ' ').replace(/ +/g, ' '));
+  const invites = readableInvites(found);
+  // An ambiguous seed also fits another format, but Fedimint knows only BIP-39.
+  if (seed.status === 'valid' || seed.status === 'ambiguous') return { mnemonic: seed.words.join(' '), invites };
+  const typed = wordsIn(found.rest);
+  if (!ENGLISH_MNEMONICS.isMnemonic(typed)) throw invalid(describeFault(seed));
+  return { mnemonic: typed.join(' '), invites, doubt: describeFault(seed) };
+}
+
+/** Notes whether text that was not read has a seed's worth of listed words in a row, other than the wallet's own. */
+function besideText(wallet: TypedWallet, unread: readonly string[]): TypedWallet {
+  const words = wordsIn(unread.join('\n')).join(' ').replaceAll(wallet.mnemonic, '-').split(' ');
+  const marks = words.map((word) => (ENGLISH_MNEMONICS.words.includes(word) ? 'w' : ' ')).join('');
+  return marks.includes('w'.repeat(MIN_WORDS)) ? { ...wallet, hasOtherSeed: true } : wallet;
+}
+
+/** Undoes what a mail does to a saved wallet: a subject and greeting before it, wrapped or joined lines, and a signature. */
+function parseMailedWallet(given: string): TypedWallet {
+  const isJoined = given.includes(`${FEDIMINT_WALLET_TITLE}1 App:`);
+  const text = isJoined ? given.replace(/ (?=App:|Wallet number:|Seed words:|Invite:|# )/g, '\n') : given;
+  const found = splitInvites(text);
+  const invites = wholeInvites(found);
+  const [whole, lines] = [text.split('\n'), found.rest.split('\n')];
+  // A subject line may repeat the title.
+  const title = lines.findIndex((line) => line.startsWith(FEDIMINT_WALLET_TITLE));
+  // Each field or comment has the lines that continue it. They leave empty entries, so that errors give the file's line numbers.
+  const entries = lines.map((): string[] => []);
+  let current = title;
+  for (const [at, line] of lines.entries()) {
+    if (at < title) continue;
+    const isInvite = whole[at]?.startsWith('Invite:') === true && !line.startsWith('Invite:');
+    const start = entries[current]?.[0]?.startsWith('#') === true ? FIELD : /^#|:/;
+    if (isInvite || start.test(line)) current = at;
+    // The invite is read already, so what follows it is a comment.
+    entries[current]?.push(isInvite ? `#${line}` : line);
+  }
+  const typed = entries.find(([first]) => first?.startsWith(SEED_LABEL));
+  const words = typed?.join('\n').slice(SEED_LABEL.length) ?? '';
+  // An app's words are in order, however a mail has wrapped them. Any others were typed in.
+  const seed = typed === undefined || ENGLISH_MNEMONICS.isMnemonic(words.trim().split(/\s+/)) ? null : readSeed(words);
+  const unwrapped = entries.map((each) => (each === typed && seed ? SEED_LABEL + seed.mnemonic : each.join(' ')));
+  const wallet = canonicalWallet({ ...parseFedimintWallet(utf8(unwrapped.join('\n'))), invites });
+  return besideText({ ...seed, ...wallet }, [...lines.slice(0, title), ...unwrapped.filter(isComment)]);
+}
+
+/** Reads a person's own note. If it gives a wallet number, it may also name the app, as a saved wallet does. */
+function parseNote(text: string): TypedWallet {
+  const [label, digits = '0'] = WALLET_NUMBER.exec(text) ?? [];
+  const seed = readSeed(label === undefined ? text : text.replace(label, '').replace(APP, ''));
+  return { ...seed, ...canonicalWallet({ ...seed, app: 'unknown', walletNumber: Number(digits) }) };
 }
 
 /**
@@ -94,16 +147,9 @@ export interface TypedWallet extends Omit<FedimintWallet, 'app'> {
  * @throws CliError FILE_INVALID; ProtocolError FEDIMINT_WALLET_INVALID, FEDIMINT_WALLET_TOO_NEW
  */
 export function parseWalletText(given: string): TypedWallet {
-  const text = plainLines(given).join('\n');
-  if (text.includes(FEDIMINT_WALLET_TITLE)) return findFedimintWallet(utf8(text)) ?? parseMailedWallet(text);
-  // The portal reports such symbols, because they may be a passphrase. A Fedimint seed has none.
-  const { seed, ...found } = readSeedText(text.replace(/[^\p{L}\p{M}\p{N}\s:：=]/gu, ' ').replace(/ +/g, ' '));
-  const invites = readableInvites(found);
-  const walletOf = (words: readonly string[]) =>
-    canonicalWallet({ mnemonic: words.join(' '), invites, app: 'unknown', walletNumber: 0 });
-  // An ambiguous seed also fits another format, but Fedimint knows only BIP-39.
-  if (seed.status === 'valid' || seed.status === 'ambiguous') return walletOf(seed.words);
-  const typed = found.rest.toLowerCase().match(/\p{L}+/gu) ?? [];
-  if (!ENGLISH_MNEMONICS.isMnemonic(typed)) throw invalid(describeFault(seed));
-  return { ...walletOf(typed), doubt: describeFault(seed) };
+  const lines = plainLines(given);
+  const text = lines.join('\n');
+  if (!text.includes(FEDIMINT_WALLET_TITLE)) return parseNote(text);
+  const saved = findFedimintWallet(utf8(text));
+  return saved === null ? parseMailedWallet(text) : besideText(saved, lines.filter(isComment));
 }
