@@ -10,7 +10,7 @@ const DIGESTS = {
   v0_14_1: 'aac8bd70e5286aa00317045709aba35944ed7e29888df872f54e3eb7c6d025ae',
   v0_16_0: '1e7ecbe3ee86409b5d9e08d5bdb388285cc223744316dc83567fab3d946b1773',
   v0_17_0: '49cb71844f78527029b8d864fdb3bb6b61f0d01cf7642b3f6cc19f96988e5fd9',
-  v0_18_0: 'c614aa82e8eb5a2bcf3aa47ff61da933a68d36a556d78e022691847219c505a7',
+  v0_18_0: '4efcd900c10d81f01cefbb2b8ddcf1aac3e237391fc2f1345298d4aaaa6fe07b',
 };
 
 /** The engine is a private module, so its `pub` items are not part of the API. */

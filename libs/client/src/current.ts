@@ -161,7 +161,7 @@ export { joinStatus, type JoinStatusReport } from './executor/join-status.js';
 
 // Fedimint wallets
 export { checkWallets } from './wallet/check-wallets.js';
-export { fetchGuardians, readGuardians, type FederationGuardians, type GuardianContact } from './wallet/guardians.js';
+export { fetchGuardians, joinedGuardians, type FederationGuardians, type GuardianContact } from './wallet/guardians.js';
 export { protectWallet } from './wallet/protect-wallet.js';
 export { restoreWallet } from './wallet/restore-wallet.js';
 export type { WalletNotice } from './wallet/notices.js';

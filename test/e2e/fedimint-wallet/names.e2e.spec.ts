@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import {
   fetchGuardians,
   join,
-  readGuardians,
+  joinedGuardians,
   readState,
   restoreWallet,
   withdrawClaim,
@@ -39,9 +39,9 @@ describe("the guardians' names", () => {
     });
     expect(await fetchGuardians(device, { 'wardkeep:invite': invite })).toEqual(shown);
     expect((await readState(device)).federations).toEqual([]);
-    await fails(readGuardians(device), 'NOT_JOINED');
+    await fails(joinedGuardians(device), 'NOT_JOINED');
     await protect({}, device);
-    expect(await readGuardians(faulty(device, OFFLINE))).toEqual(shown);
+    expect(await joinedGuardians(faulty(device, OFFLINE))).toEqual(shown);
   });
 
   it('are refused without an invite, and unless guardians confirm that they are current', async () => {

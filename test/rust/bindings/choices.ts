@@ -5,7 +5,7 @@ import { DEFAULT_INHERITANCE, EMPTY_PLAN } from '@wardkeep/protocol/internal';
 export const CALLS: Readonly<Record<string, readonly string[]>> = {
   wallet: ['parseFedimintWallet', 'encodeFedimintWallet', 'mergeFedimintInvites', 'findFedimintInvite'],
   heirs: ['join', 'nameExecutors', 'generateSecretPhrase'],
-  guardians: ['fetchGuardians', 'readGuardians'],
+  guardians: ['fetchGuardians', 'joinedGuardians'],
   protect: ['protectWallet', 'canEnrolWithoutSpare'],
   check: ['checkWallets'],
   respond: ['checkIn', 'veto', 'fetchConditions', 'chooseConditions'],

@@ -63,7 +63,10 @@ export async function fetchGuardians(
  * @param federationId - optional if the device has joined only one
  * @throws InputError NOT_JOINED; FederationSplitError
  */
-export async function readGuardians(context: ClientContext, federationId?: FederationId): Promise<FederationGuardians> {
+export async function joinedGuardians(
+  context: ClientContext,
+  federationId?: FederationId,
+): Promise<FederationGuardians> {
   await cryptoReady();
   return guardiansIn(await openFederation(context, federationId));
 }

@@ -29,8 +29,8 @@ impl Client {
     ///
     /// - [`ErrorCode::FederationSplit`]: The federation has two conflicting current configs.
     /// - [`ErrorCode::NotJoined`]: The device has not joined that federation, or the federation is ambiguous.
-    pub async fn read_guardians(&self, federation_id: Option<&str>) -> Result<FederationGuardians, Error> {
-        self.call("readGuardians", (federation_id,)).await
+    pub async fn joined_guardians(&self, federation_id: Option<&str>) -> Result<FederationGuardians, Error> {
+        self.call("joinedGuardians", (federation_id,)).await
     }
 }
 

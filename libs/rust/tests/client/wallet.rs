@@ -16,7 +16,7 @@ async fn a_wallet_is_protected_updated_defended_and_restored() {
     let phone = start().await;
     let shown = phone.fetch_guardians(request.invite.as_ref().unwrap()).await.unwrap();
     assert_eq!((&*shown.guardians[2].name, &*shown.guardians[2].contact), ("Guardian 3", "call Guardian 3"));
-    assert_eq!(code_of(phone.read_guardians(None).await), ErrorCode::NotJoined);
+    assert_eq!(code_of(phone.joined_guardians(None).await), ErrorCode::NotJoined);
     let (first, second) = tokio::try_join!(phone.protect_wallet(&request), phone.protect_wallet(&request)).unwrap();
     assert_eq!([first.status, second.status], [ProtectedWalletStatus::Enrolled, ProtectedWalletStatus::Unchanged]);
     phone.close().await;
@@ -25,7 +25,7 @@ async fn a_wallet_is_protected_updated_defended_and_restored() {
     assert!(matches!(notices(&phone).await[..], [WalletNotice::Outdated { wallet: 0, needs_phrase: false, .. }]));
     let update = ProtectWalletRequest::update(wallet(), MEMORABLE);
     assert_eq!(phone.protect_wallet(&update).await.unwrap().backup_version, 2);
-    assert_eq!(phone.read_guardians(Some(&first.federation_id)).await.unwrap(), shown);
+    assert_eq!(phone.joined_guardians(Some(&first.federation_id)).await.unwrap(), shown);
     assert!(phone.check_in(&first.backup_id, None).await.unwrap().at > 0);
 
     let thief = new_device().await;

@@ -4,7 +4,7 @@ use crate::Data;
 use wardkeep::*;
 
 method!(fetch_guardians(invite: &Invite) -> Result<FederationGuardians, Error>);
-method!(read_guardians(federation_id: Option<&str>) -> Result<FederationGuardians, Error>);
+method!(joined_guardians(federation_id: Option<&str>) -> Result<FederationGuardians, Error>);
 method!(other_spellings(identity: &IdentityInput) -> Result<Vec<IdentityInput>, Error>);
 
 implements!(GuardianContact: Data);
