@@ -3,6 +3,7 @@ export { withoutMetadata } from '../claimant/image-metadata.js';
 export { restoreBackups } from '../claimant/restore-backups.js';
 export { openItems } from '../executor/open-items.js';
 export { inviteVia } from '../federation/invite-via.js';
+export { namesOwnerAsHeir } from '../owner/life-events/own-heir.js';
 export { MAX_LABEL_LENGTH, toLabel } from '../owner/secret-label.js';
 export { checkSecret } from '../secrets/check-secret.js';
 export { checkSecretPhrase, generateSecretPhrase, type SecretPhraseCheck } from '../secrets/secret-phrase.js';

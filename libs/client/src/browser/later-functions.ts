@@ -22,6 +22,7 @@ export { rotate } from '../owner/rotate.js';
 export { sendMailCode } from '../owner/send-mail-code.js';
 export { testSecretPhrase } from '../owner/test-secret-phrase.js';
 export { checkWalletsWith } from '../wallet/check-wallets.js';
+export { fetchGuardians, joinedGuardians } from '../wallet/guardians.js';
 export { protectWallet } from '../wallet/protect-wallet.js';
 export { restoreWallet } from '../wallet/restore-wallet.js';
 export { adoptItems, fetchOwnItems } from '../items/own-items.js';

@@ -96,6 +96,8 @@ export const OPERATIONS = {
   recallGuess: shared(1),
   withdrawClaim: exclusive(1),
   dropClaim: exclusive(1),
+  fetchGuardians: shared(1),
+  joinedGuardians: shared(1),
   protectWallet: exclusive(1),
   restoreWallet: exclusive(1),
   checkWallets: shared(1),

@@ -96,6 +96,8 @@ export const removeBeneficiary = later('removeBeneficiary');
 export const previewBeneficiaryChange = later('previewBeneficiaryChange');
 export const prepareInheritance = later('prepareInheritance');
 export const rehearse = later('rehearse');
+export const fetchGuardians = later('fetchGuardians');
+export const joinedGuardians = later('joinedGuardians');
 export const protectWallet = later('protectWallet');
 export const restoreWallet = later('restoreWallet');
 export { previewRenewal as previewRotation, renew as rotateChecked };

@@ -1,5 +1,5 @@
 import { Alert } from '@mantine/core';
-import { isSamePerson } from '@wardkeep/client/internal';
+import { namesOwnerAsHeir } from '@wardkeep/client/browser';
 import { Icon } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { fullName } from '../../shell/full-name.js';
@@ -14,9 +14,7 @@ export function OwnHeirNotice(props: {
 }): React.JSX.Element | null {
   const { people, owner, now } = props;
   const { t } = useTranslation('later');
-  const self = people.find(({ identity }) =>
-    [owner.identity, owner.newIdentity].some((name) => isSamePerson(identity, name, now)),
-  );
+  const self = people.find(({ identity }) => namesOwnerAsHeir(owner, [identity], now));
   if (self === undefined) return null;
   return (
     <Alert color="yellow" variant="light" icon={<Icon name="warning" />} title={t('who.self.title')}>
