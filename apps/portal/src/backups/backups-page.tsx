@@ -10,6 +10,7 @@ import { useOverview } from '../device/use-overview.js';
 import { PushNotices } from '../offline-copy/push-notices.js';
 import { Problem } from '../shell/problem.js';
 import { Waiting } from '../shell/waiting.js';
+import { EarlierVersion } from './enrolment/earlier-version.js';
 import { GuardianContacts } from './enrolment/federation-check.js';
 import { FinishedEnrolments } from './enrolment/finished-enrolments.js';
 import { Folded } from './enrolment/folded.js';
@@ -46,6 +47,7 @@ function UnfinishedCard({ enrolment }: { readonly enrolment: EnrolmentOverview }
   const review = backupVersion === 1 ? 'enrolment.reviewAttempt' : 'enrolment.review';
   return (
     <SectionCard title={label} text={t(hindrance === undefined ? 'backups.cutOff' : `enrolment.${hindrance}`)}>
+      <EarlierVersion enrolment={enrolment} />
       <Group>
         <Button component={Link} to={`/enrolments/${backupId}`}>
           {t(hindrance === undefined ? 'enrolment.resume' : review)}

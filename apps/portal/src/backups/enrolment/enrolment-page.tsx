@@ -10,6 +10,7 @@ import { useOverview } from '../../device/use-overview.js';
 import { useTask } from '../../device/use-task.js';
 import { Problem } from '../../shell/problem.js';
 import { Waiting } from '../../shell/waiting.js';
+import { EarlierVersion } from './earlier-version.js';
 import { settlePendingIdentity } from './enrolled-identity.js';
 import { FinishWhenReachable, useCanGoWithoutSpare } from './unreachable-guardians.js';
 import { fullName } from '../../shell/full-name.js';
@@ -77,6 +78,7 @@ export default function EnrolmentPage(): React.JSX.Element {
     return (
       <Page title={t(hindrance === 'outdated' ? 'enrolment.outdatedTitle' : 'enrolment.title')} text={enrolment.label}>
         {hindrance === undefined || isRefused ? null : <Text>{t(`enrolment.${hindrance}`)}</Text>}
+        <EarlierVersion enrolment={enrolment} />
         {mayBeSaved ? heirsLine : null}
         <ErrorNotice error={task.error} />
         <Button size="lg" loading={task.isRunning} onClick={() => (mayBeSaved ? resume() : drop(enrolment.backupId))}>
@@ -101,6 +103,7 @@ export default function EnrolmentPage(): React.JSX.Element {
         <GuardianProgress progress={task.progress} federation={federation} />
       ) : (
         <Stack gap="lg">
+          <EarlierVersion enrolment={enrolment} />
           <ErrorNotice error={errorCode(error) === 'CHANGE_NOT_CONFIRMED' ? null : error} />
           <SectionCard title={t('enrolment.state', { count: enrolment.receipts.length, all: size.guardians })}>
             <ul className="portal-rows">
@@ -147,7 +150,9 @@ export default function EnrolmentPage(): React.JSX.Element {
           ) : null}
           {isEnough || offersNoSpare || (error !== null && error !== undefined) ? null : (
             <Alert color="yellow" variant="light" icon={<Icon name="clock" />}>
-              {t('enrolment.tooFew', { needed: size.minReceipts })}
+              {t(enrolment.backupVersion === 1 ? 'enrolment.tooFew' : 'enrolment.tooFewToRenew', {
+                needed: size.minReceipts,
+              })}
             </Alert>
           )}
           {enrolment.isCommitted ? null : (
