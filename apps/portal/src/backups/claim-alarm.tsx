@@ -2,13 +2,12 @@ import { Alert, Button, Stack, Text } from '@mantine/core';
 import type { LiveClaim } from '@wardkeep/client/internal';
 import type { FederationView } from '@wardkeep/client/browser';
 import { ConfirmByHold, Countdown, Icon, PublicWords, useFormat, useNow } from '@wardkeep/ui';
-import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { GuardianProgress } from '../device/guardian-progress.js';
-import { useTask } from '../device/use-task.js';
 import { GuardianContacts } from './enrolment/federation-check.js';
 import { TooFewNotice } from './too-few-notice.js';
+import { useVeto } from './use-veto.js';
 
 interface ClaimAlarmProps {
   readonly claim: LiveClaim;
@@ -42,8 +41,7 @@ function TimeLeft({
 export function ClaimAlarm({ claim, federation, clockAheadMs, onVeto }: ClaimAlarmProps): React.JSX.Element {
   const { t } = useTranslation('later');
   const format = useFormat();
-  const task = useTask();
-  const [effect, setEffect] = useState<'stopped' | 'void' | null>(null);
+  const { task, effect, veto } = useVeto(federation, onVeto);
   const { claimId, backupIds, isOwn, approvals } = claim;
   const isOfHeirs = claim.kind === 'inheritance';
   if (effect === 'stopped') {
@@ -57,20 +55,6 @@ export function ClaimAlarm({ claim, federation, clockAheadMs, onVeto }: ClaimAla
       </Alert>
     );
   }
-  const veto = (): void => {
-    void task.run(async (client, options) => {
-      const { federationId } = federation;
-      // One failure must not leave the other backups open.
-      const results = await Promise.allSettled(
-        backupIds.map((backupId) => client.veto({ claimId, backupId, federationId }, options)),
-      );
-      for (const result of results) if (result.status === 'rejected') throw result.reason;
-      const outcomes = results.flatMap((result) => (result.status === 'fulfilled' ? result.value : []));
-      const isVoid = outcomes.some((outcome) => outcome.isVoid);
-      setEffect(isVoid ? 'void' : 'stopped');
-      onVeto(isVoid);
-    });
-  };
   const needed = federation.size.approvalThreshold;
   return (
     <Alert
@@ -100,11 +84,16 @@ export function ClaimAlarm({ claim, federation, clockAheadMs, onVeto }: ClaimAla
           <Text fw={600}>{t(isOfHeirs ? 'family.alarm.advice' : 'alarm.advice')}</Text>
         )}
         {effect === 'void' ? <Text fw={700}>{t('alarm.overridden.veto')}</Text> : null}
+        {task.error === null ? null : <Text fw={700}>{t('alarm.notStopped')}</Text>}
         {task.error === null ? null : <TooFewNotice error={task.error} federation={federation} />}
         {task.isRunning ? (
           <GuardianProgress progress={task.progress} federation={federation} />
         ) : (
-          <ConfirmByHold color="red" label={t('alarm.veto')} onConfirm={veto} />
+          <ConfirmByHold
+            color="red"
+            label={t('alarm.veto')}
+            onConfirm={() => veto(backupIds.map((backupId) => ({ claimId, backupId })))}
+          />
         )}
       </Stack>
     </Alert>

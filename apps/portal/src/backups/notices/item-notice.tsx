@@ -1,9 +1,11 @@
 import { Alert, Stack, Text } from '@mantine/core';
 import { Icon, useFormat } from '@wardkeep/ui';
+import type { ComponentProps } from 'react';
 import { useTranslation } from 'react-i18next';
 import { GuardianContacts } from '../enrolment/federation-check.js';
 import { Folded } from '../enrolment/folded.js';
-import type { Checked, Finding } from './findings.js';
+import type { Finding } from './findings.js';
+import { StopOpened } from './stop-opened.js';
 
 const EXPOSED: ReadonlySet<Finding['kind']> = new Set(['opened', 'takenOver', 'handed']);
 
@@ -11,7 +13,7 @@ const EXPOSED: ReadonlySet<Finding['kind']> = new Set(['opened', 'takenOver', 'h
  * Says what is wrong with some items, in the start page's words. Their rows have the details. It is short, so that the
  * next notice is on the first screen too.
  */
-export function ItemNotice(props: { readonly finding: Finding; readonly checked: Checked }): React.JSX.Element {
+export function ItemNotice(props: ComponentProps<typeof StopOpened>): React.JSX.Element {
   const { kind, items } = props.finding;
   const { federation, found } = props.checked;
   const { t } = useTranslation('later');
@@ -25,6 +27,7 @@ export function ItemNotice(props: { readonly finding: Finding; readonly checked:
         {kind === 'opened' && found?.otherReleases !== undefined ? (
           <Text size="sm">{t('takenOver.otherItem')}</Text>
         ) : null}
+        {kind === 'opened' ? <StopOpened {...props} /> : null}
       </Stack>
       {EXPOSED.has(kind) ? (
         <Folded title={t('list.contacts')}>

@@ -38,7 +38,11 @@ export function useBackupNotices(federations: readonly FederationView[], overvie
     }));
     const troubles = findings
       .filter(({ kind }) => isTrouble(kind))
-      .map((finding): Notice => ({ kind: finding.kind, id, content: <ItemNotice {...{ finding, checked }} /> }));
+      .map((finding): Notice => ({
+        kind: finding.kind,
+        id,
+        content: <ItemNotice {...{ finding, checked, overview }} />,
+      }));
     const unchecked = (
       <>
         {found === undefined ? null : <UnheardNotice found={found} />}

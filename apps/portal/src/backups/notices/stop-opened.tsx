@@ -1,0 +1,44 @@
+import { Text } from '@mantine/core';
+import type { DeviceOverview } from '@wardkeep/client/browser';
+import { liveClaims, recoveredElsewhere } from '@wardkeep/client/internal';
+import { ConfirmByHold } from '@wardkeep/ui';
+import { useTranslation } from 'react-i18next';
+import { TooFewNotice } from '../too-few-notice.js';
+import { useVeto } from '../use-veto.js';
+import type { Checked, Finding } from './findings.js';
+
+interface StopOpenedProps {
+  readonly finding: Finding;
+  readonly checked: Checked;
+  readonly overview: DeviceOverview;
+}
+
+/** Vetoes the recoveries that have opened everything within their reach. They have no alarm left, but can still take over. */
+export function StopOpened({ finding, checked, overview }: StopOpenedProps): React.JSX.Element | null {
+  const { t } = useTranslation('later');
+  const { federation, found } = checked;
+  const { task, effect, veto } = useVeto(federation);
+  const claims = found?.claims ?? [];
+  const withAlarm = liveClaims(claims, overview.claims, federation.size).map(({ claimId }) => claimId);
+  const targets = claims.filter(
+    (claim) =>
+      !withAlarm.includes(claim.claimId) &&
+      recoveredElsewhere([claim], overview, federation.size).length > 0 &&
+      finding.items.some(({ backup }) => backup.backupId === claim.backupId),
+  );
+  if (effect !== null) {
+    return (
+      <Text fw={700} role="status">
+        {t(effect === 'stopped' ? 'alarm.stoppedTitle' : 'alarm.overridden.veto')}
+      </Text>
+    );
+  }
+  if (targets.length === 0) return null;
+  return (
+    <>
+      <Text size="sm">{t(task.error === null ? 'alarm.afterOpening' : 'alarm.notStopped')}</Text>
+      {task.error === null ? null : <TooFewNotice error={task.error} federation={federation} />}
+      <ConfirmByHold color="red" label={t('alarm.veto')} loading={task.isRunning} onConfirm={() => veto(targets)} />
+    </>
+  );
+}
