@@ -1,13 +1,16 @@
 import { Alert, Anchor, Text } from '@mantine/core';
-import type { BackupOverview } from '@wardkeep/client/browser';
+import type { BackupOverview, DeviceOverview } from '@wardkeep/client/browser';
 import { Icon } from '@wardkeep/ui';
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Link } from 'react-router';
+import { Link, Navigate } from 'react-router';
+import { type Finding, findingsOf } from '../backups/notices/findings.js';
 import { useCheckUp } from '../backups/use-check-up.js';
 import { warningStateOf } from '../backups/warning-state.js';
 import { useOverview } from '../device/use-overview.js';
 import { useEvictable } from '../shell/storage-warning.js';
 import { NoSpareNotice } from '../backups/enrolment/no-spare.js';
+import { AlertLink } from '../start/alert-link.js';
 
 /** Router state of a page that follows an enrolment or a saved plan. */
 export interface Arrival {
@@ -17,6 +20,8 @@ export interface Arrival {
   readonly backupId?: string;
   readonly saved?: boolean;
 }
+
+const ENDINGS: ReadonlySet<Finding['kind']> = new Set(['opened', 'takenOver', 'deletedElsewhere', 'replaced', 'lost']);
 
 /** One line about what “My backups” will ask of her. The backup itself depends on neither. */
 function LeftForLater({ backup }: { readonly backup: BackupOverview }): React.JSX.Element | null {
@@ -41,20 +46,45 @@ function LeftForLater({ backup }: { readonly backup: BackupOverview }): React.JS
   );
 }
 
-/** What an owner must know right after an enrolment. */
-export function EnrolledNotices({ arrival }: { readonly arrival: Arrival }): React.JSX.Element | null {
+/**
+ * A phone can show this page again days later. Whatever has happened since then comes first, and a backup that is no
+ * longer hers alone is not called protected.
+ */
+function NewsSince(props: { readonly backup: BackupOverview; readonly overview: DeviceOverview }): ReactNode {
+  const { backup, overview } = props;
+  const { data: found, error } = useCheckUp(backup.federationId).checkUp;
+  const federation = overview.federations.find(({ federationId }) => federationId === backup.federationId);
+  if (federation === undefined) return null;
+  const findings = findingsOf({ federation, found, error }, overview).filter(({ kind }) => kind !== 'unchecked');
+  const isUntrue = findings.some(
+    ({ kind, items }) => ENDINGS.has(kind) && items.some((item) => item.backup.backupId === backup.backupId),
+  );
+  if (isUntrue) return <Navigate replace to="/backups" />;
+  return findings.map(({ kind }) => (
+    <div key={kind} className="ward-no-print">
+      <AlertLink {...{ kind, federation }} />
+    </div>
+  ));
+}
+
+/** What an owner must know after an enrolment. `children`, her next step, come between the warnings and the calm line. */
+export function EnrolledNotices(props: { readonly arrival: Arrival; readonly children?: ReactNode }): ReactNode {
+  const { arrival } = props;
   const { t } = useTranslation('later');
   const { enrolled = false, missing = 0 } = arrival;
-  const added = useOverview().data?.backups.filter(({ backupId }) => backupId === arrival.backupId) ?? [];
+  const overview = useOverview().data;
+  const added = overview?.backups.filter(({ backupId }) => backupId === arrival.backupId) ?? [];
   if (!enrolled) return null;
   return (
     <>
+      {added[0] === undefined || overview === undefined ? null : <NewsSince backup={added[0]} overview={overview} />}
       <NoSpareNotice backups={added} />
       {missing > 0 && added[0]?.hasNoSpare !== true ? (
         <Alert color="yellow" variant="light" icon={<Icon name="clock" />}>
           {t('kit.missing', { count: missing })}
         </Alert>
       ) : null}
+      {props.children}
       {added[0] === undefined ? null : <LeftForLater backup={added[0]} />}
     </>
   );

@@ -89,10 +89,11 @@ function Enrolled({ arrival }: { readonly arrival: Arrival }): React.JSX.Element
         <Icon name="check" size={48} />
       </div>
       <Page title={t('kit.doneTitle')} text={t('kit.doneText')}>
-        <Button size="lg" component={Link} to=".">
-          {t('kit.get')}
-        </Button>
-        <EnrolledNotices arrival={arrival} />
+        <EnrolledNotices arrival={arrival}>
+          <Button size="lg" component={Link} to=".">
+            {t('kit.get')}
+          </Button>
+        </EnrolledNotices>
       </Page>
     </>
   );

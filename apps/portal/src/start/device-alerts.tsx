@@ -6,31 +6,13 @@ import { FinishedEnrolments } from '../backups/enrolment/finished-enrolments.js'
 import { MoveKeysLink } from '../backups/key-address/move-keys-link.js';
 import { NoSenderNotice } from '../backups/no-sender-notice.js';
 import { findingsOf } from '../backups/notices/findings.js';
-import type { NoticeKind } from '../backups/notices/rank.js';
 import { type Notice, Ranked } from '../backups/notices/ranked.js';
 import { useChecked, useCheckUp } from '../backups/use-check-up.js';
 import { useNewAddresses } from '../device/home.js';
-import { ActionLink } from './action-link.js';
-
-const ALARMS: readonly NoticeKind[] = ['opened', 'takenOver', 'handed', 'recovery', 'inheritance', 'death'];
+import { AlertLink } from './alert-link.js';
 
 interface FederationProps {
   readonly federation: FederationView;
-}
-
-function AlertLink({ kind, federation }: FederationProps & { readonly kind: NoticeKind }): React.JSX.Element {
-  const { t } = useTranslation();
-  return (
-    <ul className="portal-doors">
-      <ActionLink
-        to="/backups"
-        icon="warning"
-        tone={ALARMS.includes(kind) ? 'alarm' : 'task'}
-        title={t(`start.alerts.${kind}.title`)}
-        text={t(`start.alerts.${kind}.text`, { name: federation.name })}
-      />
-    </ul>
-  );
 }
 
 function MovedLink({ federation }: FederationProps): React.JSX.Element | null {
