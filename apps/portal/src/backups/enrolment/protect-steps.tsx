@@ -11,13 +11,13 @@ import { type Heirs, type HeirsChoice, heirsOf, templateOf } from '../../inherit
 import type { Plans } from '../../inheritance/plan/own-plans.js';
 import { firstPhraseDraft, type PhraseDraft, type PhraseFault } from '../../inheritance/plan/phrase-draft.js';
 import { PhraseFields, PhraseSources } from '../../inheritance/plan/phrase-fields.js';
-import { personKey } from '../../inheritance/plan/plans.js';
 import { usePlanName } from '../../inheritance/plan/use-plan-name.js';
 import { fullName } from '../../shell/full-name.js';
 import { usePlace } from '../../shell/use-place.js';
 import { EnrolmentError } from '../overridden-notice.js';
 import { type DraftSecret, sizeOf, wipeSecret } from './draft.js';
-import { withOwnerName } from './enrolled-identity.js';
+import { ownerNameOf, withOwnerName } from './enrolled-identity.js';
+import { ExposedNotice } from './exposed-notice.js';
 import { IdentityForm } from './identity-form.js';
 import { LastStep } from './last-step.js';
 import { MessageField } from './message-field.js';
@@ -151,7 +151,8 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
   };
   const onNewKey = secret === null || replaces !== undefined ? undefined : () => start(secret, true);
   const keep = (entered: DraftSecret): void => {
-    const taken = entered.label === replaces?.label ? [] : others.map(({ label }) => label);
+    const unfinished = props.own.overview.enrolments.filter((each) => each.backupId !== backupId);
+    const taken = entered.label === replaces?.label ? [] : [...others, ...unfinished].map(({ label }) => label);
     const next = { ...entered, label: distinctLabel(entered.label, taken) };
     // The held secret is in use while the phrase is being tested.
     if (enrolment.isRunning) {
@@ -182,9 +183,9 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
   const shown = enrolment.isSending ? 'run' : step;
   const isRenamed =
     shown === 'review' &&
-    plan?.items.some(({ backup }) => backup.backupId !== backupId) === true &&
     known.identity !== NOBODY.identity &&
-    personKey(known.identity, now) !== personKey(owner.identity, now);
+    !isSamePerson(known.identity, owner.identity, now) &&
+    others.some((each) => isSamePerson(ownerNameOf(each) ?? undefined, known.identity, now));
   const heading = shown === 'secret' && props.isWill === true ? 'will' : shown;
   return (
     <UnsavedInputGuard isStored={enrolment.isSending && STORED.has(enrolment.progress.step)}>
@@ -193,6 +194,9 @@ export function ProtectSteps(props: ProtectStepsProps): React.JSX.Element {
         title={t(`protect.titles.${heading}`, { name: plan === null ? '' : nameOf(plan) })}
         {...(heading === 'review' ? {} : { text: t(`protect.texts.${heading}`) })}
       >
+        {replaces === undefined || shown === 'run' ? null : (
+          <ExposedNotice {...{ federation, replaces }} overview={props.own.overview} />
+        )}
         {shown === 'secret' ? <UnreachableNotice federation={federation} isNew={replaces === undefined} /> : null}
         {shown === 'secret' && replaces?.holds !== undefined ? (
           <Hint>{t('change.holds', { labels: format.list(replaces.holds) })}</Hint>

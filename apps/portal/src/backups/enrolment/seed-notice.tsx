@@ -17,6 +17,10 @@ interface SeedNoticeProps {
 /** More would fill the screen for a seed from another word list. */
 const MAX_NAMED_WORDS = 3;
 
+/** Such a text may be no words at all, like a key in hexadecimal, of which the reader keeps only the letters. */
+const isOfOtherKind = (check: SeedPhraseCheck): boolean =>
+  check.status === 'unknown-words' && check.unknown.length > MAX_NAMED_WORDS;
+
 /** From the first quotation mark to the last. Warnings quote words of the seed. */
 const QUOTED = /[“«].*[”»]/s;
 
@@ -65,7 +69,7 @@ function Verdict({ check }: { readonly check: SeedPhraseCheck }): React.JSX.Elem
     case 'wrong-checksum':
       return warn(t('seed.wrongChecksum'));
     case 'unknown-words': {
-      if (check.unknown.length > MAX_NAMED_WORDS) return warn(t('seed.otherList'));
+      if (isOfOtherKind(check)) return warn(t('seed.otherList'));
       const words = check.unknown.map(({ place, word }) => t('seed.word', { place, word })).join(', ');
       return warn(t('seed.unknownWords', { words }));
     }
@@ -110,7 +114,7 @@ export function SeedNotice(props: SeedNoticeProps): React.JSX.Element {
         </div>
       ) : null}
       {isFolded ? <Folded title={t('seed.numbered')}>{grid}</Folded> : null}
-      {isFolded || check.words.length === 0 ? null : grid}
+      {isFolded || check.words.length === 0 || isOfOtherKind(check) ? null : grid}
       {invites === 0 ? null : <Text role="status">{t('seed.invites', { count: invites })}</Text>}
     </Stack>
   );

@@ -1,10 +1,11 @@
 import { Alert, Button, SimpleGrid, Stack, Text } from '@mantine/core';
 import type { FederationView } from '@wardkeep/client/browser';
-import { Hint, Icon, useFormat } from '@wardkeep/ui';
+import { Hint, Icon, readableIdentity, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import { AfterRecovery } from '../after-recovery.js';
 import { BackupHealthList } from '../backup-health.js';
+import { ownerNameOf } from '../enrolment/enrolled-identity.js';
 import { GuardianContacts } from '../enrolment/federation-check.js';
 import { Folded } from '../enrolment/folded.js';
 import { PostQuantum } from '../post-quantum.js';
@@ -103,10 +104,12 @@ export function ItemDetails(props: ItemProps & { readonly hasWarnings: boolean }
   const { t } = useTranslation('later');
   const format = useFormat();
   const takenOver = health?.takenOver ?? null;
+  const owner = ownerNameOf(backup);
   const holders = health === undefined || endsAt !== null ? null : <BackupHealthList {...{ health, federation }} />;
   return (
     <Stack gap="sm" pb="sm">
       <Hint>{t('backups.of', { federation: federation.name, when: format.date(backup.committedAt) })}</Hint>
+      {owner === null ? null : <Hint>{t('list.owner', { name: readableIdentity({ identity: owner }) })}</Hint>}
       <Notices item={item} />
       {state === 'recoveryForgotten' ? <RecoveryForgotten federation={federation} /> : null}
       {takenOver === null && state !== 'recoveryForgotten' ? (
