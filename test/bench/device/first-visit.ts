@@ -20,7 +20,8 @@ const INVITE_BASELINE = '112174ee';
 const STAGES = {
   'first screen': 'a[href="#/protect"]',
   'start page with React': 'main details',
-  'first field of an invite link': 'main input',
+  // Her name, or in the baseline the box beside the fingerprint. The invite's own field is hidden while a link opens.
+  'first field of an invite link': 'main input[autocomplete=given-name], main section input[type=checkbox]',
   'guardians of an invite link': 'main section input[type=checkbox], main input[type=radio]',
 };
 type Stage = keyof typeof STAGES;
