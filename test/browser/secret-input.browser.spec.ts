@@ -163,7 +163,13 @@ describe('when a seed is typed', () => {
     await clickContinue(page);
     await memorable().fill(MEMORABLE);
     await expectText('Strong');
-    expect(lists()).toHaveLength(1);
+    // The page fetches the lists, and then runs them from the cache.
+    const transfers = await page.evaluate(() =>
+      (performance.getEntriesByType('resource') as PerformanceResourceTiming[])
+        .filter(({ name }) => name.includes('optional-strength'))
+        .map(({ transferSize }) => transferSize > 0),
+    );
+    expect(transfers).toEqual([true, false]);
     await memorable().fill('1qaz2wsx3edc4rfv');
     await expectText('Weak');
     await page.getByText('What this means').click();
