@@ -94,7 +94,7 @@ it('reports a forgotten waiting period, which a renewal shows and saves again', 
 });
 
 it.each(['renewal', 'enrolment'] as const)('reports a forgotten %s as lost, until she renews', async (name) => {
-  const page = await openPortal(name, 'A backup needs attention', 'This backup is lost');
+  const page = await openPortal(name, 'A backup is lost', 'This backup is lost');
   await reachReview(page, owners[name]);
   await confirmRenewal(page);
   await expectRepaired(page);
