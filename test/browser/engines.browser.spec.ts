@@ -33,7 +33,7 @@ async function claimIdOn(page: DrivenPage): Promise<string> {
 async function readNote(page: DrivenPage): Promise<void> {
   await page.sees('Save as file');
   await page.press('Show');
-  await page.sees('Hides after');
+  await page.sees('Take your time');
   expect(await page.text()).toContain(NOTE);
   await page.press('I have saved everything');
 }
