@@ -2,12 +2,11 @@ import { Injectable } from '@nestjs/common';
 import { verifyReleaseRequest, type ParsedStatement, type VerifiedStatement } from '@wardkeep/protocol/internal';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import { BackupRepository } from '../../backups/storage/backup.repository.js';
-import { claimProblem } from '../../claims/claim-problems.js';
 import { ClaimStatusService } from '../../claims/status/claim-status.service.js';
-import { findClaimedPath } from '../../backups/storage/stored-backup.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { HandlesStatement, type StatementHandler } from '../../statements/statement-handler.js';
 import { GuessCounterRepository } from '../attempts/guess-counter.repository.js';
+import { getExpectedClaimant } from './expected-claimant.js';
 
 /** Accepts release requests sent to other guardians. Each proves a guess correct, so it is no failure here. */
 @Injectable()
@@ -32,12 +31,9 @@ export class ReleaseRequestHandler implements StatementHandler<'release-request'
   async verify(statement: ParsedStatement<'release-request'>): Promise<VerifiedStatement<'release-request'>> {
     const { claimId, manifestId } = statement.body;
     const claim = await this.claimStatus.getClaim(claimId);
-    const backup = await this.backups.findCommitted(this.db, manifestId);
-    const claimed = backup === null ? null : findClaimedPath(backup.manifest, claim.kind);
-    if (claimed === null) throw claimProblem('BACKUP_NOT_FOUND', 'the release request refers to an unknown backup');
+    const claimant = getExpectedClaimant(claim, await this.backups.findCommitted(this.db, manifestId));
     const membership = await this.federation.current();
-    const keys = { sessionKey: claim.session_key, claimKey: claimed.path.claimKey };
-    return verifyReleaseRequest(statement, { membership, claimId, manifestId, path: claimed.on, ...keys });
+    return verifyReleaseRequest(statement, { membership, claimId, manifestId, ...claimant });
   }
 
   async apply(tx: Tx, { body }: VerifiedStatement<'release-request'>): Promise<void> {

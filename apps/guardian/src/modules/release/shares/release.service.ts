@@ -15,8 +15,6 @@ import { Database, together, type Tx } from '../../../platform/database/index.js
 import { fromInput } from '../../../platform/problem/index.js';
 import { upgradeNeeded } from '../../backups/storage/backup-problems.js';
 import { PayloadRepository } from '../../backups/storage/payload.repository.js';
-import { findClaimedPath } from '../../backups/storage/stored-backup.js';
-import { claimProblem } from '../../claims/claim-problems.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { ReadinessGuardService } from '../../peers/readiness-guard.service.js';
 import { QuorumReadService } from '../../replication/quorum-read.service.js';
@@ -28,6 +26,7 @@ import { HeldPartsService } from '../held-parts.service.js';
 import { ReleaseGateService } from '../release-gate.service.js';
 import type { Releasable } from '../release-decision.js';
 import { GuessCounterRepository } from '../attempts/guess-counter.repository.js';
+import { getExpectedClaimant } from './expected-claimant.js';
 
 /**
  * Releases this guardian's parts (secret shares) to a claimant. `requireReleasable` makes the decision, and the claim
@@ -63,11 +62,8 @@ export class ReleaseService {
     const parsed = await fromInput(() => parseEnvelopeOf(text, 'release-request'));
     const { manifestId, claimId, path } = parsed.body;
     const [claim, row] = await together([this.claimStatus.getClaim(claimId), this.gate.precheck(parsed.body)]);
-    const claimed = findClaimedPath(row.manifest, claim.kind);
-    if (claimed === null) throw claimProblem('BACKUP_NOT_FOUND', 'the claimed identity has no such backup here');
     const membership = await this.federation.current();
-    const keys = { sessionKey: claim.session_key, claimKey: claimed.path.claimKey };
-    const expected = { membership, claimId, manifestId, path: claimed.on, ...keys };
+    const expected = { membership, claimId, manifestId, ...getExpectedClaimant(claim, row) };
     const self = this.federation.self(membership);
     const request = await fromInput(() => verifyReleaseRequest(parsed, expected, self.index));
     const kemKey = await fromInput(() => verifyKemOffer(kem, request.body.nonce));
