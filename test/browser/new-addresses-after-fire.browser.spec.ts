@@ -127,7 +127,7 @@ describe('while only one guardian has restarted all waits', () => {
 
   async function expectAwaited(page: Page): Promise<void> {
     const notice = page.getByRole('status').filter({ hasText: 'There is no date yet' });
-    await expect(notice.getByText('You are waiting for 1 of these guardians')).toBeVisible();
+    await expect(notice.getByText('You are waiting for 2 of these guardians')).toBeVisible();
     expect(await notice.getByRole('listitem').count()).toBe(2);
     for (const { name } of returned.slice(1)) expect(await notice.textContent()).toContain(name);
     expect(await page.getByRole('timer').count()).toBe(0);
@@ -159,7 +159,7 @@ describe('while only one guardian has restarted all waits', () => {
 
   it('shows no date to the guardian who has restarted hers', async () => {
     const page = await signIn(await newPerson(), returned[0]!, `/cases/${recovery.claimId}`);
-    const awaited = page.getByText(`1 of these guardians must restart all waits: ${returned[1]!.name}`);
+    const awaited = page.getByText(`2 of these guardians must restart all waits: ${returned[1]!.name}`);
     await expect(awaited).toBeVisible();
     await reviewer.look(page, 'awaited-case');
     await showDetails(page);
@@ -169,8 +169,7 @@ describe('while only one guardian has restarted all waits', () => {
   });
 
   it('shows the date once as many have restarted as it asked for', async () => {
-    await restartWaits(returned[1]!);
-    await waitFor('the third node to follow', async () => (await returned[2]!.get('/admin/v1/afresh')).paused === null);
+    for (const node of returned.slice(1)) await restartWaits(node);
     await claimant.reload();
     await expect(claimant.getByRole('timer')).toBeVisible();
     expect(await claimant.getByText('There is no date yet').count()).toBe(0);

@@ -1,5 +1,12 @@
 // Short lives in which more guardians are restored than the federation tolerates (promise 11).
-import { claimStatus, checkUp, previewRenewal, renew } from '@wardkeep/client/internal';
+import {
+  claimStatus,
+  checkUp,
+  previewRenewal,
+  renew,
+  TooFewGuardiansError,
+  veto as sendVeto,
+} from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { dropRenewals, fire, noteLosses, passMinutes, restoreByDeclaration, restartAllWaits } from './commands/fire.js';
 import * as the from './commands/index.js';
@@ -32,6 +39,25 @@ const restoreInTurn = (count: number) => async (life: Life) => {
   }
   await passMinutes(2);
   await noteLosses(life, restored);
+};
+
+/**
+ * The first owner's veto reaches only the first guardians, and burns with them before the others are back. The oracle is not
+ * told of it: a fire may forget a veto, if every wait starts again (promise 11).
+ */
+const burnWithVeto = (count: number) => async (life: Life) => {
+  const { federation, owners } = life;
+  const [lost, spared] = [federation.guardians.slice(0, count), federation.guardians.slice(count)];
+  const [item, { claimId }] = [owners[0]!.items[0]!, owners[0]!.claims.at(-1)!];
+  for (const guardian of spared) await federation.takeOffline(guardian);
+  try {
+    await life.onDevice(item.device, (device) => sendVeto(device, { claimId, backupId: item.backupId! }));
+  } catch (error) {
+    if (!(error instanceof TooFewGuardiansError)) throw error;
+  }
+  for (const guardian of lost) await federation.takeOffline(guardian);
+  for (const guardian of spared) await federation.bringBack(guardian);
+  await restoreByDeclaration(life, lost);
 };
 
 /** Somebody has had a mail since the last restore. */
@@ -224,10 +250,24 @@ export const FIRE_LIVES: Readonly<Record<string, Script>> = {
     claim('Ada'),
     save(),
     wait(2),
-    burnFirst(2),
+    burnFirst(1),
     shows('releases-paused', 0),
     wait(1),
     isTold('releasable'),
+  ),
+  'fire-takes-every-holder-of-veto': script(
+    '3-of-4',
+    enrol('Ada'),
+    claim('Ada'),
+    save(),
+    burnWithVeto(2),
+    wait(2),
+    shows('releases-paused', 4),
+    restartWaits,
+    isMailed('ada.1.', 'please repeat'),
+    wait(6),
+    wait(2),
+    concludeClaims,
   ),
   'fire-spares-one': script(
     '2-of-3',

@@ -22,7 +22,7 @@ jest.setTimeout(180_000);
 const HOUR = 3_600_000;
 const DAY = 24 * HOUR;
 const CLAIMANT = 'claimant@example.org';
-const AWAITED = /1 of these guardians must restart all waits: Guardian 2 \(.+\), Guardian 3 \(/;
+const AWAITED = /2 of these guardians must restart all waits: Guardian 2 \(.+\), Guardian 3 \(/;
 
 let federation: RunningFederation;
 let inbox: MailInbox;
@@ -97,7 +97,7 @@ it('tells the owner that it could be at any moment', async () => {
 
 it('mails the claimant their names, and no date', async () => {
   const find = () => inbox.textsTo(CLAIMANT, 'Your claim is waiting for the guardians')[0];
-  expect(await waitFor('the mail', find, 90_000)).toContain('1 of these guardians: Guardian 2, Guardian 3.');
+  expect(await waitFor('the mail', find, 90_000)).toContain('2 of these guardians: Guardian 2, Guardian 3.');
   expect(datedMail()).toEqual([]);
 });
 
@@ -107,11 +107,11 @@ it('keeps the lower bound in the released field, which moves on with the clock',
   await time.pass(3 * DAY);
   const after = await claimStatus(claim.device);
   expect(Math.round((after.backups[0]!.releasableAt! - before.backups[0]!.releasableAt!) / DAY)).toBe(3);
-  expect(after.awaitedGuardians).toMatchObject({ guardians: [{ index: 2 }, { index: 3 }], needed: 1 });
+  expect(after.awaitedGuardians).toMatchObject({ guardians: [{ index: 2 }, { index: 3 }], needed: 2 });
 });
 
 it('has a date that holds, and mails it, once as many have restarted as it asked for', async () => {
-  await restartWaits(returned[1]!);
+  for (const node of returned.slice(1)) await restartWaits(node);
   await waitFor('the date', async () => (await claimStatus(claim.device)).awaitedGuardians === undefined);
   const { backups } = await claimStatus(claim.device);
   await time.pass(2 * HOUR);

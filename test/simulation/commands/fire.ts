@@ -31,8 +31,7 @@ export async function restoreByDeclaration(life: Life, lost: readonly Guardian[]
   for (const guardian of lost) await guardian.discard();
   const remembering = federation.up.length;
   if (remembering === 0) forgetAfter(life, Math.max(...lost.map(({ shareFile }) => shareFile!.at)));
-  if (remembering <= federation.size.n - federation.size.q)
-    (federation.history.fires ??= []).push({ from: Date.now(), to: Infinity });
+  if (remembering < federation.size.q) (federation.history.fires ??= []).push({ from: Date.now(), to: Infinity });
   for (const guardian of lost) {
     guardian.downSince = null;
     await guardian.restore();
@@ -71,7 +70,8 @@ export async function resume(life: Life): Promise<void> {
   const { up, size, history } = life.federation;
   const paused: Guardian[] = [];
   for (const guardian of up) if (await hasRecordGap(guardian)) paused.push(guardian);
-  for (const guardian of paused.slice(0, size.n - size.q + 1)) await guardian.operate('POST', '/afresh');
+  for (const guardian of paused.slice(0, Math.max(0, size.q - (up.length - paused.length))))
+    await guardian.operate('POST', '/afresh');
   for (const each of history.fires ?? []) each.to = Math.min(each.to, Date.now());
   await passMinutes(3);
   for (const guardian of up)

@@ -12,9 +12,9 @@ function awaitedOf(states: string, contacts?: ReadonlyMap<number, string>) {
 
 describe('findAwaitedGuardians', () => {
   it.each([
-    ['ggg-', [1, 2, 3], 2],
-    ['wgg-', [2, 3], 1],
-    ['wggg', [2, 3, 4], 1],
+    ['ggg-', [1, 2, 3], 3],
+    ['wgg-', [2, 3], 2],
+    ['wggg', [2, 3, 4], 2],
     ['wwg-', [3], 1],
     ['wg--', [2, 3, 4], 2],
     ['ggg', [1, 2, 3], 2],

@@ -20,8 +20,7 @@ export interface AwaitedGuardians {
  * A guardian with a gap in its records releases nothing, and reports only the earliest date that a restart of its waits would
  * allow. That date moves on with the clock. So no date is known until q guardians are without a gap (promises 10 and 11).
  *
- * Fewer than q may have to act, because the others follow n − q + 1 guardians without a gap by themselves. If three of four are
- * needed and Ada has restarted all waits, Ben or Cleo is enough. Silent guardians are named only if too few others are left.
+ * Silent guardians are named only if too few others are left.
  *
  * @param gaps - whether each guardian that responded has a gap, by index
  * @param contacts - the latest contacts by index, where they differ from the config's
@@ -36,11 +35,9 @@ export function findAwaitedGuardians(
   const whole = guardians.filter(({ index }) => gaps.get(index) === false);
   const lacking = size.approvalThreshold - whole.length;
   if (withGap.length === 0 || lacking <= 0) return null;
-  const areEnough = withGap.length >= lacking;
-  const awaited = areEnough ? withGap : guardians.filter((guardian) => !whole.includes(guardian));
-  const toRestart = Math.min(lacking, Math.max(1, size.rejectionsToClose - whole.length));
+  const awaited = withGap.length >= lacking ? withGap : guardians.filter((guardian) => !whole.includes(guardian));
   return {
     guardians: awaited.map(({ index, name, contact }) => ({ index, name, contact: contacts.get(index) ?? contact })),
-    needed: areEnough ? toRestart : lacking,
+    needed: lacking,
   };
 }

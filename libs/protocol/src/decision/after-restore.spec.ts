@@ -19,7 +19,7 @@ const pause = (story: Story) => remember(story, { ...memoryOf(story.membership),
 const restartWaits = (story: Story) =>
   remember(story, withRestarts(memoryOf(story.membership), [story.now], story.now));
 
-describe('the restarts that a node takes over in 3-of-5', () => {
+describe('the restarts that a node takes over', () => {
   const gap = { knownUntil: 1, restarts: [] };
   const since = (...restarts: number[]) => ({ knownUntil: null, restarts });
 
@@ -29,9 +29,15 @@ describe('the restarts that a node takes over in 3-of-5', () => {
     ['ignore n − q guardians who claim one', [since(9), since(9), since(), since(), since()], []],
     ['include that of a guardian who is needed', [since(), since(5), since()], [5]],
     ['are those of the last needed guardian', [since(9), since(1, 7), since(5), since(6)], [1, 7]],
-  ])('%s', (_, reports, expected) => {
+  ])('%s, in 3-of-5', (_, reports, expected) => {
     const byIndex = new Map(reports.map((each, at) => [parseGuardianIndex(at + 1), each]));
     expect(findInheritedRestarts(byIndex, FederationSize.defaults(5))).toEqual(expected);
+  });
+
+  it('are unknown in 3-of-4 with two whole guardians, since the other two may have blocked a claim', () => {
+    const of = (...reports: Memory[]) => new Map(reports.map((each, at) => [parseGuardianIndex(at + 1), each]));
+    expect(findInheritedRestarts(of(since(), since(), gap, gap), FederationSize.defaults(4))).toBeNull();
+    expect(findInheritedRestarts(of(since(), since(), since(5), gap), FederationSize.defaults(4))).toEqual([5]);
   });
 
   it('are never in the future', () => expect(withRestarts(since(3), [3, 99], 10).restarts).toEqual([3, 10]));

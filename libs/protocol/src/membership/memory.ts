@@ -1,8 +1,8 @@
 /**
  * What a node knows of the time that a restore by declaration may have lost (docs/protocol/membership.md).
  *
- * A veto is on q nodes, so any n − q + 1 guardians that forgot nothing include one that has it. A node that cannot find so
- * many restarts all waits, after which it needs nothing from before. Times are milliseconds since 1970.
+ * A veto blocks a claim once n − q + 1 nodes have it, and any q guardians that forgot nothing include one of those. A node that
+ * cannot find so many restarts all waits, after which it needs nothing from before. Times are milliseconds since 1970.
  */
 import { earliest, latest } from '../times.js';
 import type { FederationSize, GuardianIndex } from './federation-size.js';
@@ -32,7 +32,7 @@ export function withRestarts({ restarts }: Memory, added: readonly number[], now
 }
 
 /**
- * Finds the restarts that a node takes over with other guardians' records. Of the n − q + 1 guardians that remember furthest
+ * Finds the restarts that a node takes over with other guardians' records. Of the q guardians that remember furthest
  * back, the one that restarted last counts (promise 11). So n − q others cannot restart a wait (promise 7).
  *
  * @param reports - of the guardians whose records the node has, its own included
@@ -43,5 +43,5 @@ export function findInheritedRestarts(
   size: FederationSize,
 ): readonly number[] | null {
   const whole = [...reports.values()].filter((each) => !hasRecordGap(each)).map(({ restarts }) => restarts);
-  return whole.sort((a, b) => latest(0, ...a) - latest(0, ...b))[size.rejectionsToClose - 1] ?? null;
+  return whole.sort((a, b) => latest(0, ...a) - latest(0, ...b))[size.approvalThreshold - 1] ?? null;
 }

@@ -41,7 +41,7 @@ export const CONDITIONS: Readonly<Record<ConditionId, ConditionDefinition>> = {
     raiseAfterMinutes: 10,
     clearAfterMinutes: 5,
   },
-  /** Guardians were restored by declaration, and fewer than n − q + 1 are known to have forgotten nothing. The node releases and erases nothing, or paused peers leave fewer than q that do. */
+  /** Guardians were restored by declaration, and fewer than q are known to have forgotten nothing. The node releases and erases nothing, or paused peers leave fewer than q that do. */
   'releases-paused': {
     severity: 'critical',
     scope: 'node',

@@ -45,12 +45,11 @@ describe('after a fire', () => {
       id: 'acknowledge',
       waitingFor: [2, 3],
     });
-    // With one more, n − q + 1 guardians have no gap, and the third follows them.
     expect(openSteps(['ready', 'paused', 'paused', 'away'], { declared })![0]).toEqual({
       id: 'restart-waits',
       isDone: false,
       waitingFor: [2, 3],
-      needed: 1,
+      needed: 2,
     });
   });
 

@@ -73,12 +73,12 @@ function acknowledgeStep(facts: RestoreFacts): RestoreStep {
   return step('acknowledge', isDone, restored, restored.length);
 }
 
-/** A paused node resumes by itself once n − q + 1 guardians have no gap. */
+/** A paused node resumes by itself once q guardians have no gap. */
 function restartStep(facts: RestoreFacts): RestoreStep {
   const { size, guardians } = facts;
   const ready = indexesIn(guardians, 'ready');
   const isDone = size.hasApprovalQuorum(ready) && !isSelf(facts, 'paused') && !isSelf(facts, 'restored');
-  return step('restart-waits', isDone, indexesIn(guardians, 'paused'), size.rejectionsToClose - ready.length);
+  return step('restart-waits', isDone, indexesIn(guardians, 'paused'), size.approvalThreshold - ready.length);
 }
 
 function closingSteps(facts: RestoreFacts): RestoreStep[] {

@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { hasRecordGap, type Membership } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import type { Reads, Tx } from '../../platform/database/index.js';
 import { SettingsRepository } from '../../platform/settings/settings.repository.js';
@@ -13,6 +14,10 @@ const StoredMemory = z.object({
 });
 export type StoredMemory = z.infer<typeof StoredMemory>;
 
+/** The keys of the instances that were restored by declaration. */
+export const declarationsOf = ({ instances }: Membership): string[] =>
+  instances.filter(({ isAttended }) => isAttended).map(({ key }) => key);
+
 /** Whether this node's records have a gap, and when its waits started again. Decisions read it from the membership. */
 @Injectable()
 export class MemoryRepository {
@@ -20,6 +25,14 @@ export class MemoryRepository {
 
   async get(reader?: Reads): Promise<StoredMemory> {
     return StoredMemory.parse(JSON.parse((await this.settings.find('memory', reader)) ?? '{}'));
+  }
+
+  /** Whether a guardian was restored by declaration, and this node has yet to find out if a veto may have been lost. */
+  async isInDoubt(membership: Membership, reader?: Reads): Promise<boolean> {
+    const declared = declarationsOf(membership);
+    if (declared.length === 0) return false;
+    const stored = await this.get(reader);
+    return hasRecordGap(stored) || declared.some((key) => !stored.declarations.includes(key));
   }
 
   save(tx: Tx, memory: StoredMemory): Promise<void> {

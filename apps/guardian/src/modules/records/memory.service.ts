@@ -6,7 +6,6 @@ import {
   type GuardianIndex,
   hasRecordGap,
   latest,
-  type Membership,
   type Memory,
   parseGuardianIndex,
   WHOLE_MEMORY,
@@ -23,7 +22,7 @@ import { claimProblem } from '../claims/claim-problems.js';
 import { OwnerNotificationRepository } from '../inheritance/owner-notification.repository.js';
 import { FederationService } from '../membership/federation.service.js';
 import { MembershipRepository } from '../membership/membership.repository.js';
-import { MemoryRepository, type StoredMemory } from '../membership/memory.repository.js';
+import { declarationsOf, MemoryRepository, type StoredMemory } from '../membership/memory.repository.js';
 import { AgreedClockService } from '../peers/agreed-clock.service.js';
 import { PeerStatusService } from '../peers/peer-status.service.js';
 import { PeerClient } from '../peers/peer.client.js';
@@ -33,9 +32,6 @@ import { RecordTransferService } from './record-transfer.service.js';
 import type { Witnesses } from './report.client.js';
 
 const TIMEOUT_MS = 5000;
-
-const declarationsOf = ({ instances }: Membership): string[] =>
-  instances.filter(({ isAttended }) => isAttended).map(({ key }) => key);
 
 /**
  * After any guardian's restore by declaration, finds out whether the federation has forgotten anything, and pauses this
@@ -86,7 +82,7 @@ export class MemoryService {
   }
 
   /**
-   * Fetches the records of n − q + 1 guardians without a gap, and takes over their restarts.
+   * Fetches the records of q guardians without a gap, and takes over their restarts.
    *
    * @returns Null if no doubt remains; otherwise the starts of the gaps that guardians have reported.
    */
@@ -126,11 +122,7 @@ export class MemoryService {
   }
 
   async #isInDoubt(): Promise<boolean> {
-    const membership = await this.federation.current();
-    const declared = declarationsOf(membership);
-    if (declared.length === 0) return false;
-    const stored = await this.memories.get();
-    return hasRecordGap(stored) || declared.some((key) => !stored.declarations.includes(key));
+    return this.memories.isInDoubt(await this.federation.current());
   }
 
   /** A database that was rolled back has no date, but is no older than its config. */
