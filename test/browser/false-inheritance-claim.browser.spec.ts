@@ -69,7 +69,15 @@ describe('when heirs claim the inheritance of a living owner', () => {
     await page.getByRole('link', { name: /^Someone is claiming your inheritance/ }).click();
     await expect(page.getByRole('alert', { name: 'Someone has reported your death' })).toBeVisible();
     await look('alarm-of-heirs');
+    await federation.at(2).post('/admin/v1/death-notices', { identity });
+    const notice = page.getByRole('alert', { name: 'A guardian was told that you have died' });
+    while ((await notice.count()) === 0) {
+      await page.getByRole('button', { name: 'Check again' }).click();
+      await page.waitForTimeout(500);
+    }
     await holdSpaceOn(page, 'Stop this claim');
+    await expectText('Enough guardians know that you are alive.');
+    await notice.waitFor({ state: 'detached', timeout: 10_000 });
     await expectText('Enough guardians know that you are alive.');
     await expectText('call Guardian 1');
   });

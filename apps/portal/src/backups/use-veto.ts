@@ -1,6 +1,8 @@
+import { useQueryClient } from '@tanstack/react-query';
 import type { FederationView } from '@wardkeep/client/browser';
 import { useState } from 'react';
 import { useTask } from '../device/use-task.js';
+import { refreshDeaths } from './use-check-up.js';
 
 interface Veto {
   readonly task: Omit<ReturnType<typeof useTask>, 'run'>;
@@ -12,6 +14,7 @@ interface Veto {
 /** Stops claims. `onVeto` is told whether the vetoes were void. */
 export function useVeto({ federationId }: FederationView, onVeto?: (isVoid: boolean) => void): Veto {
   const task = useTask();
+  const queries = useQueryClient();
   const [effect, setEffect] = useState<Veto['effect']>(null);
   const veto: Veto['veto'] = (targets) => {
     void task.run(async (client, options) => {
@@ -24,6 +27,8 @@ export function useVeto({ federationId }: FederationView, onVeto?: (isVoid: bool
       const isVoid = outcomes.some((outcome) => outcome.isVoid);
       setEffect(isVoid ? 'void' : 'stopped');
       onVeto?.(isVoid);
+      // A veto is a sign of life too.
+      void refreshDeaths(queries, federationId);
     });
   };
   return { task, effect, veto };
