@@ -239,7 +239,7 @@ it('keeps a backup that is left in view when it expires, and when someone else o
   await untilApproved(federation, thief, [1, 2, 3], 2);
   await recover(thief.device, { memorable, backup: backupId });
   await goHome(page);
-  await page.getByRole('link', { name: /^Another device has recovered/ }).click();
+  await page.getByRole('link', { name: /^An heir or another device has received/ }).click();
   await expect(page.getByText('A claim has opened or taken over')).toBeVisible();
   await reviewer.look(page, 'left-released');
   await page.close();

@@ -4,7 +4,7 @@ import { Icon } from '@wardkeep/ui';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, Navigate } from 'react-router';
-import { type Finding, findingsOf } from '../backups/notices/findings.js';
+import { type Finding, findingsOf, wordingOf } from '../backups/notices/findings.js';
 import { useCheckUp } from '../backups/use-check-up.js';
 import { warningStateOf } from '../backups/warning-state.js';
 import { useOverview } from '../device/use-overview.js';
@@ -60,7 +60,7 @@ function NewsSince(props: { readonly backup: BackupOverview; readonly overview: 
     ({ kind, items }) => ENDINGS.has(kind) && items.some((item) => item.backup.backupId === backup.backupId),
   );
   if (isUntrue) return <Navigate replace to="/backups" />;
-  return findings.map(({ kind }) => (
+  return findings.map(wordingOf).map((kind) => (
     <div key={kind} className="ward-no-print">
       <AlertLink {...{ kind, federation }} />
     </div>

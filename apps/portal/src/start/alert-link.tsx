@@ -3,14 +3,16 @@ import { useTranslation } from 'react-i18next';
 import type { NoticeKind } from '../backups/notices/rank.js';
 import { ActionLink } from './action-link.js';
 
-const ALARMS: readonly NoticeKind[] = ['opened', 'takenOver', 'handed', 'recovery', 'inheritance', 'death'];
+type Wording = NoticeKind | 'released';
+
+const ALARMS: readonly Wording[] = ['opened', 'released', 'takenOver', 'handed', 'recovery', 'inheritance', 'death'];
 
 /** A finding in two lines, which leads to “My backups”. */
 export function AlertLink({
   kind,
   federation,
 }: {
-  readonly kind: NoticeKind;
+  readonly kind: Wording;
   readonly federation: FederationView;
 }): React.JSX.Element {
   const { t } = useTranslation();

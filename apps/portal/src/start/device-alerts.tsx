@@ -5,7 +5,7 @@ import { useTranslation } from 'react-i18next';
 import { FinishedEnrolments } from '../backups/enrolment/finished-enrolments.js';
 import { MoveKeysLink } from '../backups/key-address/move-keys-link.js';
 import { NoSenderNotice } from '../backups/no-sender-notice.js';
-import { findingsOf } from '../backups/notices/findings.js';
+import { findingsOf, wordingOf } from '../backups/notices/findings.js';
 import { type Notice, Ranked } from '../backups/notices/ranked.js';
 import { useChecked, useCheckUp } from '../backups/use-check-up.js';
 import { useNewAddresses } from '../device/home.js';
@@ -41,7 +41,11 @@ export default function DeviceAlerts({ overview }: { readonly overview: DeviceOv
     ...results.flatMap(({ federation, findings }): Notice[] => {
       const id = federation.federationId;
       return [
-        ...findings.map(({ kind }) => ({ kind, id, content: <AlertLink {...{ kind, federation }} /> })),
+        ...findings.map((finding) => ({
+          kind: finding.kind,
+          id,
+          content: <AlertLink kind={wordingOf(finding)} federation={federation} />,
+        })),
         { kind: 'moved', id, content: <MovedLink federation={federation} /> },
         { kind: 'noSender', id, content: <NoSenderNotice federationId={id} backups={backups} /> },
       ];

@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import type { CheckUpResult } from '@wardkeep/client/internal';
 import type { DeviceOverview, FederationView } from '@wardkeep/client/browser';
 import { encodeBase64url } from '@wardkeep/crypto/internal';
-import { findingsOf } from './findings.js';
+import { findingsOf, wordingOf } from './findings.js';
 
 const claimId = encodeBase64url(new Uint8Array(32));
 const federation = { federationId: 'f', size: { recoverThreshold: 2 } } as FederationView;
@@ -51,6 +51,14 @@ describe('the findings of a check-up', () => {
   it('report a release to heirs even when no guardian responds', () => {
     const backups = [{ ...backup, heirsSince: 7 }];
     expect(alertsOf({ backups: [], isHeard: false }, { backups })).toEqual(['handed', 'unchecked']);
+  });
+
+  it('do not call the release of an item that this device lacks a recovery, since an heir may have it', () => {
+    const otherReleases = [{ claimId, backupId: 'will' }];
+    const found = { backups: [], claims: [], deaths: [], isHeard: true, otherReleases } as unknown as CheckUpResult;
+    const findings = findingsOf({ federation, found, error: null }, { claims: [], backups: [] });
+    expect(findings.map(wordingOf)).toEqual(['released']);
+    expect(wordingOf({ kind: 'opened', items: [{ backup }] as never })).toBe('opened');
   });
 
   it('report a failed check-up as unchecked, never as an absence of claims', () => {

@@ -29,6 +29,10 @@ export function itemsOf({ federation, found }: Pick<Checked, 'federation' | 'fou
     .map((backup) => itemOf(backup, found, recovered));
 }
 
+/** The name of a finding's texts. Guardians do not say whether an item that this device lacks went to an heir or to a recovery. */
+export const wordingOf = ({ kind, items }: Finding): Finding['kind'] | 'released' =>
+  kind === 'opened' && items.length === 0 ? 'released' : kind;
+
 /** Each kind once, gravest first. */
 export function findingsOf(checked: Checked, device: Device): Finding[] {
   const { federation, found, error } = checked;

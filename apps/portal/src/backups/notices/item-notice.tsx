@@ -4,7 +4,7 @@ import type { ComponentProps } from 'react';
 import { useTranslation } from 'react-i18next';
 import { GuardianContacts } from '../enrolment/federation-check.js';
 import { Folded } from '../enrolment/folded.js';
-import type { Finding } from './findings.js';
+import { type Finding, wordingOf } from './findings.js';
 import { StopOpened } from './stop-opened.js';
 
 const EXPOSED: ReadonlySet<Finding['kind']> = new Set(['opened', 'takenOver', 'handed']);
@@ -18,11 +18,12 @@ export function ItemNotice(props: ComponentProps<typeof StopOpened>): React.JSX.
   const { federation, found } = props.checked;
   const { t } = useTranslation('later');
   const format = useFormat();
+  const wording = wordingOf(props.finding);
   const labels = format.list(items.map(({ backup: { label } }) => t('list.label', { label })));
   return (
-    <Alert color="red" variant="light" icon={<Icon name="warning" />} title={t(`start.alerts.${kind}.title`)}>
+    <Alert color="red" variant="light" icon={<Icon name="warning" />} title={t(`start.alerts.${wording}.title`)}>
       <Stack gap="xs" style={{ overflowWrap: 'anywhere' }}>
-        <Text fw={EXPOSED.has(kind) ? 600 : 400}>{t(`start.alerts.${kind}.text`, { name: federation.name })}</Text>
+        <Text fw={EXPOSED.has(kind) ? 600 : 400}>{t(`start.alerts.${wording}.text`, { name: federation.name })}</Text>
         {items.length === 0 ? null : <Text size="sm">{t('list.affected', { labels })}</Text>}
         {kind === 'opened' && found?.otherReleases !== undefined ? (
           <Text size="sm">{t('takenOver.otherItem')}</Text>
