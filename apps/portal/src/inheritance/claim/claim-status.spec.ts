@@ -120,6 +120,14 @@ describe('when a claim has ended', () => {
     expect(heirsStatus(given, NOW)).toEqual({ stage: status, items: [], isLive: false });
   });
 
+  it.each([
+    ['CLAIM_VETOED', 'vetoed'],
+    ['CLAIM_EXPIRED', 'expired'],
+  ])('no longer offers an opened item after %s', (...[code, stage]) => {
+    const given = approved([[code]], { status: 'released', backups: [{ backupId: '0', status: 'released' }] });
+    expect(heirsStatus(given, NOW)).toMatchObject({ stage, items: [{ condition: code, versions: [] }] });
+  });
+
   it('treats the claim as closed if every item has ended, even for different reasons', () => {
     const given = approved([['CLAIM_EXPIRED'], ['CLAIM_VETOED']]);
     expect(heirsStatus(given, NOW)).toMatchObject({ stage: 'vetoed', isLive: false });

@@ -91,8 +91,20 @@ function conditionOf(
   return at <= now ? 'ALMOST_READY' : missing;
 }
 
-function itemsOf({ heirs, backups, awaitedGuardians }: HeirsReport, now: number): readonly Item[] {
-  const releasable = (backups ?? []).filter(isReleasable);
+/**
+ * A version stays `released` after a veto or its expiry, and only the item's condition says that it no longer opens. Versions
+ * can expire at different times, so an expiry counts only for an item with one version.
+ */
+function isClosedAgain({ backupId, status }: ClaimedBackupStatus, { heirs, backups = [] }: HeirsReport): boolean {
+  if (status !== 'released') return false;
+  const missing = heirs?.find((each) => each.backupId === backupId)?.missing;
+  const isOnlyVersion = backups.filter((each) => each.backupId === backupId).length === 1;
+  return missing === 'CLAIM_VETOED' || (missing === 'CLAIM_EXPIRED' && isOnlyVersion);
+}
+
+function itemsOf(report: HeirsReport, now: number): readonly Item[] {
+  const { heirs, backups, awaitedGuardians } = report;
+  const releasable = (backups ?? []).filter((version) => isReleasable(version) && !isClosedAgain(version, report));
   const unlisted = releasable.map(({ backupId, committedAt }): HeirsBackupStatus => {
     return { backupId, committedAt, missing: null, at: null, joined: null, together: null };
   });
