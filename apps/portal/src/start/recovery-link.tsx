@@ -4,6 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { portalClient } from '../device/client.js';
 import { withStoredAnswers } from '../recovery/stored-answers.js';
 import { ActionLink } from './action-link.js';
+import { isStoppedHalfway } from './stopped-recovery.js';
 
 /** The task of a recovery that has restored some items. Once guardians respond, it says how many are left. */
 export default function RecoveryLink({
@@ -17,6 +18,8 @@ export default function RecoveryLink({
     gcTime: 0,
   });
   if (data?.progress === undefined) return <ActionLink {...task} />;
+  if (isStoppedHalfway(data))
+    return <ActionLink {...task} title={t('start.restoring.review')} text={t('start.restoring.stopped')} />;
   const { progress, items = [], notMine = [] } = data;
   const { restored, total, others = [] } = progress;
   const left = [
