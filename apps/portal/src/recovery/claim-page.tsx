@@ -14,7 +14,7 @@ import { StorageWarning } from '../shell/storage-warning.js';
 import { Waiting } from '../shell/waiting.js';
 import { AwaitedNotice } from './awaited-notice.js';
 import { ClaimDocuments } from './claim-documents.js';
-import { claimStage, type ClaimStage, lastKnownStage, waitEndsAt } from './claim-stage.js';
+import { claimStage, type ClaimStage, isStoppedByRefusal, lastKnownStage, waitEndsAt } from './claim-stage.js';
 import { type ClaimStep, claimTimeline } from './claim-timeline.js';
 import { EndClaim } from './end-claim.js';
 import type { ChosenDocument } from './evidence-field.js';
@@ -127,6 +127,7 @@ export default function ClaimPage(): React.JSX.Element {
   );
   // Held here because the page below remounts at each stage.
   const [documents, setDocuments] = useState<readonly ChosenDocument[]>([]);
+  const [refused, setRefused] = useState<string | null>(null);
   const claim = overview.data?.claims.find((each) => each.claimId === claimId);
   const { status, refresh } = useClaimStatus(claimId, claim !== undefined && !isOfHeirs(claim) && opened === null);
   const report = useAnswered(status.data);
@@ -143,11 +144,14 @@ export default function ClaimPage(): React.JSX.Element {
     federation,
     onOpened: (first: Opened) => setOpened({ first, claim, federation }),
     onCounted: refresh,
+    onVetoed: setRefused,
   };
-  const stage =
+  const reported =
     report === undefined
       ? lastKnownStage(claim.status)
       : claimStage(report, reportedAt(status), federation.size.approvalThreshold);
+  const isStopped = report !== undefined && refused !== null && isStoppedByRefusal(report, refused);
+  const stage = reported === 'memorable' && isStopped ? 'vetoed' : reported;
   const endsAt = report === undefined ? null : waitEndsAt(report);
   const { wills = [], progress, awaitedGuardians } = report ?? {};
   const unavailable = progress?.unavailable ?? report?.unavailable;

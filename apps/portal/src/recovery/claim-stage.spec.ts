@@ -9,6 +9,7 @@ import {
   openedBefore,
   preselectedBackup,
   waitEndsAt,
+  isStoppedByRefusal,
 } from './claim-stage.js';
 
 const backup = (status: ClaimedBackupStatus['status'], committedAt = 1, releasableAt: number | null = null) =>
@@ -117,4 +118,14 @@ it('calls a claim disputed if only a stolen key stops it', () => {
   expect(claimStage({ ...report('vetoed'), dispute }, NOW)).toBe('disputed');
   expect(claimStage({ ...report('approved', backup('vetoed')), dispute }, NOW)).toBe('disputed');
   expect(claimStage({ ...report('expired'), dispute }, NOW)).toBe('expired');
+});
+
+it('takes a refusal for a veto on all backups of that key, and on no other', () => {
+  const madeBy = (...keys: string[]) => {
+    const backups = keys.map((_, at) => ({ backupId: String(at), status: 'released' }));
+    const items = keys.map((key, at) => ({ backupId: String(at), madeBy: key }));
+    return { backups, items } as unknown as Parameters<typeof isStoppedByRefusal>[0];
+  };
+  expect(isStoppedByRefusal(madeBy('hers', 'hers'), '0')).toBe(true);
+  expect(isStoppedByRefusal(madeBy('hers', 'other'), '0')).toBe(false);
 });

@@ -37,6 +37,17 @@ export function claimStage(report: ClaimStatusReport, now: number, quorum = repo
   return isKnownEmpty(report, now, quorum) ? 'nothing-found' : 'delay';
 }
 
+/**
+ * Whether a veto on `refused` leaves nothing to open. Guardians still list a backup as `released` after a veto, so only their
+ * refusal to open it again reveals the veto. It covers all backups of the same key.
+ */
+export function isStoppedByRefusal(report: ClaimStatusReport, refused: string): boolean {
+  const { items = [] } = report;
+  const key = items.find(({ backupId }) => backupId === refused)?.madeBy;
+  const stopped = items.filter(({ madeBy }) => madeBy === key).map(({ backupId }) => backupId);
+  return backupsToOpen(report, [refused, ...stopped]).length === 0;
+}
+
 /** The stage to show until guardians respond, from the status that they reported last. */
 export function lastKnownStage(status: ClaimStatus): ClaimStage {
   if (isClosedStatus(status)) return status;

@@ -7,9 +7,11 @@ export function GuessRefused(props: {
   readonly error: unknown;
   /** Null if no guess is needed. */
   readonly left: number | null;
+  /** Whether the form offers other backups. */
+  readonly hasOthers: boolean;
 }): React.JSX.Element {
   const { t } = useTranslation();
-  const { error, left } = props;
+  const { error, left, hasOthers } = props;
   if (left === 0) {
     return (
       <Alert color="red" variant="light" icon={<Icon name="lock" />} title={t('errors.PATH_LOCKED.title')}>
@@ -21,6 +23,7 @@ export function GuessRefused(props: {
   return (
     <Alert color="red" variant="light" role="alert" icon={<Icon name="warning" />} title={t('guess.wrongTitle')}>
       {t('guess.wrongText', { count: left })}
+      {hasOthers ? ` ${t('guess.wrongBackup')}` : null}
     </Alert>
   );
 }
