@@ -106,6 +106,17 @@ describeOnBothEngines('when the guardians change', (databases) => {
     expect(await after(0)).toEqual([TO_OWNER]);
   });
 
+  it('tells the owner that fewer guardians now suffice to approve a claim', async () => {
+    const { mails } = await notified.start();
+    const choices = { leaving: node.others.slice(-2), recoverThreshold: 2, approvalThreshold: 2 };
+    await node.moveTo(choices, notified.sealed);
+    await work();
+    await notified.settle();
+    const sentence = '2 of them can now approve a claim; it used to take 3.';
+    const told = mails.filter((mail) => mail.replaceAll('=\r\n', '').includes(sentence));
+    expect(told.map((mail) => headerOf(mail, 'To'))).toEqual(['ada@example.org']);
+  });
+
   it('mails after a refresh only if an address has changed', async () => {
     await notified.start();
     const refreshWith = async (url: string): Promise<string[]> => {

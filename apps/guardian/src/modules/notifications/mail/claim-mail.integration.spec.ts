@@ -3,9 +3,9 @@ import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { keyOf, textOf } from '../../../testing/claimants.fixture.js';
 import { eventually } from '../../../testing/test-federation.js';
 import { describeOnBothEngines } from '../../../testing/databases.js';
-import { DAY } from '../../../testing/heirs.fixture.js';
-import { idOf } from '../../claims/status/owner-node.fixture.js';
-import { type OwnerMail, planFor, startOwnerMail } from './owner-mail.fixture.js';
+import { DAY, INHERITANCE_POLICY } from '../../../testing/heirs.fixture.js';
+import { idOf, RENEWAL } from '../../claims/status/owner-node.fixture.js';
+import { ADA, type OwnerMail, planFor, startOwnerMail } from './owner-mail.fixture.js';
 
 describeOnBothEngines('mail to an owner about a claim', (databases) => {
   let her: OwnerMail;
@@ -159,6 +159,22 @@ describeOnBothEngines('mail to an owner about a claim', (databases) => {
     expect(mails.map((mail) => mail.includes('Pause the claim'))).toEqual(
       mails.map((mail) => mail.includes('To: ada@')),
     );
+  });
+
+  it.each([
+    ['names the earlier date of another item under her address', ADA, ['sooner, from 15 January 2031']],
+    ['keeps the earlier date of a namesake’s item from her', 'namesake@example.org', null],
+  ])('in the warning of a restarted wait, %s', async (_, address, sooner) => {
+    const other = await her.add('laptop', 'a', { plan: planFor(address) });
+    const built = await her.heirs.claim();
+    await her.heirs.certify(built, her.first, other);
+    await her.after();
+    await node.sayAs('ada', 'deletion', { backupId: idOf(her.first), nonce: 'A'.repeat(43) });
+    await her.after(31 * DAY);
+    await node.enrol('ada', {}, { heirs: INHERITANCE_POLICY, plan: planFor(), ...RENEWAL });
+    await her.after();
+    expect(her.text()).toContain('claimant from 15 February 2031');
+    expect(her.text().match(/sooner, from \d+ \w+ \d+/g)).toEqual(sooner);
   });
 
   it('tells her to call and pause if an earlier claim has overridden her key', async () => {

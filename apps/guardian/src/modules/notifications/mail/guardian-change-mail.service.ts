@@ -82,12 +82,14 @@ export class GuardianChangeMailService {
     const membership = await this.federation.current();
     const { language, mail: to } = address;
     const guardians = await this.changes.listAddresses(membership);
+    const previous = membership.chain.findLast(({ config }) => config.epoch < epoch)?.config ?? membership.current;
     const written = renderGuardianChange({
       role: place.role,
       language,
       federation: membership.name,
       guardians,
       since: change.since,
+      approvals: { before: previous.size.approvalThreshold, now: membership.current.size.approvalThreshold },
     });
     const messageId = `<${encodeBase64url(sha256(payload))}@wardkeep.invalid>`;
     const mail = { to, messageId, ...written, hidden: { [to]: '[recipient]' } };

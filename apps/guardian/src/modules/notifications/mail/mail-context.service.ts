@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { hasRecordGap, memoryOf } from '@wardkeep/protocol/internal';
+import { earliest, hasRecordGap, memoryOf } from '@wardkeep/protocol/internal';
 import { NodeConfig } from '../../../platform/config/node-config.js';
 import type { BackupRow } from '../../backups/storage/backup.repository.js';
 import { PauseLinkService } from '../../claims/pause/pause-link.service.js';
@@ -35,6 +35,7 @@ export class MailContextService {
       event: isUndated ? 'certified' : event,
       since,
       date: isUndated ? null : date,
+      soonerDate: isUndated ? null : await this.#findSoonerDate(message, topic),
       finishedAt,
       rest,
       isVetoed,
@@ -55,6 +56,17 @@ export class MailContextService {
     if (message.event !== 'ended' && message.event !== 'released') return undefined;
     if (await this.#namesReader(message, topic, topic.items?.threatened)) return 'threatened';
     return (await this.#namesReader(message, topic, topic.items?.released)) ? 'released' : undefined;
+  }
+
+  /** Each item has its own wait, so the date in a warning about one item may not be the reader's deadline. */
+  async #findSoonerDate({ event, recipient }: MailMessage, { claim, derived, date, items }: Topic) {
+    if ((event !== 'certified' && event !== 'soon') || claim === undefined || date === null) return null;
+    const sooner = (items?.dated ?? []).filter((item) => item.date !== null && item.date < date);
+    if (sooner.length === 0) return null;
+    const rows = sooner.map(({ row }) => row);
+    const reader = (await this.people.list(claim, rows, derived)).find((each) => each.recipient === recipient);
+    const own = sooner.filter(({ row }) => reader?.backupIds.includes(row.backup_id) === true);
+    return earliest(...own.map((item) => item.date));
   }
 
   async #namesReader({ recipient }: MailMessage, { claim, derived }: Topic, rows: readonly BackupRow[] = []) {

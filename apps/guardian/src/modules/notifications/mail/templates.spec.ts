@@ -84,6 +84,21 @@ describe('when a notification is rendered', () => {
     expect(same).toEqual([]);
   });
 
+  it.each([
+    ['en', 'owner', 'sooner, from 1 February 2031'],
+    ['en', 'executors', 'sooner, from 1 February 2031'],
+    ['es', 'owner', 'antes, a partir del 1 de febrero de 2031'],
+    ['es', 'informed', 'antes, a partir del 1 de febrero de 2031'],
+  ] as const)('says in %s to the %s that another item can open sooner', (language, role, sentence) => {
+    const about = { ...ABOUT, language, role, kind: 'inheritance' } as const;
+    expect(renderNotification({ ...about, soonerDate: Date.UTC(2031, 1, 1) }).text).toContain(sentence);
+  });
+
+  it('names no sooner date that reads the same as the first', () => {
+    const about = { ...ABOUT, date: ABOUT.date! + 1000 };
+    expect(renderNotification({ ...about, soonerDate: ABOUT.date })).toEqual(renderNotification(about));
+  });
+
   it('marks a reminder in the subject', () => {
     const { subject } = renderNotification({ ...ABOUT, isReminder: true });
     expect(subject).toBe('Wardkeep: Reminder: Your guardians have approved a recovery');
@@ -106,6 +121,17 @@ describe.each(['en', 'es'])('when a change of guardians is rendered in %s', (lan
     expect(text).toContain('\nAnna: +41 44 111\nhttps://a.example\nhttps://b.example\n');
     expect(text).toContain('Harbour');
     expect(subject + text).not.toMatch(/[{}]|undefined/);
+  });
+
+  it.each([
+    ['owner', 2, true],
+    ['owner', 3, false],
+    ['owner', 4, false],
+    ['executors', 2, false],
+  ] as const)('tells the %s that %i approvals suffice instead of 3: %s', (role, now, isTold) => {
+    const approvals = { before: 3, now };
+    const { text } = renderGuardianChange({ role, language, federation: 'Harbour', guardians, since: 0, approvals });
+    expect(/ \d (of them|de ellos).* 3\./.test(text)).toBe(isTold);
   });
 
   it('tells an executor nothing of a death, a plan or a backup', () => {

@@ -28,6 +28,8 @@ export interface MailContext {
   readonly federation: string;
   /** Value of `{date}`, in milliseconds since 1970. For `certified`, null says that guardians have yet to restart all waits. */
   readonly date: number | null;
+  /** The earliest time before `date` from which the claim can reach another item under this address. */
+  readonly soonerDate?: number | null;
   /** When the claim was opened, or the event happened if it concerns no claim. */
   readonly since: number;
   readonly finishedAt?: Topic['finishedAt'];
@@ -65,12 +67,13 @@ export function renderCode(
 }
 
 export function renderNotification(about: MailContext): { readonly subject: string; readonly text: string } {
-  const { role, federation, finishedAt = null } = about;
+  const { role, federation, finishedAt = null, soonerDate = null } = about;
   const { locale, messages } = messagesIn(about.language);
   const isOwner = role === 'owner';
   const values = {
     federation,
     date: formatTime(locale, about.date),
+    sooner: formatTime(locale, soonerDate),
     since: formatTime(locale, about.since),
     finished: formatTime(locale, finishedAt),
   };
@@ -79,8 +82,11 @@ export function renderNotification(about: MailContext): { readonly subject: stri
     return fill(messages[key as keyof Messages], values);
   };
   const text = textOf(about);
+  // Waits that end within the same minute read as one date.
+  const hasSooner = soonerDate !== null && values.sooner !== values.date;
   const paragraphs = [
     translate(about.event === 'certified' && about.date === null ? `${text}.undated` : text),
+    ...(hasSooner ? [translate(isOwner ? 'also.sooner' : 'also.sooner.others')] : []),
     ...detailsOf(about).map(translate),
     // Only owners have a list of backups to link to.
     `${translate(`act.${actOf(about)}`)}\n${portalLink(about.portal, isOwner ? 'backups' : '')}`,
@@ -106,14 +112,18 @@ function otherWaysOf({ event, rest, isOverridden = false, pauseLink }: MailConte
 export function renderGuardianChange(
   about: Pick<MailContext, 'role' | 'language' | 'federation' | 'since'> & {
     readonly guardians: readonly GuardianAddress[];
+    /** The approval threshold before the change, and today. */
+    readonly approvals?: { readonly before: number; readonly now: number };
   },
 ): { readonly subject: string; readonly text: string } {
   const { locale, messages } = messagesIn(about.language);
   const reader = about.role === 'owner' ? 'owner' : 'others';
-  const values = { federation: about.federation };
+  const { before = 0, now = 0 } = about.approvals ?? {};
+  const values = { federation: about.federation, before: String(before), now: String(now) };
   const paragraphs = [
     fill(messages[`changed.${reader}`], values),
     ...about.guardians.map(addressLines),
+    ...(reader === 'owner' && now < before ? [fill(messages['changed.fewer'], values)] : []),
     fill(messages['when.changed'], { since: formatTime(locale, about.since) }),
     messages[`act.changed.${reader}`],
     messages.foot,

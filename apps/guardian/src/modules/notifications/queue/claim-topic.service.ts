@@ -69,6 +69,9 @@ export class ClaimTopicService {
         earlier: alike.filter((item) => precedes(item, items, dueAt)).map(({ backupId }) => backupId),
         threatened: others.filter((item) => isThreatened(item, snapshot, now)).map(({ row }) => row),
         released: others.filter(({ state }) => state.status === 'released').map(({ row }) => row),
+        dated: all
+          .filter((item) => !isCovered(item.backupId) && isUnderWay(item, snapshot, now))
+          .map((item) => ({ row: item.row, date: dateOf(item) })),
       },
     };
   }
@@ -112,6 +115,9 @@ const precedes = (first: ItemSnapshot, items: readonly ItemSnapshot[], dueAt: ty
     (item) =>
       item !== first && item.row.owner_key === first.row.owner_key && compareTimes(dueAt(first), dueAt(item)) <= 0,
   );
+
+const isUnderWay = (item: ItemSnapshot, snapshot: ClaimSnapshot, now: number): boolean =>
+  ['waiting', 'releasable'].includes(itemStatusOf(snapshot, item, now));
 
 function isThreatened(item: ItemSnapshot, snapshot: ClaimSnapshot, now: number): boolean {
   const status = itemStatusOf(snapshot, item, now);

@@ -21,6 +21,8 @@ interface ClaimItems {
   /** Other items, of any owner, that the claim can still open or take over, and those that it has. */
   readonly threatened: readonly BackupRow[];
   readonly released: readonly BackupRow[];
+  /** Other items, of any owner, whose wait is running or over, each with the time at which it ends. */
+  readonly dated: readonly { readonly row: BackupRow; readonly date: number | null }[];
 }
 
 /** The current facts behind a notification. */

@@ -109,6 +109,8 @@ export const en = {
   'act.rehearsal':
     'If this was you, there is nothing to do. If not, someone has your device or your key file. Contact your guardians, and recover your backup on a new device.',
   'changed.owner': 'Your guardians at {federation}, or their addresses, have changed. These are your guardians now:',
+  'changed.fewer':
+    'Unless your conditions ask for more, {now} of them can now approve a claim; it used to take {before}.',
   'changed.others':
     'Someone gave your email address to the guardians of {federation}, so that they can reach you. The guardians, or their addresses, have changed. You can now reach them here:',
   'others.certified':
@@ -142,6 +144,9 @@ export const en = {
     'Someone has claimed your backup at {federation}, and your guardians believe that its present or former device is in the wrong hands. From {date}, that device can no longer stop the claim, and changes made with it can be undone. Its new changes may be refused already.',
   'also.wills':
     'This also concerns control of what you left only to your heirs. The claimant cannot read that, but with control can replace or delete it.',
+  'also.sooner':
+    'However, the claim can reach something else that you keep with these guardians sooner, from {sooner}. If you want to stop the claim, do not wait for the later date.',
+  'also.sooner.others': 'However, something else whose plan names you can be released sooner, from {sooner}.',
   'also.threatened':
     'The claim has not yet reached everything that you keep with these guardians. If it is not yours, stop it now.',
   'change.deleted':

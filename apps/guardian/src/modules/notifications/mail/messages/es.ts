@@ -113,6 +113,8 @@ export const es: Messages = {
   'act.rehearsal':
     'Si fue usted, no tiene que hacer nada. Si no, alguien tiene su dispositivo o su archivo de claves. Hable con sus guardianes y recupere su copia en un dispositivo nuevo.',
   'changed.owner': 'Sus guardianes de {federation}, o sus direcciones, han cambiado. Ahora son estos:',
+  'changed.fewer':
+    'Salvo que sus condiciones exijan más, ahora basta con {now} de ellos para aprobar una solicitud; antes hacían falta {before}.',
   'changed.others':
     'Alguien dio su dirección de correo a los guardianes de {federation} para que puedan contactar con usted. Los guardianes, o sus direcciones, han cambiado. Estos son sus datos actuales:',
   'others.certified':
@@ -146,6 +148,10 @@ export const es: Messages = {
     'Alguien ha solicitado su copia en {federation}, y sus guardianes creen que el dispositivo que la tiene o la tuvo está en manos ajenas. A partir del {date}, ese dispositivo ya no podrá detener la solicitud, y los cambios hechos con él podrán anularse. Puede que sus nuevos cambios ya se rechacen.',
   'also.wills':
     'Esto también afecta al control de lo que dejó solo a sus herederos. El solicitante no puede leerlo, pero con el control puede sustituirlo o eliminarlo.',
+  'also.sooner':
+    'Sin embargo, la solicitud puede alcanzar otra cosa que guarda con estos guardianes antes, a partir del {sooner}. Si quiere detenerla, no espere a la fecha posterior.',
+  'also.sooner.others':
+    'Sin embargo, otra cosa en cuyo plan figura usted puede entregarse antes, a partir del {sooner}.',
   'also.threatened':
     'La solicitud aún no ha alcanzado todo lo que guarda con estos guardianes. Si no es suya, deténgala ahora.',
   'change.deleted':
