@@ -85,7 +85,7 @@ describe('when a command fails', () => {
     const incomplete = [{ backupVersion: 3, createdAt, files: ['a.wkshare', 'b.wkshare'], lacking, opened }];
     expect(adviceOn('BACKUP_INCOMPLETE', { incomplete })).toEqual([
       expect.stringMatching(line),
-      expect.stringMatching(/^Nothing is lost/),
+      expect.stringMatching(/^Too few of these files hold the backup\. .* may have the rest\.$/),
     ]);
   });
 

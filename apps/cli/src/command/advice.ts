@@ -189,7 +189,7 @@ const ADVICE: Readonly<Record<string, string>> = Object.freeze({
   MEMORABLE_MISSING: 'Enter it at the prompt, or pass a file with --memorable-file.',
   BACKUP_NOT_FOUND: `If the backup is in this folder, wardkeep check-up says whether it is lost. ${NO_BACKUP_ADVICE}`,
   BACKUP_INCOMPLETE:
-    "Nothing is lost: the missing parts are with other guardians, or in these guardians' newer share files.",
+    "Too few of these files hold the backup. Other guardians' share files, or newer ones, may have the rest.",
   SHARE_DAMAGED:
     'The existing guardian was not changed. If you have no better share file, restore this one to a new folder, start the node and run wardkeep guardian scrub.',
   IDENTITY_MISMATCH:
