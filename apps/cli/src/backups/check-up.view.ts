@@ -1,6 +1,7 @@
-import { haveOtherKeys, type CheckUpResult, type EnrolmentAttempt } from '@wardkeep/client/internal';
+import type { CheckUpResult, EnrolmentAttempt } from '@wardkeep/client/internal';
 import { isClosedStatus, verificationWords } from '@wardkeep/protocol/internal';
 import { CliError } from '../command/cli-error.js';
+import { isInOtherEpoch } from '../command/keys-advice.js';
 import { formatTime } from '../terminal/time.js';
 import { shownLabel } from './choose-backup.js';
 import { overrideLines } from './overridden.view.js';
@@ -32,8 +33,8 @@ export function checkUpLines(
   willIds: readonly string[] = [],
   opened: readonly { readonly claimId: string }[] = [],
 ): string[] {
-  // Rejections caused by a wrong clock or other keys say nothing about what the guardians hold.
-  const checked = clockAheadMs === null && !haveOtherKeys(guardians) ? backups : [];
+  // Rejections caused by a wrong clock or another epoch say nothing about what the guardians hold.
+  const checked = clockAheadMs === null && !isInOtherEpoch(guardians) ? backups : [];
   // A notice is reported once per backup, and a check-in on any of them answers it.
   const notices = new Map(deaths.filter(({ isAnswered }) => !isAnswered).map((death) => [death.heardAt, death]));
   const needsNothing =
@@ -234,11 +235,10 @@ export interface OwnerClaimView extends ReleaseDates {
 /** The reason why the check-up could not list claims, or null if it could. */
 export function findUnknownClaimsError({ isHeard, clockAheadMs, outcomes }: CheckUpResult): CliError | null {
   if (isHeard) return null;
-  if (clockAheadMs === null) {
+  if (clockAheadMs === null)
     return new CliError('CLAIMS_UNKNOWN', 'too few guardians responded to tell whether your backup has been claimed', {
       extras: { guardians: outcomes },
     });
-  }
   const now = Date.now();
   return new CliError(
     'CLOCK_WRONG',

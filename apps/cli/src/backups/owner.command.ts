@@ -4,7 +4,9 @@ import {
   deleteBackup,
   dropEnrolment,
   finishEnrolments,
+  haveOtherKeys,
   readState,
+  refreshFederation,
   veto,
 } from '@wardkeep/client/internal';
 import { LIMITS, verificationWords } from '@wardkeep/protocol/internal';
@@ -13,6 +15,8 @@ import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';
 import { defineCommand, type Session } from '../command/define-command.js';
 import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js';
+import { failureOf } from '../command/failure.js';
+import { isInOtherEpoch } from '../command/keys-advice.js';
 import { formatDuration, formatTime } from '../terminal/time.js';
 import { checkUpLines, findUnknownClaimsError, checkUpView, enrolmentLines } from './check-up.view.js';
 import { chooseOwnBackup, chooseOwner, findUnfinished, OWN_BACKUP_OPTION, willIdsOf } from './choose-backup.js';
@@ -21,6 +25,9 @@ import { addRehearseCommand } from './rehearse.command.js';
 import { addTestPhraseCommand } from './test-phrase.command.js';
 import { chooseClaim, MIN_ID_PREFIX, vetoEach, vetoLines } from './veto-claim.js';
 import { fetchUnrestored, unrestoredLines } from './unrestored.js';
+
+const UNCONFIRMED_VETO =
+  'NOT CONFIRMED: too few guardians have your veto, so the claim may go on. Run wardkeep veto again until it succeeds, and call your guardians, who can pause or reject the claim.';
 
 /** `check-up`, `check-in`, `rehearse`, `veto` and `delete`. */
 export function addOwnBackupCommands(program: Command, session: Session): void {
@@ -101,15 +108,24 @@ export function addOwnBackupCommands(program: Command, session: Session): void {
     schema: z.strictObject({ state: stateField, backup: z.string().optional() }),
     async run(call) {
       const { state, backup } = call.options;
+      const warnIfUnconfirmed = (error: unknown): never => {
+        if (failureOf(error).code === 'TOO_FEW_GUARDIANS') call.terminal.err(`${UNCONFIRMED_VETO}\n`);
+        throw error;
+      };
       const { claimId, backupIds, guardians, text } = await withDevice(call, state, async (context) => {
         const found = await checkUp(context);
         const unknownClaims = findUnknownClaimsError(found);
-        if (found.claims.length === 0 && unknownClaims !== null) throw unknownClaims;
+        if (found.claims.length === 0 && unknownClaims !== null) {
+          // After a reshare that this device has missed, only the refresh can name the guardians that are missing.
+          if (isInOtherEpoch(found.outcomes) && !haveOtherKeys(found.outcomes))
+            await refreshFederation(context).catch(warnIfUnconfirmed);
+          throw unknownClaims;
+        }
         const { claims } = checkUpView(found);
         const only = backup === undefined ? undefined : await chooseOwnBackup(context, backup);
         const chosen = chooseClaim(claims, call.args[0], only?.backupId);
         const submit = (backupId: string) => veto(context, { claimId: chosen.claimId, backupId });
-        const results = await vetoEach(chosen.backupIds, submit, call.terminal);
+        const results = await vetoEach(chosen.backupIds, submit, call.terminal).catch(warnIfUnconfirmed);
         const voided = results.find((outcomes) => outcomes.some(({ isVoid }) => isVoid));
         return {
           ...chosen,

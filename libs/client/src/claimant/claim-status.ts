@@ -16,6 +16,7 @@ import {
   withProgress,
   thresholdTime,
   hasEpochMismatch,
+  quorumError,
   type ClaimableVersion,
   type ClientContext,
   type Dispute,
@@ -109,7 +110,11 @@ export async function claimStatus(context: ClientContext, claimId?: string): Pro
   const askedAt = context.clock.now();
   const ask = async (federation: OpenedClaim['federation']) => {
     const current = { ...claim, federation };
-    return { current, queried: await withProgress(context, 'query-claim', () => queryClaim(context, current)) };
+    const queried = await withProgress(context, 'query-claim', () => queryClaim(context, current));
+    // Failing here lets a failed refresh report which of the current guardians are missing.
+    if (queried.responses.size === 0 && hasEpochMismatch(queried.outcomes))
+      throw quorumError('query-claim', 1, queried.outcomes);
+    return { current, queried };
   };
   const { current, queried } = await acrossEpochs(context, claim.federation, ask, ({ queried }) =>
     hasEpochMismatch(queried.outcomes),

@@ -260,7 +260,7 @@ const WRONG_NODE_CODES: ReadonlySet<string> = new Set(['WRONG_SUBJECT', 'WRONG_F
 /** A departed guardian that is switched off cannot report the epoch change, so the chain that another one showed does it. */
 function withEpochChange<T>({ index, places }: GuardianApi, outcome: Outcome<T>): Outcome<T> {
   if (places?.isOutdated !== true || !('error' in outcome) || !mayHaveNewAddress(outcome)) return outcome;
-  return { index, kind: 'moved', error: new MovedError(index, 'EPOCH_OVER', { cause: outcome.error }) };
+  return { index, kind: 'moved', error: new MovedError(index, 'FEDERATION_MOVED', { cause: outcome.error }) };
 }
 
 /** True if nothing responds at the address, or something else may: another node, a stale proxy or other server. */

@@ -5,9 +5,12 @@ import { summarizeOutcomes, type GuardianOutcome } from './rejections.js';
 /**
  * Whether guardians responded, but only with keys that this device does not accept. An operation has by then tried to
  * follow them. If that lasts, they were restored from files older than a reshare that the device has seen, or they are impostors.
+ *
+ * `FEDERATION_MOVED` rules that out: the federation is ahead of this device, which needs q guardians to confirm the later config.
  */
-export const haveOtherKeys = (guardians: readonly Pick<GuardianOutcome, 'outcome'>[]): boolean =>
-  guardians.some(({ outcome }) => outcome === 'moved') && !guardians.some(({ outcome }) => outcome === 'ok');
+export const haveOtherKeys = (guardians: readonly GuardianOutcome[]): boolean =>
+  guardians.some(({ outcome }) => outcome === 'moved') &&
+  !guardians.some(({ outcome, code }) => outcome === 'ok' || code === 'FEDERATION_MOVED');
 
 /** {@link haveOtherKeys} for an operation that failed. */
 export const isOtherKeysError = (error: unknown): boolean =>

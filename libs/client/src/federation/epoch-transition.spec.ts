@@ -14,6 +14,8 @@ import {
 import { checkUp } from '../check-up/check-up.js';
 import { claimStatus } from '../claimant/claim-status.js';
 import { memoryStore, readState, type ClientContext, type DeviceStore } from '../core/index.js';
+import type { TooFewGuardiansError } from '../core/errors.js';
+import { haveOtherKeys, isOtherKeysError } from '../core/other-keys.js';
 import { enrol } from '../owner/enrol.js';
 import { dropEnrolment } from '../owner/drop-enrolment.js';
 import { resumeEnrolment } from '../owner/resume-enrolment.js';
@@ -33,6 +35,8 @@ import { rotate } from '../owner/rotate.js';
 
 const federation = buildFederation({ guardians: 5 });
 const NEW_GUARDIANS = [1, 3, 4, 5, 6, 7];
+const onlyTwoReachable: Fault = (sent, next) =>
+  [0, 2].some((at) => sent.url.startsWith(federation.guardians[at]!.url)) ? next(sent) : drop(sent.path)(sent, next);
 
 describe('when a reshare happens during an enrolment', () => {
   let nodes: InMemoryNodes;
@@ -110,6 +114,14 @@ describe('when a reshare happens during an enrolment', () => {
     expect(await checkUp(device())).toMatchObject({ moved: { from: 1 }, backups: [{ healthy: 6 }] });
   });
 
+  it('does not suspect other keys in a check-up if too few of the new guardians are reachable', async () => {
+    await enrol(device(), request());
+    await nodes.move();
+    const { isHeard, outcomes } = await checkUp(device(onlyTwoReachable));
+    expect([isHeard, haveOtherKeys(outcomes)]).toEqual([false, false]);
+    expect(await checkUp(device())).toMatchObject({ isHeard: true, moved: { to: 2 } });
+  });
+
   it('rotates with the new guardians', async () => {
     const { backupId } = await enrol(device(), request());
     await nodes.move();
@@ -143,6 +155,15 @@ describe('when a reshare happens during a claim', () => {
     expect(claims.map((claim) => claim.claimId)).toEqual([claimId]);
     const body = parseEnvelopeOf(claims[0]!.claim, 'claim').body;
     expect(body.parcelDigests.map(({ index }) => index)).toEqual(NEW_GUARDIANS);
+  });
+
+  it('names the missing guardians in a status if too few of the new ones are reachable', async () => {
+    await openClaim(device(), { identity: IDENTITY });
+    await nodes.move();
+    const error = await claimStatus(device(onlyTwoReachable)).catch((thrown: unknown) => thrown);
+    expect(error).toMatchObject({ code: 'TOO_FEW_GUARDIANS', got: 2 });
+    expect((error as TooFewGuardiansError).missing.toSorted((a, b) => a - b)).toEqual([4, 5, 6, 7]);
+    expect(isOtherKeysError(error)).toBe(false);
   });
 
   it('recovers with the approvals from the old epoch', async () => {
