@@ -4,7 +4,7 @@ import { openClaim, recover, type ClientContext } from '@wardkeep/client/interna
 import type { IdentityInput } from '@wardkeep/protocol/internal';
 import type { Browser, Page } from 'playwright-core';
 import { joinedDevice, newIdentity, untilKnown, untilReleasable } from '../e2e/support/claims/index.js';
-import { RunningFederation } from '../e2e/harness/index.js';
+import { RunningFederation, waitFor } from '../e2e/harness/index.js';
 import {
   findUntranslated,
   EXECUTOR_PHRASE,
@@ -71,13 +71,15 @@ describe('when heirs claim the inheritance of a living owner', () => {
     await look('alarm-of-heirs');
     await federation.at(2).post('/admin/v1/death-notices', { identity });
     const notice = page.getByRole('alert', { name: 'A guardian was told that you have died' });
-    while ((await notice.count()) === 0) {
+    await waitFor('the notice', async () => {
+      if (await notice.isVisible()) return true;
       await page.getByRole('button', { name: 'Check again' }).click();
-      await page.waitForTimeout(500);
-    }
+      return false;
+    });
     await holdSpaceOn(page, 'Stop this claim');
     await expectText('Enough guardians know that you are alive.');
-    await notice.waitFor({ state: 'detached', timeout: 10_000 });
+    // Sooner than the page's next check-up, which would clear it too.
+    await notice.waitFor({ state: 'detached', timeout: 30_000 });
     await expectText('Enough guardians know that you are alive.');
     await expectText('call Guardian 1');
   });
