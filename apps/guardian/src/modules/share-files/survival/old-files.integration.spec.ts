@@ -114,7 +114,6 @@ it('offers files that the storage only hid, tries again daily rather than at onc
   const storage = storages[0]!;
   jest.restoreAllMocks();
   await pass(0.1);
-  const old = remoteOf(3);
   storage.mayDeleteVersions = false;
   await refresh(life.guardians);
   for (const node of life.guardians) await eventually(async () => (await newestReshareOn(node))?.erased.length === 3);
@@ -122,6 +121,9 @@ it('offers files that the storage only hid, tries again daily rather than at onc
   // The node's own timer may get there first.
   await exchange(life.guardians).catch((error: unknown) => expect(String(error)).toContain('only hid'));
   await eventually(async () => (await oldFiles())?.isOffered === true);
+  // Listed only now, because the node's own timer can send one more copy of the old keys during the reshare.
+  const old = [...new Set([...storage.copies, ...storage.hidden])].filter((name) => name.includes('.keys3.'));
+  expect(old).not.toEqual([]);
   expect((await oldFiles())?.remote.toSorted()).toEqual(old.toSorted());
   expect(await findCause(life.first, 'old-share-files')).toMatchObject({ count: old.length });
   storage.mayDeleteVersions = true;
