@@ -127,7 +127,7 @@ describe('while only one guardian has restarted all waits', () => {
 
   async function expectAwaited(page: Page): Promise<void> {
     const notice = page.getByRole('status').filter({ hasText: 'There is no date yet' });
-    await expect(notice.getByText('You are waiting for 2 of these guardians')).toBeVisible();
+    await expect(notice.getByText('You are waiting for:')).toBeVisible();
     expect(await notice.getByRole('listitem').count()).toBe(2);
     for (const { name } of returned.slice(1)) expect(await notice.textContent()).toContain(name);
     expect(await page.getByRole('timer').count()).toBe(0);
