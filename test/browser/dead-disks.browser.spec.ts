@@ -77,10 +77,13 @@ describe('when two of four disks die', () => {
     await review(ada, 'two-dead-disks');
   });
 
-  it('readies both after one declaration, and leads to a reshare', async () => {
+  it('readies both after one declaration, and leads to a restart of all waits and a reshare', async () => {
     await declare(ada);
     await expect(waiting(ben)).toBeDetached();
     for (const node of federation.nodes) expect((await statusOf(node)).acting).toBe(true);
+    // The two who burnt could have blocked a claim with a veto that the others never got.
+    await stepOn(ada).getByRole('button', { name: 'Restart all waits' }).click();
+    await stepUpIfAsked(ada, ada.getByText('Restart all waits · done'));
     await ada.getByRole('link', { name: 'Prepare the reshare' }).click();
     await expect(ada.getByRole('button', { name: 'Propose reshare' })).toBeVisible();
   });

@@ -208,14 +208,13 @@ describeWith(['rclone'], 'when every node of a 3-of-4 federation burns, and one 
   it(
     'is not satisfied when only one guardian has restarted all waits',
     async () => {
-      await isWaiting(ada, 'Waiting for 2 of:');
+      await isWaiting(ada, 'Waiting for:');
       await ada.review('restart');
       await ada.tap('Restart all waits');
-      await isWaiting(ada, 'Waiting for one of:');
       await isWaiting(ada, 'Your node needs nothing more, but that is not enough');
       await expectAnswer('No owner can recover today');
       await ada.review('restarted-alone');
-      await ben.tap('Restart all waits');
+      for (const friend of [ben, chen]) await friend.tap('Restart all waits');
       for (const friend of back) await friend.sees('Restart all waits · done', JOBS_MS);
       await expectAnswer('Nothing opens before');
     },
