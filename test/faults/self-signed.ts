@@ -67,7 +67,7 @@ export async function makeCertificate(
   );
   const signature = createSign('sha256').update(body).sign(privateKey);
   const certificate = sequence(body, algorithm, der(TAG.bits, Buffer.from([0]), signature));
-  const lines = certificate.toString('base64').replace(/.{64}/g, '$&\n');
+  const lines = certificate.toString('base64').replace(/.{64}(?=.)/g, '$&\n');
   const files = { cert: `${path}.crt`, key: `${path}.key` };
   await writeFile(files.cert, `-----BEGIN CERTIFICATE-----\n${lines}\n-----END CERTIFICATE-----\n`);
   await writeFile(files.key, privateKey.export({ type: 'pkcs8', format: 'pem' }), { mode: 0o600 });
