@@ -59,19 +59,24 @@ export class MailContextService {
   }
 
   /** Each item has its own wait, so the date in a warning about one item may not be the reader's deadline. */
-  async #findSoonerDate({ event, recipient }: MailMessage, { claim, derived, date, items }: Topic) {
-    if ((event !== 'certified' && event !== 'soon') || claim === undefined || date === null) return null;
+  async #findSoonerDate(message: MailMessage, topic: Topic) {
+    const { date, items } = topic;
+    if ((message.event !== 'certified' && message.event !== 'soon') || date === null) return null;
     const sooner = (items?.dated ?? []).filter((item) => item.date !== null && item.date < date);
-    if (sooner.length === 0) return null;
     const rows = sooner.map(({ row }) => row);
-    const reader = (await this.people.list(claim, rows, derived)).find((each) => each.recipient === recipient);
+    const reader = await this.#findReader(message, topic, rows);
     const own = sooner.filter(({ row }) => reader?.backupIds.includes(row.backup_id) === true);
     return earliest(...own.map((item) => item.date));
   }
 
-  async #namesReader({ recipient }: MailMessage, { claim, derived }: Topic, rows: readonly BackupRow[] = []) {
-    if (claim === undefined || rows.length === 0) return false;
-    return (await this.people.list(claim, rows, derived)).some((each) => each.recipient === recipient);
+  async #namesReader(message: MailMessage, topic: Topic, rows: readonly BackupRow[] = []) {
+    return (await this.#findReader(message, topic, rows)) !== undefined;
+  }
+
+  /** The mail's reader among the people of these backups, with those of them that name the reader. */
+  async #findReader({ recipient }: MailMessage, { claim, derived }: Topic, rows: readonly BackupRow[]) {
+    if (claim === undefined || rows.length === 0) return undefined;
+    return (await this.people.list(claim, rows, derived)).find((each) => each.recipient === recipient);
   }
 
   async #findPauseLink({ place, recipient }: MailMessage, { claim }: Topic, language: string) {

@@ -119,7 +119,5 @@ const precedes = (first: ItemSnapshot, items: readonly ItemSnapshot[], dueAt: ty
 const isUnderWay = (item: ItemSnapshot, snapshot: ClaimSnapshot, now: number): boolean =>
   ['waiting', 'releasable'].includes(itemStatusOf(snapshot, item, now));
 
-function isThreatened(item: ItemSnapshot, snapshot: ClaimSnapshot, now: number): boolean {
-  const status = itemStatusOf(snapshot, item, now);
-  return status === 'waiting' || status === 'releasable' || (status === 'vetoed' && item.overriddenAt !== null);
-}
+const isThreatened = (item: ItemSnapshot, snapshot: ClaimSnapshot, now: number): boolean =>
+  isUnderWay(item, snapshot, now) || (item.overriddenAt !== null && itemStatusOf(snapshot, item, now) === 'vetoed');
