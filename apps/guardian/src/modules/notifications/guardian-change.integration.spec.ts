@@ -117,6 +117,14 @@ describeOnBothEngines('when the guardians change', (databases) => {
     expect(told.map((mail) => headerOf(mail, 'To'))).toEqual(['ada@example.org']);
   });
 
+  it('mails the same guardians again if their approval threshold falls, but not if it rises', async () => {
+    await notified.start();
+    await node.moveTo({ approvalThreshold: 4 });
+    expect(await after(HOUR)).toEqual([]);
+    await node.moveTo({ approvalThreshold: 3 });
+    expect(await after(HOUR)).toEqual([TO_OWNER, TO_EXECUTOR]);
+  });
+
   it('mails after a refresh only if an address has changed', async () => {
     await notified.start();
     const refreshWith = async (url: string): Promise<string[]> => {

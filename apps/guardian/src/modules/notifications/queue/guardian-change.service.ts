@@ -91,7 +91,7 @@ export class GuardianChangeService {
     const changed =
       seenAt >= 0 && hasMoved
         ? membership.current
-        : configs.findLast((config, at) => at > seenAt && hasOtherMembers(config, configs[at - 1]));
+        : configs.findLast((config, at) => at > seenAt && isWorthTelling(config, configs[at - 1]));
     const since = changed === undefined ? null : (await this.configs.sealingTimes()).get(changed.id);
     return this.database.write(async (tx) => {
       const stored = await this.records.find(tx);
@@ -108,8 +108,10 @@ export class GuardianChangeService {
 
 const indexesOf = ({ guardians }: SealedConfig): string => guardians.map(({ index }) => index).join();
 
-const hasOtherMembers = (config: SealedConfig, before: SealedConfig | undefined): boolean =>
-  before !== undefined && indexesOf(config) !== indexesOf(before);
+/** Whether the members differ, or fewer of them can approve a claim. An owner is told of every loosening (promise 6). */
+const isWorthTelling = (config: SealedConfig, before: SealedConfig | undefined): boolean =>
+  before !== undefined &&
+  (indexesOf(config) !== indexesOf(before) || config.size.approvalThreshold < before.size.approvalThreshold);
 
 const newChange = (epoch: number, since: number): GuardianChange => ({
   epoch,

@@ -108,11 +108,12 @@ export const en = {
     'On {date}, a device with your Wardkeep key asked the guardians of {federation} to test your memorable information. Nothing was released.',
   'act.rehearsal':
     'If this was you, there is nothing to do. If not, someone has your device or your key file. Contact your guardians, and recover your backup on a new device.',
-  'changed.owner': 'Your guardians at {federation}, or their addresses, have changed. These are your guardians now:',
+  'changed.owner':
+    'Your guardians at {federation}, their addresses or their rules have changed. These are your guardians now:',
   'changed.fewer':
     'Unless your conditions ask for more, {now} of them can now approve a claim; it used to take {before}.',
   'changed.others':
-    'Someone gave your email address to the guardians of {federation}, so that they can reach you. The guardians, or their addresses, have changed. You can now reach them here:',
+    'Someone gave your email address to the guardians of {federation}, so that they can reach you. The guardians, their addresses or their rules have changed. You can now reach them here:',
   'others.certified':
     'Someone named you in their inheritance plan. The guardians of {federation} have accepted proof of that person’s death. What they left can be released from {date}.',
   'others.certified.undated':

@@ -112,11 +112,11 @@ export const es: Messages = {
     'El {date}, un dispositivo con su clave de Wardkeep pidió a los guardianes de {federation} que comprobaran su información memorable. No se ha entregado nada.',
   'act.rehearsal':
     'Si fue usted, no tiene que hacer nada. Si no, alguien tiene su dispositivo o su archivo de claves. Hable con sus guardianes y recupere su copia en un dispositivo nuevo.',
-  'changed.owner': 'Sus guardianes de {federation}, o sus direcciones, han cambiado. Ahora son estos:',
+  'changed.owner': 'Sus guardianes de {federation}, sus direcciones o sus reglas han cambiado. Ahora son estos:',
   'changed.fewer':
     'Salvo que sus condiciones exijan más, ahora basta con {now} de ellos para aprobar una solicitud; antes hacían falta {before}.',
   'changed.others':
-    'Alguien dio su dirección de correo a los guardianes de {federation} para que puedan contactar con usted. Los guardianes, o sus direcciones, han cambiado. Estos son sus datos actuales:',
+    'Alguien dio su dirección de correo a los guardianes de {federation} para que puedan contactar con usted. Los guardianes, sus direcciones o sus reglas han cambiado. Estos son sus datos actuales:',
   'others.certified':
     'Una persona le incluyó en su plan de herencia. Los guardianes de {federation} han aceptado pruebas de su fallecimiento. Lo que dejó podrá entregarse a partir del {date}.',
   'others.certified.undated':
