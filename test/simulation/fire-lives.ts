@@ -23,6 +23,7 @@ const burn = on('everybody', fire);
 const restartWaits = on('everybody', restartAllWaits);
 const drop = on('everybody', dropRenewals);
 const claim = (name: string) => on(name, the.claimAsOwner, QUORUM);
+const takeOverWill = (when: string) => on('Ada', the.takeOverWills, { when });
 
 const save = (count?: number) => async (life: Life) => {
   for (const guardian of life.federation.guardians.slice(0, count)) await guardian.saveShareFile();
@@ -282,6 +283,35 @@ export const FIRE_LIVES: Readonly<Record<string, Script>> = {
     wait(6),
     wait(2),
     concludeClaims,
+  ),
+  'fire-survivors-keep-deleted-backup': script(
+    '3-of-4',
+    enrol('Ada'),
+    on('Ada', the.remove),
+    wait(115),
+    save(),
+    burnFirst(2),
+    wait(10),
+    wait(1),
+    restartWaits,
+    wait(1),
+  ),
+  'fire-survivors-keep-will': script(
+    '3-of-4',
+    enrol('Ada'),
+    on('Ada', the.addItem, { terms: terms(), withWill: true, form: 'will' }),
+    on('Ada', the.stealDevice),
+    claim('Ada'),
+    wait(2),
+    on('Ada', the.recover, { isDefault: true, isAll: true }),
+    wait(25),
+    save(),
+    burnFirst(2),
+    wait(10),
+    takeOverWill('now'),
+    restartWaits,
+    takeOverWill('now'),
+    takeOverWill('after'),
   ),
   'fire-loses-renewal': script(
     '3-of-4',

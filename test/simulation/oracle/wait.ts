@@ -142,9 +142,13 @@ export function endOfWait(reading: Reading, version: Version, decidedAt: number)
 
 /** As `endOfWait`, for a period that starts at a given time. */
 export function endFrom(reading: Reading, start: number): number {
-  // Promise 11: after a fire every wait starts again, and lasts at least a week.
+  return afterFire(reading, start, (at) => endOfPeriod(reading, at));
+}
+
+/** Promise 11: after a fire every wait starts again, and lasts at least a week. */
+export function afterFire(reading: Reading, start: number, endOf: (start: number) => number): number {
   const again = dateOf(reading, waitsRestartedAt(reading), reading.bound);
-  return Math.max(again + AFTER_FIRE, endOfPeriod(reading, Math.max(start, again)));
+  return Math.max(again + AFTER_FIRE, endOf(Math.max(start, again)));
 }
 
 function endOfPeriod(reading: Reading, start: number): number {

@@ -14,7 +14,7 @@ import {
 } from './history.js';
 import { counts, keyOf, leadsTo } from './keys.js';
 import { standingQuorumAt } from './quorums.js';
-import { afterPause } from './wait.js';
+import { afterFire, afterPause } from './wait.js';
 
 /** The wait of an owner who proves no secret. */
 const MATCHED_WAIT = 90 * DAY;
@@ -60,7 +60,11 @@ function endOfWait(reading: Reading): number {
   // Room: a reshare for theft voids approvals, and may void the meetings with them.
   const standing = matches.filter(({ at }) => bound === 'earliest' || at > (claim.voidedAt ?? 0));
   const endFrom = (start: number, period: number): number =>
-    dateOf(reading, Math.max(start, quorumOf(claim.approvals), heldSince), bound) + period;
+    afterFire(
+      reading,
+      dateOf(reading, Math.max(start, quorumOf(claim.approvals), heldSince), bound),
+      (at) => at + period,
+    );
 
   if (claim.vetoes.some((veto) => counts(reading, veto))) return Infinity;
   if (newest.isRenamed === true || lastOf(item.deletions) > Math.max(newest.at, heldSince)) return Infinity;

@@ -105,6 +105,7 @@ describe('when guardians restart all waits on day 20', () => {
       false,
     ]);
     expect([isKept('a', 0, WHOLE_MEMORY), isKept('a', 999, memoryOf(pause(story).membership))]).toEqual([false, true]);
+    expect(isKept('a', 999, { ...WHOLE_MEMORY, isInDoubt: true })).toBe(true);
   });
 });
 

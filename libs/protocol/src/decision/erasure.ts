@@ -1,5 +1,5 @@
 /** When a version may be erased (docs/protocol/owner.md). Times are milliseconds since 1970. */
-import { hasRecordGap, type Memory } from '../membership/memory.js';
+import { mayLackStatements, type Memory } from '../membership/memory.js';
 import { earliest, isReached, latest } from '../times.js';
 import type { DerivedClaim } from './derive-claim.js';
 import { deletionsOf } from './owner/deletions.js';
@@ -19,14 +19,14 @@ export function erasureDueAt(item: ItemRecord, version: VersionRecord): number |
 }
 
 /**
- * A paused node erases nothing, and every retention begins again when it restarts all waits (promise 11). The node may have forgotten the
+ * After a fire no node erases anything, and every retention begins again when all waits restart (promise 11). The fire may have taken the
  * claim that kept a version, or the renewal that undid its deletion.
  *
  * @param version - absent for other data, which is kept for a week
  */
 export function isKeptAfterRestore(memory: Memory, now: number, version?: VersionRecord): boolean {
   const waitsRestartedAt = latest(...memory.restarts);
-  if (hasRecordGap(memory)) return true;
+  if (mayLackStatements(memory)) return true;
   if (waitsRestartedAt === null) return false;
   return !isReached(latest(restartNoticeEnd(waitsRestartedAt), version && retirementDueAt(waitsRestartedAt)), now);
 }

@@ -8,10 +8,12 @@ import { earliest, latest } from '../times.js';
 import type { FederationSize, GuardianIndex } from './federation-size.js';
 
 export interface Memory {
-  /** The start of a gap in the node's records, or null without one. With a gap, the node releases and erases nothing. */
+  /** The start of a gap in the node's records, or null without one. */
   readonly knownUntil: number | null;
   /** When every wait and retention started again, oldest first. */
   readonly restarts: readonly number[];
+  /** Whether guardians were restored by declaration, and this node has yet to find q who have forgotten nothing. Peers are not told. */
+  readonly isInDoubt?: boolean;
 }
 
 export const WHOLE_MEMORY: Memory = { knownUntil: null, restarts: [] };
@@ -22,8 +24,14 @@ export const MAX_RESTARTS = 16;
 /** The memory in a node's membership. */
 export const memoryOf = ({ own }: { readonly own: { readonly memory?: Memory } }): Memory => own.memory ?? WHOLE_MEMORY;
 
-/** Whether the node may have forgotten a statement, such as a veto. It then releases and erases nothing (promise 11). */
+/** Whether the node may have forgotten a statement, such as a veto. It is then paused, and its operator can restart all waits. */
 export const hasRecordGap = ({ knownUntil }: Memory): boolean => knownUntil !== null;
+
+/**
+ * Whether a fire may have taken a statement that this node lacks. It then releases, hands over and erases nothing (promise 11).
+ * A survivor has no gap, but may have been offline during a veto that burnt with the others.
+ */
+export const mayLackStatements = (memory: Memory): boolean => hasRecordGap(memory) || memory.isInDoubt === true;
 
 /** Adds restarts. One in the future counts as now, so that a peer's wrong clock cannot lengthen a wait. */
 export function withRestarts({ restarts }: Memory, added: readonly number[], now: number): Memory {

@@ -51,7 +51,8 @@ export class MembershipRepository {
     const verified = verifyMembership(record, undefined, { partial: true });
     const votes = terms.map((row) => ({ vote: acceptedOf(row, 'federation-terms'), knownAt: notBeforeOf(row) }));
     const own = { acknowledged: await this.acknowledged(this.db), formerPolicies: formerPoliciesOf(verified, votes) };
-    const membership = verified.with({ own: { ...own, memory: await this.memories.get(), recalls: null } });
+    const memory = { ...(await this.memories.get()), isInDoubt: await this.memories.isInDoubt(verified) };
+    const membership = verified.with({ own: { ...own, memory, recalls: null } });
     const agreed = await this.configs.findAgreed();
     if (agreed === null) return membership;
     // It was verified when it was stored. A guardian's restore since then must not invalidate it.

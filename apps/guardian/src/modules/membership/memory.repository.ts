@@ -28,10 +28,10 @@ export class MemoryRepository {
   }
 
   /** Whether a guardian was restored by declaration, and this node has yet to find out if a veto may have been lost. */
-  async isInDoubt(membership: Membership, reader?: Reads): Promise<boolean> {
+  async isInDoubt(membership: Membership): Promise<boolean> {
     const declared = declarationsOf(membership);
     if (declared.length === 0) return false;
-    const stored = await this.get(reader);
+    const stored = await this.get();
     return hasRecordGap(stored) || declared.some((key) => !stored.declarations.includes(key));
   }
 

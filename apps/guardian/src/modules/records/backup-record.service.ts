@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { earliest, statementOf, hasRecordGap, memoryOf } from '@wardkeep/protocol/internal';
+import { earliest, statementOf, mayLackStatements, memoryOf } from '@wardkeep/protocol/internal';
 import { Database, type Tx } from '../../platform/database/index.js';
 import { Keystore } from '../../platform/keystore/keystore.js';
 import type { PlanKeyRow } from '../backups/policies/plan-key.repository.js';
@@ -117,7 +117,7 @@ export class BackupRecordService {
   async #followErasures(tx: Tx, { subject, erased }: CheckedRecord, now: number): Promise<void> {
     const membership = await this.federation.current();
     if (erased.length === 0 || membership.agreed !== null || this.federation.lacksParts) return;
-    if (hasRecordGap(memoryOf(membership))) return;
+    if (mayLackStatements(memoryOf(membership))) return;
     for (const row of await this.backups.listVersions(tx, subject.id))
       if (isLive(row) && row.delete_at !== null && erased.includes(row.manifest_id))
         await this.retirement.erase(tx, row, now);

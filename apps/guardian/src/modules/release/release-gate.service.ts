@@ -8,7 +8,6 @@ import { claimProblem } from '../claims/claim-problems.js';
 import type { ClaimSnapshot } from '../claims/status/claim-snapshot.js';
 import { ClaimStatusService } from '../claims/status/claim-status.service.js';
 import { FreezeService } from '../membership/freeze.service.js';
-import { MemoryRepository } from '../membership/memory.repository.js';
 import { QuorumReadService } from '../replication/quorum-read.service.js';
 import { requireReleasable, type Releasable } from './release-decision.js';
 
@@ -27,22 +26,17 @@ export class ReleaseGateService {
     private readonly claimStatus: ClaimStatusService,
     private readonly quorumRead: QuorumReadService,
     private readonly backups: BackupRepository,
-    private readonly memories: MemoryRepository,
   ) {}
 
   /**
    * The decision, from the records as they are in the transaction that acts on it.
    *
-   * @throws ProblemError FEDERATION_FROZEN, EPOCH_OVER, NOT_ACTING, and as `requireReleasable`
+   * @throws ProblemError FEDERATION_FROZEN, EPOCH_OVER, and as `requireReleasable`
    */
   async decide(tx: Tx, wanted: Wanted, configId: string): Promise<{ snapshot: ClaimSnapshot; backup: Releasable }> {
     const snapshot = await this.#load(tx, wanted);
     await fromInput(() => snapshot.membership.requireCurrent(configId));
-    const backup = requireReleasable(snapshot, wanted.manifestId, this.clock.now());
-    // A node that survived a fire has no gap, but may have been offline during a veto that burnt with the others (promise 11).
-    if (await this.memories.isInDoubt(snapshot.membership, tx))
-      throw claimProblem('NOT_ACTING', 'guardians were restored, and too few are known to have forgotten nothing');
-    return { snapshot, backup };
+    return { snapshot, backup: requireReleasable(snapshot, wanted.manifestId, this.clock.now()) };
   }
 
   /**

@@ -12,7 +12,7 @@ import {
   type ReleaseRecord,
   deriveOwners,
   isFinalClaimStatus,
-  hasRecordGap,
+  mayLackStatements,
   memoryOf,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
@@ -270,7 +270,8 @@ function snapshotFrom(context: ClaimContext, { record, rows, self, identity }: R
     const byId = new Map(derived.map((version) => [version.manifestId, version]));
     return rows.flatMap((row) => {
       const version = byId.get(row.manifest_id);
-      const isLocked = locked.has(row.backup_id) || locked.has(record.claimId) || hasRecordGap(memoryOf(membership));
+      const isLocked =
+        locked.has(row.backup_id) || locked.has(record.claimId) || mayLackStatements(memoryOf(membership));
       return version === undefined ? [] : [{ row, isIncomplete: version.lacksPolicy || isLocked, ...version }];
     });
   };
