@@ -2,10 +2,11 @@ import { Alert, Button, Stack } from '@mantine/core';
 import { ConfirmByHold, Icon, Page, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Link, Navigate, useParams } from 'react-router';
+import { Link, useParams } from 'react-router';
 import { GuardianProgress } from '../device/guardian-progress.js';
 import { useOverview } from '../device/use-overview.js';
 import { useTask } from '../device/use-task.js';
+import { Absent } from '../shell/absent.js';
 import { Problem } from '../shell/problem.js';
 import { Waiting } from '../shell/waiting.js';
 import { forgetEnrolledIdentity } from './enrolment/enrolled-identity.js';
@@ -30,10 +31,7 @@ export default function DeletePage(): React.JSX.Element {
       </Page>
     );
   }
-  if (backup === undefined || federation === undefined) {
-    // The cached overview may predate a backup that this device has just taken over.
-    return overview.isFetching ? <Waiting /> : <Navigate replace to="/backups" />;
-  }
+  if (backup === undefined || federation === undefined) return <Absent to="/backups" />;
   const remove = (): void => {
     void task.run(async (client, options) => {
       const result = await client.deleteBackup(backup.backupId, backup.federationId, options);

@@ -5,9 +5,10 @@ import { encodePaperKit, KIT_NOTE_CHARACTERS, KitError, type KitSheet, splitKit 
 import { AS_TYPED, Form, Icon, Page, PublicWords, QrCode } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Link, Navigate, useParams } from 'react-router';
+import { Link, useParams } from 'react-router';
 import { useOverview } from '../device/use-overview.js';
 import { portalUrl } from '../links/portal-url.js';
+import { Absent } from '../shell/absent.js';
 import { Problem } from '../shell/problem.js';
 import { Waiting } from '../shell/waiting.js';
 import { kitContent, plainInvite } from './kit-content.js';
@@ -145,5 +146,5 @@ export default function SplitPage(): React.JSX.Element {
   const overview = useOverview();
   if (overview.data === undefined) return overview.error === null ? <Waiting /> : <Problem error={overview.error} />;
   const federation = overview.data.federations.find((each) => each.federationId === federationId);
-  return federation === undefined ? <Navigate replace to="/backups" /> : <Split federation={federation} />;
+  return federation === undefined ? <Absent to="/backups" /> : <Split federation={federation} />;
 }

@@ -8,6 +8,7 @@ import { useTranslation } from 'react-i18next';
 import { Link, Navigate, useParams } from 'react-router';
 import { GuardianContacts } from '../backups/enrolment/federation-check.js';
 import { useOverview } from '../device/use-overview.js';
+import { Absent } from '../shell/absent.js';
 import { Facts } from '../shell/facts.js';
 import { Problem } from '../shell/problem.js';
 import { StorageWarning } from '../shell/storage-warning.js';
@@ -135,7 +136,7 @@ export default function ClaimPage(): React.JSX.Element {
   const owned = overview.data.backups;
   if (opened !== null) return <RecoveredPage {...opened} owned={owned} />;
   const federation = overview.data.federations.find((each) => each.federationId === claim?.federationId);
-  if (claim === undefined || federation === undefined) return <Navigate replace to="/" />;
+  if (claim === undefined || federation === undefined) return <Absent to="/" />;
   if (isOfHeirs(claim)) return <Navigate replace to={`/heirs/${claimId}`} />;
   if (claim.isFinished === true) return <Navigate replace to="/backups" />;
   const form = {

@@ -3,10 +3,11 @@ import type { ClaimOverview, FederationView } from '@wardkeep/client/browser';
 import { ErrorNotice, Page, UnsavedInputGuard, useNow } from '@wardkeep/ui';
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Navigate, useNavigate, useParams } from 'react-router';
+import { useNavigate, useParams } from 'react-router';
 import { GuardianProgress } from '../device/guardian-progress.js';
 import { useOverview } from '../device/use-overview.js';
 import { useTask } from '../device/use-task.js';
+import { Absent } from '../shell/absent.js';
 import { Problem } from '../shell/problem.js';
 import { Waiting } from '../shell/waiting.js';
 import type { ReplacedClaim } from './replaced-notice.js';
@@ -82,7 +83,7 @@ export function FindWrongClaim(props: {
   if (overview.data === undefined) return overview.error === null ? <Waiting /> : <Problem error={overview.error} />;
   const claim = overview.data.claims.find((each) => each.claimId === claimId);
   const federation = overview.data.federations.find((each) => each.federationId === claim?.federationId);
-  if (claim === undefined || federation === undefined) return <Navigate replace to="/" />;
+  if (claim === undefined || federation === undefined) return <Absent to="/" />;
   setWrong({ claim, federation });
   return <Waiting />;
 }

@@ -4,10 +4,11 @@ import type { BackupId } from '@wardkeep/protocol/internal';
 import { ConfirmByHold, errorCode, ErrorNotice, Hint, Icon, Page, SectionCard, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Navigate, useLocation, useNavigate, useParams } from 'react-router';
+import { useLocation, useNavigate, useParams } from 'react-router';
 import { GuardianProgress } from '../../device/guardian-progress.js';
 import { useOverview } from '../../device/use-overview.js';
 import { useTask } from '../../device/use-task.js';
+import { Absent } from '../../shell/absent.js';
 import { Problem } from '../../shell/problem.js';
 import { Waiting } from '../../shell/waiting.js';
 import { EarlierVersion } from './earlier-version.js';
@@ -40,7 +41,7 @@ export default function EnrolmentPage(): React.JSX.Element {
   if (enrolment === undefined || federation === undefined) {
     // This refusal has ended the enrolment.
     if (errorCode(task.error) === 'OWNER_KEY_OVERRIDDEN') return <Problem error={task.error} />;
-    return task.isRunning || isLeaving ? <Waiting /> : <Navigate replace to="/backups" />;
+    return task.isRunning || isLeaving ? <Waiting /> : <Absent to="/backups" />;
   }
   const { size } = federation;
   // Her next tap comes after she has read the error, which says that finishing cancels the deletion.

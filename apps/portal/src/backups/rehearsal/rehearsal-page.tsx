@@ -3,9 +3,10 @@ import type { RehearsalResult } from '@wardkeep/client/internal';
 import { Hint, Icon, Page } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Link, Navigate, useParams } from 'react-router';
+import { Link, useParams } from 'react-router';
 import { useOverview } from '../../device/use-overview.js';
 import { useTask } from '../../device/use-task.js';
+import { Absent } from '../../shell/absent.js';
 import { Problem } from '../../shell/problem.js';
 import { SecretInput } from '../../shell/secret-input.js';
 import { Waiting } from '../../shell/waiting.js';
@@ -22,8 +23,7 @@ export default function RehearsalPage(): React.JSX.Element {
   if (overview.data === undefined) return overview.error === null ? <Waiting /> : <Problem error={overview.error} />;
   const backup = overview.data.backups.find((each) => each.backupId === params.backupId);
   const federation = overview.data.federations.find((each) => each.federationId === backup?.federationId);
-  if (backup === undefined || federation === undefined)
-    return overview.isFetching ? <Waiting /> : <Navigate replace to="/backups" />;
+  if (backup === undefined || federation === undefined) return <Absent to="/backups" />;
   const { backupId, federationId } = backup;
   const submit = (event: React.SyntheticEvent): void => {
     event.preventDefault();

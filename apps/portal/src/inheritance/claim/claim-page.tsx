@@ -3,7 +3,7 @@ import type { ClaimOverview, FederationView } from '@wardkeep/client/browser';
 import { mayBeBlockedByRejection } from '@wardkeep/client/internal';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Link, Navigate, useParams } from 'react-router';
+import { Link, useParams } from 'react-router';
 import { isReached } from '@wardkeep/protocol/internal';
 import { useOverview } from '../../device/use-overview.js';
 import { ClaimDocuments } from '../../recovery/claim-documents.js';
@@ -13,6 +13,7 @@ import { ReplacedNotice } from '../../recovery/replaced-notice.js';
 import { StaleStatusNotice } from '../../recovery/stale-status-notice.js';
 import { useClaimStatus, reportedAt } from '../../recovery/use-claim-status.js';
 import { opensWithNewClaim } from '../../recovery/unavailable-notice.js';
+import { Absent } from '../../shell/absent.js';
 import { Problem } from '../../shell/problem.js';
 import { Waiting } from '../../shell/waiting.js';
 import { OtherBeneficiaries, SentDetails } from './claim-details.js';
@@ -116,6 +117,6 @@ export default function ClaimPage(): React.JSX.Element {
   if (overview.data === undefined) return overview.error === null ? <Waiting /> : <Problem error={overview.error} />;
   const claim = overview.data.claims.find((each) => each.claimId === claimId);
   const federation = overview.data.federations.find((each) => each.federationId === claim?.federationId);
-  if (claim === undefined || federation === undefined) return <Navigate replace to="/" />;
+  if (claim === undefined || federation === undefined) return <Absent to="/" />;
   return <ClaimOfHeirs key={claimId} claim={claim} federation={federation} />;
 }

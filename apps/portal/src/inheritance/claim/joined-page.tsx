@@ -2,12 +2,13 @@ import { Stack, Text } from '@mantine/core';
 import { encodeClaimCode } from '@wardkeep/protocol/internal';
 import { ConfirmByHold, CopyText, ErrorNotice } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
-import { Navigate, useNavigate, useParams } from 'react-router';
+import { useNavigate, useParams } from 'react-router';
 import { portalClient } from '../../device/client.js';
 import { useOverview } from '../../device/use-overview.js';
 import { useTask } from '../../device/use-task.js';
 import { usePolledReport, reportedAt } from '../../recovery/use-claim-status.js';
 import { StaleStatusNotice } from '../../recovery/stale-status-notice.js';
+import { Absent } from '../../shell/absent.js';
 import { Problem } from '../../shell/problem.js';
 import { Waiting } from '../../shell/waiting.js';
 import { heirsStatus } from './claim-status.js';
@@ -28,7 +29,7 @@ export default function JoinedPage(): React.JSX.Element {
   );
   if (overview.data === undefined) return overview.error === null ? <Waiting /> : <Problem error={overview.error} />;
   const federation = overview.data.federations.find((each) => each.federationId === join?.federationId);
-  if (join === undefined || federation === undefined) return <Navigate replace to="/" />;
+  if (join === undefined || federation === undefined) return <Absent to="/" />;
   const report = status.data;
   return (
     <StatusPage

@@ -1,9 +1,10 @@
 import { useQuery } from '@tanstack/react-query';
 import type { OwnPolicy } from '@wardkeep/client/internal';
 import type { BackupOverview, FederationView } from '@wardkeep/client/browser';
-import { Navigate, useParams } from 'react-router';
+import { useParams } from 'react-router';
 import { portalClient } from '../../device/client.js';
 import { useOverview } from '../../device/use-overview.js';
+import { Absent } from '../../shell/absent.js';
 import { Problem } from '../../shell/problem.js';
 import { Waiting } from '../../shell/waiting.js';
 
@@ -29,10 +30,8 @@ export function OwnBackup({ children }: { readonly children: (own: Own) => React
   });
   const error = overview.data === undefined ? overview.error : policy.error;
   if (error !== null && policy.data === undefined) return <Problem error={error} />;
-  if (overview.data !== undefined && (backup === undefined || federation === undefined)) {
-    // The cached overview may predate a backup that this device has just taken over.
-    return overview.isFetching ? <Waiting /> : <Navigate replace to="/backups" />;
-  }
+  if (overview.data !== undefined && (backup === undefined || federation === undefined))
+    return <Absent to="/backups" />;
   const said = policy.data ?? null;
   if (backup === undefined || federation === undefined || said === null) return <Waiting />;
   return children({ backup, federation, policy: said });
