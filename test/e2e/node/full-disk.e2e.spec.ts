@@ -33,6 +33,7 @@ import {
   type TestClaim,
 } from '../support/claims/index.js';
 import { ConsoleRefusal, RunningFederation, waitFor, World, type GuardianNode } from '../harness/index.js';
+import { runGuardian } from '../support/interrupted/guardian-command.js';
 import { makeNodeFolder } from '../support/interrupted/node-folder.js';
 import { wardkeep, wardkeepText } from '../support/wardkeep.js';
 
@@ -229,7 +230,9 @@ describeWithSmallDisk('when a share file is written to a full disk, or restored 
   it('throws DISK_FULL, leaves no partial file, and keeps the existing guardian', async () => {
     const [ada, bruno, share] = [world.path('ada'), join(disk.folder, 'bruno'), world.path('share')];
     await makeNodeFolder(ada, { name: 'Ada' });
-    await makeNodeFolder(bruno, { name: 'Bruno' });
+    // In another process: this one would keep the database's side files until a garbage collection, which would free space.
+    await runGuardian(['init', '--dir', bruno, '--name', 'Bruno', '--url', 'http://127.0.0.1:1']);
+    expect(readdirSync(bruno)).toContain('guardian.db');
     expect((await guardian('backup', '--dir', ada, '--out', share)).code).toBe(0);
     disk.fill();
     const before = readdirSync(disk.folder);
