@@ -5,6 +5,8 @@ import { join } from 'node:path';
 const EXIT_SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 /** Signals within this many milliseconds count as one Ctrl-C, which arrives from both the terminal and npm. */
 const DEBOUNCE_MS = 1000;
+/** Each pass but the last can meet one write that was under way, and there are a few for each node. */
+const REMOVAL_PASSES = 50;
 
 /** A working folder with cleanup that runs however the process exits. */
 export interface Scratch {
@@ -32,7 +34,7 @@ export function makeScratch(name: string, choice: { readonly folder?: string; re
     if (isClean) return;
     isClean = true;
     for (const work of works.reverse()) work();
-    if (choice.keep !== true) rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
+    if (choice.keep !== true) removeFolder(folder);
   };
   process.once('exit', clean);
   const untilStopped = catchSignals((signal) => {
@@ -40,6 +42,19 @@ export function makeScratch(name: string, choice: { readonly folder?: string; re
     process.exit(signal === 'SIGINT' ? 130 : 143);
   });
   return { folder, clean, atEnd: (work) => works.push(work), untilStopped };
+}
+
+/**
+ * A write that was under way, such as a node's last log line, can create a file during the removal. `maxRetries` does not help,
+ * because Node.js 20 does not list the folder again.
+ */
+export function removeFolder(folder: string, passes = REMOVAL_PASSES): void {
+  try {
+    rmSync(folder, { recursive: true, force: true });
+  } catch (error) {
+    if (passes === 1 || (error as NodeJS.ErrnoException).code !== 'ENOTEMPTY') throw error;
+    removeFolder(folder, passes - 1);
+  }
 }
 
 /**
