@@ -65,6 +65,14 @@ describe('when a claim is shown', () => {
     expect(linesWith({ ...report, clockCorrectedMs: 86_400_000 })).toContain('Next: wait');
   });
 
+  it('asks for more approvals, and gives no date, while no backup has all that it needs', () => {
+    const lacking = { ...version(1, 1, true), status: 'waiting', releasableAt: null } as const;
+    const text = linesWith({ backups: [lacking], delayEndsAt: 1 });
+    expect(text).toContain('Next: meet more guardians');
+    expect(text).not.toContain('The waiting time ends');
+    expect(linesOf(lacking, { ...lacking, backupId: 'c', releasableAt: 5 })).toMatch(/time ends[^]*Next: wait/);
+  });
+
   it('tells the claimant to keep a vetoed claim for an override', () => {
     const advice = /keep this claim\. Ask the guardians to approve it and to override the stolen key/;
     expect(linesWith({ status: 'vetoed' })).toMatch(advice);

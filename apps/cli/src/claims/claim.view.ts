@@ -71,9 +71,14 @@ export function claimStatusLines(report: ClaimStatusReport): string[] {
   ];
 }
 
+/** An owner can require more approvals than the federation does. Her backup's wait begins only once it has them. */
+const needMoreApprovals = (backups: readonly ClaimedBackupStatus[]): boolean =>
+  backups.length > 0 && backups.every(({ status, releasableAt }) => status === 'waiting' && releasableAt === null);
+
 function waitLines({ hasPause, delayEndsAt, backups, awaitedGuardians }: ClaimStatusReport): string[] {
   const paused = hasPause === true ? ['Someone has objected, so the claim is paused for an extra week.'] : [];
   if (awaitedGuardians !== undefined) return [...paused, awaitedLine(awaitedGuardians)];
+  if (needMoreApprovals(backups)) return paused;
   const ends = backups.filter(({ status }) => status === 'waiting').map(({ releasableAt }) => releasableAt);
   const endsAt = earliest(...ends) ?? delayEndsAt;
   return endsAt === null ? paused : [...paused, `The waiting time ends ${formatTime(endsAt)}.`];
@@ -179,6 +184,8 @@ function approvedStep(report: ClaimStatusReport): string {
     return `Next: ${VETO_STEP}`;
   if ([...backups, ...(heirs ?? [])].some(({ dispute }) => dispute?.endsAt === null))
     return `Next: keep this claim. If a disputed backup is meant for you, ${disputeStep({ endsAt: null })}.`;
+  if (needMoreApprovals(backups))
+    return "Next: meet more guardians. The backup's conditions ask for more approvals, and its wait begins only then.";
   return heirs === null && isKnownEmpty(report, Date.now() - clockCorrectedMs, approvalsNeeded)
     ? `NO BACKUP was found under this identity. ${NO_BACKUP_ADVICE}`
     : 'Next: wait. wardkeep claim status --wait returns when you can recover.';
