@@ -124,9 +124,13 @@ export const dropRenewals = command({
       await guardian.operate('POST', '/afresh/drop-renewals');
       await life.settle();
     }
-    for (const { versions } of life.items) {
+    for (const { versions, deletions } of life.items) {
       const at = versions.findLastIndex(({ isLost }) => !isLost);
-      if (at >= 0 && versions.splice(at + 1).length > 0) versions[at]!.broughtBackAt = Date.now();
+      const isDeleted = deletions.some((each) => each.at > versions.at(-1)!.at);
+      if (at < 0 || isDeleted || versions.splice(at + 1).length === 0) continue;
+      versions[at]!.broughtBackAt = Date.now();
+      // Promise 6: the renewal has cancelled them.
+      deletions.length = 0;
     }
     await passMinutes(2);
     await audit(life);

@@ -172,6 +172,36 @@ describe('a lost renewal', () => {
     expect([story.heirs().outlook(), story.claim().approve().outlook()]).toEqual([{}, { a1: 109 }]);
   });
 
+  describe('that undid a deletion', () => {
+    const undone = () => new Story().enrol('a', 'phone', delay(1)).wait(1).delete('a').wait(1).renew('a').erase('a2');
+    const offeredIn = (story: Story) => {
+      const holdings = new Map(QUORUM.map((index) => [parseGuardianIndex(index), { committed: [], intact: ['a1'] }]));
+      return lostRenewalsOf(story.item('a'), holdings, story.membership.current, story.now);
+    };
+
+    it('brings its predecessor back undeleted', () => {
+      const story = undone().wait(97);
+      expect(offeredIn(story)).toEqual(['a2']);
+      expect(drop(story).claim().approve().outlook()).toEqual({ a1: 101 });
+      expect(erasureDueAt(story.item('a'), story.item('a').versions[0]!)).toBeNull();
+    });
+
+    it('leaves a later deletion in force, even on a node that received the renewal last', () => {
+      const story = undone().wait(1).delete('a').wait(96);
+      Object.assign(story.item('a').commits[1]!, { receivedAt: story.now });
+      expect(offeredIn(story)).toEqual([]);
+      expect(drop(story).claim().approve().version('a1').deletedAt).toBe(START + 3 * DAY);
+    });
+
+    it("leaves the deletion in force once an override shows that the renewal was a thief's", () => {
+      const story = drop(undone().wait(97));
+      const claim = story.claim().approve();
+      claim.override('phone', START + 1.5 * DAY);
+      story.wait(8);
+      expect(claim.version('a1').deletedAt).toBe(START + DAY);
+    });
+  });
+
   it('locks its predecessor on a node that lacks its conditions', () => {
     const story = drop(lost(delay(1), delay(9)));
     story.item('a').policies.pop();

@@ -28,8 +28,14 @@ export function lostRenewalsOf(
   const held = item.versions
     .toSorted((a, b) => b.backupVersion - a.backupVersion)
     .find((each) => shortageOf(each) === null);
-  if (held === undefined || deletionsOf(item, held).length > 0) return [];
+  if (held === undefined) return [];
   const later = replacingCommits(item).filter(({ backupVersion }) => backupVersion > held.backupVersion);
+  const dropped = new Map([
+    ...(item.dropped ?? []),
+    ...later.map(({ manifestId }) => [manifestId, restoredAt] as const),
+  ]);
+  // Nothing is gained if the version would come back deleted.
+  if (deletionsOf({ ...item, dropped }, held).length > 0) return [];
   const mayDrop = later.every(
     (commit) =>
       commit.stagedBy <= restoredAt &&

@@ -5,6 +5,7 @@ import { deletionCovers } from './backup-history.js';
 import {
   commitOf,
   isVoid,
+  type CommitAct,
   type ItemRecord,
   type OwnerAct,
   type SeenItem,
@@ -23,9 +24,23 @@ export function isCoveredBy(
   return deletionCovers(deletion, commitOf(item, version) ?? { deletableFrom: committedAt }, committedAt);
 }
 
+/**
+ * The renewals with which a key undid its own deletion, and which guardians have since dropped. The deletion must not return
+ * with the older version (promise 6). Signed times decide, because a restored node receives the two in any order.
+ */
+const lostUndoingsOf = ({ commits, dropped }: ItemRecord, { by, issuedAt }: OwnerAct): CommitAct[] =>
+  commits.filter(
+    (each) =>
+      dropped?.has(each.manifestId) === true &&
+      each.by === by &&
+      issuedAt < Math.min(each.deletableFrom, each.receivedAt),
+  );
+
 /** Only the owner key in force deletes, so a take-over cancels the lost device's deletions (promise 6). */
 export const deletionsOf = (item: ItemRecord, version: VersionRecord): OwnerAct[] =>
-  item.deletions.filter((deletion) => deletion.by === item.ownerKey && isCoveredBy(item, version, deletion));
+  item.deletions.filter(
+    (each) => each.by === item.ownerKey && isCoveredBy(item, version, each) && lostUndoingsOf(item, each).length === 0,
+  );
 
 /**
  * The take-over of a later version says nothing about this one. A thief could otherwise renew an item that she had deleted,
@@ -40,10 +55,11 @@ function outlastsTakeOvers(item: ItemRecord, version: VersionRecord, { receivedA
 
 /** A version counts as deleted from the first deletion that no override has voided (promises 6 and 8). */
 export function deletionTimesOf(item: SeenItem, version: VersionRecord, now: number) {
-  const all = item.deletions.filter(
-    (each) => isCoveredBy(item, version, each) && (each.by === item.ownerKey || outlastsTakeOvers(item, version, each)),
-  );
-  const standing = all.filter(({ by, notBefore }) => !isVoid(item, by, notBefore, now));
+  const stands = ({ by, notBefore }: OwnerAct): boolean => !isVoid(item, by, notBefore, now);
+  const all = item.deletions
+    .filter((each) => isCoveredBy(item, version, each) && !lostUndoingsOf(item, each).some(stands))
+    .filter((each) => each.by === item.ownerKey || outlastsTakeOvers(item, version, each));
+  const standing = all.filter(stands);
   const firstOf = (deletions: readonly OwnerAct[]) => earliest(...deletions.map((each) => acceptedAt(each, version)));
   return { deletedAt: firstOf(standing), voidDeletedAt: standing.length === 0 ? firstOf(all) : null };
 }
