@@ -22,6 +22,12 @@ export const RESHARE_STEPS = [
   'reshare-erased self',
 ] as const;
 
+/**
+ * How many reshares a test may run until a guardian takes one particular step. A guardian that the others overtake rightly skips
+ * steps: once it has heard a quorum of votes, for example, it casts none of its own.
+ */
+export const RESHARES_TO_REACH_A_STEP = 5;
+
 /** What a guardian shows of a reshare; undefined while it has not heard of it, or is a newcomer that has not joined yet. */
 export const reshareViewOn = async (node: GuardianNode, reshareId: string): Promise<Answer> =>
   (await node.get('/admin/v1/reshares').catch(ignoreCodes('NOT_SEALED')))?.reshares.find(

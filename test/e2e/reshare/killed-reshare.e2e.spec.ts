@@ -11,6 +11,7 @@ import {
   RunningFederation,
   reshareViewOn,
   RESHARE_STEPS,
+  RESHARES_TO_REACH_A_STEP,
   waitFor,
   type Answer,
   type GuardianNode,
@@ -110,21 +111,29 @@ describe('when guardians are killed in a reshare', () => {
     return reshareId;
   }
 
+  async function expectIntactAfter(reshareId: string): Promise<void> {
+    await Promise.all(federation.nodes.map((node) => node.untilReady()));
+    const configs = await Promise.all(federation.nodes.map((node) => node.get('/admin/v1/federation')));
+    expect(new Set(configs.map(({ config }) => config.configId)).size).toBe(1);
+    // Nobody has signed anything twice, nor voted below a promise.
+    for (const node of federation.nodes) expect(await reshareViewOn(node, reshareId)).toMatchObject({ misconduct: [] });
+    for (const { device } of people)
+      expect((await checkUp(device)).backups).toMatchObject([{ healthy: ALL.length, isRecoverable: true }]);
+  }
+
   it.each(KILLINGS)(
     'completes when guardians $who are killed after $after',
     async ({ after, who }) => {
       for (const index of who) federation.at(index).crashAfter(after);
-      const { result: reshareId, deaths } = await restartNodesUntil(refresh());
+      let killed = 0;
+      // A guardian that skips the step dies in a later reshare. Every reshare has to complete and pass the checks.
+      for (let run = 0; run < RESHARES_TO_REACH_A_STEP && killed < who.length; run += 1) {
+        const { result: reshareId, deaths } = await restartNodesUntil(refresh());
+        killed += deaths;
+        await expectIntactAfter(reshareId);
+      }
       for (const index of ALL) federation.at(index).crashAfter(null);
-      expect(deaths).toBe(who.length);
-      await Promise.all(federation.nodes.map((node) => node.untilReady()));
-      const configs = await Promise.all(federation.nodes.map((node) => node.get('/admin/v1/federation')));
-      expect(new Set(configs.map(({ config }) => config.configId)).size).toBe(1);
-      // Nobody has signed anything twice, nor voted below a promise.
-      for (const node of federation.nodes)
-        expect(await reshareViewOn(node, reshareId)).toMatchObject({ misconduct: [] });
-      for (const { device } of people)
-        expect((await checkUp(device)).backups).toMatchObject([{ healthy: ALL.length, isRecoverable: true }]);
+      expect(killed).toBe(who.length);
     },
     180_000,
   );

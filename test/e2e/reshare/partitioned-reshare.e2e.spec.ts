@@ -3,7 +3,14 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/glob
 import { checkUp } from '@wardkeep/client/internal';
 import { expectRecoverable } from '../support/claims/expect-recoverable.js';
 import { enrolPerson, type Person } from '../support/claims/index.js';
-import { agreeAll, type GuardianNode, RunningFederation, reshareViewOn, waitFor } from '../harness/index.js';
+import {
+  agreeAll,
+  type GuardianNode,
+  RunningFederation,
+  reshareViewOn,
+  RESHARES_TO_REACH_A_STEP,
+  waitFor,
+} from '../harness/index.js';
 
 const MINUTE = 60_000;
 /** Three of them can decide; where two and two are apart nobody can. */
@@ -57,13 +64,25 @@ describe('when the network is partitioned during a reshare', () => {
   const configOf = async (node: GuardianNode): Promise<string> =>
     (await node.get('/admin/v1/federation')).config.configId;
 
+  const stagesOf = (reshareId: string): Promise<string[]> =>
+    Promise.all(federation.nodes.map(async (node) => (await reshareViewOn(node, reshareId)).stage));
+
+  /** Returns the reshare in which the network was cut. One in which the guardian skips the step has to complete. */
+  async function reshareUntilCut(node: GuardianNode): Promise<string> {
+    for (let run = 0; run < RESHARES_TO_REACH_A_STEP; run += 1) {
+      const reshareId = await agreeAll(federation.nodes, { reason: 'routine' });
+      const isDone = async () => (await stagesOf(reshareId)).every((stage) => stage === 'done');
+      await waitFor('the cut', async () => node.isPartitioned || (await isDone()), MINUTE);
+      if (node.isPartitioned) return reshareId;
+    }
+    throw new Error(`${node.name} never took the step that cuts the network`);
+  }
+
   it.each(PARTITIONS)(
     'never both commits and aborts, and converges on one epoch, after $side were cut off while $while',
     async ({ after, side }) => {
       const { nodes } = federation;
       const last = federation.at(side.at(-1) ?? 0);
-      const stagesOf = (reshareId: string): Promise<string[]> =>
-        Promise.all(nodes.map(async (node) => (await reshareViewOn(node, reshareId)).stage));
       const larger = ALL.filter((index) => !side.includes(index));
       // Two and two are parted at the first such statement. Later, three votes may already have reached one side.
       for (const node of larger.length < QUORUM ? nodes : [last])
@@ -71,8 +90,7 @@ describe('when the network is partitioned during a reshare', () => {
           after,
           side.map((index) => federation.at(index)),
         );
-      const reshareId = await agreeAll(nodes, { reason: 'routine' });
-      await waitFor('the cut', () => last.isPartitioned, MINUTE);
+      const reshareId = await reshareUntilCut(last);
       for (const node of nodes) node.crashAfter(null);
       shiftClocks(TIMEOUT_MS);
       const canDecide = larger.length >= QUORUM && after !== 'reshare-dealing self';
