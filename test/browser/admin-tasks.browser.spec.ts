@@ -1,6 +1,7 @@
 // @tier full
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { join } from '@wardkeep/client/internal';
+import { tolerateResets } from '@wardkeep/testing';
 import { readFile } from 'node:fs/promises';
 import type { AddressInfo } from 'node:net';
 import Sqlite from 'libsql';
@@ -258,6 +259,7 @@ describe('when mail is set up', () => {
       });
     },
   });
+  tolerateResets(server);
   beforeAll(() => new Promise<void>((resolve) => void server.listen(0, '127.0.0.1', resolve)));
   afterAll(() => new Promise<void>((resolve) => server.close(resolve)));
 

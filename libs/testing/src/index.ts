@@ -21,6 +21,7 @@ export { MEMORY_STORAGE_FORM, MemoryStorage } from './memory-storage.js';
 export { seededRng } from './rng.js';
 export { sampleStatements } from './samples.js';
 export { signAsClaimant, signAsGuardian, signAsOwner, type GuardianType, type OwnerType } from './statements.js';
+export { tolerateResets } from './tolerate-resets.js';
 export {
   federationResponseOf,
   honestNodes,

@@ -1,5 +1,6 @@
 // @tier full
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
+import { tolerateResets } from '@wardkeep/testing';
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -21,6 +22,7 @@ const server = new SMTPServer({
     });
   },
 });
+tolerateResets(server);
 
 let federation: RunningFederation;
 const file = (name: string): string => federation.world.path('family', name);

@@ -1,4 +1,5 @@
 /** An SMTP server on loopback for guardians in their own processes. */
+import { tolerateResets } from '@wardkeep/testing';
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import { join } from 'node:path';
 import { SMTPServer, type SMTPServerAddress } from 'smtp-server';
@@ -34,7 +35,9 @@ export class MailInbox {
     },
   });
 
-  private constructor(private readonly port: number) {}
+  private constructor(private readonly port: number) {
+    tolerateResets(this.#server);
+  }
 
   static async start(): Promise<MailInbox> {
     const inbox = new MailInbox(await findFreePort());

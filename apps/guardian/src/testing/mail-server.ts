@@ -1,4 +1,5 @@
 // A real mail server on loopback, without TLS.
+import { tolerateResets } from '@wardkeep/testing';
 import { SMTPServer } from 'smtp-server';
 
 /** A test mail server and the messages that it has received. */
@@ -53,6 +54,7 @@ export async function startMailServer(port: number, password: string, refused?: 
       });
     },
   });
+  tolerateResets(server);
   await new Promise<void>((resolve) => server.listen(port, '127.0.0.1', resolve));
   /** Fails the spec that sent such a mail, so that the rule is checked for every kind of mail that has a spec. */
   const stop = async () => {
