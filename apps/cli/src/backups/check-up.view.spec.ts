@@ -1,6 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import type { BackupId } from '@wardkeep/protocol/internal';
-import { checkUpLines, claimViews, enrolmentLines, findUnknownClaimsError } from './check-up.view.js';
+import { checkUpLines, claimViews, findUnknownClaimsError } from './check-up.view.js';
+import { enrolmentLines } from './pending-enrolments.view.js';
 
 /** A check-up that reached enough guardians and has no findings. */
 const NO_FINDINGS: Parameters<typeof checkUpLines>[0] = {
@@ -90,6 +91,29 @@ describe('when a check-up finds that guardians have changed', () => {
       })),
     }));
     const text = checkUpLines({ ...NO_FINDINGS, backups, moved: { from: 1, to: 2, left: [], joined: [] } }).join('\n');
+    expect(text.includes('you need not do anything')).toBe(isReassured);
+  });
+
+  const HELD = {
+    ...{ backupId: 'b', backupVersion: 1, label: 'wallet', takenOver: null },
+    ...{ healthy: 3, underHeld: false, recoverable: true, guardians: [] },
+  };
+  it.each([
+    ['nothing', {}, true],
+    ['a vetoed claim', { claims: [claim('vetoed')] }, true],
+    ['an open claim', { claims: [claim('open')] }, false],
+    ['a releasable claim', { claims: [claim('releasable')] }, false],
+    ['a release', { claims: [claim('released')] }, false],
+    ['a claim on another item', { claims: [{ ...claim('vetoed'), otherItem: claim('waiting') }] }, false],
+    ['a release of another item', { otherReleases: [{ claimId: 'c', backupId: 'd' }] }, false],
+    ['a death notice', { deaths: [{ backupId: 'b', heardAt: 0, answerBy: 1, isAnswered: false }] }, false],
+    ['no word about claims', { claimsKnown: false }, false],
+    ['a deletion', { backups: [{ ...HELD, deletedFrom: 1 }] }, false],
+    ['a take-over', { backups: [{ ...HELD, takenOver: { at: 0, approvals: 2 } }] }, false],
+    ['a forgotten change', { backups: [{ ...HELD, hasForgottenChange: true }] }, false],
+  ])('with %s beside a backup that all hold, reassures the owner only if she can rest', (_, findings, isReassured) => {
+    const moved = { from: 1, to: 2, left: [], joined: [] };
+    const text = checkUpLines({ ...NO_FINDINGS, backups: [HELD], moved, ...findings } as typeof NO_FINDINGS).join('\n');
     expect(text.includes('you need not do anything')).toBe(isReassured);
   });
 

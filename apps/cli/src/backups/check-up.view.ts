@@ -1,4 +1,4 @@
-import type { CheckUpResult, EnrolmentAttempt } from '@wardkeep/client/internal';
+import type { CheckUpResult } from '@wardkeep/client/internal';
 import { isClosedStatus, verificationWords } from '@wardkeep/protocol/internal';
 import { CliError } from '../command/cli-error.js';
 import { isInOtherEpoch } from '../command/keys-advice.js';
@@ -37,8 +37,16 @@ export function checkUpLines(
   const checked = clockAheadMs === null && !isInOtherEpoch(guardians) ? backups : [];
   // A notice is reported once per backup, and a check-in on any of them answers it.
   const notices = new Map(deaths.filter(({ isAnswered }) => !isAnswered).map((death) => [death.heardAt, death]));
+  const isUnclaimed =
+    claimsKnown &&
+    otherReleases.length === 0 &&
+    claims.every(({ status, otherItem }) => isClosedStatus(status) && otherItem === undefined);
   const needsNothing =
+    isUnclaimed &&
+    notices.size === 0 &&
     checked.length > 0 &&
+    checked.every(({ takenOver, deletedFrom }) => takenOver === null && deletedFrom === undefined) &&
+    !checked.some(({ hasForgottenChange }) => hasForgottenChange) &&
     checked.every(({ overriddenFrom }) => overriddenFrom === undefined) &&
     !checked.some(({ hasConditionsToChoose, areHeirsBlocked }) => hasConditionsToChoose ?? areHeirsBlocked) &&
     checked.every(
@@ -78,35 +86,6 @@ const noClaimsLine = (backups: CheckUpView['backups']): string =>
   backups.some(({ isLost }) => isLost)
     ? `The guardians report no claim, but this device may not see one on a ${backups.some(({ isRecoveryForgotten }) => isRecoveryForgotten) ? 'forgotten' : 'LOST'} backup.`
     : 'No claims to warn you about.';
-
-const ENROLMENT_TEXTS = {
-  finished: 'finished now; the guardians are back.',
-  waiting: 'NOT FINISHED; too few guardians respond. The next check-up tries again.',
-  'needs-owner': 'NOT FINISHED. To continue: wardkeep renew --resume --backup ID',
-  outdated:
-    'CANNOT BE FINISHED; it has expired, or the conditions or guardians have changed since. Repeat wardkeep renew.',
-  'never-enrolled':
-    'CANNOT BE FINISHED; it has expired, or the guardians have changed since. Discard it with wardkeep delete --backup ID, and repeat wardkeep enrol.',
-  deleted: 'not renewed, because you deleted the backup. Finishing the renewal would undo that.',
-  gone: 'The backup was deleted or taken over.',
-} as const;
-
-const OVERTAKEN =
-  'held back after a change for your heirs, a recovery or a report of your death. It keeps the heirs and conditions that you chose before. ';
-
-/** The outcome of each pending enrolment or renewal. */
-export const enrolmentLines = (
-  attempts: readonly EnrolmentAttempt[],
-  backups: readonly { readonly backupId: string }[] = [],
-): string[] =>
-  attempts.map(({ label, backupId, status, code, obstacle }) => {
-    const outdated = backups.some((each) => each.backupId === backupId) ? 'outdated' : 'never-enrolled';
-    const isGone = code === 'BACKUP_DELETED' || code === 'OWNER_KEY_REPLACED';
-    const state = isGone ? 'gone' : code === 'ENROLMENT_OUTDATED' ? outdated : (obstacle ?? status);
-    const failure = (isGone || state === 'needs-owner') && code !== null ? `failed with ${code}. ` : '';
-    const cause = code === 'CHANGE_NOT_CONFIRMED' ? OVERTAKEN : failure;
-    return `${label} (${backupId}): ${cause}${ENROLMENT_TEXTS[state].replace('--backup ID', `--backup=${backupId}`)}`;
-  });
 
 const OPENED = '  It has opened this backup. If that was not you, move your funds and call your guardians.';
 const WILL_MOVED =

@@ -18,7 +18,8 @@ import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js
 import { failureOf } from '../command/failure.js';
 import { isInOtherEpoch } from '../command/keys-advice.js';
 import { formatDuration, formatTime } from '../terminal/time.js';
-import { checkUpLines, findUnknownClaimsError, checkUpView, enrolmentLines } from './check-up.view.js';
+import { checkUpLines, findUnknownClaimsError, checkUpView } from './check-up.view.js';
+import { enrolmentLines } from './pending-enrolments.view.js';
 import { chooseOwnBackup, chooseOwner, findUnfinished, OWN_BACKUP_OPTION, willIdsOf } from './choose-backup.js';
 import { unwarnedLines } from '../notifications/mail.command.js';
 import { addRehearseCommand } from './rehearse.command.js';
