@@ -61,4 +61,4 @@ const reachOf = ({ contact, mail }: { readonly contact: string; readonly mail: s
 const lengthOf = (seconds: number | undefined): string =>
   seconds === undefined ? 'as set by the federation' : formatDuration(seconds);
 const countOf = (approvals: number | undefined): string =>
-  approvals === undefined ? 'as set by the federation' : `${String(approvals)} guardians`;
+  approvals === undefined ? 'as set by the federation' : `${String(approvals)} guardians, or all if fewer remain`;

@@ -7,6 +7,7 @@ import {
   type CaseSummary,
   NO_DOCUMENT,
 } from '@wardkeep/protocol/internal';
+import { approvalsText } from '../claims/approvals.view.js';
 import { describeReason } from '../claims/claim.view.js';
 import { executorsOf } from '../inheritance/case-people.js';
 import { heirsBackupLines, heirsCaseLines, contradictionLines } from '../inheritance/case.view.js';
@@ -74,7 +75,7 @@ const practiceOf = ({ practice }: CaseSummary): string => (practice ? 'PRACTICE,
 
 function approvalsOf({ approvals, approvalsNeeded, rejections }: CaseSummary): string {
   const rejected = rejections === 0 ? '' : `, ${String(rejections)} against`;
-  return `${String(approvals)} of ${String(approvalsNeeded)} approvals${rejected}`;
+  return `${approvalsText(approvals, approvalsNeeded)}${rejected}`;
 }
 
 function warningOf({ identityStatus }: CaseSummary): string {

@@ -41,6 +41,14 @@ const linesWith = (fields: Partial<ClaimStatusReport>): string => {
 const linesOf = (...backups: ClaimedBackupStatus[]): string => linesWith({ backups });
 
 describe('when a claim is shown', () => {
+  it.each([
+    [[1], 'with 1 of 2 approvals (guardian 1)'],
+    [[1, 2], 'with 2 of 2 approvals (guardian 1, 2)'],
+    [[1, 2, 3], 'with 3 approvals (guardian 1, 2, 3)'],
+  ])('counts the approvals of %j where two are needed', (approvals, text) => {
+    expect(linesWith({ approvals: approvals as never, approvalsNeeded: 2 })).toContain(text);
+  });
+
   it.each(['vetoed', 'rejected', 'withdrawn', 'expired'] as const)(
     'mentions no wait or pause once it is %s',
     (status) => {

@@ -10,6 +10,7 @@ import { NO_BACKUP_ADVICE, versionLine } from '../command/advice.js';
 import { heirsLines } from '../inheritance/claim.view.js';
 import { openable, restoreLines, unavailableLines } from '../release/restore-lines.js';
 import { formatTime } from '../terminal/time.js';
+import { approvalsText } from './approvals.view.js';
 import { awaitedLine } from './awaited.view.js';
 import { disputeStep, shownStatus, VETO_STEP } from './dispute.view.js';
 
@@ -50,7 +51,7 @@ export function claimStatusLines(report: ClaimStatusReport): string[] {
   return [
     `Six words: ${words.join(' ')}`,
     ...sentLines(report),
-    `The claim is ${shownStatus(report)}, with ${String(approvals.length)} of ${String(approvalsNeeded)} approvals${by}.`,
+    `The claim is ${shownStatus(report)}, with ${approvalsText(approvals.length, approvalsNeeded)}${by}.`,
     ...rejections.map((guardian) => rejectionLine(guardian, report)),
     ...(isClosedStatus(status) ? [] : waitLines(report)),
     ...(status === 'open' ? [`It expires ${formatTime(expiresAt)}.`] : []),
