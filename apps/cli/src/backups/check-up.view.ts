@@ -41,17 +41,7 @@ export function checkUpLines(
     claimsKnown &&
     otherReleases.length === 0 &&
     claims.every(({ status, otherItem }) => isClosedStatus(status) && otherItem === undefined);
-  const needsNothing =
-    isUnclaimed &&
-    notices.size === 0 &&
-    checked.length > 0 &&
-    checked.every(({ takenOver, deletedFrom }) => takenOver === null && deletedFrom === undefined) &&
-    !checked.some(({ hasForgottenChange }) => hasForgottenChange) &&
-    checked.every(({ overriddenFrom }) => overriddenFrom === undefined) &&
-    !checked.some(({ hasConditionsToChoose, areHeirsBlocked }) => hasConditionsToChoose ?? areHeirsBlocked) &&
-    checked.every(
-      ({ underHeld, postQuantum, replacedBy }) => !underHeld && replacedBy === undefined && postQuantum !== 'renewable',
-    );
+  const needsNothing = isUnclaimed && notices.size === 0 && checked.length > 0 && checked.every(isInOrder);
   return [
     ...(moved === null ? [] : moveLines(moved)),
     ...(moved !== null && needsNothing ? ['The current guardians hold your backup; you need not do anything.'] : []),
@@ -80,6 +70,17 @@ export function checkUpLines(
     ),
   ];
 }
+
+/** Whether the owner has nothing to do about this backup itself. */
+const isInOrder = (backup: CheckUpView['backups'][number]): boolean =>
+  !backup.underHeld &&
+  backup.takenOver === null &&
+  backup.deletedFrom === undefined &&
+  backup.replacedBy === undefined &&
+  backup.overriddenFrom === undefined &&
+  backup.hasForgottenChange !== true &&
+  (backup.hasConditionsToChoose ?? backup.areHeirsBlocked) !== true &&
+  backup.postQuantum !== 'renewable';
 
 /** Guardians that have lost a version may also have forgotten that this device owns the older one. */
 const noClaimsLine = (backups: CheckUpView['backups']): string =>
