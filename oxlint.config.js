@@ -6,7 +6,7 @@ const PAGES = ['libs/ui', 'apps/admin', 'apps/portal'];
 
 /** Code that also runs in a browser: no Node module and no Node global. */
 const PORTABLE = [
-  ...['libs/crypto', 'libs/protocol', 'libs/client'].map((folder) => `${folder}/src/**/*.ts`),
+  ...['libs/crypto', 'libs/protocol', 'libs/operator', 'libs/client'].map((folder) => `${folder}/src/**/*.ts`),
   ...PAGES.map((folder) => `${folder}/src/**/*.{ts,tsx}`),
 ];
 const NODE_ONLY = [
@@ -119,11 +119,6 @@ export default {
       files: ['libs/protocol/src/decision/**/*.ts'],
       excludeFiles: TESTS,
       rules: { 'no-nested-ternary': 'error' },
-    },
-    // Lists of exports, with one name or file a line.
-    {
-      files: ['libs/protocol/src/{current,internal}.ts', 'libs/protocol/src/deprecated/renamed.ts'],
-      rules: { 'max-lines': 'off' },
     },
     ...boundaries,
     ...testBoundaries,

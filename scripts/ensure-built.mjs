@@ -23,7 +23,7 @@ const PORTABLE_BUNDLER = 'scripts/portable/bundle.mjs';
 const PORTABLE = ['libs/crypto/dist/portable/bundle.js', 'libs/client/dist/portable/wardkeep.js'];
 const PROGRAMS = ['apps/guardian', 'apps/cli'];
 const LIBRARIES = ['libs/crypto', 'libs/protocol', 'libs/client'];
-const COMPILED = [...LIBRARIES, ...PROGRAMS].map((folder) => `${folder}/dist`);
+const COMPILED = [...LIBRARIES, 'libs/operator', ...PROGRAMS].map((folder) => `${folder}/dist`);
 
 /**
  * What each purpose installs (`workspaces`; everything when empty), passes to the compiler and expects from it. Only `all` checks

@@ -20,6 +20,7 @@ function inputs(app) {
     `${SHARED}/src`,
     'libs/crypto/src',
     'libs/protocol/src',
+    'libs/operator/src',
     'libs/client/src',
   ]);
   const files = own.filter((file) => !/\.(spec|fixture)\.tsx?$/.test(file));

@@ -2,7 +2,7 @@
 /** What a second event does to the screens of a first backup. */
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { recover } from '@wardkeep/client/internal';
-import { PUBLIC_ROUTES } from '@wardkeep/protocol/internal';
+import { PUBLIC_API } from '@wardkeep/protocol/internal';
 import type { Browser, Page } from 'playwright-core';
 import { RunningFederation } from '../e2e/harness/index.js';
 import * as claims from '../e2e/support/claims/index.js';
@@ -88,7 +88,7 @@ it('says who still inherits while the renewal that removes him waits for a guard
   const owner = claims.newIdentity();
   const backupId = await leaveItem(device, { owner, people, label: 'Savings', remembersName: true });
   page = await steps.importDeviceState(await steps.Person.with(browser), federation.at(1).url, device);
-  await page.context().route(`${federation.at(3).url}${PUBLIC_ROUTES.stage.path}`, (route) => route.abort());
+  await page.context().route(`${federation.at(3).url}${PUBLIC_API.stage.path}`, (route) => route.abort());
   await steps.goToPath(page, `/backups/${backupId}/who`);
   await press('Remove Ben Keller');
   await page.getByRole('link', { name: 'Renew without an heir' }).click();

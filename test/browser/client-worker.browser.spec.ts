@@ -1,11 +1,11 @@
 // @tier full
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
-import { decodeBase64url } from '@wardkeep/crypto';
-import { decodeFrame, encodeBodyWhole, encodeInvite, FRAME_TYPE, PUBLIC_ROUTES } from '@wardkeep/protocol';
+import { type argon2id, decodeBase64url, type SecretBytes, type utf8 } from '@wardkeep/crypto/internal';
+import { decodeFrame, encodeBodyWhole, encodeInvite, FRAME_TYPE, PUBLIC_API } from '@wardkeep/protocol/internal';
 import { buildFederation, guardianAt, inMemoryNodes } from '@wardkeep/testing';
 import type { DeviceState } from '@wardkeep/client';
-import type { BrowserClient, browserSupport, isModernBrowser, requestPersistence } from '@wardkeep/client/browser';
-import type { argon2id, SecretBytes, utf8 } from '@wardkeep/crypto';
+import type { BrowserClient } from '@wardkeep/client/browser';
+import type { browserSupport, isModernBrowser, requestPersistence } from '@wardkeep/client/internal';
 import type { Browser, BrowserContext, Page } from 'playwright-core';
 import { noteFailure } from '../support/record-codes.mjs';
 import { launchChromium } from './harness/chromium.js';
@@ -55,7 +55,7 @@ beforeEach(async () => {
   const { transport } = inMemoryNodes(federation);
   await context.route(/^https:/, async (route) => {
     const request = route.request();
-    const path = Object.values(PUBLIC_ROUTES).find((each) => request.url().endsWith(each.path))?.path ?? '';
+    const path = Object.values(PUBLIC_API).find((each) => request.url().endsWith(each.path))?.path ?? '';
     const headers = { 'access-control-allow-origin': '*', 'access-control-allow-headers': 'content-type' };
     // These nodes act as those from before 0.9.0, which tests the client's fallback.
     if (request.headers()['content-type'] === 'text/plain') return route.fulfill({ status: 415, headers });

@@ -1,6 +1,7 @@
 // @tier full
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
-import { ADMIN_API, parseRescueSheet, readShareFileHeader } from '@wardkeep/protocol/internal';
+import { ADMIN_API } from '@wardkeep/operator';
+import { parseRescueSheet, readShareFileHeader } from '@wardkeep/protocol/internal';
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';

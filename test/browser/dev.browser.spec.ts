@@ -98,7 +98,7 @@ it('stops the first node at a breakpoint, and restarts it from there when a libr
   const session = await attachDebugger(target.webSocketDebuggerUrl);
   await frame('guardian').evaluate(() => void fetch('/admin/v1/invites'));
   expect(await session.untilPaused()).toBe('list');
-  edit('libs/protocol/src/api/admin/invites.ts', 'const DAY', "console.log('a saved library');\n$&");
+  edit('libs/operator/src/api/invites.ts', 'const DAY', "console.log('a saved library');\n$&");
   await untilRestarted();
   for (const name of ['Ada', 'Bruno', 'Chen', 'Dara']) expect(dev.output).toContain(`${name}: a saved library`);
 });

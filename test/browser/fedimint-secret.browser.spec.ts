@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { protectWallet } from '@wardkeep/client';
-import { encodeBech32m, fromUtf8 } from '@wardkeep/crypto';
+import { encodeBech32m, fromUtf8 } from '@wardkeep/crypto/internal';
 import { encodeFedimintWallet } from '@wardkeep/protocol';
 import { fedimintInvite } from '@wardkeep/testing';
 import type { Browser, Page } from 'playwright-core';

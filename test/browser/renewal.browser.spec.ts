@@ -1,7 +1,7 @@
 // @tier full
 /** A renewal shows its differences on the review, and signs only what the owner saw (docs/adr/versions.md). */
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
-import { PUBLIC_ROUTES } from '@wardkeep/protocol/internal';
+import { PUBLIC_API } from '@wardkeep/protocol/internal';
 import type { Browser, Page } from 'playwright-core';
 import { RunningFederation } from '../e2e/harness/index.js';
 import {
@@ -53,7 +53,7 @@ async function startRenewal(query = ''): Promise<void> {
 }
 
 async function interruptRenewal(): Promise<void> {
-  await page.context().route(`${federation.at(3).url}${PUBLIC_ROUTES.stage.path}`, (route) => route.abort());
+  await page.context().route(`${federation.at(3).url}${PUBLIC_API.stage.path}`, (route) => route.abort());
   await startRenewal();
   await typeSeed();
   await typeMemorable(page, 'seven herons over the weir');
@@ -73,7 +73,7 @@ beforeAll(async () => {
   ]);
   page = await (await Person.with(browser)).open(federation.at(1).url);
   page.on('request', (request) => {
-    if (request.url().endsWith(PUBLIC_ROUTES.ticketRehearsal.path)) rehearsals.add(request.postDataJSON().request);
+    if (request.url().endsWith(PUBLIC_API.ticketRehearsal.path)) rehearsals.add(request.postDataJSON().request);
   });
   await page.getByRole('link', { name: /^Protect a secret/ }).click();
   await enterInvite(page, (await federation.createInvite()).code, {

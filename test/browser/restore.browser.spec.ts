@@ -1,6 +1,6 @@
 // @tier full
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { RESTORE_PIECE_BYTES } from '@wardkeep/protocol/internal';
+import { RESTORE_PIECE_BYTES } from '@wardkeep/operator';
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,6 +1,6 @@
 // @tier full
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { PUBLIC_ROUTES } from '@wardkeep/protocol/internal';
+import { PUBLIC_API } from '@wardkeep/protocol/internal';
 import { openChromium } from '../bench/device/chromium-engine.js';
 import { DelayedLink } from '../bench/device/delayed-link.js';
 import type { Engine } from '../bench/device/engine.js';
@@ -36,7 +36,7 @@ const sentTo = (host: string): string[] => link.requests.filter((request) => req
 
 describe('when a new browser calls guardians on other origins', () => {
   const identity = newIdentity();
-  const { kemKeys, stage, commit, queryClaim, ticket, evaluate, release } = PUBLIC_ROUTES;
+  const { kemKeys, stage, commit, queryClaim, ticket, evaluate, release } = PUBLIC_API;
 
   it('connects to every guardian before staging, and enrols without a preflight', async () => {
     const store = memoryStore();

@@ -1,7 +1,7 @@
 // @tier full
 /** A guardian who opens the admin app only when a real ntfy server tells her to. */
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
-import { termsRequest } from '@wardkeep/protocol/internal';
+import { termsRequest } from '@wardkeep/operator';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { claimAs, enrolPerson, newIdentity } from '../e2e/support/claims/index.js';

@@ -2,7 +2,7 @@
 /** One wallet for two children: named once, enrolled once, and inherited by each. */
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { openClaim, recover } from '@wardkeep/client/internal';
-import { PUBLIC_ROUTES } from '@wardkeep/protocol/internal';
+import { PUBLIC_API } from '@wardkeep/protocol/internal';
 import type { Browser, Page } from 'playwright-core';
 import { caseOn, untilKnown, untilReplicated } from '../e2e/support/claims/index.js';
 import { type Answer, RunningFederation } from '../e2e/harness/index.js';
@@ -94,7 +94,7 @@ it('refuses so many guardians as beneficiaries that too few could vote', async (
 
 it('finishes after a lost signal and a closed tab with nothing typed again, and prints two letters', async () => {
   walletPhrase = await copyPhrase();
-  const stage = `**${PUBLIC_ROUTES.stage.path}`;
+  const stage = `**${PUBLIC_API.stage.path}`;
   await owner.context.route(stage, (route) => route.abort());
   await press('Protect it now');
   await expect(page.getByRole('button', { name: 'Finish now' })).toBeVisible();

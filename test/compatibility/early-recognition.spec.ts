@@ -1,9 +1,9 @@
 // @tier ci
 import { describe, expect, it } from '@jest/globals';
-import { checkUp, clientContext, findFederation, importState, join, memoryStore } from '@wardkeep/client';
+import { checkUp, clientContext, findFederation, importState, join, memoryStore } from '@wardkeep/client/internal';
 import { fromUtf8 } from '@wardkeep/crypto';
-import { encodeInvite, parseCardBundle, parseInvite } from '@wardkeep/protocol';
-import { normalizeEarlyIdentity, normalizeEarlyMemorable } from '@wardkeep/protocol/early-format';
+import { encodeInvite, parseCardBundle, parseInvite } from '@wardkeep/protocol/internal';
+import { normalizeEarlyIdentity, normalizeEarlyMemorable } from '@wardkeep/protocol/internal/early-format';
 import { OWNERS, readFixture, RECORDED } from './early-format/fixture.js';
 
 const invite = parseInvite(RECORDED.invite);

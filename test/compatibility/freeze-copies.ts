@@ -4,6 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type * as Crypto from '@wardkeep/crypto/internal';
+import { describeStorage } from '@wardkeep/operator';
 import type * as Protocol from '@wardkeep/protocol/internal';
 import type { GuardianNode } from '../e2e/harness/guardian-node.js';
 import { copiesOf, setCopies, type StorageServer, waitForCopy } from '../e2e/harness/storage-servers.js';
@@ -46,7 +47,7 @@ export async function startCopies(
   const form = kind === 'node-file' ? undefined : stage[kind].form(String(index));
   const { fingerprint, storage } = await copiesOf(node);
   const place = form ?? storage;
-  const about = { fingerprint, guardian: node.name, storage: place && protocol.describeStorage(place) };
+  const about = { fingerprint, guardian: node.name, storage: place && describeStorage(place) };
   const sheet = protocol.createRescueSheet({ ...about, now: Date.now() }, crypto.systemRng);
   const recipient = await crypto.ageRecipientOf(sheet.identity);
   await setCopies(node, { recipient, storage: form });

@@ -3,7 +3,8 @@ import { createHash } from 'node:crypto';
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import type { CopiesResponse, FedimintWallet } from '@wardkeep/protocol/internal';
+import type { CopiesResponse } from '@wardkeep/operator';
+import type { FedimintWallet } from '@wardkeep/protocol/internal';
 import { ROOT } from '#scripts/processes.mjs';
 import type { Secrets } from './programs.js';
 

@@ -7,7 +7,7 @@ import {
   parsePaperCode,
   parsePaperKit,
   readKitLines,
-} from '@wardkeep/protocol';
+} from '@wardkeep/protocol/internal';
 import { caseOn } from '../e2e/support/claims/people.js';
 import { FrozenFederation } from './frozen-federation.js';
 import { readSecrets } from './programs.js';

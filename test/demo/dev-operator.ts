@@ -1,4 +1,4 @@
-import { loginResponse } from '@wardkeep/protocol/internal';
+import { loginResponse } from '@wardkeep/operator';
 import { randomBytes } from 'node:crypto';
 import type { DevNode } from './dev-node.js';
 

@@ -1,6 +1,6 @@
 import { systemRng } from '@wardkeep/crypto/internal';
 import { KeySource } from '@wardkeep/guardian/dist/platform/keystore/index.js';
-import type { KeySourceRequest } from '@wardkeep/protocol/internal';
+import type { KeySourceRequest } from '@wardkeep/operator';
 import { join } from 'node:path';
 
 /*

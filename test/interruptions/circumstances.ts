@@ -1,4 +1,4 @@
-import type { ReshareView } from '@wardkeep/protocol/internal';
+import type { ReshareView } from '@wardkeep/operator';
 import { type Federation, type Size, until } from '../simulation/world/federation.js';
 import type { Guardian } from '../simulation/world/guardian.js';
 import { Network } from '../simulation/world/network.js';

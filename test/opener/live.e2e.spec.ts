@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { recoverFromShares } from '@wardkeep/client/emergency';
 import { enrol, nameExecutors, rotate } from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
-import { DEFAULT_INHERITANCE, EMPTY_PLAN, PUBLIC_ROUTES } from '@wardkeep/protocol/internal';
+import { DEFAULT_INHERITANCE, EMPTY_PLAN, PUBLIC_API } from '@wardkeep/protocol/internal';
 import { drop, withFaults } from '@wardkeep/testing';
 import { useRealArgon2 } from '../browser/harness/real-argon2.js';
 import { enrolPerson, joinedDevice, textOf } from '../e2e/support/claims/index.js';
@@ -91,7 +91,7 @@ describeWith(['python3'], 'share files of a federation with backups of both suit
     const { device, identity, memorable, backupId, seed } = await enrolPerson(federation);
     const transport = withFaults(
       device.transport,
-      drop(({ path }) => path === PUBLIC_ROUTES.commit.path),
+      drop(({ path }) => path === PUBLIC_API.commit.path),
     );
     const secrets = [{ label: 'note', kind: 'note', bytes: SecretBytes.from(utf8('abandoned')) }];
     await expect(rotate({ ...device, transport }, { backupId, identity, memorable, secrets })).rejects.toThrow(

@@ -2,7 +2,7 @@
 import { beforeAll, expect, it } from '@jest/globals';
 import { checkSecretPhrase, generateSecretPhrase } from '@wardkeep/client/internal';
 import { fromUtf8 } from '@wardkeep/crypto/internal';
-import { normalizeEarlyIdentity, normalizeEarlyMemorable } from '@wardkeep/protocol/early-format';
+import { normalizeEarlyIdentity, normalizeEarlyMemorable } from '@wardkeep/protocol/internal/early-format';
 import {
   type IdentityInput,
   isProtocolError,

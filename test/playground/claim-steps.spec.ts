@@ -1,5 +1,5 @@
 import { expect, it } from '@jest/globals';
-import type { CaseStage, CaseSummary } from '@wardkeep/protocol/internal';
+import type { CaseStage, CaseSummary } from '@wardkeep/operator';
 import { claimStepsDone } from './claim-steps.js';
 
 const caseAt = (stage: CaseStage, rest: Partial<CaseSummary> = {}) =>

@@ -1,5 +1,5 @@
 /** Derives the playground's current step from a guardian's cases. */
-import { type CaseStage, type CaseSummary, progressOfCase } from '@wardkeep/protocol/internal';
+import { type CaseStage, type CaseSummary, progressOfCase } from '@wardkeep/operator';
 import type { StepsDone } from './views.js';
 
 /** Of a claim's four steps: opening it, the approvals, the wait and the release. After a closed claim, the phone offers another. */

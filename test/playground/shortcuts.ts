@@ -1,5 +1,5 @@
 /** The playground's buttons. Each returns a sentence about what it did. Guardians act through their consoles, as operators could. */
-import { progressOfCase, type CaseView } from '@wardkeep/protocol/internal';
+import { type CaseView, progressOfCase } from '@wardkeep/operator';
 import { until } from '../demo/dev-federation.js';
 import type { DevNode } from '../demo/dev-node.js';
 import { ignoreCodes } from '../e2e/harness/wait.js';

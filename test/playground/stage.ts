@@ -1,5 +1,5 @@
 /** Everything that a visitor can change: the nodes, their clock, the mail and the story. */
-import type { CaseSummary } from '@wardkeep/protocol/internal';
+import type { CaseSummary } from '@wardkeep/operator';
 import { rm } from 'node:fs/promises';
 import type { DevFederation } from '../demo/dev-federation.js';
 import { DevNode } from '../demo/dev-node.js';

@@ -1,7 +1,7 @@
 /** The last group of Prometheus rules in deploy/monitoring/alerts.yml, from the list of health conditions. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { CONDITION_IDS, type ConditionId, CONDITIONS } from '@wardkeep/protocol';
+import { CONDITION_IDS, type ConditionId, CONDITIONS } from '@wardkeep/operator';
 import { stringify } from 'yaml';
 import { ROOT } from '#scripts/processes.mjs';
 import { pascal } from '../rust/bindings/text.js';

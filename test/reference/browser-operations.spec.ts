@@ -4,14 +4,13 @@ import { expect, it } from '@jest/globals';
 import * as browser from '@wardkeep/client/browser';
 import * as emergency from '@wardkeep/client/emergency';
 import { ROOT } from '#scripts/processes.mjs';
+import { OPERATIONS } from '../../libs/client/dist/browser/operations.js';
 
 it('offers a page every operation that the wallet guide lists', () => {
   const guide = readFileSync(join(ROOT, 'docs/guides/wallet-questions.md'), 'utf8');
   const [table = ''] = /^## Which function does what\?\n[^#]*/m.exec(guide) ?? [];
   const documented = table.split('\n').flatMap((row) => row.split('|')[2]?.match(/(?<=`)\w+(?=`)/g) ?? []);
-  const idle = (): void => undefined;
-  const client = browser.connectClient({ postMessage: idle, addEventListener: idle, terminate: idle });
-  const offered = { ...browser, ...emergency, ...client };
+  const offered = { ...browser, ...emergency, ...OPERATIONS };
   expect(documented).toContain('subscribeToPush');
   expect(documented.filter((name) => !(name in offered))).toEqual([]);
 });

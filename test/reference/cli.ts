@@ -5,7 +5,7 @@ import { POLICY_HELP } from '@wardkeep/cli/dist/backups/policy-file.js';
 import { IDENTITY_HELP } from '@wardkeep/cli/dist/input/identity.js';
 import { buildProgram } from '@wardkeep/cli/dist/program.js';
 import ts from 'typescript';
-import { findNodes } from '../compatibility/surface/compiler.js';
+import { findNodes } from './find-nodes.js';
 import { code, page, table } from './markdown.js';
 import { findDeclaration, required, sourcesOf } from './source.js';
 
@@ -31,8 +31,7 @@ export function cliPage(): string {
     'Command line',
     '`wardkeep` is the command line for operators, owners and claimants. Every command accepts `--help` and `--json`. With ' +
       '`--json` it prints exactly one object on standard output: `{"ok": true, …}`, or `{"ok": false, "code": …, "message": …}` ' +
-      'with an [error code](errors.md). Secrets are read from files, standard input or hidden prompts, never from arguments. ' +
-      'Former names of commands and flags [still work](deprecated.md#renamed-commands-and-flags).',
+      'with an [error code](errors.md). Secrets are read from files, standard input or hidden prompts, never from arguments.',
     table(['Command', 'Purpose'], overview),
     '## Exit codes',
     table(['Code', 'Meaning'], Object.entries(EXIT_MEANINGS)),
@@ -70,14 +69,4 @@ function guardianUsage(): string {
   const [file] = sourcesOf('apps/guardian/src/usage.ts', /./);
   const usage = file && findDeclaration(file, 'USAGE');
   return required((usage && findNodes(usage, ts.isStringLiteralLike)[0]?.text) ?? '', 'wardkeep-guardian');
-}
-
-/** Rows of former name and current name. */
-export function renamedCommands(): string[][] {
-  return descendantsOf(buildProgram({} as Parameters<typeof buildProgram>[0])).flatMap((command) => [
-    ...command.aliases().map((alias) => [`${pathOf(command.parent!)} ${alias}`, pathOf(command)]),
-    ...command.options
-      .filter(({ hidden }) => hidden)
-      .map(({ long, description }) => [`${pathOf(command)} ${long}`, description]),
-  ]);
 }

@@ -1,12 +1,12 @@
 /** docs/reference/conditions.md, from the list of health conditions. */
-import { CONDITION_IDS, CONDITIONS } from '@wardkeep/protocol';
+import { CONDITION_IDS, CONDITIONS } from '@wardkeep/operator';
 import {
   VERSION_2_CONDITION_IDS,
   VERSION_3_CONDITION_IDS,
   VERSION_4_CONDITION_IDS,
   VERSION_5_CONDITION_IDS,
   VERSION_6_CONDITION_IDS,
-} from '@wardkeep/protocol/internal';
+} from '@wardkeep/operator';
 import { code, page, table } from './markdown.js';
 import { describe, getDeclaration, nameOf, propertiesOf } from './source.js';
 
@@ -17,7 +17,7 @@ function durationOf(minutes: number): string {
 
 export function conditionsPage(): string {
   const properties = ['CONDITIONS', 'COPY_CONDITIONS'].flatMap((name) =>
-    propertiesOf(getDeclaration('libs/protocol/', name)),
+    propertiesOf(getDeclaration('libs/operator/', name)),
   );
   const causes = new Map(properties.map((each) => [nameOf(each), describe(each, nameOf(each))]));
   return page(

@@ -1,7 +1,7 @@
 /** docs/reference/configuration.md, from the schema of `node.json` and each use of an environment variable. */
 import { NodeFile } from '@wardkeep/guardian/dist/platform/config/node-config.js';
 import ts from 'typescript';
-import { findNodes } from '../compatibility/surface/compiler.js';
+import { findNodes } from './find-nodes.js';
 import { fieldsOf } from './fields.js';
 import { code, page, table } from './markdown.js';
 import { getDeclaration, nearestCommentOf, required, sourcesOf } from './source.js';

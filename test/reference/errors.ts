@@ -2,7 +2,7 @@
 import { CLI_ERROR_CODES } from '@wardkeep/cli/dist/command/cli-error.js';
 import ts from 'typescript';
 import { declarationIn } from '#scripts/test/codes.mjs';
-import { findNodes } from '../compatibility/surface/compiler.js';
+import { findNodes } from './find-nodes.js';
 import { code, page, table } from './markdown.js';
 import { commentOf, nameOf, required, sourcesOf } from './source.js';
 

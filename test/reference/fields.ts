@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import ts from 'typescript';
 import { z } from 'zod';
-import { findNodes } from '../compatibility/surface/compiler.js';
+import { findNodes } from './find-nodes.js';
 import { code } from './markdown.js';
 import { commentOf, findDeclaration, nameOf, sourcesOf } from './source.js';
 

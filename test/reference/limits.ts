@@ -2,9 +2,10 @@
 import { runInNewContext } from 'node:vm';
 import type { StatementBound } from '@wardkeep/guardian/dist/modules/statements/statement-handler.js';
 import { aeadOverhead } from '@wardkeep/crypto/internal';
+import { ALL_ROUTES } from '@wardkeep/operator';
 import * as protocol from '@wardkeep/protocol/internal';
 import ts from 'typescript';
-import { findNodes } from '../compatibility/surface/compiler.js';
+import { findNodes } from './find-nodes.js';
 import { code, page, sourceLink, table } from './markdown.js';
 import { type Constants, HTTP, JSON_BODIES, OUTGOING, POOLS } from './node-limits.js';
 import { commentOf, describe, findDeclaration, getDeclaration, nameOf, propertiesOf, sourcesOf } from './source.js';
@@ -72,8 +73,8 @@ function argon2Table(): string {
 }
 
 function maximumTable(): string {
-  const rows = sourcesOf(PROTOCOL, /export const \w*MAX/)
-    .filter(({ fileName }) => !fileName.includes('/deprecated'))
+  const rows = [PROTOCOL, 'libs/operator/']
+    .flatMap((folder) => sourcesOf(folder, /export const \w*MAX/))
     .flatMap((file) => file.statements)
     .flatMap((statement) => {
       const name = /^export const (\w*MAX\w*)/.exec(statement.getText())?.[1];
@@ -106,7 +107,7 @@ function rateTable(): string {
 }
 
 function routeTable(): string {
-  const rows = protocol.ALL_ROUTES.flatMap(({ method, path, bodyLimit }) =>
+  const rows = ALL_ROUTES.flatMap(({ method, path, bodyLimit }) =>
     bodyLimit === undefined ? [] : [[code(`${method} ${path}`), withUnit('bytes', bodyLimit)]],
   );
   return table(['Route', 'Size'], rows.sort());

@@ -1,8 +1,8 @@
 /** The pages on statements and derivation labels. */
-import { STATEMENT_SCHEMAS } from '@wardkeep/protocol';
+import { STATEMENT_SCHEMAS } from '@wardkeep/protocol/internal';
 import { basename } from 'node:path';
 import ts from 'typescript';
-import { findNodes } from '../compatibility/surface/compiler.js';
+import { findNodes } from './find-nodes.js';
 import { fieldsOf, type Field } from './fields.js';
 import { code, page, sourceLink, table } from './markdown.js';
 import { describe, getDeclaration, nearestCommentOf, required, sourcesOf } from './source.js';

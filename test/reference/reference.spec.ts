@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import ts from 'typescript';
 import { surveyCodes } from '#scripts/test/codes.mjs';
-import { findNodes } from '../compatibility/surface/compiler.js';
+import { findNodes } from './find-nodes.js';
 import { ALERTS, renderAlerts } from './alerts.js';
 import { PAGES, REFERENCE } from './pages.js';
 import { commentOf, describe as describeItem } from './source.js';

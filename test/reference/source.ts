@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import ts from 'typescript';
 import { ROOT } from '#scripts/processes.mjs';
 import { listFiles } from '#scripts/stamp.mjs';
-import { findNodes } from '../compatibility/surface/compiler.js';
+import { findNodes } from './find-nodes.js';
 
 const TEXTS = new Map(
   listFiles(ROOT, ['libs', 'apps'], /\/src\/.*\.ts$/)

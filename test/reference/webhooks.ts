@@ -1,6 +1,6 @@
 /** docs/reference/webhooks.md, from the claim events and the types of the request. */
 import ts from 'typescript';
-import { findNodes } from '../compatibility/surface/compiler.js';
+import { findNodes } from './find-nodes.js';
 import { code, page, table } from './markdown.js';
 import { describe, getDeclaration, nameOf } from './source.js';
 

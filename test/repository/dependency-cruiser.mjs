@@ -4,7 +4,7 @@ import { CLIENT_FOLDERS, MODULES, PROTOCOL_FOLDERS } from './import-rules.mjs';
 const GUARDIAN = '^apps/guardian/src/';
 const PROTOCOL = '^libs/protocol/src/';
 const CLIENT = '^libs/client/src/';
-const ENTRY_POINT = '/(index|internal|current|deprecated)\\.ts$';
+const ENTRY_POINT = '/(index|internal)\\.ts$';
 
 const forbid = (name, from, to) => ({ name, severity: 'error', from, to });
 

@@ -35,7 +35,7 @@ describe('everyday words', () => {
     'apps/admin/src/messages',
     'apps/portal/src/messages',
     'libs/ui/src/messages',
-    'libs/protocol/src/monitoring',
+    'libs/operator/src/monitoring',
     'apps/guardian/src/modules/notifications/mail/messages',
     'apps/guardian/src/modules/monitoring/conditions',
   ])('are all that %s uses', (folder) => {

@@ -7,12 +7,13 @@
 export const PACKAGES = Object.freeze({
   'libs/crypto': { may: [], tests: [] },
   'libs/protocol': { may: ['crypto'], tests: [] },
+  'libs/operator': { may: ['protocol', 'crypto'], tests: [] },
   'libs/testing': { may: ['protocol', 'crypto'], tests: [] },
   'libs/client': { may: ['protocol', 'crypto'], tests: ['testing'] },
-  'apps/guardian': { may: ['protocol', 'crypto'], tests: ['testing'] },
-  'apps/cli': { may: ['client', 'protocol', 'crypto'], tests: ['testing'] },
+  'apps/guardian': { may: ['operator', 'protocol', 'crypto'], tests: ['testing'] },
+  'apps/cli': { may: ['client', 'operator', 'protocol', 'crypto'], tests: ['testing'] },
   'libs/ui': { may: [], tests: [] },
-  'apps/admin': { may: ['protocol', 'crypto', 'ui'], tests: [] },
+  'apps/admin': { may: ['operator', 'protocol', 'crypto', 'ui'], tests: [] },
   'apps/portal': { may: ['client', 'protocol', 'crypto', 'ui'], tests: [] },
 });
 
@@ -65,15 +66,12 @@ export const PROTOCOL_FOLDERS = Object.freeze([
   'recovery',
   'release',
   'rehearsal',
-  'cases',
   'repair',
   'reshare',
   'share-files',
-  'monitoring',
   'api',
   'replication',
   'early-format',
-  'deprecated',
 ]);
 
 /** The folders of `libs/client/src`, lowest first. Only entry points lie beside them. */
@@ -89,7 +87,6 @@ export const CLIENT_FOLDERS = Object.freeze([
   'items',
   'wallet',
   'emergency',
-  'deprecated',
   'browser',
   'node',
   'portable',

@@ -41,7 +41,7 @@ interface Kind {
 const [CLIENT, PROTOCOL] = ['libs/client/src', 'libs/protocol/src'];
 
 /** Primitives, lists of exports, and the early format, which must keep reading as its release did. */
-const NO_READERS = /^libs\/crypto\/|\/current\.ts$|\/deprecated\b|\/early-format\//;
+const NO_READERS = /^libs\/crypto\/|^libs\/\w+\/src\/index\.ts$|\/early-format\//;
 
 /** By the headings of the page. */
 const KINDS: Readonly<Record<string, Kind>> = {

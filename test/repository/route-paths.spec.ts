@@ -1,10 +1,10 @@
 import { describe, expect, it } from '@jest/globals';
-import { ALL_ROUTES } from '@wardkeep/protocol/internal';
+import { ALL_ROUTES } from '@wardkeep/operator';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ROOT } from '#scripts/processes.mjs';
 
-const DECLARATIONS = 'libs/protocol/src/api/routes/';
+const DECLARATIONS = /^libs\/(protocol\/src\/api|operator\/src)\/routes\//;
 /** The start of a path, with or without its first slash. The bare prefix `/v1/` names no route, and `wardkeep/v1/` begins a hash's label. */
 const PATH = /\b(?:admin|peer|ceremony)\/v1\b|(?<!'wardkeep\/)\bv1\/[a-z$]|\bhealth\/(?:live|ready)\b|\bopenapi\.json/;
 const COMMENT = /^\s*(?:\/\/|\/?\*)/;
@@ -31,7 +31,7 @@ describe('the paths of routes', () => {
 
   it('are spelled out once each, and only in their declarations', () => {
     const spelled = LINES.filter(({ text }) => PATH.test(text) && !COMMENT.test(text));
-    expect(spelled.filter(({ path }) => !path.startsWith(DECLARATIONS))).toEqual([]);
+    expect(spelled.filter(({ path }) => !DECLARATIONS.test(path))).toEqual([]);
     expect(spelled).toHaveLength(ALL_ROUTES.length);
   });
 

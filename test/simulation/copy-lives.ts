@@ -1,6 +1,6 @@
 // Lives in which nodes send copies. `--seed` draws the events, and the moment of the fire.
 import { systemRng } from '@wardkeep/crypto/internal';
-import type { ReshareStage } from '@wardkeep/protocol/internal';
+import type { ReshareStage } from '@wardkeep/operator';
 import { type Command, execute } from './commands/command.js';
 import { passMinutes, rebuild } from './commands/fire.js';
 import * as the from './commands/index.js';

@@ -1,5 +1,5 @@
 // The steps from which scripted lives are made.
-import type { ReshareStage } from '@wardkeep/protocol/internal';
+import type { ReshareStage } from '@wardkeep/operator';
 import { open } from './commands/claim.js';
 import { type Command, perform } from './commands/command.js';
 import * as the from './commands/index.js';

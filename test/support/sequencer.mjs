@@ -2,7 +2,7 @@ import { statSync } from 'node:fs';
 
 /** Short files that take minutes. Started last, one of them would keep a run waiting with an idle core. */
 const SLOW =
-  /\/(dev|fire|attempts|git-install|fresh-clone|upgrade|released|surface|packages|demo|models|hostile|\w+-reshare|(heirs-)?restarts|many-epochs|reshare)\.\w+\.spec/;
+  /\/(dev|fire|attempts|git-install|fresh-clone|upgrade|released|packages|demo|models|hostile|\w+-reshare|(heirs-)?restarts|many-epochs|reshare)\.\w+\.spec/;
 
 const SLOWEST = /\/(\w+-lives|every-operation|renew-and-delete|long-histories)\./;
 

@@ -1,4 +1,4 @@
-import '@wardkeep/protocol/polyfills';
+import '@wardkeep/protocol/internal/polyfills';
 import { Notifications } from '@mantine/notifications';
 import { MutationCache, QueryCache, type QueryClient } from '@tanstack/react-query';
 import { repairLink } from '@wardkeep/protocol/internal';

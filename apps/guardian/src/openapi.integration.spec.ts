@@ -5,7 +5,7 @@ import { encodeBase64url, systemRng } from '@wardkeep/crypto/internal';
 import express, { type Response } from 'express';
 import { readFileSync } from 'node:fs';
 import { z } from 'zod';
-import { ALL_ROUTES } from '@wardkeep/protocol/internal';
+import { ALL_ROUTES } from '@wardkeep/operator';
 import { type FederationNode, type NodeFederation, startTestFederation } from './testing/test-federation.js';
 
 type Schema = Parameters<typeof z.fromJSONSchema>[0];

@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { ALL_ROUTES, type RouteDeclaration } from '@wardkeep/protocol/internal';
+import { ALL_ROUTES } from '@wardkeep/operator';
+import type { RouteDeclaration } from '@wardkeep/protocol/internal';
 import { listRoutes } from './platform/http/routes.js';
 import { FakeClock } from './testing/fake-clock.js';
 import { startTestNode, type TestNode } from './testing/test-node.js';

@@ -1,4 +1,5 @@
-import { BrowserError, browserSupport } from '@wardkeep/client/browser';
+import { BrowserError } from '@wardkeep/client/browser';
+import { browserSupport } from '@wardkeep/client/internal';
 import { ErrorNotice, Page } from '@wardkeep/ui';
 import { lazy, Suspense } from 'react';
 import { useTranslation } from 'react-i18next';

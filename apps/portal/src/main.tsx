@@ -1,4 +1,4 @@
-import '@wardkeep/protocol/polyfills';
+import '@wardkeep/protocol/internal/polyfills';
 import '@wardkeep/client/browser/no-eval';
 import { AppProviders, createQueries, startMessages } from '@wardkeep/ui';
 import { createRoot } from 'react-dom/client';

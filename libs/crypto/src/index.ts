@@ -1,8 +1,6 @@
-/**
- * Wardkeep's cryptographic primitives. Ciphers, hashes and curve arithmetic come from libraries. The VOPRF, DLEQ and
- * Schnorr proofs, Feldman sharing and derived shards are implemented here and have not been audited
- * (docs/security/audit-guide.md).
- * Await {@link cryptoReady} once at start.
- */
-export * from './current.js';
-export * from './deprecated.js';
+/** What wallets need of Wardkeep's cryptography. Await {@link cryptoReady} once at start. */
+export { fromUtf8, utf8, type Bytes } from './bytes.js';
+export { CryptoError, type CryptoErrorCode } from './errors.js';
+export type { Rng } from './rng.js';
+export { SecretBytes } from './secret-bytes.js';
+export { cryptoReady } from './ready.js';

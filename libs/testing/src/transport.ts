@@ -6,7 +6,7 @@ import {
   FRAME_TYPE,
   hasGuardian,
   isProtocolError,
-  PUBLIC_ROUTES,
+  PUBLIC_API,
   toMembershipRecord,
   type FederationResponse,
 } from '@wardkeep/protocol/internal';
@@ -36,7 +36,7 @@ export interface TestTransport {
 }
 
 /** Name of a public route. */
-type RouteName = keyof typeof PUBLIC_ROUTES;
+type RouteName = keyof typeof PUBLIC_API;
 
 /** A node's handler for each route. It returns a body or a {@link problem}, or throws to simulate no response. */
 export type NodeScript = Partial<Record<RouteName, (body: never, request: TestRequest) => unknown>>;
@@ -88,9 +88,7 @@ export function scriptedTransport(nodes: Iterable<readonly [url: string, script:
     async send(request) {
       requests.push(request);
       const script = scripts.get(request.url.slice(0, -request.path.length));
-      const route = (Object.keys(PUBLIC_ROUTES) as RouteName[]).find(
-        (name) => PUBLIC_ROUTES[name].path === request.path,
-      );
+      const route = (Object.keys(PUBLIC_API) as RouteName[]).find((name) => PUBLIC_API[name].path === request.path);
       const handler = route === undefined ? undefined : script?.[route];
       if (handler === undefined) throw new Error(`nobody answers at ${request.url}`);
       // Serialise as on the wire, where only JSON and raw bytes survive.
@@ -131,7 +129,7 @@ export function honestNodes(
 
 /** A former guardian, which serves the membership and rejects everything else. */
 function formerNode(federation: TestFederation, index: number): NodeScript {
-  const refusing = Object.keys(PUBLIC_ROUTES).map((route) => [route, () => problem(409, 'FEDERATION_MOVED')] as const);
+  const refusing = Object.keys(PUBLIC_API).map((route) => [route, () => problem(409, 'FEDERATION_MOVED')] as const);
   return { ...Object.fromEntries(refusing), federation: () => federationResponseOf(federation, index) };
 }
 

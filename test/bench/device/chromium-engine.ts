@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { BrowserClient } from '@wardkeep/client/browser';
-import type { argon2id, SecretBytes, utf8 } from '@wardkeep/crypto';
+import type { argon2id, SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import type { Page } from 'playwright-core';
 import { launchProfile } from '../../browser/harness/chromium.js';
 import { serveClientPage } from '../../browser/harness/client-page.js';

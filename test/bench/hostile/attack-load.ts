@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises';
 import { encodeBase64url } from '@wardkeep/crypto/internal';
-import { type PeerStatement, PUBLIC_ROUTES } from '@wardkeep/protocol/internal';
+import { type PeerStatement, PUBLIC_API } from '@wardkeep/protocol/internal';
 import { enrolPerson, StolenKey } from '../../e2e/support/claims/index.js';
 import { type FederationUnderAttack, CORRUPT } from '../../e2e/hostile/federation-under-attack.js';
 import { fakeClaim, fakeId, voteOf } from '../../e2e/hostile/fake-statements.js';
@@ -42,7 +42,7 @@ export class AttackLoad {
       const { text, parcels } = fakeClaim(config);
       return JSON.stringify({ claim: text, parcels });
     });
-    const { carry, openClaim } = PUBLIC_ROUTES;
+    const { carry, openClaim } = PUBLIC_API;
     const plan: AttackPlan = {
       nodes: config.guardians.map(({ index, signingKey }) => ({ index, url: federation.at(index).url, signingKey })),
       floods: [

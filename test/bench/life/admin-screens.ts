@@ -1,5 +1,5 @@
 /** The requests of two screens of `apps/admin`, sent through the node's console in the order in which the app sends them. */
-import { ADMIN_API, type AdminRoute } from '@wardkeep/protocol/internal';
+import { ADMIN_API, type AdminRoute } from '@wardkeep/operator';
 import type { Answer, GuardianNode } from '../../e2e/harness/index.js';
 import type { FilledFederation } from './filled-federation.js';
 

@@ -2,7 +2,8 @@
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { ageRecipientOf, systemRng } from '@wardkeep/crypto/internal';
-import { createRescueSheet, type BackupHealthResponse, type RescueSheet } from '@wardkeep/protocol/internal';
+import type { BackupHealthResponse } from '@wardkeep/operator';
+import { createRescueSheet, type RescueSheet } from '@wardkeep/protocol/internal';
 import type { GuardianNode } from '../../e2e/harness/index.js';
 import { copiesOf, setCopies, type startWebdav } from '../../e2e/harness/storage-servers.js';
 import type { Row } from '../frame/row.js';

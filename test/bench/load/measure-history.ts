@@ -1,6 +1,6 @@
 import { performance } from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type CheckUpResponse, type ClaimQueryResponse, PUBLIC_ROUTES } from '@wardkeep/protocol/internal';
+import { type CheckUpResponse, type ClaimQueryResponse, PUBLIC_API } from '@wardkeep/protocol/internal';
 import { median } from '../frame/median.js';
 import { signerOf } from '../solo/synthetic-backup.js';
 import { databaseOf } from '../throughput/databases.js';
@@ -92,7 +92,7 @@ function endingOf(deployment: Deployment, claimant: people.Claimant, isRecovered
   if (isRecovered) return people.recoveryRequests(people.recoveryOf(deployment, claimant));
   const { claim, session } = claimant.claim;
   const withdrawal = signerOf(deployment.config, session.signing, 'claimant')('withdraw', { claimId: claim.id });
-  return [prepare(PUBLIC_ROUTES.carry.path, { statements: [withdrawal.text] })];
+  return [prepare(PUBLIC_API.carry.path, { statements: [withdrawal.text] })];
 }
 
 async function compare(

@@ -15,7 +15,7 @@ import type { SimulatedGuardian } from '../solo/simulated-guardian.js';
 import { NODE_INDEX } from '../solo/solo-federation.js';
 import { prepare, type Prepared, type Sender } from './sender.js';
 
-const ROUTES = protocol.PUBLIC_ROUTES;
+const ROUTES = protocol.PUBLIC_API;
 const PUSH_PATH = '/peer/v1/push';
 /** Pushes sent at the same time, so that the node commits their statements in groups. */
 const PUSHES = 16;

@@ -3,7 +3,7 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import {
   cosignConfig,
-  PUBLIC_ROUTES,
+  PUBLIC_API,
   verifyFoundingConfig,
   verifyProposedConfig,
   type SealedConfig,
@@ -51,7 +51,7 @@ export class CosigningPeers {
 
   /** Signs whatever config it is shown. */
   #answer(path: string, body: string): object | null {
-    if (path === PUBLIC_ROUTES.kemKeys.path) return { keys: this.guardians.map(({ kemKeys }) => kemKeys) };
+    if (path === PUBLIC_API.kemKeys.path) return { keys: this.guardians.map(({ kemKeys }) => kemKeys) };
     if (!path.startsWith('/ceremony/')) return null;
     const { config: text } = JSON.parse(body) as { config: string };
     const shown = verifyProposedConfig(text);

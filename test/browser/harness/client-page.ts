@@ -1,7 +1,7 @@
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
-import { pagePolicy } from '@wardkeep/protocol';
+import { pagePolicy } from '@wardkeep/protocol/internal';
 import { build } from 'esbuild';
 import { ROOT } from '#scripts/processes.mjs';
 
@@ -13,9 +13,9 @@ const HTML = `<!doctype html><html lang="en"><head><meta charset="utf-8"><title>
 /** Gives tests the client and what they need to feed it. */
 const PAGE = `
 import '@wardkeep/client/browser/no-eval';
-import { changeState, readState } from '@wardkeep/client';
-import { browserSupport, connectClient, isModernBrowser, requestPersistence } from '@wardkeep/client/browser';
-import { argon2id, SecretBytes, utf8 } from '@wardkeep/crypto';
+import { browserSupport, changeState, isModernBrowser, readState, requestPersistence } from '@wardkeep/client/internal';
+import { connectClient } from '../../libs/client/dist/browser/browser-client.js';
+import { argon2id, SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 import { browserStore } from '../../libs/client/dist/browser/store/browser-store.js';
 const violations = [];
 document.addEventListener('securitypolicyviolation', (event) => violations.push(event.violatedDirective));

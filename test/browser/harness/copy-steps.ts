@@ -1,4 +1,4 @@
-import { describeStorage, type StorageForm } from '@wardkeep/protocol/internal';
+import { describeStorage, type StorageForm } from '@wardkeep/operator';
 import type { Page } from 'playwright-core';
 import { stepUpIfAsked } from './admin-steps.js';
 

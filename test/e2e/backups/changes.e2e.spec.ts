@@ -12,7 +12,7 @@ import {
   type ClientContext,
 } from '@wardkeep/client/internal';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
-import { PUBLIC_ROUTES } from '@wardkeep/protocol/internal';
+import { PUBLIC_API } from '@wardkeep/protocol/internal';
 import { writeFileSync } from 'node:fs';
 import { claimAs, enrolPerson, failureOf, newIdentity, untilReleasable } from '../support/claims/index.js';
 import { RunningFederation } from '../harness/index.js';
@@ -48,7 +48,7 @@ async function ownerOfPin() {
   return {
     same,
     rehearsals,
-    device: watching(device, PUBLIC_ROUTES.ticketRehearsal.path, (body) => rehearsals.add(body)),
+    device: watching(device, PUBLIC_API.ticketRehearsal.path, (body) => rehearsals.add(body)),
   };
 }
 
@@ -89,7 +89,7 @@ describe('when an owner renews a backup that holds a PIN', () => {
     const { same } = await ownerOfPin();
     const claim = await claimAs(federation, same.identity, { approvedBy: [1, 2] });
     await untilReleasable(claim);
-    const cutOff = watching(claim.device, PUBLIC_ROUTES.carry.path, (body) => {
+    const cutOff = watching(claim.device, PUBLIC_API.carry.path, (body) => {
       if (body.includes('newOwnerKey')) throw new Error('connection lost');
     });
     expect((await recover(cutOff, { memorable: same.memorable })).ownership.status).toBe('unchanged');

@@ -3,7 +3,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import * as client from '@wardkeep/client/internal';
 import { protectWallet, readState, restoreWallet, type ClientContext } from '@wardkeep/client/internal';
-import { backupIdField, EMPTY_PLAN, PUBLIC_ROUTES } from '@wardkeep/protocol/internal';
+import { backupIdField, EMPTY_PLAN, PUBLIC_API } from '@wardkeep/protocol/internal';
 import { drop, dropResponse } from '@wardkeep/testing';
 import { SharedTime } from '../support/claims/index.js';
 import {
@@ -94,7 +94,7 @@ describe.each([
     const owner = await protect();
     await interruptUpdate(owner, drop(path));
     await lose(owner);
-    const unheard = faulty(owner.device, drop(PUBLIC_ROUTES.checkUp.path));
+    const unheard = faulty(owner.device, drop(PUBLIC_API.checkUp.path));
     expect(await client.finishEnrolments(unheard)).toMatchObject([{ status: 'waiting' }]);
     await fails(client.resumeEnrolment(await copyOf(owner.device)), code);
     expect(await client.finishEnrolments(await copyOf(owner.device))).toMatchObject([{ status: 'needs-owner', code }]);

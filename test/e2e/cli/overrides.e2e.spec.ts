@@ -2,7 +2,8 @@
 /** Guardians date, move, adopt and revoke an override on the command line. The phone was stolen on the day of the enrolment. */
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { changePolicy, checkIn, recover, veto, withdrawClaim } from '@wardkeep/client/internal';
-import { type CaseView, EMPTY_PLAN } from '@wardkeep/protocol/internal';
+import type { CaseView } from '@wardkeep/operator';
+import { EMPTY_PLAN } from '@wardkeep/protocol/internal';
 import { writeFileSync } from 'node:fs';
 import {
   approveHeirs,

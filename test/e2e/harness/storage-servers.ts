@@ -8,12 +8,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { ageRecipientOf, systemRng } from '@wardkeep/crypto/internal';
-import {
-  type CopiesResponse,
-  createRescueSheet,
-  type RescueSheet,
-  type StorageForm,
-} from '@wardkeep/protocol/internal';
+import type { CopiesResponse, StorageForm } from '@wardkeep/operator';
+import { createRescueSheet, type RescueSheet } from '@wardkeep/protocol/internal';
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import { makeCertificate } from '../../faults/self-signed.js';
 import type { GuardianNode } from './guardian-node.js';

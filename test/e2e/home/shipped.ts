@@ -2,7 +2,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { CSRF_HEADER } from '@wardkeep/protocol/internal';
+import { CSRF_HEADER } from '@wardkeep/operator';
 import { ROOT } from '#scripts/processes.mjs';
 import type { Answer, GuardianNode } from '../harness/index.js';
 import type { Host } from './network.js';

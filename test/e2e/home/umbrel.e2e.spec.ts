@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { CSRF_HEADER } from '@wardkeep/protocol/internal';
+import { CSRF_HEADER } from '@wardkeep/operator';
 import { ROOT } from '#scripts/processes.mjs';
 import { type Answer, type GuardianNode, waitFor } from '../harness/index.js';
 import { callConsole } from '../harness/node-console.js';

@@ -12,7 +12,7 @@ import {
 import { utf8 } from '@wardkeep/crypto/internal';
 import {
   parseEnvelope,
-  PUBLIC_ROUTES,
+  PUBLIC_API,
   type PeerStatement,
   type CommitRequest,
   type StageRequest,
@@ -45,17 +45,17 @@ import {
 import { RunningFederation } from '../harness/index.js';
 
 const NODES = [1, 2, 3];
-const POSTS = Object.values(PUBLIC_ROUTES).flatMap(({ method, path }) => (method === 'POST' ? [path] : []));
+const POSTS = Object.values(PUBLIC_API).flatMap(({ method, path }) => (method === 'POST' ? [path] : []));
 const NODE_POSTS = ['/ceremony/v1/preflight', '/ceremony/v1/proposal', '/ceremony/v1/signatures'];
 const PEER_POSTS = ['/peer/v1/offer', '/peer/v1/parcel', '/peer/v1/pull', '/peer/v1/push', '/peer/v1/bearing'];
 const COUNTED = ['statements', 'backups', 'payloads', 'claims', 'evidence', 'owners', 'absent_parcels', 'outbox'];
 
 /** Mutations that are valid requests: the caller chooses nonces and digests, and released clients omit the other members. */
 const STILL_VALID: Readonly<Record<string, RegExp>> = {
-  [PUBLIC_ROUTES.currency.path]: /^nonce is "[\w-]{39}$/,
-  [PUBLIC_ROUTES.kemKeys.path]: /^digests\.\d is "[\w-]{32}"$/,
-  [PUBLIC_ROUTES.checkUp.path]: /^no withSuite2$/,
-  [PUBLIC_ROUTES.queryClaim.path]: /^no kem$/,
+  [PUBLIC_API.currency.path]: /^nonce is "[\w-]{39}$/,
+  [PUBLIC_API.kemKeys.path]: /^digests\.\d is "[\w-]{32}"$/,
+  [PUBLIC_API.checkUp.path]: /^no withSuite2$/,
+  [PUBLIC_API.queryClaim.path]: /^no kem$/,
 };
 
 describe('when nodes receive malformed requests', () => {
@@ -188,8 +188,8 @@ describe('when nodes receive malformed requests', () => {
     const pulled = (await ask(pull, { after: 0, limit: 256 })).body as { statements: PeerStatement[] };
     const oneOfEach = new Map(pulled.statements.map((carried) => [parseEnvelope(carried.text).body.type, carried]));
     expect(oneOfEach.size).toBeGreaterThan(6);
-    const { invite: _, ...staged } = mutationResults.get(PUBLIC_ROUTES.stage.path)!.request.body as StageRequest;
-    const { commit } = mutationResults.get(PUBLIC_ROUTES.commit.path)!.request.body as CommitRequest;
+    const { invite: _, ...staged } = mutationResults.get(PUBLIC_API.stage.path)!.request.body as StageRequest;
+    const { commit } = mutationResults.get(PUBLIC_API.commit.path)!.request.body as CommitRequest;
     const good: [string, unknown][] = [
       [offer, { ids: pulled.statements.slice(0, 1).map(({ text }) => parseEnvelope(text).id) }],
       [pull, { after: 0, limit: 10 }],

@@ -1,7 +1,7 @@
 // Unauthenticated floods from the internet.
 import { afterAll, expect, it } from '@jest/globals';
 import { encodeBase64url, systemRng, utf8 } from '@wardkeep/crypto/internal';
-import { buildClaim, buildEvidenceList, PUBLIC_ROUTES, sealEvidence, signInviteUse } from '@wardkeep/protocol/internal';
+import { buildClaim, buildEvidenceList, PUBLIC_API, sealEvidence, signInviteUse } from '@wardkeep/protocol/internal';
 import type { Socket } from 'node:net';
 import { joinedDevice, newIdentity } from '../support/claims/index.js';
 import { contentOf, sendRaw } from '../support/enrolling/index.js';
@@ -13,7 +13,7 @@ import { sealAs, stageRequestOf } from './planted-backup.js';
 
 const KIB = 1024;
 const MIB = 1024 * KIB;
-const JSON_ROUTES = [PUBLIC_ROUTES.carry.path, PUBLIC_ROUTES.openClaim.path, '/peer/v1/push'];
+const JSON_ROUTES = [PUBLIC_API.carry.path, PUBLIC_API.openClaim.path, '/peer/v1/push'];
 
 /** @param siege - the federation, once it is there */
 export function outsiderAttacks(siege: () => FederationUnderAttack): void {
@@ -60,16 +60,16 @@ export function outsiderAttacks(siege: () => FederationUnderAttack): void {
       const input = { config, claimId: built.claim.id, sessionKey: built.session.signing, documents: [document] };
       const { evidence, parcels } = await buildEvidenceList({ ...input, now: issuedAt });
       const list = { evidence: evidence.text, parcels };
-      return (await stranger.post(siege().urlOf(1, PUBLIC_ROUTES.nameEvidence.path), list)).code ?? 'ok';
+      return (await stranger.post(siege().urlOf(1, PUBLIC_API.nameEvidence.path), list)).code ?? 'ok';
     };
     await siege().during(async () => {
       const request = { claim: built.claim.text, parcels: built.parcels };
-      await stranger.post(siege().urlOf(1, PUBLIC_ROUTES.openClaim.path), request);
+      await stranger.post(siege().urlOf(1, PUBLIC_API.openClaim.path), request);
       const now = Date.now();
       expect([await named(now), await named(now + 1), await named(now + 2)]).toEqual(['ok', 'ok', 'ADMISSION_NEEDED']);
       const { item, ciphertext } = document;
       const content = contentOf({ claimId: built.claim.id, digest: item.digest, payload: ciphertext });
-      const sent = await stranger.send(siege().urlOf(1, PUBLIC_ROUTES.evidence.path), content);
+      const sent = await stranger.send(siege().urlOf(1, PUBLIC_API.evidence.path), content);
       expect(sent.code).toBe('ADMISSION_NEEDED');
     });
   });
@@ -81,7 +81,7 @@ export function outsiderAttacks(siege: () => FederationUnderAttack): void {
     const parcel = encodeBase64url(systemRng.bytes(1000));
     const { content, contentType } = contentOf({ ...stageRequestOf(sealed, 1), parcel, invite });
     const head = (content as Uint8Array).subarray(0, (content as Uint8Array).indexOf(0x0a) + 1);
-    const url = siege().urlOf(1, PUBLIC_ROUTES.stage.path);
+    const url = siege().urlOf(1, PUBLIC_API.stage.path);
     await siege().during(async () => {
       for (let many = 1; many <= 20; many += 1) {
         const stranger = new Outsider(`203.0.113.${String(100 + many)}`);
@@ -93,7 +93,7 @@ export function outsiderAttacks(siege: () => FederationUnderAttack): void {
   });
 
   it('rate-limits all spellings of one IP address together, and no other address', async () => {
-    const url = siege().urlOf(2, PUBLIC_ROUTES.federation.path);
+    const url = siege().urlOf(2, PUBLIC_API.federation.path);
     const ask = async (address: string): Promise<number> =>
       (await new Outsider(address).send(url, { method: 'GET', contentType: null })).status;
     await siege().during(async () => {
@@ -118,7 +118,7 @@ export function outsiderAttacks(siege: () => FederationUnderAttack): void {
 export function floodOfClaims(siege: () => FederationUnderAttack): void {
   it('accepts a claim with an admission code while strangers exhaust the claim limit', async () => {
     const { config, federation } = siege();
-    const url = siege().urlOf(1, PUBLIC_ROUTES.openClaim.path);
+    const url = siege().urlOf(1, PUBLIC_API.openClaim.path);
     const open = async (address: string, code?: string): Promise<unknown> => {
       const { text: claim, parcels } = fakeClaim(config);
       const body = { claim, parcels, ...(code === undefined ? {} : { admissionCode: code }) };

@@ -13,7 +13,7 @@ import {
   normalizeMemorable,
   openParcel,
   parseLookupId,
-  PUBLIC_ROUTES,
+  PUBLIC_API,
   sealBackup,
   sealParcel,
   signStatement,
@@ -96,6 +96,6 @@ export function stageRequestOf(sealed: SealedBackup, index: number): StageReques
 /** @returns `ok`, or the code of the refusal */
 export async function stageOn(siege: FederationUnderAttack, index: number, sealed: SealedBackup): Promise<string> {
   const request = contentOf(stageRequestOf(sealed, index));
-  const { code } = await new Outsider('203.0.113.77').send(siege.urlOf(index, PUBLIC_ROUTES.stage.path), request);
+  const { code } = await new Outsider('203.0.113.77').send(siege.urlOf(index, PUBLIC_API.stage.path), request);
   return typeof code === 'string' ? code : 'ok';
 }

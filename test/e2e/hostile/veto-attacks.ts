@@ -2,7 +2,7 @@
 import { expect, it } from '@jest/globals';
 import { fetchTransport, openClaim, recover, rotate, veto, type GuardianTransport } from '@wardkeep/client/internal';
 import { encodeBase64url, SecretBytes, systemRng, utf8 } from '@wardkeep/crypto/internal';
-import { PUBLIC_ROUTES, type SigningKeyText } from '@wardkeep/protocol/internal';
+import { PUBLIC_API, type SigningKeyText } from '@wardkeep/protocol/internal';
 import {
   approve,
   caseOn,
@@ -136,7 +136,7 @@ function claimingAt(url: string): GuardianTransport {
   const honest = fetchTransport();
   return {
     send: async (request) => {
-      if (request.path === PUBLIC_ROUTES.openClaim.path && !request.url.startsWith(url)) throw new Error('not asked');
+      if (request.path === PUBLIC_API.openClaim.path && !request.url.startsWith(url)) throw new Error('not asked');
       return honest.send(request);
     },
   };

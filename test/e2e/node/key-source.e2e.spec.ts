@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { systemRng } from '@wardkeep/crypto/internal';
 import { createRootKeyFile, KeySource, RootKey } from '@wardkeep/guardian/dist/platform/keystore/index.js';
-import type { KeySourceRequest } from '@wardkeep/protocol/internal';
+import type { KeySourceRequest } from '@wardkeep/operator';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';

@@ -1,6 +1,6 @@
 // @tier full
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { CONDITION_IDS, CONDITIONS } from '@wardkeep/protocol/internal';
+import { CONDITION_IDS, CONDITIONS } from '@wardkeep/operator';
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';

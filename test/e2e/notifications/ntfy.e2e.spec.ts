@@ -1,7 +1,7 @@
 // @tier full
 /** A guardian without a mail server, whose operators use a real ntfy server. */
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
-import { caseReference, type ConditionsResponse } from '@wardkeep/protocol/internal';
+import { caseReference, type ConditionsResponse } from '@wardkeep/operator';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { createServer } from 'node:http';

@@ -1,6 +1,6 @@
 // @tier full
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
-import { findRuntimeEnd } from '@wardkeep/protocol/internal';
+import { findRuntimeEnd } from '@wardkeep/operator';
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import { existsSync } from 'node:fs';
 import { copyFile, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';

@@ -112,12 +112,13 @@ describe('when a wallet maker installs the packages in an empty project', () => 
 
   it('type-checks without the Node.js types', async () => {
     const use = `import type { BrowserClient } from '@wardkeep/client/browser';
-import { clientContext, joinAndEnrol, memoryStore } from '@wardkeep/client';
+import { clientContext, joinAndEnrol, type DeviceStore } from '@wardkeep/client';
 import { SecretBytes } from '@wardkeep/crypto';
 import { parseInvite, type Invite } from '@wardkeep/protocol';
 const secret = { label: 'wallet', kind: 'file', bytes: SecretBytes.from(new Uint8Array(1)) };
 const owner = { surname: 'E', givenNames: 'A', dateOfBirth: '1974-08-12' };
-export const enrolled = joinAndEnrol(clientContext({ store: memoryStore() }), 'wk1', secret, owner, 'a boat');
+declare const store: DeviceStore;
+export const enrolled = joinAndEnrol(clientContext({ store }), 'wk1', secret, owner, 'a boat');
 export const holders: Promise<readonly number[]> = enrolled.then((result) => result.holders);
 export const invite: Invite = parseInvite('wk1');
 export const end = (client: BrowserClient): void => client.close();

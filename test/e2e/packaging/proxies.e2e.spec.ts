@@ -1,6 +1,7 @@
 // @tier full
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
-import { encodeBodyWhole, RESTORE_PIECE_BYTES } from '@wardkeep/protocol/internal';
+import { RESTORE_PIECE_BYTES } from '@wardkeep/operator';
+import { encodeBodyWhole } from '@wardkeep/protocol/internal';
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import { execFile } from 'node:child_process';
 import { randomBytes } from 'node:crypto';

@@ -15,7 +15,7 @@ import {
 } from '@wardkeep/client/internal';
 import { fileStore } from '@wardkeep/client/node';
 import { SecretBytes, utf8 } from '@wardkeep/crypto/internal';
-import { PUBLIC_ROUTES, signResponse } from '@wardkeep/protocol/internal';
+import { PUBLIC_API, signResponse } from '@wardkeep/protocol/internal';
 import { drop, dropResponse, withFaults, type Fault } from '@wardkeep/testing';
 import { cp, mkdir, readdir } from 'node:fs/promises';
 import { CorruptGuardian } from '../../faults/corrupt-guardian.js';
@@ -171,7 +171,7 @@ it('does not call the lost device locked out if guardians are too old to list wi
   expect((await restore(device, person)).report?.progress?.isLockedOut).toBe(true);
   const withoutWills: Fault = async (sent, next) => {
     const answer = await next(sent);
-    if (sent.path !== PUBLIC_ROUTES.queryClaim.path) return answer;
+    if (sent.path !== PUBLIC_API.queryClaim.path) return answer;
     const index = federation.nodes.findIndex(({ url }) => sent.url.startsWith(url)) + 1;
     const { signing } = await CorruptGuardian.of(federation.at(index), index);
     const { wills: _, ...body } = answer.body as Record<string, unknown>;

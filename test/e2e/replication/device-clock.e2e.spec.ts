@@ -1,7 +1,7 @@
 // @tier ci
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import * as client from '@wardkeep/client/internal';
-import { parseEnvelope, PUBLIC_ROUTES } from '@wardkeep/protocol/internal';
+import { parseEnvelope, PUBLIC_API } from '@wardkeep/protocol/internal';
 import { drop } from '@wardkeep/testing';
 import { claimAs, enrolPerson, SharedTime, untilApproved } from '../support/claims/index.js';
 import { app, DAY, faulty, memorable, mnemonic, restored, walletSteps } from '../support/claims/wallets.js';
@@ -43,7 +43,7 @@ describe.each([120_000, -120_000, 400 * DAY, -400 * DAY])('when the device is %i
     expect(await client.checkUp(wrong(device))).toMatchObject({ isHeard: true, claims: [{ claimId }] });
     const transport = new RecordingTransport();
     await client.veto({ ...wrong(device), transport }, { claimId, backupId });
-    expect(new Set(transport.kept.map(({ path }) => path))).toEqual(new Set([PUBLIC_ROUTES.carry.path]));
+    expect(new Set(transport.kept.map(({ path }) => path))).toEqual(new Set([PUBLIC_API.carry.path]));
     expect((await client.claimStatus(claim.device)).status).toBe('vetoed');
   });
 

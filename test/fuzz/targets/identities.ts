@@ -1,7 +1,7 @@
 /** Names, machine-readable lines and dates of birth; memorable information, phrases and passphrases. */
 import { strictEqual } from 'node:assert';
 import { checkSecretPhrase } from '@wardkeep/client/internal';
-import { normalizeEarlyIdentity, normalizeEarlyMemorable } from '@wardkeep/protocol/early-format';
+import { normalizeEarlyIdentity, normalizeEarlyMemorable } from '@wardkeep/protocol/internal/early-format';
 import {
   assessMemorable,
   CYRILLIC_LANGUAGES,

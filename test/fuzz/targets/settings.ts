@@ -1,13 +1,8 @@
 /** Text and JSON files, addresses and keys that an operator enters, and the framing of requests. */
 import { encodeBech32m, signingKeyPairFromSeed, utf8 } from '@wardkeep/crypto/internal';
-import {
-  decodeFrame,
-  encodeBodyWhole,
-  parseMailAddress,
-  parseMailSender,
-  parseNewSecretFile,
-} from '@wardkeep/protocol/internal';
-import { parseJsonFile } from '@wardkeep/protocol/json-file';
+import { parseMailSender } from '@wardkeep/operator';
+import { decodeFrame, encodeBodyWhole, parseMailAddress, parseNewSecretFile } from '@wardkeep/protocol/internal';
+import { parseJsonFile } from '@wardkeep/protocol/internal/json-file';
 import { durationField, typedDate } from '../../../apps/cli/src/terminal/time.js';
 import { parsePeerHeader, signPeerHeader } from '../../../apps/guardian/src/modules/peers/peer-header.js';
 import { parseCopyName } from '../../../apps/guardian/src/modules/share-files/copies/copy-name.js';

@@ -8,10 +8,17 @@ import { say } from '../run-playground.js';
 import { watchWithCompiler } from './watch-with-compiler.js';
 
 const DIGESTS = 'prisma/migrations.sha256';
-const NODE_CODE = ['libs/crypto/dist', 'libs/protocol/dist', 'apps/guardian/dist', 'apps/guardian/dist/generated'];
+const NODE_CODE = [
+  'libs/crypto/dist',
+  'libs/protocol/dist',
+  'libs/operator/dist',
+  'apps/guardian/dist',
+  'apps/guardian/dist/generated',
+];
 const SOURCES = [
   'libs/crypto/src',
   'libs/protocol/src',
+  'libs/operator/src',
   'libs/client/src',
   'apps/guardian/src',
   'apps/guardian/src/generated',

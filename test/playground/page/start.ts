@@ -1,6 +1,6 @@
 /** Prepares a person's device, and then opens the app. */
 import { browserStore } from '../../../libs/client/dist/browser/store/browser-store.js';
-import { ADMIN_API, CSRF_HEADER } from '@wardkeep/protocol/internal';
+import { ADMIN_API, CSRF_HEADER } from '@wardkeep/operator';
 import type { DeviceSetup } from '../views.js';
 import { fetchSetup } from './setup.js';
 

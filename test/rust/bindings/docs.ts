@@ -3,7 +3,7 @@
  * missing here is a warning of the compiler, which fails the crate's tests.
  */
 import ts from 'typescript';
-import { findNodes } from '../../compatibility/surface/compiler.js';
+import { findNodes } from '../../reference/find-nodes.js';
 import { commentOf, getDeclaration, nameOf } from '../../reference/source.js';
 import { docLines } from './text.js';
 

@@ -1,4 +1,4 @@
-import type { CaseView } from '@wardkeep/protocol/internal';
+import type { CaseView } from '@wardkeep/operator';
 import fc from 'fast-check';
 import {
   checkAttachments,

@@ -1,5 +1,6 @@
 // What the commands have in common in which an operator decides on a case.
-import { type CaseView, parseEnvelope } from '@wardkeep/protocol/internal';
+import type { CaseView } from '@wardkeep/operator';
+import { parseEnvelope } from '@wardkeep/protocol/internal';
 import type { Life } from '../life.js';
 import type { Decision } from '../oracle/history.js';
 import { shortestLife } from '../oracle/release.js';

@@ -1,6 +1,6 @@
 // An owner marries and leaves her items under her former name.
 import { claimStatus } from '@wardkeep/client/internal';
-import type { CaseView } from '@wardkeep/protocol/internal';
+import type { CaseView } from '@wardkeep/operator';
 import { informedGuardians } from '../invariants/cases.js';
 import { checkReleases } from '../invariants/releases.js';
 import type { Life } from '../life.js';

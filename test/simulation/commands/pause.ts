@@ -1,4 +1,5 @@
-import { type CasesResponse, encodeBodyWhole } from '@wardkeep/protocol/internal';
+import type { CasesResponse } from '@wardkeep/operator';
+import { encodeBodyWhole } from '@wardkeep/protocol/internal';
 import fc from 'fast-check';
 import { audit } from '../invariants/audit.js';
 import { informedGuardians } from '../invariants/cases.js';

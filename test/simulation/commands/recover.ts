@@ -7,7 +7,8 @@ import {
   type Recovered,
 } from '@wardkeep/client/internal';
 import { fromUtf8 } from '@wardkeep/crypto/internal';
-import { type CaseView, parseEnvelopeOf } from '@wardkeep/protocol/internal';
+import type { CaseView } from '@wardkeep/operator';
+import { parseEnvelopeOf } from '@wardkeep/protocol/internal';
 import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
 import { checkAttachments } from '../invariants/cases.js';

@@ -1,4 +1,4 @@
-import type { ReshareStage } from '@wardkeep/protocol/internal';
+import type { ReshareStage } from '@wardkeep/operator';
 import fc from 'fast-check';
 import type { Life } from '../life.js';
 import { HOUR } from '../oracle/history.js';

@@ -1,5 +1,5 @@
 import { claimStatus } from '@wardkeep/client/internal';
-import type { CaseView } from '@wardkeep/protocol/internal';
+import type { CaseView } from '@wardkeep/operator';
 import fc from 'fast-check';
 import { willsLeftTo } from '../invariants/wills.js';
 import type { Life } from '../life.js';

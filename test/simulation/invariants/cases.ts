@@ -1,5 +1,5 @@
 // What the people around a claim get to see: the owner a notice, each operator the plan and the evidence.
-import type { CasesResponse, CaseView } from '@wardkeep/protocol/internal';
+import type { CasesResponse, CaseView } from '@wardkeep/operator';
 import type { Life } from '../life.js';
 import { addressesToWarn } from '../oracle/truth.js';
 import { claimedItems, newestOf, type RealClaim } from '../people.js';

@@ -1,5 +1,5 @@
 // A dead guardian raises a condition on every other one, and a healed federation ends with none.
-import { CONDITIONS, type ConditionsResponse } from '@wardkeep/protocol/internal';
+import { CONDITIONS, type ConditionsResponse } from '@wardkeep/operator';
 import type { Life } from '../life.js';
 import { skip, sleep } from '../world/virtual-time.js';
 

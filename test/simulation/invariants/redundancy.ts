@@ -1,5 +1,5 @@
 // Redundancy returns without the owner: operators do no more than accept the repair that their nodes offer.
-import type { ReshareView } from '@wardkeep/protocol/internal';
+import type { ReshareView } from '@wardkeep/operator';
 import { dayOf, type Life } from '../life.js';
 import { DAY, HOUR } from '../oracle/history.js';
 import { isCurrent } from '../oracle/retention.js';

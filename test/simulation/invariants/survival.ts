@@ -1,7 +1,8 @@
 // Promise 11: what a Health page says would survive a fire opens from the sheets, the storage and the downloads alone.
 import { recoverFromShares } from '@wardkeep/client/emergency';
 import { fromUtf8 } from '@wardkeep/crypto/internal';
-import { encodeRescueSheet, type SurvivalAnswer } from '@wardkeep/protocol/internal';
+import type { SurvivalAnswer } from '@wardkeep/operator';
+import { encodeRescueSheet } from '@wardkeep/protocol/internal';
 import { dayOf, type Life } from '../life.js';
 import { enrolledNameOf, isThere, type RealVersion } from '../people.js';
 import { chunksOf, type Copies, isOfEpoch, type StoredCopy } from '../world/copies.js';

@@ -1,6 +1,6 @@
 // Promise 10: what operators, owners and claimants are told.
 import { type CheckUpResult, claimStatus } from '@wardkeep/client/internal';
-import type { CaseView, DeathNoticesResponse } from '@wardkeep/protocol/internal';
+import type { CaseView, DeathNoticesResponse } from '@wardkeep/operator';
 import { dayOf, type Life } from '../life.js';
 import { dateOf, DAY } from '../oracle/history.js';
 import { quorumAt } from '../oracle/quorums.js';

@@ -1,4 +1,4 @@
-import { RESHARE_STAGES, type ReshareStage, type ReshareView } from '@wardkeep/protocol/internal';
+import { RESHARE_STAGES, type ReshareStage, type ReshareView } from '@wardkeep/operator';
 import { Violation } from '../invariants/violation.js';
 import type { Federation, Thresholds } from './federation.js';
 import { type Guardian, OperatorError } from './guardian.js';

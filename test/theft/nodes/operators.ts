@@ -1,5 +1,6 @@
 // The guardians' operators, at the admin API.
-import { type CaseView, heirsAtDate, type KeyHistory, type StatementId } from '@wardkeep/protocol/internal';
+import { type CaseView, heirsAtDate, type KeyHistory } from '@wardkeep/operator';
+import type { StatementId } from '@wardkeep/protocol/internal';
 import type { Federation } from '../../simulation/world/federation.js';
 import { type Guardian, OperatorError } from '../../simulation/world/guardian.js';
 import { sleep } from '../../simulation/world/virtual-time.js';

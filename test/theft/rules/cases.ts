@@ -1,4 +1,5 @@
 // What operators see and sign in a case.
+import { heirsAtDate, type KeyQuestion, questionsOnItems, questionsOnUnusedReports } from '@wardkeep/operator';
 import * as rules from '@wardkeep/protocol/internal';
 import type { Effect, Form, Task } from '../world.js';
 import type { Node } from './node.js';
@@ -11,16 +12,16 @@ export function listTasks(node: Node, claim: StoredClaim): Task[] {
   );
 }
 
-function questionsOfLive(node: Node, claim: StoredClaim): rules.KeyQuestion[] {
+function questionsOfLive(node: Node, claim: StoredClaim): KeyQuestion[] {
   const { versions, wills } = node.settle(claim);
   const elsewhere = node.dated.filter(({ backupId, ownerKey }) =>
     node.findItem(backupId)?.record.commits.some(({ by }) => by === ownerKey),
   );
-  return rules.questionsOnItems(claim.recordOn([]), [...versions, ...wills], elsewhere);
+  return questionsOnItems(claim.recordOn([]), [...versions, ...wills], elsewhere);
 }
 
-const questionsOfEnded = (node: Node, { claim, releases }: StoredClaim): rules.KeyQuestion[] =>
-  releases.length > 0 ? [] : rules.questionsOnUnusedReports(node.dated.filter(({ claimId }) => claimId === claim.id));
+const questionsOfEnded = (node: Node, { claim, releases }: StoredClaim): KeyQuestion[] =>
+  releases.length > 0 ? [] : questionsOnUnusedReports(node.dated.filter(({ claimId }) => claimId === claim.id));
 
 export function formOf(node: Node, stored: StoredClaim, key: string, since: number): Form {
   const { claim } = stored;
@@ -43,7 +44,7 @@ export function formOf(node: Node, stored: StoredClaim, key: string, since: numb
         item.record.ownerKey === key &&
         item.record.versions.some(({ madeBy }) => madeBy === key),
     ),
-    effects: new Map(rules.heirsAtDate(history, since).map((each) => [each.backupId, each as Effect])),
+    effects: new Map(heirsAtDate(history, since).map((each) => [each.backupId, each as Effect])),
   };
 }
 

@@ -1,5 +1,5 @@
 import { useQueryClient } from '@tanstack/react-query';
-import { ADMIN_API, adminEvent, type AdminEvent } from '@wardkeep/protocol/internal';
+import { ADMIN_API, adminEvent, type AdminEvent } from '@wardkeep/operator';
 import { useEffect, useState } from 'react';
 
 /** Query keys to invalidate for each kind of event. */

@@ -10,9 +10,8 @@ import type {
   FederationStatus,
   MeResponse,
   OutlookResponse,
-  PathValues,
-  RequestArguments,
-} from '@wardkeep/protocol/internal';
+} from '@wardkeep/operator';
+import type { PathValues, RequestArguments } from '@wardkeep/protocol/internal';
 import { callUntyped, isUnreachable } from './request.js';
 
 /** The routes whose responses can be cached. `events.ts` invalidates them by route name. */

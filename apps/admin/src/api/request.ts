@@ -5,6 +5,8 @@ import {
   type AdminResponse,
   type AdminRoute,
   CSRF_HEADER,
+} from '@wardkeep/operator';
+import {
   encodeBodyWhole,
   pathTo,
   type PathValues,

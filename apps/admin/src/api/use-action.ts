@@ -1,6 +1,6 @@
 import { notifications } from '@mantine/notifications';
 import { useMutation, type UseMutationResult, useQueryClient } from '@tanstack/react-query';
-import type { AdminRequest, AdminResponse, AdminRoute } from '@wardkeep/protocol/internal';
+import type { AdminRequest, AdminResponse, AdminRoute } from '@wardkeep/operator';
 import { useTranslation } from 'react-i18next';
 import { useStepUp } from '../modules/auth/step-up.js';
 import { callUntyped, type UntypedRequest } from './request.js';

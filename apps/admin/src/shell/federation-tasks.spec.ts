@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import type { FederationStatus, ReshareView, TermsProposalView } from '@wardkeep/protocol/internal';
+import type { FederationStatus, ReshareView, TermsProposalView } from '@wardkeep/operator';
 import { countFederationTasks } from './federation-tasks.js';
 
 const statusOf = (changes: object = {}) =>

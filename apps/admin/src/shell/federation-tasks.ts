@@ -4,7 +4,7 @@ import {
   listUnsignedTerms,
   type ReshareView,
   type TermsProposalView,
-} from '@wardkeep/protocol/internal';
+} from '@wardkeep/operator';
 import { findSelf } from '../modules/federation/find-self.js';
 import { hasSay, isWaitingFor } from '../modules/reshare/reshare-progress.js';
 

@@ -1,7 +1,7 @@
 import { ActionIcon, Alert, Menu, Text } from '@mantine/core';
 import { notifications } from '@mantine/notifications';
 import { useQueryClient } from '@tanstack/react-query';
-import type { MeResponse } from '@wardkeep/protocol/internal';
+import type { MeResponse } from '@wardkeep/operator';
 import { ColorSchemeSwitch, Icon, LanguageSwitch } from '@wardkeep/ui';
 import { type ReactNode, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,5 +1,5 @@
 import { setTimeout } from 'node:timers/promises';
-import type { BackupHealthResponse } from '@wardkeep/protocol/internal';
+import type { BackupHealthResponse } from '@wardkeep/operator';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { NodeError } from '../command/cli-error.js';

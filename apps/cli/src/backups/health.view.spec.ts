@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import type { BackupHealthResponse } from '@wardkeep/protocol/internal';
+import type { BackupHealthResponse } from '@wardkeep/operator';
 import { healthLines, repairLines } from './health.view.js';
 
 const repair: BackupHealthResponse['repair'] = {

@@ -1,4 +1,4 @@
-import type { BackupHealthResponse, ReplicationView } from '@wardkeep/protocol/internal';
+import type { BackupHealthResponse, ReplicationView } from '@wardkeep/operator';
 import { formatTime } from '../terminal/time.js';
 
 const UNKNOWN: Readonly<Record<ReplicationView['unknown'][number]['cause'], string>> = {

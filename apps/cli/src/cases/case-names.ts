@@ -1,4 +1,5 @@
-import { type CaseView, NAME_PROOFS, type IdentityInput, spellingsOfDeceased } from '@wardkeep/protocol/internal';
+import { type CaseView, spellingsOfDeceased } from '@wardkeep/operator';
+import { type IdentityInput, NAME_PROOFS } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';

@@ -6,10 +6,10 @@ import {
   findLookupGap,
   isOpenQuestion,
   type KeyQuestionView,
+  knownWaitEnd,
   type LookupGap,
   progressOfCase,
-  knownWaitEnd,
-} from '@wardkeep/protocol/internal';
+} from '@wardkeep/operator';
 import { table } from '../terminal/table.js';
 import { awaitedLine } from '../claims/awaited.view.js';
 import { formatTime } from '../terminal/time.js';

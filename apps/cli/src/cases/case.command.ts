@@ -1,7 +1,8 @@
 import { join } from 'node:path';
-import { makeFolder } from '@wardkeep/client/node';
+import { makeFolder } from '@wardkeep/client/internal/make-folder';
 import { decodeBase64url } from '@wardkeep/crypto/internal';
-import { CASE_FILTERS, VOTE_REASONS, hasUnusedOverride, CLAIM_GIVEN_UP } from '@wardkeep/protocol/internal';
+import { CASE_FILTERS, hasUnusedOverride } from '@wardkeep/operator';
+import { CLAIM_GIVEN_UP, VOTE_REASONS } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { defineCommand, oneOf, wholeNumber, type Session, type CommandOutcome } from '../command/define-command.js';

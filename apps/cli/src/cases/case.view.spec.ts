@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import type { CaseView } from '@wardkeep/protocol/internal';
+import type { CaseView } from '@wardkeep/operator';
 import { formatTime } from '../terminal/time.js';
 import { caseLines, caseListLines } from './case.view.js';
 

@@ -1,12 +1,5 @@
-import {
-  isFinalClaimStatus,
-  LIMITS,
-  parseClaimContact,
-  type CaseView,
-  type CaseBackup,
-  type CaseSummary,
-  NO_DOCUMENT,
-} from '@wardkeep/protocol/internal';
+import { type CaseBackup, type CaseSummary, type CaseView, NO_DOCUMENT } from '@wardkeep/operator';
+import { isFinalClaimStatus, LIMITS, parseClaimContact } from '@wardkeep/protocol/internal';
 import { approvalsText } from '../claims/approvals.view.js';
 import { describeReason } from '../claims/claim.view.js';
 import { executorsOf } from '../inheritance/case-people.js';

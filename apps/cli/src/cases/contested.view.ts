@@ -1,4 +1,4 @@
-import type { CaseView, ContestedClaim } from '@wardkeep/protocol/internal';
+import type { CaseView, ContestedClaim } from '@wardkeep/operator';
 import { describeReason } from '../claims/claim.view.js';
 import { formatTime } from '../terminal/time.js';
 

@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import { ADMIN_API, type AdminRoute, type CaseView, pathTo, type PathValues } from '@wardkeep/protocol/internal';
+import { ADMIN_API, type AdminRoute, type CaseView } from '@wardkeep/operator';
+import { pathTo, type PathValues } from '@wardkeep/protocol/internal';
 import type { NodeConsole } from '../node/node-console.js';
 import { chooseBackup, findCase } from './find-case.js';
 

@@ -1,10 +1,5 @@
-import {
-  type CASE_FILTERS,
-  type CaseBackup,
-  type CaseSummary,
-  type CaseView,
-  findClaimCode,
-} from '@wardkeep/protocol/internal';
+import type { CASE_FILTERS, CaseBackup, CaseSummary, CaseView } from '@wardkeep/operator';
+import { findClaimCode } from '@wardkeep/protocol/internal';
 import { CliError } from '../command/cli-error.js';
 import type { CommandOutcome } from '../command/define-command.js';
 import type { NodeConsole } from '../node/node-console.js';

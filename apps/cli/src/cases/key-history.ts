@@ -1,5 +1,5 @@
 /** Fetches what an owner key has done to the items of a case. */
-import { actsOnItems, type CaseKey, type KeyHistory, type KeyQuestionView } from '@wardkeep/protocol/internal';
+import { actsOnItems, type CaseKey, type KeyHistory, type KeyQuestionView } from '@wardkeep/operator';
 import { NodeError } from '../command/cli-error.js';
 import type { NodeConsole } from '../node/node-console.js';
 import type { QuestionHistories } from './key-question.view.js';

@@ -1,12 +1,6 @@
 /** The questions about an owner key that the rules leave to guardians. `test/theft/guardians.ts` assumes that they follow this advice. */
-import {
-  type CaseView,
-  EARLIEST_ZONE_MS,
-  effectOfDate,
-  isOpenQuestion,
-  type KeyHistory,
-  type KeyQuestionView,
-} from '@wardkeep/protocol/internal';
+import { type CaseView, effectOfDate, isOpenQuestion, type KeyHistory, type KeyQuestionView } from '@wardkeep/operator';
+import { EARLIEST_ZONE_MS } from '@wardkeep/protocol/internal';
 import { formatTime } from '../terminal/time.js';
 import { actLines, heirsAtDateLines } from './override.view.js';
 

@@ -1,13 +1,6 @@
 /** Options of the commands that record a meeting with a claimant. */
-import {
-  VOTE_METHODS,
-  BIRTH_DATE_PROOFS,
-  NAME_PROOFS,
-  NO_DOCUMENT,
-  parseDateOfBirth,
-  type CaseView,
-  inClaimedSpelling,
-} from '@wardkeep/protocol/internal';
+import { BIRTH_DATE_PROOFS, type CaseView, inClaimedSpelling, NO_DOCUMENT } from '@wardkeep/operator';
+import { NAME_PROOFS, parseDateOfBirth, VOTE_METHODS } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';
 import { oneOf } from '../command/define-command.js';

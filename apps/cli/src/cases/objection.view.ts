@@ -1,4 +1,4 @@
-import type { CaseView } from '@wardkeep/protocol/internal';
+import type { CaseView } from '@wardkeep/operator';
 import { formatTime } from '../terminal/time.js';
 
 /** Rejections are listed with the votes. */

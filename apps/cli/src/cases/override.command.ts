@@ -1,11 +1,5 @@
-import {
-  backupIdField,
-  type CaseKey,
-  type CaseView,
-  heirsAtDate,
-  type KeyHistory,
-  LIMITS,
-} from '@wardkeep/protocol/internal';
+import { type CaseKey, type CaseView, heirsAtDate, type KeyHistory } from '@wardkeep/operator';
+import { backupIdField, LIMITS } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';

@@ -1,5 +1,5 @@
 import { expect, it } from '@jest/globals';
-import type { KeyHistory } from '@wardkeep/protocol/internal';
+import type { KeyHistory } from '@wardkeep/operator';
 import { heirsAtDateLines, revocationWarningLines } from './override.view.js';
 
 const act = (at: number, kind: string, named?: string[]) => ({

@@ -7,7 +7,7 @@ import {
   heirsAtDate,
   type KeyAct,
   type KeyHistory,
-} from '@wardkeep/protocol/internal';
+} from '@wardkeep/operator';
 import { formatDuration, formatTime } from '../terminal/time.js';
 
 const ACTS: Readonly<Record<KeyAct['kind'], (backupId: string) => string>> = {

@@ -1,5 +1,5 @@
 /** Fetches a case for a command that signs a decision on it. A guardian need not have run `case show` before. */
-import type { CaseView } from '@wardkeep/protocol/internal';
+import type { CaseView } from '@wardkeep/operator';
 import type { NodeConsole } from '../node/node-console.js';
 import { confirmSigning } from '../terminal/confirm.js';
 import { joinLines } from '../terminal/safe-terminal.js';

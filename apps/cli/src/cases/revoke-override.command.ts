@@ -1,4 +1,4 @@
-import { actsOnItems, findRevocable, freedActs } from '@wardkeep/protocol/internal';
+import { actsOnItems, findRevocable, freedActs } from '@wardkeep/operator';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';

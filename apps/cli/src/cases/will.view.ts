@@ -1,4 +1,4 @@
-import type { CaseWill } from '@wardkeep/protocol/internal';
+import type { CaseWill } from '@wardkeep/operator';
 import { formatTime } from '../terminal/time.js';
 import { enrolmentLines } from './enrolment.view.js';
 import { overriddenLines } from './override.view.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import type { ProposalView } from '@wardkeep/protocol/internal';
+import type { ProposalView } from '@wardkeep/operator';
 import { chooseProposal } from './federation.command.js';
 
 const WORDS = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h', 'i', 'j', 'k', 'l'];

@@ -1,4 +1,4 @@
-import type { AdminResponse, ProposalView } from '@wardkeep/protocol/internal';
+import type { AdminResponse, ProposalView } from '@wardkeep/operator';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';

@@ -1,4 +1,4 @@
-import { type CreatedInvite, type InviteView, newInvite } from '@wardkeep/protocol/internal';
+import { type CreatedInvite, type InviteView, newInvite } from '@wardkeep/operator';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { defineCommand, wholeNumber, type Session } from '../command/define-command.js';

@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import { type ConfigView, FederationSize } from '@wardkeep/protocol/internal';
+import type { ConfigView } from '@wardkeep/operator';
+import { FederationSize } from '@wardkeep/protocol/internal';
 import { Command } from 'commander';
 import { notesOf, type Session } from '../command/define-command.js';
 import { sizeAdviceLines } from '../membership/config.view.js';

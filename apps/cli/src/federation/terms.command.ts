@@ -1,4 +1,4 @@
-import type { AdminBody, ConfigView, TermsProposalView } from '@wardkeep/protocol/internal';
+import type { AdminBody, ConfigView, TermsProposalView } from '@wardkeep/operator';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import type { CaseView } from '@wardkeep/protocol/internal';
+import type { CaseView } from '@wardkeep/operator';
 import { chooseBounced } from './bounce.command.js';
 
 const caseOf = (...ids: string[]) =>

@@ -1,4 +1,4 @@
-import type { CaseView } from '@wardkeep/protocol/internal';
+import type { CaseView } from '@wardkeep/operator';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { caseOutcome, chooseBackup, CLAIM_ARGUMENT, findCase, getCase } from '../cases/find-case.js';

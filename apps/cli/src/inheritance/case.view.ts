@@ -1,4 +1,5 @@
-import { type CaseBackup, type CaseView, parseClaimContact } from '@wardkeep/protocol/internal';
+import type { CaseBackup, CaseView } from '@wardkeep/operator';
+import { parseClaimContact } from '@wardkeep/protocol/internal';
 import { formatTime } from '../terminal/time.js';
 import { participantsOf, executorsOf } from './case-people.js';
 import { describeMissing } from './claim.view.js';

@@ -1,4 +1,5 @@
-import { type DeathNoticesResponse, type DeathNoticeView, LIMITS } from '@wardkeep/protocol/internal';
+import type { DeathNoticesResponse, DeathNoticeView } from '@wardkeep/operator';
+import { LIMITS } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { defineCommand, type Session } from '../command/define-command.js';

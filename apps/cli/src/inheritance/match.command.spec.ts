@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import type { CaseView } from '@wardkeep/protocol/internal';
+import type { CaseView } from '@wardkeep/operator';
 import { fakeTerminal } from '../terminal/fake-terminal.fixture.js';
 import { heirsCaseLines } from './case.view.js';
 import { matchOf, readDeath } from './match.command.js';

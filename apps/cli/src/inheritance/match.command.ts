@@ -1,10 +1,8 @@
+import { type CaseView, findLookupGap, type MatchRequest } from '@wardkeep/operator';
 import {
-  type CaseView,
   DEATH_CHECKS,
   EVIDENCE_KINDS,
-  findLookupGap,
   FULL_DEATH_CHECKS,
-  type MatchRequest,
   OTHER_PERSON_FINDINGS,
   toAsciiDigits,
 } from '@wardkeep/protocol/internal';

@@ -7,7 +7,7 @@ import {
   type NormalizedIdentity,
   plainDate,
 } from '@wardkeep/protocol/internal';
-import { isEarlyIdentity } from '@wardkeep/protocol/early-format';
+import { isEarlyIdentity } from '@wardkeep/protocol/internal/early-format';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';
 import type { Terminal } from '../terminal/terminal.js';

@@ -1,5 +1,5 @@
 import { isCardCode, isProtocolError, parseTextFile, visibleLines } from '@wardkeep/protocol/internal';
-import { parseJsonFile } from '@wardkeep/protocol/json-file';
+import { parseJsonFile } from '@wardkeep/protocol/internal/json-file';
 import type { z } from 'zod';
 import { CliError } from '../command/cli-error.js';
 import type { Terminal } from '../terminal/terminal.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import type { ConfigView } from '@wardkeep/protocol/internal';
+import type { ConfigView } from '@wardkeep/operator';
 import { configLines, windingDownLines } from './config.view.js';
 
 describe('when a federation winds down', () => {

@@ -1,11 +1,6 @@
 import type { EpochFingerprint } from '@wardkeep/client/internal';
-import {
-  type ConfigView,
-  type FederationPolicies,
-  FederationSize,
-  type TermsProposalView,
-  type WindingDownView,
-} from '@wardkeep/protocol/internal';
+import type { ConfigView, TermsProposalView, WindingDownView } from '@wardkeep/operator';
+import { type FederationPolicies, FederationSize } from '@wardkeep/protocol/internal';
 import { formatDuration, formatTime } from '../terminal/time.js';
 import { table } from '../terminal/table.js';
 import { suiteLines } from './suite.view.js';

@@ -1,4 +1,4 @@
-import type { ConfigView, FederationStatus, MembersResponse } from '@wardkeep/protocol/internal';
+import type { ConfigView, FederationStatus, MembersResponse } from '@wardkeep/operator';
 
 export const SWITCHES = 'This reshare switches the federation to suite 2 (post-quantum). The switch cannot be undone.';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { CONDITIONS, type ConditionId, type ConditionView } from '@wardkeep/protocol/internal';
+import { type ConditionId, CONDITIONS, type ConditionView } from '@wardkeep/operator';
 import { conditionLines } from './conditions.view.js';
 
 const view = (id: ConditionId, isClearing = false): ConditionView => ({

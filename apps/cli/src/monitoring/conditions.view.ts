@@ -1,4 +1,4 @@
-import type { ConditionsResponse, ConditionView } from '@wardkeep/protocol/internal';
+import type { ConditionsResponse, ConditionView } from '@wardkeep/operator';
 import { NodeError } from '../command/cli-error.js';
 import type { NodeConsole } from '../node/node-console.js';
 import { formatTime } from '../terminal/time.js';

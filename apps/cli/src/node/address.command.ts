@@ -1,4 +1,5 @@
-import { type FoundPeer, parseNodeAddress } from '@wardkeep/protocol/internal';
+import type { FoundPeer } from '@wardkeep/operator';
+import { parseNodeAddress } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { defineCommand, type Session } from '../command/define-command.js';

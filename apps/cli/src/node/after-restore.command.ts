@@ -1,4 +1,4 @@
-import type { AfterRestoreResponse } from '@wardkeep/protocol/internal';
+import type { AfterRestoreResponse } from '@wardkeep/operator';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { defineCommand, type Session } from '../command/define-command.js';

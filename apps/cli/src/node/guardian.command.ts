@@ -1,11 +1,6 @@
 import { resolve } from 'node:path';
-import {
-  encodeCardCode,
-  type FederationStatus,
-  nodeRequest,
-  parseCardBundle,
-  parseNodeAddress,
-} from '@wardkeep/protocol/internal';
+import { type FederationStatus, nodeRequest } from '@wardkeep/operator';
+import { encodeCardCode, parseCardBundle, parseNodeAddress } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { addHealthCommands, findBackupHealth } from '../backups/health.command.js';

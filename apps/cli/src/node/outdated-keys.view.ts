@@ -1,4 +1,4 @@
-import type { FederationStatus, PeerView } from '@wardkeep/protocol/internal';
+import type { FederationStatus, PeerView } from '@wardkeep/operator';
 
 type Status = Pick<FederationStatus, 'self' | 'outdatedKeysEpoch'> & {
   readonly peers: readonly Pick<PeerView, 'index' | 'name' | 'problem'>[];

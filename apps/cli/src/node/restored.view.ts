@@ -1,4 +1,4 @@
-import type { FederationStatus } from '@wardkeep/protocol/internal';
+import type { FederationStatus } from '@wardkeep/operator';
 
 /** What the operator of a restored node can do next; nothing while waiting will do. */
 export function restoredLines({ putBack }: Pick<FederationStatus, 'putBack'>): string[] {

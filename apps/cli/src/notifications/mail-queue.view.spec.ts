@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { mailResponse } from '@wardkeep/protocol/internal';
+import { mailResponse } from '@wardkeep/operator';
 import { mailProblemLines, mailStatusLines } from './mail-queue.view.js';
 
 const settings = { host: 'smtp.example.org', port: 465, security: 'tls', user: '', from: 'g@example.org' };

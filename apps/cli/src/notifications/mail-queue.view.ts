@@ -1,4 +1,4 @@
-import { isSignInRefusal, type MailResponse, type MailQueue, SIGN_IN_REMEDY } from '@wardkeep/protocol/internal';
+import { isSignInRefusal, type MailQueue, type MailResponse, SIGN_IN_REMEDY } from '@wardkeep/operator';
 import { formatTime } from '../terminal/time.js';
 
 const QUEUE_NAMES: Readonly<Record<MailQueue['name'], string>> = Object.freeze({

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { webhookResponse } from '@wardkeep/protocol/internal';
+import { webhookResponse } from '@wardkeep/operator';
 import { webhookLines } from './webhook.command.js';
 
 const linesOf = (changes: object) =>

@@ -1,4 +1,4 @@
-import type { WebhookResponse } from '@wardkeep/protocol/internal';
+import type { WebhookResponse } from '@wardkeep/operator';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { defineCommand, type Session } from '../command/define-command.js';

@@ -1,4 +1,5 @@
-import type { ReshareView, Misconduct } from '@wardkeep/protocol/internal';
+import type { ReshareView } from '@wardkeep/operator';
+import type { Misconduct } from '@wardkeep/protocol/internal';
 import type { GuardianNamer } from './waits.view.js';
 
 /** The choices of a manual settlement, each guardian's choice so far, and instructions. */

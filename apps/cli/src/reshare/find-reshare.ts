@@ -1,4 +1,4 @@
-import type { ConfigView, InvitationView, ReshareView } from '@wardkeep/protocol/internal';
+import type { ConfigView, InvitationView, ReshareView } from '@wardkeep/operator';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { CliError } from '../command/cli-error.js';
 import type { NodeConsole } from '../node/node-console.js';

@@ -1,6 +1,6 @@
 // @tier ci
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import type { ConfigView, InvitationView, ReshareView } from '@wardkeep/protocol/internal';
+import type { ConfigView, InvitationView, ReshareView } from '@wardkeep/operator';
 import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { createServer, type Server } from 'node:http';

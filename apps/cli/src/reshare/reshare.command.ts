@@ -1,12 +1,5 @@
-import {
-  type InvitationView,
-  parseCardBundle,
-  ProtocolError,
-  RESHARE_REASONS,
-  type ReshareRequest,
-  type ReshareView,
-  successorSize,
-} from '@wardkeep/protocol/internal';
+import type { InvitationView, ReshareRequest, ReshareView } from '@wardkeep/operator';
+import { parseCardBundle, ProtocolError, RESHARE_REASONS, successorSize } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';

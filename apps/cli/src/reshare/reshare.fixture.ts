@@ -1,4 +1,4 @@
-import type { ConfigView, ReshareView } from '@wardkeep/protocol/internal';
+import type { ConfigView, ReshareView } from '@wardkeep/operator';
 
 /** Names of the guardians of the examples, from index 1. */
 const NAMES = ['Ada', 'Bruno', 'Chen', 'Dora', 'Emil', 'Fay'];

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import type { ReshareView } from '@wardkeep/protocol/internal';
+import type { ReshareView } from '@wardkeep/operator';
 import { configWith, reshareWith } from './reshare.fixture.js';
 import { invitationLines, type DealingRate, dealingRateOf, proposedLines, reshareLines } from './reshare.view.js';
 

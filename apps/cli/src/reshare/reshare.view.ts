@@ -1,12 +1,12 @@
 import {
   type ConfigView,
-  FederationSize,
   type InvitationFailure,
   type InvitationView,
   RESHARE_STAGES,
   type ReshareStage,
   type ReshareView,
-} from '@wardkeep/protocol/internal';
+} from '@wardkeep/operator';
+import { FederationSize } from '@wardkeep/protocol/internal';
 import { configLines } from '../membership/config.view.js';
 import { SWITCHES } from '../membership/suite.view.js';
 import { formatDuration, formatTime } from '../terminal/time.js';

@@ -1,4 +1,4 @@
-import type { ReshareView } from '@wardkeep/protocol/internal';
+import type { ReshareView } from '@wardkeep/operator';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError, NodeError } from '../command/cli-error.js';

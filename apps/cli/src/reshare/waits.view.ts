@@ -1,4 +1,5 @@
-import type { LeftBehindBackup, ReshareView, ReshareWait, SourceProblem } from '@wardkeep/protocol/internal';
+import type { LeftBehindBackup, ReshareView, SourceProblem } from '@wardkeep/operator';
+import type { ReshareWait } from '@wardkeep/protocol/internal';
 import { formatTime } from '../terminal/time.js';
 
 export type GuardianNamer = (index: number) => string;

@@ -1,4 +1,4 @@
-import { KEY_SOURCES, type KeySourceView, MAX_UNSEAL_KEYS, type NewKeySource } from '@wardkeep/protocol/internal';
+import { KEY_SOURCES, type KeySourceView, MAX_UNSEAL_KEYS, type NewKeySource } from '@wardkeep/operator';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';

@@ -1,4 +1,4 @@
-import type { AdminBody, SealStatus } from '@wardkeep/protocol/internal';
+import type { AdminBody, SealStatus } from '@wardkeep/operator';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError, NodeError } from '../command/cli-error.js';

@@ -4,7 +4,7 @@ import {
   type EmergencyInput,
   type ShareFileReport,
 } from '@wardkeep/client/emergency';
-import { EARLY_FORMAT_GUIDE } from '@wardkeep/protocol/early-format';
+import { EARLY_FORMAT_GUIDE } from '@wardkeep/protocol/internal/early-format';
 import type { Command } from 'commander';
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';

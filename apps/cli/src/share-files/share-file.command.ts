@@ -3,7 +3,7 @@ import { mkdir, readFile, stat, writeFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { resolve, join } from 'node:path';
 import { encodeRescueSheet, parseNodeAddress, type ShareFileHeader, shareFileLock } from '@wardkeep/protocol/internal';
-import { EARLY_FORMAT_GUIDE, isEarlyExport } from '@wardkeep/protocol/early-format';
+import { EARLY_FORMAT_GUIDE, isEarlyExport } from '@wardkeep/protocol/internal/early-format';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';

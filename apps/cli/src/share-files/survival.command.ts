@@ -1,4 +1,5 @@
-import { isDeletionRisky, type SurvivalResponse } from '@wardkeep/protocol/internal';
+import type { SurvivalResponse } from '@wardkeep/operator';
+import { isDeletionRisky } from '@wardkeep/protocol/internal';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { CliError, NodeError } from '../command/cli-error.js';

@@ -1,10 +1,4 @@
-import type {
-  NewerFilesView,
-  OldFilesView,
-  SurvivalAnswer,
-  SurvivalResponse,
-  TrashView,
-} from '@wardkeep/protocol/internal';
+import type { NewerFilesView, OldFilesView, SurvivalAnswer, SurvivalResponse, TrashView } from '@wardkeep/operator';
 import { formatTime } from '../terminal/time.js';
 
 const BY_HAND =

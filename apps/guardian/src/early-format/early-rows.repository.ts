@@ -1,5 +1,5 @@
 // Reads the database of an early-format node. It never writes, and today's table definitions do not apply to it.
-import type { EarlyTable } from '@wardkeep/protocol/early-format';
+import type { EarlyTable } from '@wardkeep/protocol/internal/early-format';
 import { assertRows, kysely } from '../platform/database/index.js';
 import type { SqlExecutor } from '../platform/database/transaction.js';
 import { anySchema, pagesOf, queryRows } from '../platform/database/whole-tables.js';

@@ -1,4 +1,4 @@
-// The node's part of the early-format reader. The formats are in `@wardkeep/protocol/early-format`.
+// The node's part of the early-format reader. The formats are in `@wardkeep/protocol/internal/early-format`.
 import { cryptoReady, encodeBase64url } from '@wardkeep/crypto/internal';
 import { encryptShareFile, type ShareFileHeader, writeShareFile } from '@wardkeep/protocol/internal';
 import {
@@ -6,7 +6,7 @@ import {
   earlyExportHeader,
   earlyExportName,
   unwrapEarlyStorageKey,
-} from '@wardkeep/protocol/early-format';
+} from '@wardkeep/protocol/internal/early-format';
 import { SOFTWARE_VERSION } from '../modules/membership/software-version.js';
 import type { NewShareFile } from '../modules/share-files/share-file-writer.service.js';
 import { SystemClock } from '../platform/clock/clock.js';

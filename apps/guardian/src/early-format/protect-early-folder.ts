@@ -1,6 +1,6 @@
 // Keeps a restore from replacing the root key of an early-format node.
 import type { SecretBytes } from '@wardkeep/crypto/internal';
-import { EARLY_FORMAT_GUIDE } from '@wardkeep/protocol/early-format';
+import { EARLY_FORMAT_GUIDE } from '@wardkeep/protocol/internal/early-format';
 import type { NodeConfig } from '../platform/config/node-config.js';
 import { readUnmigrated } from '../platform/database/read-older.js';
 import { hasNodeKeys } from '../platform/keystore/node-key.repository.js';

@@ -4,13 +4,8 @@ import { join, resolve } from 'node:path';
 import { once } from 'node:events';
 import { type IncomingMessage, request } from 'node:http';
 import { json, text } from 'node:stream/consumers';
-import {
-  ADMIN_API,
-  type AdminBody,
-  type AdminRoute,
-  type ShareFileHeader,
-  type ShareFileNote,
-} from '@wardkeep/protocol/internal';
+import { ADMIN_API, type AdminBody, type AdminRoute, type ShareFileNote } from '@wardkeep/operator';
+import type { ShareFileHeader } from '@wardkeep/protocol/internal';
 import { FolderLock } from '../platform/config/folder-lock.js';
 import type { NodeConfig } from '../platform/config/node-config.js';
 import { writeNewFile } from '../platform/files/atomic-file.js';

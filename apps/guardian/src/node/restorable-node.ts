@@ -1,7 +1,8 @@
 import type { IncomingMessage, RequestListener } from 'node:http';
 import type { INestApplication } from '@nestjs/common';
 import { decodeBase64url, SecretBytes } from '@wardkeep/crypto/internal';
-import { ADMIN_API, openShareFile, type RestoreResult } from '@wardkeep/protocol/internal';
+import { ADMIN_API, type RestoreResult } from '@wardkeep/operator';
+import { openShareFile } from '@wardkeep/protocol/internal';
 import type { FileToRestore } from '../modules/share-files/adopt-copy.js';
 import { isRestorable } from '../modules/share-files/upload/restore-choices.js';
 import { RestoreUploadService, type UploadedFile } from '../modules/share-files/upload/restore-upload.service.js';

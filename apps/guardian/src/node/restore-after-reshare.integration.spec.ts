@@ -1,7 +1,7 @@
 // @tier ci
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import type { FederationStatus } from '@wardkeep/protocol/internal';
+import type { FederationStatus } from '@wardkeep/operator';
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import { AnnouncementRepository } from '../modules/membership/announcement.repository.js';
 import { FederationService } from '../modules/membership/federation.service.js';

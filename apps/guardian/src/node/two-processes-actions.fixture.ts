@@ -1,4 +1,4 @@
-import type { AdminRoute } from '@wardkeep/protocol/internal';
+import type { AdminRoute } from '@wardkeep/operator';
 
 /** The operator actions that each two-process test performs. A new admin route has to be added to one of the tests, and here. */
 export const COVERED = {

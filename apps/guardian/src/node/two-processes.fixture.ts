@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { createServer, request, type Server } from 'node:http';
 import { join } from 'node:path';
-import { ADMIN_ROUTES, type AdminRoute } from '@wardkeep/protocol/internal';
+import { ADMIN_API, type AdminRoute } from '@wardkeep/operator';
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import { FederationNode } from '../testing/test-federation.js';
 import type { TestResponse, CallOptions } from '../testing/test-node.js';
@@ -77,7 +77,7 @@ export class TwoProcesses {
 
   /** Sends an action to the console, or to the admin listener if it has headers. */
   attempt(name: AdminRoute, body?: unknown, { params = [], headers }: ActOptions = {}): Promise<TestResponse> {
-    const { method, path } = ADMIN_ROUTES[name];
+    const { method, path } = ADMIN_API[name];
     const filled = params.reduce<string>((text, value) => text.replace(/:\w+/, value), path);
     const node = this.other;
     this.#turn += 1;

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { ageRecipientOf, SecretBytes, systemRng } from '@wardkeep/crypto/internal';
-import { ADMIN_ROUTES, type AdminRoute } from '@wardkeep/protocol/internal';
+import { ADMIN_API, type AdminRoute } from '@wardkeep/operator';
 import { MEMORY_STORAGE_FORM, MemoryStorage } from '@wardkeep/testing';
 import { describeOnPostgres } from '@wardkeep/testing/describe-postgres';
 import { findFreePort } from '@wardkeep/testing/free-ports';
@@ -31,7 +31,7 @@ import { decideCases } from './two-processes-cases.fixture.js';
 
 describe('operator actions', () => {
   it('are all tested with two processes', () => {
-    const actions = Object.entries(ADMIN_ROUTES).flatMap(([name, { method }]) => (method === 'GET' ? [] : name));
+    const actions = Object.entries(ADMIN_API).flatMap(([name, { method }]) => (method === 'GET' ? [] : name));
     expect([...Object.values(COVERED).flat(), ...SINGLE_PROCESS].toSorted()).toEqual(actions.toSorted());
   });
 });

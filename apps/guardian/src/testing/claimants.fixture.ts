@@ -12,21 +12,21 @@ import {
   type SigningKey,
 } from '@wardkeep/crypto/internal';
 import {
+  type BackupOrigin,
   buildClaim,
+  type BuiltClaim,
   derivePathKeys,
   EMPTY_PLAN,
+  type InheritancePolicy,
   lookupId,
   normalizeIdentity,
   normalizeMemorable,
   OPERATOR_ROLES,
   parseLookupId,
-  sealBackup,
-  stretchMemorable,
-  type BackupOrigin,
-  type BuiltClaim,
-  type InheritancePolicy,
   type Plan,
+  sealBackup,
   type SealedBackup,
+  stretchMemorable,
 } from '@wardkeep/protocol/internal';
 import {
   buildFederation,

@@ -8,18 +8,18 @@ import {
   systemRng,
   utf8,
 } from '@wardkeep/crypto/internal';
+import type { VoteRequest } from '@wardkeep/operator';
 import {
   backupIdField,
   buildClaim,
+  type BuiltClaim,
   DEFAULT_INHERITANCE,
   digestField,
-  sealedDigest,
-  type BuiltClaim,
   type Heir,
   type InheritancePolicy,
   type SealedBackup,
+  sealedDigest,
   type StatementId,
-  type VoteRequest,
 } from '@wardkeep/protocol/internal';
 import { signAsClaimant } from '@wardkeep/testing';
 import { guessesOf } from '../modules/release/attempts/guesses.fixture.js';

@@ -1,4 +1,5 @@
-import { encodeBodyWhole, type SheetRestore } from '@wardkeep/protocol/internal';
+import type { SheetRestore } from '@wardkeep/operator';
+import { encodeBodyWhole } from '@wardkeep/protocol/internal';
 import { eventually } from './test-federation.js';
 import type { TestNode, TestResponse } from './test-node.js';
 

@@ -1,4 +1,4 @@
-import { startClient, type BrowserClient, type OperationName } from '@wardkeep/client/browser';
+import { type BrowserClient, startClient, type Operations } from '@wardkeep/client/browser';
 import { errorCode, loadWithNotice } from '@wardkeep/ui';
 
 type Operation = (...args: unknown[]) => Promise<unknown>;
@@ -14,7 +14,7 @@ function isNotLoaded(error: unknown): boolean {
 }
 
 /** Repeats a call only if no worker can have begun it. After a crash, the next call gets a new worker. */
-async function call(name: OperationName, args: unknown[]): Promise<unknown> {
+async function call(name: keyof Operations, args: unknown[]): Promise<unknown> {
   const { outcome } = await loadWithNotice(async () => {
     const client = current();
     const running = (client[name] as Operation)(...args);
@@ -33,7 +33,7 @@ let facade: BrowserClient | null = null;
 /** The page's single client, started in a worker on first use. Its calls wait until the worker has loaded. */
 export function portalClient(): BrowserClient {
   if (facade !== null) return facade;
-  const names = Object.keys(current()) as OperationName[];
+  const names = Object.keys(current()) as (keyof Operations)[];
   const operations = Object.fromEntries(names.map((name) => [name, (...args: unknown[]) => call(name, args)]));
   facade = {
     ...(operations as unknown as BrowserClient),

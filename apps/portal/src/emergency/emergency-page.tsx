@@ -7,7 +7,7 @@ import {
   ShareFileError,
   type ShareFileReport,
 } from '@wardkeep/client/emergency';
-import { isEarlyIdentity } from '@wardkeep/protocol/early-format';
+import { isEarlyIdentity } from '@wardkeep/protocol/internal/early-format';
 import { ErrorNotice, Icon, Page, useFormat } from '@wardkeep/ui';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,5 +1,5 @@
 import { Anchor, Text } from '@mantine/core';
-import { checkWebAssembly } from '@wardkeep/client/browser';
+import { checkWebAssembly } from '@wardkeep/client/internal';
 import { ErrorNotice } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link, useLocation } from 'react-router';

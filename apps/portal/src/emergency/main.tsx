@@ -1,4 +1,4 @@
-import '@wardkeep/protocol/polyfills';
+import '@wardkeep/protocol/internal/polyfills';
 import '@wardkeep/client/browser/no-eval';
 import { Box } from '@mantine/core';
 import { AppProviders, canRunApps, LanguageSwitch, startMessages, createQueries } from '@wardkeep/ui';

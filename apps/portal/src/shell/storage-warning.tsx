@@ -1,6 +1,6 @@
 import { Alert, Stack, Text } from '@mantine/core';
 import { useQuery } from '@tanstack/react-query';
-import { requestPersistence } from '@wardkeep/client/browser';
+import { requestPersistence } from '@wardkeep/client/internal';
 import { Icon, Boundary } from '@wardkeep/ui';
 import { lazy, useState } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,5 +1,5 @@
 /** Entry point of the worker. */
-import '@wardkeep/protocol/polyfills';
+import '@wardkeep/protocol/internal/polyfills';
 import './no-eval.js';
 import type { ChannelEnd } from './channel/rpc.js';
 import { serveClient } from './serve.js';

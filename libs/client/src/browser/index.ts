@@ -1,16 +1,13 @@
 /** Browser entry point: runs the client in a worker (`client.worker.js`) and keeps its state in IndexedDB. */
-export { withoutMetadata } from '../claimant/image-metadata.js';
 export { restoreBackups } from '../claimant/restore-backups.js';
 export { openItems } from '../executor/open-items.js';
 export { inviteVia } from '../federation/invite-via.js';
 export { namesOwnerAsHeir } from '../owner/life-events/own-heir.js';
-export { MAX_LABEL_LENGTH, toLabel } from '../owner/secret-label.js';
 export { checkSecret } from '../secrets/check-secret.js';
 export { checkSecretPhrase, generateSecretPhrase, type SecretPhraseCheck } from '../secrets/secret-phrase.js';
-export { connectClient, startClient, type BrowserClient, type CallOptions, type WorkerEnd } from './browser-client.js';
+export { startClient, type BrowserClient, type CallOptions } from './browser-client.js';
 export { BrowserError, type BrowserErrorCode } from './errors.js';
-export { type OperationName, type Operations } from './operations.js';
-export { browserSupport, checkWebAssembly, isModernBrowser, requestPersistence } from './support.js';
+export type { Operations } from './operations.js';
 export type {
   BackupOverview,
   ClaimOverview,
@@ -19,4 +16,3 @@ export type {
   JoinOverview,
 } from '../device/views.js';
 export type { FederationView, FoundFederationView } from '../device/federation-view.js';
-export * from './deprecated.js';

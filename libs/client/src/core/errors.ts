@@ -1,6 +1,6 @@
 /** Errors of whole operations. The class tells the caller what to do, and the code gives the reason. */
 // Every operation needs this file. In an entry point, the import would keep bundlers from splitting the library.
-import '@wardkeep/protocol/polyfills';
+import '@wardkeep/protocol/internal/polyfills';
 import type {
   AwaitedGuardians,
   ClosedStatus,

@@ -1,7 +1,7 @@
 /** Typed client for one guardian's public API. */
 import { type Rng, inSteps } from '@wardkeep/crypto/internal';
 import * as protocol from '@wardkeep/protocol/internal';
-import { refuseEarlyFederation } from '@wardkeep/protocol/early-format';
+import { refuseEarlyFederation } from '@wardkeep/protocol/internal/early-format';
 import type { ClientContext } from './context.js';
 import { InvalidAnswerError, UnreachableError } from './guardian-errors.js';
 import { problemOf, unverifiedError } from './response-errors.js';

@@ -1,6 +1,6 @@
 /** Derives the id under which a federation stores a person's backups. */
 import { decodeBase64url } from '@wardkeep/crypto/internal';
-import { earlyLookupIds } from '@wardkeep/protocol/early-format';
+import { earlyLookupIds } from '@wardkeep/protocol/internal/early-format';
 import {
   lookupId,
   normalizeIdentity,

@@ -22,7 +22,7 @@ import {
   type ShareFileHeader,
   type ShareRow,
 } from '@wardkeep/protocol/internal';
-import { isEarlyExport, readEarlyExport, type EarlyExport } from '@wardkeep/protocol/early-format';
+import { isEarlyExport, readEarlyExport, type EarlyExport } from '@wardkeep/protocol/internal/early-format';
 import * as z from 'zod';
 import { InputError } from '../core/index.js';
 import type { LookupIds } from './lookup-ids.js';

@@ -12,7 +12,7 @@ import {
   EarlyBackupError,
   isEarlyIdentity,
   openEarlyBackups,
-} from '@wardkeep/protocol/early-format';
+} from '@wardkeep/protocol/internal/early-format';
 import { ClientError, InputError } from '../core/index.js';
 import { textsToTry } from '../secrets/secret-phrase.js';
 import {

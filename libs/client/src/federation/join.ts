@@ -10,7 +10,7 @@ import {
   type UrlAnnouncement,
   federationIdField,
 } from '@wardkeep/protocol/internal';
-import { EarlyNodeError } from '@wardkeep/protocol/early-format';
+import { EarlyNodeError } from '@wardkeep/protocol/internal/early-format';
 import { confirmCurrent } from '../core/confirm-current.js';
 import {
   changeState,

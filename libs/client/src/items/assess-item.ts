@@ -6,7 +6,7 @@ import { findObstacle } from '../owner/enrolment/stored-enrolment.js';
 import { standingOf } from '../owner/health/standing.js';
 import { beneficiariesOf } from '../owner/life-events/beneficiary-effects.js';
 import type { ItemNames } from '../owner/life-events/same-person.js';
-import { policyOf, readPendingBeneficiaries } from '../owner/read-policy.js';
+import { openPolicy, readPendingBeneficiaries } from '../owner/read-policy.js';
 import {
   findAgreedVersion,
   isAgreed,
@@ -121,7 +121,7 @@ async function describe(
   version: ReportedVersion | null,
 ): Promise<Omit<OwnItem, 'status' | 'isOnDevice'>> {
   const { header, issuedAt } = (version?.manifest ?? parseEnvelopeOf(known.manifest, 'manifest')).body;
-  const policy = version && (await policyOf({ ...known, policy: version.policy }, owner));
+  const policy = version && (await openPolicy({ ...known, policy: version.policy }, owner));
   const people = policy && beneficiariesOf(policy);
   return {
     federationId: federation.federationId,

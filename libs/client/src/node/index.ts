@@ -1,5 +1,2 @@
-/** Node.js entry point: a file-based device store, and the removal of metadata from images. */
-export { withoutMetadata } from '../claimant/image-metadata.js';
+/** Node.js entry point: a device store in a folder. */
 export { fileStore } from './file-store.js';
-export { makeFolder } from './make-folder.js';
-export type * from './deprecated.js';

@@ -4,7 +4,7 @@ import type { BackupId, FederationId } from '@wardkeep/protocol/internal';
 import type { ClientContext } from '../core/index.js';
 import { withNewest, fetchBackupReport } from './enrolment/latest-version.js';
 import { openOwnBackup } from './owner-statement.js';
-import { type OwnPolicy, policyOf } from './read-policy.js';
+import { type OwnPolicy, openPolicy } from './read-policy.js';
 
 /** The newest policy of a backup, with the version that it belongs to. */
 export interface FetchedPolicy extends OwnPolicy {
@@ -38,5 +38,5 @@ export async function fetchPolicy(
   } = await fetchBackupReport(context, federation, owner, stored);
   const newest = withNewest(stored, latest);
   const isGone = status === 'deleted' || status === 'taken-over';
-  return { ...(await policyOf(newest, owner)), manifest: newest.manifest, ...(isGone && { gone: status }) };
+  return { ...(await openPolicy(newest, owner)), manifest: newest.manifest, ...(isGone && { gone: status }) };
 }

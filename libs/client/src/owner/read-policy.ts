@@ -54,7 +54,7 @@ export async function readPendingBeneficiaries(
   return plan?.executors.map(({ identity }) => identityInputOf(identity));
 }
 
-export async function policyOf(stored: Parameters<typeof readPlan>[0], owner: DeviceOwnerKey): Promise<OwnPolicy> {
+export async function openPolicy(stored: Parameters<typeof readPlan>[0], owner: DeviceOwnerKey): Promise<OwnPolicy> {
   const { number, issuedAt, paths } = parseEnvelopeOf(stored.policy, 'policy').body;
   return { number, issuedAt, paths, plan: await readPlan(stored, owner) };
 }
@@ -77,5 +77,5 @@ export async function readPolicy(
 ): Promise<OwnPolicy> {
   await cryptoReady();
   const { stored, owner } = await openOwnBackup(context, backupId, federationId);
-  return policyOf(stored, owner);
+  return openPolicy(stored, owner);
 }

@@ -5,7 +5,7 @@ import {
   EMPTY_PLAN,
   parseEnvelope,
   parseEnvelopeOf,
-  PUBLIC_ROUTES,
+  PUBLIC_API,
   verificationWords,
   type BackupId,
   type StatementId,
@@ -32,7 +32,7 @@ import {
   type ReleasingNodes,
 } from '../claimant/recovery/releasing-nodes.fixture.js';
 import { deviceOf, inviteTo } from '../federation/epoch-transition.fixture.js';
-import * as client from '../index.js';
+import * as client from '../internal.js';
 import { enrolledOwner } from './enrolled-owner.fixture.js';
 
 const founding = buildFederation({ guardians: 3 });
@@ -48,14 +48,14 @@ const evidence = [{ mediaType: 'application/pdf', bytes: new Uint8Array(300), na
 /** Only the newcomer has a mail server. */
 const newcomerMails: Fault = async (sent, next) => {
   const answer = await next(sent);
-  const isAsked = sent.url === `${NEWCOMER}${PUBLIC_ROUTES.checkUp.path}`;
+  const isAsked = sent.url === `${NEWCOMER}${PUBLIC_API.checkUp.path}`;
   return isAsked ? { ...answer, body: { ...(answer.body as object), mailCode: 'sent' } } : answer;
 };
 
 /** Before the first vote, a response about a claim holds nothing that reveals the epoch. */
 const undecided: Fault = async (sent, next) => {
   const answer = await next(sent);
-  if (sent.path !== PUBLIC_ROUTES.queryClaim.path || answer.status !== 200) return answer;
+  if (sent.path !== PUBLIC_API.queryClaim.path || answer.status !== 200) return answer;
   return { ...answer, body: { ...(answer.body as object), status: 'open', votes: [], backups: [] } };
 };
 
@@ -92,7 +92,7 @@ const stricter = (backupId: BackupId): client.PolicyChange => ({
 type Row = readonly [
   name: OperationName,
   /** Where the newcomer must be asked. */
-  route: keyof typeof PUBLIC_ROUTES,
+  route: keyof typeof PUBLIC_API,
   run: (device: client.ClientContext, backupId: BackupId) => Promise<unknown>,
   faults: readonly Fault[],
 ];
@@ -293,7 +293,7 @@ describe.each([
     ({ backupId } = enrolled);
     const store = client.memoryStore(enrolled.enrolled);
     await client.changeOwnerContact(deviceOf(store, holding.transport), { backupId, mail: 'anna@example.org' });
-    const cutOff = client.enrol(deviceOf(store, holding.transport, dropResponse(PUBLIC_ROUTES.commit.path)), request());
+    const cutOff = client.enrol(deviceOf(store, holding.transport, dropResponse(PUBLIC_API.commit.path)), request());
     await expect(cutOff).rejects.toThrowCode('TOO_FEW_GUARDIANS');
     owner = (await store.load())!;
     await holding.move(REPLACED);
@@ -324,7 +324,7 @@ describe.each([
     await run(device, backupId);
     const asked = transport.requests.slice(before).map(({ url }) => url);
     const { epoch } = (await client.openFederation(device)).config;
-    return { epoch, hasAskedNewcomer: asked.includes(`${NEWCOMER}${PUBLIC_ROUTES[route].path}`) };
+    return { epoch, hasAskedNewcomer: asked.includes(`${NEWCOMER}${PUBLIC_API[route].path}`) };
   }
 
   it('does not list those who left as unreachable', async () => {
@@ -354,7 +354,7 @@ describe.each([
 
   it('keeps an earlier join when only one guardian rejects it as outdated', async () => {
     const onlyFounder = drop(
-      ({ url, path }) => path === PUBLIC_ROUTES.carry.path && !url.startsWith(guardianAt(founding, 1).url),
+      ({ url, path }) => path === PUBLIC_API.carry.path && !url.startsWith(guardianAt(founding, 1).url),
     );
     const device = deviceOf(client.memoryStore(claimant), releasing.transport, ...network, onlyFounder);
     const [before] = (await client.readState(device)).joins!;

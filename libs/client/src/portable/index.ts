@@ -9,7 +9,6 @@ export type { HttpRequest, HttpResponse } from './host-transport.js';
 // The protocol package has no portable build, and a host that embeds the single file cannot import anything.
 export { CryptoError, decodeBase64url, encodeBase64url, fromUtf8, SecretBytes, utf8 } from '@wardkeep/crypto/internal';
 export {
-  assessMemorable,
   DEFAULT_INHERITANCE,
   EMPTY_PLAN,
   encodeFedimintWallet,

@@ -1,5 +1,5 @@
 /** Checks a secret before it is stored (docs/adr/versions.md). */
-import '@wardkeep/protocol/polyfills';
+import '@wardkeep/protocol/internal/polyfills';
 import { encodingOf } from '@wardkeep/protocol/internal';
 import { findFileWarnings } from './check-file.js';
 import { checkFedimintWallet, checkText, findCanonicalText, loadListsFor, MAX_TEXT_LENGTH } from './check-text.js';

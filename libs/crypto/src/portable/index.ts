@@ -7,10 +7,6 @@ import { ed25519 } from '@noble/curves/ed25519.js';
 import { finishLoading } from './globals.js';
 
 export * from '../internal.js';
-export * from '../deprecated.js';
-// Both entries have these names, and a name that two `export *` supply would be dropped.
-export { addPoints, invertScalar, multiplyScalars, scalarFromWide, subtractScalars } from '../group.js';
-export { hpkeOverhead } from '../hpke.js';
 export { decodeBase64url, encodeBase64url, utf8 } from './codecs.js';
 export * from './globals.js';
 export { timeSliced } from './time-slices.js';

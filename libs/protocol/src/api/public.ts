@@ -244,3 +244,9 @@ export type Problem = z.infer<typeof problemResponse>;
 /** POST /v1/enrolments/invite: whether an invite admits a new owner. If not, the response is the problem that staging would give. */
 export const checkInviteRequest = z.strictObject({ tokenKey: inviteUse.shape.tokenKey });
 export const checkInviteResponse = z.object({ status: z.literal('open') });
+
+/** GET /v1/portal: the portal files that a node serves, and their digest. */
+export interface PortalResponse {
+  readonly digest: string;
+  readonly files: readonly { readonly path: string; readonly sha256: string }[];
+}

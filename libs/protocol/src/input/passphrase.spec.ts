@@ -1,8 +1,8 @@
 // @tier ci
 import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
-import { keySourceRequest } from '../api/admin/seal.js';
-import { shareFileRequest } from '../api/admin/share-files.js';
+import { keySourceRequest } from '../../../operator/src/api/seal.js';
+import { shareFileRequest } from '../../../operator/src/api/share-files.js';
 import { normalizePassphrase, parseNewPassphrase } from './passphrase.js';
 
 describe('when a passphrase is chosen', () => {

@@ -198,33 +198,6 @@ export class FederationSize implements FederationSizeNumbers {
     return this.approvalThreshold === this.recoverThreshold ? parts : `${parts}, ${this.approvalThreshold} to approve`;
   }
 
-  /**
-   * @throws ProtocolError FEDERATION_SIZE_INVALID
-   * @deprecated Use `FederationSize.of`.
-   */
-  static parse(value: unknown): FederationSize {
-    const numbers = (value ?? {}) as Record<keyof FederationSizeNumbers, unknown>;
-    const read = (name: keyof FederationSizeNumbers): number =>
-      typeof numbers[name] === 'number' ? numbers[name] : NaN;
-    return FederationSize.of(read('guardians'), read('recoverThreshold'), read('approvalThreshold'));
-  }
-
-  /** @deprecated Use `guardians - recoverThreshold`. */
-  get tolerableLosses(): number {
-    return this.guardians - this.recoverThreshold;
-  }
-
-  /** @deprecated Check `maxGuesses`, `tolerableAbsences` and `tolerableLiars`. */
-  get isRecommended(): boolean {
-    return this.maxGuesses(1, 1) === 1 && this.tolerableAbsences >= 1 && this.tolerableLiars >= 1;
-  }
-
-  /** @deprecated Compare the results of `toJSON`. */
-  equals(other: FederationSizeNumbers): boolean {
-    const numbers = ['guardians', 'recoverThreshold', 'approvalThreshold'] as const;
-    return numbers.every((name) => this[name] === other[name]);
-  }
-
   toJSON(): FederationSizeNumbers {
     return {
       guardians: this.guardians,

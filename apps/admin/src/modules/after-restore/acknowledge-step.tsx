@@ -1,5 +1,5 @@
 import { Text } from '@mantine/core';
-import type { NewInstanceView } from '@wardkeep/protocol/internal';
+import type { NewInstanceView } from '@wardkeep/operator';
 import { useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Fold } from '../cases/fold.js';

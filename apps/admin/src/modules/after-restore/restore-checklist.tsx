@@ -1,5 +1,5 @@
 import { Stack, Text } from '@mantine/core';
-import type { FederationStatus, Outlook, RestoreStepId } from '@wardkeep/protocol/internal';
+import type { FederationStatus, Outlook, RestoreStepId } from '@wardkeep/operator';
 import { SectionCard } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { AcknowledgeStep } from './acknowledge-step.js';

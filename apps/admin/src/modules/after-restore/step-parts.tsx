@@ -1,5 +1,5 @@
 import { Button, List, Text } from '@mantine/core';
-import type { FederationStatus, Outlook } from '@wardkeep/protocol/internal';
+import type { FederationStatus, Outlook } from '@wardkeep/operator';
 import { Icon } from '@wardkeep/ui';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,7 +1,7 @@
 import { Button, PasswordInput, Stack, Text, TextInput } from '@mantine/core';
 import { useForm } from '@mantine/form';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
-import { type MeResponse, ownMailRequest, ownPasswordRequest } from '@wardkeep/protocol/internal';
+import { type MeResponse, ownMailRequest, ownPasswordRequest } from '@wardkeep/operator';
 import { AS_TYPED, ErrorNotice, Form, Icon, Page, SectionCard } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

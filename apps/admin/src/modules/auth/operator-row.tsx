@@ -1,5 +1,6 @@
 import { Badge, Button, Group, NativeSelect, Stack, Text } from '@mantine/core';
-import { OPERATOR_ROLES, type OperatorRole, type OperatorView } from '@wardkeep/protocol/internal';
+import type { OperatorView } from '@wardkeep/operator';
+import { OPERATOR_ROLES, type OperatorRole } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Hint, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,5 +1,5 @@
 import { Badge, Group, Text } from '@mantine/core';
-import type { PasskeyView } from '@wardkeep/protocol/internal';
+import type { PasskeyView } from '@wardkeep/operator';
 import { ErrorNotice, Hint, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useAction } from '../../api/use-action.js';

@@ -1,5 +1,5 @@
 import { startAuthentication, startRegistration } from '@simplewebauthn/browser';
-import type { AdminBody, WebauthnOptions } from '@wardkeep/protocol/internal';
+import type { AdminBody, WebauthnOptions } from '@wardkeep/operator';
 import { ApiError, call } from '../../api/request.js';
 
 type PasskeyProof = Pick<AdminBody<'logInByPasskey'>, 'challengeId' | 'response'>;

@@ -1,7 +1,7 @@
 import { Button, Stack, Text, TextInput } from '@mantine/core';
 import { useForm } from '@mantine/form';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
-import { passkeySetupOptions } from '@wardkeep/protocol/internal';
+import { passkeySetupOptions } from '@wardkeep/operator';
 import { AS_TYPED, ErrorNotice } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { validateWith } from '../../api/validate.js';

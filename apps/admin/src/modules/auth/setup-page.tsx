@@ -1,7 +1,7 @@
 import { Button, PasswordInput, Stack, Text, TextInput } from '@mantine/core';
 import { useForm } from '@mantine/form';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
-import { passkeySetupOptions, setupRequest, type SetupResponse } from '@wardkeep/protocol/internal';
+import { passkeySetupOptions, setupRequest, type SetupResponse } from '@wardkeep/operator';
 import { ErrorNotice, Hint, Page, SectionCard } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

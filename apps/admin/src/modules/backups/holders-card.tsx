@@ -1,5 +1,5 @@
 import { Alert, Table, Text } from '@mantine/core';
-import type { BackupHealthResponse, ReplicationView } from '@wardkeep/protocol/internal';
+import type { BackupHealthResponse, ReplicationView } from '@wardkeep/operator';
 import { Icon, SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useGuardianName } from './use-guardian-name.js';

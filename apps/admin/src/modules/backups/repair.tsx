@@ -1,5 +1,5 @@
 import { Button, Checkbox, Group, Progress, Text } from '@mantine/core';
-import type { BackupHealthResponse } from '@wardkeep/protocol/internal';
+import type { BackupHealthResponse } from '@wardkeep/operator';
 import { ErrorNotice, Icon, SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';

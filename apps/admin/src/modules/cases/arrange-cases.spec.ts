@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import type { CaseSummary } from '@wardkeep/protocol/internal';
+import type { CaseSummary } from '@wardkeep/operator';
 import { arrangeCases, type ColumnName, NEWEST_FIRST } from './arrange-cases.js';
 
 const CASES = [

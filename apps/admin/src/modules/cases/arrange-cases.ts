@@ -1,4 +1,4 @@
-import { CASE_STAGES, type CaseSummary, progressOfCase } from '@wardkeep/protocol/internal';
+import { CASE_STAGES, type CaseSummary, progressOfCase } from '@wardkeep/operator';
 
 /** Cases with a task come first, and the others by stage. */
 function rankOf(summary: CaseSummary): number {

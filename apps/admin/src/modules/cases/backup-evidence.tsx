@@ -1,5 +1,5 @@
 import { Alert, Fieldset, List, Stack, Text } from '@mantine/core';
-import type { CaseBackup, CaseView } from '@wardkeep/protocol/internal';
+import type { CaseBackup, CaseView } from '@wardkeep/operator';
 import { Icon, useFormat } from '@wardkeep/ui';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';

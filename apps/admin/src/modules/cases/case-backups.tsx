@@ -1,5 +1,5 @@
 import { Alert, Badge, Group, List, Stack, Text } from '@mantine/core';
-import type { CaseBackup, CaseView } from '@wardkeep/protocol/internal';
+import type { CaseBackup, CaseView } from '@wardkeep/operator';
 import { Hint, Icon, SectionCard, useFormat, useNow } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Fact } from '../../shell/facts.js';

@@ -1,5 +1,5 @@
 import { Button, Group, NativeSelect, Stack, Text, Textarea } from '@mantine/core';
-import { CASE_NOTES, type CaseView } from '@wardkeep/protocol/internal';
+import { CASE_NOTES, type CaseView } from '@wardkeep/operator';
 import { ErrorNotice, Form, Hint, SectionCard, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,6 +1,7 @@
 import { Alert, Badge, Button, Group, Stack, Text } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
-import { type CaseView, EVIDENCE_KINDS } from '@wardkeep/protocol/internal';
+import type { CaseView } from '@wardkeep/operator';
+import { EVIDENCE_KINDS } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Hint, Icon, SectionCard, useFormat, useSaving } from '@wardkeep/ui';
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,5 +1,5 @@
 import { Button, Text } from '@mantine/core';
-import { type CasesResponse, progressOfCase } from '@wardkeep/protocol/internal';
+import { type CasesResponse, progressOfCase } from '@wardkeep/operator';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 

@@ -1,4 +1,4 @@
-import { type CaseView, findRevocable } from '@wardkeep/protocol/internal';
+import { type CaseView, findRevocable } from '@wardkeep/operator';
 import { ErrorNotice, Page, UnsavedInputGuard, useNow } from '@wardkeep/ui';
 import { startTransition, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';

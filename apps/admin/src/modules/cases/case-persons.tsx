@@ -1,5 +1,6 @@
 import { Alert, Text } from '@mantine/core';
-import { type CaseView, encodeClaimCode, parseClaimContact } from '@wardkeep/protocol/internal';
+import type { CaseView } from '@wardkeep/operator';
+import { encodeClaimCode, parseClaimContact } from '@wardkeep/protocol/internal';
 import { CopyText, Icon, PublicWords, readableBirthDate, SectionCard, useFormat } from '@wardkeep/ui';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';

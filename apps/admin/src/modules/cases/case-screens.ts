@@ -1,11 +1,5 @@
-import {
-  type CaseKey,
-  type CaseTaskKind,
-  type CaseView,
-  isOpenQuestion,
-  LIMITS,
-  progressOfCase,
-} from '@wardkeep/protocol/internal';
+import { type CaseKey, type CaseTaskKind, type CaseView, isOpenQuestion, progressOfCase } from '@wardkeep/operator';
+import { LIMITS } from '@wardkeep/protocol/internal';
 import { backupsWithTask, isInReach, isUnderWay } from './case-state.js';
 
 /** A screen of one case, as the `show` parameter of its address names it. A flow about one item ends with that item's id. */

@@ -1,11 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import {
-  CASE_STAGES,
-  CASE_TASKS,
-  type CaseBackup,
-  type CaseView,
-  type HeirsRejectionCode,
-} from '@wardkeep/protocol/internal';
+import { CASE_STAGES, CASE_TASKS, type CaseBackup, type CaseView } from '@wardkeep/operator';
+import type { HeirsRejectionCode } from '@wardkeep/protocol/internal';
 import en from '../../messages/cases.en.json' with { type: 'json' };
 import { hasReleaseDate, isUnderWay, noonOf } from './case-state.js';
 

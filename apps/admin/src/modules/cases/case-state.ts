@@ -1,12 +1,6 @@
 /** Derives the case page's actions and messages from a case's status. */
-import {
-  type CaseBackup,
-  type CaseView,
-  findLookupGap,
-  isFinalClaimStatus,
-  LIMITS,
-  progressOfCase,
-} from '@wardkeep/protocol/internal';
+import { type CaseBackup, type CaseView, findLookupGap, progressOfCase } from '@wardkeep/operator';
+import { isFinalClaimStatus, LIMITS } from '@wardkeep/protocol/internal';
 
 /** Includes vetoed claims, because only an approver can override a stolen key. */
 export const isDecidable = ({ status }: Pick<CaseView, 'status'>): boolean => !isFinalClaimStatus(status);

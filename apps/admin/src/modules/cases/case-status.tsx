@@ -1,4 +1,4 @@
-import { type CaseView, knownWaitEnd } from '@wardkeep/protocol/internal';
+import { type CaseView, knownWaitEnd } from '@wardkeep/operator';
 import { Countdown, Hint, SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Fact } from '../../shell/facts.js';

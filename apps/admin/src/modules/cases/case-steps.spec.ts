@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import type { CaseView } from '@wardkeep/protocol/internal';
+import type { CaseView } from '@wardkeep/operator';
 import { caseSteps } from './case-steps.js';
 
 const entry = (id: string, receivedAt: number) => ({ id, receivedAt }) as CaseView['timeline'][number];

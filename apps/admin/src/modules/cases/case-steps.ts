@@ -1,4 +1,4 @@
-import { type CaseView, knownWaitEnd } from '@wardkeep/protocol/internal';
+import { type CaseView, knownWaitEnd } from '@wardkeep/operator';
 
 type Vote = CaseView['votes'][number];
 type Entry = CaseView['timeline'][number];

@@ -1,5 +1,5 @@
 import { Alert, Stack, Text } from '@mantine/core';
-import { type CaseView, progressOfCase } from '@wardkeep/protocol/internal';
+import { type CaseView, progressOfCase } from '@wardkeep/operator';
 import { Icon } from '@wardkeep/ui';
 import { useContext } from 'react';
 import { useTranslation } from 'react-i18next';

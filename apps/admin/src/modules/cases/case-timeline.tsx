@@ -1,5 +1,5 @@
 import { Button, Collapse, Group, Text } from '@mantine/core';
-import type { CaseView } from '@wardkeep/protocol/internal';
+import type { CaseView } from '@wardkeep/operator';
 import { Hint, SectionCard, useFormat } from '@wardkeep/ui';
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,5 +1,5 @@
 import { Button, Group, Stack, Text } from '@mantine/core';
-import { type CaseView, progressOfCase, knownWaitEnd } from '@wardkeep/protocol/internal';
+import { type CaseView, knownWaitEnd, progressOfCase } from '@wardkeep/operator';
 import { Hint, Icon, Page, SectionCard, useFormat, useNow } from '@wardkeep/ui';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';

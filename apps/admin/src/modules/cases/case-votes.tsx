@@ -1,5 +1,5 @@
 import { Badge, Group, Stack, Text } from '@mantine/core';
-import { type CaseView, NO_DOCUMENT } from '@wardkeep/protocol/internal';
+import { type CaseView, NO_DOCUMENT } from '@wardkeep/operator';
 import { Hint, SectionCard, useFormat } from '@wardkeep/ui';
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';

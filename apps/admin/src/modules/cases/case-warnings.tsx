@@ -1,5 +1,5 @@
 import { Alert } from '@mantine/core';
-import { type CaseView, progressOfCase } from '@wardkeep/protocol/internal';
+import { type CaseView, progressOfCase } from '@wardkeep/operator';
 import { Icon, useFormat, useNow } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';

@@ -1,5 +1,5 @@
 import { Alert, Fieldset, Group, Stack, Text } from '@mantine/core';
-import type { CaseView, CaseWill } from '@wardkeep/protocol/internal';
+import type { CaseView, CaseWill } from '@wardkeep/operator';
 import { Icon, readableDisplay, SectionCard, useFormat, useNow } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Fact } from '../../shell/facts.js';

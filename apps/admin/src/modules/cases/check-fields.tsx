@@ -1,5 +1,6 @@
 import { Checkbox, Radio, Stack, TextInput } from '@mantine/core';
-import { VOTE_METHODS, type VoteRequest, NO_DOCUMENT } from '@wardkeep/protocol/internal';
+import { NO_DOCUMENT, type VoteRequest } from '@wardkeep/operator';
+import { VOTE_METHODS } from '@wardkeep/protocol/internal';
 import { useTranslation } from 'react-i18next';
 import { Fold } from './fold.js';
 

@@ -1,5 +1,5 @@
 import { Alert, Stack, Text } from '@mantine/core';
-import type { ContestedClaim } from '@wardkeep/protocol/internal';
+import type { ContestedClaim } from '@wardkeep/operator';
 import { Icon, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';

@@ -1,5 +1,6 @@
 import { Alert, Radio, Stack, Text } from '@mantine/core';
-import { type CaseView, OTHER_PERSON_FINDINGS } from '@wardkeep/protocol/internal';
+import type { CaseView } from '@wardkeep/operator';
+import { OTHER_PERSON_FINDINGS } from '@wardkeep/protocol/internal';
 import { ConfirmByHold, ErrorNotice, Icon, useFormat, useNow } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

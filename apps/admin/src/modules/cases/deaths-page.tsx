@@ -1,5 +1,6 @@
 import { Button, Stack, Text, TextInput } from '@mantine/core';
-import { type DeathNoticeView, LIMITS, plainText } from '@wardkeep/protocol/internal';
+import type { DeathNoticeView } from '@wardkeep/operator';
+import { LIMITS, plainText } from '@wardkeep/protocol/internal';
 import {
   ConfirmByHold,
   ErrorNotice,

@@ -1,4 +1,4 @@
-import type { CaseBackup } from '@wardkeep/protocol/internal';
+import type { CaseBackup } from '@wardkeep/operator';
 import { useFormat, useNow } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Fact } from '../../shell/facts.js';

@@ -1,4 +1,5 @@
-import { findEvidenceType, type CaseView } from '@wardkeep/protocol/internal';
+import type { CaseView } from '@wardkeep/operator';
+import { findEvidenceType } from '@wardkeep/protocol/internal';
 
 type MediaType = CaseView['evidence'][number]['mediaType'];
 

@@ -1,5 +1,6 @@
 import { Button, Radio, Stack } from '@mantine/core';
-import { BIRTH_DATE_PROOFS, plainDate } from '@wardkeep/protocol/internal';
+import { BIRTH_DATE_PROOFS } from '@wardkeep/operator';
+import { plainDate } from '@wardkeep/protocol/internal';
 import { BirthDateInput, Hint } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { isDateTyped } from './identity-fields.js';

@@ -1,13 +1,13 @@
 import { Alert, NativeSelect, SimpleGrid, Text, TextInput } from '@mantine/core';
+import type { VoteRequest } from '@wardkeep/operator';
 import {
   CYRILLIC_LANGUAGES,
   type IdentityInput,
   isProtocolError,
   type NormalizedIdentity,
   normalizeIdentity,
-  plainText,
-  type VoteRequest,
   plainDate,
+  plainText,
 } from '@wardkeep/protocol/internal';
 import { AS_TYPED, BirthDateInput, Hint, Icon, useNow, ErrorNotice } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';

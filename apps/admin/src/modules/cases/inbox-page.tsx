@@ -1,5 +1,5 @@
 import { Box, Button, Chip, Group, Modal, Stack, Text, TextInput, UnstyledButton } from '@mantine/core';
-import { type CaseSummary, progressOfCase } from '@wardkeep/protocol/internal';
+import { type CaseSummary, progressOfCase } from '@wardkeep/operator';
 import { CopyText, EmptyState, ErrorNotice, Icon, Page, SectionCard, useFormat, useNow } from '@wardkeep/ui';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,5 +1,5 @@
 import { Alert, List, Text } from '@mantine/core';
-import type { CaseBackup } from '@wardkeep/protocol/internal';
+import type { CaseBackup } from '@wardkeep/operator';
 import { Icon, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { RenamedNotice } from './renamed-notice.js';

@@ -1,4 +1,4 @@
-import type { CaseSummary, CaseView } from '@wardkeep/protocol/internal';
+import type { CaseSummary, CaseView } from '@wardkeep/operator';
 import { readableDisplay, readableIdentity } from '@wardkeep/ui';
 
 /** @returns null if this guardian cannot read the name */

@@ -1,5 +1,5 @@
 import { Badge, Group } from '@mantine/core';
-import { type CaseStage, type CaseSummary, progressOfCase } from '@wardkeep/protocol/internal';
+import { type CaseStage, type CaseSummary, progressOfCase } from '@wardkeep/operator';
 import { useTranslation } from 'react-i18next';
 
 const COLORS: Readonly<Record<CaseStage, string>> = {

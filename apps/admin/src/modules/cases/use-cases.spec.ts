@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import type { CaseStage, CaseSummary } from '@wardkeep/protocol/internal';
+import type { CaseStage, CaseSummary } from '@wardkeep/operator';
 import { countOf, type FilterName, FILTERS } from './use-cases.js';
 
 const NAMES = Object.keys(FILTERS) as FilterName[];

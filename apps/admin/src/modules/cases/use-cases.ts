@@ -9,10 +9,10 @@ import {
   type CasesQuery,
   type CasesResponse,
   type CaseSummary,
-  isClosedStatus,
   isInCaseGroup,
   progressOfCase,
-} from '@wardkeep/protocol/internal';
+} from '@wardkeep/operator';
+import { isClosedStatus } from '@wardkeep/protocol/internal';
 import { call } from '../../api/request.js';
 
 /** The node's maximum page size. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import type { CaseView } from '@wardkeep/protocol/internal';
+import type { CaseView } from '@wardkeep/operator';
 import { nextChange } from './use-fresh-at.js';
 
 const caseOf = (delayEndsAt: number | null, expiresAt: number, releasableAt: number | null = null): CaseView =>

@@ -1,4 +1,4 @@
-import { caseReference } from '@wardkeep/protocol/internal';
+import { caseReference } from '@wardkeep/operator';
 import { ErrorNotice } from '@wardkeep/ui';
 import { Navigate, useSearchParams } from 'react-router';
 import { Loading } from '../../shell/loading.js';

@@ -1,6 +1,6 @@
 import { useLocalStorage } from '@mantine/hooks';
 import { type CardBundle, parseCardBundle } from '@wardkeep/protocol/internal';
-import { isEarlyCardBundle } from '@wardkeep/protocol/early-format';
+import { isEarlyCardBundle } from '@wardkeep/protocol/internal/early-format';
 
 /** A guardian card that this browser has verified. */
 export interface TakenCard {

@@ -1,4 +1,5 @@
-import { type ConfigView, FederationSize } from '@wardkeep/protocol/internal';
+import type { ConfigView } from '@wardkeep/operator';
+import { FederationSize } from '@wardkeep/protocol/internal';
 import { useTranslation } from 'react-i18next';
 import { Facts } from '../../shell/facts.js';
 import { SizeFacts } from './size-facts.js';

@@ -1,4 +1,4 @@
-import type { ConfigView, FederationStatus } from '@wardkeep/protocol/internal';
+import type { ConfigView, FederationStatus } from '@wardkeep/operator';
 
 /** This node's entry in a config. Undefined without a config, or after the node has left. */
 export const findSelf = (

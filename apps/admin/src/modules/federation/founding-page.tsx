@@ -1,5 +1,6 @@
 import { Alert, Button, Group, Radio, SimpleGrid, Stack, Text, Title } from '@mantine/core';
-import { type CardResponse, encodeCardCode, parseCardBundle, type ProposalView } from '@wardkeep/protocol/internal';
+import type { CardResponse, ProposalView } from '@wardkeep/operator';
+import { encodeCardCode, parseCardBundle } from '@wardkeep/protocol/internal';
 import {
   CopyText,
   ErrorNotice,

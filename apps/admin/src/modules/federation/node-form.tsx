@@ -1,6 +1,6 @@
 import { Button, Stack, TextInput } from '@mantine/core';
 import { useForm } from '@mantine/form';
-import { type CardResponse, nodeRequest, UNSET_NODE } from '@wardkeep/protocol/internal';
+import { type CardResponse, nodeRequest, UNSET_NODE } from '@wardkeep/operator';
 import { AS_TYPED, ErrorNotice } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useAction } from '../../api/use-action.js';

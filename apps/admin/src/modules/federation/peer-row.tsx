@@ -1,5 +1,6 @@
 import { Badge, Group, Stack, Text } from '@mantine/core';
-import { LIMITS, outageCauseOf, type PeerView } from '@wardkeep/protocol/internal';
+import { outageCauseOf, type PeerView } from '@wardkeep/operator';
+import { LIMITS } from '@wardkeep/protocol/internal';
 import { Hint, Icon, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Facts } from '../../shell/facts.js';

@@ -1,5 +1,5 @@
 import { Alert, Badge, Group, Progress, Stack, Text } from '@mantine/core';
-import type { ProposalView } from '@wardkeep/protocol/internal';
+import type { ProposalView } from '@wardkeep/operator';
 import { ErrorNotice, Hint, Icon, PublicWords, SectionCard } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useMe } from '../../api/queries.js';

@@ -1,6 +1,7 @@
 import { Alert, Button, Checkbox, Stack } from '@mantine/core';
 import { useForm } from '@mantine/form';
-import { type AdminBody, FederationSize, LIMITS, proposeRequest } from '@wardkeep/protocol/internal';
+import { type AdminBody, proposeRequest } from '@wardkeep/operator';
+import { FederationSize, LIMITS } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Icon } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useAction } from '../../api/use-action.js';

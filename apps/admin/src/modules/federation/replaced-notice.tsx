@@ -1,5 +1,5 @@
 import { Alert, Stack, Text } from '@mantine/core';
-import type { FederationStatus } from '@wardkeep/protocol/internal';
+import type { FederationStatus } from '@wardkeep/operator';
 import { Icon } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';

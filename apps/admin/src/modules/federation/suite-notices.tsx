@@ -1,5 +1,5 @@
 import { Alert } from '@mantine/core';
-import type { ConfigView } from '@wardkeep/protocol/internal';
+import type { ConfigView } from '@wardkeep/operator';
 import { Hint, Icon, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useFederation } from '../../api/queries.js';

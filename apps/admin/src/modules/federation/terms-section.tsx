@@ -1,6 +1,6 @@
 import { Alert, Button, Group, Stack, Text } from '@mantine/core';
 import { useForm } from '@mantine/form';
-import { type ConfigView, type TermsProposalView, termsRequest } from '@wardkeep/protocol/internal';
+import { type ConfigView, type TermsProposalView, termsRequest } from '@wardkeep/operator';
 import { ConfirmByHold, ErrorNotice, Hint, Icon, SectionCard, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

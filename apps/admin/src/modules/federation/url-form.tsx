@@ -1,5 +1,5 @@
 import { Button, Stack, Text, TextInput } from '@mantine/core';
-import { urlsRequest } from '@wardkeep/protocol/internal';
+import { urlsRequest } from '@wardkeep/operator';
 import { AS_TYPED, ErrorNotice, Form } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,5 +1,5 @@
 import { Alert, Button, Stack, Text, TextInput } from '@mantine/core';
-import type { ConfigView, WindingDownView } from '@wardkeep/protocol/internal';
+import type { ConfigView, WindingDownView } from '@wardkeep/operator';
 import { ConfirmByHold, ErrorNotice, Icon, SectionCard, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

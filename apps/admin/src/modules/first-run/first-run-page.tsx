@@ -1,5 +1,5 @@
 import { Alert, Anchor, Button, Stack, Text } from '@mantine/core';
-import type { CardResponse, FirstRunStep } from '@wardkeep/protocol/internal';
+import type { CardResponse, FirstRunStep } from '@wardkeep/operator';
 import { ErrorNotice, Hint, Icon, Page, SectionCard } from '@wardkeep/ui';
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';

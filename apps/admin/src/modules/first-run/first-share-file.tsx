@@ -1,5 +1,5 @@
 import { Alert, Button, Text } from '@mantine/core';
-import type { CopiesResponse } from '@wardkeep/protocol/internal';
+import type { CopiesResponse } from '@wardkeep/operator';
 import { ErrorNotice, Icon } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,7 +1,8 @@
 import { Alert, Button, Collapse, Group, NativeSelect, SimpleGrid, Text, TextInput } from '@mantine/core';
 import { useDebouncedValue } from '@mantine/hooks';
 import { useInfiniteQuery, useMutation } from '@tanstack/react-query';
-import { ADMIN_API, type LogResponse, STATEMENT_SCHEMAS } from '@wardkeep/protocol/internal';
+import { ADMIN_API, type LogResponse } from '@wardkeep/operator';
+import { STATEMENT_SCHEMAS } from '@wardkeep/protocol/internal';
 import { EmptyState, ErrorNotice, Hint, Icon, Page, SectionCard, useFormat, useSaving } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,5 +1,6 @@
 import { decodeBase64url, equalBytes, MerkleFrontier, utf8, verifyCheckpoint } from '@wardkeep/crypto/internal';
-import { isSignedBy, logExportLine, parseEnvelope } from '@wardkeep/protocol/internal';
+import { logExportLine } from '@wardkeep/operator';
+import { isSignedBy, parseEnvelope } from '@wardkeep/protocol/internal';
 
 export interface LogVerdict {
   readonly size: number;

@@ -1,5 +1,5 @@
 import { Anchor, Stack, Text } from '@mantine/core';
-import type { SurvivalResponse } from '@wardkeep/protocol/internal';
+import type { SurvivalResponse } from '@wardkeep/operator';
 import { ErrorNotice, Page, SectionCard } from '@wardkeep/ui';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,5 +1,5 @@
 import { Badge, Button, Group, Stack, Text } from '@mantine/core';
-import { type ConditionId, CONDITIONS, type ConditionView, outageCauseOf } from '@wardkeep/protocol/internal';
+import { type ConditionId, CONDITIONS, type ConditionView, outageCauseOf } from '@wardkeep/operator';
 import { Icon, SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';

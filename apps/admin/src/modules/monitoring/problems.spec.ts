@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { type ConditionId, CONDITIONS, type ConditionView } from '@wardkeep/protocol/internal';
+import { type ConditionId, CONDITIONS, type ConditionView } from '@wardkeep/operator';
 import { listProblems } from './problems.js';
 
 const FACTS = { detail: '', guardians: [2], count: null, at: null, since: 1, isClearing: false };

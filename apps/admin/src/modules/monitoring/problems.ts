@@ -6,7 +6,7 @@ import {
   type ConditionView,
   OUTAGE_CONDITION_IDS,
   type RestoreStepId,
-} from '@wardkeep/protocol/internal';
+} from '@wardkeep/operator';
 
 const REPAIR_IDS: readonly ConditionId[] = ['damaged-backups', 'under-replicated-backups'];
 const RANKS = { critical: 0, warning: 2, clearing: 6 } as const;

@@ -1,5 +1,5 @@
 import { Alert, Text } from '@mantine/core';
-import type { Outlook } from '@wardkeep/protocol/internal';
+import type { Outlook } from '@wardkeep/operator';
 import { Icon, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 

@@ -1,5 +1,5 @@
 import { Anchor, Progress, Table, Text } from '@mantine/core';
-import type { MembersResponse } from '@wardkeep/protocol/internal';
+import type { MembersResponse } from '@wardkeep/operator';
 import { SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';

@@ -1,5 +1,5 @@
 import { Button, Stack, TextInput } from '@mantine/core';
-import { ownMailRequest } from '@wardkeep/protocol/internal';
+import { ownMailRequest } from '@wardkeep/operator';
 import { AS_TYPED, ErrorNotice, Form, SectionCard } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

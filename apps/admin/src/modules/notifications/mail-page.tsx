@@ -1,5 +1,5 @@
 import { Alert, Stack, Text } from '@mantine/core';
-import type { MailQueue, MailResponse } from '@wardkeep/protocol/internal';
+import type { MailQueue, MailResponse } from '@wardkeep/operator';
 import { ErrorNotice, Icon, Page, SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useAdminQuery } from '../../api/queries.js';

@@ -1,5 +1,5 @@
 import { expect, it } from '@jest/globals';
-import { findBlockingMailProvider } from '@wardkeep/protocol/internal';
+import { findBlockingMailProvider } from '@wardkeep/operator';
 import { MAIL_PROVIDERS } from './mail-providers.js';
 
 it('suggests no provider that is known to drop warnings', () => {

@@ -8,7 +8,7 @@ import {
   mailRequest,
   type MailResponse,
   mailTestRequest,
-} from '@wardkeep/protocol/internal';
+} from '@wardkeep/operator';
 import { AS_TYPED, errorDetail, ErrorNotice, Form, Icon, SectionCard } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,7 +1,7 @@
 import { Alert, Button, Code, Group, List, NativeSelect, PasswordInput, Stack, TextInput } from '@mantine/core';
 import { useForm } from '@mantine/form';
 import { systemRng } from '@wardkeep/crypto/internal';
-import { ntfyRequest, type NtfyResponse } from '@wardkeep/protocol/internal';
+import { ntfyRequest, type NtfyResponse } from '@wardkeep/operator';
 import { AS_TYPED, CopyText, ErrorNotice, Icon, type Language, LANGUAGES, SectionCard } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,5 +1,5 @@
 import { Alert, Button, Code, Group, Stack, Text, TextInput } from '@mantine/core';
-import { webhookRequest, type WebhookResponse } from '@wardkeep/protocol/internal';
+import { webhookRequest, type WebhookResponse } from '@wardkeep/operator';
 import { AS_TYPED, ErrorNotice, Form, SectionCard, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,5 +1,6 @@
 import { Alert, Text } from '@mantine/core';
-import { FederationSize, type InvitationView } from '@wardkeep/protocol/internal';
+import type { InvitationView } from '@wardkeep/operator';
+import { FederationSize } from '@wardkeep/protocol/internal';
 import { Hint, Icon, PublicWords, SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useAction } from '../../api/use-action.js';

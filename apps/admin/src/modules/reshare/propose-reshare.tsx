@@ -1,6 +1,7 @@
 import { Alert, Badge, Button, Checkbox, Group, Radio, Stack, Title } from '@mantine/core';
 import { useForm } from '@mantine/form';
-import { type ConfigView, FederationSize, type PeerView, RESHARE_REASONS } from '@wardkeep/protocol/internal';
+import type { ConfigView, PeerView } from '@wardkeep/operator';
+import { FederationSize, RESHARE_REASONS } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Icon, SectionCard } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useSearchParams } from 'react-router';

@@ -1,5 +1,5 @@
 import { Alert, Checkbox, List, Radio, Stack, Text } from '@mantine/core';
-import type { ReshareView } from '@wardkeep/protocol/internal';
+import type { ReshareView } from '@wardkeep/operator';
 import { ConfirmByHold, ErrorNotice, Icon, PublicWords, SectionCard, useFormat, Verbatim } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

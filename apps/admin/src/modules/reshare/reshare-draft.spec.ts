@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import type { ConfigView } from '@wardkeep/protocol/internal';
+import type { ConfigView } from '@wardkeep/operator';
 import type { TakenCard } from '../federation/card-draft.js';
 import { changesOf, type ReshareDraft, requestOf, usualThresholds } from './reshare-draft.js';
 

@@ -1,9 +1,5 @@
-import {
-  type ConfigView,
-  type FederationSize,
-  type ReshareRequest,
-  successorThresholds,
-} from '@wardkeep/protocol/internal';
+import type { ConfigView, ReshareRequest } from '@wardkeep/operator';
+import { type FederationSize, successorThresholds } from '@wardkeep/protocol/internal';
 import type { TakenCard } from '../federation/card-draft.js';
 import { sizeOf, type Thresholds, thresholdsOf, type ThresholdsDraft } from '../federation/thresholds.js';
 

@@ -1,5 +1,5 @@
 import { Alert, Button, Group, List, Stack, Text } from '@mantine/core';
-import type { ReshareView } from '@wardkeep/protocol/internal';
+import type { ReshareView } from '@wardkeep/operator';
 import { Icon, useFormat, useSaving } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useNames } from './use-names.js';

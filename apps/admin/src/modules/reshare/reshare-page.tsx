@@ -1,5 +1,5 @@
 import { Alert, Button, Text } from '@mantine/core';
-import type { ReshareView } from '@wardkeep/protocol/internal';
+import type { ReshareView } from '@wardkeep/operator';
 import { ErrorNotice, Icon, Page, UnsavedInputGuard } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,5 +1,6 @@
 import { Alert, Code, List, ScrollArea, Stack, Text } from '@mantine/core';
-import { type ConfigView, FederationSize, type ReshareView } from '@wardkeep/protocol/internal';
+import type { ConfigView, ReshareView } from '@wardkeep/operator';
+import { FederationSize } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Icon, SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useFederation } from '../../api/queries.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import type { ReshareView } from '@wardkeep/protocol/internal';
+import type { ReshareView } from '@wardkeep/operator';
 import { guardiansBefore, hasSay, isErased, isJoining, isWaitingFor, paceOf, progressOf } from './reshare-progress.js';
 
 /** Guardian 4 of four leaves, and 5 joins. */

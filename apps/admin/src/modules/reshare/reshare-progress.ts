@@ -1,9 +1,4 @@
-import {
-  type FederationStatus,
-  RESHARE_STAGES,
-  type ReshareStage,
-  type ReshareView,
-} from '@wardkeep/protocol/internal';
+import { type FederationStatus, RESHARE_STAGES, type ReshareStage, type ReshareView } from '@wardkeep/operator';
 import { findSelf } from '../federation/find-self.js';
 
 export const RESHARE_STEPS = RESHARE_STAGES.filter((stage) => stage !== 'aborted');
@@ -35,7 +30,7 @@ export const hasSay = ({ leaving }: Pick<ReshareView, 'leaving'>, { self, config
 export const isJoining = (view: ReshareView, membership: Membership): boolean =>
   isUnderWay(view) && view.joining.some((index) => index === membership.self) && !hasSay(view, membership);
 
-export { isReshareWaitingFor as isWaitingFor } from '@wardkeep/protocol/internal';
+export { isReshareWaitingFor as isWaitingFor } from '@wardkeep/operator';
 
 /** Whether the reshare is complete and every outgoing guardian has destroyed its old keys. */
 export const isErased = (view: ReshareView): boolean =>

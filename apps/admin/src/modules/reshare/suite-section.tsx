@@ -1,5 +1,5 @@
 import { Button, Text } from '@mantine/core';
-import type { ConfigView } from '@wardkeep/protocol/internal';
+import type { ConfigView } from '@wardkeep/operator';
 import { ErrorNotice, Hint, SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useNavigate } from 'react-router';

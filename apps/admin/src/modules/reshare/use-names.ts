@@ -1,4 +1,4 @@
-import type { ReshareView } from '@wardkeep/protocol/internal';
+import type { ReshareView } from '@wardkeep/operator';
 import { useAdminQuery } from '../../api/queries.js';
 import { guardianName } from '../federation/find-self.js';
 

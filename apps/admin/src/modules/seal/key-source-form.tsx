@@ -6,7 +6,7 @@ import {
   type KeySourceResponse,
   type KeySourceView,
   MAX_UNSEAL_KEYS,
-} from '@wardkeep/protocol/internal';
+} from '@wardkeep/operator';
 import { ErrorNotice, Form } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

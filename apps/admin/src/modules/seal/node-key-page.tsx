@@ -1,5 +1,5 @@
 import { Alert, Button, Group, Stack, Text, Title } from '@mantine/core';
-import type { KeySourceKind, KeySourceResponse, KeySourceView } from '@wardkeep/protocol/internal';
+import type { KeySourceKind, KeySourceResponse, KeySourceView } from '@wardkeep/operator';
 import { ConfirmByHold, CopyText, ErrorNotice, Form, Hint, Icon, Page, QrCode, SectionCard } from '@wardkeep/ui';
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,5 +1,6 @@
 import { PasswordInput, Stack } from '@mantine/core';
-import { findPassphraseFault, type KeySourceKind } from '@wardkeep/protocol/internal';
+import type { KeySourceKind } from '@wardkeep/operator';
+import { findPassphraseFault } from '@wardkeep/protocol/internal';
 import { QrReader } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 

@@ -1,6 +1,6 @@
 import { Alert, Button, Progress, Stack, Text } from '@mantine/core';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
-import type { SealStatus } from '@wardkeep/protocol/internal';
+import type { SealStatus } from '@wardkeep/operator';
 import { errorCode, ErrorNotice, Form, Hint, Icon, Page } from '@wardkeep/ui';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';

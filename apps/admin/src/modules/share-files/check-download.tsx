@@ -1,6 +1,6 @@
 import { Alert, Button, Checkbox, FileButton, Progress, Text } from '@mantine/core';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
-import type { CheckedDownload } from '@wardkeep/protocol/internal';
+import type { CheckedDownload } from '@wardkeep/operator';
 import { ErrorNotice, Icon, SectionCard, useFormat } from '@wardkeep/ui';
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';

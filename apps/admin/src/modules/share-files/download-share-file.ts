@@ -1,5 +1,5 @@
 import { encodeHex } from '@wardkeep/crypto/internal';
-import type { AdminBody } from '@wardkeep/protocol/internal';
+import type { AdminBody } from '@wardkeep/operator';
 import { send } from '../../api/request.js';
 
 const nameOf = (response: Response): string =>

@@ -1,4 +1,4 @@
-import type { ShareFilesResponse } from '@wardkeep/protocol/internal';
+import type { ShareFilesResponse } from '@wardkeep/operator';
 import { useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { areCounted } from './copies/copy-state.js';

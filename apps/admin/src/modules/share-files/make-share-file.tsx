@@ -1,6 +1,6 @@
 import { Alert, Button, Checkbox, List, Stack } from '@mantine/core';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
-import { shareFileRequest } from '@wardkeep/protocol/internal';
+import { shareFileRequest } from '@wardkeep/operator';
 import { ErrorNotice, Form, Icon, SectionCard, useSaving } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -13,13 +13,8 @@ import {
   TextInput,
 } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
-import {
-  isNodeUrl,
-  type RescueSheet,
-  type RestoreChoices,
-  type RestoreResult,
-  UNSET_NODE,
-} from '@wardkeep/protocol/internal';
+import { type RestoreChoices, type RestoreResult, UNSET_NODE } from '@wardkeep/operator';
+import { isNodeUrl, type RescueSheet } from '@wardkeep/protocol/internal';
 import { AS_TYPED, ErrorNotice, Form, Hint, Icon, Page, useFormat } from '@wardkeep/ui';
 import { type ReactNode, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,11 +1,11 @@
 /** Works out what a chosen share file needs, and what the node may learn of a rescue sheet. */
 import { ageRecipientOf, decodeBase64url, encodeBase64url } from '@wardkeep/crypto/internal';
+import type { SheetRestore } from '@wardkeep/operator';
 import {
   type RescueSheet,
   SHARE_FILE_START_BYTES,
   shareFileLock,
   type ShareFileLock,
-  type SheetRestore,
   unwrapShareFileKey,
 } from '@wardkeep/protocol/internal';
 import { ApiError } from '../../api/request.js';

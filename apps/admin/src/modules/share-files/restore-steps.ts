@@ -1,4 +1,4 @@
-import type { ShareFilesResponse } from '@wardkeep/protocol/internal';
+import type { ShareFilesResponse } from '@wardkeep/operator';
 
 type Setup = ShareFilesResponse['setup'];
 

@@ -1,5 +1,5 @@
 import { Alert, Button, List, Stack, Text } from '@mantine/core';
-import type { RestoreResult } from '@wardkeep/protocol/internal';
+import type { RestoreResult } from '@wardkeep/operator';
 import { CopyText, Icon, Page, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 

@@ -1,7 +1,8 @@
 import { Alert, Button, Code, Group, List, Stack, Text } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
 import { encodeHex, sha256 } from '@wardkeep/crypto/internal';
-import { OPENER_FILES, type ShareFilesResponse } from '@wardkeep/protocol/internal';
+import type { ShareFilesResponse } from '@wardkeep/operator';
+import { OPENER_FILES } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Icon, Page, SectionCard, useSaving } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useAdminQuery, useFederation } from '../../api/queries.js';

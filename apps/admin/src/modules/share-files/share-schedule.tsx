@@ -1,5 +1,5 @@
 import { Button, Group, SimpleGrid, Stack, TextInput } from '@mantine/core';
-import { type ShareFilesResponse, shareScheduleRequest } from '@wardkeep/protocol/internal';
+import { type ShareFilesResponse, shareScheduleRequest } from '@wardkeep/operator';
 import { AS_TYPED, ErrorNotice, Form, SectionCard } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

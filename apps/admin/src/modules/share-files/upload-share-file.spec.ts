@@ -1,5 +1,6 @@
 import { afterEach, describe, expect, it } from '@jest/globals';
-import { decodeFrame, RESTORE_PIECE_BYTES } from '@wardkeep/protocol/internal';
+import { RESTORE_PIECE_BYTES } from '@wardkeep/operator';
+import { decodeFrame } from '@wardkeep/protocol/internal';
 import { finishUpload, startUpload } from './upload-share-file.js';
 
 const header = {

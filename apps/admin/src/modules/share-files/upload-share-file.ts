@@ -6,8 +6,8 @@ import {
   type RestoreResult,
   type RestoreStatus,
   type SheetRestore,
-  toAsciiDigits,
-} from '@wardkeep/protocol/internal';
+} from '@wardkeep/operator';
+import { toAsciiDigits } from '@wardkeep/protocol/internal';
 import { ApiError, call, send } from '../../api/request.js';
 
 /** Longer than the node waits for a piece: committing a large database can keep it from responding for minutes. */

@@ -1,5 +1,6 @@
 import { Alert, List, Stack, Text } from '@mantine/core';
-import { isDeletionRisky, type OldFilesView } from '@wardkeep/protocol/internal';
+import type { OldFilesView } from '@wardkeep/operator';
+import { isDeletionRisky } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Icon, SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useMe } from '../../api/queries.js';

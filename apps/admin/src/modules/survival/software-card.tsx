@@ -1,5 +1,5 @@
 import { Text } from '@mantine/core';
-import type { SurvivalResponse } from '@wardkeep/protocol/internal';
+import type { SurvivalResponse } from '@wardkeep/operator';
 import { SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 

@@ -1,5 +1,5 @@
 import { List, Text } from '@mantine/core';
-import type { SurvivalAnswer } from '@wardkeep/protocol/internal';
+import type { SurvivalAnswer } from '@wardkeep/operator';
 import { SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 

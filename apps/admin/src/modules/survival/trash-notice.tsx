@@ -1,5 +1,5 @@
 import { Alert, List, Stack, Text } from '@mantine/core';
-import type { SurvivalResponse, TrashView } from '@wardkeep/protocol/internal';
+import type { SurvivalResponse, TrashView } from '@wardkeep/operator';
 import { Hint, Icon } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useAdminQuery } from '../../api/queries.js';

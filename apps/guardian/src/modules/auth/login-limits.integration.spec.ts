@@ -1,6 +1,6 @@
 // @tier full
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import { ADMIN_ROUTES, type AdminRoute } from '@wardkeep/protocol/internal';
+import { ADMIN_API, type AdminRoute } from '@wardkeep/operator';
 import { FakeClock } from '../../testing/fake-clock.js';
 import { TestBrowser, TWO_LISTENERS } from '../../testing/test-browser.js';
 import { startTestNode, type TestNode } from '../../testing/test-node.js';
@@ -127,7 +127,7 @@ describe('a cookie login', () => {
     const asking = async (headers = {}): Promise<AdminRoute[]> => {
       const outcomes = await Promise.all(
         [...names, 'createInvite' as const].map(async (name) => {
-          const { method, path } = ADMIN_ROUTES[name];
+          const { method, path } = ADMIN_API[name];
           const outcome = await laptop.outcome(method, path.replace('/admin/v1', '').replace(/:\w+/, 'x'), {}, headers);
           return outcome === 'STEP_UP_REQUIRED' ? [name] : [];
         }),

@@ -12,7 +12,7 @@ import {
   type SetupResponse,
   type StepUpRequest,
   type StepUpResponse,
-} from '@wardkeep/protocol/internal';
+} from '@wardkeep/operator';
 import type { Request, Response } from 'express';
 import {
   callerOf,

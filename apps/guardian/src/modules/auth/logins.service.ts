@@ -1,7 +1,7 @@
 import { createHash, randomUUID } from 'node:crypto';
 import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
 import { decodeBase64url, encodeBase64url, type Rng } from '@wardkeep/crypto/internal';
-import type { LoginResponse } from '@wardkeep/protocol/internal';
+import type { LoginResponse } from '@wardkeep/operator';
 import type { Request, Response } from 'express';
 import { AuditRepository } from '../../platform/audit/audit.repository.js';
 import { Clock } from '../../platform/clock/clock.js';

@@ -10,7 +10,7 @@ import {
   type PasskeyView,
   type RestoreReviewRequest,
   type RestoreReviewResponse,
-} from '@wardkeep/protocol/internal';
+} from '@wardkeep/operator';
 import { type AuditLine, AuditRepository } from '../../platform/audit/audit.repository.js';
 import { Operator, type OperatorCaller, Route } from '../../platform/http/index.js';
 import { OperatorsService } from './operators.service.js';

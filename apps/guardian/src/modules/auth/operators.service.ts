@@ -3,11 +3,11 @@ import type {
   MeResponse,
   NewOperator,
   OperatorReset,
-  OperatorRole,
   OperatorView,
   OwnPasswordRequest,
   RestoreReviewResponse,
-} from '@wardkeep/protocol/internal';
+} from '@wardkeep/operator';
+import type { OperatorRole } from '@wardkeep/protocol/internal';
 import { AuditRepository } from '../../platform/audit/audit.repository.js';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';

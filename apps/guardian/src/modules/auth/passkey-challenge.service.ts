@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { encodeBase64url, hmacSha256, type Rng, utf8 } from '@wardkeep/crypto/internal';
-import type { WebauthnOptions } from '@wardkeep/protocol/internal';
+import type { WebauthnOptions } from '@wardkeep/operator';
 import { Clock } from '../../platform/clock/clock.js';
 import { RNG } from '../../platform/clock/rng.js';
 import type { Tx } from '../../platform/database/index.js';

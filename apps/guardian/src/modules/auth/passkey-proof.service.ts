@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { PasskeyProof, WebauthnOptions } from '@wardkeep/protocol/internal';
+import type { PasskeyProof, WebauthnOptions } from '@wardkeep/operator';
 import type { Request } from 'express';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';

@@ -9,7 +9,7 @@ import {
   type PasskeySetupOptions,
   type PasskeyView,
   type WebauthnOptions,
-} from '@wardkeep/protocol/internal';
+} from '@wardkeep/operator';
 import type { Request, Response } from 'express';
 import {
   LoginCookieService,

@@ -6,7 +6,7 @@ import type {
   PasskeySetupOptions,
   PasskeyView,
   WebauthnOptions,
-} from '@wardkeep/protocol/internal';
+} from '@wardkeep/operator';
 import { AuditRepository } from '../../platform/audit/audit.repository.js';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database, type Tx } from '../../platform/database/index.js';

@@ -1,12 +1,7 @@
 import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
 import type { Rng } from '@wardkeep/crypto/internal';
-import {
-  type OperatorRole,
-  type PasskeySetupOptions,
-  type SetupCodeQuery,
-  type SetupRequest,
-  verifyCard,
-} from '@wardkeep/protocol/internal';
+import type { PasskeySetupOptions, SetupCodeQuery, SetupRequest } from '@wardkeep/operator';
+import { type OperatorRole, verifyCard } from '@wardkeep/protocol/internal';
 import { AuditRepository } from '../../platform/audit/audit.repository.js';
 import { Clock } from '../../platform/clock/clock.js';
 import { RNG } from '../../platform/clock/rng.js';

@@ -1,5 +1,5 @@
 import { Body, Controller, Param } from '@nestjs/common';
-import { ADMIN_API, type AssigneeRequest } from '@wardkeep/protocol/internal';
+import { ADMIN_API, type AssigneeRequest } from '@wardkeep/operator';
 import { Operator, type OperatorCaller, Route } from '../../platform/http/index.js';
 import { AssignmentsService } from './assignments.service.js';
 

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import { type CaseView, guessesLeft, type OverrideScope, findCarriedPolicy } from '@wardkeep/protocol/internal';
+import type { CaseView } from '@wardkeep/operator';
+import { findCarriedPolicy, guessesLeft, type OverrideScope } from '@wardkeep/protocol/internal';
 import { Database } from '../../platform/database/index.js';
 import { PlanService } from '../backups/policies/plan.service.js';
 import { BackupPartRepository } from '../backups/storage/backup-part.repository.js';

@@ -1,6 +1,7 @@
 // @tier ci
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
-import { CASE_NOTES, type StatementId, voteRequest } from '@wardkeep/protocol/internal';
+import { CASE_NOTES, voteRequest } from '@wardkeep/operator';
+import type { StatementId } from '@wardkeep/protocol/internal';
 import { describeOnBothEngines } from '../../testing/databases.js';
 import { codeOf, IDENTITY, OPERATOR } from '../../testing/claimants.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';

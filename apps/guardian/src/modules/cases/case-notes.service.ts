@@ -1,6 +1,6 @@
 import { Inject, Injectable, type OnModuleInit } from '@nestjs/common';
 import { encodeBase64url, type Rng, utf8 } from '@wardkeep/crypto/internal';
-import { CASE_NOTES, type CaseView, type VoteRequest } from '@wardkeep/protocol/internal';
+import { CASE_NOTES, type CaseView, type VoteRequest } from '@wardkeep/operator';
 import { AuditRepository } from '../../platform/audit/audit.repository.js';
 import { Clock } from '../../platform/clock/clock.js';
 import { RNG } from '../../platform/clock/rng.js';

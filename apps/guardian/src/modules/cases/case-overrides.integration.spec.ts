@@ -1,12 +1,7 @@
 // @tier full
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
-import {
-  type BuiltClaim,
-  digestField,
-  doubtsAboutDate,
-  overrideRequest,
-  type SealedBackup,
-} from '@wardkeep/protocol/internal';
+import { doubtsAboutDate, overrideRequest } from '@wardkeep/operator';
+import { type BuiltClaim, digestField, type SealedBackup } from '@wardkeep/protocol/internal';
 import { IDENTITY, keyOf, OPERATOR, START, textOf } from '../../testing/claimants.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 import { describeOnBothEngines } from '../../testing/databases.js';

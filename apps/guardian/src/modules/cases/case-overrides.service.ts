@@ -1,20 +1,22 @@
 import { Injectable } from '@nestjs/common';
 import {
   actsOnItems,
-  adoptableOverrides,
   type CaseKey,
   type CaseTask,
   type CaseView,
-  compareTimes,
-  currentSignatures,
   findDateTask,
   findRevocationTask,
-  isDatedSignature,
-  isReached,
-  keyFactsOf,
   type KeyFacts,
+  keyFactsOf,
   type OtherOverride,
   taskOfQuestion,
+} from '@wardkeep/operator';
+import {
+  adoptableOverrides,
+  compareTimes,
+  currentSignatures,
+  isDatedSignature,
+  isReached,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';

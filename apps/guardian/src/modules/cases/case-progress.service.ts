@@ -1,14 +1,12 @@
 import { Injectable } from '@nestjs/common';
+import { type CaseFacts, caseProgress, type CaseProgress } from '@wardkeep/operator';
 import {
-  type CaseFacts,
-  type CaseProgress,
-  caseProgress,
   claimRules,
   currentSignatures,
   guessesLeft,
-  unlockOf,
-  keyToOverride,
   isWillAtStake,
+  keyToOverride,
+  unlockOf,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import { type CaseView, parseEnvelopeOf } from '@wardkeep/protocol/internal';
+import type { CaseView } from '@wardkeep/operator';
+import { parseEnvelopeOf } from '@wardkeep/protocol/internal';
 import { Database } from '../../platform/database/index.js';
 import type { ClaimRow } from '../claims/claim.repository.js';
 import { EvidenceRepository } from '../claims/evidence/evidence.repository.js';

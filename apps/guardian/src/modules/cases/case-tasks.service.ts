@@ -7,9 +7,9 @@ import {
   type CasesResponse,
   type CaseTaskKind,
   isInCaseGroup,
-  type Membership,
   undecidedProgress,
-} from '@wardkeep/protocol/internal';
+} from '@wardkeep/operator';
+import type { Membership } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database, type Tx } from '../../platform/database/index.js';
 import { NonceRepository } from '../../platform/nonces/nonce.repository.js';

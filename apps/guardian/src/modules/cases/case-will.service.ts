@@ -1,13 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import {
-  type CaseWill,
-  earliest,
-  findNamingPolicy,
-  findPendingChange,
-  type Plan,
-  policiesForHeirs,
-  willStatusOf,
-} from '@wardkeep/protocol/internal';
+import { type CaseWill, findNamingPolicy } from '@wardkeep/operator';
+import { earliest, findPendingChange, type Plan, policiesForHeirs, willStatusOf } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { PlanService } from '../backups/policies/plan.service.js';
 import { type ClaimSnapshot, findApproval, type WillSnapshot } from '../claims/status/claim-snapshot.js';

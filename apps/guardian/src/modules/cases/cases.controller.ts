@@ -10,9 +10,9 @@ import {
   type MatchRequest,
   type PracticeRequest,
   type PracticeResponse,
-  type StatementId,
   type UnlockRequest,
-} from '@wardkeep/protocol/internal';
+} from '@wardkeep/operator';
+import type { StatementId } from '@wardkeep/protocol/internal';
 import type { Response } from 'express';
 import { Operator, type OperatorCaller, Route } from '../../platform/http/index.js';
 import { EvidenceService } from '../claims/evidence/evidence.service.js';

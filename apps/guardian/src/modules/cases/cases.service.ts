@@ -1,17 +1,14 @@
 import { Injectable } from '@nestjs/common';
+import type { CasesQuery, CasesResponse, CaseSummary, CaseView } from '@wardkeep/operator';
 import {
   CLAIM_STATUSES,
-  CLOSED_STATUSES,
-  unlockOf,
-  verificationWords,
-  type CasesResponse,
-  type CasesQuery,
-  type CaseSummary,
-  type CaseView,
   type ClaimantDetails,
   type ClaimStatus,
+  CLOSED_STATUSES,
   mayShareMeeting,
   otherSpellings,
+  unlockOf,
+  verificationWords,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';

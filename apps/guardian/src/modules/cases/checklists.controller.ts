@@ -1,5 +1,5 @@
 import { Controller } from '@nestjs/common';
-import { ADMIN_API, type ChecklistsResponse } from '@wardkeep/protocol/internal';
+import { ADMIN_API, type ChecklistsResponse } from '@wardkeep/operator';
 import { Route } from '../../platform/http/index.js';
 import { ChecklistsService } from './checklists.service.js';
 

@@ -1,14 +1,9 @@
 import { Injectable } from '@nestjs/common';
-import {
-  checklist,
-  type Checklist,
-  type ChecklistsResponse,
-  isProtocolError,
-  isStrayFile,
-} from '@wardkeep/protocol/internal';
+import { checklist, type Checklist, type ChecklistsResponse } from '@wardkeep/operator';
+import { isProtocolError, isStrayFile } from '@wardkeep/protocol/internal';
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { parseJsonFile } from '@wardkeep/protocol/json-file';
+import { parseJsonFile } from '@wardkeep/protocol/internal/json-file';
 import { NodeConfig } from '../../platform/config/node-config.js';
 import { codeOf } from '../../platform/system-fault.js';
 import { claimProblem } from '../claims/claim-problems.js';

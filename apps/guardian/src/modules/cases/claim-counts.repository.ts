@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import { CLAIM_STATUSES, type ClaimStatus, REVOCATION_TASK_MS } from '@wardkeep/protocol/internal';
+import { REVOCATION_TASK_MS } from '@wardkeep/operator';
+import { CLAIM_STATUSES, type ClaimStatus } from '@wardkeep/protocol/internal';
 import type { ExpressionBuilder } from 'kysely';
 import { assertRows, kysely } from '../../platform/database/index.js';
 import type { Database, Reads, RowOf, Tables } from '../../platform/database/index.js';

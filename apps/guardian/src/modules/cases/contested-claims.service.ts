@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { LruCache } from '@wardkeep/crypto/internal';
-import type { ClaimantDetails, ContestedClaim, Membership, SignedBy } from '@wardkeep/protocol/internal';
+import type { ContestedClaim } from '@wardkeep/operator';
+import type { ClaimantDetails, Membership, SignedBy } from '@wardkeep/protocol/internal';
 import { Database } from '../../platform/database/index.js';
 import { ClaimNameRepository } from '../claims/claim-name.repository.js';
 import type { ClaimRow } from '../claims/claim.repository.js';

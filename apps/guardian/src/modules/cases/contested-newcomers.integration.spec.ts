@@ -1,6 +1,7 @@
 // @tier ci
 import { afterAll, expect, it } from '@jest/globals';
-import { type CaseView, signStatement } from '@wardkeep/protocol/internal';
+import type { CaseView } from '@wardkeep/operator';
+import { signStatement } from '@wardkeep/protocol/internal';
 import { eventually } from '../../testing/test-federation.js';
 import { Lifetime } from '../reshare/lifetime.fixture.js';
 import { type Claim, Owner, willFor } from '../reshare/owners.fixture.js';

@@ -1,11 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import {
-  type DeathNoticesResponse,
-  type DeathNoticeView,
-  type GuardianStatement,
-  Membership,
-  LIMITS,
-} from '@wardkeep/protocol/internal';
+import type { DeathNoticesResponse, DeathNoticeView } from '@wardkeep/operator';
+import { type GuardianStatement, LIMITS, Membership } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';
 import { DeathNoticeRepository } from '../inheritance/death-notices/death-notice.repository.js';

@@ -4,7 +4,7 @@ import {
   type DeathNoticeRequest,
   type DeathNoticeResponse,
   type DeathNoticesResponse,
-} from '@wardkeep/protocol/internal';
+} from '@wardkeep/operator';
 import { Operator, type OperatorCaller, Route } from '../../platform/http/index.js';
 import { DeathNoticeService } from '../inheritance/death-notices/death-notice.service.js';
 import { DeathNoticeViewService } from './death-notice-view.service.js';

@@ -1,9 +1,9 @@
+import type { CaseView } from '@wardkeep/operator';
 import {
   type ClaimStatus,
   isFinalClaimStatus,
-  parseEnvelopeOf,
-  type CaseView,
   type Membership,
+  parseEnvelopeOf,
   type SignedBy,
   type Unlock,
 } from '@wardkeep/protocol/internal';

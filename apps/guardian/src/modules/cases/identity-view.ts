@@ -1,10 +1,5 @@
-import {
-  identityInputOf,
-  isProtocolError,
-  normalizeIdentity,
-  type CaseView,
-  type ClaimantDetails,
-} from '@wardkeep/protocol/internal';
+import type { CaseView } from '@wardkeep/operator';
+import { type ClaimantDetails, identityInputOf, isProtocolError, normalizeIdentity } from '@wardkeep/protocol/internal';
 
 /** @param now - Unix time in milliseconds. */
 export function identityView(

@@ -1,20 +1,18 @@
 import { Injectable } from '@nestjs/common';
+import { type CaseBackup, type CaseView, findNamingPolicy } from '@wardkeep/operator';
 import {
-  claimRules,
-  LIMITS,
-  parseEnvelopeOf,
-  effectiveMatches,
-  verificationWords,
-  type CaseBackup,
-  type CaseView,
   type ClaimantDetails,
-  type Plan,
-  findNamingPolicy,
+  claimRules,
+  effectiveMatches,
   findPendingChange,
-  namedSince,
-  policiesForHeirs,
   identityInputOf,
+  LIMITS,
   mayShareMeeting,
+  namedSince,
+  parseEnvelopeOf,
+  type Plan,
+  policiesForHeirs,
+  verificationWords,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';

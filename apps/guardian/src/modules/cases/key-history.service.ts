@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { equalBytes } from '@wardkeep/crypto/internal';
+import type { KeyAct, KeyHistory } from '@wardkeep/operator';
 import {
   type Body,
   currentSignatures,
@@ -7,8 +8,6 @@ import {
   EARLIEST_ZONE_MS,
   isDatedSignature,
   isReached,
-  type KeyAct,
-  type KeyHistory,
   type OwnerAct,
   policiesInEffect,
   type SeenItem,

@@ -1,11 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { encodeBase64url, sha256, utf8 } from '@wardkeep/crypto/internal';
-import {
-  isDatedSignature,
-  type KeyQuestion,
-  questionsOnItems,
-  questionsOnUnusedReports,
-} from '@wardkeep/protocol/internal';
+import { type KeyQuestion, questionsOnItems, questionsOnUnusedReports } from '@wardkeep/operator';
+import { isDatedSignature } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';
 import { DismissalService } from '../claims/pause/dismissal.service.js';

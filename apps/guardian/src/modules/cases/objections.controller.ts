@@ -1,5 +1,6 @@
 import { Body, Controller, Param } from '@nestjs/common';
-import { ADMIN_API, type CaseView, type DismissalRequest, type StatementId } from '@wardkeep/protocol/internal';
+import { ADMIN_API, type CaseView, type DismissalRequest } from '@wardkeep/operator';
+import type { StatementId } from '@wardkeep/protocol/internal';
 import { Database } from '../../platform/database/index.js';
 import { Operator, type OperatorCaller, Route } from '../../platform/http/index.js';
 import { claimProblem } from '../claims/claim-problems.js';

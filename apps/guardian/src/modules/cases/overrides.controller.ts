@@ -5,8 +5,8 @@ import {
   type KeyHistory,
   type OverrideRequest,
   type OverrideRevocationRequest,
-  type StatementId,
-} from '@wardkeep/protocol/internal';
+} from '@wardkeep/operator';
+import type { StatementId } from '@wardkeep/protocol/internal';
 import { Operator, type OperatorCaller, Route } from '../../platform/http/index.js';
 import { OverrideRevocationService } from '../claims/voting/override-revocation.service.js';
 import { OverrideService } from '../claims/voting/override.service.js';

@@ -1,9 +1,8 @@
 import { Injectable } from '@nestjs/common';
+import { findReleaseDate, type ReleaseDate } from '@wardkeep/operator';
 import {
-  type ClaimMailResponse,
-  findReleaseDate,
-  type ReleaseDate,
   type AwaitedGuardians,
+  type ClaimMailResponse,
   findAwaitedGuardians,
   hasRecordGap,
   memoryOf,

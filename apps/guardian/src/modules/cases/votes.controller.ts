@@ -4,10 +4,10 @@ import {
   type CaseView,
   type DeathConfirmationRequest,
   type NameConfirmationRequest,
-  type StatementId,
-  type VoteRequest,
   type OtherPersonRequest,
-} from '@wardkeep/protocol/internal';
+  type VoteRequest,
+} from '@wardkeep/operator';
+import type { StatementId } from '@wardkeep/protocol/internal';
 import { Operator, type OperatorCaller, Route } from '../../platform/http/index.js';
 import { VoteService } from '../claims/voting/vote.service.js';
 import { DeathConfirmationService } from '../inheritance/death-confirmation.service.js';

@@ -1,5 +1,6 @@
 import { Body, Controller, Param } from '@nestjs/common';
-import { ADMIN_API, type CaseView, type StatementId, type WillMatchRequest } from '@wardkeep/protocol/internal';
+import { ADMIN_API, type CaseView, type WillMatchRequest } from '@wardkeep/operator';
+import type { StatementId } from '@wardkeep/protocol/internal';
 import { Operator, type OperatorCaller, Route } from '../../platform/http/index.js';
 import { WillService } from '../recovery/will.service.js';
 import { CasesService } from './cases.service.js';

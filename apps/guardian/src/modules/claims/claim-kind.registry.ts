@@ -1,11 +1,11 @@
 import { Injectable } from '@nestjs/common';
+import type { VoteRequest } from '@wardkeep/operator';
 import type {
   Body,
-  ClaimKind,
-  StatementType,
   ClaimantDetails,
-  VoteRequest,
+  ClaimKind,
   HeirsRecord,
+  StatementType,
   WillsRecord,
 } from '@wardkeep/protocol/internal';
 import type { Reads, Tx } from '../../platform/database/index.js';

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import { type CasesQuery, CLAIM_STATUSES, type ClaimState, type ClaimStatus, PATHS } from '@wardkeep/protocol/internal';
+import type { CasesQuery } from '@wardkeep/operator';
+import { CLAIM_STATUSES, type ClaimState, type ClaimStatus, PATHS } from '@wardkeep/protocol/internal';
 import { columnsOf, countRows, kysely, precompile, selectRows, TABLES } from '../../platform/database/index.js';
 import type { Ask, Changes, Database, NewRow, Reads, RowOf, Tx } from '../../platform/database/index.js';
 import { claimIds, LIVE, queries } from './claim-queries.js';

@@ -2,22 +2,22 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { blind, encodeBase64url, systemRng, utf8, type Blinded } from '@wardkeep/crypto/internal';
+import type { VoteRequest } from '@wardkeep/operator';
 import {
   alphaDigestOf,
+  type AttemptFields,
   buildEvidenceList,
   buildOwnerKey,
   buildReleaseRequest,
+  type BuiltClaim,
   openReleasedParts,
   parseEnvelopeOf,
+  type SealedBackup,
   sealEvidence,
   verifyEpochPart,
   verifyGuardianEvaluation,
   verifyManifest,
   verifyTicket,
-  type AttemptFields,
-  type BuiltClaim,
-  type SealedBackup,
-  type VoteRequest,
 } from '@wardkeep/protocol/internal';
 import { moveOf, nextEpoch, type TestFederation } from '@wardkeep/testing';
 import { codeOf, DELAY, IDENTITY, OPERATOR, textOf, keyOf } from '../../testing/claimants.fixture.js';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { AdminEvent } from '@wardkeep/protocol/internal';
+import type { AdminEvent } from '@wardkeep/operator';
 import type { Response } from 'express';
 import type { OperatorCaller } from '../../platform/http/index.js';
 import { defineProblems } from '../../platform/problem/index.js';

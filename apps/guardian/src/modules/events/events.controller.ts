@@ -1,6 +1,6 @@
 import { Controller, Res } from '@nestjs/common';
 import type { Response } from 'express';
-import { ADMIN_API } from '@wardkeep/protocol/internal';
+import { ADMIN_API } from '@wardkeep/operator';
 import { Operator, type OperatorCaller, Route } from '../../platform/http/index.js';
 import { EventStreamService } from './event-stream.service.js';
 

@@ -1,18 +1,15 @@
 import { Injectable } from '@nestjs/common';
+import type { ConfigHistoryResponse, ConfigView, FederationStatus, ProposalView } from '@wardkeep/operator';
 import {
-  type ConfigHistoryResponse,
-  type ConfigView,
+  cardVersionOf,
+  findKemDigest,
   fingerprintOf,
   type Guardian,
   type Membership,
-  type ProposalView,
   type ProposedConfig,
   signersOfConfig,
-  type UrlAnnouncement,
-  cardVersionOf,
-  findKemDigest,
   suiteOf,
-  type FederationStatus,
+  type UrlAnnouncement,
 } from '@wardkeep/protocol/internal';
 import { AnnouncementRepository } from '../membership/announcement.repository.js';
 import { ConfigRepository, type StoredConfig } from '../membership/config.repository.js';

@@ -6,10 +6,8 @@ import {
   type ClaimInstanceResponse,
   type ConfigChoice,
   type ConfigHistoryResponse,
-  FederationSize,
   type FederationStatus,
   type NodeRequest,
-  parseCardBundle,
   type ProposalQuery,
   type ProposalView,
   type ProposeRequest,
@@ -18,7 +16,8 @@ import {
   type UrlsRequest,
   type WindDownRequest,
   type WindingDownView,
-} from '@wardkeep/protocol/internal';
+} from '@wardkeep/operator';
+import { FederationSize, parseCardBundle } from '@wardkeep/protocol/internal';
 import { Operator, type OperatorCaller, Route } from '../../platform/http/index.js';
 import { fromInput } from '../../platform/problem/index.js';
 import { cardResponseOf } from '../membership/card-responses.js';

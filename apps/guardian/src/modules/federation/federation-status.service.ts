@@ -1,11 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import {
-  type FederationStatus,
-  type Membership,
-  type PeerView,
-  hasRecordGap,
-  memoryOf,
-} from '@wardkeep/protocol/internal';
+import type { FederationStatus, PeerView } from '@wardkeep/operator';
+import { hasRecordGap, type Membership, memoryOf } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { DatabaseReadiness } from '../../platform/health/database-readiness.js';
 import { FreezeService } from '../membership/freeze.service.js';

@@ -1,6 +1,7 @@
 // @tier ci
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { parseInvite, type TermsProposalView } from '@wardkeep/protocol/internal';
+import type { TermsProposalView } from '@wardkeep/operator';
+import { parseInvite } from '@wardkeep/protocol/internal';
 import {
   eventually,
   type FederationNode,

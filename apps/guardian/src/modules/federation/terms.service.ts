@@ -1,11 +1,11 @@
 import { Injectable } from '@nestjs/common';
+import type { TermsRequest } from '@wardkeep/operator';
 import {
   findTerms,
   listTermsProposals,
   nextTermsNumber,
   termsDecision,
   type TermsProposal,
-  type TermsRequest,
   type TermsVote,
 } from '@wardkeep/protocol/internal';
 import { AuditRepository } from '../../platform/audit/audit.repository.js';

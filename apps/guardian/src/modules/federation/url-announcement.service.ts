@@ -1,5 +1,5 @@
 import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
-import type { UrlsRequest } from '@wardkeep/protocol/internal';
+import type { UrlsRequest } from '@wardkeep/operator';
 import { AuditRepository } from '../../platform/audit/audit.repository.js';
 import { Database, type Tx } from '../../platform/database/index.js';
 import type { OperatorCaller } from '../../platform/http/index.js';

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import { bounceInForce, type BounceRequest } from '@wardkeep/protocol/internal';
+import type { BounceRequest } from '@wardkeep/operator';
+import { bounceInForce } from '@wardkeep/protocol/internal';
 import { AuditRepository } from '../../platform/audit/audit.repository.js';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database, type Reads } from '../../platform/database/index.js';

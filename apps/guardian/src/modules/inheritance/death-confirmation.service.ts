@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import { type DeathConfirmationRequest, isMoreThanCopy, type StatementId } from '@wardkeep/protocol/internal';
+import type { DeathConfirmationRequest } from '@wardkeep/operator';
+import { isMoreThanCopy, type StatementId } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';
 import type { OperatorCaller } from '../../platform/http/index.js';

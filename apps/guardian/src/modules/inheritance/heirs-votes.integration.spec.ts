@@ -1,6 +1,7 @@
 // @tier ci
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import { parseEnvelopeOf, type BuiltClaim, type VoteRequest } from '@wardkeep/protocol/internal';
+import type { VoteRequest } from '@wardkeep/operator';
+import { type BuiltClaim, parseEnvelopeOf } from '@wardkeep/protocol/internal';
 import { codeOf, EPOCHS, IDENTITY, OPERATOR } from '../../testing/claimants.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../testing/claims-node.fixture.js';
 import { describeOnBothEngines, epochsOn } from '../../testing/databases.js';

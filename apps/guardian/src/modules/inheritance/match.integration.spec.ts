@@ -1,6 +1,7 @@
 // @tier ci
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import type { BuiltClaim, MatchRequest, SealedBackup } from '@wardkeep/protocol/internal';
+import type { MatchRequest } from '@wardkeep/operator';
+import type { BuiltClaim, SealedBackup } from '@wardkeep/protocol/internal';
 import { describeOnBothEngines, epochsOn } from '../../testing/databases.js';
 import { codeOf, EPOCHS, OPERATOR } from '../../testing/claimants.fixture.js';
 import { APPROVE, INHERITANCE_POLICY, DAY, HEIR, heirsOn, NOTARY } from '../../testing/heirs.fixture.js';

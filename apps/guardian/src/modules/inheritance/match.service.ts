@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import type { HoldRequest, MatchRequest, StatementId } from '@wardkeep/protocol/internal';
+import type { HoldRequest, MatchRequest } from '@wardkeep/operator';
+import type { StatementId } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database, type Tx } from '../../platform/database/index.js';
 import type { OperatorCaller } from '../../platform/http/index.js';

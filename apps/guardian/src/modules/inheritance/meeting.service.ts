@@ -1,18 +1,18 @@
 import { Injectable } from '@nestjs/common';
+import type { CaseView } from '@wardkeep/operator';
 import {
   ballotsOf,
-  type CaseView,
   findSeenAlive,
   isClosedByRejections,
   isDeathBeforeMeeting,
   isRefuted,
   lastMeetingAt,
+  type Membership,
   MET_ALIVE,
   parseGuardianIndex,
   type SeenAlive,
   statementIdField,
   tallyBallot,
-  type Membership,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database, type Reads, type Tx } from '../../platform/database/index.js';

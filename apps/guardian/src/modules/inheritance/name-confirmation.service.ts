@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import { type NameConfirmationRequest, nameStateOf, type StatementId } from '@wardkeep/protocol/internal';
+import type { NameConfirmationRequest } from '@wardkeep/operator';
+import { nameStateOf, type StatementId } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';
 import type { OperatorCaller } from '../../platform/http/index.js';

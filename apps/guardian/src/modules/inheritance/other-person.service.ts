@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import type { OtherPersonRequest, StatementId } from '@wardkeep/protocol/internal';
+import type { OtherPersonRequest } from '@wardkeep/operator';
+import type { StatementId } from '@wardkeep/protocol/internal';
 import { Database } from '../../platform/database/index.js';
 import type { OperatorCaller } from '../../platform/http/index.js';
 import { claimProblem } from '../claims/claim-problems.js';

@@ -6,7 +6,7 @@ import {
   type LogExportLine,
   type LogQuery,
   type LogResponse,
-} from '@wardkeep/protocol/internal';
+} from '@wardkeep/operator';
 import type { Response } from 'express';
 import { Route, streamResponse } from '../../platform/http/index.js';
 import { defineProblems } from '../../platform/problem/index.js';

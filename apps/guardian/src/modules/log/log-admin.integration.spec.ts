@@ -1,7 +1,7 @@
 // @tier ci
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { decodeBase64url, leafHash, merkleRoot, verifyCheckpoint, utf8 } from '@wardkeep/crypto/internal';
-import { type LogExportLine, logExportLine, membersResponse } from '@wardkeep/protocol/internal';
+import { logExportLine, type LogExportLine, membersResponse } from '@wardkeep/operator';
 import { type FederationNode, startTestFederation, type NodeFederation } from '../../testing/test-federation.js';
 
 describe('the log in the admin API', () => {

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { EquivocationsResponse, LogResponse, LogQuery } from '@wardkeep/protocol/internal';
+import type { EquivocationsResponse, LogQuery, LogResponse } from '@wardkeep/operator';
 import { Database } from '../../platform/database/index.js';
 import { EquivocationRepository } from '../statements/equivocation.repository.js';
 import { type LeafRow, StatementRepository } from '../statements/statement.repository.js';

@@ -1,6 +1,6 @@
 // Responses in which a node describes itself, shared by the sealed and unsealed applications.
+import type { CardResponse } from '@wardkeep/operator';
 import {
-  type CardResponse,
   type CardBundle,
   encodeCardBundle,
   type HelloResponse,

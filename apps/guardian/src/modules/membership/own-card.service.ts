@@ -1,20 +1,19 @@
 import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { encodeBase64url, type SigningKey } from '@wardkeep/crypto/internal';
+import type { NodeRequest, UrlsRequest } from '@wardkeep/operator';
 import {
   type Body,
   type CardBundle,
   FOUNDING_EPOCH,
   type GuardianCard,
   isProtocolError,
-  type NodeRequest,
+  kemDigestOf,
   PROTOCOL_VERSION,
   signStatement,
+  suiteOf,
   type UrlAnnouncement,
-  type UrlsRequest,
   verifyCard,
   verifyUrlAnnouncement,
-  kemDigestOf,
-  suiteOf,
 } from '@wardkeep/protocol/internal';
 import { AuditRepository } from '../../platform/audit/audit.repository.js';
 import { Clock } from '../../platform/clock/clock.js';

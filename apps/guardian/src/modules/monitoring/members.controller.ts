@@ -1,5 +1,5 @@
 import { Controller } from '@nestjs/common';
-import { ADMIN_API, type MembersResponse } from '@wardkeep/protocol/internal';
+import { ADMIN_API, type MembersResponse } from '@wardkeep/operator';
 import { Route } from '../../platform/http/index.js';
 import { UsageService } from './usage.service.js';
 

@@ -1,11 +1,6 @@
 import { Injectable, type OnModuleInit } from '@nestjs/common';
-import {
-  type ConditionId,
-  isReshareWaitingFor,
-  isWindingDownAsked,
-  listUnsignedTerms,
-  type Membership,
-} from '@wardkeep/protocol/internal';
+import { type ConditionId, isReshareWaitingFor, isWindingDownAsked, listUnsignedTerms } from '@wardkeep/operator';
+import type { Membership } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { TermsService } from '../federation/terms.service.js';
 import { WindingDownService } from '../federation/winding-down/winding-down.service.js';

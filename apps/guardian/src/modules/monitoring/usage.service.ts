@@ -1,5 +1,5 @@
 import { Injectable, type OnModuleInit } from '@nestjs/common';
-import type { MembersResponse } from '@wardkeep/protocol/internal';
+import type { MembersResponse } from '@wardkeep/operator';
 import { Database } from '../../platform/database/index.js';
 import { BackupRepository } from '../backups/storage/backup.repository.js';
 import { BackupCountService } from '../replication/backup-count.service.js';

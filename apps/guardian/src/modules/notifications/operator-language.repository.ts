@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { operatorLanguage, type OperatorLanguage } from '@wardkeep/protocol/internal';
+import { operatorLanguage, type OperatorLanguage } from '@wardkeep/operator';
 import { z } from 'zod';
 import { Database, type Reads } from '../../platform/database/index.js';
 import { SettingsRepository } from '../../platform/settings/settings.repository.js';

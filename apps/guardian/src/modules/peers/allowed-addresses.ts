@@ -1,6 +1,6 @@
 import { lookup as resolve, type LookupAddress } from 'node:dns';
 import { BlockList, isIP, type LookupFunction } from 'node:net';
-import { UNSET_NODE } from '@wardkeep/protocol/internal';
+import { UNSET_NODE } from '@wardkeep/operator';
 import { isLoopback, type NodeConfig } from '../../platform/config/node-config.js';
 
 /** Ranges from the IANA special-purpose registries that are not globally reachable. */

@@ -1,13 +1,12 @@
 import { Injectable } from '@nestjs/common';
+import type { GuardianReport, ReleaseReport } from '@wardkeep/operator';
 import {
-  type GuardianReport,
   hasRecordGap,
   latest,
   LIMITS,
   type Membership,
   memoryOf,
   parseGuardianIndex,
-  type ReleaseReport,
   restartNoticeEnd,
 } from '@wardkeep/protocol/internal';
 import { DatabaseReadiness } from '../../platform/health/database-readiness.js';

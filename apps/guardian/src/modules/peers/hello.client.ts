@@ -1,16 +1,15 @@
 import { Injectable } from '@nestjs/common';
+import { GUARDIAN_STATES, type ReleaseReport } from '@wardkeep/operator';
 import {
-  GUARDIAN_STATES,
   hasGuardian,
   type Membership,
   NODE_API,
   parseEnvelopeOf,
   PROTOCOL_VERSION,
-  type ReleaseReport,
   type UrlAnnouncement,
   verifyUrlAnnouncement,
 } from '@wardkeep/protocol/internal';
-import { isEarlyCard } from '@wardkeep/protocol/early-format';
+import { isEarlyCard } from '@wardkeep/protocol/internal/early-format';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';
 import { ignoreStorageFault, STORAGE_FAULTS, type StorageFault } from '../../platform/database/storage-fault.js';

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import { LIMITS, type ReleaseReport } from '@wardkeep/protocol/internal';
+import type { ReleaseReport } from '@wardkeep/operator';
+import { LIMITS } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { ignoreStorageFault } from '../../platform/database/storage-fault.js';
 import { slowdownOf } from './pace.js';

@@ -1,4 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
+import type { AfterRestoreResponse } from '@wardkeep/operator';
 import {
   acknowledgedAt,
   earliest,
@@ -10,7 +11,6 @@ import {
   parseGuardianIndex,
   WHOLE_MEMORY,
   withRestarts,
-  type AfterRestoreResponse,
 } from '@wardkeep/protocol/internal';
 import { AuditRepository } from '../../platform/audit/audit.repository.js';
 import { Clock } from '../../platform/clock/clock.js';

@@ -1,12 +1,12 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { CryptoError } from '@wardkeep/crypto/internal';
+import type { SourceProblem } from '@wardkeep/operator';
 import {
   isProtocolError,
   parseGuardianIndex,
   type PeerBody,
   type PeerResult,
   type PeerRoute,
-  type SourceProblem,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { LOG, type Log } from '../../platform/logging/logger.js';

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import { signingKeyField, type StatementId, type WillMatchRequest } from '@wardkeep/protocol/internal';
+import type { WillMatchRequest } from '@wardkeep/operator';
+import { signingKeyField, type StatementId } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { Database } from '../../platform/database/index.js';
 import type { OperatorCaller } from '../../platform/http/index.js';

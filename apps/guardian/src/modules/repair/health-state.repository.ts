@@ -1,6 +1,7 @@
 // Scrub, anti-entropy and repair state, as JSON settings that survive restarts and are shared between processes.
 import { Injectable } from '@nestjs/common';
-import { repairSignalBody, replicationView, scrubView, afterRestoreResponse } from '@wardkeep/protocol/internal';
+import { afterRestoreResponse, replicationView, scrubView } from '@wardkeep/operator';
+import { repairSignalBody } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { Database, type Reads, type Tx } from '../../platform/database/index.js';
 import { SettingsRepository } from '../../platform/settings/settings.repository.js';

@@ -1,11 +1,11 @@
 import { Inject, Injectable } from '@nestjs/common';
+import type { ReplicationView } from '@wardkeep/operator';
 import {
   type GuardianIndex,
   parseGuardianIndex,
   type PeerBody,
   type PeerResult,
   type PeerRoute,
-  type ReplicationView,
 } from '@wardkeep/protocol/internal';
 import { LOG, type Log } from '../../platform/logging/logger.js';
 import { FederationService } from '../membership/federation.service.js';

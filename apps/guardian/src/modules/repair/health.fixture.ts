@@ -1,13 +1,7 @@
 // Damage to the databases of in-process nodes, and what operators and owners do to find it.
 import { encodeBase64url, systemRng } from '@wardkeep/crypto/internal';
-import {
-  type BackupHealthResponse,
-  type Body,
-  parseEnvelopeOf,
-  PEER_HEADER,
-  signResponse,
-  signStatement,
-} from '@wardkeep/protocol/internal';
+import type { BackupHealthResponse } from '@wardkeep/operator';
+import { type Body, parseEnvelopeOf, PEER_HEADER, signResponse, signStatement } from '@wardkeep/protocol/internal';
 import { Keystore } from '../../platform/keystore/keystore.js';
 import { Database } from '../../platform/database/index.js';
 import { eventually, type FederationNode } from '../../testing/test-federation.js';

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import type { BackupHealthResponse, Membership } from '@wardkeep/protocol/internal';
+import type { BackupHealthResponse } from '@wardkeep/operator';
+import type { Membership } from '@wardkeep/protocol/internal';
 import { AuditRepository } from '../../platform/audit/audit.repository.js';
 import { Database } from '../../platform/database/index.js';
 import type { OperatorCaller } from '../../platform/http/index.js';

@@ -1,5 +1,6 @@
 import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
-import { type Membership, type RepairPlan, type RepairSignal, reshareRequest } from '@wardkeep/protocol/internal';
+import { reshareRequest } from '@wardkeep/operator';
+import type { Membership, RepairPlan, RepairSignal } from '@wardkeep/protocol/internal';
 import { Database } from '../../platform/database/index.js';
 import type { OperatorCaller } from '../../platform/http/index.js';
 import { LOG, type Log } from '../../platform/logging/logger.js';

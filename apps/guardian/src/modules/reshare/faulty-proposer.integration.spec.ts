@@ -1,12 +1,12 @@
 // @tier ci
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import type { ReshareView } from '@wardkeep/operator';
 import {
   type Membership,
   proposeSuccessor,
-  type ReshareView,
   signingKeyField,
-  verifyCard,
   signStatement,
+  verifyCard,
 } from '@wardkeep/protocol/internal';
 import { buildGuardian, seededRng } from '@wardkeep/testing';
 import { Database } from '../../platform/database/index.js';

@@ -1,5 +1,5 @@
 // A 2-of-3 federation of in-process nodes whose guardians are replaced by real reshares while days pass.
-import type { ReshareView } from '@wardkeep/protocol/internal';
+import type { ReshareView } from '@wardkeep/operator';
 import type { Clock } from '../../platform/clock/clock.js';
 import {
   eventually,

@@ -9,14 +9,15 @@ import {
   utf8,
   generateKemKeyPair,
 } from '@wardkeep/crypto/internal';
+import { overrideRequest } from '@wardkeep/operator';
 import {
   type BackupId,
   buildClaim,
-  type BuiltClaim,
+  buildKemOffer,
   buildOwnerKey,
   buildPolicy,
   buildReleaseRequest,
-  type PeerStatement,
+  type BuiltClaim,
   DEFAULT_INHERITANCE,
   derivePathKeys,
   digestField,
@@ -25,8 +26,8 @@ import {
   lookupId,
   normalizeIdentity,
   normalizeMemorable,
-  overrideRequest,
   type Path,
+  type PeerStatement,
   type PolicyToSign,
   sealBackup,
   type SealedBackup,
@@ -35,7 +36,6 @@ import {
   signStatement,
   stretchMemorable,
   verifyReceipt,
-  buildKemOffer,
   withKemKeys,
 } from '@wardkeep/protocol/internal';
 import { originOf } from '@wardkeep/testing';

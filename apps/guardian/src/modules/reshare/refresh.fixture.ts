@@ -1,5 +1,5 @@
 // What operators do to have running nodes go over into their next epoch.
-import type { ReshareView } from '@wardkeep/protocol/internal';
+import type { ReshareView } from '@wardkeep/operator';
 import { SystemClock } from '../../platform/clock/clock.js';
 import { eventually, type FederationNode } from '../../testing/test-federation.js';
 

@@ -1,14 +1,14 @@
 // @tier ci
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import type { ReshareView } from '@wardkeep/operator';
 import {
   addSignatures,
   cosignConfig,
   parseGuardianIndex,
-  proposeSuccessor,
   type ProposedConfig,
-  toMembershipRecord,
-  type ReshareView,
+  proposeSuccessor,
   type Signature,
+  toMembershipRecord,
   verifyCard,
 } from '@wardkeep/protocol/internal';
 import { buildFederation, buildGuardian, guardianAt, seededRng, signAsGuardian } from '@wardkeep/testing';

@@ -6,7 +6,7 @@ import {
   type reshareRequest,
   type ReshareSettlementRequest,
   type ReshareView,
-} from '@wardkeep/protocol/internal';
+} from '@wardkeep/operator';
 import type { z } from 'zod';
 import { Operator, type OperatorCaller, Route } from '../../platform/http/index.js';
 import { OperatorDecisionService } from './consensus/operator-decision.service.js';

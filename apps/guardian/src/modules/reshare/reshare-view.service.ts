@@ -1,12 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import {
-  type ReshareDecision,
-  type ReshareRecord,
-  type ReshareStage,
-  type ReshareView,
-  parseGuardianIndex,
-  suiteOf,
-} from '@wardkeep/protocol/internal';
+import type { ReshareDecision, ReshareStage, ReshareView } from '@wardkeep/operator';
+import { parseGuardianIndex, type ReshareRecord, suiteOf } from '@wardkeep/protocol/internal';
 import { Clock } from '../../platform/clock/clock.js';
 import { viewConfig } from '../federation/config-view.service.js';
 import { AnnouncementRepository } from '../membership/announcement.repository.js';

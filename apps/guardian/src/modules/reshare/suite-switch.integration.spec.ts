@@ -1,6 +1,6 @@
 // @tier full
 import { afterAll, afterEach, beforeAll, expect, it, jest } from '@jest/globals';
-import type { FederationStatus, InvitationView } from '@wardkeep/protocol/internal';
+import type { FederationStatus, InvitationView } from '@wardkeep/operator';
 import { NodeConfig } from '../../platform/config/node-config.js';
 import {
   eventually,

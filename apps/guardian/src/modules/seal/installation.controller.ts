@@ -1,5 +1,5 @@
 import { Controller } from '@nestjs/common';
-import { ADMIN_API, type Installation } from '@wardkeep/protocol/internal';
+import { ADMIN_API, type Installation } from '@wardkeep/operator';
 import { describeInstallation } from '../../platform/config/installation.js';
 import { NodeConfig } from '../../platform/config/node-config.js';
 import { Route } from '../../platform/http/index.js';

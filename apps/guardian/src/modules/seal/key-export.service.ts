@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { ShareFileRequest } from '@wardkeep/protocol/internal';
+import type { ShareFileRequest } from '@wardkeep/operator';
 import type { Request } from 'express';
 import { AuditRepository } from '../../platform/audit/audit.repository.js';
 import { Database } from '../../platform/database/index.js';

@@ -6,7 +6,7 @@ import {
   type KeySourceResponse,
   type KeySourceView,
   type KeyVerification,
-} from '@wardkeep/protocol/internal';
+} from '@wardkeep/operator';
 import { Operator, type OperatorCaller, Route } from '../../platform/http/index.js';
 import { SealService } from './seal.service.js';
 

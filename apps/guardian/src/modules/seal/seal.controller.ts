@@ -1,5 +1,5 @@
 import { Body, Controller } from '@nestjs/common';
-import { ADMIN_API, type SealStatus, type UnsealRequest } from '@wardkeep/protocol/internal';
+import { ADMIN_API, type SealStatus, type UnsealRequest } from '@wardkeep/operator';
 import { Operator, type OperatorCaller, Route } from '../../platform/http/index.js';
 import { SealService } from './seal.service.js';
 

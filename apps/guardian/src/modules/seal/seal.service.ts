@@ -1,11 +1,11 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type {
   KeyChangeChoice,
-  KeySourceResponse,
   KeySourceRequest,
+  KeySourceResponse,
   KeySourceView,
   KeyVerification,
-} from '@wardkeep/protocol/internal';
+} from '@wardkeep/operator';
 import { AuditRepository } from '../../platform/audit/audit.repository.js';
 import { Database } from '../../platform/database/index.js';
 import type { OperatorCaller } from '../../platform/http/index.js';

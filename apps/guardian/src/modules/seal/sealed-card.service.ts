@@ -1,6 +1,6 @@
 import { Injectable, type OnModuleInit } from '@nestjs/common';
+import type { CardResponse } from '@wardkeep/operator';
 import {
-  type CardResponse,
   type CardBundle,
   type GuardianCard,
   type HelloResponse,

@@ -3,13 +3,12 @@ import {
   ADMIN_API,
   type CardResponse,
   EVERY_OTHER_ROUTE,
-  type HelloResponse,
-  NODE_API,
   SEALED_API,
   type SealStatus,
   type UnsealRequest,
   type WebauthnOptions,
-} from '@wardkeep/protocol/internal';
+} from '@wardkeep/operator';
+import { type HelloResponse, NODE_API } from '@wardkeep/protocol/internal';
 import type { Request } from 'express';
 import { isFromInternet, Operator, type OperatorCaller, Route } from '../../platform/http/index.js';
 import { problem } from '../../platform/problem/index.js';

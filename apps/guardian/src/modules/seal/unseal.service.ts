@@ -1,6 +1,6 @@
 import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import type { SecretBytes } from '@wardkeep/crypto/internal';
-import type { SealStatus, UnsealRequest } from '@wardkeep/protocol/internal';
+import type { SealStatus, UnsealRequest } from '@wardkeep/operator';
 import { AuditRepository } from '../../platform/audit/audit.repository.js';
 import { Database } from '../../platform/database/index.js';
 import type { OperatorCaller } from '../../platform/http/index.js';

@@ -1,7 +1,7 @@
 // @tier full
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
-import type { ShareFilesResponse } from '@wardkeep/protocol/internal';
+import type { ShareFilesResponse } from '@wardkeep/operator';
 import type { MemoryStorage } from '@wardkeep/testing';
 import { restoreNode } from '../../node/restore-node.js';
 import { setUpCopies } from '../../testing/copies.fixture.js';

@@ -1,12 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { encodeHex, sha256 } from '@wardkeep/crypto/internal';
-import {
-  type CheckedDownload,
-  type CopiesReport,
-  type DownloadDigests,
-  runningDownloadDigests,
-  type ShareFileNote,
-} from '@wardkeep/protocol/internal';
+import type { CheckedDownload, ShareFileNote } from '@wardkeep/operator';
+import { type CopiesReport, type DownloadDigests, runningDownloadDigests } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { AuditRepository } from '../../platform/audit/audit.repository.js';
 import { Clock } from '../../platform/clock/clock.js';

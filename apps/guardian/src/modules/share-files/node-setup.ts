@@ -1,6 +1,6 @@
 // Describes a node's configuration, so that a replacement machine can be set up the same way.
 import { isDeepStrictEqual } from 'node:util';
-import type { NodeSetup } from '@wardkeep/protocol/internal';
+import type { NodeSetup } from '@wardkeep/operator';
 import { defaultAdminPort, defaultPublicPort } from '../../platform/config/default-ports.js';
 import { CONTAINER_FOLDER } from '../../platform/config/installation.js';
 import { type NodeConfig, NodeFile } from '../../platform/config/node-config.js';

@@ -1,5 +1,6 @@
 // Records the most recent share files, so that the node can show their age and ask for a new one.
-import { FOUNDING_EPOCH, type ShareFileHeader, shareFileNote, type ShareFileNote } from '@wardkeep/protocol/internal';
+import { shareFileNote, type ShareFileNote } from '@wardkeep/operator';
+import { FOUNDING_EPOCH, type ShareFileHeader } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import type { Tx } from '../../platform/database/index.js';
 import { SettingsRepository } from '../../platform/settings/settings.repository.js';

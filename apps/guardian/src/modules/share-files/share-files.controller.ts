@@ -3,12 +3,12 @@ import { encodeHex, sha256 } from '@wardkeep/crypto/internal';
 import {
   ADMIN_API,
   type CheckDownloadRequest,
-  OPENER_FILES,
   type ShareFileNote,
   type ShareFileRequest,
   type ShareFilesResponse,
   type ShareScheduleRequest,
-} from '@wardkeep/protocol/internal';
+} from '@wardkeep/operator';
+import { OPENER_FILES } from '@wardkeep/protocol/internal';
 import type { Request, Response } from 'express';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';

@@ -2,13 +2,8 @@ import { readdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import { decodeBase64url, encodeBase64url, utf8 } from '@wardkeep/crypto/internal';
-import {
-  FOUNDING_EPOCH,
-  OPENER_FILES,
-  SHARE_FILE_SUFFIX,
-  type ShareFilesResponse,
-  type ShareScheduleRequest,
-} from '@wardkeep/protocol/internal';
+import type { ShareFilesResponse, ShareScheduleRequest } from '@wardkeep/operator';
+import { FOUNDING_EPOCH, OPENER_FILES, SHARE_FILE_SUFFIX } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { AuditRepository } from '../../platform/audit/audit.repository.js';
 import { Clock } from '../../platform/clock/clock.js';

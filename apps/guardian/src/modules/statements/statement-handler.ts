@@ -1,10 +1,10 @@
 import { DiscoveryService } from '@nestjs/core';
+import type { AdminEvent } from '@wardkeep/operator';
 import type {
-  AdminEvent,
-  PeerStatement,
   GuardianStatement,
   GuardianStatementType,
   ParsedStatement,
+  PeerStatement,
   StatementType,
   VerifiedStatement,
 } from '@wardkeep/protocol/internal';

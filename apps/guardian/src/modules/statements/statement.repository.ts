@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import type { GuardianStatement, GuardianStatementType, LogQuery, StatementType } from '@wardkeep/protocol/internal';
+import type { LogQuery } from '@wardkeep/operator';
+import type { GuardianStatement, GuardianStatementType, StatementType } from '@wardkeep/protocol/internal';
 import { kysely, precompile, selectRows, TABLES } from '../../platform/database/index.js';
 import type { Database, Reads, Row, RowOf, Tx } from '../../platform/database/index.js';
 import { acceptedOf } from './accepted-statements.js';

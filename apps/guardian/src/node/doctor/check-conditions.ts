@@ -1,5 +1,6 @@
 import { statfs } from 'node:fs/promises';
-import { ADMIN_API, type ConditionView, pathTo } from '@wardkeep/protocol/internal';
+import { ADMIN_API, type ConditionView } from '@wardkeep/operator';
+import { pathTo } from '@wardkeep/protocol/internal';
 import type { Setup } from './check-configuration.js';
 import { needsNode, type NodeState } from './check-node.js';
 import { conditionFinding, failed, type Finding, formatTime, ok, skipped } from './finding.js';

@@ -1,6 +1,6 @@
 import { join, resolve } from 'node:path';
 import { isProtocolError } from '@wardkeep/protocol/internal';
-import { checkJsonFile } from '@wardkeep/protocol/json-file';
+import { checkJsonFile } from '@wardkeep/protocol/internal/json-file';
 import { z } from 'zod';
 import {
   assertSocketFits,

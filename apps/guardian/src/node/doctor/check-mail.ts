@@ -1,4 +1,4 @@
-import { ADMIN_API, isSignInRefusal, SIGN_IN_REMEDY } from '@wardkeep/protocol/internal';
+import { ADMIN_API, isSignInRefusal, SIGN_IN_REMEDY } from '@wardkeep/operator';
 import { z } from 'zod';
 import {
   type MailSettings,

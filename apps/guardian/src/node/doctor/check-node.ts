@@ -1,6 +1,7 @@
 import { createServer } from 'node:net';
 import { join } from 'node:path';
-import { CONDITIONS, NODE_API } from '@wardkeep/protocol/internal';
+import { CONDITIONS } from '@wardkeep/operator';
+import { NODE_API } from '@wardkeep/protocol/internal';
 import { CONSOLE_SOCKET } from '../../platform/config/node-config.js';
 import { PROCESS_HEADER } from '../../platform/health/process-header.js';
 import { listen } from '../../platform/http/listen.js';

@@ -1,4 +1,5 @@
-import { ADMIN_API, isNodeUrl, newestAnnouncement, NODE_API, verifyCard } from '@wardkeep/protocol/internal';
+import { ADMIN_API } from '@wardkeep/operator';
+import { isNodeUrl, newestAnnouncement, NODE_API, verifyCard } from '@wardkeep/protocol/internal';
 import { AnnouncementRepository } from '../../modules/membership/announcement.repository.js';
 import type { Database } from '../../platform/database/index.js';
 import { readPublicKeys } from '../../platform/keystore/node-key.repository.js';

@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto';
 import { resolve } from 'node:path';
-import { isCertificateExpiring } from '@wardkeep/protocol/internal';
+import { isCertificateExpiring } from '@wardkeep/operator';
 import { loadCertificate } from '../../platform/config/tls-files.js';
 import type { Setup } from './check-configuration.js';
 import { conditionFinding, failed, type Finding, formatTime, ok } from './finding.js';

@@ -1,4 +1,4 @@
-import { type ConditionId, CONDITIONS } from '@wardkeep/protocol/internal';
+import { type ConditionId, CONDITIONS } from '@wardkeep/operator';
 import { StartError } from '../../platform/start-error.js';
 import { codeOf, toStartError } from '../../platform/system-fault.js';
 import { DeadlineError } from '../../platform/tasks/deadline.js';

@@ -1,7 +1,8 @@
 /** The settings that an installation passes to a new node in the environment. */
 import { readFile } from 'node:fs/promises';
 import { isIP } from 'node:net';
-import { findText, isProtocolError, parseNodeAddress, UNSET_NODE } from '@wardkeep/protocol/internal';
+import { UNSET_NODE } from '@wardkeep/operator';
+import { findText, isProtocolError, parseNodeAddress } from '@wardkeep/protocol/internal';
 import { ADMIN_PORT, INTERNET_ADMIN_PORT, PROXIED_PORT } from '../../platform/config/default-ports.js';
 import { NodeFile, parseSettings, type StartOptions } from '../../platform/config/node-config.js';
 import { StartError } from '../../platform/start-error.js';

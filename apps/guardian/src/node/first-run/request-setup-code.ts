@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { ADMIN_API, type AdminResponse, problemResponse } from '@wardkeep/protocol/internal';
+import { ADMIN_API, type AdminResponse } from '@wardkeep/operator';
+import { problemResponse } from '@wardkeep/protocol/internal';
 import { CONSOLE_SOCKET, loadNodeFile, type NodeFile } from '../../platform/config/node-config.js';
 import { StartError } from '../../platform/start-error.js';
 import { codeOf } from '../../platform/system-fault.js';

@@ -1,6 +1,6 @@
 /** `first-run.json` exists from a node's start on an empty folder until its wizard is finished. */
 import { join } from 'node:path';
-import { firstRunStep, type FirstRunStep } from '@wardkeep/protocol/internal';
+import { firstRunStep, type FirstRunStep } from '@wardkeep/operator';
 import { z } from 'zod';
 import { findJsonFile, removeFile, writeFileAtomically } from '../files/atomic-file.js';
 

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { userInfo } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { type Installation, INSTALLATION_KINDS } from '@wardkeep/protocol/internal';
+import { type Installation, INSTALLATION_KINDS } from '@wardkeep/operator';
 import { quoted } from '../files/shell-word.js';
 import { codeOf } from '../system-fault.js';
 

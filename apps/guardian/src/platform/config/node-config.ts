@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
 import { isNodeUrl, isProtocolError } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
-import { parseJsonFile } from '@wardkeep/protocol/json-file';
+import { parseJsonFile } from '@wardkeep/protocol/internal/json-file';
 import type { DatabaseLocation } from '../database/index.js';
 import { parseDatabaseUrl } from '../database/database-url.js';
 import { writeFileAtomically } from '../files/atomic-file.js';

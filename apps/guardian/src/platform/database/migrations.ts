@@ -1,6 +1,6 @@
 import { createHash, randomUUID } from 'node:crypto';
 import { readdir, readFile, rm } from 'node:fs/promises';
-import { EARLY_FORMAT_GUIDE, isEarlyMigration } from '@wardkeep/protocol/early-format';
+import { EARLY_FORMAT_GUIDE, isEarlyMigration } from '@wardkeep/protocol/internal/early-format';
 import { isStrayFile } from '@wardkeep/protocol/internal';
 import { type Clock, SystemClock } from '../clock/clock.js';
 import type { Log } from '../logging/logger.js';

@@ -1,12 +1,7 @@
 import { type CanActivate, type ExecutionContext, Injectable } from '@nestjs/common';
 import type { Request, Response } from 'express';
-import {
-  type AccessRule,
-  ACTIVE_HEADER,
-  needsStepUp,
-  OPERATOR_ROLES,
-  type RouteDeclaration,
-} from '@wardkeep/protocol/internal';
+import { ACTIVE_HEADER } from '@wardkeep/operator';
+import { type AccessRule, needsStepUp, OPERATOR_ROLES, type RouteDeclaration } from '@wardkeep/protocol/internal';
 import { Clock } from '../clock/clock.js';
 import { problem } from '../problem/index.js';
 import { findBearerToken, refuseOnInternet } from './access.js';

@@ -2,13 +2,13 @@
 import { request } from 'node:http';
 import { setImmediate as turn } from 'node:timers/promises';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
-import { FRAME_TYPE, PUBLIC_ROUTES } from '@wardkeep/protocol/internal';
+import { FRAME_TYPE, PUBLIC_API } from '@wardkeep/protocol/internal';
 import { foundingEpoch, keyOf, sealFor } from '../../testing/claimants.fixture.js';
 import { signAsOwner } from '@wardkeep/testing';
 import { StagingService } from '../../modules/backups/enrolment/staging.service.js';
 import { startTestNode, type TestNode } from '../../testing/test-node.js';
 
-const { carry, checkUp, commit, stage } = PUBLIC_ROUTES;
+const { carry, checkUp, commit, stage } = PUBLIC_API;
 const ID = 'A'.repeat(43);
 
 describe('when a node is overloaded', () => {

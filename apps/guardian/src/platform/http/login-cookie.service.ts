@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { encodeBase64url, equalBytes, utf8 } from '@wardkeep/crypto/internal';
-import { CSRF_HEADER } from '@wardkeep/protocol/internal';
+import { CSRF_HEADER } from '@wardkeep/operator';
 import type { CookieOptions, Request, Response } from 'express';
 import { NodeConfig } from '../config/node-config.js';
 import { Keystore } from '../keystore/keystore.js';

@@ -16,7 +16,7 @@ type RouteDecorator<R> = <Handler extends (...inputs: never[]) => ResultOf<R>>(
 ) => void;
 
 /**
- * Makes a method the handler of a route of `libs/protocol/src/api/routes`. The declaration supplies the method, path,
+ * Makes a method the handler of a route of `libs/protocol` or `libs/operator`. The declaration supplies the method, path,
  * status, access rules and input schemas, and the compiler checks the handler's result against the declared response.
  * The node does not start if a handler is routed in any other way.
  */

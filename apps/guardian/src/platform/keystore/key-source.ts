@@ -1,7 +1,7 @@
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { encodeBase64url, type Rng, SecretBytes } from '@wardkeep/crypto/internal';
-import type { KeySourceView, KeyVerification, NewKeySource } from '@wardkeep/protocol/internal';
+import type { KeySourceView, KeyVerification, NewKeySource } from '@wardkeep/operator';
 import { z } from 'zod';
 import type { NodeConfig } from '../config/node-config.js';
 import { findJsonFile, writeFileAtomically } from '../files/atomic-file.js';

@@ -17,9 +17,9 @@ import {
   splitShards,
   utf8,
 } from '@wardkeep/crypto/internal';
+import type { NewKeySource } from '@wardkeep/operator';
 import {
   findPassphraseFault,
-  type NewKeySource,
   normalizePassphrase,
   parseNewPassphrase,
   toAsciiDigits,

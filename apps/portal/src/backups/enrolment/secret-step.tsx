@@ -1,5 +1,5 @@
 import { Group, Radio, Stack, Text, Textarea, TextInput } from '@mantine/core';
-import { MAX_LABEL_LENGTH, toLabel } from '@wardkeep/client/browser';
+import { MAX_LABEL_LENGTH, toLabel } from '@wardkeep/client/internal';
 import { SecretBytes } from '@wardkeep/crypto/internal';
 import { AS_TYPED, ErrorText, Form, useFormat } from '@wardkeep/ui';
 import { type ReactNode, useState } from 'react';

@@ -6,7 +6,7 @@ import {
   membershipRecord,
   timestampField,
 } from '@wardkeep/protocol/internal';
-import { EARLY_FORMAT_GUIDE, isEarlyDeviceState } from '@wardkeep/protocol/early-format';
+import { EARLY_FORMAT_GUIDE, isEarlyDeviceState } from '@wardkeep/protocol/internal/early-format';
 import * as z from 'zod';
 import { InputError } from '../errors.js';
 import { claimState, joinState } from './claim-state.js';

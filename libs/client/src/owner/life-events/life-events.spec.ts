@@ -6,7 +6,7 @@ import {
   EMPTY_PLAN,
   heirsTermsOn,
   parseEnvelopeOf,
-  PUBLIC_ROUTES,
+  PUBLIC_API,
   signingKeyField,
   type BackupId,
   type InheritancePolicy,
@@ -161,7 +161,7 @@ describe('a change of name', () => {
     const [seed, savings] = [await enrol('seed'), await enrol('savings')];
     await client.startNameChange(device, { identity: MARRIED });
     await renew({ ...itemOf('savings'), backupId: savings });
-    const cutOff = deviceOf(device.store, nodes.transport, drop(PUBLIC_ROUTES.commit.path));
+    const cutOff = deviceOf(device.store, nodes.transport, drop(PUBLIC_API.commit.path));
     await expect(client.rotate(cutOff, { ...itemOf('seed', MARRIED), backupId: seed })).rejects.toThrowCode(
       'TOO_FEW_GUARDIANS',
     );

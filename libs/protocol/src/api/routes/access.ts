@@ -1,5 +1,8 @@
 /** The callers that a route can allow. The node's access guard enforces these rules. */
-import type { OperatorRole } from '../admin/operators.js';
+
+/** Roles of operators, weakest first. */
+export const OPERATOR_ROLES = ['viewer', 'case-officer', 'admin'] as const;
+export type OperatorRole = (typeof OPERATOR_ROLES)[number];
 
 /**
  * The intended caller of a public route. All except `anyone` authenticate: with a signed statement in the body, which

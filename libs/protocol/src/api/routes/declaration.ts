@@ -60,11 +60,3 @@ export function needsStepUp({ stepUp, access, method }: RouteDeclaration): boole
 export function successStatusOf({ status, response, mediaTypes }: RouteDeclaration): number {
   return status ?? (response === undefined && mediaTypes === undefined ? 204 : 200);
 }
-
-type Addresses<Table extends RouteTable> = { readonly [Name in keyof Table]: Pick<Table[Name], 'method' | 'path'> };
-
-/** Reduces a table to the method and path of each route, which is the form that the package publishes. */
-export function addressesOf<Table extends RouteTable>(table: Table): Addresses<Table> {
-  const entries = Object.entries(table).map(([name, { method, path }]) => [name, Object.freeze({ method, path })]);
-  return Object.freeze(Object.fromEntries(entries) as Addresses<Table>);
-}

@@ -1,6 +1,6 @@
 /** The types and the address of a request, derived from its route's declaration. */
 import type * as z from 'zod';
-import type { ReadonlyView } from '../admin/view.js';
+import type { ReadonlyView } from '../readonly-view.js';
 
 type QueryValue = string | number | boolean | undefined;
 

@@ -1,7 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
 import { CLAIM_ID, codeOf, keyOf, NOW, OTHER_CLAIM_ID, textOf, voteOf } from '../../claims/claims.fixture.js';
-import { vetoHolds } from '../../deprecated.js';
 import { LIMITS } from '../../limits.js';
 import { parseGuardianIndex } from '../../membership/federation-size.js';
 import { EPOCHS, FIRST, guardianStatement, SECOND } from '../../membership/members.fixture.js';
@@ -269,17 +268,6 @@ describe.each(EPOCHS)('when the owner vetoes in epoch $epoch', ({ config, member
     expect(await codeOf(() => verifyVeto(parse({}, 'thief'), expected))).toBe('SIGNATURE_MISSING');
     expect(await codeOf(() => verifyVeto(parse({ claimId: OTHER_CLAIM_ID }), expected))).toBe('WRONG_SUBJECT');
     expect(await codeOf(() => verifyVeto(parse({ backupId: OTHER_BACKUP_ID }), expected))).toBe('WRONG_SUBJECT');
-  });
-
-  it("holds until an override takes effect, and afterwards if it predates the key's compromise", () => {
-    const base = { vetoes: [{ by: 'a', takenAt: NOW - 5 }], ownerKey: 'a', override: null, now: NOW };
-    const holds = (effectiveAt: number, since: number | null) =>
-      vetoHolds({ ...base, override: { effectiveAt, since } });
-    expect(vetoHolds(base)).toBe(true);
-    expect(vetoHolds({ ...base, vetoes: [] })).toBe(false);
-    expect(vetoHolds({ ...base, ownerKey: 'b' })).toBe(false);
-    expect([holds(NOW + 1, null), holds(NOW, null)]).toEqual([true, false]);
-    expect([holds(NOW, NOW - 5), holds(NOW, NOW - 6), holds(NOW + 1, NOW - 6)]).toEqual([true, false, true]);
   });
 
   it('is overridden by q distinct guardians that approve the claim, 7 days later', () => {

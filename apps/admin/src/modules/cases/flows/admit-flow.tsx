@@ -1,5 +1,5 @@
 import { Button, Text } from '@mantine/core';
-import type { CaseView } from '@wardkeep/protocol/internal';
+import type { CaseView } from '@wardkeep/operator';
 import { ErrorNotice } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { ClaimantCard } from './meeting.js';

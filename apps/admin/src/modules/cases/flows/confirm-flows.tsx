@@ -1,5 +1,6 @@
 import { Checkbox, Radio, Stack, Text } from '@mantine/core';
-import { type CaseView, FULL_DEATH_CHECKS } from '@wardkeep/protocol/internal';
+import type { CaseView } from '@wardkeep/operator';
+import { FULL_DEATH_CHECKS } from '@wardkeep/protocol/internal';
 import { useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

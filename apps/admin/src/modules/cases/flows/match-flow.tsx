@@ -1,5 +1,6 @@
 import { Alert, Checkbox, Fieldset, NativeSelect, Stack, Text } from '@mantine/core';
-import { type CaseView, EVIDENCE_KINDS } from '@wardkeep/protocol/internal';
+import type { CaseView } from '@wardkeep/operator';
+import { EVIDENCE_KINDS } from '@wardkeep/protocol/internal';
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useFederation } from '../../../api/queries.js';

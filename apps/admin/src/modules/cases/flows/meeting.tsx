@@ -1,5 +1,6 @@
 import { Alert, Stack, Text } from '@mantine/core';
-import { type CaseView, parseClaimContact } from '@wardkeep/protocol/internal';
+import type { CaseView } from '@wardkeep/operator';
+import { parseClaimContact } from '@wardkeep/protocol/internal';
 import { PublicWords } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,5 +1,5 @@
 import { Button, Text } from '@mantine/core';
-import { type CaseView, progressOfCase, knownWaitEnd } from '@wardkeep/protocol/internal';
+import { type CaseView, knownWaitEnd, progressOfCase } from '@wardkeep/operator';
 import { ErrorNotice, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { ScreenLink } from '../screen-link.js';

@@ -1,5 +1,6 @@
 import { Alert, Text } from '@mantine/core';
-import { type CaseView, isBeyondOverride, isReached, type KeyHistory, LIMITS } from '@wardkeep/protocol/internal';
+import type { CaseView, KeyHistory } from '@wardkeep/operator';
+import { isBeyondOverride, isReached, LIMITS } from '@wardkeep/protocol/internal';
 import { ErrorNotice, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,4 +1,4 @@
-import type { CaseView } from '@wardkeep/protocol/internal';
+import type { CaseView } from '@wardkeep/operator';
 import { ConfirmByHold, ErrorNotice } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { keyScreen } from '../case-screens.js';

@@ -1,12 +1,6 @@
 import { Alert, Radio, Stack, Text, TextInput } from '@mantine/core';
-import {
-  type CaseView,
-  hasUnusedOverride,
-  REASON_CHARACTERS,
-  VOTE_REASONS,
-  type VoteReason,
-  CLAIM_GIVEN_UP,
-} from '@wardkeep/protocol/internal';
+import { type CaseView, hasUnusedOverride } from '@wardkeep/operator';
+import { CLAIM_GIVEN_UP, REASON_CHARACTERS, VOTE_REASONS, type VoteReason } from '@wardkeep/protocol/internal';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Signature, Steps, useSigning } from './steps.js';

@@ -1,5 +1,5 @@
 import { Alert, Radio, Stack, Text } from '@mantine/core';
-import { type CaseKey, type CaseView, freedActs } from '@wardkeep/protocol/internal';
+import { type CaseKey, type CaseView, freedActs } from '@wardkeep/operator';
 import { ErrorNotice, Icon, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,5 +1,5 @@
 import { Fieldset } from '@mantine/core';
-import type { CaseView } from '@wardkeep/protocol/internal';
+import type { CaseView } from '@wardkeep/operator';
 import { useTranslation } from 'react-i18next';
 import { AskTheOwner, BackupEvidence, ownerActsOn } from '../backup-evidence.js';
 import { currentVersions } from '../case-state.js';

@@ -1,12 +1,7 @@
 /** Other spellings of a name. The node compares exactly, so a spelling counts only once the guardian has ticked it. */
 import { Checkbox, Stack, Text } from '@mantine/core';
-import {
-  type CaseView,
-  type IdentityInput,
-  inClaimedSpelling,
-  spellingsOfDeceased,
-  type TypedMeeting,
-} from '@wardkeep/protocol/internal';
+import { type CaseView, inClaimedSpelling, spellingsOfDeceased, type TypedMeeting } from '@wardkeep/operator';
+import type { IdentityInput } from '@wardkeep/protocol/internal';
 import { PublicWords, useNow, ErrorNotice } from '@wardkeep/ui';
 import { useState, type ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,5 +1,5 @@
 import { Alert, Button, Group, Progress, Stack, Text } from '@mantine/core';
-import type { AdminBody, AdminRequest, AdminRoute, CaseTaskKind, CaseView } from '@wardkeep/protocol/internal';
+import type { AdminBody, AdminRequest, AdminRoute, CaseTaskKind, CaseView } from '@wardkeep/operator';
 import { ConfirmByHold, ErrorNotice, Page } from '@wardkeep/ui';
 import { createContext, type ReactNode, useContext, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,5 +1,6 @@
 import { Fieldset, Text } from '@mantine/core';
-import { type CaseBackup, type CaseView, LIMITS } from '@wardkeep/protocol/internal';
+import type { CaseBackup, CaseView } from '@wardkeep/operator';
+import { LIMITS } from '@wardkeep/protocol/internal';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { NumberField } from '../../../shell/number-field.js';

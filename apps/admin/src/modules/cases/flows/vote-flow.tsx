@@ -1,5 +1,5 @@
 import { Alert, Checkbox, Text } from '@mantine/core';
-import { type CaseView, countNamesToType } from '@wardkeep/protocol/internal';
+import { type CaseView, countNamesToType } from '@wardkeep/operator';
 import { useFormat } from '@wardkeep/ui';
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,5 +1,6 @@
 import { Text } from '@mantine/core';
-import { type CaseView, LIMITS } from '@wardkeep/protocol/internal';
+import type { CaseView } from '@wardkeep/operator';
+import { LIMITS } from '@wardkeep/protocol/internal';
 import { useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { OtherNameWarnings } from '../overrides/key-questions.js';

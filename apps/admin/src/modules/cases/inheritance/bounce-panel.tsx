@@ -1,5 +1,5 @@
 import { Button, Group, Stack, Text } from '@mantine/core';
-import type { CaseBackup, CaseView } from '@wardkeep/protocol/internal';
+import type { CaseBackup, CaseView } from '@wardkeep/operator';
 import { ConfirmByHold, ErrorNotice, Hint, SectionCard, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { checklist } from '@wardkeep/protocol/internal';
+import { checklist } from '@wardkeep/operator';
 import { CHECKLISTS } from './checklists.js';
 
 describe('the checklists for death documents', () => {

@@ -1,4 +1,4 @@
-import type { Checklist } from '@wardkeep/protocol/internal';
+import type { Checklist } from '@wardkeep/operator';
 import ch from './checklists/ch.json' with { type: 'json' };
 import de from './checklists/de.json' with { type: 'json' };
 import gb from './checklists/gb.json' with { type: 'json' };

@@ -1,5 +1,6 @@
 import { Alert, Button, Checkbox, Fieldset, Radio, Stack } from '@mantine/core';
-import { DEATH_CHECKS, type VoteRequest, plainDate } from '@wardkeep/protocol/internal';
+import type { VoteRequest } from '@wardkeep/operator';
+import { DEATH_CHECKS, plainDate } from '@wardkeep/protocol/internal';
 import { Icon, DateInput } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { EMPTY_IDENTITY, type IdentityDraft, IdentityFields, identityOf, isIdentityTyped } from '../identity-fields.js';

@@ -1,5 +1,5 @@
 import { Text } from '@mantine/core';
-import { type CaseStage, type CaseView, progressOfCase } from '@wardkeep/protocol/internal';
+import { type CaseStage, type CaseView, progressOfCase } from '@wardkeep/operator';
 import { SectionCard } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 

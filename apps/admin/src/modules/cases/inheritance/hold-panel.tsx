@@ -1,5 +1,6 @@
 import { Stack, Text, TextInput } from '@mantine/core';
-import { type CaseView, REASON_CHARACTERS } from '@wardkeep/protocol/internal';
+import type { CaseView } from '@wardkeep/operator';
+import { REASON_CHARACTERS } from '@wardkeep/protocol/internal';
 import { ConfirmByHold, ErrorNotice, SectionCard, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

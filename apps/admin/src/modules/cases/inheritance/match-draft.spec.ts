@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import type { CaseView } from '@wardkeep/protocol/internal';
+import type { CaseView } from '@wardkeep/operator';
 import { backupsToMatch, draftOfMatch, matchOf, STAND_IN } from './match-draft.js';
 
 const named = [

@@ -1,4 +1,4 @@
-import type { CaseBackup, CaseView } from '@wardkeep/protocol/internal';
+import type { CaseBackup, CaseView } from '@wardkeep/operator';
 import { currentVersions } from '../case-state.js';
 
 type Heirs = NonNullable<CaseView['heirs']>;

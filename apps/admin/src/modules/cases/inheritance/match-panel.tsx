@@ -1,5 +1,5 @@
 import { Fieldset, Text } from '@mantine/core';
-import type { CaseView } from '@wardkeep/protocol/internal';
+import type { CaseView } from '@wardkeep/operator';
 import { Hint, SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { BackupEvidence } from '../backup-evidence.js';

@@ -1,5 +1,5 @@
 import { Text } from '@mantine/core';
-import type { CaseView } from '@wardkeep/protocol/internal';
+import type { CaseView } from '@wardkeep/operator';
 import { Hint, SectionCard } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 

@@ -1,5 +1,6 @@
 import { SimpleGrid, Text } from '@mantine/core';
-import { type CaseView, parseClaimContact } from '@wardkeep/protocol/internal';
+import type { CaseView } from '@wardkeep/operator';
+import { parseClaimContact } from '@wardkeep/protocol/internal';
 import { ErrorNotice, SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';

@@ -1,5 +1,5 @@
 import { Alert, Group, List, Stack, Text } from '@mantine/core';
-import { type CaseKey, type CaseView, isOpenQuestion } from '@wardkeep/protocol/internal';
+import { type CaseKey, type CaseView, isOpenQuestion } from '@wardkeep/operator';
 import { Icon, SectionCard, useFormat, useNow } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';

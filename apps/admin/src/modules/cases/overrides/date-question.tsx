@@ -6,8 +6,8 @@ import {
   dateChoices,
   type KeyAct,
   type KeyHistory,
-  plainDate,
-} from '@wardkeep/protocol/internal';
+} from '@wardkeep/operator';
+import { plainDate } from '@wardkeep/protocol/internal';
 import { useFormat, DateInput } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

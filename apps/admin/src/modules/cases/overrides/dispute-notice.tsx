@@ -1,5 +1,6 @@
 import { Alert } from '@mantine/core';
-import { type CaseView, latest } from '@wardkeep/protocol/internal';
+import type { CaseView } from '@wardkeep/operator';
+import { latest } from '@wardkeep/protocol/internal';
 import { Icon, useFormat, useNow } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 

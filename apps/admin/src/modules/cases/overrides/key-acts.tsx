@@ -1,5 +1,5 @@
 import { Alert, List, Stack, Text } from '@mantine/core';
-import { doubtsAboutDate, effectOfDate, heirsAtDate, type KeyAct, type KeyHistory } from '@wardkeep/protocol/internal';
+import { doubtsAboutDate, effectOfDate, heirsAtDate, type KeyAct, type KeyHistory } from '@wardkeep/operator';
 import { Icon, readableDisplay, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Fold } from '../fold.js';

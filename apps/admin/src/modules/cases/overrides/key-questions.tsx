@@ -1,11 +1,6 @@
 import { Alert, Stack, Text } from '@mantine/core';
-import {
-  type CaseView,
-  EARLIEST_ZONE_MS,
-  effectOfDate,
-  isOpenQuestion,
-  type KeyQuestionView,
-} from '@wardkeep/protocol/internal';
+import { type CaseView, effectOfDate, isOpenQuestion, type KeyQuestionView } from '@wardkeep/operator';
+import { EARLIEST_ZONE_MS } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Icon, SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';

@@ -1,6 +1,6 @@
 import { Button, SimpleGrid, Stack, TextInput } from '@mantine/core';
 import { useForm } from '@mantine/form';
-import { type CreatedInvite, newInvite } from '@wardkeep/protocol/internal';
+import { type CreatedInvite, newInvite } from '@wardkeep/operator';
 import { ErrorNotice, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useFederation } from '../../../api/queries.js';

@@ -1,5 +1,5 @@
 import { Alert, Badge, Button, Group, Stack, Text } from '@mantine/core';
-import type { CreatedInvite, InviteView } from '@wardkeep/protocol/internal';
+import type { CreatedInvite, InviteView } from '@wardkeep/operator';
 import {
   CopyText,
   EmptyState,

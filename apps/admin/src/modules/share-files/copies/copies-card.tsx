@@ -1,5 +1,5 @@
 import { Button, Flex, Stack } from '@mantine/core';
-import { type CopiesResponse, describeStorage } from '@wardkeep/protocol/internal';
+import { type CopiesResponse, describeStorage } from '@wardkeep/operator';
 import { ErrorNotice, SectionCard, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';

@@ -1,5 +1,5 @@
 import { Button } from '@mantine/core';
-import { type CopiesResponse, describeStorage } from '@wardkeep/protocol/internal';
+import { type CopiesResponse, describeStorage } from '@wardkeep/operator';
 import { ErrorNotice } from '@wardkeep/ui';
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import type { CopiesResponse } from '@wardkeep/protocol/internal';
+import type { CopiesResponse } from '@wardkeep/operator';
 import { copyStateOf, isSetUp } from './copy-state.js';
 
 const sheet = { setAt: 1, drilledAt: 1, mustBeReplaced: false };

@@ -1,4 +1,4 @@
-import type { CopiesResponse } from '@wardkeep/protocol/internal';
+import type { CopiesResponse } from '@wardkeep/operator';
 
 type CopyState =
   | 'off'

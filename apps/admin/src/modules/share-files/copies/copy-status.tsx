@@ -1,5 +1,5 @@
 import { Alert, Button, Stack, Text } from '@mantine/core';
-import type { CopiesResponse } from '@wardkeep/protocol/internal';
+import type { CopiesResponse } from '@wardkeep/operator';
 import { ErrorNotice, Icon, useFormat } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { Link, useLocation } from 'react-router';

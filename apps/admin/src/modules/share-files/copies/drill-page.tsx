@@ -1,7 +1,8 @@
 import { Alert, Button, Checkbox, Text } from '@mantine/core';
 import { useQueryClient } from '@tanstack/react-query';
 import { ageRecipientOf } from '@wardkeep/crypto/internal';
-import { type CopiesResponse, describeStorage, parseRescueSheet } from '@wardkeep/protocol/internal';
+import { type CopiesResponse, describeStorage } from '@wardkeep/operator';
+import { parseRescueSheet } from '@wardkeep/protocol/internal';
 import { ErrorNotice, Hint, Icon, Page, RescueSheetInput, SectionCard, useFormat } from '@wardkeep/ui';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,10 +1,5 @@
-import {
-  type ConfigView,
-  encodeRescueSheet,
-  OPENER_FILES,
-  printedRescueSheet,
-  type RescueSheet,
-} from '@wardkeep/protocol/internal';
+import type { ConfigView } from '@wardkeep/operator';
+import { encodeRescueSheet, OPENER_FILES, printedRescueSheet, type RescueSheet } from '@wardkeep/protocol/internal';
 import { QrCode, markPaper } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { useFederation } from '../../../api/queries.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { describeStorage } from '@wardkeep/protocol/internal';
+import { describeStorage } from '@wardkeep/operator';
 import { guessKind } from './storage-address.js';
 import { draftOfLine, parseDraft, type StorageDraft } from './storage-draft.js';
 

@@ -1,4 +1,4 @@
-import { describeStorage, storageForm, type StorageForm } from '@wardkeep/protocol/internal';
+import { describeStorage, storageForm, type StorageForm } from '@wardkeep/operator';
 import { splitS3, splitWebdav } from './storage-address.js';
 
 /** The fields of each form, in the order shown. */

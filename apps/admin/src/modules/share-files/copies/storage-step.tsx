@@ -1,6 +1,6 @@
 import { Alert, Button, Radio, Stack, Text } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
-import { type CopiesResponse, describeStorage, type StorageForm } from '@wardkeep/protocol/internal';
+import { type CopiesResponse, describeStorage, type StorageForm } from '@wardkeep/operator';
 import { ErrorNotice, ErrorText, Form, Hint, Icon, SectionCard } from '@wardkeep/ui';
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';

@@ -1,5 +1,5 @@
 import { useQuery, type UseQueryResult } from '@tanstack/react-query';
-import type { CopiesResponse } from '@wardkeep/protocol/internal';
+import type { CopiesResponse } from '@wardkeep/operator';
 import { call } from '../../../api/request.js';
 
 /** The state of this node's copies. Polled, because a copy raises no event. */

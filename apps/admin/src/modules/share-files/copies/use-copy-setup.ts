@@ -1,6 +1,7 @@
 import { useMutation } from '@tanstack/react-query';
 import { systemRng } from '@wardkeep/crypto/internal';
-import { type CopiesResponse, createRescueSheet, describeStorage, type RescueSheet } from '@wardkeep/protocol/internal';
+import { type CopiesResponse, describeStorage } from '@wardkeep/operator';
+import { createRescueSheet, type RescueSheet } from '@wardkeep/protocol/internal';
 import { useEffect, useState } from 'react';
 import { call } from '../../../api/request.js';
 import { useSheetStorage } from './sheet-storage.js';

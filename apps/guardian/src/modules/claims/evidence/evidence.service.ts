@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { encodeBase64url } from '@wardkeep/crypto/internal';
-import { type AdminResponse, openedEvidence, openEvidence } from '@wardkeep/protocol/internal';
+import { type AdminResponse, openedEvidence } from '@wardkeep/operator';
+import { openEvidence } from '@wardkeep/protocol/internal';
 import { Database } from '../../../platform/database/index.js';
 import { claimProblem } from '../claim-problems.js';
 import { ClaimStatusService } from '../status/claim-status.service.js';

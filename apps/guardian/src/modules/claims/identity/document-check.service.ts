@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import { type ClaimantDetails, type OverrideRequest, parseDateOfBirth } from '@wardkeep/protocol/internal';
+import type { OverrideRequest } from '@wardkeep/operator';
+import { type ClaimantDetails, parseDateOfBirth } from '@wardkeep/protocol/internal';
 import { fromInput } from '../../../platform/problem/index.js';
 import { claimProblem } from '../claim-problems.js';
 import type { ClaimRow } from '../claim.repository.js';

@@ -1,11 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { Rng } from '@wardkeep/crypto/internal';
-import {
-  buildClaim,
-  type PracticeResponse,
-  type PracticeRequest,
-  verificationWords,
-} from '@wardkeep/protocol/internal';
+import type { PracticeRequest, PracticeResponse } from '@wardkeep/operator';
+import { buildClaim, verificationWords } from '@wardkeep/protocol/internal';
 import { AuditRepository } from '../../../platform/audit/audit.repository.js';
 import { Clock } from '../../../platform/clock/clock.js';
 import { RNG } from '../../../platform/clock/rng.js';

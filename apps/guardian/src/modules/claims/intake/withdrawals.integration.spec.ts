@@ -1,7 +1,8 @@
 // @tier ci
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { blind, systemRng, utf8 } from '@wardkeep/crypto/internal';
-import type { BuiltClaim, SealedBackup, VoteRequest } from '@wardkeep/protocol/internal';
+import type { VoteRequest } from '@wardkeep/operator';
+import type { BuiltClaim, SealedBackup } from '@wardkeep/protocol/internal';
 import { codeOf, EPOCHS, IDENTITY, OPERATOR } from '../../../testing/claimants.fixture.js';
 import { startClaimed, type RecoveryNode } from '../../../testing/claims-node.fixture.js';
 import { describeOnBothEngines, epochsOn } from '../../../testing/databases.js';

@@ -1,10 +1,5 @@
-import {
-  isDelayedByPause,
-  isFinalClaimStatus,
-  isWillAtStake,
-  type ObjectionKind,
-  type SignedBy,
-} from '@wardkeep/protocol/internal';
+import type { ObjectionKind } from '@wardkeep/operator';
+import { isDelayedByPause, isFinalClaimStatus, isWillAtStake, type SignedBy } from '@wardkeep/protocol/internal';
 import type { ClaimSnapshot, ItemSnapshot, KnownFacts } from '../status/claim-snapshot.js';
 
 export interface Objection {

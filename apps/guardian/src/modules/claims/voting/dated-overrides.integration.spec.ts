@@ -1,6 +1,7 @@
 // @tier full
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
-import { overrideRequest, type BuiltClaim, type SealedBackup } from '@wardkeep/protocol/internal';
+import { overrideRequest } from '@wardkeep/operator';
+import type { BuiltClaim, SealedBackup } from '@wardkeep/protocol/internal';
 import { originOf } from '@wardkeep/testing';
 import { codeOf, EPOCHS, IDENTITY, keyOf, OPERATOR, textOf } from '../../../testing/claimants.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../../testing/claims-node.fixture.js';

@@ -1,15 +1,15 @@
 import { Injectable } from '@nestjs/common';
+import type { OverrideRevocationRequest } from '@wardkeep/operator';
 import {
   compareTimes,
+  type DatedSignature,
+  earliest,
+  EARLIEST_ZONE_MS,
   isDatedSignature,
   isRevocationOf,
-  type OverrideRevocationRequest,
   signingKeyField,
-  statementIdField,
   type StatementId,
-  EARLIEST_ZONE_MS,
-  earliest,
-  type DatedSignature,
+  statementIdField,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, type Tx } from '../../../platform/database/index.js';

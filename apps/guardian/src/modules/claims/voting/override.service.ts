@@ -1,19 +1,19 @@
 import { Injectable } from '@nestjs/common';
+import type { OverrideRequest } from '@wardkeep/operator';
 import {
   adoptableOverrides,
+  backupIdField,
   currentSignatures,
   type DatedSignature,
   isDatedSignature,
   isReached,
   overrideDate,
   overrideDecision,
-  signedDate,
-  type OwnerActions,
-  type StatementId,
-  type OverrideRequest,
-  signingKeyField,
-  backupIdField,
   type OverrideScope,
+  type OwnerActions,
+  signedDate,
+  signingKeyField,
+  type StatementId,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, type Reads } from '../../../platform/database/index.js';

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import { ballotsOf, type StatementId, type VoteRequest, signedDocuments } from '@wardkeep/protocol/internal';
+import { signedDocuments, type VoteRequest } from '@wardkeep/operator';
+import { ballotsOf, type StatementId } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import type { OperatorCaller } from '../../../platform/http/index.js';

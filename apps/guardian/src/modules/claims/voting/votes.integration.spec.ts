@@ -1,13 +1,7 @@
 // @tier ci
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
-import {
-  parseEnvelopeOf,
-  verificationWords,
-  type BuiltClaim,
-  type CasesQuery,
-  type StatementId,
-  type VoteRequest,
-} from '@wardkeep/protocol/internal';
+import type { CasesQuery, VoteRequest } from '@wardkeep/operator';
+import { type BuiltClaim, parseEnvelopeOf, type StatementId, verificationWords } from '@wardkeep/protocol/internal';
 import { originOf } from '@wardkeep/testing';
 import { codeOf, DELAY, EPOCHS, IDENTITY, keyOf, OPERATOR } from '../../../testing/claimants.fixture.js';
 import { buildRecoveryNode, type RecoveryNode } from '../../../testing/claims-node.fixture.js';

@@ -1,5 +1,5 @@
 import { Body, Controller } from '@nestjs/common';
-import { ADMIN_API, type FindPeerRequest, type FoundPeer, type UrlsRequest } from '@wardkeep/protocol/internal';
+import { ADMIN_API, type FindPeerRequest, type FoundPeer, type UrlsRequest } from '@wardkeep/operator';
 import { Operator, type OperatorCaller, Route } from '../../../platform/http/index.js';
 import { UrlAnnouncementService } from '../url-announcement.service.js';
 import { NewAddressService } from './new-address.service.js';

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
+import type { FoundPeer } from '@wardkeep/operator';
 import {
   type FederationResponse,
-  type FoundPeer,
   isProtocolError,
   type Membership,
   NODE_API,

@@ -1,11 +1,6 @@
 import { Body, Controller } from '@nestjs/common';
-import {
-  ADMIN_API,
-  type CardCheckRequest,
-  type CardCheckResponse,
-  NODE_API,
-  parseCardBundle,
-} from '@wardkeep/protocol/internal';
+import { ADMIN_API, type CardCheckRequest, type CardCheckResponse } from '@wardkeep/operator';
+import { NODE_API, parseCardBundle } from '@wardkeep/protocol/internal';
 import { Route } from '../../../platform/http/index.js';
 import { fromInput } from '../../../platform/problem/index.js';
 import { NodeClient } from '../../peers/node.client.js';

@@ -1,5 +1,5 @@
 import { Body, Controller } from '@nestjs/common';
-import { ADMIN_API, type FirstRunRequest, type FirstRunResponse } from '@wardkeep/protocol/internal';
+import { ADMIN_API, type FirstRunRequest, type FirstRunResponse } from '@wardkeep/operator';
 import { findFirstRun, saveFirstRunStep } from '../../../platform/config/first-run-file.js';
 import { NodeConfig } from '../../../platform/config/node-config.js';
 import { Route } from '../../../platform/http/index.js';

@@ -1,11 +1,6 @@
 import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
-import {
-  acknowledgedAt,
-  type ClaimInstanceResponse,
-  type ClaimInstanceRequest,
-  type Membership,
-  type NewInstanceView,
-} from '@wardkeep/protocol/internal';
+import type { ClaimInstanceRequest, ClaimInstanceResponse, NewInstanceView } from '@wardkeep/operator';
+import { acknowledgedAt, type Membership } from '@wardkeep/protocol/internal';
 import { AuditRepository } from '../../../platform/audit/audit.repository.js';
 import { Database } from '../../../platform/database/index.js';
 import type { OperatorCaller } from '../../../platform/http/index.js';

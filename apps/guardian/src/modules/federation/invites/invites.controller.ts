@@ -1,12 +1,6 @@
 import { Body, Controller, Param, Query } from '@nestjs/common';
-import {
-  ADMIN_API,
-  type CreatedInvite,
-  type InviteId,
-  type InvitesQuery,
-  type InviteView,
-  type NewInvite,
-} from '@wardkeep/protocol/internal';
+import { ADMIN_API, type CreatedInvite, type InvitesQuery, type InviteView, type NewInvite } from '@wardkeep/operator';
+import type { InviteId } from '@wardkeep/protocol/internal';
 import { Operator, type OperatorCaller, Route } from '../../../platform/http/index.js';
 import { InvitesService } from './invites.service.js';
 

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { InvitesQuery } from '@wardkeep/protocol/internal';
+import type { InvitesQuery } from '@wardkeep/operator';
 import { Database, insertIfAbsent, kysely, precompile, selectRows } from '../../../platform/database/index.js';
 import type { Reads, Row, Tx } from '../../../platform/database/index.js';
 

@@ -1,19 +1,16 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { decodeBase64url, encodeBase64url, type Rng } from '@wardkeep/crypto/internal';
+import type { CreatedInvite, InvitesQuery, InviteView, NewInvite } from '@wardkeep/operator';
 import {
-  type CreatedInvite,
   encodeInvite,
   type Invite,
   INVITE_LIMITS,
   type InviteId,
-  type InvitesQuery,
+  inviteIdField,
   inviteKeyOf,
   inviteLink,
-  type InviteView,
   isProtocolError,
   type Membership,
-  type NewInvite,
-  inviteIdField,
   publicKeyText,
 } from '@wardkeep/protocol/internal';
 import { AuditRepository } from '../../../platform/audit/audit.repository.js';

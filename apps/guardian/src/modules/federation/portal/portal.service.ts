@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import { type PortalResponse, portalDigest, type PortalStatus } from '@wardkeep/protocol/internal';
+import type { PortalStatus } from '@wardkeep/operator';
+import { portalDigest, type PortalResponse } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { NodeConfig } from '../../../platform/config/node-config.js';
 import { AppFolder } from '../../../platform/web/app-folder.js';

@@ -1,11 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import {
-  enrolmentDecision,
-  hasGuardian,
-  isWindingDown,
-  type Membership,
-  type WindingDownView,
-} from '@wardkeep/protocol/internal';
+import type { WindingDownView } from '@wardkeep/operator';
+import { enrolmentDecision, hasGuardian, isWindingDown, type Membership } from '@wardkeep/protocol/internal';
 import { AuditRepository } from '../../../platform/audit/audit.repository.js';
 import type { OperatorCaller } from '../../../platform/http/index.js';
 import { defineProblems, requireAllowed } from '../../../platform/problem/index.js';

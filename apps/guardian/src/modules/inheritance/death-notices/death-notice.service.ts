@@ -1,12 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { Rng } from '@wardkeep/crypto/internal';
-import {
-  sealDeathNotice,
-  type DeathNoticeResponse,
-  type DeathNoticeRequest,
-  identityInputOf,
-  withOtherSpellings,
-} from '@wardkeep/protocol/internal';
+import type { DeathNoticeRequest, DeathNoticeResponse } from '@wardkeep/operator';
+import { identityInputOf, sealDeathNotice, withOtherSpellings } from '@wardkeep/protocol/internal';
 import { AuditRepository } from '../../../platform/audit/audit.repository.js';
 import { Clock } from '../../../platform/clock/clock.js';
 import { RNG } from '../../../platform/clock/rng.js';

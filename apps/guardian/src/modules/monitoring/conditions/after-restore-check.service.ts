@@ -1,12 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import {
-  type ConditionFinding,
-  type GuardianReport,
-  hasRecordGap,
-  indexesIn,
-  type Membership,
-  memoryOf,
-} from '@wardkeep/protocol/internal';
+import { type ConditionFinding, type GuardianReport, indexesIn } from '@wardkeep/operator';
+import { hasRecordGap, type Membership, memoryOf } from '@wardkeep/protocol/internal';
 import { FederationService } from '../../membership/federation.service.js';
 import { GuardianStatesService } from '../../peers/guardian-states.service.js';
 import { LostRenewalService } from '../../repair/after-restore/lost-renewal.service.js';

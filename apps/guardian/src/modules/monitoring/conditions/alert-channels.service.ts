@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { OperatorLanguage } from '@wardkeep/protocol/internal';
+import type { OperatorLanguage } from '@wardkeep/operator';
 import type { Tx } from '../../../platform/database/index.js';
 import { codeOf } from '../../../platform/system-fault.js';
 import { type MailSettings, MailSettingsRepository } from '../../notifications/mail/mail-settings.repository.js';

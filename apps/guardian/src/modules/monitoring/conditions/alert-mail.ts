@@ -1,5 +1,5 @@
 // Messages to operators about health conditions. One message covers all changes that were found together.
-import { CONDITIONS, type OperatorLanguage, OUTAGE_CONDITION_IDS, outageCauseOf } from '@wardkeep/protocol/internal';
+import { CONDITIONS, type OperatorLanguage, OUTAGE_CONDITION_IDS, outageCauseOf } from '@wardkeep/operator';
 import type { NtfyMessage } from '../../notifications/ntfy/ntfy.client.js';
 import { ALERT_TEXTS, type AlertTexts, timeOf } from './alert-texts.js';
 import { CHORES } from './chores.js';

@@ -5,7 +5,7 @@ import {
   CONDITIONS,
   type OperatorLanguage,
   type OutageCause,
-} from '@wardkeep/protocol/internal';
+} from '@wardkeep/operator';
 
 /** Messages can arrive out of order after a retry, so each states its time. */
 export const timeOf = (at: number): string => `${new Date(at).toISOString().slice(0, 16).replace('T', ' ')} UTC`;

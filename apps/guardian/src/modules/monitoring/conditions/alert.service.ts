@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { fromUtf8, utf8 } from '@wardkeep/crypto/internal';
-import { type ConditionId, CONDITIONS, type ConditionSeverity } from '@wardkeep/protocol/internal';
+import { type ConditionId, CONDITIONS, type ConditionSeverity } from '@wardkeep/operator';
 import { z } from 'zod';
 import { Clock } from '../../../platform/clock/clock.js';
 import { NodeConfig } from '../../../platform/config/node-config.js';

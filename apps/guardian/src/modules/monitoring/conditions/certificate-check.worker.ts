@@ -1,5 +1,5 @@
 import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
-import { isCertificateExpiring } from '@wardkeep/protocol/internal';
+import { isCertificateExpiring } from '@wardkeep/operator';
 import { Clock } from '../../../platform/clock/clock.js';
 import { NodeConfig } from '../../../platform/config/node-config.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';

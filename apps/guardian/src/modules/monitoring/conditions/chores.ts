@@ -1,4 +1,4 @@
-import type { ConditionId } from '@wardkeep/protocol/internal';
+import type { ConditionId } from '@wardkeep/operator';
 
 /** The conditions that an operator ends in her own admin app. Like other tasks, they are urgent and repeated daily. */
 export const CHORES: readonly ConditionId[] = [

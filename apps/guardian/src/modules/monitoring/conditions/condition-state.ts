@@ -2,12 +2,12 @@
 import { isDeepStrictEqual } from 'node:util';
 import {
   CONDITION_IDS,
-  type ConditionFinding,
   conditionFinding,
+  type ConditionFinding,
   type ConditionId,
   CONDITIONS,
   OUTAGE_CONDITION_IDS,
-} from '@wardkeep/protocol/internal';
+} from '@wardkeep/operator';
 import { z } from 'zod';
 
 const MINUTE_MS = 60_000;

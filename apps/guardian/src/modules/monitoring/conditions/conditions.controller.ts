@@ -10,7 +10,7 @@ import {
   VERSION_4_CONDITION_IDS,
   VERSION_5_CONDITION_IDS,
   VERSION_6_CONDITION_IDS,
-} from '@wardkeep/protocol/internal';
+} from '@wardkeep/operator';
 import type { Request } from 'express';
 import { Route } from '../../../platform/http/index.js';
 import { contextOf } from '../../../platform/http/request-context.js';

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
-import type { ConditionsResponse } from '@wardkeep/protocol/internal';
+import type { ConditionsResponse } from '@wardkeep/operator';
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import { Webhook } from 'standardwebhooks';
 import { Database } from '../../../platform/database/index.js';

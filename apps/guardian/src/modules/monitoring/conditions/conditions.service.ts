@@ -6,7 +6,7 @@ import {
   CONDITIONS,
   type ConditionsResponse,
   type ConditionView,
-} from '@wardkeep/protocol/internal';
+} from '@wardkeep/operator';
 import { Clock } from '../../../platform/clock/clock.js';
 import { NodeConfig } from '../../../platform/config/node-config.js';
 import { Database } from '../../../platform/database/index.js';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { findBlockingMailProvider } from '@wardkeep/protocol/internal';
+import { findBlockingMailProvider } from '@wardkeep/operator';
 import { Clock } from '../../../platform/clock/clock.js';
 import { OutboxService } from '../../../platform/outbox/outbox.service.js';
 import { MailQueueService } from '../../notifications/mail/mail-queue.service.js';

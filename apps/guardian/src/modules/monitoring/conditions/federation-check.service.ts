@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import { type ConditionFinding, type Membership, reshareWaits } from '@wardkeep/protocol/internal';
+import type { ConditionFinding } from '@wardkeep/operator';
+import { type Membership, reshareWaits } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { DatabaseReadiness } from '../../../platform/health/database-readiness.js';
 import { AnnouncementRepository } from '../../membership/announcement.repository.js';

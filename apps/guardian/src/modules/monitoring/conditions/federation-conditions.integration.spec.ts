@@ -2,7 +2,7 @@
 import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import type { ReshareView } from '@wardkeep/protocol/internal';
+import type { ReshareView } from '@wardkeep/operator';
 import { backUpNode } from '../../../node/back-up-node.js';
 import { restoreNode } from '../../../node/restore-node.js';
 import { loadConfig } from '../../../platform/config/node-config.js';

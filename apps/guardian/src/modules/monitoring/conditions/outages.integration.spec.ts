@@ -2,7 +2,7 @@
 import { readFile, rename } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
-import type { ConditionsResponse, FederationStatus } from '@wardkeep/protocol/internal';
+import type { ConditionsResponse, FederationStatus } from '@wardkeep/operator';
 import { describeOnPostgres } from '@wardkeep/testing/describe-postgres';
 import { sharePostgres } from '@wardkeep/testing/postgres';
 import pg from 'pg';

@@ -1,5 +1,6 @@
 // Derives the conditions about other guardians from the last probe of each.
-import { type ConditionFinding, type FederationSize, LIMITS } from '@wardkeep/protocol/internal';
+import type { ConditionFinding } from '@wardkeep/operator';
+import { type FederationSize, LIMITS } from '@wardkeep/protocol/internal';
 import { finding, type Observations } from './condition-state.js';
 
 /** Guardians reject each other's requests beyond this difference. */

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import type { ConditionFinding, CopyDoubt, Membership, ReplicationView } from '@wardkeep/protocol/internal';
+import type { ConditionFinding, CopyDoubt, ReplicationView } from '@wardkeep/operator';
+import type { Membership } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
 import { RollbackService } from '../../../platform/rollback/rollback.service.js';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { ConditionFinding, SurvivalAnswer } from '@wardkeep/protocol/internal';
+import type { ConditionFinding, SurvivalAnswer } from '@wardkeep/operator';
 import { FederationService } from '../../membership/federation.service.js';
 import { NewerFilesService } from '../../share-files/survival/newer-files.service.js';
 import { OldFilesService } from '../../share-files/survival/old-files.service.js';

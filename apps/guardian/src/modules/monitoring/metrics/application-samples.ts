@@ -1,6 +1,7 @@
 // Gauges that come from the current application, which is replaced when the node is sealed or unsealed.
 import type { INestApplicationContext } from '@nestjs/common';
-import { CONDITION_IDS, suiteOf } from '@wardkeep/protocol/internal';
+import { CONDITION_IDS } from '@wardkeep/operator';
+import { suiteOf } from '@wardkeep/protocol/internal';
 import { ReadinessService } from '../../../platform/health/readiness.service.js';
 import { FederationService } from '../../membership/federation.service.js';
 import { PeerStatusService } from '../../peers/peer-status.service.js';

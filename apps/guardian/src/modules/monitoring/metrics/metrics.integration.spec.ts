@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
-import { CONDITION_IDS } from '@wardkeep/protocol/internal';
+import { CONDITION_IDS } from '@wardkeep/operator';
 import { insertIfAbsent, TABLES } from '../../../platform/database/index.js';
 import { OutboxRepository } from '../../../platform/outbox/outbox.repository.js';
 import { describeOnBothEngines } from '../../../testing/databases.js';

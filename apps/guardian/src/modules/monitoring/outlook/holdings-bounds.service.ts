@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import { acknowledgedAt, type HoldingsBound, latest, type Membership } from '@wardkeep/protocol/internal';
+import type { HoldingsBound } from '@wardkeep/operator';
+import { acknowledgedAt, latest, type Membership } from '@wardkeep/protocol/internal';
 import { Database } from '../../../platform/database/index.js';
 import { RollbackService } from '../../../platform/rollback/rollback.service.js';
 import { AbsentParcelRepository } from '../../backups/storage/absent-parcel.repository.js';

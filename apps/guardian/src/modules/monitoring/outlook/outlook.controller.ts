@@ -1,5 +1,5 @@
 import { Controller } from '@nestjs/common';
-import { ADMIN_API, type OutlookResponse } from '@wardkeep/protocol/internal';
+import { ADMIN_API, type OutlookResponse } from '@wardkeep/operator';
 import { Route } from '../../../platform/http/index.js';
 import { OutlookService } from './outlook.service.js';
 

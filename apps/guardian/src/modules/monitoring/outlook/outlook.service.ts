@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import { deriveRecoveryOutlook, type Membership, type Outlook } from '@wardkeep/protocol/internal';
+import { deriveRecoveryOutlook, type Outlook } from '@wardkeep/operator';
+import type { Membership } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { FederationStatusService } from '../../federation/federation-status.service.js';
 import { AnnouncementRepository } from '../../membership/announcement.repository.js';

@@ -3,12 +3,9 @@ import {
   type DeclaredRestore,
   deriveRestoreChecklist,
   type GuardianReport,
-  hasGuardian,
-  type Membership,
-  parseGuardianIndex,
-  reshareWaits,
   type RestoreStep,
-} from '@wardkeep/protocol/internal';
+} from '@wardkeep/operator';
+import { hasGuardian, type Membership, parseGuardianIndex, reshareWaits } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
 import { RollbackService } from '../../../platform/rollback/rollback.service.js';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { MAIL_QUEUES, type MailQueueName } from '@wardkeep/protocol/internal';
+import { MAIL_QUEUES, type MailQueueName } from '@wardkeep/operator';
 import { z } from 'zod';
 import type { Tx } from '../../../platform/database/index.js';
 import { SettingsRepository } from '../../../platform/settings/settings.repository.js';

@@ -1,6 +1,6 @@
 // @tier ci
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
-import type { MailQueueName } from '@wardkeep/protocol/internal';
+import type { MailQueueName } from '@wardkeep/operator';
 import { describeOnBothEngines } from '../../../testing/databases.js';
 import type { SmtpStep } from '../../../testing/mail-server.js';
 import { eventually } from '../../../testing/test-federation.js';

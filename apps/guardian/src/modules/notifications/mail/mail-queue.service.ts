@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { MAIL_QUEUES, type MailQueue, type MailQueueName, type MailResponse } from '@wardkeep/protocol/internal';
+import { MAIL_QUEUES, type MailQueue, type MailQueueName, type MailResponse } from '@wardkeep/operator';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, type Tx } from '../../../platform/database/index.js';
 import { OutboxService } from '../../../platform/outbox/outbox.service.js';

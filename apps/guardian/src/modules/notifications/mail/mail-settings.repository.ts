@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { decodeBase64url, encodeBase64url, utf8 } from '@wardkeep/crypto/internal';
-import { MAIL_SECURITY } from '@wardkeep/protocol/internal';
+import { MAIL_SECURITY } from '@wardkeep/operator';
 import { z } from 'zod';
 import type { Tx } from '../../../platform/database/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';

@@ -5,7 +5,7 @@ import {
   type MailResponse,
   type MailTestRequest,
   type MailTestResponse,
-} from '@wardkeep/protocol/internal';
+} from '@wardkeep/operator';
 import { Operator, type OperatorCaller, Route } from '../../../platform/http/index.js';
 import { MailService } from './mail.service.js';
 

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
-import { caseReference } from '@wardkeep/protocol/internal';
+import { caseReference } from '@wardkeep/operator';
 import { findFreePort } from '@wardkeep/testing/free-ports';
 import { NodeConfig } from '../../../platform/config/node-config.js';
 import { Database } from '../../../platform/database/index.js';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { MailResponse, MailRequest } from '@wardkeep/protocol/internal';
+import type { MailRequest, MailResponse } from '@wardkeep/operator';
 import { AuditRepository } from '../../../platform/audit/audit.repository.js';
 import { Clock } from '../../../platform/clock/clock.js';
 import { isLoopback } from '../../../platform/config/node-config.js';

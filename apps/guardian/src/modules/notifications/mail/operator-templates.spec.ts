@@ -1,5 +1,5 @@
 import { expect, it } from '@jest/globals';
-import { CASE_TASKS, caseReference } from '@wardkeep/protocol/internal';
+import { CASE_TASKS, caseReference } from '@wardkeep/operator';
 import { NODE_TASKS } from '../tasks/task-notices.js';
 import { findTopic, renderOperatorMail, renderOperatorNtfy } from './operator-templates.js';
 

@@ -1,5 +1,5 @@
 // Mail and ntfy messages to operators. They name no owner or claimant, because neither channel is confidential.
-import { CASE_TASKS, caseReference, type CaseTaskKind, type OperatorLanguage } from '@wardkeep/protocol/internal';
+import { CASE_TASKS, caseReference, type CaseTaskKind, type OperatorLanguage } from '@wardkeep/operator';
 import type { NtfyMessage } from '../ntfy/ntfy.client.js';
 import { operatorEn, type OperatorMessages } from './messages/operator.en.js';
 import { operatorEs } from './messages/operator.es.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { parseMailSender } from '@wardkeep/protocol/internal';
+import { parseMailSender } from '@wardkeep/operator';
 import { greetingOf } from './smtp.client.js';
 
 describe('the SMTP greeting', () => {

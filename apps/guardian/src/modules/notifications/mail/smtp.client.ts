@@ -1,7 +1,7 @@
 import { isIP } from 'node:net';
 import { domainToASCII, domainToUnicode } from 'node:url';
 import { Inject, Injectable } from '@nestjs/common';
-import { parseMailSender } from '@wardkeep/protocol/internal';
+import { parseMailSender } from '@wardkeep/operator';
 import { NodeConfig } from '../../../platform/config/node-config.js';
 import { TaskRegistry } from '../../../platform/tasks/task-registry.js';
 import { type MailSettings, MailSettingsRepository } from './mail-settings.repository.js';

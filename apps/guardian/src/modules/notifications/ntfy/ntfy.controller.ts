@@ -1,5 +1,5 @@
 import { Body, Controller } from '@nestjs/common';
-import { ADMIN_API, type NtfyRequest, type NtfyResponse } from '@wardkeep/protocol/internal';
+import { ADMIN_API, type NtfyRequest, type NtfyResponse } from '@wardkeep/operator';
 import { Operator, type OperatorCaller, Route } from '../../../platform/http/index.js';
 import { NtfyService } from './ntfy.service.js';
 

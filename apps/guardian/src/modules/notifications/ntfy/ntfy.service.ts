@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { NtfyRequest, NtfyResponse } from '@wardkeep/protocol/internal';
+import type { NtfyRequest, NtfyResponse } from '@wardkeep/operator';
 import { AuditRepository } from '../../../platform/audit/audit.repository.js';
 import { NodeConfig } from '../../../platform/config/node-config.js';
 import { Database, type Tx } from '../../../platform/database/index.js';

@@ -1,10 +1,5 @@
 import { Body, Controller } from '@nestjs/common';
-import {
-  ADMIN_API,
-  type WebhookRequest,
-  type WebhookResponse,
-  type WebhookSetResponse,
-} from '@wardkeep/protocol/internal';
+import { ADMIN_API, type WebhookRequest, type WebhookResponse, type WebhookSetResponse } from '@wardkeep/operator';
 import { Operator, type OperatorCaller, Route } from '../../../platform/http/index.js';
 import { WebhookService } from './webhook.service.js';
 

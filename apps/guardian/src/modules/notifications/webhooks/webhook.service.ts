@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { Rng } from '@wardkeep/crypto/internal';
-import type { WebhookResponse, WebhookRequest, WebhookSetResponse } from '@wardkeep/protocol/internal';
+import type { WebhookRequest, WebhookResponse, WebhookSetResponse } from '@wardkeep/operator';
 import { AuditRepository } from '../../../platform/audit/audit.repository.js';
 import { Clock } from '../../../platform/clock/clock.js';
 import { RNG } from '../../../platform/clock/rng.js';

@@ -1,5 +1,5 @@
 import { Controller } from '@nestjs/common';
-import { ADMIN_API, type AfterRestoreResponse } from '@wardkeep/protocol/internal';
+import { ADMIN_API, type AfterRestoreResponse } from '@wardkeep/operator';
 import { Operator, type OperatorCaller, Route } from '../../../platform/http/index.js';
 import { MemoryService } from '../../records/memory.service.js';
 import { LostRenewalService } from './lost-renewal.service.js';

@@ -1,7 +1,7 @@
 // @tier full
 import { rm } from 'node:fs/promises';
 import { afterEach, beforeEach, expect, it, jest } from '@jest/globals';
-import type { AfterRestoreResponse, OutlookResponse } from '@wardkeep/protocol/internal';
+import type { AfterRestoreResponse, OutlookResponse } from '@wardkeep/operator';
 import { backUpNode } from '../../../node/back-up-node.js';
 import { restoreNode } from '../../../node/restore-node.js';
 import { loadConfig } from '../../../platform/config/node-config.js';

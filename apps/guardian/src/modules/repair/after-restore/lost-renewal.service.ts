@@ -1,7 +1,7 @@
 import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
+import type { AfterRestoreResponse } from '@wardkeep/operator';
 import {
   acknowledgedAt,
-  type AfterRestoreResponse,
   backupIdField,
   latest,
   lostRenewalsOf,

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { ReshareSettlementRequest } from '@wardkeep/protocol/internal';
+import type { ReshareSettlementRequest } from '@wardkeep/operator';
 import { AuditRepository } from '../../../platform/audit/audit.repository.js';
 import { Database } from '../../../platform/database/index.js';
 import type { OperatorCaller } from '../../../platform/http/index.js';

@@ -1,11 +1,11 @@
 import { Injectable } from '@nestjs/common';
+import type { ReshareView } from '@wardkeep/operator';
 import {
   dealingProgress,
   type GuardianIndex,
   hasGuardian,
   parseGuardianIndex,
   type ReshareRecord,
-  type ReshareView,
   type ReshareWait,
   shortfallOf,
   type StatementId,

@@ -1,12 +1,6 @@
 import { Injectable } from '@nestjs/common';
-import type {
-  BackupId,
-  HistoryReport,
-  KnownBackup,
-  ReshareRecord,
-  ReshareView,
-  StatementId,
-} from '@wardkeep/protocol/internal';
+import type { ReshareView } from '@wardkeep/operator';
+import type { BackupId, HistoryReport, KnownBackup, ReshareRecord, StatementId } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { PendingRecordService } from '../../backups/storage/pending-record.service.js';
 import { DetailsTransferService } from '../../claims/identity/details-transfer.service.js';

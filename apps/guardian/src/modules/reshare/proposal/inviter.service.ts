@@ -1,11 +1,10 @@
 import { Inject, Injectable } from '@nestjs/common';
+import type { InvitationFailure, ReshareView } from '@wardkeep/operator';
 import {
   CEREMONY_API,
   type Guardian,
-  type InvitationFailure,
   parseGuardianIndex,
   type ReshareRecord,
-  type ReshareView,
   toMembershipRecord,
 } from '@wardkeep/protocol/internal';
 import { LOG, type Log } from '../../../platform/logging/logger.js';

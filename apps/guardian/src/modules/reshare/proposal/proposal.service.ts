@@ -1,12 +1,12 @@
 import { Injectable } from '@nestjs/common';
+import type { reshareRequest } from '@wardkeep/operator';
 import {
+  parseGuardianIndex,
   proposalDecision,
   type ProposedSuccessor,
-  type reshareRequest,
   type SignedProposal,
-  type StatementId,
   signingKeyField,
-  parseGuardianIndex,
+  type StatementId,
   successorDecision,
 } from '@wardkeep/protocol/internal';
 import type { z } from 'zod';

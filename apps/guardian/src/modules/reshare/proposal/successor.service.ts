@@ -1,28 +1,28 @@
 import { setImmediate } from 'node:timers/promises';
 import { Inject, Injectable } from '@nestjs/common';
 import { encodeBase64url, type Rng } from '@wardkeep/crypto/internal';
+import { reshareRequest } from '@wardkeep/operator';
 import {
   type CardBundle,
   CEREMONY_API,
   checkResponse,
   cosignConfig,
   findKemDigest,
+  hasGuardian,
   indexNewcomers,
+  isCommitWithoutSpare,
   Membership,
   namesWithoutSuite2,
   parseCardBundle,
   type PeerResult,
   type ProposedSuccessor,
   proposeSuccessor,
-  reshareRequest,
   successorSize,
   suiteOf,
+  supportsFeature,
   verifyCard,
   verifyUrlAnnouncement,
   withSignatureRequest,
-  hasGuardian,
-  isCommitWithoutSpare,
-  supportsFeature,
 } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { Clock } from '../../../platform/clock/clock.js';

@@ -1,17 +1,17 @@
 import { Injectable } from '@nestjs/common';
+import type { LeftBehindBackup } from '@wardkeep/operator';
 import {
+  absentGuardians,
+  consentCovers,
   type CourseRecord,
   dealingProgress,
-  type LeftBehindBackup,
   MAX_LEFT_BEHIND,
+  mayEraseOldEpoch,
+  type OperatorConsent,
   type ReshareRecord,
   type SealedConfig,
   shortfallOf,
   type UndealtBackup,
-  absentGuardians,
-  consentCovers,
-  mayEraseOldEpoch,
-  type OperatorConsent,
   waivableGuardians,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';

@@ -1,17 +1,17 @@
 import { Injectable } from '@nestjs/common';
 import { encodeBase64url, sha256, utf8 } from '@wardkeep/crypto/internal';
+import type { ReshareView } from '@wardkeep/operator';
 import {
+  fingerprintOf,
   type GuardianIndex,
   isReshareType,
   misconductIn,
+  type ParsedStatement,
   parseEnvelope,
   type ReshareRecord,
-  type ReshareView,
-  type StatementId,
-  fingerprintOf,
-  statementIdField,
-  type ParsedStatement,
   type ReshareType,
+  type StatementId,
+  statementIdField,
 } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';

@@ -1,12 +1,10 @@
 import { Body, Controller } from '@nestjs/common';
+import { ADMIN_API, type InvitationView, type ReshareChoice } from '@wardkeep/operator';
 import {
-  ADMIN_API,
   CEREMONY_API,
   type InvitationBody,
-  type InvitationView,
   type nextEpochKeysBody,
   type PeerInvitationResponse,
-  type ReshareChoice,
 } from '@wardkeep/protocol/internal';
 import type { z } from 'zod';
 import { Operator, type OperatorCaller, Route } from '../../../platform/http/index.js';

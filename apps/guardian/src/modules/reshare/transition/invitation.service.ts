@@ -1,13 +1,13 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { encodeBase64url } from '@wardkeep/crypto/internal';
+import type { InvitationView } from '@wardkeep/operator';
 import {
   type CardBundle,
   cosignConfig,
   FOUNDING_EPOCH,
-  type InvitationBody,
   invitationBody,
+  type InvitationBody,
   type PeerInvitationResponse,
-  type InvitationView,
   suiteOf,
 } from '@wardkeep/protocol/internal';
 import { AuditRepository } from '../../../platform/audit/audit.repository.js';

@@ -9,7 +9,7 @@ import {
   type DrillRequest,
   type FailedDrillRequest,
   type StorageCheckRequest,
-} from '@wardkeep/protocol/internal';
+} from '@wardkeep/operator';
 import type { Request } from 'express';
 import { Operator, type OperatorCaller, Route } from '../../../platform/http/index.js';
 import { KeyExportService } from '../../seal/key-export.service.js';

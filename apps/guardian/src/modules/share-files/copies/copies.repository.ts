@@ -1,13 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { decodeBase64url, encodeBase64url, utf8 } from '@wardkeep/crypto/internal';
-import {
-  COPY_BUILDINGS,
-  COPY_CHANGES,
-  COPY_DOUBTS,
-  COPY_PROBLEMS,
-  storageForm,
-  type StorageForm,
-} from '@wardkeep/protocol/internal';
+import { COPY_BUILDINGS, COPY_DOUBTS, COPY_PROBLEMS, storageForm, type StorageForm } from '@wardkeep/operator';
+import { COPY_CHANGES } from '@wardkeep/protocol/internal';
 import { z } from 'zod';
 import { Database, type Reads, type Tx } from '../../../platform/database/index.js';
 import { Keystore } from '../../../platform/keystore/keystore.js';

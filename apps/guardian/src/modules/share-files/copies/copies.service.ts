@@ -6,10 +6,9 @@ import {
   type CopiesResponse,
   COPY_PROBLEMS,
   type CopyHeadResponse,
-  rootKeyFingerprint,
-  SHARE_FILE_START_BYTES,
   type StorageForm,
-} from '@wardkeep/protocol/internal';
+} from '@wardkeep/operator';
+import { rootKeyFingerprint, SHARE_FILE_START_BYTES } from '@wardkeep/protocol/internal';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
 import type { OperatorCaller } from '../../../platform/http/index.js';

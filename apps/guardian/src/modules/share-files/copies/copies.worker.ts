@@ -1,5 +1,5 @@
 import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common';
-import { COPY_CAUSES, COPY_PROBLEMS, type CopyProblem, type TrashView } from '@wardkeep/protocol/internal';
+import { COPY_CAUSES, COPY_PROBLEMS, type CopyProblem, type TrashView } from '@wardkeep/operator';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';
 import { LOG, type Log } from '../../../platform/logging/logger.js';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { CopyBuildingRequest, CopyDoubt, CopyProblem, FailedDrillRequest } from '@wardkeep/protocol/internal';
+import type { CopyBuildingRequest, CopyDoubt, CopyProblem, FailedDrillRequest } from '@wardkeep/operator';
 import { AuditRepository } from '../../../platform/audit/audit.repository.js';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database, type Tx } from '../../../platform/database/index.js';

@@ -1,7 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import { Injectable } from '@nestjs/common';
 import { encodeHex, utf8 } from '@wardkeep/crypto/internal';
-import { type CopyChange, describeStorage, storageView, type StorageView } from '@wardkeep/protocol/internal';
+import { describeStorage, storageView, type StorageView } from '@wardkeep/operator';
+import type { CopyChange } from '@wardkeep/protocol/internal';
 import { AuditRepository } from '../../../platform/audit/audit.repository.js';
 import { Clock } from '../../../platform/clock/clock.js';
 import { NodeConfig } from '../../../platform/config/node-config.js';

@@ -1,6 +1,6 @@
 // @tier full
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
-import type { CopiesResponse } from '@wardkeep/protocol/internal';
+import type { CopiesResponse } from '@wardkeep/operator';
 import { MEMORY_STORAGE_FORM, type MemoryStorage } from '@wardkeep/testing';
 import { AuditRepository } from '../../../platform/audit/audit.repository.js';
 import { NodeConfig } from '../../../platform/config/node-config.js';

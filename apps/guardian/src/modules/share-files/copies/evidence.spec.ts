@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { COPY_DOUBTS } from '@wardkeep/protocol/internal';
+import { COPY_DOUBTS } from '@wardkeep/operator';
 import { isForeign, listDoubtsAfter } from './evidence.js';
 
 describe('listDoubtsAfter', () => {

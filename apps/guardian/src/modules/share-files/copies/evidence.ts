@@ -1,5 +1,6 @@
 // What speaks against the copies in storage, and what answers it (promise 10, docs/protocol/share-files.md).
-import { type CopyDoubt, SHARE_FILE_SUFFIX } from '@wardkeep/protocol/internal';
+import type { CopyDoubt } from '@wardkeep/operator';
+import { SHARE_FILE_SUFFIX } from '@wardkeep/protocol/internal';
 import type { CopiesState } from './copies.repository.js';
 import { parseCopyName } from './copy-name.js';
 

@@ -1,7 +1,7 @@
 import { open, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Injectable } from '@nestjs/common';
-import type { StorageForm } from '@wardkeep/protocol/internal';
+import type { StorageForm } from '@wardkeep/operator';
 import { z } from 'zod';
 import { NodeConfig } from '../../../platform/config/node-config.js';
 import { codeOf } from '../../../platform/system-fault.js';

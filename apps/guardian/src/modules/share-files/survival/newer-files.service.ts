@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { encodeHex, sha256, utf8 } from '@wardkeep/crypto/internal';
-import type { DeleteNewerFilesRequest, NewerFilesView } from '@wardkeep/protocol/internal';
+import type { DeleteNewerFilesRequest, NewerFilesView } from '@wardkeep/operator';
 import { AuditRepository } from '../../../platform/audit/audit.repository.js';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Database } from '../../../platform/database/index.js';

@@ -1,14 +1,11 @@
 import { Inject, Injectable } from '@nestjs/common';
+import type { DeleteOldFilesRequest, OldFilesView, SurvivalResponse, TrashView } from '@wardkeep/operator';
 import {
-  type DeleteOldFilesRequest,
   isDeletionRisky,
   type Membership,
   type OldFilesPlan,
-  type OldFilesView,
   planLeaving,
   planOldFiles,
-  type SurvivalResponse,
-  type TrashView,
 } from '@wardkeep/protocol/internal';
 import { AuditRepository } from '../../../platform/audit/audit.repository.js';
 import { Clock } from '../../../platform/clock/clock.js';

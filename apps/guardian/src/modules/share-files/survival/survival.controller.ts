@@ -6,7 +6,7 @@ import {
   findNewerRelease,
   findRuntimeEnd,
   type SurvivalResponse,
-} from '@wardkeep/protocol/internal';
+} from '@wardkeep/operator';
 import { Clock } from '../../../platform/clock/clock.js';
 import { Operator, type OperatorCaller, Route } from '../../../platform/http/index.js';
 import { FederationService } from '../../membership/federation.service.js';

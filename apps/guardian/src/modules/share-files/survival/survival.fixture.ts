@@ -1,5 +1,5 @@
 // The background work on copies and reports, run at once on in-process nodes.
-import type { SurvivalResponse } from '@wardkeep/protocol/internal';
+import type { SurvivalResponse } from '@wardkeep/operator';
 import type { FederationNode } from '../../../testing/test-federation.js';
 import { conditionsOf } from '../../monitoring/conditions/conditions.fixture.js';
 import { PullService } from '../../replication/pull.service.js';

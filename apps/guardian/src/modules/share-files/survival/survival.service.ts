@@ -1,4 +1,5 @@
 import { Injectable, type OnModuleInit } from '@nestjs/common';
+import type { SurvivalAnswer } from '@wardkeep/operator';
 import {
   type CopiesByGuardian,
   type CopiesReport,
@@ -10,7 +11,6 @@ import {
   parseEnvelopeOf,
   type PastReshare,
   type ReportedCopy,
-  type SurvivalAnswer,
   SURVIVES_AFTER_MS,
   withoutRedundantCopies,
 } from '@wardkeep/protocol/internal';

@@ -1,5 +1,5 @@
 import { EventEmitter, once } from 'node:events';
-import { RESTORE_IDLE_MS } from '@wardkeep/protocol/internal';
+import { RESTORE_IDLE_MS } from '@wardkeep/operator';
 import { problem } from '../../../platform/problem/index.js';
 import { uploadProblem } from './upload-problems.js';
 

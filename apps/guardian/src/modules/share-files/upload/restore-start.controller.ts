@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { Body, Controller } from '@nestjs/common';
-import { ADMIN_API, type ChosenRestoreRequest, type RestoreChoices, UNSET_NODE } from '@wardkeep/protocol/internal';
+import { ADMIN_API, type ChosenRestoreRequest, type RestoreChoices, UNSET_NODE } from '@wardkeep/operator';
 import { findFirstRun } from '../../../platform/config/first-run-file.js';
 import { NodeConfig } from '../../../platform/config/node-config.js';
 import { Database } from '../../../platform/database/index.js';

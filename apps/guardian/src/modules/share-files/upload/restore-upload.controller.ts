@@ -1,5 +1,5 @@
 import { Body, Controller } from '@nestjs/common';
-import { ADMIN_API, type RestorePiece, type RestoreStatus } from '@wardkeep/protocol/internal';
+import { ADMIN_API, type RestorePiece, type RestoreStatus } from '@wardkeep/operator';
 import { AuthenticationService, type Payload, RawPayload, Route, Token } from '../../../platform/http/index.js';
 import { RestoreUploadService } from './restore-upload.service.js';
 

@@ -1,12 +1,7 @@
 import { createReadStream } from 'node:fs';
 import { encodeBase64url, equalBytes, type Rng, sha256, utf8 } from '@wardkeep/crypto/internal';
-import {
-  type ChosenRestoreRequest,
-  isProtocolError,
-  type RestoreResult,
-  type RestoreStatus,
-  type SheetRestore,
-} from '@wardkeep/protocol/internal';
+import type { ChosenRestoreRequest, RestoreResult, RestoreStatus, SheetRestore } from '@wardkeep/operator';
+import { isProtocolError } from '@wardkeep/protocol/internal';
 import type { Log } from '../../../platform/logging/logger.js';
 import { problem, ProblemError } from '../../../platform/problem/index.js';
 import { StartError } from '../../../platform/start-error.js';

@@ -1,5 +1,5 @@
 import { Controller } from '@nestjs/common';
-import { EVERY_OTHER_ROUTE } from '@wardkeep/protocol/internal';
+import { EVERY_OTHER_ROUTE } from '@wardkeep/operator';
 import { Route } from '../../../platform/http/index.js';
 import { restoreRunning } from './upload-problems.js';
 

@@ -1,0 +1,182 @@
+/** Admin API schemas for operators' actions on cases: decisions, notes, admission codes and practice claims. */
+import * as z from 'zod';
+import {
+  backupIdField,
+  base64urlUpTo,
+  DEATH_CHECKS,
+  FULL_DEATH_CHECKS,
+  hold,
+  LIMITS,
+  lineField,
+  match,
+  NAME_PROOFS,
+  OTHER_PERSON_FINDINGS,
+  pathField,
+  type ReadonlyView,
+  signingKeyField,
+  statementIdField,
+  timestampField,
+  typedIdentity,
+  VOTE_METHODS,
+  voteReason,
+} from '@wardkeep/protocol/internal';
+import { idText } from './id-text.js';
+
+const MAX_DOCUMENTS = 8;
+const documents = z.array(lineField(80)).max(MAX_DOCUMENTS);
+const method = z.enum(VOTE_METHODS);
+
+/** A name that the claimant had before, and the document that links it to the present one. */
+const formerName = z.strictObject({ identity: typedIdentity, proof: z.enum(NAME_PROOFS) });
+
+/** The documents that can show that a date of birth was corrected. */
+export const BIRTH_DATE_PROOFS = ['court-order', 'civil-record', 'identity-document'] as const;
+
+/** The date of birth on the claimant's earlier papers, and the document that corrects it. A name's proof does not cover it. */
+const formerBirthDate = z.strictObject({
+  dateOfBirth: typedIdentity.shape.dateOfBirth,
+  proof: z.enum(BIRTH_DATE_PROOFS),
+});
+
+/** What a guardian signs as the document if she knows the claimant personally and saw none. */
+export const NO_DOCUMENT = 'none';
+
+interface Checked {
+  readonly documents: readonly string[];
+  readonly formerName?: { readonly proof: string } | undefined;
+  readonly formerBirthDate?: { readonly proof: string } | undefined;
+}
+
+/** The documents of an approval as they are signed: those seen, then the kind of proof of each correction. */
+export const signedDocuments = (checked: Checked): string[] => [
+  ...checked.documents,
+  ...(checked.formerName === undefined ? [] : [`former name: ${checked.formerName.proof}`]),
+  ...(checked.formerBirthDate === undefined ? [] : [`former date of birth: ${checked.formerBirthDate.proof}`]),
+];
+
+/** POST /admin/v1/cases/:claimId/vote. An approval includes the identity as the operator read it from the documents. */
+export const voteRequest = z.discriminatedUnion('decision', [
+  z
+    .strictObject({
+      decision: z.literal('approve'),
+      /** The claimant's identity. */
+      identity: typedIdentity,
+      formerName: formerName.optional(),
+      formerBirthDate: formerBirthDate.optional(),
+      method,
+      documents: documents.min(1),
+      /** Inheritance claims only: the names of the deceased from the documents, and how the death was verified. */
+      death: z
+        .strictObject({
+          names: z.array(typedIdentity).min(1).max(3),
+          date: z.iso.date(),
+          check: z.enum(DEATH_CHECKS),
+          independent: z.literal(true),
+        })
+        .optional(),
+    })
+    .refine((vote) => signedDocuments(vote).length <= MAX_DOCUMENTS, {
+      path: ['documents'],
+      error: `at most ${String(MAX_DOCUMENTS)} documents, including the proof of each correction`,
+    }),
+  z.strictObject({
+    decision: z.literal('reject'),
+    reason: voteReason.optional(),
+    /** Set if the guardian met the claimant. */
+    method: method.optional(),
+    documents: documents.default([]),
+  }),
+]);
+export type VoteRequest = z.infer<typeof voteRequest>;
+
+/** POST /admin/v1/cases/:claimId/name-confirmation: a further name of the deceased, as read from a document. */
+export const nameConfirmationRequest = z.strictObject({ identity: typedIdentity, proof: z.enum(NAME_PROOFS) });
+export type NameConfirmationRequest = z.infer<typeof nameConfirmationRequest>;
+
+/** POST /admin/v1/cases/:claimId/death-confirmation: how the guardian has verified the death since it saw a copy. */
+export const deathConfirmationRequest = z.strictObject({
+  check: z.enum(FULL_DEATH_CHECKS),
+  independent: z.literal(true),
+});
+export type DeathConfirmationRequest = z.infer<typeof deathConfirmationRequest>;
+
+/** POST /admin/v1/cases/:claimId/other-person: one of the case's `contradictions` is about somebody else. */
+export const otherPersonRequest = z.strictObject({
+  otherClaimId: statementIdField,
+  finding: z.enum(OTHER_PERSON_FINDINGS),
+});
+export type OtherPersonRequest = z.infer<typeof otherPersonRequest>;
+
+/** POST /admin/v1/cases/:claimId/match: states which backups belong to the deceased, and who the heirs are. */
+export const matchRequest = z.strictObject({
+  seen: match.shape.seen,
+  backups: match.shape.backups,
+});
+export type MatchRequest = z.infer<typeof matchRequest>;
+
+/** POST /admin/v1/cases/:claimId/hold: delays the release by two weeks. */
+export const holdRequest = z.strictObject({ reason: hold.shape.reason });
+export type HoldRequest = z.infer<typeof holdRequest>;
+
+/** POST /admin/v1/cases/:claimId/bounce: records that mail to a backup's owner bounced, which restores the longer wait. */
+export const bounceRequest = z.strictObject({ backupId: backupIdField });
+export type BounceRequest = z.infer<typeof bounceRequest>;
+
+/** POST /admin/v1/cases/:claimId/override, after the guardian met the claimant again. */
+export const overrideRequest = z.strictObject({
+  backupId: backupIdField,
+  identity: typedIdentity,
+  formerName: formerName.optional(),
+  formerBirthDate: formerBirthDate.optional(),
+  method,
+  documents: documents.min(1),
+  /**
+   * The time from which someone else could have used the owner key. For heirs it defaults to the date of death. A recovery's
+   * override without it voids everything that the key ever did.
+   */
+  since: timestampField.optional(),
+  /** The key whose acts the operator reviewed. Defaults to the key that blocks the claim. */
+  ownerKey: signingKeyField.optional(),
+  /** Inheritance claims only: the recovery whose override supplies the key and the date. */
+  adopts: statementIdField.optional(),
+});
+export type OverrideRequest = z.infer<typeof overrideRequest>;
+
+/** POST /admin/v1/cases/:claimId/override-revocation */
+export const overrideRevocationRequest = z.strictObject({
+  /** Defaults to every key that is overridden under the claim. */
+  ownerKey: signingKeyField.optional(),
+  /** Keeps the override, and moves its date to this later time. */
+  since: timestampField.optional(),
+});
+export type OverrideRevocationRequest = z.infer<typeof overrideRevocationRequest>;
+
+/** POST /admin/v1/cases/:claimId/will-match, after the guardian met a recovery's claimant again. */
+export const willMatchRequest = overrideRequest.omit({ since: true, ownerKey: true, adopts: true });
+export type WillMatchRequest = z.infer<typeof willMatchRequest>;
+
+/** POST /admin/v1/cases/:claimId/unlock */
+export const unlockRequest = z.strictObject({
+  manifestId: statementIdField,
+  path: pathField.default('recovery'),
+  /** The absolute limit, excluding successful attempts. */
+  limit: z.int().min(1).max(LIMITS.guessLimitMaximum),
+});
+export type UnlockRequest = z.infer<typeof unlockRequest>;
+export const unlockResponse = z.object({ id: idText, limit: z.int() });
+
+/** Maximum length of a note, and maximum number of notes per case. */
+export const CASE_NOTES = Object.freeze({ characters: 2000, most: 50 });
+/** POST /admin/v1/cases/:claimId/notes */
+export const caseNoteRequest = z.strictObject({ text: z.string().trim().min(1).max(CASE_NOTES.characters) });
+export type CaseNoteRequest = z.infer<typeof caseNoteRequest>;
+export const noteIdParam = base64urlUpTo(16);
+
+/** POST /admin/v1/admission-codes */
+export const admissionCodeResponse = z.object({ code: z.string(), expiresAt: timestampField });
+
+/** POST /admin/v1/practice: opens a practice claim under an invented identity. */
+export const practiceRequest = z.strictObject({ identity: typedIdentity });
+export type PracticeRequest = z.infer<typeof practiceRequest>;
+export const practiceResponse = z.object({ claimId: idText, words: z.array(z.string()) });
+export type PracticeResponse = ReadonlyView<z.infer<typeof practiceResponse>>;

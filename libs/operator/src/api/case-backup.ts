@@ -1,0 +1,91 @@
+/** Admin API schema for one backup in a case. */
+import * as z from 'zod';
+import { DOUBLING_REASONS, pathField, type ReadonlyView, timestampField } from '@wardkeep/protocol/internal';
+import { idText } from './id-text.js';
+import { identityView } from './case-names.js';
+
+/** A backup of the claimed identity. */
+export const caseBackup = z.object({
+  manifestId: idText,
+  backupId: idText,
+  backupVersion: z.int(),
+  path: pathField,
+  committedAt: timestampField.nullable(),
+  /** When the backup's first version was committed, or its renewal under the claimed name if this node saw one. */
+  enrolledAt: timestampField.optional(),
+  /** Earlier than `enrolledAt` if it was first enrolled under another name. */
+  firstEnrolledAt: timestampField.optional(),
+  /** When the owner key moved the item from the claimed name to another; null if no such renewal stands. */
+  renamedAt: timestampField.nullable().optional(),
+  /** When the owner key deleted this version; null if no deletion stands. */
+  deletedAt: timestampField.nullable().optional(),
+  /** Why `isSuperseded` is set. `after-release`: the version was committed after a release to this claim. */
+  unclaimable: z.enum(['replaced', 'deleted', 'after-release']).nullable().optional(),
+  /** Set if guardians lost a newer version, and brought this one back for new claims. */
+  isOlder: z.boolean().optional(),
+  /** The owner's contact details. Untrusted: written by the backup's creator. */
+  contact: z.string().nullable(),
+  held: z.boolean(),
+  /** Whether a newer version has replaced it. It gets no tickets or releases unless an override restores it. */
+  isSuperseded: z.boolean(),
+  status: z.string(),
+  approvalsNeeded: z.int(),
+  /** End of this node's own wait. */
+  releasableAt: timestampField.nullable(),
+  /** When enough guardians' waits have ended for the claimant to collect it. Absent without a wait, and before 0.11.0. */
+  collectableAt: timestampField.optional(),
+  isVetoed: z.boolean(),
+  /** Set with `isVetoed` if only acts that may not be the owner's stop it. */
+  isDisputed: z.boolean().optional(),
+  overriddenAt: timestampField.nullable(),
+  /** The key and backups that an override of this backup would cover; null once this guardian has signed it. */
+  toOverride: z.object({ ownerKey: z.string(), backupIds: z.array(idText) }).nullish(),
+  /** All three exclude successful attempts. */
+  guesses: z.object({ spent: z.int(), limit: z.int(), left: z.int() }),
+  /** Inheritance claims only: the owner's conditions for heirs and instructions for guardians. */
+  heirs: z
+    .object({
+      /** The code that blocks the release; null if it is releasable. */
+      missing: z.string().nullable(),
+      waitsUntil: timestampField.nullable(),
+      isDoubled: z.boolean(),
+      /** Reasons that the waiting period is doubled; empty if it is not. */
+      doubledBy: z.array(z.enum(DOUBLING_REASONS)),
+      /** When a mail server or push service accepted this node's notification of the certificate; null if none has. */
+      notifiedAt: timestampField.nullable().default(null),
+      /** When an operator of this node recorded that mail to the owner bounced; null if no bounce applies to this claim. */
+      bouncedAt: timestampField.nullable().default(null),
+      together: z.int(),
+      standIn: z.boolean(),
+      papers: z.array(z.string()),
+      named: z.array(
+        z.object({
+          digest: z.string(),
+          /** Null when this guardian cannot read the plan. */
+          identity: identityView.nullable(),
+          /** Id of the claim or join whose person has this identity, if any. Names may have changed since. */
+          sameAs: z.string().nullable(),
+          /** When the owner key last added this person. Absent before 0.12.0. */
+          namedAt: timestampField.optional(),
+          /** Set if an override says that the key was in the wrong hands by then, or if that was after the certified death. */
+          isSuspect: z.boolean().optional(),
+          /** Set if the owner named this person too late for this claim, or no longer does. Neither counts in it. */
+          change: z.enum(['added', 'removed']).optional(),
+          /** Set instead of `change` if the key did so after a reported theft or the certified death. No later claim helps. */
+          suspectChange: z.enum(['added', 'removed']).optional(),
+        }),
+      ),
+      /** Looser conditions that apply only to claims opened from `effectiveAt` on. `fields` are those of the policy. */
+      change: z
+        .object({ changedAt: timestampField, effectiveAt: timestampField, fields: z.array(z.string()) })
+        .optional(),
+      facts: z.string().nullable(),
+      instruction: z.string().nullable(),
+      /** People whom guardians can ask. */
+      informed: z.array(z.object({ name: z.string(), contact: z.string() })),
+      /** This guardian's label for the owner's invite; null for open enrolment, or if it missed the enrolment. */
+      invite: z.string().nullable(),
+    })
+    .nullable(),
+});
+export type CaseBackup = ReadonlyView<z.infer<typeof caseBackup>>;

@@ -1,0 +1,116 @@
+/** Decides a claim's stage and what waits for one guardian. The inbox, the case page, the CLI and mail all use it. */
+import { claimRules, tallyBallot } from '@wardkeep/protocol/internal';
+import type { CaseBackupFacts, CaseFacts } from './case-facts.js';
+import { CASE_TASKS, type CaseProgress, type CaseStage, type CaseTask } from './case-task.js';
+import { findHeirsTask, nameTasks } from './heirs-tasks.js';
+import { objectionTasks } from './objections.js';
+
+type Task = Omit<CaseTask, 'backupIds'>;
+
+/** The stages of a backup, most advanced first. */
+const BY_PROGRESS = ['ready', 'locked', 'waiting', 'matching', 'voting', 'vetoed'] as const;
+
+export function caseProgress(facts: CaseFacts): CaseProgress {
+  const { status, backups, earlyVetoes, keyTasks = [], now } = facts;
+  const isOver = status === 'released' && (now > facts.expiresAt || facts.isRejected === true);
+  if (status === 'rejected' || status === 'withdrawn' || status === 'expired' || isOver)
+    return { stage: status, tasks: mergeTasks(keyTasks), waitEndsAt: null, hasVeto: false };
+  const hasVeto = earlyVetoes !== 'none' || backups.some(({ state }) => state.status === 'vetoed');
+  const stage = stageOf(facts);
+  const ends = backups.flatMap((each) => (backupStage(each) === 'waiting' ? (each.state.releasableAt ?? []) : []));
+  const waitEndsAt = ends.length > 0 ? Math.min(...ends) : stage === 'waiting' ? facts.delayEndsAt : null;
+  return { stage, tasks: mergeTasks([...tasksOf(facts, stage), ...keyTasks]), waitEndsAt, hasVeto };
+}
+
+/**
+ * The progress of a claim that lacks a quorum and has no override. It needs no backups or votes, so that an inbox can
+ * afford it for any number of claims from strangers.
+ */
+export function undecidedProgress(facts: {
+  readonly kind: CaseFacts['kind'];
+  readonly isAdmitted: boolean;
+  readonly isVetoed: boolean;
+  readonly mayVote: boolean;
+}): Pick<CaseProgress, 'stage' | 'tasks'> {
+  if (facts.isVetoed) return { stage: 'vetoed', tasks: [] };
+  const isUnadmitted = claimRules(facts.kind).isForHeirs && !facts.isAdmitted;
+  const task = { kind: isUnadmitted ? 'admit' : 'vote', backupIds: [], occasion: '' } as const;
+  return { stage: isUnadmitted ? 'unadmitted' : 'voting', tasks: facts.mayVote ? [task] : [] };
+}
+
+function beforeQuorum({ kind, isAdmitted, status, earlyVetoes, self, ownDecision }: CaseFacts) {
+  const isVetoed = status === 'vetoed' || earlyVetoes === 'all';
+  return undecidedProgress({ kind, isAdmitted, isVetoed, mayVote: self !== null && ownDecision === null });
+}
+
+function stageOf(facts: CaseFacts): CaseStage {
+  const { status, approvedAt, delayEndsAt, backups, now } = facts;
+  if (status === 'released' || status === 'vetoed') return status;
+  if (approvedAt === null) return beforeQuorum(facts).stage;
+  // A practice claim has no backup, and runs the federation's waiting period so that operators see one.
+  if (facts.isPractice && delayEndsAt !== null && now < delayEndsAt) return 'waiting';
+  const stages = new Set(backups.map(backupStage));
+  return BY_PROGRESS.find((stage) => stages.has(stage)) ?? 'approved';
+}
+
+function backupStage({ state, guesses, matchedBy }: CaseBackupFacts): CaseStage {
+  if (state.status === 'released' || state.status === 'vetoed') return state.status;
+  if (state.heirs?.refusal?.code === 'CLAIM_EXPIRED') return 'expired';
+  if (state.status === 'releasable') return guesses?.left === 0 ? 'locked' : 'ready';
+  if (state.certificate !== null) return 'waiting';
+  return state.heirs === undefined && matchedBy === undefined ? 'voting' : 'matching';
+}
+
+function tasksOf(facts: CaseFacts, stage: CaseStage): readonly CaseTask[] {
+  if (facts.self === null || facts.ownDecision === 'reject') return [];
+  const ofBackups = facts.backups.flatMap((backup) =>
+    [findCertificateTask(facts, backup), findOverride(facts, backup), findUnlock(facts, backup)].flatMap((task) =>
+      task === null ? [] : [{ ...task, backupIds: [backup.backupId] }],
+    ),
+  );
+  const isEarly = facts.approvedAt === null && stage !== 'released';
+  return [...objectionTasks(facts, stage), ...(isEarly ? beforeQuorum(facts).tasks : nameTasks(facts)), ...ofBackups];
+}
+
+/** One task of each kind, in the order in which to do them. */
+function mergeTasks(all: readonly CaseTask[]): readonly CaseTask[] {
+  return CASE_TASKS.flatMap((kind) => {
+    const same = all.filter((task) => task.kind === kind);
+    const backupIds = [...new Set(same.flatMap((task) => task.backupIds))];
+    const occasion = [...new Set(same.map((task) => task.occasion))].toSorted().join();
+    return same.length === 0 ? [] : [{ kind, backupIds, occasion }];
+  });
+}
+
+/** After the quorum, a backup may still need more approvals, or matches. */
+function findCertificateTask(facts: CaseFacts, backup: CaseBackupFacts): Task | null {
+  const stage = backupStage(backup);
+  // Once an override is pending, the certificate can be completed so that it is ready when the veto lapses.
+  const isOpen = stage === 'vetoed' ? backup.isOverridden : stage === 'voting' || stage === 'matching';
+  if (facts.approvedAt === null || backup.state.certificate !== null || !isOpen) return null;
+  if (backup.terms !== null) return findHeirsTask(facts, backup, backup.terms);
+  // Anyone can plant a will, so it asks nothing of a guardian until another has matched it.
+  if (backup.matchedBy?.length === 0) return null;
+  if (facts.ownDecision === null) return { kind: 'vote', occasion: 'more' };
+  const isUnmatched = backup.matchedBy?.every((index) => index !== facts.self) === true;
+  return isUnmatched ? { kind: 'match-will', occasion: backup.backupId } : null;
+}
+
+function findOverride(facts: CaseFacts, { backupId, overriders, isOverridden }: CaseBackupFacts): Task | null {
+  const { self, ballots, claimId } = facts;
+  const ballot = ballots.at(-1) ?? ballots[0];
+  const approvers = [...tallyBallot(ballot, claimId).approvals.keys()];
+  const isRequested = approvers.some((index) => index !== self && overriders.includes(index));
+  if (!isRequested || isOverridden || overriders.some((index) => index === self)) return null;
+  // Only approvers can override. The others are needed only while there are too few of those.
+  const isNeeded = facts.ownDecision === 'approve' || !ballot.config.size.hasApprovalQuorum(approvers);
+  return isNeeded ? { kind: 'override', occasion: backupId } : null;
+}
+
+function findUnlock({ self }: CaseFacts, { backupId, guesses }: CaseBackupFacts): Task | null {
+  if (guesses === null) return null;
+  const { limit, unlocks } = guesses;
+  const above = unlocks.filter((unlock) => unlock.limit > limit);
+  if (above.length === 0 || above.some(({ guardian }) => guardian === self)) return null;
+  return { kind: 'unlock', occasion: `${backupId}/${String(limit)}` };
+}
