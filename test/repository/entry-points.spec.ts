@@ -9,7 +9,7 @@ const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
 /** The names in an entry point's own `export { … }` lists. A type keeps its `type`. */
 const namesIn = (source: string): string[] =>
   [...read(source).matchAll(/^export (type )?\{([^}]*)\}/gm)].flatMap(([, type = '', list]) =>
-    list!.match(/(type )?\w+/g)!.map((name) => type + name),
+    (list!.match(/(type )?\w+/g) ?? []).map((name) => type + name),
   );
 
 /** Every `exports` entry of the packed libraries that is not below `internal`, with its source file. */

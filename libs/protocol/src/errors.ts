@@ -59,11 +59,6 @@ export const PROTOCOL_ERROR_CODES = [
   'GENERATION_SUPERSEDED',
   /** An instance claim or acknowledgement is invalid. */
   'INSTANCE_INVALID',
-  // Raised only by deprecated functions and argument forms.
-  /** A deprecated function was called for an epoch after the first. Pass a `Membership`. */
-  'EPOCH_UNSUPPORTED',
-  /** The two statements passed to `verifyEquivocation` do not conflict. */
-  'EQUIVOCATION_UNPROVEN',
   // Identity.
   /** A name is missing, too long or has invalid characters, or a lookup id has the wrong length. */
   'IDENTITY_MALFORMED',
