@@ -19,8 +19,8 @@ jobs:
     container:
       # The oldest Node.js that we support.
       image: node:20-bookworm
-      # Tests kill processes, which an init has to reap, and keep their data in /dev/shm.
-      options: --init --shm-size 10g
+      # Tests kill processes, which an init has to reap, and keep their data and programs in /dev/shm, which Docker would mount with noexec.
+      options: --init --tmpfs /dev/shm:exec,size=10g
     steps:
       - uses: actions/checkout@v5
         with:

@@ -1,7 +1,7 @@
 // `npm run test:interruptions`: see docs/development/interruptions.md.
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { scratchParent } from '#scripts/test/scratch-parent.mjs';
 import { parseArgs } from 'node:util';
 import { installCaches } from '../simulation/world/caches.js';
 import { installSynchronousCrypto, seedRandomness } from '../simulation/world/randomness.js';
@@ -32,7 +32,7 @@ function select<T>(all: Readonly<Record<string, T>>, names = Object.keys(all)): 
 }
 
 // In memory where possible, so that no commit waits for a disk.
-const root = mkdtempSync(join(existsSync('/dev/shm') ? '/dev/shm' : tmpdir(), 'wardkeep-cuts-'));
+const root = mkdtempSync(join(scratchParent(), 'wardkeep-cuts-'));
 process.on('exit', () => rmSync(root, { recursive: true, force: true }));
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(1));
 const template = join(root, 'template.db');

@@ -1,8 +1,8 @@
 // `node test/dist/secrecy/main.js [LIFE…]` prints one JSON line per life with what the adversary learns: see docs/development/secrecy-test.md.
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { register } from 'node:module';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { scratchParent } from '#scripts/test/scratch-parent.mjs';
 import type { Life } from '../simulation/life.js';
 import { installCaches } from '../simulation/world/caches.js';
 import { installSynchronousCrypto } from '../simulation/world/randomness.js';
@@ -26,7 +26,7 @@ const { LIVES } = await import('./lives.js');
 const { runLife } = await import('../simulation/run-life.js');
 const { migrate } = await import('../simulation/world/product.js');
 
-const folder = mkdtempSync(join(existsSync('/dev/shm') ? '/dev/shm' : tmpdir(), 'wardkeep-secrecy-'));
+const folder = mkdtempSync(join(scratchParent(), 'wardkeep-secrecy-'));
 process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(1));
 await migrate({ provider: 'sqlite', path: join(folder, 'template.db') });

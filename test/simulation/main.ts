@@ -1,7 +1,7 @@
 // `npm run test:simulation`: see docs/development/testing.md.
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { scratchParent } from '#scripts/test/scratch-parent.mjs';
 import { parseArgs } from 'node:util';
 import { INVARIANTS } from './invariants/violation.js';
 import type { Outcome } from './run-life.js';
@@ -82,7 +82,7 @@ for (const name of scripts)
     refuse(`there is no scripted life "${name}", only ${Object.keys(SCRIPTS).join(', ')}`);
 
 // In memory where possible, so that no commit waits for a disk.
-const folder = mkdtempSync(join(existsSync('/dev/shm') ? '/dev/shm' : tmpdir(), 'wardkeep-sim-'));
+const folder = mkdtempSync(join(scratchParent(), 'wardkeep-sim-'));
 process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(1));
 await migrate({ provider: 'sqlite', path: join(folder, 'template.db') });

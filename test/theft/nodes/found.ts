@@ -1,7 +1,7 @@
 // Founds a federation of in-process nodes in virtual time, as the lifetime simulation does.
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { scratchParent } from '#scripts/test/scratch-parent.mjs';
 import { clearMemoized, installCaches } from '../../simulation/world/caches.js';
 import { installSynchronousCrypto, seedRandomness } from '../../simulation/world/randomness.js';
 import { installVirtualTime, resetTime } from '../../simulation/world/virtual-time.js';
@@ -18,7 +18,7 @@ const { migrate } = await import('../../simulation/world/product.js');
 const { NodeWorld } = await import('./node-world.js');
 
 // In memory where possible, so that no commit waits for a disk.
-const root = mkdtempSync(join(existsSync('/dev/shm') ? '/dev/shm' : tmpdir(), 'wardkeep-thefts-'));
+const root = mkdtempSync(join(scratchParent(), 'wardkeep-thefts-'));
 process.on('exit', () => rmSync(root, { recursive: true, force: true }));
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(1));
 const template = join(root, 'template.db');
