@@ -250,7 +250,7 @@ describeWith(['rclone'], 'when every node of a 3-of-4 federation burns, and one 
         await step(friend).getByRole('link', { name: 'View the reshare' }).tap();
         await friend.sign('Hold to agree');
       }
-      await dora.sees('You are a guardian of');
+      await dora.sees('You are a guardian of', JOBS_MS);
     },
     LONG_MS,
   );
