@@ -1,15 +1,13 @@
 // @tier full
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { join } from '@wardkeep/client/internal';
-import { tolerateResets } from '@wardkeep/testing';
 import { readFile } from 'node:fs/promises';
-import type { AddressInfo } from 'node:net';
 import Sqlite from 'libsql';
 import type { Browser, Locator, Page } from 'playwright-core';
-import { SMTPServer } from 'smtp-server';
 import { enrolPerson, untilKnown } from '../e2e/support/claims/index.js';
 import { RunningFederation, waitFor } from '../e2e/harness/index.js';
 import { ROOT } from '#scripts/processes.mjs';
+import { MailInbox } from '../e2e/support/mail-inbox.js';
 import {
   addOperator,
   approveCase,
@@ -246,22 +244,9 @@ describe('when an admin manages operators', () => {
 });
 
 describe('when mail is set up', () => {
-  const mails: string[] = [];
-  const server = new SMTPServer({
-    authOptional: true,
-    disabledCommands: ['STARTTLS', 'AUTH'],
-    onData(stream, _, done) {
-      let text = '';
-      stream.on('data', (chunk: Buffer) => (text += chunk.toString()));
-      stream.on('end', () => {
-        mails.push(text);
-        done();
-      });
-    },
-  });
-  tolerateResets(server);
-  beforeAll(() => new Promise<void>((resolve) => void server.listen(0, '127.0.0.1', resolve)));
-  afterAll(() => new Promise<void>((resolve) => server.close(resolve)));
+  let inbox: MailInbox;
+  beforeAll(async () => void (inbox = await MailInbox.start()));
+  afterAll(() => inbox.close());
 
   it('rejects a remote mail server without encryption', async () => {
     await goTo('Notifications');
@@ -281,15 +266,14 @@ describe('when mail is set up', () => {
   });
 
   it('sends a test email, and reports a failed delivery', async () => {
-    const { port } = server.server.address() as AddressInfo;
     await page.getByLabel('Host').fill('127.0.0.1');
-    await page.getByLabel('Port').fill(String(port));
+    await page.getByLabel('Port').fill(String(inbox.port));
     await page.getByRole('button', { name: 'Save', exact: true }).click();
     await page.getByLabel('Recipient', { exact: true }).fill('maria@example.org');
     await page.getByRole('button', { name: 'Send test email' }).click();
     await expectText('The mail server accepted the email.');
-    expect(mails).toHaveLength(1);
-    expect(mails[0]).toMatch(/^From: Ada <ada@example\.org>/m);
+    expect(inbox.texts).toHaveLength(1);
+    expect(inbox.texts[0]).toMatch(/^From: Ada <ada@example\.org>/m);
     await reviewer.look(page, 'mail-sent');
     await page.getByLabel('Port').fill('1');
     const saved = page.waitForResponse((answer) => answer.url().endsWith('/mail') && answer.ok());

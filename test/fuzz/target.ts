@@ -1,7 +1,7 @@
 /** The interface of a fuzz target, and the oracle that judges each input (docs/development/fuzzing.md). */
 import { ClientError } from '@wardkeep/client/internal';
-import { concatBytes, CryptoError } from '@wardkeep/crypto/internal';
-import { KitError, ProtocolError } from '@wardkeep/protocol/internal';
+import { concatBytes } from '@wardkeep/crypto/internal';
+import { type CodedErrorClass, requireCode } from '../../libs/testing/src/fuzz.js';
 
 export interface Parser {
   /** Inputs from which the fuzzer starts. The first is valid. */
@@ -16,12 +16,8 @@ export interface FuzzTarget {
   /** The fuzzer's first byte chooses one of these. */
   readonly parsers: Readonly<Record<string, Parser>>;
   /** Error classes of the parsers' own, besides those of the libraries. */
-  readonly errors?: readonly ErrorClass[];
+  readonly errors?: readonly CodedErrorClass[];
 }
-
-type ErrorClass = abstract new (...args: never[]) => Error & { readonly code: string };
-
-const LIBRARY_ERRORS: readonly ErrorClass[] = [ClientError, CryptoError, KitError, ProtocolError];
 
 export const textOf = (bytes: Uint8Array): string => new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes);
 
@@ -50,7 +46,6 @@ export async function outcomeOf(target: FuzzTarget, data: Uint8Array): Promise<s
     await parser.read(new Uint8Array(data.subarray(1)));
     return 'value';
   } catch (error) {
-    for (const coded of [...LIBRARY_ERRORS, ...(target.errors ?? [])]) if (error instanceof coded) return error.code;
-    throw error;
+    return requireCode(error, [ClientError, ...(target.errors ?? [])]);
   }
 }

@@ -1,4 +1,6 @@
 /** Seeded property tests for parsers. */
+import { CryptoError } from '@wardkeep/crypto/internal';
+import { KitError, ProtocolError } from '@wardkeep/protocol/internal';
 import fc from 'fast-check';
 
 const SEED = 20_240_229;
@@ -41,6 +43,19 @@ export function mutatedText(...samples: readonly string[]): fc.Arbitrary<string>
   return fc.oneof({ arbitrary: near, weight: 7 }, { arbitrary: any, weight: 1 });
 }
 
+export type CodedErrorClass = abstract new (...args: never[]) => Error & { readonly code: string };
+
+/**
+ * The code of one of the project's errors. The errors of Node.js have codes too, so the class decides.
+ *
+ * @param errors - the parser's own classes, besides those of the crypto and protocol packages
+ * @throws any other error, which is a finding
+ */
+export function requireCode(error: unknown, errors: readonly CodedErrorClass[]): string {
+  for (const coded of [CryptoError, KitError, ProtocolError, ...errors]) if (error instanceof coded) return error.code;
+  throw error;
+}
+
 /**
  * Runs a parser on generated inputs, always the same ones, and fails with a minimal input if it throws an error without
  * one of the project's codes. Assert the result, so that a generator that never reaches a branch is noticed.
@@ -52,16 +67,14 @@ export async function outcomesOf<T>(
   inputs: fc.Arbitrary<T>,
   parse: (input: T) => string | Promise<string>,
   runs = 500,
+  errors: readonly CodedErrorClass[] = [],
 ): Promise<string[]> {
   const outcomes = new Set<string>();
   const property = fc.asyncProperty(inputs, async (input) => {
     try {
       outcomes.add(await parse(input));
     } catch (error) {
-      const { code, name } = error as { readonly code?: unknown; readonly name?: unknown };
-      // The errors of Node.js have codes too, but no class of their own.
-      if (typeof code !== 'string' || /^(?:Type|Range|Syntax)?Error$/.test(String(name))) throw error;
-      outcomes.add(code);
+      outcomes.add(requireCode(error, errors));
     }
   });
   await fc.assert(property, { seed: SEED, numRuns: runs });

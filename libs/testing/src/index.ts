@@ -10,7 +10,7 @@ export { FakeClock } from './fake-clock.js';
 export { delay, drop, dropResponse, flip, flipCharacter, lie, replay, withFaults, type Fault } from './faults.js';
 export { buildFederation, guardianAt, majorityOf, type FederationChoices, type TestFederation } from './federation.js';
 export { fedimintInvite, type TestInvite } from './fedimint-invites.js';
-export { mutatedBytes, outcomesOf, mutatedText } from './fuzz.js';
+export { type CodedErrorClass, mutatedBytes, mutatedText, outcomesOf, requireCode } from './fuzz.js';
 export { claimGeneration, nextGeneration, withTerms } from './generations.js';
 export { announceUrls, buildGuardian, type TestGuardian } from './guardian.js';
 export { agreeConfig, commitTo, nextEpoch, quorumOf, type AgreedConfig, type EpochChoices } from './next-epoch.js';

@@ -5,7 +5,13 @@ import { readFileSync } from 'node:fs';
  * peak of its parent.
  */
 export function peakMemoryOf(pid = process.pid): number {
+  const peak = findPeakMemory(pid);
+  if (peak === null) throw new Error(`process ${String(pid)} has no resident memory`);
+  return peak;
+}
+
+/** As {@link peakMemoryOf}, or null for a process that has ended, but whose exit is not reported yet. */
+export function findPeakMemory(pid: number): number | null {
   const kib = /^VmHWM:\s+(\d+) kB$/m.exec(readFileSync(`/proc/${String(pid)}/status`, 'utf8'))?.[1];
-  if (kib === undefined) throw new Error(`process ${String(pid)} has no resident memory`);
-  return Number(kib) / 1024;
+  return kib === undefined ? null : Number(kib) / 1024;
 }

@@ -1,12 +1,12 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { text } from 'node:stream/consumers';
 import { encodeRescueSheet } from '@wardkeep/protocol/internal';
 import type { GuardianNode } from '../../e2e/harness/index.js';
 import { GUARDIAN } from '../../e2e/support/interrupted/guardian-command.js';
 import type { Row } from '../frame/row.js';
+import { findPeakMemory } from '../frame/peak-memory.js';
 import { compare, GROWTH, inTurns, timeOf, type Pair } from './comparison.js';
 import type { FilledFederation } from './filled-federation.js';
 import { startUntilReady } from './operations.js';
@@ -46,14 +46,10 @@ async function runRestore({ folder, url, plan }: GuardianNode, copy: string, she
   const options = ['--file', copy, '--sheet', '--dir', folder, '--url', url, ...ports];
   const child = spawn(process.execPath, [GUARDIAN, 'restore', ...options], { env: {} });
   child.stdin.end(sheet);
-  let peakKib = 0;
-  const sampler = setInterval(() => {
-    // A process that has ended keeps this file until its exit is reported, but without the figure.
-    const [, kib] = /^VmHWM:\s+(\d+)/m.exec(readFileSync(`/proc/${child.pid}/status`, 'utf8')) ?? [];
-    if (kib !== undefined) peakKib = Number(kib);
-  }, MEMORY_POLL_MS);
+  let peak = 0;
+  const sampler = setInterval(() => (peak = findPeakMemory(child.pid!) ?? peak), MEMORY_POLL_MS);
   const exited = once(child, 'exit').finally(() => clearInterval(sampler));
   const [[code], ...output] = await Promise.all([exited, text(child.stdout), text(child.stderr)]);
   if (code !== 0) throw new Error(`the restore failed: ${output.join('\n')}`);
-  return peakKib / 1024;
+  return peak;
 }

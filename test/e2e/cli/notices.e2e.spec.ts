@@ -1,29 +1,13 @@
 // @tier full
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
-import { tolerateResets } from '@wardkeep/testing';
-import { findFreePort } from '@wardkeep/testing/free-ports';
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { SMTPServer } from 'smtp-server';
-import { callConsole, RunningFederation, waitFor } from '../harness/index.js';
+import { RunningFederation, waitFor } from '../harness/index.js';
+import { MailInbox } from '../support/mail-inbox.js';
 import { mustSucceed, wardkeep, wardkeepPrompts, wardkeepText } from '../support/wardkeep.js';
 
 const ANNA = { surname: 'Eriksson', givenNames: 'Anna', dateOfBirth: '1944-08-12' };
-const mails: string[] = [];
-const server = new SMTPServer({
-  disabledCommands: ['STARTTLS'],
-  authOptional: true,
-  onData: (stream, _, done) => {
-    let text = '';
-    stream.on('data', (chunk: Buffer) => (text += chunk.toString()));
-    stream.on('end', () => {
-      mails.push(text);
-      done();
-    });
-  },
-});
-tolerateResets(server);
 
+let inbox: MailInbox;
 let federation: RunningFederation;
 const file = (name: string): string => federation.world.path('family', name);
 const state = (): string[] => ['--state', file('phone')];
@@ -35,11 +19,9 @@ const write = (name: string, content: unknown): string => {
 beforeAll(async () => {
   federation = await RunningFederation.found({ inProcess: true, guardians: 3 });
   mkdirSync(federation.world.path('family'));
-  const port = await findFreePort();
-  await new Promise<void>((resolve) => server.listen(port, '127.0.0.1', resolve));
-  const settings = { host: '127.0.0.1', port, security: 'none', user: '', from: 'guardian@example.org' };
+  inbox = await MailInbox.start();
   // The first guardian has no mail server, and the third needs none.
-  await callConsole(join(federation.at(2).folder, 'node.sock'), 'PUT', '/admin/v1/mail', { settings });
+  await inbox.serve(federation.at(2));
   await mustSucceed('join', federation.plainInvite(), ...state());
   const told = ['--policy-file', write('told', { owner: { mail: 'anna@example.org' } })];
   const kept = ['--identity-file', write('anna', ANNA), '--secret-file', write('seed', 'legal winner thank year')];
@@ -53,7 +35,7 @@ beforeAll(async () => {
   );
 });
 afterAll(async () => {
-  await new Promise<void>((resolve) => server.close(() => resolve()));
+  await inbox?.close();
   await federation?.close();
 });
 
@@ -62,7 +44,8 @@ const shown = async (): Promise<string> => (await wardkeepText(['policy', 'show'
 it('confirms the mail address of an owner with the code that a guardian sends', async () => {
   expect(await shown()).toContain('anna@example.org is not confirmed yet');
   expect(await mustSucceed('confirm-mail', ...state())).toMatchObject({ guardian: 2, confirmed: false });
-  const code = /^Subject: Wardkeep: (\d{6})/m.exec(mails.splice(0).join('\n'))?.[1] ?? '';
+  const code = /^Subject: Wardkeep: (\d{6})/m.exec(inbox.texts.join('\n'))?.[1] ?? '';
+  inbox.clear();
   const other = code === '000000' ? '000001' : '000000';
   expect(await wardkeep(['confirm-mail', other, ...state()])).toMatchObject({
     code: 1,
@@ -79,7 +62,7 @@ it('warns the owner of a death notice by mail and in the check-up, until she che
   const tell = ['case', 'death-notice', '--identity-file', file('anna'), '--dir', federation.at(1).folder];
   await mustSucceed(...tell);
   expect(await wardkeep(tell)).toMatchObject({ json: { code: 'DEATH_KNOWN' } });
-  const mail = await waitFor('the mail', () => mails.length > 0 && mails.join('\n'));
+  const mail = await waitFor('the mail', () => inbox.texts.length > 0 && inbox.texts.join('\n'));
   expect(mail).toContain('told that you have died');
   const checkUp = () => wardkeepText(['check-up', ...state()]);
   expect((await checkUp()).stdout).toContain('A GUARDIAN RECEIVED A NOTICE OF YOUR DEATH');
@@ -103,7 +86,7 @@ it('offers to confirm an address at enrolment, until it is confirmed for one ite
   };
   const mistakes = ['wrong'];
   const confirm = async (question: string) =>
-    question.startsWith('Code') ? (mistakes.pop() ?? /Wardkeep: (\d{6})/.exec(mails.join())?.[1] ?? '') : 'yes';
+    question.startsWith('Code') ? (mistakes.pop() ?? /Wardkeep: (\d{6})/.exec(inbox.texts.join())?.[1] ?? '') : 'yes';
   expect(await enrol('declined', async () => '')).toContain('Send a code');
   expect(await enrol('confirmed', confirm)).toMatch(/not the most recent code.*Confirmed/s);
   expect(await enrol('later', confirm)).not.toContain('Send a code');

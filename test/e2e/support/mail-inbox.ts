@@ -35,7 +35,7 @@ export class MailInbox {
     },
   });
 
-  private constructor(private readonly port: number) {
+  private constructor(readonly port: number) {
     tolerateResets(this.#server);
   }
 
@@ -49,6 +49,16 @@ export class MailInbox {
   async serve(node: GuardianNode): Promise<void> {
     const settings = { host: '127.0.0.1', port: this.port, security: 'none', user: '', from: 'guardian@example.org' };
     await callConsole(join(node.folder, 'node.sock'), 'PUT', '/admin/v1/mail', { settings });
+  }
+
+  /** Every message so far, with its headers. */
+  get texts(): string[] {
+    return this.#texts.map(({ text }) => text);
+  }
+
+  /** Forgets the messages so far. */
+  clear(): void {
+    this.mails.length = this.#texts.length = 0;
   }
 
   /** The recipients who were warned that a recovery claim is open, sorted. */
