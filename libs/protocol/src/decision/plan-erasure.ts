@@ -19,7 +19,7 @@ export function erasablePlans({ record, versions }: ItemState, now: number): str
   const retained = versions
     .flatMap((version) => [version.policies, ...version.keptPolicies, policiesUntilRenewal(record, version)])
     .map((policies) => applicablePolicies(policies, RETENTION, now));
-  const naming = versions.flatMap((version) => policiesNamingHeirs(record, version));
+  const naming = policiesNamingHeirs(record, versions);
   const needed = new Set([...retained.flat(), ...naming].map(({ id }) => id));
   const oldestRetained = retained.flatMap((policies) => policies.slice(0, 1));
   return record.policies
@@ -38,10 +38,11 @@ function policiesUntilRenewal(item: ItemRecord, { backupVersion, policies }: Ver
  * A change of heirs can prove to be a thief's at any time, for example once a death certificate arrives. Guardians then need
  * the names of the earlier heirs, so these stay as long as a version that was left to them (promise 7).
  */
-function policiesNamingHeirs(item: ItemRecord, version: VersionState): PolicyAct[] {
-  const ownId = enrolledPolicyId(item, version);
-  const enrolledWith = item.policies.find(({ id }) => id === ownId)?.body.number ?? 0;
+function policiesNamingHeirs(item: ItemRecord, versions: readonly VersionState[]): PolicyAct[] {
+  const numberOf = (policyId: string | undefined) => item.policies.find(({ id }) => id === policyId)?.body.number ?? 0;
+  const enrolledWith = versions.map((version) => numberOf(enrolledPolicyId(item, version)));
   return policiesInEffect(item).filter(
-    ({ body }) => body.number >= enrolledWith && (body.paths.inheritance?.executors.length ?? 0) > 0,
+    ({ body }) =>
+      enrolledWith.some((number) => body.number >= number) && (body.paths.inheritance?.executors.length ?? 0) > 0,
   );
 }

@@ -58,8 +58,8 @@ export class ReleaseGateService {
    * @throws ProblemError BACKUP_NOT_FOUND
    */
   async getVersion(manifestId: string): Promise<BackupRow> {
-    const row = await this.backups.find(this.db, manifestId);
-    if (row?.status === 'committed' && isRowIntact(row)) return row;
+    const row = await this.backups.findCommitted(this.db, manifestId);
+    if (row !== null && isRowIntact(row)) return row;
     throw claimProblem('BACKUP_NOT_FOUND', 'the claimed identity has no such backup here');
   }
 

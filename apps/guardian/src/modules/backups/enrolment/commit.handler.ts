@@ -91,16 +91,15 @@ export class CommitHandler implements StatementHandler<'commit'> {
     const versions = await this.backups.listVersions(tx, backupId);
     const own = versions.find((version) => version.manifest_id === manifestId);
     if (own === undefined) throw notStaged();
-    if (own.status === 'committed') {
-      if (!isFromPeer(origin)) await this.requireDurable(tx, manifestId);
-      return;
-    }
+    const isCommitted = own.status === 'committed';
+    if (isCommitted && isFromPeer(origin)) return;
     // Peers' commits are accepted during a freeze: the reshare must include what any guardian committed before it
     // froze. Owners get no confirmation until the freeze ends.
     await together([
       isFromPeer(origin) ? this.requireParts(tx, manifestId) : this.requireDurable(tx, manifestId),
-      this.rights.require(tx, versions, body.signer.key, receivedAt),
+      isCommitted ? Promise.resolve() : this.rights.require(tx, versions, body.signer.key, receivedAt),
     ]);
+    if (isCommitted) return;
     const isOvertaken = versions.some(
       (each) => each.status === 'committed' && each.backup_version > own.backup_version,
     );

@@ -174,8 +174,9 @@ export class BackupRepository {
     return reader.all(committed.select(columnsOf(SEALED)).where('manifest_id', 'in', manifestIds));
   }
 
-  findCommitted(reader: Reads, manifestId: string): Promise<BackupRow | null> {
-    return reader.first(committed.select(columnsOf(BACKUP)).where('manifest_id', '=', manifestId), BACKUP);
+  async findCommitted(reader: Reads, manifestId: string): Promise<BackupRow | null> {
+    const row = await this.find(reader, manifestId);
+    return row?.status === 'committed' ? row : null;
   }
 
   /** The version that it replaced stays committed too, until its retention ends. */
