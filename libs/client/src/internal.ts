@@ -6,6 +6,7 @@
  */
 export * from './browser/support.js';
 export * from './check-up/check-up.js';
+export * from './check-up/is-blocked.js';
 export * from './check-up/mail-senders.js';
 export * from './check-up/seen-claims.js';
 export * from './claimant/add-evidence.js';

@@ -116,5 +116,11 @@ export function recoveredElsewhere(
     .map(({ backupId }) => backupId);
 }
 
+/** The recoveries from elsewhere that have opened everything within their reach. A veto still stops their take-over. */
+export function finishedElsewhere(claims: CheckUpResult['claims'], device: DeviceOverview, size: Size): Reported[] {
+  const live = liveClaims(claims, device.claims, size).map(({ claimId }) => claimId);
+  return claims.filter((each) => !live.includes(each.claimId) && recoveredElsewhere([each], device, size).length > 0);
+}
+
 const isRecovered = ({ guesses }: DeviceOverview['claims'][number]): boolean =>
   guesses.some(({ status }) => status === 'right');

@@ -1,22 +1,8 @@
 /** Reduces all that is known about an item to the state of its row, and the rows to the page's status line. */
 import type { BackupOverview } from '@wardkeep/client/browser';
 import type { BackupHealth, CheckUpResult } from '@wardkeep/client/internal';
-import { gravestFirst } from '../notices/rank.js';
+import { gravestFirst, TROUBLES } from '../notices/rank.js';
 
-/** The states that the owner must act on. Each has a notice, whose rank decides between them. */
-const TROUBLES = [
-  'opened',
-  'takenOver',
-  'handed',
-  'deletedElsewhere',
-  'replaced',
-  'recoveryForgotten',
-  'lost',
-  'forgotten',
-  'choose',
-  'heirsBlocked',
-  'atRisk',
-] as const;
 /** The states of an item without trouble. The first that applies is shown. */
 const REMARKS = ['deleted', 'noSpare', 'outdated', 'unchecked', 'partly'] as const;
 
@@ -68,7 +54,7 @@ export function itemOf(backup: BackupOverview, found: Found | undefined, recover
     unchecked: !isHeard || health === undefined,
     partly: known.isUnderHeld === true,
   };
-  const troubles = gravestFirst(TROUBLES.map((kind) => ({ kind }))).flatMap(({ kind }) => (applies[kind] ? kind : []));
+  const troubles = TROUBLES.filter((kind) => applies[kind]);
   return { backup, health, endsAt, troubles, state: troubles[0] ?? REMARKS.find((state) => applies[state]) ?? 'held' };
 }
 

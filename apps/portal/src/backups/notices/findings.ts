@@ -1,7 +1,6 @@
 /** Turns a check-up into the findings that an owner must act on. */
 import type { DeviceOverview, FederationView } from '@wardkeep/client/browser';
-import { type CheckUpResult, liveClaims, recoveredElsewhere } from '@wardkeep/client/internal';
-import { isBlocked } from '../is-blocked.js';
+import { type CheckUpResult, isBlocked, liveClaims, recoveredElsewhere } from '@wardkeep/client/internal';
 import { type Item, itemOf, type Trouble } from '../list/item-state.js';
 import { gravestFirst } from './rank.js';
 

@@ -1,18 +1,9 @@
 /** The one order of all notices, for the start page, "My backups" and its rows (docs/adr/devices.md). */
 
-/** Gravest first. */
-const RANK = [
-  // Someone else may have her secret, and can move her funds at any moment.
-  'opened',
-  'takenOver',
-  'handed',
-  // Someone is trying to get it, or may be trying unseen. She can still stop that.
-  'recovery',
-  'inheritance',
-  'overridden',
-  'death',
-  'unchecked',
-  // A backup does not protect her as she thinks it does.
+/** Someone else may have her secret, and can move her funds at any moment. */
+const EXPOSED = ['opened', 'takenOver', 'handed'] as const;
+/** A backup does not protect her as she thinks it does. */
+const FAILING = [
   'deletedElsewhere',
   'replaced',
   'recoveryForgotten',
@@ -21,6 +12,21 @@ const RANK = [
   'choose',
   'heirsBlocked',
   'atRisk',
+] as const;
+
+/** The states of an item that the owner must act on, gravest first. */
+export const TROUBLES = [...EXPOSED, ...FAILING] as const;
+
+/** Gravest first. */
+const RANK = [
+  ...EXPOSED,
+  // Someone is trying to get it, or may be trying unseen. She can still stop that.
+  'recovery',
+  'inheritance',
+  'overridden',
+  'death',
+  'unchecked',
+  ...FAILING,
   // Nothing is wrong yet, but something is unfinished or may fail later.
   'ownClaim',
   'keysElsewhere',

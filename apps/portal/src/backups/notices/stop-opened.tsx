@@ -1,6 +1,6 @@
 import { Text } from '@mantine/core';
 import type { DeviceOverview } from '@wardkeep/client/browser';
-import { liveClaims, recoveredElsewhere } from '@wardkeep/client/internal';
+import { finishedElsewhere } from '@wardkeep/client/internal';
 import { ConfirmByHold } from '@wardkeep/ui';
 import { useTranslation } from 'react-i18next';
 import { TooFewNotice } from '../too-few-notice.js';
@@ -18,13 +18,8 @@ export function StopOpened({ finding, checked, overview }: StopOpenedProps): Rea
   const { t } = useTranslation('later');
   const { federation, found } = checked;
   const { task, effect, veto } = useVeto(federation);
-  const claims = found?.claims ?? [];
-  const withAlarm = liveClaims(claims, overview.claims, federation.size).map(({ claimId }) => claimId);
-  const targets = claims.filter(
-    (claim) =>
-      !withAlarm.includes(claim.claimId) &&
-      recoveredElsewhere([claim], overview, federation.size).length > 0 &&
-      finding.items.some(({ backup }) => backup.backupId === claim.backupId),
+  const targets = finishedElsewhere(found?.claims ?? [], overview, federation.size).filter((claim) =>
+    finding.items.some(({ backup }) => backup.backupId === claim.backupId),
   );
   if (effect !== null) {
     return (

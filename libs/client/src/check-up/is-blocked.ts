@@ -1,12 +1,12 @@
 /** Decides whether to tell an owner that guardians have blocked her device. */
-import type { BackupOverview, ClaimOverview, DeviceOverview } from '@wardkeep/client/browser';
-import { isSamePerson, type CheckUpResult } from '@wardkeep/client/internal';
-
-const ENDED: readonly ClaimOverview['status'][] = ['expired', 'rejected', 'withdrawn', 'vetoed'];
+import { isClosedStatus } from '@wardkeep/protocol/internal';
+import type { BackupOverview, ClaimOverview, DeviceOverview } from '../device/views.js';
+import type { CheckUpResult } from '../owner/health/result.js';
+import { isSamePerson } from '../owner/life-events/same-person.js';
 
 /** Whether a recovery has given this device a new key, and has yet to take over an item that the device held before. */
 function awaitsTakeOver(backup: BackupOverview, claim: ClaimOverview): boolean {
-  const isHalfway = claim.isPartlyRestored === true && !ENDED.includes(claim.status);
+  const isHalfway = claim.isPartlyRestored === true && !isClosedStatus(claim.status);
   if (!isHalfway || claim.federationId !== backup.federationId) return false;
   // A take-over removes the receipts, and a renewal is committed after the claim.
   const hasFormerKey = backup.holders.length > 0 && backup.committedAt < claim.openedAt;
