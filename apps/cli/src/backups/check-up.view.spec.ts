@@ -110,6 +110,8 @@ describe('when a check-up finds that guardians have changed', () => {
     ['no word about claims', { claimsKnown: false }, false],
     ['a deletion', { backups: [{ ...HELD, deletedFrom: 1 }] }, false],
     ['a take-over', { backups: [{ ...HELD, takenOver: { at: 0, approvals: 2 } }] }, false],
+    ['no spare', { backups: [{ ...HELD, hasNoSpare: true }] }, false],
+    ['blocked heirs', { backups: [{ ...HELD, areHeirsBlocked: true }] }, false],
     ['a forgotten change', { backups: [{ ...HELD, hasForgottenChange: true }] }, false],
   ])('with %s beside a backup that all hold, reassures the owner only if she can rest', (_, findings, isReassured) => {
     const moved = { from: 1, to: 2, left: [], joined: [] };

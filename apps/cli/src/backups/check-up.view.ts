@@ -1,7 +1,6 @@
-import type { CheckUpResult } from '@wardkeep/client/internal';
+import { type CheckUpResult, isInOtherEpoch } from '@wardkeep/client/internal';
 import { isClosedStatus, verificationWords } from '@wardkeep/protocol/internal';
 import { CliError } from '../command/cli-error.js';
-import { isInOtherEpoch } from '../command/keys-advice.js';
 import { formatTime } from '../terminal/time.js';
 import { shownLabel } from './choose-backup.js';
 import { overrideLines } from './overridden.view.js';
@@ -11,6 +10,10 @@ import { type ReleaseDates, whenOf } from './release-date.view.js';
 
 /** Whether a veto would change nothing for this backup. */
 const isOver = (status: string): boolean => isClosedStatus(status) || status === 'released';
+
+/** A line warns unless it is marked as calm, so that no new warning can stand beside "you need not do anything". */
+type Line = string | { readonly calm: string };
+const calm = (text: string): Line => ({ calm: text });
 
 /**
  * The findings of a check-up, with advice.
@@ -37,29 +40,22 @@ export function checkUpLines(
   const checked = clockAheadMs === null && !isInOtherEpoch(guardians) ? backups : [];
   // A notice is reported once per backup, and a check-in on any of them answers it.
   const notices = new Map(deaths.filter(({ isAnswered }) => !isAnswered).map((death) => [death.heardAt, death]));
-  const isUnclaimed =
-    claimsKnown &&
-    otherReleases.length === 0 &&
-    claims.every(({ status, otherItem }) => isClosedStatus(status) && otherItem === undefined);
-  const needsNothing = isUnclaimed && notices.size === 0 && checked.length > 0 && checked.every(isInOrder);
-  return [
-    ...(moved === null ? [] : moveLines(moved)),
-    ...(moved !== null && needsNothing ? ['The current guardians hold your backup; you need not do anything.'] : []),
-    ...(attended === null ? [] : attendedLines(attended)),
+  const lines: Line[] = [
+    ...(attended === null ? [] : attendedLines(attended).map(calm)),
     ...checked.flatMap((backup) => [
       ...backupLines({ ...backup, label: shownLabel(backup, willIds) }),
       ...overrideLines(backup),
     ]),
-    ...otherBackups.map(
-      (id) => `Your item ${id} is not in this folder. To change it, use the device that made it, or recover it.`,
+    ...otherBackups.map((id) =>
+      calm(`Your item ${id} is not in this folder. To change it, use the device that made it, or recover it.`),
     ),
-    ...postQuantumAdvice(checked),
+    ...postQuantumAdvice(checked).map(calm),
     ...[...notices.values()].flatMap(deathLines),
     ...otherReleases.flatMap(({ claimId, backupId }) => [
       `RELEASED: claim ${claimId} has opened or taken over your item ${backupId}, which is not on this device.`,
       '  If that was not you, move your funds and call your guardians.',
     ]),
-    ...(claims.length + otherReleases.length === 0 && claimsKnown ? [noClaimsLine(backups)] : []),
+    ...(claims.length + otherReleases.length === 0 && claimsKnown ? [calm(noClaimsLine(backups))] : []),
     ...(claimsKnown ? [] : ['UNKNOWN whether there are claims.']),
     ...[...new Set(claims.map(({ claimId }) => claimId))].flatMap((id) =>
       claimLines(
@@ -69,18 +65,13 @@ export function checkUpLines(
       ),
     ),
   ];
+  const needsNothing = checked.length > 0 && lines.every((line) => typeof line !== 'string');
+  return [
+    ...(moved === null ? [] : moveLines(moved)),
+    ...(moved !== null && needsNothing ? ['The current guardians hold your backup; you need not do anything.'] : []),
+    ...lines.map((line) => (typeof line === 'string' ? line : line.calm)),
+  ];
 }
-
-/** Whether the owner has nothing to do about this backup itself. */
-const isInOrder = (backup: CheckUpView['backups'][number]): boolean =>
-  !backup.underHeld &&
-  backup.takenOver === null &&
-  backup.deletedFrom === undefined &&
-  backup.replacedBy === undefined &&
-  backup.overriddenFrom === undefined &&
-  backup.hasForgottenChange !== true &&
-  (backup.hasConditionsToChoose ?? backup.areHeirsBlocked) !== true &&
-  backup.postQuantum !== 'renewable';
 
 /** Guardians that have lost a version may also have forgotten that this device owns the older one. */
 const noClaimsLine = (backups: CheckUpView['backups']): string =>
@@ -93,13 +84,13 @@ const WILL_MOVED =
   '  It has taken over this will unopened, unless you could recover it yourself then. If that was not you, call your guardians.';
 
 /** One alarm for a claim, with each backup that it concerns. */
-function claimLines(items: readonly OwnerClaimView[], willIds: readonly string[], isOwn: boolean): string[] {
+function claimLines(items: readonly OwnerClaimView[], willIds: readonly string[], isOwn: boolean): Line[] {
   const leading = items.find(({ status }) => !isOver(status)) ?? items[0];
   if (leading === undefined) return [];
   const { words, claimId, kind, openedAt, approvals, awaitedGuardians } = leading;
   const [other] = isOwn ? [] : items.flatMap(({ otherItem }) => otherItem ?? []);
   const command = `wardkeep veto "${words.join(' ')}"`;
-  return [
+  const lines = [
     `CLAIM ${claimId}: ${leading.status}, opened ${formatTime(openedAt)}, ${String(approvals)} approvals`,
     ...(kind === 'inheritance' ? ['  someone has reported your death and claims as your heir'] : []),
     ...items.flatMap(({ backupId, status, isForOtherItem, ...dates }) => [
@@ -115,6 +106,8 @@ function claimLines(items: readonly OwnerClaimView[], willIds: readonly string[]
       : otherItemLines({ ...other, ...(awaitedGuardians && { awaitedGuardians }) }, command)),
     ...(other !== undefined || isOver(leading.status) ? [] : [`  If you did not open it: ${command}`]),
   ];
+  const hasEnded = items.every(({ status, otherItem }) => isClosedStatus(status) && otherItem === undefined);
+  return hasEnded ? lines.map(calm) : lines;
 }
 
 function otherItemLines(dates: ReleaseDates, command: string): string[] {
@@ -132,7 +125,7 @@ function deathLines({ backupId, heardAt, answerBy }: CheckUpView['deaths'][numbe
   ];
 }
 
-function backupLines(backup: CheckUpView['backups'][number]): string[] {
+function backupLines(backup: CheckUpView['backups'][number]): Line[] {
   const { label, backupId, backupVersion, healthy, guardians, takenOver } = backup;
   const name = `${label} (${backupId}, version ${String(backupVersion)})`;
   if (takenOver !== null) {
@@ -148,8 +141,8 @@ function backupLines(backup: CheckUpView['backups'][number]): string[] {
       '  If that was you, use that device. If not, call your guardians now.',
     ];
   return [
-    `${name}: ${String(healthy)} of ${String(guardians.length)} guardians have proven that they hold their part.`,
-    ...(backup.holds?.some((each) => each !== label) === true ? [`  It holds: ${backup.holds.join(', ')}`] : []),
+    calm(`${name}: ${String(healthy)} of ${String(guardians.length)} guardians have proven that they hold their part.`),
+    ...(backup.holds?.some((each) => each !== label) === true ? [calm(`  It holds: ${backup.holds.join(', ')}`)] : []),
     ...guardians
       .filter(({ holding }) => holding !== 'healthy')
       .map(({ index, holding }) => `  guardian ${String(index)}: ${holding.replace('-', ' ')}`),
@@ -175,7 +168,7 @@ function backupLines(backup: CheckUpView['backups'][number]): string[] {
         ]
       : []),
     ...shortageLines(backup),
-    ...postQuantumLines(backup),
+    ...postQuantumLines(backup).map((line) => (backup.postQuantum === 'renewable' ? line : calm(line))),
   ];
 }
 
@@ -233,7 +226,7 @@ export function claimViews(claims: CheckUpResult['claims']): OwnerClaimView[] {
     const { status = '', openedAt = 0, approvals = 0, releasableAt = null } = first ?? {};
     const guardians = [...reports.keys()].sort((a, b) => a - b);
     const words = verificationWords(claimId);
-    // From any guardian, because those of earlier releases omit it.
+    // From any guardian, because the one with the most approvals may lack that item.
     const [otherItem] = [...reports.values()].flatMap((report) => report.otherItem ?? []);
     const other = {
       ...(first?.isForOtherItem === true && { isForOtherItem: true as const }),

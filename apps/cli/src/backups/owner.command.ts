@@ -5,6 +5,7 @@ import {
   dropEnrolment,
   finishEnrolments,
   haveOtherKeys,
+  isInOtherEpoch,
   readState,
   refreshFederation,
   veto,
@@ -16,7 +17,6 @@ import { CliError } from '../command/cli-error.js';
 import { defineCommand, type Session } from '../command/define-command.js';
 import { STATE_OPTION, stateField, withDevice } from '../command/device-state.js';
 import { failureOf } from '../command/failure.js';
-import { isInOtherEpoch } from '../command/keys-advice.js';
 import { formatDuration, formatTime } from '../terminal/time.js';
 import { checkUpLines, findUnknownClaimsError, checkUpView } from './check-up.view.js';
 import { enrolmentLines } from './pending-enrolments.view.js';

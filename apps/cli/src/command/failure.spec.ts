@@ -2,6 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import {
   ClaimClosedError,
   InputError,
+  MovedError,
   NotApprovedError,
   PathLockedError,
   RefusedError,
@@ -11,6 +12,7 @@ import {
   type Outcome,
 } from '@wardkeep/client/internal';
 import { ProtocolError } from '@wardkeep/protocol/internal';
+import { findKeysAdvice } from './keys-advice.js';
 import { CLI_ERROR_CODES, CliError, NodeError, type CliErrorCode } from './cli-error.js';
 import { failureOf } from './failure.js';
 
@@ -128,4 +130,17 @@ describe('when the command line itself fails', () => {
   it('has an expected exit code for every error code', () => {
     expect(EXIT_CODES.map(([code]) => code).sort()).toEqual(Object.keys(CLI_ERROR_CODES).sort());
   });
+});
+
+it.each([
+  ['EPOCH_STALE', true],
+  ['FEDERATION_MOVED', false],
+])('when every guardian is in another epoch because of %s, suspects a restore: %s', (reason, isSuspected) => {
+  const outcomes = [1, 2, 3].map((index): Outcome<never> => ({
+    index,
+    kind: 'moved',
+    error: new MovedError(index, reason),
+  }));
+  const { code, extras } = failureOf(new TooFewGuardiansError('stage', 2, outcomes));
+  expect(findKeysAdvice(code, extras) !== null).toBe(isSuspected);
 });

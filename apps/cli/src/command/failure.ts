@@ -87,12 +87,17 @@ function extrasOf(error: Error): Record<string, unknown> {
 interface GuardianOutcome {
   readonly index: number;
   readonly kind: string;
-  readonly error?: Error & { readonly code?: string };
+  readonly error?: Error & { readonly code?: string; readonly reason?: string };
 }
 
 function guardiansOf(outcomes: unknown): readonly { index: number; outcome: string; code?: string | undefined }[] {
   if (!Array.isArray(outcomes)) return [];
-  return (outcomes as GuardianOutcome[]).map(({ index, kind, error }) => ({ index, outcome: kind, code: error?.code }));
+  // The reason tells a guardian that is ahead of this device from one that has other keys.
+  return (outcomes as GuardianOutcome[]).map(({ index, kind, error }) => ({
+    index,
+    outcome: kind,
+    code: kind === 'moved' ? error?.reason : error?.code,
+  }));
 }
 
 /** The most common rejection if enough guardians responded; it explains the failure better than the count. */

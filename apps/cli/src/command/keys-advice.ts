@@ -18,10 +18,6 @@ const SPLIT_ADVICE = [
   'If there was no restore, the guardians must first settle which config is valid.',
 ];
 
-/** Whether no guardian gave a valid response, and some are ahead of this device or behind it. */
-export const isInOtherEpoch = (guardians: readonly Pick<GuardianOutcome, 'outcome'>[]): boolean =>
-  guardians.some(({ outcome }) => outcome === 'moved') && !guardians.some(({ outcome }) => outcome === 'ok');
-
 /** Advice for a device that cannot follow its guardians, or whose key they refuse. */
 export function findKeysAdvice(
   code: string,
@@ -30,8 +26,6 @@ export function findKeysAdvice(
   if (code === 'OWNER_KEY_OVERRIDDEN')
     return ['Nothing was changed: the key in this folder is reported stolen.', ...REPORTED_KEY_ADVICE];
   if (code === 'FEDERATION_SPLIT') return SPLIT_ADVICE;
-  const outcomes = guardians as GuardianOutcome[];
-  if (code === 'CLAIMS_UNKNOWN') return haveOtherKeys(outcomes) ? OTHER_KEYS_ADVICE : null;
-  // `failureOf` gives every moved guardian the code FEDERATION_MOVED, so these codes rule nothing out.
-  return code === 'TOO_FEW_GUARDIANS' && isInOtherEpoch(outcomes) ? OTHER_KEYS_ADVICE : null;
+  const isUnanswered = code === 'CLAIMS_UNKNOWN' || code === 'TOO_FEW_GUARDIANS';
+  return isUnanswered && haveOtherKeys(guardians as GuardianOutcome[]) ? OTHER_KEYS_ADVICE : null;
 }
