@@ -27,11 +27,11 @@ export class SmallDisk {
    * @param megabytes - its size
    * @throws Error when this process may not mount
    */
-  static mount(megabytes: number): SmallDisk {
+  static mount(megabytes: number, programs: 'exec' | 'noexec' = 'exec'): SmallDisk {
     sweep();
     const folder = mkdtempSync(join(tmpdir(), `${PREFIX}${String(process.pid)}-`));
     try {
-      const options = `size=${String(megabytes)}m,mode=0700`;
+      const options = `size=${String(megabytes)}m,mode=0700,${programs}`;
       execFileSync('mount', ['-t', 'tmpfs', '-o', options, 'tmpfs', folder], { stdio: 'pipe' });
     } catch (error) {
       rmdirSync(folder);

@@ -3,6 +3,7 @@ import { describe, expect, it } from '@jest/globals';
 import { concatBytes, utf8 } from '@wardkeep/crypto/internal';
 import { mutatedBytes, outcomesOf } from '@wardkeep/testing';
 import { gzipSync, zipSync, type Zippable } from 'fflate';
+import { InputError } from '../../core/index.js';
 import { findShares } from './find-shares.js';
 import { listArchive, newArchiveBudget } from './read-archive.js';
 import { base64, lockedShare, messageOf, shareOf } from './vault-share.fixture.js';
@@ -114,7 +115,7 @@ describe('fuzzed input yields shares or a coded error', () => {
     ['container', container, (bytes: Uint8Array) => utf8(base64(bytes))],
     ['vault', vault, (bytes: Uint8Array) => utf8(base64(messageOf([1, 1], [2, base64(bytes)])))],
   ])('for a mutated %s', async (_, sample, wrap) => {
-    const outcomes = await outcomesOf(mutatedBytes(sample), (bytes) => count(wrap(bytes), 'a.vult'), 300);
+    const outcomes = await outcomesOf(mutatedBytes(sample), (bytes) => count(wrap(bytes), 'a.vult'), 300, [InputError]);
     expect(outcomes).toEqual(['1', 'VAULT_SHARE_DAMAGED']);
   });
 
@@ -122,7 +123,7 @@ describe('fuzzed input yields shares or a coded error', () => {
     ['zip', [zip(BOTH), zip(BOTH, 0)]],
     ['tar', [tar(BOTH), gzipSync(tar(BOTH), { mtime: 1 })]],
   ])('for a mutated %s archive', async (_, samples) => {
-    const outcomes = await outcomesOf(mutatedBytes(...samples), (bytes) => count(bytes, 'archive'), 300);
+    const outcomes = await outcomesOf(mutatedBytes(...samples), (bytes) => count(bytes, 'archive'), 300, [InputError]);
     expect(outcomes).toEqual(expect.arrayContaining(['0', '1', '2']));
   });
 });
