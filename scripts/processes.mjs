@@ -15,7 +15,7 @@ export const LARGE_YOUNG_GENERATION = '--max-semi-space-size=64';
 const DEADLY = ['SIGINT', 'SIGTERM', 'SIGHUP'];
 
 /**
- * Has SIGTERM sent to a child when this process ends, even by `kill -9`. It repeats `libs/protocol/src/tie-to-parent.ts`,
+ * Has SIGTERM sent to a child when this process ends, even by `kill -9`. It repeats `libs/operator/src/tie-to-parent.ts`,
  * which explains it, because these scripts run before anything is built.
  * @param {import('node:child_process').ChildProcess} child
  * @param {{ isGroup?: boolean }} [options] whether to signal the process group of a detached child

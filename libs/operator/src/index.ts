@@ -50,3 +50,4 @@ export * from './monitoring/software-age.js';
 export * from './routes/admin.js';
 export * from './routes/all.js';
 export * from './routes/sealed.js';
+export * from './tie-to-parent.js';

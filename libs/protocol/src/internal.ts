@@ -248,6 +248,5 @@ export * from './statements/membership.js';
 export * from './statements/registry.js';
 export * from './statements/reshare.js';
 export * from './statements/verify.js';
-export * from './tie-to-parent.js';
 export * from './times.js';
 export * from './verdict.js';

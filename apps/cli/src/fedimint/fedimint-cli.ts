@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { stripVTControlCharacters } from 'node:util';
-import { tieToParent } from '@wardkeep/protocol/internal';
+import { tieToParent } from '@wardkeep/operator';
 import { z } from 'zod';
 import { CliError } from '../command/cli-error.js';
 

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import { tieToParent } from '@wardkeep/protocol/internal';
+import { tieToParent } from '@wardkeep/operator';
 import { CliError, NodeStartError } from '../command/cli-error.js';
 
 /** Locates `wardkeep-guardian`. It is spawned, never imported, so that its keys stay in its own process. */

@@ -2,8 +2,7 @@
 import { spawn } from 'node:child_process';
 import { accessSync, constants } from 'node:fs';
 import { delimiter, isAbsolute, join } from 'node:path';
-import type { CopyCause, CopyProblem } from '@wardkeep/operator';
-import { tieToParent } from '@wardkeep/protocol/internal';
+import { type CopyCause, type CopyProblem, tieToParent } from '@wardkeep/operator';
 import { codeOf } from '../../../platform/system-fault.js';
 import { copiesProblem } from './copies-problems.js';
 
