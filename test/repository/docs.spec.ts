@@ -137,3 +137,9 @@ describe('the design decisions', () => {
     expect(cited.filter((page) => !topics.includes(page))).toEqual([]);
   });
 });
+
+it.each(['libs/protocol', 'libs/operator'])("names only files that exist in %s's README", (folder) => {
+  const named = readFileSync(join(ROOT, folder, 'README.md'), 'utf8').match(/(?<=`)src\/[^`]+/g) ?? [];
+  expect(named.length).toBeGreaterThan(3);
+  expect(named.filter((path) => !existsSync(join(ROOT, folder, path)))).toEqual([]);
+});
