@@ -43,7 +43,7 @@ export const target: FuzzTarget = {
   covers: [
     'protocol/src/input/',
     'api/frame',
-    'api/admin/mail',
+    'operator/src/api/mail',
     'terminal/time',
     'peers/peer-header',
     'copies/copy-name',

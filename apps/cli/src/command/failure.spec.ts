@@ -141,6 +141,6 @@ it.each([
     kind: 'moved',
     error: new MovedError(index, reason),
   }));
-  const { code, extras } = failureOf(new TooFewGuardiansError('stage', 2, outcomes));
+  const { code, extras } = failureOf(new TooFewGuardiansError('stage', 2, 0, outcomes));
   expect(findKeysAdvice(code, extras) !== null).toBe(isSuspected);
 });
